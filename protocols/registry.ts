@@ -57,7 +57,7 @@ const outlines = { ...protocols, own: ownInRoom } as const;
  */
 export type RoomProtocolName = keyof typeof outlines;
 
-/** For schemas: the protocol name in a genesis comes from outside. */
+/** The valid protocol names. Schemas use them to validate the name in a genesis, which is untrusted input. */
 export const roomProtocolNames = Object.keys(outlines) as RoomProtocolName[];
 
 export const isBuiltIn = (name: RoomProtocolName): name is ProtocolName => name in protocols;
@@ -80,7 +80,7 @@ export function protocolNamed(name: RoomProtocolName): AnyOutline {
   return outlines[name];
 }
 
-/** The smallest number of seats with which one may fail, when the switches `on` are on. */
+/** The smallest cluster size that tolerates one faulty replica, with the switches in `on` enabled. */
 export function seatsForOneFault(name: RoomProtocolName, on: readonly string[] = []): number {
   const protocol = protocolNamed(name);
   let seats = votersMinOf(protocol, on);
@@ -111,7 +111,7 @@ export interface Family<Name = ProtocolName> {
    * none.
    */
   readonly demoSeats: number;
-  /** The first one is the default. */
+  /** The variants of the protocol. The first one is the default. */
   readonly forms: readonly [ProtocolChoice<Name>, ...ProtocolChoice<Name>[]];
 }
 

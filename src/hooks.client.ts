@@ -11,7 +11,7 @@ function repairAddress(): void {
   }
 }
 
-/** A foreign page could make a person press our buttons unseen. A static host sends no header against that. */
+/** Refuses to run in an iframe, to prevent clickjacking. A static host sends no header that forbids framing. */
 function refuseFrame(): Promise<never> {
   const link = document.createElement('a');
   link.href = location.href;

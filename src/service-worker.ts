@@ -10,12 +10,12 @@ const { scope } = worker.registration;
 const version = new URLSearchParams(location.search).get('version') ?? '';
 const ownCache = `${scope} ${version}`;
 
-/** Requests at a time while copying. More would slow down the page, and the other devices in its network. */
+/** The limit on concurrent downloads while caching. More would slow down the page and other devices nearby. */
 const requestsMax = 2;
-/** After this long without an answer, in ms, the page opens from the copy. */
+/** The network timeout, in ms. After it, the page is served from the cache. */
 const answerMs = 4_000;
 
-/** Such a file has a digest of its content in its name. */
+/** Whether the file's name contains a hash of its content, so that the file never changes. */
 const isImmutable = (url: string): boolean => url.startsWith(`${scope}_app/immutable/`);
 
 worker.addEventListener('install', (event) => {
@@ -41,7 +41,7 @@ worker.addEventListener('fetch', (event) => {
   } else if (/\.(svg|png|webmanifest)$/.test(url)) event.respondWith(networkFirst(request, url));
 });
 
-/** Rejects unless it gets the whole of this version. The next visit then goes on with the files that are missing. */
+/** Caches all files of this version, and rejects if one is missing. The next visit then fetches the rest. */
 async function copyBuild(): Promise<void> {
   const listing = await download(`${scope}_app/files.json`);
   const build = (await listing.json()) as { version: string; files: string[] };
@@ -69,11 +69,11 @@ async function download(url: string): Promise<Response> {
   return response;
 }
 
-/** Some hosts answer with the page for a file that they lack. */
+/** Whether the response really is the file. Some hosts answer with the HTML page when a file is missing. */
 const isFile = ({ ok, headers }: Response, url: string): boolean =>
   ok && (url === scope || !headers.get('Content-Type')?.startsWith('text/html'));
 
-/** The asking tab has this worker's version. If it is the only tab, nobody needs the other copies. */
+/** Deletes the caches of other versions, if the only open tab is the caller, which runs this worker's version. */
 async function dropUnusedCopies(): Promise<void> {
   const tabs = await worker.clients.matchAll({ includeUncontrolled: true });
   const ours = tabs.filter(({ url }) => url.startsWith(scope));
@@ -83,16 +83,16 @@ async function dropUnusedCopies(): Promise<void> {
   }
 }
 
-/** Looks into the copies of all versions, unless `options` name one. A browser may refuse that at any moment. */
+/** Looks `url` up in all versions' caches, unless `options` names one. A refusal by the browser counts as a miss. */
 const copyOf = (url: string, options: MultiCacheQueryOptions = {}): Promise<Response | undefined> =>
   caches.match(url, { ...options, ignoreVary: true }).catch(() => undefined);
 
-/** The files for writing code are not in the copy at first. They enter it here, when somebody uses them. */
+/** Serves from the cache, or fetches and caches. This is how the code editor's files are cached on first use. */
 async function copyFirst(event: FetchEvent): Promise<Response> {
   const { request } = event;
   const copy = await copyOf(request.url);
   if (copy) return copy;
-  // WebKit would treat the request itself as a worker that this script starts, which its policy forbids.
+  // Fetch by URL: WebKit would treat the original request as this script starting a worker, which the CSP forbids.
   const response = await fetch(request.url);
   if (isFile(response, request.url)) {
     event.waitUntil(addToCopy(request.url, response.clone()).catch(() => undefined));
@@ -100,17 +100,17 @@ async function copyFirst(event: FetchEvent): Promise<Response> {
   return response;
 }
 
-/** After *Forget me* there is no copy, and none may begin. */
+/** Adds a file only if the cache exists. *Forget me* deletes the cache, and it must not be recreated here. */
 async function addToCopy(url: string, response: Response): Promise<void> {
   if (await caches.has(ownCache)) await (await caches.open(ownCache)).put(url, response);
 }
 
-/** So a reload brings the newest version, whenever the site answers. */
+/** Tries the network before the cache, so that a reload gets the newest version whenever the site answers. */
 async function networkFirst(request: Request, url: string): Promise<Response> {
   const copy = await copyOf(url, { cacheName: ownCache });
   if (!copy) return fetch(request);
   const answer = fetch(request, { cache: 'no-cache' }).then(
-    // A proxy answers like this for a server that is down.
+    // A proxy answers with 5xx when the server is down.
     (response) => (response.status >= 500 ? copy : response),
     () => copy,
   );
@@ -118,7 +118,7 @@ async function networkFirst(request: Request, url: string): Promise<Response> {
   return Promise.race([answer, late]);
 }
 
-/** The copy has the headers of the page without a query. */
+/** Removes the COOP header, so that a moment's page keeps its opener. The cached page has the normal headers. */
 function withOpener(page: Response): Response {
   if (!page.headers.has('Cross-Origin-Opener-Policy')) return page;
   const changed = new Response(page.body, page);

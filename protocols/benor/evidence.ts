@@ -19,7 +19,7 @@ const topicOf = (body: BenOrStatement): string => `${body.kind} ${positionOf(bod
 const valueName = ({ value }: BenOrStatement): string =>
   value === null ? 'nothing' : instances.values[value];
 
-/** A vote is durable before it is sent, and is repeated unchanged (BOI5). */
+/** Evidence of equivocation. An honest replica persists a vote before sending it, and never changes it (BOI5). */
 const doubleVote: EvidenceKind<BenOrStatement> = {
   id: 'E2',
   title: 'two votes in one step',

@@ -34,7 +34,7 @@ export interface SignedMessage {
   readonly saw: readonly Signed<BenOrStatement>[];
 }
 
-/** The sender is in this phase, or 0 without an input, and asks for what it may have missed (BO8). */
+/** Reports the sender's instance and phase (0 without an input), and asks for any missed messages (BO8). */
 export interface Status {
   readonly type: 'STATUS';
   readonly instance: number;

@@ -4,7 +4,7 @@
  */
 import type { Thresholds } from './rules.ts';
 
-/** Probabilities by count, from 0. */
+/** A probability distribution: item k is the probability that the count is k. */
 type Distribution = readonly number[];
 
 function binomial(n: number, k: number): number {
@@ -24,7 +24,7 @@ function convolve(counts: readonly Distribution[]): Distribution {
   return sum;
 }
 
-/** For each of `n` replicas: the chance that it hears at least `needed` votes of the first `senders` replicas. */
+/** Each replica's probability of receiving at least `needed` votes from the first `senders` replicas. */
 function chancesToReceive(n: number, wait: number, senders: number, needed: number): number[] {
   return Array.from({ length: n }, (_, replica) => {
     const own = replica < senders ? 1 : 0;
@@ -36,11 +36,11 @@ function chancesToReceive(n: number, wait: number, senders: number, needed: numb
   });
 }
 
-/** The chances of the ways in which a phase can end. They add up to 1. */
+/** The probabilities of the outcomes of a phase. They add up to 1. */
 interface PhaseOutcome {
   readonly allDecide: number;
   readonly someDecide: number;
-  /** Nobody decides: by the number of replicas that have the more frequent value afterwards. */
+  /** Item k is the probability that no replica decides, and k replicas end up with the more frequent value. */
   readonly noneDecides: Distribution;
 }
 
@@ -80,11 +80,11 @@ export function lastPhaseChances(
   const n = zeros + ones;
   const counts = Array.from({ length: n + 1 }, (_, count) => count);
   const ends = counts.map((count) => phaseOutcome(n, Math.max(count, n - count), thresholds));
-  /** Nobody has decided yet, and so many replicas have one of the values. */
+  /** Item k is the probability that no replica has decided yet, and k replicas hold one of the two values. */
   let undecided: Distribution = counts.map((count) => (count === ones ? 1 : 0));
   const expectation = (chanceOf: (end: PhaseOutcome) => number): number =>
     ends.reduce((sum, end, count) => sum + (undecided[count] ?? 0) * chanceOf(end), 0);
-  /** Some have decided in the phase before, so all others decide in this one (BOI4). */
+  /** The probability that only some replicas decided in the previous phase, so the rest decide in this one (BOI4). */
   let decidesNext = 0;
   const chances: number[] = [];
   for (let phase = 1; phase <= phases; phase++) {

@@ -146,7 +146,7 @@ function onReceive(benOr: BenOr, from: ReplicaId, message: BenOrMessage): void {
   if (message.type === 'STATUS') return onStatus(benOr, from, message);
   const { signer, body } = message.statement;
   if (signer !== from) return;
-  // The instance after the last one must still be a number that a message may have.
+  // Ignore an instance number whose successor would exceed the largest integer allowed in a message.
   if (body.instance >= limits.integerMax) return;
   if (body.kind === 'DECIDED') onDecided(benOr, from, body);
   else onVote(benOr, message.statement as Signed<Vote>);

@@ -12,7 +12,7 @@ import { crashesTolerated } from '#protocols/shared/contract/quorum.ts';
 /** The paper's protocol A tolerates crashes, and its protocol B Byzantine faults. */
 export type FaultModel = 'crash' | 'byzantine';
 
-/** n ≥ 2f + 1 for crashes, n ≥ 5f + 1 for lies. */
+/** The number of faults tolerated: n ≥ 2f + 1 for crashes, n ≥ 5f + 1 for Byzantine faults. */
 export function faultsOf(n: number, model: FaultModel): number {
   return model === 'crash' ? crashesTolerated(n) : Math.floor((n - 1) / 5);
 }

@@ -1,4 +1,4 @@
-/** What all replicas of an epoch share. */
+/** The settings that all replicas of an epoch share. */
 import type { Instances } from '#protocols/shared/contract/instances.ts';
 import type { Switch } from '#protocols/shared/contract/switches.ts';
 import { answersTimer } from '#protocols/shared/kit/answers.ts';

@@ -34,19 +34,19 @@ export interface BenOrState {
   readonly series: Series;
   readonly model: FaultModel;
   readonly thresholds: Thresholds;
-  /** What it waits for. It is `input` exactly while `ownVotes` is empty. */
+  /** The event that the replica waits for. It is `input` exactly while `ownVotes` is empty. */
   step: (typeof steps)[number];
-  /** On the disk: its votes in the open instance, by phase from 1. The last one is the phase that it is in. */
+  /** This replica's votes in the open instance, one item per phase from 1 to the current one. Durable. */
   ownVotes: OwnVotes[];
-  /** On the disk: the phase after which it sends no more votes (BO6); `null` until proposals decide. */
+  /** The last phase in which this replica votes (BO6); `null` until proposals decide a value. Durable. */
   lastPhase: number | null;
   /** Received votes by instance and phase: the open instance and the next, up to `phasesAhead` phases of each. */
   readonly tallies: Map<number, Map<number, Tallies>>;
   /** Whether the replica's current value came from a coin flip. */
   hasFlipped: boolean;
-  /** On the disk. */
+  /** Phase counts of past instances, for the histogram. Durable. */
   statistics: Statistics;
-  /** What each replica got in answer to its `STATUS` in this period (K11). */
+  /** Counts the responses to each peer's `STATUS` in the current rate-limit period (K11). */
   readonly answered: AnswerCounts;
 }
 

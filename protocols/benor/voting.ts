@@ -54,7 +54,7 @@ export function otherVoters(benOr: BenOr): ReplicaId[] {
   return voters.filter((id) => id !== self);
 }
 
-/** A replica that waits for messages asks soon (BO8). One that waits for its user only looks for decisions that it missed. */
+/** Schedules the next STATUS: soon if the replica waits for messages, later if it waits for its user (BO8). */
 export function setStatusTimer(benOr: BenOr): void {
   const { state, effects } = benOr;
   const { timing } = benOr.context;
@@ -63,7 +63,7 @@ export function setStatusTimer(benOr: BenOr): void {
   effects.push({ type: 'setTimer', timer: timers.status, ticksMin: ticks, ticksMax: ticks });
 }
 
-/** The vote is durable before it leaves (BO7). The replica counts it when it comes back (K4). */
+/** Persists a vote, and then sends it to all (BO7). The replica counts it on receiving its own copy (K4). */
 function castVote(
   benOr: BenOr,
   body: Vote,
@@ -75,7 +75,7 @@ function castVote(
   state.step = body.kind;
   if (rules.isDurable(body.kind)) persistWhileOpen(`${body.phase}`, ownVotes, effects);
   send(benOr, state.series.voters, body, justification);
-  // A replica that has decided waits for announcements, which its own votes do not bring closer.
+  // After deciding, the replica waits only for DECIDED messages, so its own votes must not postpone the next STATUS.
   if (state.series.open.decision === null) setStatusTimer(benOr);
 }
 
@@ -238,7 +238,7 @@ export function onDecided(benOr: BenOr, from: ReplicaId, decision: InstanceDecis
   }
   if (haltIfAnnounced(benOr, decision)) return;
   if (state.step !== 'input') return;
-  // It takes no input any more, but those who have not decided may need its votes.
+  // The replica no longer accepts an input, but undecided peers may need its votes, so it reports the decision.
   beginPhase(benOr, value);
   setStatusTimer(benOr);
 }

@@ -246,7 +246,7 @@ function setResendTimer(core: Core): void {
   });
 }
 
-/** Repeats all own statements from instance `first` on, a few times in a period at most. Our addition (CC12, K11). */
+/** Resends this replica's statements from instance `first` on, with a rate limit per peer. Our addition (CC12, K11). */
 function onResendRequest(core: Core, from: ReplicaId, first: number): void {
   const { agreements, resendCounts } = core.state;
   const count = resendCounts.get(from) ?? 0;

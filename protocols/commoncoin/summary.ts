@@ -32,7 +32,7 @@ const roundSchema = v.strictObject({
 });
 
 export const detailSchema = v.strictObject({
-  /** The newest instance in which it has taken part, and its last rounds. */
+  /** The newest instance in which this replica has taken part. `rounds` holds its last rounds. */
   instance: integerSchema,
   rounds: v.pipe(v.array(roundSchema), v.maxLength(roundsShown)),
   roundsEnded: integerSchema,

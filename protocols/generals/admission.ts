@@ -17,7 +17,7 @@ export function giveOrder(context: Context, number: number, order: Order): void 
   const instance = beginInstance(context, number);
   note(context, { note: 'inputTaken', instance: number, value: order });
   instance.heard.push({ path: '', order, chain: [] });
-  // Oral round 1 ends with the order.
+  // With oral messages, the commander's round 1 ends as soon as it gives the order.
   if (!context.state.isSigned && context.state.general.m > 0) instance.round = 2;
   persistAndRelay(context, instance, 0);
   pruneOldest(context);
@@ -44,7 +44,10 @@ export function onOrder(context: Context, sender: number, message: OrderMessage)
   pruneOldest(context);
 }
 
-/** Each general on the path has signed this order, and the path before it (BG5). The host has checked the signatures. */
+/**
+ * Whether each general on the path has signed this order and the path before it (BG5). The host has verified the
+ * signatures.
+ */
 function isSignatureChain({ state }: Context, message: OrderMessage): boolean {
   const { instance, order, path, chain } = message;
   if (!state.isSigned) return chain.length === 0;

@@ -52,7 +52,7 @@ function isLate(context: Context, instance: Instance, path: Path): boolean {
   return instance.heard.some((entry) => entry.path === path);
 }
 
-/** The sender of an order, and the lieutenant from whom it claims to have it. */
+/** The sender of an order, and the general from whom the sender claims to have received it. */
 function sendersOf(context: Context, path: Path): { from: ReplicaId; about: ReplicaId | null } {
   const ids = idsOf(context, generalsOn(path));
   return { from: ids.at(-1) as ReplicaId, about: ids.at(-2) ?? null };

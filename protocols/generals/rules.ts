@@ -15,7 +15,7 @@ export const commander = 0;
 /** The order that a general received on one path. */
 export interface ReceivedOrder {
   readonly path: Path;
-  /** `null`: nothing came in time. */
+  /** The order, or `null` if none arrived in time. */
   readonly order: Order | null;
 }
 
@@ -114,7 +114,7 @@ export interface InstanceStatus {
 }
 
 /**
- * How many open instances the generals on `path` may begin by themselves; they may all be traitors (BG9). A loyal
+ * The quota of open instances that messages on `path` alone may begin: its generals may all be traitors (BG9). A loyal
  * commander has at most two open. A loyal lieutenant relays what its own quota allows, and delays can double that.
  */
 export const quotaOf = (path: Path): number => 4 * path.length;

@@ -4,7 +4,7 @@ import type { Switch } from '#protocols/shared/contract/switches.ts';
 import { delayBoundOf, type Timing } from '#protocols/shared/contract/timing.ts';
 import { instancesKept } from './rules.ts';
 
-/** A path has one digit for each general. With ten generals, a lieutenant of OM(2) keeps 65 paths (BG8). */
+/** The most generals in a cluster: a path has one digit for each. With ten, a lieutenant of OM(2) keeps 65 paths (BG8). */
 export const generalsMax = 10;
 
 /** One timer name for each kept instance, and one spare: a general begins an instance before it deletes the oldest. */

@@ -23,7 +23,7 @@ export interface Instance {
   timer: string | null;
   /** The received orders: one for each path if oral, one for each value if signed. The commander's own has no path. */
   readonly heard: (ReceivedOrder & Pick<OrderMessage, 'chain'>)[];
-  /** `null` until round m + 1 has ended. It never changes afterwards. */
+  /** The decided order; `null` until round m + 1 has ended. It never changes afterwards. */
   decision: Order | null;
 }
 

@@ -32,7 +32,7 @@ export function broadcast(badger: Badger, proposal: Proposal, payload: Payload):
   sendEcho(badger, proposal, badger.state.setting.voters);
 }
 
-/** Counts the first ECHO and the first READY of each signer, whoever has brought them (Figure 2; HBR2, K9). */
+/** Counts the first ECHO and the first READY of each signer, even if another replica relayed them (Figure 2; HBR2, K9). */
 export function onBroadcast(badger: Badger, proposal: Proposal, message: BroadcastMessage): void {
   if (message.type === 'VAL') return onVal(badger, proposal, message);
   const { signer, body } = message.statement;
@@ -76,7 +76,7 @@ function onVal(
   deliver(badger, proposal, batch);
 }
 
-/** An ECHO promises the batch to all who ask for it (HBR3), also after a restart. */
+/** Persists the batch: a replica that echoes a batch must serve it on request, even after a restart (HBR3). */
 function persistEchoed({ effects }: Badger, proposal: Proposal, batch: SignedPayload): void {
   proposal.echoed = batch;
   effects.push({ type: 'persist', writes: [echoedWrite(proposal, batch)] });

@@ -10,12 +10,15 @@ import { sendDecision } from '#protocols/shared/slots/serving.ts';
 import type { ExecutedReport } from './messages.ts';
 import type { Badger, BadgerState, ReportedPart } from './state.ts';
 
-/** A lagging replica asks once in each period of the rate limit. It is served for two, as the first may be nearly over. */
+/**
+ * How many rate-limit periods a subscription lasts. A lagging replica asks once per period, and the first may be nearly
+ * over.
+ */
 const subscriptionPeriods = 2;
 
 /**
- * A replica that was behind has been sent all executed slots. It has dropped the messages of the slots that run now. So it
- * also gets each new slot for a while, until it is near enough to keep their messages (HBR10).
+ * Subscribes a lagging replica to newly executed slots, after it was sent all earlier ones. It has dropped the messages
+ * of the running slots, so it needs their results until it is close enough to take part (HBR10).
  */
 export function addSubscriber({ subscribers }: BadgerState, id: ReplicaId): void {
   subscribers.set(id, subscriptionPeriods);

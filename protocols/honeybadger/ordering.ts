@@ -70,7 +70,10 @@ export function onRandomSeed(badger: Badger, seed: number): void {
   encryptBatch(badger, slot, rules.drawBatch([...state.requests.inTurn()], seed, state.setting));
 }
 
-/** Has the host encrypt its own batch (Figure 1, step 1; HBR1). An empty batch hides nothing, and leaves at once. */
+/**
+ * Asks the host to encrypt this replica's batch (Figure 1, step 1; HBR1). An empty batch is proposed at once,
+ * unencrypted.
+ */
 function encryptBatch(badger: Badger, slot: Slot, batch: Batch): void {
   const { state, effects } = badger;
   const ownId = { n: slot.n, proposer: ownIndex(state) };
@@ -81,8 +84,8 @@ function encryptBatch(badger: Badger, slot: Slot, batch: Batch): void {
 }
 
 /**
- * Gives its own batch to its broadcast (Figure 1, step 2). The slot may have ended while the host encrypted. The
- * requests then wait for the next one.
+ * Broadcasts this replica's batch (Figure 1, step 2). If the slot ended during encryption, the requests wait for the
+ * next one.
  */
 export function propose(badger: Badger, ownId: ProposalId, payload: Payload): void {
   const proposal = proposalAt(badger.state, ownId);

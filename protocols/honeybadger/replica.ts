@@ -235,7 +235,10 @@ function onReceive(badger: Badger, from: ReplicaId, message: BadgerMessage): voi
   }
 }
 
-/** Notes that `signer` knows of a slot. Returns the proposal `id` if this replica keeps that slot (HBR10). */
+/**
+ * Records that `signer` has reached the slot. Returns the proposal `id` if this replica accepts messages for that slot
+ * (HBR10).
+ */
 function admitStatement(badger: Badger, signer: ReplicaId, id: ProposalId): Proposal | undefined {
   const { state, rules } = badger;
   const { n, proposer } = id;
@@ -291,8 +294,8 @@ function onAnswer(badger: Badger, answer: JobResult): void {
 }
 
 /**
- * Recovers from the disk after a crash. Its own statements count again once they come back, and the others repeat
- * theirs. Our addition: the paper's replicas never restart (HBR12, HBR13).
+ * Recovers from the disk after a crash. The replica resends its own statements to itself, so that they count again, and
+ * asks the peers to resend theirs. Our addition: the paper's replicas never restart (HBR12, HBR13).
  */
 function onStart(badger: Badger, durable: DurableState): void {
   const { state, party } = badger;

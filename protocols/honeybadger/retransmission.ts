@@ -31,7 +31,10 @@ export const resendTimer = 'repeat';
 
 /** How often the timer doubles at most while there is no progress. */
 const doublingsMax = 3;
-/** In one period of the rate limit, an honest replica asks twice at most: when it falls behind, and on its timeout. */
+/**
+ * The most resends of one message to a peer per rate-limit period. An honest peer asks when it falls behind, and on its
+ * timeout.
+ */
 const resendsMax = 2;
 
 /** Called after every step: starts the timer if this replica or another one may lack a message. */
@@ -170,7 +173,10 @@ function undeliveredUpTo(last: number, state: BadgerState): ProposalId[] {
   });
 }
 
-/** An agreement that has decided may still have to relay a value for slower replicas, until it halts (CC2, CC9). */
+/**
+ * The agreements that have not halted. Even after deciding, one may have to relay a value for slower replicas (CC2,
+ * CC9).
+ */
 function runningUpTo(last: number, state: BadgerState): ProposalId[] {
   return proposalIdsUpTo(last, state).filter((id) => !proposalAt(state, id)?.agreement.isHalted);
 }

@@ -23,7 +23,7 @@ export type Rules = typeof import('./rules.ts');
 
 // A replica's own batch.
 
-/** A ciphertext takes two digits for each byte, and must fit one message. The largest request is smaller than this. */
+/** The size limit of a batch: its hex ciphertext is twice as long, and must fit one message. Any single request fits. */
 const batchBytesMax = limits.messageBytesMax / 4;
 
 /** Whether all waiting requests fit one batch, so that there is nothing to draw (HBR1). */
@@ -33,10 +33,9 @@ export function fitsOneBatch(waiting: Batch, { requestsPerSlot, voters }: Settin
 }
 
 /**
- * Samples ⌈B/n⌉ of the first B requests (HBR1). Replicas that know the same requests draw different ones, so the network
- * cannot tell whose batch has a request. For fairness, the members are served round robin, and chance only decides which
- * request of a member is drawn (K11).
- *
+ * Samples ⌈B/n⌉ of the first B requests (HBR1). Replicas that know the same requests draw different ones, so the
+ * network cannot tell whose batch has a request. For fairness, the members are served round robin; only the choice
+ * among one member's requests is random (K11).
  * @param waiting the pending requests, round robin over the members
  * @param seed a secret random number from the host
  */
@@ -61,7 +60,7 @@ export function wantsSlot({ echoed, hasRequests }: Proposal): boolean {
   return hasRequests || (echoed !== null && echoed.payload.length > 0);
 }
 
-/** A replica begins the next slot only for its own requests, or for a replica that wants it and has no pause (HBR10). */
+/** Whether to begin the next slot: this replica has requests, or a peer that is not rate-limited wants the slot (HBR10). */
 export function hasWork(state: BadgerState): boolean {
   if (state.requests.size > 0) return true;
   const proposals = state.slots.get(state.executed + 1)?.proposals ?? [];

@@ -36,12 +36,12 @@ export interface Proposal extends ProposalId {
   echoed: SignedPayload | null;
   /** Whether the proposer has said in a STATUS that requests wait for this slot (HBR10). */
   hasRequests: boolean;
-  /** Durable. The digest of its READY. */
+  /** Durable. The digest for which this replica has sent READY. */
   readyDigest: string | null;
   /** The digest in each signer's first ECHO. This replica's own counts once it is durable (K4). */
   readonly echoes: Map<ReplicaId, string>;
   readonly readies: Map<ReplicaId, string>;
-  /** The replicas that it has asked for their batch (HBR3), and why. */
+  /** The peers that this replica has asked for their copy of the batch (HBR3), and why. */
   readonly askedPeers: Map<ReplicaId, 'to compare' | 'to deliver'>;
   /** The output of the broadcast. It never changes. */
   delivered: SignedPayload | null;
@@ -62,7 +62,7 @@ export interface Slot {
   readonly proposals: readonly Proposal[];
   /** The proposals whose broadcast has delivered, in the order of their delivery here. */
   readonly delivered: Proposal[];
-  /** Its own batch; `drawing` while the host draws a random number for it. */
+  /** This replica's batch; `drawing` while it waits for the host's random number to sample the requests. */
   ownBatch: Batch | 'drawing' | null;
   /** The common subset S, in the order of the roster; `null` until all agreements have an output (HBR6). */
   subset: readonly Proposal[] | null;
@@ -106,7 +106,7 @@ export interface BadgerState extends SlotState<Decision> {
   readonly emptySlots: Map<ReplicaId, number>;
   /** The rate-limited peers, with the periods that remain. This replica begins no slot at their request. */
   readonly pauses: Map<ReplicaId, number>;
-  /** For the requests of its last batch that still wait: how often in a row they were left out (HBR16). */
+  /** How often in a row each pending request of this replica's last batch was left out of a slot (HBR16). */
   omissionCounts: ReadonlyMap<string, number>;
 }
 

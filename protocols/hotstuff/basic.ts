@@ -42,7 +42,7 @@ export function needsEmptyBlock(
   return commandHeight > committed.height;
 }
 
-/** A proposal carries the last decision, so its receivers have executed that much. */
+/** The committed height that a proposal proves. It carries the last decision, so its receivers execute up to there. */
 export function provenCommittedHeight(_head: Node, { committed }: HotStuffState): number {
   return committed.height;
 }

@@ -189,8 +189,8 @@ export function onStateData(
 }
 
 /**
- * Installs everything in one step, on the disk too. After an earlier crash the old state is intact, and fetching starts
- * again.
+ * Installs a fetched state atomically, in memory and on disk. A crash before that leaves the old state, and the fetch
+ * restarts.
  */
 function installState(
   hotStuff: HotStuff,
@@ -351,7 +351,7 @@ export function onFetch(
   const count = firstThatFit(history.slice(0, limits.blocksPerMessageMax), size).length;
   const blocks: Block[] = [];
   let lastQC: Certificate | null = null;
-  // There is room for one block at least, since none has a larger batch than `batchSchema` lets through.
+  // At least one block always fits, because `batchSchema` limits the size of a batch.
   let bytes = limits.votersMax * statementBytesMax;
   for (const { digest, block } of branch) {
     bytes += bytesOfBlock(block);

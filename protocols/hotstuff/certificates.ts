@@ -223,8 +223,8 @@ export function voteOf([first]: Votes): Vote | null {
 type Roster = Pick<Setting, 'voterIndex'>;
 
 /**
- * Covers everything in the block except the signatures of its requests and of its certificate (C1). It covers who signed
- * the certificate, by their roster indices, since leaders by reputation depend on that.
+ * Hashes a block, without the signatures of its requests and of its certificate (C1). The digest covers the roster
+ * indices of the certificate's signers, because leader election by reputation depends on them.
  */
 export function digestOf(block: Block, roster: Roster): string {
   const { checkpoint } = block;
@@ -233,7 +233,7 @@ export function digestOf(block: Block, roster: Roster): string {
   return lastDigester.digestOf(block, roster);
 }
 
-/** Hundreds of blocks name the same checkpoint. So it is part of the digest's prefix, which is hashed only once. */
+/** Caches the hashed prefix of the digest. The prefix holds the checkpoint, which hundreds of blocks share. */
 let lastDigester = digesterFor(null);
 
 function digesterFor(checkpoint: Checkpoint | null) {
@@ -274,7 +274,7 @@ export interface Node {
   readonly digest: string;
   readonly view: number;
   readonly height: number;
-  /** `null` for the genesis, and for a node that was restored from a snapshot. */
+  /** The block's content; `null` for the genesis, and for a node that was restored from a snapshot. */
   readonly block: Block | null;
   /** `null` for the root, the lowest block that is kept. */
   parent: Node | null;

@@ -21,15 +21,15 @@ export function mayVote(
   return safeNode(node, lock);
 }
 
-/** b'' is certified and has a certificate for b' (C5). This locks b': "b_lock ← b'". */
+/** The block to lock: when b'' is certified, the replica locks its parent b' ("b_lock ← b'"; C5). */
 export function lockedBy(certified: Node): LockedBlock {
   const block = certified.block?.justify.block ?? certified.digest;
   return { view: certified.justifyView, block };
 }
 
 /**
- * b'' is certified, b ← b' ← b'' are linked as parents, and their views are consecutive (C6). Parents alone prove
- * nothing, since the chain leaves out views that failed.
+ * The block to commit: b, if b'' is certified and the chain b ← b' ← b'' has consecutive views (C6). Parent links alone
+ * are not enough, because the chain skips failed views.
  */
 export function committedBy(certified: Node): Node | null {
   const middle = certified.parent;

@@ -167,8 +167,8 @@ function highViewKnownTo({ phase, view, justifyView }: Vote): number {
 }
 
 /**
- * A leader shows timeouts only with a certificate as high as any that they name, and signs the views of both (C8).
- * Everyone refuses a proposal whose signed views do not match what comes with the block (`reasonToRefuseProposal`).
+ * An honest leader extends a certificate at least as high as any that the attached timeouts name, and signs both views
+ * (C8). Replicas refuse a proposal whose signed views do not match its attachments (`reasonToRefuseProposal`).
  */
 const unjustifiedProposal: Offence = {
   id: 'E12',
@@ -182,7 +182,7 @@ const unjustifiedProposal: Offence = {
   },
 };
 
-/** Where leaders take turns, the leader depends on the view alone (H1). */
+/** With round-robin leaders, the view alone determines the leader, so a proposal by anyone else is evidence (H1). */
 const proposalByNonLeader: Offence = {
   id: 'E13',
   title: 'a proposal in a view of another leader',
@@ -198,9 +198,9 @@ const proposalByNonLeader: Offence = {
 };
 
 /**
- * An honest host makes the share from the secret whose key is in the genesis, with a proof of possession and the seat's
- * own signature (E17). The vote's signature covers the share, so nobody else can have added a false one. Where
- * certificates are lists, a share means nothing and convicts nobody.
+ * An honest host always makes valid shares: its public key is in the genesis, with a proof of possession and the seat's
+ * signature (E17). The vote's signature covers the share, so nobody else can have added an invalid one. If certificates
+ * are lists, shares are unused and convict nobody.
  */
 const falseShare: Offence = {
   id: 'E17',

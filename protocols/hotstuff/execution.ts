@@ -55,7 +55,7 @@ export function keepDigest({ checkpoints }: HotStuffState, { height, digest }: C
   checkpoints.set(height, digest);
 }
 
-/** The checkpoint that a block on `parent` names. All replicas that may vote for the block have executed that much. */
+/** The checkpoint that a block on `parent` names. Every replica that may vote for the block has executed up to it. */
 export function checkpointFor(parent: Node, { state, rules }: HotStuff): Checkpoint | null {
   const interval = state.setting.checkpointEvery;
   const height = Math.floor(rules.provenCommittedHeight(parent, state) / interval) * interval;

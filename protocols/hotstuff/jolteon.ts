@@ -11,15 +11,15 @@ export * from './rules.ts';
 export { mayPropose, needsEmptyBlock, phases } from './chained.ts';
 
 /**
- * The block's certificate is of the view before, or timeouts ended that view and its certificate is as high as any that
- * they name (C10). C8 has already checked that the timeouts are of the previous view.
+ * A replica votes if the block's QC is from the previous view, or is at least as high as every QC that the TC names
+ * (C10). The check of the proposal has already ensured that the TC is from the previous view (C8).
  */
 export function mayVote(node: Node, tc: TimeoutCertificate | null, _state: HotStuffState): boolean {
   if (node.view === node.justifyView + 1) return true;
   return tc !== null && tc.every(({ body }) => node.justifyView >= body.highView);
 }
 
-/** One certificate locks its block. Voting does not check this lock, but the highest certificate in the TC (C10). */
+/** One certificate locks its block. The voting rule ignores this lock, and checks the TC's highest QC instead (C10). */
 export function lockedBy(certified: Node): LockedBlock {
   return { view: certified.view, block: certified.digest };
 }
@@ -30,7 +30,7 @@ export function committedBy(certified: Node): Node | null {
   return first && certified.view === first.view + 1 ? first : null;
 }
 
-/** The height that the certificate of `head`, or a lower one, commits. A block on `head` proves that much. */
+/** The height committed by a certificate for `head` or an ancestor. Every block on `head` proves it. */
 export function provenCommittedHeight(head: Node): number {
   return Math.max(head.committedHeight, committedBy(head)?.height ?? 0);
 }

@@ -108,7 +108,7 @@ export type HotStuffMessage =
     }
   /** Basic HotStuff: the leader shows the certificate of the phase before, and asks for the votes of the next. */
   | { readonly type: 'PRE-COMMIT' | 'COMMIT' | 'DECIDE'; readonly certificate: Certificate }
-  /** Basic HotStuff: to the leader of the view that the sender has entered. */
+  /** Basic HotStuff: a replica sends its highest certificates to the leader of the view that it has entered. */
   | { readonly type: 'NEW-VIEW'; readonly view: number; readonly sync: SyncInfo }
   | { readonly type: 'VOTE'; readonly statement: Signed<Vote> }
   | {
@@ -128,8 +128,8 @@ export type HotStuffMessage =
   | { readonly type: 'HEARD'; readonly statement: Signed<Proposal> }
   | { readonly type: 'REQUEST'; readonly requests: Batch }
   /**
-   * Asks for `block` and its ancestors above height `above`, as far as they fit into `size`. With `takesState`, a state
-   * is welcome instead if it is cheaper (K24).
+   * Asks for `block` and its ancestors above height `above`, up to `size`. With `takesState`, the peer may offer a
+   * snapshot instead if that is cheaper (K24).
    */
   | {
       readonly type: 'FETCH';
@@ -143,7 +143,7 @@ export type HotStuffMessage =
   | {
       readonly type: 'BLOCKS';
       readonly blocks: readonly Block[];
-      /** `null` if the last is the one that was asked for: the receiver already has its certificate. */
+      /** The certificate of the last block; `null` if that is the requested block, whose certificate the receiver has. */
       readonly lastQC: Certificate | null;
     }
   /** Offers a state instead of pruned blocks: the checkpoint in `block`, which `certificate` vouches for (C15). */
@@ -314,7 +314,10 @@ export const messageSchema: v.GenericSchema<unknown, HotStuffMessage> = v.varian
   ...transferSchemas,
 ]);
 
-/** The part of a proposal that its leader signs. Its two views prove it if the block ignores the TC's highest QC (E12). */
+/**
+ * The part of a proposal that its leader signs. If the block ignores the TC's highest QC, `justifyView < highView` is
+ * evidence (E12).
+ */
 export function proposalFor(
   { view, justify }: Block,
   block: string,

@@ -427,8 +427,8 @@ function knownCertificate(
 // The effects of a certificate: a new view, a lock, a commit (C4 to C6, C16, C20).
 
 /**
- * Takes a checked certificate: it may become the highest one, end a view, lock and commit (Algorithm 5, updateQCHigh;
- * C4, C24). It moves the view even if its block is not here (C16).
+ * Processes a verified certificate: it may become the highest one, end a view, lock and commit (Algorithm 5,
+ * updateQCHigh; C4, C24). It advances the view even if its block is missing (C16).
  */
 export function learnCertificate(hotStuff: HotStuff, qc: Certificate): void {
   const { state, rules } = hotStuff;

@@ -102,10 +102,7 @@ function hasUnprovenCommit({ state, rules }: HotStuff): boolean {
   return rules.needsEmptyBlock({ commandHeight, committedHeight }, state);
 }
 
-/**
- * Starts the timer after which replicas that may be behind are asked where they are. It runs only while no other
- * messages would inform them. Called after every step.
- */
+/** Starts the timer for polling lagging replicas. It runs only while the chain is idle. Called after every step. */
 export function updateLaggardTimer({ state, effects, context }: HotStuff): void {
   if (state.stopped !== null) return;
   if (state.timedView !== null || state.awaitsLaggards) return;
@@ -241,8 +238,8 @@ export function recordPeerView({ state }: HotStuff, id: ReplicaId, view: number)
 }
 
 /**
- * Asks the replicas that may be behind where they are. Idle clusters are silent, so a replica that was away would
- * otherwise learn what it missed only with the next command. Our addition (C23).
+ * Polls the replicas that may be lagging. An idle cluster sends nothing, so a replica that was offline would otherwise
+ * catch up only with the next command. Our addition (C23).
  */
 export function onLaggardsTimeout(hotStuff: HotStuff): void {
   const { state } = hotStuff;

@@ -70,12 +70,12 @@ export type Rules = SharedRules & VariantRules;
 
 // ── Certificates ────────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** The view after a certificate must still be a valid integer. Only more than f Byzantine replicas get this far (K7). */
+/** The highest view of a valid certificate, so that view + 1 cannot overflow. Reaching it takes more than f liars (K7). */
 const viewMax = limits.integerMax - 1;
 
 /**
- * At least n − f distinct members voted for this block in this view (H2, CI6). The signatures are the host's to check;
- * the certificate of genesis is a constant, and valid for genesis only.
+ * Whether at least n − f distinct members voted for this block in this view (H2, CI6). The host verifies the
+ * signatures. The genesis certificate has no votes, and is valid only for the genesis block.
  */
 export function isCertificate(qc: Certificate, setting: Setting): boolean {
   const { phase, view, block, votes } = qc;
@@ -228,8 +228,8 @@ export function isVotingOpen(view: number, { view: current, lastVoted }: HotStuf
 }
 
 /**
- * safeNode (Algorithm 1), C3: the block extends the locked one (safety), or its certificate is of a later view
- * (liveness). By views, not heights, since a chain may leave some views out.
+ * safeNode (Algorithm 1; C3): the block extends the locked one (safety), or its certificate is newer than the lock
+ * (liveness). It compares views, not heights, because a chain may skip views.
  */
 export function safeNode(node: Node, lock: LockedBlock): boolean {
   return node.justifyView > lock.view || extendsLock(node, lock);
@@ -266,8 +266,8 @@ function countTimeouts(view: number, timeouts: ReadonlyMap<ReplicaId, Signed<Tim
 }
 
 /**
- * How much longer than usual a view lasts (C25). f leaders may be down, and each costs its own views and the one whose
- * votes it should have counted. Only further views without a commit show that the timer is too short.
+ * The backoff factor of the view timeout (C25). Each of f crashed leaders fails its own views, and the view whose votes
+ * it should count. The timeout doubles only after more failed views than crashes can explain.
  */
 export function backoffFactor({ failedViews, setting }: HotStuffState): number {
   const { rotation, voters } = setting;
@@ -318,9 +318,9 @@ export function leaderOf(view: number, certified: Node | null, setting: LeaderSe
 }
 
 /**
- * Carousel (Cohen et al., FC 2022): the signers of the certificate of the last block that `certified` proves committed,
- * without the last f proposers. After two rounds of leaders without a commit, all voters: otherwise signers that have
- * gone since would be chosen again and again.
+ * The candidates for leader in Carousel (Cohen et al., FC 2022): the replicas that certified the last block that
+ * `certified` proves committed, except the last f proposers. After 2n views without a commit, all voters are
+ * candidates; otherwise crashed signers would be chosen again and again.
  */
 function reputableLeaders(certified: Node, setting: LeaderSetting): readonly ReplicaId[] {
   const { voters } = setting;

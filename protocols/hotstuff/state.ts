@@ -54,7 +54,10 @@ export interface BlockFetch {
   failures: number;
   /** The height of the last new block received since the current request; `null` if there is none. */
   reachedHeight: number | null;
-  /** Whether a snapshot is welcome instead of blocks. Only the first is, or a replica might never catch up under load. */
+  /**
+   * Whether this fetch still accepts a snapshot instead of blocks. It takes only one, or it might never finish under
+   * load.
+   */
   takesState: boolean;
   /** The progress of the state transfer when the current peer was first asked. */
   chunksAtTurnStart: number;
@@ -70,7 +73,7 @@ export interface HotStuffState {
   /** Why this replica stopped signing after it saw the fault model violated; `null` while it runs. */
   stopped: string | null;
 
-  /** One above the highest view that is proven to have ended; never decreases. */
+  /** The current view: one above the highest view that is proven to have ended. It never decreases. */
   view: number;
   /** Durable with the vote (C3). The highest certificate known (C4). */
   highQC: Certificate;
@@ -91,7 +94,7 @@ export interface HotStuffState {
   /** Durable. View of its last proposal; 0 before the first. */
   proposedView: number;
 
-  /** By digest: all blocks whose ancestors are here too, down to the lowest one that is kept. */
+  /** The block tree, by digest. It holds a block only together with all its ancestors down to `root`. */
   readonly nodes: Map<string, Node>;
   /** The last {@link blocksMax} blocks, in the order of their arrival, for screens. */
   readonly newestBlocks: Node[];
@@ -147,7 +150,7 @@ export interface HotStuffState {
   timedView: number | null;
   /** Views that ended in timeouts since the last commit (C25). */
   failedViews: number;
-  /** `null` unless a certified block is missing (C13). */
+  /** The block fetch in progress; `null` unless a certified block is missing (C13). */
   fetching: BlockFetch | null;
   /** The replica that is asked for missing blocks, or was asked last (K23). */
   fetchPeer: ReplicaId;

@@ -92,15 +92,15 @@ export const detailSchema = v.strictObject({
   blocks: v.pipe(v.array(blockSchema), v.maxLength(blocksMax)),
   highQC: votesSummarySchema,
   lock: blockRefSchema,
-  /** The last block that it committed. */
+  /** The last block that the replica has committed. */
   committed: blockRefSchema,
-  /** Its last vote; `null` before the first. */
+  /** The replica's last vote; `null` if it has not voted yet. */
   vote: v.nullable(v.strictObject({ phase, ...blockRefFields })),
-  /** The votes of the highest view that are no certificate yet, if it collects any. */
+  /** The newest votes that the replica has collected and that form no certificate yet; `null` if there are none. */
   collected: v.nullable(votesSummarySchema),
   /** The timeouts of the highest view for which the replica holds any. That view may be over. */
   timeouts: v.nullable(timeoutsSchema),
-  /** The last certificates of timeouts that moved it to another view, oldest first. */
+  /** The last timeout certificates that moved the replica to a new view, oldest first. */
   tcs: v.pipe(v.array(timeoutsSchema), v.maxLength(tcsMax)),
   /** Whether the chain is idle: nothing waits to be committed, and no view timer runs. */
   resting: v.boolean(),
@@ -114,7 +114,10 @@ export function treeOf({ detail }: ReplicaSummary): TreeSummary | null {
   return (detail as TreeSummary | undefined) ?? null;
 }
 
-/** The log is the branch of the highest certificate up to its last block with commands; heights are its indices. */
+/**
+ * Summarizes a replica for screens. Its log is the branch of `highQC` up to the last block with commands, indexed by
+ * height.
+ */
 export function summarize(state: Readonly<HotStuffState>): ReplicaSummary {
   const { setting, stopped, committed, timeouts, self } = state;
   const { view, leader } = leadershipOf(state);
@@ -344,8 +347,8 @@ function timeoutsOf(timeouts: readonly Signed<Timeout>[], state: State): Timeout
   };
 }
 
-// What fault-free HotStuff sends, as theory has it: messages between distinct replicas, by kind. Clients' requests and
-// their way to all replicas are counted apart, and nothing is sent twice. Measured figures must equal these exactly.
+// The theoretical message counts of fault-free HotStuff, by kind, between distinct replicas. They exclude client
+// requests, their forwarding, and retransmissions. Measured counts must equal them exactly.
 
 /** The occasions for which messages are counted. */
 type CountedEvent =

@@ -6,7 +6,7 @@ import type { Version } from './messages.ts';
 import type { StoreStep } from './state.ts';
 import { setVersion } from './versions.ts';
 
-/** The name of a record must be ASCII. */
+/** The disk key for a store key. It is a hash, because disk keys must be ASCII. */
 export const recordKeyOf = (key: string): string => `version/${sha256Hex(key)}`;
 
 export const versionWrite = (version: Version): Write => ({

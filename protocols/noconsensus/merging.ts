@@ -35,7 +35,7 @@ export function merge(step: StoreStep, version: Version): boolean {
     return true;
   }
   const growth = bytesOf(version) - bytesOf(stored);
-  // The keys that an epoch begins with may already count more than the limit.
+  // Clamp at 0: the epoch's initial keys may already exceed the limit.
   const freeBytes = Math.max(0, mergedBytesMax(state.voters.length) - state.versions.bytes);
   if (growth > freeBytes) return false;
 

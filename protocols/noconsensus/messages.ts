@@ -18,10 +18,10 @@ const stamp = { time: integerSchema, ...request };
 
 export const versionSchema = v.strictObject({
   key: keyField.schema,
-  /** `null`: a tombstone. */
+  /** The value, or `null` for a tombstone (a deleted key). */
   value: v.nullable(valueField.schema),
   ...stamp,
-  /** The timestamps of the last versions that it replaced where it was written, the newest first. Only screens use them. */
+  /** The timestamps of this version's latest predecessors at its coordinator, newest first. Only screens use them. */
   ancestors: v.pipe(v.array(v.strictObject(stamp)), v.maxLength(ancestorsMax)),
 });
 export type Version = Frozen<v.InferOutput<typeof versionSchema>>;
@@ -40,7 +40,7 @@ export const messageSchema = v.variant('type', [
     type: v.literal('Digests'),
     digests: v.pipe(v.array(integerSchema), v.length(bucketCount)),
   }),
-  /** All versions of the sender in `bucket` whose keys are above `after`, up to `upTo`; `null`: up to its end. */
+  /** The sender's versions in `bucket` with `after < key <= upTo`. If `upTo` is `null`, there is no upper bound. */
   v.strictObject({
     type: v.literal('Repair'),
     bucket: v.pipe(integerSchema, v.maxValue(bucketCount - 1)),

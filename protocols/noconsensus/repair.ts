@@ -10,7 +10,7 @@ import { versionsIn } from './versions.ts';
 /** Bytes of a version as JSON without its texts, with a share of the keys that a `Repair` names. */
 const frameBytesMax = 1_536;
 
-/** The first of `versions` that fit into one message. */
+/** The longest prefix of `versions` that fits into one message. */
 function firstBatch(versions: readonly Version[]): readonly Version[] {
   const bytesOf = ({ key, value }: Version) => frameBytesMax + bytesOfText([key, key, value ?? '']);
   return cutIntoBatches(versions, bytesOf, limits.entriesPerAppendMax)[0] ?? [];
@@ -67,7 +67,7 @@ export function onRepair(step: StoreStep, from: ReplicaId, repair: MessageOf<'Re
   onRepairReply(step, from, repair);
 }
 
-/** Takes the higher versions. The limit for clients does not apply to them (Dynamo §4.7; NC7, NC8). */
+/** Merges the received versions. The size limit on client writes does not apply (Dynamo §4.7; NC7, NC8). */
 export function onRepairReply(
   step: StoreStep,
   from: ReplicaId,

@@ -1,4 +1,4 @@
-/** The rules that make the stores equal in the end. None of them puts commands into one order. */
+/** The rules that make the replicas eventually consistent. None of them puts commands into a total order. */
 import { ownerOf } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
@@ -41,16 +41,16 @@ const stampBytes = 128;
 export const bytesOf = (version: Version | undefined): number =>
   version ? stampBytes + textBytesOf(version.key) + textBytesOf(version.value ?? '') : 0;
 
-/** The bytes in a replica's store: all, and those with the timestamps of one member. */
+/** The bytes used in a replica's store: in total, and by one writer. */
 interface UsedBytes {
   readonly all: number;
   readonly ofWriter: number;
 }
 
 /**
- * Whether a replica accepts `version` from a client (NC8). All that a seat has accepted is in its own store, so its
- * quota of the merged stores stays within the limit of one. Without a log there are no grants, so each writer has the
- * quota of a member (T10). A delete always frees room.
+ * Whether a replica has room for a client's `version` (NC8). A replica stores all that it accepts, so it adds at most
+ * one store's limit to the merged data. Without a log there are no grants, so each writer has a member's quota (T10).
+ * Deleting a stored key is always allowed.
  */
 export function hasRoomForClient(used: UsedBytes, version: Version, stored?: Version): boolean {
   if (version.value === null && stored) return true;

@@ -39,14 +39,17 @@ export interface StoreState {
   readonly others: readonly ReplicaId[];
   /** The write quorum W and the read quorum R, which are equal. */
   readonly quorum: number;
-  /** The only part that is on the disk. */
+  /** The current version of each key. This is the only durable part of the state. */
   readonly versions: Versions;
-  /** By {@link requestIdOf}, the oldest first. */
+  /** The client requests that wait for a quorum, keyed by {@link requestIdOf}, oldest first. */
   readonly operations: Map<string, Operation>;
   /** Heartbeats since the start. The count selects the next peer for repair. */
   heartbeats: number;
   readonly cursors: Map<ReplicaId, RepairCursor>;
-  /** The replicas whose `Repair` to its last digests has not come, and those that got one since the last heartbeat. */
+  /**
+   * `awaitedRepairs`: peers that got our digests and have sent no `Repair` since.
+   * `sentRepairs`: peers that got a `Repair` from us since the last heartbeat.
+   */
   readonly awaitedRepairs: Set<ReplicaId>;
   readonly sentRepairs: Set<ReplicaId>;
   /** How many versions were stored since the start. */

@@ -27,7 +27,7 @@ const versionSummarySchema = v.strictObject({
     commandSchema,
     v.check((command) => shortCommand(command).length <= 2 * entryCharactersMax),
   ),
-  /** `null` for a value that the epoch began with. */
+  /** The member that wrote the version; `null` for an initial value of the epoch. */
   writer: v.nullable(writerSchema),
   time: integerSchema,
   seq: integerSchema,

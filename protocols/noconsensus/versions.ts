@@ -18,7 +18,7 @@ export interface Versions {
   readonly digests: number[];
   /** The total size of all versions, by `bytesOf`. */
   bytes: number;
-  /** The same for each member whose timestamp is on a version. */
+  /** The total size of the stored versions that each member wrote. */
   readonly bytesByWriter: Map<MemberId, number>;
   /** The versions with the highest timestamps, the highest first. */
   newest: readonly Version[];

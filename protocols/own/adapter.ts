@@ -21,7 +21,7 @@ export interface FileOptions {
   onStep?(call: FileCall, step: FileStep): void;
 }
 
-/** Unlike other replicas, its `step` can throw: a `FileError`, when the file fails. It then does nothing more. */
+/** A replica that runs a student's file. If the file fails, `step` throws a `FileError`, and the replica halts. */
 export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
   readonly state: OwnState;
   readonly #context: ReplicaContext;
@@ -61,7 +61,7 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
         if (event.answer.type === 'flipped') this.#start(event.answer.value);
         break;
       case 'wake':
-        // The host forgets all timers at a wake, and no file expects that.
+        // The host drops all timers after a sleep. A student's file does not expect that, so set them again.
         return [...this.#timers.values()];
       case 'timeout':
         if (this.#timers.delete(event.timer)) this.#call({ type: 'timer', name: event.timer });
@@ -125,7 +125,7 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
     const outcome = this.#context.service.outcomeOf(request);
     if (outcome) return this.#answer(request, outcome);
     if (role === 'leader') return this.#propose(request);
-    // A file that has stepped down may still name itself.
+    // A file that has stepped down may still report itself as the leader. Do not redirect the client to it.
     const redirect = leader === self ? null : leader;
     this.#effects.push({
       type: 'reply',
@@ -161,7 +161,7 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
     });
   }
 
-  /** The writes come first, so that no message of the call leaves before them (K2). */
+  /** Calls the file and emits its effects. Disk writes come first, so they are durable before any send (K2). */
   #call(call: FileCall): void {
     if (!this.#file) return;
     const step = this.#file.call(call);

@@ -19,15 +19,15 @@ type MessageOf<T> = Extract<OwnMessage, { type: T }>;
 /** The key of a disk record that a student's file can neither read nor write. */
 const recordKey = '#audit';
 
-/** What the audit keeps on the disk, because a file that forgets its vote shows that only after a crash. */
+/** The audit's durable state. It must survive a crash to catch a file that forgets its vote. */
 const recordSchema = v.strictObject({
   /** The latest term in which the replica has campaigned, voted, led or accepted entries. */
   term: integerSchema,
-  /** The roster index of the candidate that it voted for in that term. A candidate has voted for itself. */
+  /** The roster index of the candidate that this replica voted for in `term`. A candidate votes for itself. */
   vote: v.nullable(integerSchema),
-  /** The roster indices of the others that have voted for it in that term. */
+  /** The roster indices of the peers that voted for this replica in `term`. */
   supporters: v.array(integerSchema),
-  /** The messages so far allow it to commit up to this index. */
+  /** The highest index that this replica may commit, given the messages received so far. */
   committable: integerSchema,
 });
 type AuditRecord = v.InferOutput<typeof recordSchema>;
@@ -78,7 +78,7 @@ export class Audit {
     }
   }
 
-  /** Call it with the effects of that event. Returns the first rule that they break. */
+  /** Call it with the effects of the event passed to `before`. Returns the first rule that they break. */
   after(effects: readonly Effect<OwnMessage, unknown>[]): Breach | null {
     const { role, term, voters } = this.#state;
     this.#countAcks();
@@ -91,13 +91,13 @@ export class Audit {
       return this.#checkSend(to, effect.message);
     });
     const leading = role === 'leader' ? this.#checkLeading(term) : null;
-    // A wrong commit may only follow from a wrong answer in the same step.
+    // Report a wrong message first: a wrong commit in the same step may be just its consequence.
     return [...sends, leading, ...commits].find((one) => one !== null) ?? null;
   }
 
   /**
-   * What must be durable before `effects` leave. A vote or a term is written at once. The rest waits for a write of the
-   * file: what the file does not store, it cannot act on after a crash.
+   * The audit's writes that must be durable before `effects` leave. A new vote or term is written at once. Other
+   * changes wait for the file's next write, since after a crash the file can act only on state that it stored.
    */
   writesBefore(effects: readonly Effect<OwnMessage, unknown>[]): readonly Write[] {
     const record = this.#record;
@@ -173,7 +173,7 @@ export class Audit {
 
   // What may be sent
 
-  /** A refusal promises nothing, so any is allowed. */
+  /** Checks an outgoing message against Raft's safety rules. A refusal promises nothing, so it always passes. */
   #checkSend(to: number, message: OwnMessage): Breach | null {
     if (message.type === 'Vote' && !message.granted) return null;
     if (message.type === 'Appended' && !message.success) return null;

@@ -1,4 +1,4 @@
-/** What goes into a Raft file, and what comes out: plain data. Replicas are numbers from 1, as in `api.d.ts`. */
+/** The inputs and outputs of a student's Raft file, as plain data. Replicas are numbered from 1, as in `api.d.ts`. */
 import type { DurableState, Write } from '#protocols/shared/contract/replica.ts';
 import type { FileFailure, FileProbe } from '#protocols/shared/contract/sandbox.ts';
 import type { OwnEntry, OwnMessage } from './messages.ts';
@@ -21,7 +21,7 @@ export interface FileSetting {
   readonly isTraced: boolean;
 }
 
-/** `start` comes first, and only once. */
+/** One call into the student's file. `start` comes first, and only once. */
 export type FileCall =
   | { readonly type: 'start' }
   | { readonly type: 'timer'; readonly name: string }
@@ -50,7 +50,7 @@ export interface LogChange {
   readonly added: readonly OwnEntry[];
 }
 
-/** All that one call did. */
+/** The result of one call into the student's file. */
 export interface FileStep {
   /** The status after the call; after a failure, the last one before it. */
   readonly status: FileStatus;
@@ -71,7 +71,7 @@ export interface FileStep {
 
 /** One incarnation of a Raft file: from a start to a crash. */
 export interface RunningFile {
-  /** The file's mistakes come as `failure`. No call may follow one. */
+  /** Runs one call. An error in the file is returned as `failure`, after which no further call is allowed. */
   call(call: FileCall): FileStep;
   /** A function that starts copies of this incarnation as it is now; `null` if the file uses too much memory for that. */
   save(): (() => RunningFile) | null;

@@ -22,7 +22,7 @@ const recordSchema = v.strictObject({
 type FileRecord = v.InferOutput<typeof recordSchema>;
 
 export class FileChange {
-  /** The term that the file must be told at its start; `null` if it continues in its own. */
+  /** The term to inject at the start after the file was replaced; `null` if the file keeps its own term. */
   firstTerm: number | null = null;
   readonly #digest: string;
   /** The stored record; `null` on a new disk. */
@@ -42,7 +42,7 @@ export class FileChange {
     return withoutFields(durable);
   }
 
-  /** What must be written before `effects`. Call it only once the file runs: one that fails at its start changes nothing. */
+  /** The writes that must precede `effects`. Call it only once the file runs, so that a failed start changes nothing. */
   writesBefore(effects: readonly Effect<OwnMessage, unknown>[], term: number): readonly Write[] {
     const stored = this.#record;
     const sentTerms = effects.map((effect) => (effect.type === 'send' ? effect.message.term : 0));

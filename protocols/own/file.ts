@@ -34,9 +34,9 @@ import { raftRuntime } from './runtime.ts';
 const fileLimits = {
   /** Each call may answer every replica of the largest cluster a few times. */
   sendsPerCallMax: 256,
-  /** All entries that one call sends, counted as in the log. */
+  /** The maximum total size of the entries that one call sends, measured by `sizeOfEntry`. */
   sentCharactersMax: 16 * 2 ** 20,
-  /** The entries of one Append, counted as in the log. At 3 bytes for a character, they fit into a message of a room. */
+  /** The maximum size of one Append's entries. At 3 bytes per character, they still fit into one network message. */
   appendCharactersMax: limits.messageBytesMax / 4,
   /** Further prints of a call are dropped. */
   printsPerCallMax: 50,
@@ -45,7 +45,7 @@ const fileLimits = {
   fieldsMax: 64,
   /** The size of one stored field as JSON. */
   fieldCharactersMax: 65_536,
-  /** All commands in the log, and `entryCharacters` for each entry. */
+  /** The maximum size of the log: the length of all commands, plus `entryCharacters` per entry. */
   logCharactersMax: 8 * 2 ** 20,
   entryCharacters: 32,
 } as const;
@@ -277,7 +277,7 @@ class SandboxedFile implements RunningFile {
 
   #send({ to, message: listed, stored }: Report<'send'>, characters: number): void {
     const { me, others } = this.#setting;
-    // A message to itself could keep the host in one turn for ever.
+    // A replica that sends to itself could block the host's event loop for ever.
     if (to === me) this.#refuse('A replica cannot send to itself. Send only to the others.');
     if (!others.includes(to))
       this.#refuse(`There is no replica ${to}. The others are ${others.join(', ')}.`);
@@ -290,7 +290,10 @@ class SandboxedFile implements RunningFile {
     this.#actions.push({ type: 'send', to, message, line: this.#instance.line() });
   }
 
-  /** A file never looks into a command, so it cannot know how many fit into a message. Figure 2 allows any shorter batch. */
+  /**
+   * Restores an Append's `stored` entries from the log, and cuts the batch to fit a message, as Figure 2 allows.
+   * The file cannot do that itself, because commands are opaque to it.
+   */
   #completeAppend(append: Append, stored: number): Append {
     const { prevLogIndex, entries: listed } = append;
     if (stored + listed.length > limits.entriesPerAppendMax) this.#refuse(tamperedText);

@@ -29,13 +29,13 @@ const sentMessages = <T extends OwnMessage['type']>({ actions }: FileStep, type:
 
 /** What a leader can know of one follower in its term. */
 interface Follower {
-  /** The last `Append` to it. */
+  /** The last `Append` sent to this follower. */
   lastAppend: MessageOf<'Append'> | null;
   isAnswered: boolean;
-  /** The highest index that it has acknowledged, and the one of its last success. */
+  /** The highest index that the follower has acknowledged, and the index in its latest successful response. */
   highestAck: number;
   latestAck: number;
-  /** Its answers ask for entries after `index`, or for an `Append` that begins before `index`. */
+  /** The leader's next duty: send entries after `index` (`sends`), or retry from before `index` (`repairs`). */
   expected: { readonly duty: 'sends' | 'repairs'; readonly index: number } | null;
 }
 
@@ -43,10 +43,10 @@ interface Follower {
 interface ElectionWait {
   /** The number of the call in which the wait began. */
   readonly startCall: number;
-  /** How long the timers that were set since then have run, at least and at most. */
+  /** Lower and upper bounds on the time waited, summed over the timers set since the wait began. */
   min: Ticks;
   max: Ticks;
-  /** Another candidate has campaigned in its term. */
+  /** Whether another candidate has campaigned in the same term, which may split the vote. */
   isSplit: boolean;
 }
 
@@ -56,27 +56,27 @@ export class LivenessMonitor {
   readonly #duties: OpenDuties;
   /** The file's status before the current call. */
   #lastStatus: FileStatus = { role: 'follower', term: 0, leader: null };
-  /** Up to this index, it has committed the commands of its log. */
+  /** The index up to which the file has committed the commands of its log. */
   #committed = 0;
-  /** The oldest index that it should have committed, and has not. */
+  /** The lowest index whose commit is due but has not happened. */
   #commitDue = Infinity;
   /** An answer must acknowledge at least this index. */
   #ackDue = 0;
   /** Follower progress by replica number; empty unless it leads. */
   readonly #followers = new Map<number, Follower>();
-  /** The others whose last answer in its term as a candidate was a vote. */
+  /** The peers whose latest response to this candidate, in its current term, granted the vote. */
   readonly #supporters = new Set<number>();
-  /** The last term in which it asked for votes. */
+  /** The last term in which this replica asked for votes. */
   #campaignTerm = -1;
-  /** Whether it has campaigned since it last had a leader, so its timeouts may have grown. */
+  /** Whether this replica has campaigned since it last had a leader. If so, backoff may have raised its timeouts. */
   #hasCampaigned = false;
-  /** Whether it has campaigned, and has not had a leader or given a vote since. So §6 is no reason to refuse a candidate. */
+  /** Whether this replica has campaigned, with no leader or granted vote since. Then stickiness (§6) cannot apply. */
   #isLeaderless = false;
-  /** `null` after a start and after leading, when it may stand at any time. */
+  /** The current wait for an election timeout; `null` after a start or after leading, when no wait is required. */
   #wait: ElectionWait | null = null;
-  /** The wait before its last election. */
+  /** How long this replica waited before its last election. */
   #lastWaitTicks: Ticks = 0;
-  /** The calls in which it has led or followed since it last campaigned. */
+  /** The number of calls in which this replica has led or followed a leader since it last campaigned. */
   #stableCalls = 0;
 
   constructor(state: Readonly<OwnState>, timing: Timing) {
@@ -90,7 +90,7 @@ export class LivenessMonitor {
     return this.#duties.overdue;
   }
 
-  /** Call it for each call of the file, when the state has its writes. */
+  /** Call it after each call into the file, once that call's writes are applied to the state. */
   observe(call: FileCall, step: FileStep): void {
     const timer = this.#duties.advance(call, step.actions);
     if (timer && this.#wait && timer.setInCall >= this.#wait.startCall) {

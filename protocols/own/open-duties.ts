@@ -10,20 +10,20 @@ import { type Duty, duties } from './room-outline.ts';
 export interface FileTimer {
   readonly min: Ticks;
   readonly max: Ticks;
-  /** The number of the call that set it. */
+  /** The number of the call into the file that set this timer. */
   readonly setInCall: number;
 }
 
 interface OpenDuty {
   readonly duty: Duty;
-  /** The number of the call that opened it. */
+  /** The number of the call into the file in which the duty became due. */
   readonly openedIn: number;
   misses: number;
-  /** By timer: how long it has run since then, at least. */
+  /** A lower bound on how long each timer has run since the duty became due, by timer name. */
   readonly waited: Map<string, Ticks>;
 }
 
-/** A duty is overdue when the file has missed it so often, and cannot fulfil it within so many ms. */
+/** A duty is overdue once the file has missed it `occasions` times, and cannot fulfil it within `patience` ms. */
 type Limit = readonly [occasions: number, patience: Ticks];
 
 const limitsFor = ({ electionTicksMin, electionTicksMax }: Timing): Record<Duty, Limit> => ({
@@ -44,7 +44,7 @@ const limitsFor = ({ electionTicksMin, electionTicksMax }: Timing): Record<Duty,
   varies: [7, 0],
   // A file that checks a flag whenever its timer expires needs two timeouts.
   stands: [1, 4 * electionTicksMax],
-  // Its timeouts may grow with each election that fails.
+  // A file may back off: its timeout may grow with each failed election.
   standsAgain: [1, 20 * electionTicksMax],
 });
 
@@ -53,14 +53,14 @@ export class OpenDuties {
   call = 0;
   readonly #limits: Readonly<Record<Duty, Limit>>;
   readonly #timers = new Map<string, FileTimer>();
-  /** By duty and peer. */
+  /** The unfulfilled duties, keyed by duty and peer. */
   readonly #open = new Map<string, OpenDuty>();
 
   constructor(timing: Timing) {
     this.#limits = limitsFor(timing);
   }
 
-  /** The first overdue one in the order of `duties`. */
+  /** The most important overdue duty, by the order of `duties`; `null` if none is overdue. */
   get overdue(): Duty | null {
     const nextTimer = Math.min(...[...this.#timers.values()].map(({ min }) => min));
     const overdue = [...this.#open.values()].filter(({ duty, misses, waited }) => {

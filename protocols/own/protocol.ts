@@ -1,4 +1,4 @@
-/** All that pages and workers know of `own` without running a file. It must stay small: everybody loads it. */
+/** The description of the protocol `own`, without the code that runs files. Keep it small: every page loads it. */
 import { clientRequestSchema } from '#protocols/shared/contract/service/client.ts';
 import {
   epochEnded,

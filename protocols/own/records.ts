@@ -10,7 +10,7 @@ const fieldPrefix = 'field.';
 export const logLengthIn = (records: DurableState): number =>
   (records.get('log.length') as number | undefined) ?? 0;
 
-/** @param index from 1 */
+/** The log entry at `index`, counted from 1; `undefined` past the end of the log. */
 export const entryIn = (records: DurableState, index: number): OwnEntry | undefined =>
   index <= logLengthIn(records) ? (records.get(`log.${index}`) as OwnEntry | undefined) : undefined;
 
@@ -24,7 +24,7 @@ export const logIn = (records: DurableState): OwnEntry[] =>
 export const fieldIn = (records: DurableState, name: string): Json | undefined =>
   (records.get(fieldPrefix + name) as readonly Json[] | undefined)?.[0];
 
-/** The field `log` is a list with the file's placeholder for index 0, or an empty list. */
+/** All stored fields, by name. The field `log` holds no entries, only the file's placeholder for index 0, if any. */
 export function fieldsIn(records: DurableState): Map<string, Json | undefined> {
   const keys = [...records.keys()].filter((key) => key.startsWith(fieldPrefix));
   const names = keys.map((key) => key.slice(fieldPrefix.length)).sort();
@@ -34,7 +34,7 @@ export function fieldsIn(records: DurableState): Map<string, Json | undefined> {
 export const withoutFields = (records: DurableState): DurableState =>
   new Map([...records].filter(([key]) => !key.startsWith(fieldPrefix)));
 
-/** `/` follows `.` in the order of keys. */
+/** Deletes all fields. The range ends at `field/`, because `/` sorts directly after `.`. */
 export const fieldsDeletion: Write = { type: 'deleteRange', from: fieldPrefix, to: 'field/' };
 
 export const fieldWrite = (name: string, value: Json | undefined): Write => ({

@@ -5,7 +5,7 @@ import type { Json } from '#protocols/shared/contract/replica.ts';
 import { ownCommandSchema, ownEntrySchema, ownMessageSchema } from './messages.ts';
 
 const name = v.pipe(v.string(), v.regex(/^[\w$][\w$ .:/-]{0,31}$/));
-/** A timer of 0 ms would keep the host in one turn for ever. */
+/** A timer's delay. It must be positive, since timers of 0 ms could block the host's event loop for ever. */
 const delayMs = v.pipe(v.number(), v.gtValue(0), v.maxValue(3_600_000), v.transform(Math.ceil));
 const depthMax = 16;
 
@@ -19,7 +19,7 @@ export const reportSchema = v.variant('type', [
     type: v.literal('send'),
     to: integerSchema,
     message: ownMessageSchema,
-    /** So many entries of the log come before those that an Append lists. */
+    /** How many leading entries of an Append were omitted, because the host has them in its copy of the log. */
     stored: integerSchema,
   }),
   v.object({ type: v.literal('setTimer'), name, min: delayMs, max: delayMs }),
@@ -67,7 +67,7 @@ const expectations: Readonly<Record<string, string>> = {
   leader: 'the number of a replica, or null',
 };
 
-/** JSON has turned `NaN` into `null`, and `undefined` too if it stood in a list. */
+/** Describes a value for an error message. After JSON, `null` may stand for `NaN`, or for `undefined` in a list. */
 function describeValue(value: unknown, isItem: boolean): string {
   if (value === undefined) return 'missing or undefined';
   if (value === null) return isItem ? 'undefined or null' : 'NaN or null';

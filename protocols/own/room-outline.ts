@@ -1,4 +1,4 @@
-/** The outline of `own` in a room: a summary also says what its replica does wrong. Everybody loads it. */
+/** The outline of `own` in a room, whose summaries also report the replica's violations. Every page loads it. */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { ProtocolOutline } from '#protocols/shared/contract/protocol.ts';

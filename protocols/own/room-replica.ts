@@ -22,7 +22,7 @@ type Effects = readonly Effect<OwnMessage, OwnNote>[];
 /** Receives console output and failures, which only the file's author may see. */
 export interface FileWatcher {
   readonly printed?: (line: string) => void;
-  /** The replica does nothing after this. */
+  /** Called when the file fails. The replica then halts. */
   readonly failed?: (failure: FileFailure) => void;
 }
 
@@ -36,7 +36,7 @@ function isImpossibleAppend(event: Event<OwnMessage>): boolean {
   return (prevLogIndex === 0 && prevLogTerm !== 0) || entries.some(({ term }) => term === 0);
 }
 
-/** No follower has more of a leader's log than the leader. Most correct files would read beyond their log, and end. */
+/** Whether a response acknowledges entries beyond the leader's log. That would crash most correct files. */
 function isImpossibleAck(event: Event<OwnMessage>, state: AuditedState): boolean {
   if (event.type !== 'receive' || event.message.type !== 'Appended') return false;
   const { term, success, matchIndex } = event.message;
@@ -60,7 +60,7 @@ export class RoomReplica implements Replica<OwnMessage, AuditedState, OwnNote> {
     watcher: FileWatcher,
   ) {
     this.#replica = new OwnReplica(context, {
-      // It compiles in a step, so that wrong syntax is a failure like any other.
+      // Compile inside a step, so that a syntax error is reported like any other failure of the file.
       open: (setting) => compileRaft(sandbox, source)(setting),
       onStep: (call, step) => {
         this.#calls.push([call, step]);
@@ -92,7 +92,7 @@ export class RoomReplica implements Replica<OwnMessage, AuditedState, OwnNote> {
     return writes.length > 0 ? [{ type: 'persist', writes }, ...effects] : effects;
   }
 
-  /** Gives the memory of its sandbox to the next incarnation. */
+  /** Releases the sandbox's memory, so that the next incarnation can reuse it. */
   close(): void {
     this.#replica.close();
   }
@@ -105,7 +105,7 @@ export class RoomReplica implements Replica<OwnMessage, AuditedState, OwnNote> {
       const effects = this.#replica.step(event);
       const { firstTerm } = this.#fileChange;
       if (event.type !== 'answer' || firstTerm === null) return effects;
-      // The file has just started. What it has sent so far is of a term that is over.
+      // The file has just started. Drop its messages so far, which carry an outdated term.
       return [...effects.filter(({ type }) => type !== 'send'), ...this.#injectTerm(firstTerm)];
     } catch (error) {
       if (!(error instanceof FileError)) throw error;

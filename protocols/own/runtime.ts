@@ -2,17 +2,18 @@
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { FileRuntime } from '#protocols/shared/contract/sandbox.ts';
 
-/** A log of at most so many entries is compared whole after each call. */
+/** A log of up to this many entries is scanned completely for changes after each call. */
 const shortLogMax = 200;
 const entriesPerTurn = 16;
 
 /**
- * Each use of the API goes to the host at once, so that a wrong one ends at its line. After each call the host sends the
- * empty text. The runtime then reports what has changed on the disk, and returns the status if that has changed.
+ * The runtime's source. It reports each API call to the host at once, so that an invalid one fails at its own line.
+ * After each call into the file, the host sends an empty string. The runtime then reports the disk's changes, and
+ * returns the status if that has changed.
  *
- * It finds changes by comparing with a copy, so the file may change its disk in any way. Of a long log it first compares only
- * the places where a Raft writes: the end, and the entries that an Append is about. It looks at the rest in turns, so a change
- * there, which no Raft makes, reaches the disk some calls later.
+ * It finds changes by comparing with a copy, so the file may mutate its disk in any way. In a long log, it first
+ * compares only where Raft writes: the end, and the range of a received Append. It scans the rest a little per call,
+ * so a change there, which no correct Raft makes, reaches the disk some calls later.
  */
 const source = `({ load, host, show }) => {
   const { parse, stringify } = JSON;

@@ -12,13 +12,13 @@ export interface OwnState {
   readonly self: ReplicaId;
   /** The file knows `voters[i]` as number `i + 1`. */
   readonly voters: readonly ReplicaId[];
-  /** These three are the file's own claims, from `status()`. */
+  /** `role`, `term` and `leader` are the file's own claims, from `status()`. */
   role: FileStatus['role'];
   term: number;
   leader: ReplicaId | null;
-  /** Whom this incarnation has voted for in its term, by its messages and roles. */
+  /** The candidate that this incarnation voted for in its term, inferred from its messages and roles. */
   votedFor: ReplicaId | null;
-  /** While it is a candidate: itself, and those whose votes have reached it. */
+  /** The votes that this replica has received as a candidate, including its own. */
   votes: readonly ReplicaId[];
   /** The commands that the file has committed in this incarnation, from index 1. */
   readonly committed: (string | null)[];
@@ -29,7 +29,7 @@ export interface OwnState {
 /** A request as the opaque command that a file gets. */
 export const commandOf = (request: ClientRequest): string => JSON.stringify(request);
 
-/** `null` for a text that no client wrote. It counts as a no-op, so one file cannot stop the others with it. */
+/** Parses a command. An invalid one gives `null` and counts as a no-op, so one file cannot crash the others. */
 export function requestIn(command: string | null): ClientRequest | null {
   try {
     return command === null ? null : v.parse(clientRequestSchema, JSON.parse(command));

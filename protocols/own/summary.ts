@@ -11,7 +11,7 @@ import type { OwnEntry, OwnMessage } from './messages.ts';
 import { entryIn, fieldIn, logLengthIn } from './records.ts';
 import { type OwnState, requestIn } from './state.ts';
 
-/** The simulator asks for summaries all the time, and a command is slow to read. An entry never changes its index. */
+/** Caches summaries: the simulator asks often, and parsing a command is slow. An entry never changes its index. */
 const summaries = new WeakMap<OwnEntry, EntrySummary>();
 
 function summarizeEntry(entry: OwnEntry, index: number): EntrySummary {
@@ -37,7 +37,7 @@ export function summarize(state: Readonly<OwnState>): ReplicaSummary {
   for (let index = Math.max(1, lastIndex - logTailMax + 1); index <= lastIndex; index++) {
     log.push(summarizeEntry(entryIn(records, index) as OwnEntry, index));
   }
-  // A vote from before a crash is known only if the file calls it as the paper does.
+  // A vote from before a crash is known only if the file stores it under the paper's name, `votedFor`.
   const stored = fieldIn(records, 'votedFor');
   return {
     role,

@@ -77,7 +77,7 @@ export function accept(paxos: Paxos, votes: readonly Vote[]): void {
   persist(paxos, votes.map(voteWrite));
 }
 
-/** Whether it has cast `vote` already. A repeated request is answered again, but needs no second write (K10). */
+/** Whether this acceptor has already cast `vote`. A repeated request is answered without a second write (K10). */
 export function hasCast({ state, rules }: Paxos, vote: Vote): boolean {
   const last = state.accepted.get(vote.slot);
   return last !== undefined && rules.compareVotes(vote, last) === 0;

@@ -12,9 +12,9 @@ export function onRefused(paxos: Paxos, proposer: Proposer, refusal: Message<'Re
 }
 
 /**
- * §2.4: another proposer runs the ballot `higher` in `slot`. Two proposers could outbid each other for ever, so this one
- * gives up and waits a random time. If it is waiting already, the wait begins again, but only once for each proposer:
- * one that hears nobody runs ballots without end (SP7).
+ * §2.4: a rival runs the ballot `higher` in `slot`. To avoid a livelock, this proposer gives up and backs off for a
+ * random time. Each rival may restart a running back-off only once, since a rival that receives no messages
+ * starts ballots for ever (SP7).
  */
 export function onHigherBallot(paxos: Paxos, slot: number, higher: number): void {
   const { state, rules, context } = paxos;
@@ -37,7 +37,10 @@ export function onRetryTimeout(paxos: Paxos): void {
   if (proposer) giveUpBallot(paxos, proposer, null);
 }
 
-/** @param higher the competing ballot; `null` if too few have answered */
+/**
+ * Abandons the current ballot, and counts it as lost.
+ * @param higher the competing ballot; `null` if too few acceptors have answered
+ */
 function giveUpBallot(paxos: Paxos, proposer: Proposer, higher: number | null): void {
   paxos.state.lostBallots++;
   paxos.state.yieldedTo = [];

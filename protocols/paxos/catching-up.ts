@@ -1,4 +1,4 @@
-/** A replica that lacks decisions fetches them: as votes, or as a snapshot if the other has forgotten those. */
+/** A lagging replica fetches missing decisions: as votes, or as a snapshot if its peer has compacted them. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { takeAllowance, retryPeriodOf } from '#protocols/shared/kit/answers.ts';
@@ -32,7 +32,7 @@ import {
 
 // ── Noticing that decisions are missing ─────────────────────────────────────────────────────────────────────────────
 
-/** `from` runs a single decree in `slot`, so it knows all slots below. Whichever of the two is behind catches up. */
+/** `from` proposes in `slot`, so it knows all earlier decisions. If it or this replica lags, that one catches up. */
 export function exchangeDecisions(paxos: Paxos, from: ReplicaId, slot: number): void {
   if (slot <= paxos.state.decidedUpTo) sendDecidedUpTo(paxos, from);
   else fetchUpTo(paxos, from, slot - 1);
@@ -57,8 +57,8 @@ export function pollNextReplica(paxos: Paxos): void {
   const next = others[state.polls % others.length];
   state.polls++;
   armRandomTimeout(paxos, timers.poll);
-  // Another replica would send again what is arriving, or displace it by its own snapshot. So in the middle of a
-  // transfer, a poll only counts as a timeout, unless the source stays silent (K24).
+  // Do not poll during a transfer: another replica would send duplicates, or a different snapshot.
+  // Count a timeout instead, and change the source only if it stays silent (K24).
   const { fetchWindow } = state;
   const isLoading = fetchWindow.timeoutsMin !== null && fetchWindow.timeouts < timeoutsBeforePoll;
   if (!isLoading && next) fetchFrom(paxos, next);

@@ -32,7 +32,7 @@ type Requests = readonly ClientRequest[];
 
 // ── Requests wait in queues (SP11) ──────────────────────────────────────────────────────────────────────────────────
 
-/** Queues the requests that clients have sent to the replica `contact`, and refuses those that find no room. */
+/** Queues the requests that clients have sent to the replica `contact`, and refuses those over the queue limits. */
 export function acceptRequests(paxos: Paxos, contact: ReplicaId, requests: Requests): void {
   const { state } = paxos;
   if (requests.length === 0) return;
@@ -69,7 +69,7 @@ function queuesOf(state: PaxosState, contact: ReplicaId): [key: string, queue: Q
   return [...state.queues].filter(([, queue]) => queue.contact === contact);
 }
 
-/** Adds the requests to the queues of their quotas. Returns those that find no room (K11). */
+/** Adds each request to the queue of its quota. Returns the requests that exceed the queue limits (K11). */
 export function enqueue(
   { state, context }: Paxos,
   contact: ReplicaId,
@@ -93,7 +93,7 @@ export function enqueue(
   return refused;
 }
 
-/** Those of `requests` that are neither in a queue of `contact` nor in the value for which this replica competes. */
+/** Returns the `requests` that are neither queued for `contact` nor in this replica's pending value. */
 export function notYetQueued(state: PaxosState, contact: ReplicaId, requests: Requests): Requests {
   const waiting = queuesOf(state, contact).flatMap(([, queue]) => queue.requests);
   const pending = state.pendingValues.get(state.self);
@@ -174,10 +174,9 @@ export function askForHelp(paxos: Paxos, slot: number, value: Value): void {
 }
 
 /**
- * Remembers a value that has lost a slot, to propose it before its own next one (SP10). Our addition.
- *
- * A replica without requests does not compete, which would only add duels. It does so if it is asked a second time: then
- * the requester may have no link to the replicas that win.
+ * Stores a peer's value that lost a slot, to propose it before this replica's next value (SP10). Our addition.
+ * An idle replica would only add contention, so it proposes the value only when asked a second time:
+ * the requester may then have no link to the replicas that win.
  */
 export function onHelp(paxos: Paxos, from: ReplicaId, help: Message<'Help'>): void {
   const { state } = paxos;

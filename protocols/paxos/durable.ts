@@ -35,7 +35,7 @@ export const voteWrite = (vote: Vote): Write => ({
   value: vote as unknown as Json,
 });
 
-/** No rule needs a decision to be durable, so decisions cost no write of their own: they go with the next one. */
+/** Writes to the disk, and piggybacks unsaved decisions. Safety does not require decisions to be durable. */
 export function persist({ state, effects }: Paxos, writes: Write[]): void {
   if (state.storedUpTo < state.decidedUpTo) {
     state.storedUpTo = state.decidedUpTo;
@@ -72,7 +72,7 @@ export interface StoredState {
   readonly decidedUpTo: number;
 }
 
-/** Call it inside `readBack`, which turns a damaged record into an error. */
+/** Reads and validates all records. Call it inside `tryRecover`, which turns a damaged record into an error. */
 export function readDisk(durable: DurableState): StoredState {
   const promises = readNumbered(durable, 'promise', integerSchema);
   const votes = readNumbered(durable, 'slot', voteSchema);

@@ -70,7 +70,7 @@ export function onPropose(paxos: Paxos, from: ReplicaId, vote: Vote): void {
   if (!isFastVote(paxos, vote)) return;
   const lastVote = state.accepted.get(vote.slot);
   if (rules.mayVote(lastVote, vote)) return castVote(paxos, vote);
-  // The coordinator asks when votes are lost, so it gets the earlier vote again.
+  // The coordinator repeats a Propose when votes were lost, so send it the earlier vote again.
   if (!lastVote || from !== state.leaderId) return;
   if (mayReport(paxos, from, [lastVote])) send(paxos, [from], { type: 'Vote', vote: lastVote });
 }
@@ -138,7 +138,7 @@ function recoverFromCollision(paxos: Paxos, votes: readonly Vote[]): void {
   propose(paxos, coordinator, next.slot, [next.value]);
 }
 
-/** The `votes` of a classic quorum in one step stand for its promises in the very next step (FP7). */
+/** Picks the vote for the next step. A classic quorum's `votes` in one step count as promises for the next (FP7). */
 function voteOfNextStep({ state, rules }: Paxos, votes: readonly Vote[]): Vote {
   const n = state.voters.length;
   const picked = rules.pickVote(votes, votes.length, n, rules.fastQuorum(n)) as Vote;
@@ -154,7 +154,7 @@ export function repairSlot(paxos: Paxos, coordinator: MultiProposer, slot: numbe
     const vote = votes[0] ?? voteFor(slot, coordinator.ballot, noop);
     return send(paxos, state.voters, { type: 'Propose', vote });
   }
-  // A classic step would have ended by now, so the fast one waits for slow acceptors.
+  // A classic step would have finished by now. The fast step is waiting for slow acceptors, so it counts as failed.
   if (recordFailure(paxos, coordinator, slot) === 'often') return closeFastPath(paxos, 'too-slow');
   const vote = voteOfNextStep(paxos, votes);
   if (vote.step < state.setting.fastSteps) send(paxos, state.voters, { type: 'Propose', vote });

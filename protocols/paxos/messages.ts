@@ -18,7 +18,7 @@ import {
 import { proxySchemas, requestCodec } from '#protocols/shared/log/messages.ts';
 import { chunkFields } from '#protocols/shared/log/chunks.ts';
 
-/** The count is checked before the items: a list of a million must not cost a million checks. */
+/** A bounded list. The length is checked before the items, so that a huge list is rejected cheaply. */
 const listOf = <T>(item: v.GenericSchema<unknown, T>, countMax: number) =>
   v.pipe(
     v.custom<unknown[]>((x) => Array.isArray(x) && x.length <= countMax),
@@ -33,12 +33,12 @@ const value = v.strictObject({
   taker: v.pipe(int, v.maxValue(limits.votersMax)),
   requests: listOf(clientRequestSchema, limits.requestsPerMessageMax),
 });
-/** What one slot decides. */
+/** The value of one slot: a batch of client requests, and their contact replica. */
 export type Value = Frozen<v.InferOutput<typeof value>>;
 /** The empty value with which a new leader fills a gap in the log (MP4). */
 export const noop: Value = { taker: 0, requests: [] };
 
-/** `step` is 0 unless the ballot has fast steps (FP1). */
+/** An acceptor's vote for a value in one slot and ballot. `step` is 0 unless the ballot has fast steps (FP1). */
 export const voteSchema = v.strictObject({ slot: int, ballot: int, step: int, value });
 export type Vote = Frozen<v.InferOutput<typeof voteSchema>>;
 const votes = listOf(voteSchema, limits.slotsUndecidedMax);

@@ -15,7 +15,7 @@ export function addPromise(
   chunk: Message<'Promise'>,
 ): void {
   const { decidedUpTo, count } = chunk;
-  // The answer to a repeated Prepare lacks the slots that were decided meanwhile, so its chunks do not mix.
+  // A repeated Prepare may get a promise with a higher `decidedUpTo`. Keep only the newest promise's chunks.
   let report = proposer.reports.get(from);
   if (report && report.decidedUpTo > decidedUpTo) return;
   if (!report || report.decidedUpTo < decidedUpTo) {

@@ -134,7 +134,7 @@ export function onAccepted(
 
 // ── Finding out whether a value is chosen (§2.3) ─────────────────────────────────────────────────────────────────────
 
-/** After this many polls with an undecided vote, its proposer and its client seem to be gone. */
+/** If a vote stays undecided for this many polls, the replica assumes its proposer is gone, and runs a ballot. */
 const pollsBeforeBallot = 8;
 
 /**

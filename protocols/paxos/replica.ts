@@ -59,7 +59,7 @@ export function createReplica(
   };
 }
 
-/** The log layer serves reads, and needs these three fields for that. */
+/** Updates the three fields that the shared log layer needs to serve reads. */
 function updateLogState(state: PaxosState): void {
   state.role = asLeader(state) ?? followerRole;
   state.currentTerm = state.promises.get(honestRules.allSlots) ?? 0;
@@ -92,7 +92,7 @@ function onStart(paxos: Paxos, variant: PaxosVariant, durable: DurableState): vo
     state.role = { name: 'stopped' };
     return note(paxos, { note: 'assumptionBroken', text: state.stopped });
   }
-  // A leader may still rely on what this replica answered before the crash (MP14).
+  // Refuse new ballots for a while: a leader's lease may rest on a response sent before the crash (MP14).
   if (state.promises.has(honestRules.allSlots)) {
     armTimer(paxos, timers.leaderHeard, context.timing.electionTicksMin);
   }

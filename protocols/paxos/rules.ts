@@ -26,7 +26,7 @@ export function nextBallot(above: number, index: number, n: number): number {
   return ballot > above ? ballot : ballot + n;
 }
 
-/** A proposer promises its own ballot before it asks, so its disk prevents a second use of that ballot. */
+/** The ballot that a new one must exceed. A proposer durably promises its own ballots, so it never reuses one. */
 export function ballotToOutbid(promised: number, highestSeen: number): number {
   return Math.max(promised, highestSeen);
 }
@@ -75,7 +75,7 @@ export function pickVote(
   const [first] = highest;
   if (!first) return null;
   if (votesFor(first.value, highest) === highest.length) return first;
-  // A ballot of "Paxos Made Simple" has one value, so only Fast Paxos gets here, or a lie.
+  // A classic ballot has only one value, so only Fast Paxos or a Byzantine replica leads to this line.
   return pickAmongValues(highest, responders, n, fastSize);
 }
 
@@ -126,7 +126,7 @@ export function firstFreeSlot(decidedUpTo: number, highest: number): number {
   return Math.max(decidedUpTo, highest) + 1;
 }
 
-/** Nobody proposes, accepts or learns a slot further ahead, so a new leader has few gaps to fill (MP5). */
+/** Whether `slot` is in the window where replicas propose, accept and learn. It bounds a new leader's gaps (MP5). */
 export function isInWindow(decidedUpTo: number, slot: number): boolean {
   return slot > decidedUpTo && slot <= decidedUpTo + limits.slotsUndecidedMax;
 }
@@ -136,7 +136,7 @@ export function mayElect(hearsLeader: boolean): boolean {
   return !hearsLeader;
 }
 
-/** The leader of `ballot` says that the slot is decided (MP8). Only its own proposal is then known to be the value. */
+/** Whether `vote` is for the proposal of the leader of `ballot`. Its commit notice confirms only such votes (MP8). */
 export function isLeadersValue(vote: Vote, ballot: number, { fastSteps }: Setting): boolean {
   return vote.ballot === ballot && vote.step === fastSteps;
 }

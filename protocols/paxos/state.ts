@@ -26,7 +26,7 @@ export interface PromiseReport {
   readonly decidedUpTo: number;
   /** How many votes the whole promise has. */
   readonly count: number;
-  /** By slot. */
+  /** The reported votes received so far, by slot. */
   readonly votes: Map<number, Vote>;
 }
 
@@ -37,9 +37,9 @@ export interface Proposal {
 }
 
 export interface LeaderProposal extends Proposal {
-  /** The newest round of heartbeats when it was first sent. */
+  /** The leader's heartbeat round when the proposal was first sent. */
   readonly sentInRound: number;
-  /** By acceptor: the heartbeat round of the last retransmission; absent before the first. */
+  /** The heartbeat round of the last retransmission to each acceptor; absent until a retransmission is considered. */
   repeatedInRound?: Map<ReplicaId, number>;
 }
 
@@ -48,7 +48,7 @@ export interface OwnBallot {
   /** `preparing` is phase 1, and `proposing` phase 2. With a leader, `asking` comes before both (MP10). */
   phase: 'asking' | 'preparing' | 'proposing';
   readonly ballot: number;
-  /** The slot of its Prepare: the first one that it did not know to be decided. */
+  /** The slot named in the Prepare: the first slot that the proposer did not know to be decided. */
   readonly slot: number;
   /** The promises, by acceptor. Empty outside phase 1. */
   readonly reports: Map<ReplicaId, PromiseReport>;
@@ -65,23 +65,23 @@ export interface Proposer extends OwnBallot {
 export interface MultiProposer extends OwnBallot, LeaderRole {
   /** The replicas that granted its pre-vote; once it leads, those that responded since the last quorum check. */
   readonly responders: Set<ReplicaId>;
-  /** Its proposals in slots that it has not executed; at most `limits.slotsUndecidedMax`. */
+  /** The leader's proposals in slots that it has not executed; at most `limits.slotsUndecidedMax`. */
   readonly proposals: NumberTable<LeaderProposal>;
-  /** The highest slot that is in use, as far as it knows. New commands go above it. */
+  /** The highest slot that the leader knows to be in use. New commands get higher slots. */
   lastSlot: number;
-  /** `lastSlot` when it began to lead. It serves reads once these slots are decided (MP13). */
+  /** `lastSlot` at the start of this leadership. The leader serves reads once these slots are decided (MP13). */
   recoveredUpTo: number;
   /** The highest slot in use at the last retransmission check. Undecided slots up to here are overdue at the next. */
   overdueUpTo: number;
-  /** How often its heartbeat timer has expired. */
+  /** How many times the leader's heartbeat timer has expired. */
   heartbeats: number;
   /** The newest round of heartbeats that each replica has answered; at most `round`. */
   readonly ackedRounds: Map<ReplicaId, number>;
-  /** The `decidedUpTo` that it last told all others. */
+  /** The `decidedUpTo` that the leader last broadcast. */
   announcedUpTo: number;
-  /** The round with which its lease timer began; 0 before the first lease (MP14). */
+  /** The heartbeat round at which the lease timer started; 0 before the first lease (MP14). */
   leaseRound: number;
-  /** How many new slots it orders itself before the fast path opens (FP8). */
+  /** How many new slots the coordinator orders with classic steps before the fast path opens (FP8). */
   readonly classicSlots: number;
   /** The slot whose fast step failed last (FP8). */
   lastCollisionSlot: number | null;
@@ -89,7 +89,7 @@ export interface MultiProposer extends OwnBallot, LeaderRole {
 
 /** The fast votes of one slot in the promised ballot. */
 export interface Tally {
-  /** By step, then by acceptor. */
+  /** The votes received, indexed by step and then by acceptor. */
   readonly steps: Map<ReplicaId, Vote>[];
   hasCollided: boolean;
 }
@@ -108,7 +108,7 @@ export interface Snapshot extends LogSnapshot {
 /** A promise, vote or proposal of this replica, kept only for the ballot diagram. */
 export interface BallotAction {
   readonly did: 'promise' | 'accept' | 'want';
-  /** Of a promise, only slot and ballot count. */
+  /** The action's slot, ballot and value. For a promise, the value is unused. */
   readonly vote: Vote;
 }
 
@@ -121,9 +121,9 @@ export interface PaxosState extends LogState {
 
   // The acceptor.
 
-  /** On the disk: the highest ballot that it has promised, by `promiseKey`. A promise never decreases. */
+  /** The highest ballot that this acceptor has promised, by `promiseKey`. Durable, and never decreases. */
   readonly promises: Map<number, number>;
-  /** On the disk: its last vote in each slot above `decidedUpTo`. No vote is above the promise. */
+  /** This acceptor's last vote in each slot above `decidedUpTo`. Durable. No vote's ballot exceeds the promise. */
   readonly accepted: NumberTable<Vote>;
 
   // The proposer.
@@ -132,7 +132,7 @@ export interface PaxosState extends LogState {
   proposer: Proposer | null;
   /** The highest ballot that other replicas have reported; in single-decree Paxos, for the next slot. */
   highestSeen: number;
-  /** How many ballots it has lost in the next slot. They lengthen its back-off (SP7). */
+  /** How many ballots this proposer has lost in the first undecided slot. They lengthen its back-off (SP7). */
   lostBallots: number;
   /** The rival proposers that have already restarted the current back-off; each may do so once (SP7). */
   yieldedTo: ReplicaId[];
@@ -143,27 +143,27 @@ export interface PaxosState extends LogState {
   readonly decided: NumberTable<Vote>;
   /** All slots up to here are decided and executed. Never decreases while the replica runs. */
   decidedUpTo: number;
-  /** `decidedUpTo` on the disk, which follows with the next write; `storedUpTo <= decidedUpTo`. */
+  /** The `decidedUpTo` last written to the disk. The next write updates it; `storedUpTo <= decidedUpTo`. */
   storedUpTo: number;
   /** The decisions above `storedUpTo` whose values the disk lacks. */
   readonly unsavedDecisions: Vote[];
-  /** `snapshot.slot <= decidedUpTo`. */
+  /** The latest snapshot, if any; `snapshot.slot <= decidedUpTo`. */
   snapshot: Snapshot | null;
   /** The partly received snapshot of slot `of`. */
   incoming: (ChunkBuffer & { readonly of: number }) | null;
   /** Flow control for fetching decisions. It is reset once the replica has caught up with its source (K24). */
   fetchWindow: FetchWindow;
   readonly receivers: Receivers;
-  /** How often it has asked another replica for decisions (SP8). */
+  /** How many times this replica has polled its peers for decisions (SP8). */
   polls: number;
   /** The value of `polls` when the replica last began a ballot or had no vote in the next slot. It detects a stuck vote. */
   idleSince: number;
 
   // Requests of clients.
 
-  /** Requests that are in no value yet, by contact and member, in the order of their turns (SP11). */
+  /** Requests not yet batched into a value: one queue per contact replica and member, in round-robin order (SP11). */
   readonly queues: Map<string, Queue>;
-  /** The value for which this replica competes, and one of each replica that has asked for help; oldest first (SP10). */
+  /** The values waiting for a slot, oldest first: this replica's own, and one per peer that asked for help (SP10). */
   readonly pendingValues: Map<ReplicaId, Value>;
   /** The requests of its own clients that have not executed, oldest first; at most `limits.requestsWaitingMax`. */
   readonly unanswered: Map<string, ClientRequest>;
@@ -172,7 +172,7 @@ export interface PaxosState extends LogState {
 
   /** The state of this replica's ballot as a candidate or leader; `null` at a follower. */
   multiProposer: MultiProposer | null;
-  /** The ballot whose leader got the unanswered requests; 0 while it knows no leader (MP16). */
+  /** The ballot of the leader that last got the unanswered requests; 0 while no leader is known (MP16). */
   forwardedBallot: number;
   /** An upper bound for the bytes of forwarded requests that may still be in flight. */
   forwardedBytes: number;
@@ -181,16 +181,16 @@ export interface PaxosState extends LogState {
 
   /** The first fast slot of the promised ballot; `null`: none is known (FP1). */
   anyFrom: number | null;
-  /** The fast vote that it has asked all acceptors for, until its slot or its value is decided. */
+  /** This replica's fast proposal in flight. It is cleared once its slot or its value is decided. */
   fastProposal: Vote | null;
   /** The fast votes received for each slot above `decidedUpTo`. */
   readonly tallies: Map<number, Tally>;
 
-  // Timers, quotas and the picture.
+  // Timers, quotas and the ballot diagram.
 
   /** The timers that are set and have not expired. */
   readonly activeTimers: Set<string>;
-  /** The large answers that each replica has got in this period (K11). */
+  /** Counts the large responses sent to each replica in the current rate-limit period (K11). */
   readonly answered: AnswerCounts;
   /** Recent actions for the ballot diagram, oldest first; at most twice `actionsMax`. */
   readonly actions: BallotAction[];
@@ -244,19 +244,19 @@ export function initialState(context: ReplicaContext, setting: Setting): PaxosSt
 }
 
 export const timers = {
-  /** Without a leader: its ballot has failed, or its back-off is over. With one: its fast proposal may be lost. */
+  /** Single-decree Paxos: a ballot times out, or the back-off ends. Fast Paxos: the fast proposal may be lost. */
   retry: 'retry',
-  /** Without a leader: it asks another replica for decisions that it has missed. */
+  /** Single-decree Paxos: on expiry, the replica asks a peer for missed decisions. */
   poll: 'poll',
   /** While it runs, a Fetch is in flight. */
   fetch: 'fetch',
   /** While it runs, the replica does not ask for help again (SP10). */
   help: 'help',
-  /** When it ends, the forwarded requests count as arrived or lost. */
+  /** On expiry, forwarded requests no longer count as in flight. */
   forward: 'forward',
   answers: answersTimer,
   election: 'election',
-  /** While it runs, the replica helps nobody to depose its leader (MP10). */
+  /** Leader stickiness: while this timer runs, the replica supports no rival of its leader (MP10). */
   leaderHeard: 'leader heard',
   heartbeat: 'heartbeat',
   checkQuorum: 'check quorum',
@@ -310,7 +310,7 @@ export function contactOf({ voters }: PaxosState, value: Value): ReplicaId | und
   return voters[value.taker];
 }
 
-/** The highest ballot that it has promised for `slot`; 0 if none. */
+/** The highest ballot that this acceptor has promised for `slot`; 0 if none. */
 export function promisedIn({ state, rules }: Paxos, slot: number): number {
   return state.promises.get(rules.promiseKey(state.setting, slot)) ?? 0;
 }

@@ -23,7 +23,7 @@ import { actionsMax, ownerOf, type BallotAction, type PaxosState } from './state
 export const summarizeValue = ({ requests }: Value): CommandsSummary => summarizeBatch(requests);
 
 export const detailSchema = v.strictObject({
-  /** 0 without a leader; with one, the number of fast steps and one more. */
+  /** The steps per ballot: the fast steps plus one classic step. It is 0 in single-decree Paxos. */
   steps: integerSchema,
   quorum: integerSchema,
   fastQuorum: integerSchema,
@@ -41,11 +41,11 @@ export const detailSchema = v.strictObject({
     ),
     v.maxLength(actionsMax),
   ),
-  /** With a leader: its promise for all slots. */
+  /** The ballot that the replica has promised for all slots, in the variants with a leader. */
   promised: integerSchema,
-  /** The slots above a gap that it knows to be decided. */
+  /** The slots that are decided but cannot execute, because an earlier slot is undecided. */
   known: v.pipe(v.array(integerSchema), v.maxLength(logTailMax)),
-  /** Whether it waits before its next ballot (SP7). */
+  /** Whether the proposer is backing off before its next ballot (SP7). */
   backsOff: v.boolean(),
 });
 export type BallotSummary = Frozen<v.InferOutput<typeof detailSchema>>;

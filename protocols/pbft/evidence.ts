@@ -95,7 +95,7 @@ const viewChangeProblems = {
   'unproven-prepared': 'an invalid certificate',
 } as const;
 
-/** Uses the widest window that a room can have: a view change that is valid in a narrower one is valid here too. */
+/** Why a VIEW-CHANGE is invalid, or `null`. It assumes the widest window, so one that is valid in any room passes. */
 function viewChangeProblem(
   part: Signed<ViewChange>,
   verification: VerificationContext,
@@ -445,7 +445,7 @@ function whoLiedAcrossViews(
 }
 
 /**
- * Certificates of the same view and slot with another digest. f + 1 replicas that prepared this digest also signed the
+ * The prepared certificates for another digest in the commit's view and slot. f + 1 of their signers also signed the
  * commit.
  */
 function conflictingPrepared(

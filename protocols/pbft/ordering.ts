@@ -29,8 +29,8 @@ import { quorumOf } from '#protocols/shared/slots/setting.ts';
 const votesInFlightMax = 256;
 
 /**
- * Batches in progress at once. Meanwhile requests gather and form larger batches (P4). A batch costs about 2n² votes
- * whatever its size, so 4 replicas have eight batches, 7 have two, and 9 or more have one.
+ * The most batches in flight at once; waiting requests form larger batches (P4). A batch costs about 2n² votes whatever
+ * its size, so the limit is eight for 4 replicas, two for 7, and one for 9 or more.
  */
 function batchesInFlightMax({ setting: { voters } }: PbftState): number {
   return Math.max(1, Math.floor(votesInFlightMax / (2 * voters.length ** 2)));

@@ -147,7 +147,8 @@ function orderingOf(state: PbftState, pbft: () => Pbft): Ordering<Decided> {
     onRestored() {
       state.tentative = null;
       state.lastProposed = Math.max(state.lastProposed, state.executed);
-      // The skipped slots may have served a client without a grant (see `endsUngrantedWait`).
+      // A backup stops waiting for clients without a grant: the skipped slots may have served one (see
+      // `endsUngrantedWait`).
       if (!isActivePrimary(state)) state.requests.deleteAllOf(commonQuota);
     },
     executeReady: () => executeReady(pbft()),
@@ -462,7 +463,7 @@ function sendOpenSlots(pbft: Pbft, from: ReplicaId, status: Status): void {
   }
 }
 
-/** Helps the other replica into this view: sends the NEW-VIEW, or this replica's own VIEW-CHANGE if it lacks that. */
+/** Brings a lagging peer into this view: sends the NEW-VIEW, or this replica's VIEW-CHANGE if the peer lacks it. */
 function sendView(pbft: Pbft, to: ReplicaId, status: Status): void {
   const { state, effects } = pbft;
   const { view, active, self, setting } = state;

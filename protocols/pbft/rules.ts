@@ -95,8 +95,9 @@ export function mayCountCommit({ body, signer }: Signed<Commit>, state: PbftStat
 }
 
 /**
- * A replica that left a view sends no more votes in it (P13). The others may never follow. Until a later view begins,
- * the replica still learns their decisions there, since a quorum of commits proves them (§4.5.1).
+ * Whether a statement is from a view that this replica has left, while its view change is still pending (P13). It votes
+ * there no more, but the others may never follow it. So it still learns their decisions, which a quorum of commits
+ * proves (§4.5.1).
  */
 export function isFromLeftView({ view }: PrePrepare | Commit, state: PbftState): boolean {
   return !state.active && view < state.view;
@@ -303,7 +304,7 @@ export interface NewViewPlan {
 }
 
 /**
- * Covers the slots from the latest proven checkpoint in the view changes up to the highest slot with a certificate
+ * Computes the proposals (O) of a NEW-VIEW: the slots from the latest proven checkpoint up to the highest prepared one
  * (§4.4; P17). Each slot gets the digest prepared in the highest view, or that of the null request.
  */
 export function newViewPrePrepares(viewChanges: readonly Signed<ViewChange>[]): NewViewPlan {
@@ -414,8 +415,8 @@ export function mayCountComplaint(
 }
 
 /**
- * f + 1 distinct voters want `view`, so an honest one has waited too long in the view before (P24, P25). This depends on
- * no replica's state: complaints that move one replica must move all.
+ * Whether f + 1 distinct voters want `view`; then an honest one has timed out in the previous view (P24, P25). The
+ * check uses no local state, because complaints that make one replica change views must convince all.
  */
 export function isComplaintCertificate(
   complaints: readonly Signed<Complaint>[],
@@ -438,9 +439,9 @@ export function isStillOverdue({ overdueWait, awaitedRequest, awaitsNewView }: P
 // may answer. A client accepts a quorum of answers from the same state.
 
 /**
- * §5.1: the answer to a read must not depend on uncommitted requests. A client may have accepted a result
- * that was rolled back here, or executed before a crash. So a read waits for the last such slot. The certificates show
- * which slots were executed tentatively, since they are kept (P15).
+ * The slot that must execute before a read is answered, because an answer must not depend on uncommitted requests
+ * (§5.1). A client may have accepted a result that this replica rolled back, or executed before a crash, so the read
+ * waits for the last such slot. The kept prepared certificates show which slots were executed tentatively (P15).
  */
 export function minReadSlot({ setting, slots, executedAtCrash }: PbftState): number {
   if (!setting.tentative) return executedAtCrash;

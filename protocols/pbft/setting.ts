@@ -81,8 +81,8 @@ export interface PbftOptions {
 const votesPerIntervalMax = 96;
 
 /**
- * OSDI '99 has K = 100 and L = 200. Here they are smaller: a NEW-VIEW with a full window must fit one message, and a view
- * change must pass one Wi-Fi in a few seconds.
+ * Chooses the checkpoint interval K and the window L. They are below the 100 and 200 of OSDI '99: a NEW-VIEW with a
+ * full window must fit one message, and a view change must take only seconds on a shared Wi-Fi network.
  */
 export function settingOf(voters: readonly ReplicaId[], options: Partial<PbftOptions>): Setting {
   const quorum = byzantineQuorum(voters.length);

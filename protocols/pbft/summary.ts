@@ -53,7 +53,7 @@ const slotSchema = v.strictObject({
   view: integerSchema,
   /** The digest of the proposal; empty if there is none. */
   digest: shortDigestSchema,
-  /** Empty for a null request, and if there is no proposal. */
+  /** The proposed commands in short; empty for a null request, or if there is no proposal. */
   batch: batchSummarySchema,
   /** Only the digest of the batch is known, not its commands. */
   missing: v.exactOptional(v.literal(true)),

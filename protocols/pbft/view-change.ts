@@ -60,7 +60,7 @@ export function onComplaint(pbft: Pbft, from: ReplicaId, complaint: Signed<Compl
   if (certificate) startViewChange(pbft, complaint.body.view, 'complaints', certificate);
 }
 
-/** Follows a single replica that shows f + 1 complaints, even if some of them are withdrawn by now (P25). */
+/** Joins a view change whose VIEW-CHANGE carries f + 1 complaints, even if some were withdrawn since (P25). */
 export function followComplaints(pbft: Pbft, { statement, complaints }: ViewChangeMessage): void {
   const { state, rules } = pbft;
   const { view } = statement.body;

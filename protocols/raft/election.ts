@@ -25,7 +25,7 @@ export function onElectionTimeout(raft: Raft): void {
   const { state, rules } = raft;
   if (state.role.name === 'leader' || state.role.name === 'stopped') return;
   if (rules.mayCampaign(state)) return campaign(raft, 'preVote');
-  // A learner or a removed replica: it may still become a voter. Until then it knows no leader.
+  // A learner or a removed replica cannot campaign. Its timer keeps running, since it may become a voter.
   state.leaderId = null;
   armElection(raft);
 }
@@ -120,7 +120,7 @@ function answerRequestVote(
   const { state, effects } = raft;
   const { term, preVote } = request;
   const voteGranted = verdict === 'granted';
-  // A pre-vote asks about the term after its sender's.
+  // A pre-vote request carries the sender's term plus one.
   const termOfSender = preVote ? term - 1 : term;
   if (!voteGranted && termOfSender < state.currentTerm) return refuseStale(raft, to, request);
   const message: RequestVoteResponse = {

@@ -69,7 +69,7 @@ const events = {
     '{who} leads term {term}, elected by {votes}',
     { rule: 'R8', sumsUp: election, leads: 'term' },
   ),
-  /** `term`: the term in which it is now a follower. */
+  /** `term` is the term in which the replica is now a follower. */
   steppedDown: event(
     'election',
     {
@@ -133,7 +133,7 @@ const events = {
       stepOf: { 'already-voted': election, 'leader-known': election },
     },
   ),
-  /** `term`: the follower's own. `hint`: the last position that may match. */
+  /** `term` is the follower's term. `hint` is the last position at which the logs may match. */
   appendRefused: event(
     'plain',
     {
@@ -251,7 +251,7 @@ const events = {
     '{who} gives up the change of voters: the next leader does not have entry {index}',
     { rule: 'R27' },
   ),
-  /** `promoted` are voters now and were not before; `removed` the other way round. */
+  /** `promoted` lists the new voters, and `removed` lists the replicas that are no longer voters. */
   membershipChanged: event(
     'room',
     { index: number, promoted: replicas(''), removed: replicas(''), learners: replicas('') },
@@ -309,7 +309,7 @@ const statusByLeaderNote: StatusByNote = {
   transferLeadership: { becameLeader: 'over' },
 };
 
-/** The same for notes of the replica that got the request. From other replicas, these notes concern earlier requests. */
+/** How a note of the replica that got the request changes its status. Others' notes concern earlier requests. */
 const statusByTargetNote: StatusByNote = {
   changeMembership: {
     // The usual reason is another change in progress: the user still wants to know when it ends.

@@ -30,9 +30,9 @@ import { isJoint, isVoter, membersOf } from './voters.ts';
 
 type Membership = Omit<Extract<OperatorRequest, { type: 'changeMembership' }>, 'type'>;
 
-/** Dissertation §4.2.1 gives a newcomer a fixed number of rounds; here the first that is short enough is the last. */
+/** A newcomer gets at most this many catch-up rounds (dissertation §4.2.1). We stop at the first fast round. */
 const catchUpRoundsMax = 10;
-/** A newcomer counts as gone after this many longest election timeouts without an answer. */
+/** The leader gives up on a newcomer that is silent for this many times `electionTicksMax`. */
 const silentTimeoutsMax = 4;
 
 /** Begins the change that the operator requested. Returns the reason if it cannot, otherwise `null`. */
@@ -220,7 +220,7 @@ function onConfigurationCommitted(
 // A leader transfers its leadership (dissertation §3.10).
 
 /**
- * The leader accepts no more requests until the target's log equals its own; normal replication brings it there.
+ * Starts a leadership transfer. The leader refuses requests while normal replication brings the target up to date.
  * Returns the reason if it cannot transfer, otherwise `null`.
  */
 function startTransfer(raft: Raft, to: ReplicaId): OperationRefusal | null {

@@ -164,8 +164,8 @@ export interface TimeoutNow {
 }
 
 /**
- * The refusal of any request whose sender is in an older term (R2). It repeats nothing of the request. Its receiver may
- * lead or stand in `term` by now, and would take a round, an offset or a refusal for an answer of that term.
+ * Refuses a request from an older term (R2). It echoes no field of the request: the receiver may have reached
+ * `term` by now, and would mistake an old round, offset or refusal for a response in that term.
  */
 export interface StaleTerm {
   readonly type: 'StaleTerm';

@@ -45,8 +45,8 @@ export function mustAdoptTerm(term: number, currentTerm: number): boolean {
 }
 
 /**
- * §5.1: a request of an older term is refused with the current term, and with nothing else (R2). The numbers of the
- * request belong to its own term: paired with the current one, an old round would confirm a new read (R36).
+ * §5.1: the response to a request of an older term carries only the current term (R2).
+ * If it echoed the request's heartbeat round, that old round could confirm a read of the current term (R36).
  */
 export function staleTermResponse(
   _request: AppendEntries | InstallSnapshot | RequestVote,
@@ -205,8 +205,8 @@ export function indexToAcknowledge({ prevLogIndex, entries }: AppendEntries, _lo
 }
 
 /**
- * §5.3, follower's side: the last position that may match (R16). Entries with a term above `prevLogTerm` cannot be the
- * leader's: its log has none there.
+ * §5.3, follower's side: the last position at which the logs may match (R16). Entries with a term above
+ * `prevLogTerm` are skipped, since the leader's log has no such term up to `prevLogIndex`.
  */
 export function rejectHint(log: Log, prevLogIndex: number, prevLogTerm: number): LogPosition {
   return lastPositionWithin(log, prevLogIndex, prevLogTerm);
@@ -407,7 +407,7 @@ export function ackedRoundAfter(
   return round > leaderRound ? ackedRound : Math.max(ackedRound, round);
 }
 
-/** A lease starts when its round is sent (R39). The factor allows clocks to drift apart by a quarter. */
+/** The lease's duration, from when its heartbeat round is sent (R39). The margin tolerates 25% clock drift. */
 export function leaseTicks(electionTicksMin: number): number {
   return Math.floor((electionTicksMin * 4) / 5);
 }

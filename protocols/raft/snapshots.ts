@@ -93,8 +93,8 @@ export function sendChunks({ state, effects }: Raft, to: ReplicaId, progress: Pr
 }
 
 /**
- * A follower in the middle of a snapshot refused a heartbeat: it is alive, but does not have the whole snapshot yet. If
- * there is no progress, chunks were lost or the follower restarted. They are sent again from what it last said it holds.
+ * Handles a refused heartbeat during a snapshot transfer: the follower is alive, but still lacks chunks.
+ * If it makes no progress, chunks were lost or it restarted, so the leader resends from the last acknowledged offset.
  * Our addition to §7.
  */
 export function onRefusalDuringTransfer(
@@ -108,7 +108,7 @@ export function onRefusalDuringTransfer(
   const isNewer = progress.transfer.snapshot !== raft.state.snapshot;
   if (progress.transfer.sentOffset === 0 && isNewer) switchToSnapshot(raft, from, progress);
   const { transfer } = progress;
-  // A follower that slept answers all heartbeats of that time at once.
+  // Old heartbeats do not count as a stall: a follower that wakes up answers many of them at once.
   const isOld = response.round <= transfer.sentRound;
   if (transfer.sentOffset > 0) {
     if (isOld) return;
@@ -174,7 +174,7 @@ export function onInstallSnapshot(raft: Raft, from: ReplicaId, message: InstallS
     applyCommitted(raft);
   }
   if (rules.coversSnapshot(state, lastIncludedIndex)) {
-    // This includes an older snapshot that arrives late.
+    // The snapshot is not needed, for example an old one that arrives late. Drop any obsolete partial snapshot too.
     if ((state.incoming?.position.index ?? 0) <= state.commitIndex) state.incoming = null;
     return ackChunk(raft, from, message, { installed: true });
   }

@@ -35,16 +35,16 @@ interface Follower {
  */
 export interface Candidate {
   readonly name: 'preCandidate' | 'candidate';
-  /** Includes the candidate if it is a voter. Its own vote is durable before it asks others. */
+  /** The voters that granted their vote, including the candidate if it votes. Its own vote is durable before it asks. */
   readonly granted: Set<ReplicaId>;
   readonly refused: Set<ReplicaId>;
 }
 
-/** A newcomer catches up in rounds: each ends when it has all that the leader's log held at its beginning (R32). */
+/** A new voter's catch-up round. It ends once the voter has all entries that the leader had at its start (R32). */
 export interface CatchUp {
   /** The number of this catch-up round, from 1. */
   round: number;
-  /** The round ends when the newcomer matches up to here. */
+  /** The round ends when the newcomer's match index reaches this index. */
   targetIndex: number;
   /** `Leader.round` when this round began: heartbeats are the leader's only clock. */
   startRound: number;
@@ -68,7 +68,7 @@ export interface Leader extends LeaderRole {
   leaseRound: number | null;
   /** The target of a leadership transfer, and whether it was told to stand. */
   transfer: { readonly to: ReplicaId; sentTimeoutNow: boolean } | null;
-  /** A TimeoutNow was sent in this term: a successor may be elected at any moment, so no lease. */
+  /** Whether TimeoutNow was sent in this term. If so, a successor may win at any moment, and leases are unsafe. */
   hasSentTimeoutNow: boolean;
 }
 
@@ -84,13 +84,13 @@ export interface RaftState extends LogState {
   votedFor: ReplicaId | null;
   /** A snapshot that has arrived in part. */
   incoming: IncomingSnapshot | null;
-  /** Whether it heard a leader within the shortest election timeout, or may have done so before a restart (R24). */
+  /** Whether a leader's message arrived within the shortest election timeout. Assumed true after a restart (R24). */
   heardLeader: boolean;
 }
 
 export type RaftEffect = Effect<RaftMessage, RaftNote>;
 
-/** What the handlers of one replica share. */
+/** The context that every handler receives. */
 export interface Raft extends LogCore {
   readonly state: RaftState;
   readonly rules: Rules;
@@ -136,7 +136,7 @@ export interface SnapshotTransfer {
   ackedOffset: number;
   /** The latest round when chunks were last sent: answers to heartbeats up to this round say nothing about them. */
   sentRound: number;
-  /** How many later heartbeats were answered without progress. */
+  /** How many heartbeats after `sentRound` the follower answered without acknowledging more of the snapshot. */
   stalledRounds: number;
 }
 
@@ -157,7 +157,7 @@ export interface Progress {
   commitSent: number;
   /** `Leader.round` when the follower last answered in this term. It shows how long it has been silent (R32). */
   lastActiveRound: number;
-  /** Set in mode `snapshot`. `nextIndex` is then the entry after it, so heartbeats ask whether it is installed. */
+  /** The snapshot being sent, in mode `snapshot`. `nextIndex` points past it, so heartbeats test if it is installed. */
   transfer: SnapshotTransfer | null;
   /** The latest round that the follower answered; never decreases within a term (R36). */
   round: number;
@@ -237,7 +237,7 @@ export const timers = {
   leaderHeard: 'leader heard',
   /** A leader checks whether a majority still answers it (R25). */
   checkQuorum: 'check quorum',
-  /** A leader gives up a transfer. */
+  /** When this timer expires, the leader aborts its leadership transfer. */
   transfer: 'transfer',
   /** A leader's lease ends (R39). */
   lease: 'lease',
@@ -257,7 +257,7 @@ export function armHeartbeat(raft: Raft): void {
   armTimer(raft, timers.heartbeat, raft.context.timing.heartbeatTicks);
 }
 
-/** Each new commit restarts this timer. */
+/** Starts the delay before the leader sends a commit notification. Each new commit restarts it. */
 export function armCommitNotice(raft: Raft): void {
   armTimer(raft, timers.commitNews, commitNoticeTicks);
 }

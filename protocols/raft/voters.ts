@@ -1,4 +1,4 @@
-/** Who votes in a configuration, and its quorums (dissertation, chapter 4). */
+/** The voters and quorums of a configuration (dissertation, chapter 4). */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { isMajority, majority } from '#protocols/shared/contract/quorum.ts';
 import type { Configuration } from '#protocols/shared/log/log.ts';
@@ -26,7 +26,7 @@ export function isVoter(id: ReplicaId, { voters, votersOld }: Configuration): bo
   return voters.includes(id) || votersOld.includes(id);
 }
 
-/** Whether both are steps of one change: both end with the same voters and learners. */
+/** Whether two configurations belong to the same membership change: they lead to the same voters and learners. */
 export function isSameChange(a: Configuration, b: Configuration): boolean {
   const endOf = ({ next, voters, learners }: Configuration): string =>
     JSON.stringify([next?.voters ?? voters, next?.learners ?? learners]);

@@ -109,7 +109,7 @@ export function onStatusTimeout(tm: Tendermint): void {
   catchUp(tm);
 }
 
-/** Says where this replica is and what it has. A `reply` gets no STATUS back. */
+/** Sends this replica's height and round, and what it has received. Peers answer an `ask` with their own STATUS. */
 export function sendStatus(
   tm: Tendermint,
   to: readonly ReplicaId[],

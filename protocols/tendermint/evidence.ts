@@ -109,7 +109,7 @@ const amnesia: Offence = {
   },
 };
 
-/** Whether a later prevote goes against the lock that a precommit has set, without a proof that is as new. */
+/** Whether a later prevote violates the precommit's lock: it is for another value, with no proof as new as the lock. */
 function breaksLock(prevote: Prevote, { height, round, digest }: Precommit): boolean {
   if (prevote.height !== height || prevote.round <= round) return false;
   if (digest === null || prevote.digest === null || prevote.digest === digest) return false;
@@ -179,12 +179,14 @@ function conflictOf(
 }
 
 /**
- * Let v be decided in round r, and another value in r′ ≥ r. If r′ = r, f + 1 replicas signed both certificates (E2).
- * Otherwise take the first proof for another value from round r on. If it is of round r, f + 1 of its signers also
- * signed the proof for v (E2). If it is later, its vr is below r, and f + 1 of its signers had precommitted v (E14).
+ * Names the culprits behind two conflicting decisions: v in round r, and another value in round r′ ≥ r.
+ * - If r′ = r, f + 1 replicas signed both certificates (E2). Otherwise take the first proof for another value from
+ * round r on.
+ * - If that proof is of round r, f + 1 of its signers also signed the proof for v (E2).
+ * - If it is later, its vr is below r, and f + 1 of its signers had precommitted v (E14).
  *
- * With at most 2f Byzantine replicas, an honest replica has each of these proofs. The two proofs of round r may be at
- * two replicas, so a replica that cannot tell shows the others what it has of that round.
+ * With at most 2f Byzantine replicas, some honest replica has each of these proofs. Different replicas may hold the two
+ * proofs of round r, so a replica without a verdict shares its proof of that round.
  */
 function whoLied(
   certificates: readonly [

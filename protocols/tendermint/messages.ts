@@ -32,7 +32,7 @@ export interface Prevote {
   readonly kind: 'PREVOTE';
   readonly height: number;
   readonly round: number;
-  /** `null`: nil, the vote for nothing. */
+  /** The digest of the value; `null` for a nil vote. */
   readonly digest: string | null;
   /** Copied from the proposal; `null` in a nil vote. Not in the paper: it makes a violated lock provable (E14). */
   readonly validRound: number | null;

@@ -65,8 +65,8 @@ export function advance(tm: Tendermint): void {
 }
 
 /**
- * Whether the current height has begun (TM17). Until then no timer runs. A vote of f replicas does not begin it, or
- * Byzantine replicas could keep an idle chain busy.
+ * Whether the current height has begun; until then no timer runs (TM17). Votes of only f replicas do not begin it,
+ * because Byzantine replicas could then keep an idle chain busy.
  */
 export function hasHeightBegun(tm: Tendermint): boolean {
   const { current, setting } = tm.state;
@@ -232,7 +232,7 @@ function updateTimers(tm: Tendermint, round: Round): void {
   }
 }
 
-/** The proposer does not wait for itself, and nobody waits for a proposal while the chain is idle (TM17). */
+/** Starts a step's timer. The propose timer does not run on the proposer, or while the chain is idle (TM17). */
 function startTimer(tm: Tendermint, step: Step): void {
   const { current, timerRounds, setting, self } = tm.state;
   if (timerRounds[step] !== null) return;

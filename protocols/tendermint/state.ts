@@ -64,11 +64,14 @@ export interface VotingState {
   round: number;
   /** The statements that let this replica begin `round`: they let others begin it too (TM14). Empty in round 0. */
   entry: readonly Signed<RoundStatement>[];
-  /** What it has signed in `round`: at most one statement of each kind (TMI5). */
+  /** The statements that this replica has signed in `round`: at most one of each kind (TMI5). */
   said: OwnStatements;
-  /** For safety: the value that it precommitted last, and may have helped to decide. */
+  /** The locked value, for safety: the last value that this replica precommitted, and may have helped to decide. */
   locked: Lock | null;
-  /** For liveness: the newest proof whose batch it has. It proposes this value. Never older than `locked`. */
+  /**
+   * The valid value, for liveness: the newest proof whose batch is here. The replica proposes it. Never older than
+   * `locked`.
+   */
   valid: ProofOfLock | null;
 }
 

@@ -60,7 +60,7 @@ const roundSchema = v.strictObject({
 const heightSchema = v.strictObject({
   n: integerSchema,
   round: integerSchema,
-  /** `batch` is `null` if the batch is missing. */
+  /** The values seen at this height, each with its letter. `batch` is `null` if the replica lacks the batch. */
   values: v.pipe(
     v.array(
       v.strictObject({ letter, digest: shortDigestSchema, batch: v.nullable(batchSummarySchema) }),
@@ -88,7 +88,7 @@ export function detailOf({ detail }: ReplicaSummary): TendermintDetail | null {
   return (detail as TendermintDetail | undefined) ?? null;
 }
 
-/** The `term` of a summary is the height. */
+/** Summarizes a replica for screens. The summary's `term` is the height. */
 export function summarize(state: Readonly<TendermintState>): ReplicaSummary {
   const { self, setting, stopped, executed, stable, current, previous, peerHeights } = state;
   const leader = proposerOf(current.n, current.round, setting);

@@ -22,7 +22,7 @@ import {
 const view = integerSchema;
 const op = integerSchema;
 const commit = integerSchema;
-/** Counts the primary's heartbeats in its view; the answer returns it. 0 in other messages. */
+/** The number of a heartbeat within its view, echoed by the response. It is 0 in other messages. */
 const round = integerSchema;
 /** The wire field for the highest incarnation of each replica that the sender knows, in roster order (VR19). */
 const lives = v.pipe(v.array(integerSchema), v.maxLength(limits.votersMax));
@@ -36,7 +36,7 @@ const ownSchemas = [
   messageOf('PrepareOk', { view, op, round }),
   // `op` is the end of the primary's log: a backup that lost the last Prepare notices it.
   messageOf('Commit', { view, op, commit, round }),
-  // Unless it has `entered` the view, the sender only wants it, and is still in the view before (VR12).
+  // If `entered` is false, the sender only asks for `view`, and is still in the previous view (VR12).
   messageOf('StartViewChange', { view, entered: v.boolean() }),
   messageOf('DoViewChange', { view, lastNormal: view, log: partSchema, lives }),
   messageOf('StartView', { view, log: partSchema }),

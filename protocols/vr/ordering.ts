@@ -175,7 +175,7 @@ function isFromPrimary({ state, rules }: Vr, from: ReplicaId, view: number): boo
   return view >= state.currentTerm && from === rules.primaryOf(view, state.voters);
 }
 
-/** `primary` has started `view`, and is alive. So nobody needs the next view (VR12). */
+/** Follows the live primary of `view`: drops the votes for the next view, and restarts the timeout (VR12). */
 function followPrimary(vr: Vr, primary: ReplicaId, view: number): void {
   const { state } = vr;
   if (view > state.currentTerm) enterView(vr, view);

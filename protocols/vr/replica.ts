@@ -75,7 +75,7 @@ export function createReplica(
       handle(vr, event);
       updateClients(vr);
       compactIfDue(vr);
-      // Without a disk, it writes only that it has started in this epoch.
+      // In memory-only mode, only the start is written, so that the replica can later detect a restart.
       const mayWrite = !state.isMemoryOnly || event.type === 'start';
       return mayWrite ? effects : effects.filter(({ type }) => type !== 'persist');
     },
@@ -227,7 +227,7 @@ function onResendTimeout(vr: Vr): void {
   else if (role.name === 'recovering') sendRecovery(vr);
 }
 
-/** Sets its timers again after a sleep. If its view is over, the next message tells it. Our addition (K13). */
+/** Restarts the timers after a sleep. The next message reveals any missed view change. Our addition (K13). */
 function onWake(vr: Vr): void {
   const { role, transfer } = vr.state;
   changeRole(vr, role);

@@ -38,7 +38,7 @@ export function clientTableStart({ lastApplied }: VrState): number {
   return lastApplied;
 }
 
-/** A new primary does not know what is committed until the log that it started with is. */
+/** A new primary serves reads only once its initial log is committed: until then its commit number may be stale. */
 export function mayGiveReadIndex({ commitIndex }: VrState, { firstOp }: Primary): boolean {
   return commitIndex >= firstOp;
 }
@@ -107,7 +107,7 @@ export function maySendState(from: ReplicaId, view: number, state: VrState): boo
 
 // After a crash (§4.3).
 
-/** Whose log a recovering replica takes: after a majority of answers, that of the primary of their highest view (VR18). */
+/** The replica to recover from: the primary of the highest view in a majority of responses, or `null` (VR18). */
 export function recoverySource(
   { answers }: Recovering,
   voters: readonly ReplicaId[],

@@ -32,9 +32,9 @@ export interface Primary extends LeaderRole {
   readonly clientTable: Map<ClientId, Set<number>>;
   /** The end of the log when the view started. */
   readonly firstOp: number;
-  /** The commit number that it last told the backups; `commitSent <= commitIndex`. */
+  /** The commit number that the primary last sent to the backups; `commitSent <= commitIndex`. */
   commitSent: number;
-  /** The logs that it compared, the chosen one first. Only for screens. */
+  /** The logs that the primary compared in the view change, the chosen one first. Only screens read them. */
   readonly rankedOffers: readonly LogOffer[];
 }
 
@@ -43,20 +43,20 @@ export interface LogOffer extends Omit<Message<'DoViewChange'>, 'type' | 'view' 
   readonly from: ReplicaId;
 }
 
-/** Status view-change: it is in `currentTerm`, but its log is still that of an earlier view. */
+/** The paper's status *view-change*: the replica has entered view `currentTerm`, but has an earlier view's log. */
 export interface ViewChanging {
   readonly name: 'changing';
   /** The DoViewChange messages by sender; empty except at the new primary. */
   readonly offers: Map<ReplicaId, LogOffer>;
   /** The logs among which the new primary chose, the chosen one first; none before its choice. */
   rankedOffers: readonly LogOffer[];
-  /** The replicas whose log it chose, and that did not answer when it asked for the rest (VR9). */
+  /** The replicas whose log the new primary chose, but that did not respond when it fetched the rest (VR9). */
   readonly unreachable: Set<ReplicaId>;
   /** Whether the primary of this view has been heard to take part in it (VR11). */
   isPrimaryHeard: boolean;
 }
 
-/** Status recovering: it has lost its memory, and takes part in nothing (VR16). */
+/** The paper's status *recovering*: the replica has lost its state, and takes no part in the protocol (VR16). */
 export interface Recovering {
   readonly name: 'recovering';
   /** The recovery responses that carry this incarnation's nonce. */
@@ -80,13 +80,13 @@ export interface VrState extends LogState {
   lastNormal: number;
   /** The replicas that have asked for the next view since this replica last heard its primary (VR12). */
   readonly nextViewVotes: Set<ReplicaId>;
-  /** The views since it was last normal that did not start, although it heard their primaries (VR11). */
+  /** How many view changes failed despite a live primary since the last normal status. It drives backoff (VR11). */
   timedOutViews: number;
-  /** The log of `currentTerm` that it is fetching. Its own log stays as it is until the copy is complete. */
+  /** The state transfer in progress for the current view. The local log stays unchanged until it completes. */
   transfer: LogCopy | null;
   /** A state transfer that was paused because the primary seemed silent. A late part resumes it (K24). */
   pausedTransfer: LogCopy | null;
-  /** The highest incarnation that it knows of each replica (VR19). Replaced, never changed. */
+  /** The highest known incarnation of each replica, in roster order (VR19). The array is replaced, never mutated. */
   incarnations: readonly number[];
   readonly receivers: Receivers;
 }
@@ -145,7 +145,7 @@ export function acknowledge(vr: Vr, primary: ReplicaId, round = 0): void {
   send(vr, [primary], { type: 'PrepareOk', view, op: lastIndexOf(log), round });
 }
 
-/** Executes up to `commit` (VR5). The commit number never decreases, and ends with the log. */
+/** Executes up to `commit` (VR5). The commit number never decreases, and never passes the end of the log. */
 export function commitUpTo(vr: Vr, commit: number): void {
   const { state } = vr;
   state.commitIndex = Math.max(state.commitIndex, Math.min(commit, lastIndexOf(state.log)));
@@ -159,7 +159,7 @@ export function addToClientTable({ clientTable }: Primary, { client, seq }: Clie
   clientTable.set(client, seqs);
 }
 
-/** The request executes now, so the service remembers it instead. */
+/** Removes a request that is about to execute. From then on, the service detects its duplicates. */
 export function removeFromClientTable(
   { clientTable }: Primary,
   { client, seq }: ClientRequest,

@@ -26,7 +26,7 @@ export const tailMax = 4;
 
 export const detailSchema = v.strictObject({
   lastNormal: integerSchema,
-  /** Whether it waits for the log of its view. */
+  /** Whether the replica is in a view change, waiting for the new view's log. */
   isChanging: v.boolean(),
   /** At a primary: the logs that it compared, the chosen one first, each with its last operations. */
   compared: v.pipe(
@@ -82,7 +82,7 @@ function matchOf({ role, self, voters }: Readonly<VrState>): Record<string, numb
   return match;
 }
 
-/** An offer lacks its committed operations: they are those of the primary's own log. */
+/** Summarizes an offered log. The offer omits committed operations, so those come from the primary's own log. */
 function summarizeOffer(offer: LogOffer, log: Log): Detail['compared'][number] {
   const { after, entries, last: op, commit } = offer.log;
   const tail: EntrySummary[] = [];

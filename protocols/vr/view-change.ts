@@ -75,7 +75,7 @@ function addVoteForNextView(vr: Vr, from: ReplicaId): void {
   if (rules.mayLeaveView(state)) changeView(vr, state.currentTerm + 1, 'majority');
 }
 
-/** From now on it acknowledges nothing of earlier views (VR7). Its log and its last normal view stay as they are. */
+/** Enters `view`, and stops acknowledging earlier views (VR7). The log and the last normal view stay unchanged. */
 export function enterView(vr: Vr, view: number): void {
   const { state, rules } = vr;
   const primary = rules.primaryOf(view, state.voters);
@@ -158,8 +158,8 @@ function chooseLog(vr: Vr, role: ViewChanging): void {
 }
 
 /**
- * The sender of the chosen log does not answer (VR9). Any majority will do, so the others' logs may be enough. Returns
- * whether they are.
+ * Chooses a log again without the unresponsive replica `silent`, since any majority of offers suffices (VR9).
+ * Returns `false` if the remaining offers are not a majority.
  */
 function chooseLogWithout(vr: Vr, role: ViewChanging, silent: ReplicaId): boolean {
   const rest = new Set([...role.offers.keys()].filter((id) => id !== silent));

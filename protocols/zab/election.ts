@@ -24,7 +24,7 @@ import {
   type ZabState,
 } from './state.ts';
 
-/** Begins a new round with a vote for itself (ZB8). */
+/** Starts a new election round, in which the replica first votes for itself (ZB8). */
 export function startElection(zab: Zab, reason: ReasonOf<ZabNote, 'looking'>): void {
   const { state } = zab;
   const looking = initialLooking();
@@ -49,7 +49,7 @@ function compareVotes({ rules, context }: Zab, a: Vote, b: Vote): number {
   return rules.compareHistories(a.history, b.history) || bySeat;
 }
 
-/** Changes its vote, and tells all others. */
+/** Changes this replica's vote, and broadcasts it. */
 function castVote(zab: Zab, looking: Looking, { round, candidate, history }: Vote): void {
   const { state } = zab;
   state.vote = { round, candidate, history };
@@ -60,15 +60,15 @@ function castVote(zab: Zab, looking: Looking, { round, candidate, history }: Vot
   if (hasMajority(zab, looking)) armTimer(zab, 'quiet');
 }
 
-/** Tells all others its vote. The timer repeats this until the election ends. */
+/** Broadcasts this replica's vote. The retry timer repeats it until the election ends. */
 export function sendVote(zab: Zab): void {
   send(zab, zab.others, { type: 'Vote', ...zab.state.vote, isAnswer: false });
   armTimer(zab, 'retry');
 }
 
 /**
- * A replica that is looking counts the vote. One that is further ahead answers with its own, so that the sender finds
- * the leader (ZB0). This is ZooKeeper's election, and not in the paper.
+ * Counts a peer's vote during an election. A replica in a later round or phase replies with its own vote instead,
+ * so that the sender finds the leader (ZB0). This is ZooKeeper's election, and not in the paper.
  */
 export function onVote(zab: Zab, from: ReplicaId, peerVote: Message<'Vote'>): void {
   const { state, context } = zab;
@@ -97,7 +97,7 @@ function countVote(zab: Zab, looking: Looking, from: ReplicaId, peerVote: Messag
   if (isNewRound) {
     looking.votes.clear();
     looking.wouldFollow.clear();
-    // The candidate that it voted for has not won (ZB10).
+    // This replica's candidate did not win the previous round, so further votes need an invitation (ZB10).
     if (state.vote.candidate !== state.self) looking.needsInvitation = true;
   }
   const selfVote = voteForItself(state, round);
@@ -117,8 +117,8 @@ function countVote(zab: Zab, looking: Looking, from: ReplicaId, peerVote: Messag
 }
 
 /**
- * The sender hears this candidate, and its history is no better. Once that holds for a majority, the candidate invites
- * them to vote for it (ZB10). Our addition.
+ * Records that the sender would follow this candidate. Once a majority would, the candidate invites them
+ * to vote for it (ZB10). Our addition.
  */
 export function onWouldFollow(zab: Zab, from: ReplicaId, message: Message<'WouldFollow'>): void {
   const { role: looking, vote, self } = zab.state;

@@ -98,7 +98,7 @@ export function onAckEpoch(
   const { state, rules, context } = zab;
   const { epoch, history } = ack;
   if (epoch !== state.currentTerm || !hasChosenEpoch(zab, leader)) return;
-  // Once a majority has promised, no other history matters: what it has in addition was never committed.
+  // After discovery, a late follower is just synchronised: any extra transactions of its own were never committed.
   if (state.phase !== 'discovery') return synchronise(zab, from, history.lastZxid);
   const comparison = rules.compareHistories(history, historyOf(state));
   if (rules.mustStepDown(comparison)) return startElection(zab, 'better-history');

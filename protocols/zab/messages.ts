@@ -31,7 +31,7 @@ const message = <const T extends string, F extends v.ObjectEntries>(type: T, fie
 export const messageSchema = v.variant('type', [
   // The best candidate that the sender knows in this round: told to all, or as the answer to a vote.
   message('Vote', { round: count, candidate: replicaIdSchema, history, isAnswer: v.boolean() }),
-  // The answer to a better candidate's vote for itself, and the candidate's answer once a majority has said so (ZB10).
+  // `WouldFollow` answers a better candidate's vote for itself. With a majority of them, it sends `Invitation` (ZB10).
   message('WouldFollow', { round: count }),
   message('Invitation', { round: count, history }),
 

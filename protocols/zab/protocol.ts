@@ -22,7 +22,7 @@ const terms: Terms = {
   ...crashTerms,
   era: 'epoch',
   eras: 'epochs',
-  // A room has epochs too, and shows their number beside this one.
+  // The text says “Zab’s epoch”, because screens show the room's epoch next to it.
   leads: (name, epoch) => `${name} leads Zab’s epoch ${epoch}`,
   stillLeads: (name, epoch) => `${name} still believes it leads Zab’s epoch ${epoch}`,
   onDisk: 'its promise, its log and the label of the log',

@@ -18,7 +18,7 @@ export function compareHistories(a: History, b: History): number {
   return a.lastZxid.index - b.lastZxid.index;
 }
 
-/** Step ℓ.1.1: above every epoch that a majority has accepted (ZB1). Only a Byzantine replica names the largest integer. */
+/** Step ℓ.1.1: the new epoch exceeds all that a majority has accepted (ZB1). Only a Byzantine peer can hit the cap. */
 export function newEpoch(accepted: Iterable<number>): number {
   return Math.min(limits.integerMax, 1 + Math.max(...accepted));
 }

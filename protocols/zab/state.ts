@@ -29,11 +29,11 @@ export interface Looking {
   readonly votes: Map<ReplicaId, ReplicaId>;
   /** Set after a failed election: the replica then votes for another candidate only on its invitation (ZB10). */
   needsInvitation: boolean;
-  /** The replicas that would follow it in this round if it invited them. */
+  /** The replicas that would follow this candidate in this round if it invited them. */
   readonly wouldFollow: Set<ReplicaId>;
-  /** Whether its candidate, which may be itself, knows that a majority would follow it. Reset when the vote changes. */
+  /** Whether a majority is known to be willing to follow this replica's candidate. Reset when the vote changes. */
   isMajorityConfirmed: boolean;
-  /** Its follower state, if it timed out during a state transfer. A late part resumes that transfer (K24). */
+  /** The follower state saved at a timeout during a state transfer. A late part resumes that transfer (K24). */
   pausedFollower: Follower | null;
 }
 
@@ -69,13 +69,13 @@ export interface ZabState extends LogState {
     | ProspectiveLeader
     | Leader
     | { readonly name: 'stopped'; readonly reason: string };
-  /** `election` exactly while it is looking or stopped. `leaderId` is set only in `broadcast`. */
+  /** The current phase: `election` exactly while looking or stopped. `leaderId` is set only in `broadcast`. */
   phase: (typeof phases)[number];
   /** Durable. The replica that was promised `currentTerm`, if any. Changes only when `currentTerm` rises (ZB2). */
   promisedTo: ReplicaId | null;
   /** Durable. The last epoch whose leader supplied this log; `currentEpoch <= currentTerm`. */
   currentEpoch: number;
-  /** Its vote in the latest election. The round never decreases while the replica runs. */
+  /** This replica's vote in the latest election. The round never decreases while the replica runs. */
   vote: Vote;
   readonly receivers: Receivers;
 }

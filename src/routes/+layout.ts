@@ -1,7 +1,7 @@
 import { momentQuery } from '#signaling/rules/moment-query.ts';
 import type { LayoutLoad } from './$types';
 
-/** Under the query of a moment, a foreign page can keep a handle to this tab. So every other route is loaded without it. */
+/** With `momentQuery` in the URL, a third-party opener can keep a handle to this tab. Other routes reload without it. */
 export const load: LayoutLoad = async ({ route, url }) => {
   if (location.search !== momentQuery || route.id === '/moment/[at]') return;
   location.replace(location.pathname + url.hash);

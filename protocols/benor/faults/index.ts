@@ -41,8 +41,8 @@ export const benOrHarness = harnessOf<BenOrMessage, BenOrState, BenOrNote>(benOr
     [benOrLie.proposeWithoutQuorum, benOrLie.biasCoin],
   ],
   liarsTolerated: (n, switches) => (modelOf(switches) === 'crash' ? 0 : faultsOf(n, 'byzantine')),
-  // If the network does not look at flips, then with a chance of 2^-n or more all flips of a phase show the one value
-  // that can be adopted in it, and the next phase decides.
+  // If the scheduler cannot see the coins, all flips of a phase match its one adoptable value with probability
+  // at least 2^-n. The next phase then decides.
   phasesMax: (n) => Math.ceil(Math.log(1e9) * 2 ** n) + 2,
   convergence: 'none',
   createChecker: (diskOf) => new BenOrInvariants(diskOf),

@@ -87,7 +87,7 @@ export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrN
     return instance;
   }
 
-  /** The same write may also have ended the instance, and deleted its votes. */
+  /** Whether the vote is on the disk. A finished instance counts too: the same write may have deleted its votes. */
   #isDurable(self: ReplicaId, { kind, instance, phase, value }: Vote): boolean {
     const disk = this.#diskOf(self);
     const series = disk.get('series') as { open: { instance: number } } | undefined;
@@ -106,7 +106,7 @@ export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrN
       violations.push({ id: 'BOI3', text: `both values were proposed ${where}` });
     }
     checkAfterDecision(instance, number, violations);
-    // All hear enough proposals in the phase after the first decision, and then vote in one more (BOI7).
+    // Every replica decides at most one phase after the first decision, and then votes in one more phase (BOI7).
     if (instance.decided && phase > instance.decided.phase + 2) {
       const text = `a replica still votes ${where}, after a decision in phase ${instance.decided.phase}`;
       violations.push({ id: 'BOI7', text });

@@ -5,7 +5,7 @@ import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { BenOrReplica } from '../replica.ts';
 import { Lockstep, splitter } from './lockstep.ts';
 
-/** Three replicas against the splitter. All their flips agree, which is the best luck that they can have. */
+/** Runs three replicas against the `splitter` scheduler. All coin flips agree, which is the best case for them. */
 export function findLivelock(create: (context: ReplicaContext) => BenOrReplica): Violation | null {
   const run = new Lockstep(create, [0, 0, 1], () => 0);
   const lasso = findLasso(() => {

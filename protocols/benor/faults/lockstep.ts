@@ -11,7 +11,7 @@ import type { BenOrReplica } from '../replica.ts';
 /** The order in which the replica at `index` hears the others. `votes` are those of this step, by replica index. */
 export type DeliveryOrder = (index: number, votes: readonly (Bit | null)[]) => readonly number[];
 
-/** Everybody first hears the replicas that disagree with it most. */
+/** An adversarial delivery order: each replica first receives a vote that differs from its own, if there is one. */
 export const splitter: DeliveryOrder = (index, votes) => {
   const others = votes.map((_, i) => i).filter((i) => i !== index);
   const differing = others.find((i) => votes[i] !== votes[index]);

@@ -27,15 +27,15 @@ export function manualScript(
 
 export const deliverAll: ScriptAction = { type: 'deliverAll' };
 
-/** By machine; `null`: that machine gets no input. */
+/** Gives machine i the input `values[i]`, or no input if that is `null`. */
 export const inputs = (...values: readonly (Bit | null)[]): ScriptAction[] =>
   values.flatMap((value, machine) => (value === null ? [] : { type: 'propose', machine, value }));
 
-/** By machine: its next flips. */
+/** Fixes the next coin flips of machine i to `all[i]`. */
 export const flips = (...all: readonly Bit[][]): ScriptAction[] =>
   all.map((values, machine) => ({ type: 'flips', machine, values }));
 
-/** By machine: the sender whose vote it gets now; `null` for none. */
+/** Delivers to machine i the vote of `senders[i]`, or nothing if that is `null`. */
 export const deliverVotes = (
   type: Vote['kind'],
   phase: number,

@@ -55,7 +55,7 @@ export function movesBeforeCoin(round: number, v: Bit): Move[] {
   ];
 }
 
-/** The deliveries after that: C receives only votes for the value that the coin does not show. */
+/** The deliveries after the adversary knows the coin: C receives only votes for the opposite value. */
 export function movesAfterCoin(round: number, coin: Bit): Move[] {
   const move = movesIn(round);
   const from = (kind: string) =>
@@ -98,7 +98,10 @@ export class Attack {
     return honest.map((i) => this.cluster.summary(i).instances?.open.value ?? null);
   }
 
-  /** Plays a round. Returns all that later rounds depend on, as text; `null` once the honest replicas have decided. */
+  /**
+   * Plays one round. Returns the resulting state as text, to detect a loop; `null` once all honest replicas have
+   * decided.
+   */
   play(): string | null {
     const { cluster } = this;
     const round = ++this.round;
@@ -130,7 +133,10 @@ export function lassoOf(...setting: ConstructorParameters<typeof Attack>): Lasso
   return findLasso(() => attack.play(), 16);
 }
 
-/** A coin that never shows the estimate prevents every decision too. So only a loop with all three series counts. */
+/**
+ * Looks for an endless loop of rounds. It must occur with all three coin series, because an unlucky coin alone can also
+ * prevent every decision.
+ */
 export function findLivelock(create: ReplicaFactory): Violation | null {
   if (!Object.values(coinSeries).every((coinOf) => lassoOf(create, coinOf))) return null;
   const text =

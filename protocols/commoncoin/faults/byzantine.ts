@@ -30,7 +30,7 @@ type LieKind = BehaviourKind<CoinMessage, CoinState, CoinNote>;
 
 const send = sendAny<CoinMessage, CoinNote>;
 
-/** A point of the group that is nobody's share: the generator. */
+/** A well-formed but invalid coin share: the generator of the group. */
 const invalidShare =
   '97f1d3a73197d7942695638c4fa9ac0fc3688c4f9774b905a14e3a3f171bac586c55e83ff97a1aeffb3af00adb22c6bb';
 

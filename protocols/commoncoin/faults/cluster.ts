@@ -24,7 +24,7 @@ export interface Packet {
   readonly message: CoinMessage;
 }
 
-/** The oldest message from one replica to another whose statement has these fields. */
+/** Selects a message to deliver: the oldest from `from` to `to` whose statement has the fields in `where`. */
 export interface Move extends Pick<Packet, 'from' | 'to'> {
   readonly where: Readonly<Record<string, unknown>>;
 }

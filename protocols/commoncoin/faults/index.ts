@@ -42,8 +42,9 @@ export const coinHarness = harnessOf<CoinMessage, CoinState, CoinNote>(commonCoi
     [coinLie.bothValues, coinLie.falseShare, coinLie.falseDecision],
   ],
   liarsTolerated: faultsTolerated,
-  // It takes two lucky coins: one makes the estimates equal, one decides. In 36 rounds, that fails with a chance of
-  // 37 / 2^36. With fixed coins, every third round has such a chance, and the second coin is certain.
+  // A decision needs two lucky coins: one makes the estimates equal, and one decides. The probability that 36 rounds
+  // are too few is 37 / 2^36. With fixed coins, only every third round offers the first lucky coin, but the second is
+  // certain.
   phasesMax: (_, enabled) => (enabled?.includes('fixed-coins') ? 3 * 30 + 3 : 36),
   convergence: 'none',
   createChecker: (diskOf) => new CoinInvariants(diskOf),

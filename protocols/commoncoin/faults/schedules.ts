@@ -41,7 +41,10 @@ const inWaves = (round: number) => remainingMoves(round).map((wave) => wave.map(
 const proposeAll = (values: readonly Bit[]): ScriptAction[] =>
   values.map((value, machine) => ({ type: 'propose', machine, value }));
 
-/** @param parts each is a list of moments, each moment a list of actions */
+/**
+ * Builds a script that freezes the network, runs `first`, and then gives each part `partTicks`.
+ * @param parts each is a list of moments, each moment a list of actions
+ */
 function scriptOf(
   title: string,
   first: readonly ScriptAction[],
@@ -103,7 +106,7 @@ export const onlyAnaHasTea: readonly Move[][] = [
   ],
 ];
 
-/** Nobody lies, and the coin shows soup. */
+/** A run without lies in which only Ana is left with tea alone, and the coin shows soup. */
 export const aloneWithTea = scriptOf(
   'Only tea is left: why not decide it?',
   proposeAll([0, 0, 1, 1]),

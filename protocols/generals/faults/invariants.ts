@@ -51,7 +51,7 @@ export class GeneralsInvariants implements Checker<OrderMessage, GeneralsState, 
     if (effect.type !== 'send') return;
     const { instance, path } = effect.message;
     const disk = this.#diskOf(self);
-    // The same write may also have forgotten the instance.
+    // The write that stored this order may also have pruned its instance.
     if (instance <= ((disk.get('forgotten') as number | undefined) ?? 0)) return;
     const stored = disk.get(keyOf(instance)) as Instance | undefined;
     if (stored?.heard.some((entry) => entry.path === path.slice(0, -1).join(''))) return;

@@ -65,7 +65,7 @@ export function play(situation: Situation): Result {
       const texts = chain.map(({ signer, body }) => signer + canonical(body));
       if (!liars.includes(from)) signed.add(texts.at(-1) ?? '');
       messages.push({ ...sent, order: value });
-      // Liars share their keys.
+      // Liars share their keys, so any liar's signature is valid. A loyal general must really have signed.
       const isValid = texts.every((text) => liars.includes(Number(text[0])) || signed.has(text));
       const message = { ...honest, order: value, chain };
       if (isValid) inbox.push([to, { type: 'receive', from: `${from}` as ReplicaId, message }]);

@@ -147,7 +147,7 @@ const noEcho: LieKind = {
   begin: (behaviour, liar) => withhold('ECHO', victimsOf(behaviour, liar)),
 };
 
-/** The generator of G1: a well-formed share of nobody's key. */
+/** A well-formed but invalid share: the generator of the group G1. */
 const share =
   '97f1d3a73197d7942695638c4fa9ac0fc3688c4f9774b905a14e3a3f171bac586c55e83ff97a1aeffb3af00adb22c6bb';
 const falsified = <S extends Signed>(signed: S): S => ({

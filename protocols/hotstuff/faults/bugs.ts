@@ -165,8 +165,9 @@ const certificateBugs: readonly HotStuffBug[] = [
 // Planted bugs about what is locked and what is committed (C3, C5, C6, C17).
 
 /**
- * Here timeouts name certificates, and a proposal must not extend a lower one. With at most f liars, that alone protects
- * the committed chain. In the paper a pacemaker proves nothing, and only the lock protects the chain.
+ * The paper's pacemaker: timeouts prove no certificate, so only the lock protects the committed chain. In our normal
+ * rules, a proposal must not extend a lower certificate than the timeouts name. With at most f liars, that alone
+ * protects the chain.
  */
 const paperPacemaker: Partial<Rules> = {
   mayCountTimeout: ({ body }) => body.highView < body.view,

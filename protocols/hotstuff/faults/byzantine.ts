@@ -335,7 +335,7 @@ const delayProposal: LieKind = {
 /** The fields of the first vote for `block` that depend on the variant. */
 export type FirstVote = (block: Block) => Pick<Vote, 'phase' | 'lockView'>;
 
-/** The generator of G1: a valid point, but nobody's share. */
+/** A well-formed but invalid BLS share: the generator of the group G1. */
 const invalidShare =
   '97f1d3a73197d7942695638c4fa9ac0fc3688c4f9774b905a14e3a3f171bac586c55e83ff97a1aeffb3af00adb22c6bb';
 
@@ -365,7 +365,7 @@ function voteFor(block: Block, { self, state }: Liar, firstVote: FirstVote): Hot
   return sendTo([collector], { type: 'VOTE', statement: countableVote(self, body, state.setting) });
 }
 
-/** A vote travels alone, or with a timeout. */
+/** The vote that a VOTE or TIMEOUT message carries, or `null`. */
 function voteIn(message: HotStuffMessage): Signed<Vote> | null {
   if (message.type === 'VOTE') return message.statement;
   return message.type === 'TIMEOUT' ? message.vote : null;

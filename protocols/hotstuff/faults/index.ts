@@ -25,7 +25,7 @@ import { hotStuffLie } from './lie-ids.ts';
 
 export type HotStuffHarness = TestHarness<HotStuffMessage, HotStuffState, HotStuffNote>;
 
-/** The lock is two certificates below the block: all votes in the block's certificate name its view. */
+/** In chained HotStuff, a vote implies a lock on the block's grandparent. The votes in `justify` name its view. */
 const threeChainVote: FirstVote = ({ justify }) => ({
   phase: 'generic',
   lockView: voteBodies(justify)[0]?.justifyView ?? 0,

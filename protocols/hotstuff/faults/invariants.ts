@@ -285,7 +285,7 @@ class SignedInvariants {
     this.#diskOf = diskOf;
   }
 
-  /** A replica is not bound by what a crash undid before it left the machine. */
+  /** Forgets the unsent timeouts of a crashed replica: only statements that it has sent bind it. */
   forget(self: ReplicaId): void {
     this.#signedTimeout.delete(self);
   }

@@ -60,7 +60,7 @@ export function findLivelock(create: ReplicaFactory): Violation | null {
 
 export class Adversary {
   readonly #replicas: readonly Replica<HotStuffMessage, HotStuffState, HotStuffNote>[];
-  /** Sent and not delivered yet, oldest first. */
+  /** The packets in flight, oldest first. */
   #packets: Packet[] = [];
   /** The replica that is partitioned off in the first view, before the network is stable. */
   #cutOff: number | null;

@@ -38,7 +38,7 @@ const forgetsTombstones = withStep(({ state, step }) => (event) => {
   return [...effects, { type: 'persist', writes: removals }];
 });
 
-/** A replica has no clock, so the new timestamp is just above the newest that it holds. */
+/** A buggy replica that gives a retry a new timestamp: just above the newest stored one, since it has no clock. */
 const restampsRetries = withStep(({ state, step }) => {
   const seen = new Set<string>();
   return (event: Event<StoreMessage>) => {

@@ -23,7 +23,7 @@ const tamperWith =
       ),
     );
 
-/** Confirms the writes of replicas and the puts of clients, without a step. */
+/** Acknowledges peers' writes and clients' puts without storing them. */
 const storingNothing: LieKind['begin'] = () => (event, step) => {
   if (event.type === 'receive' && event.message.type === 'Write') {
     const { client, seq } = event.message.version;

@@ -68,7 +68,7 @@ function outbidAtOnce(previous: readonly PaxosEffect[], replica: PaxosReplica): 
   return effects;
 }
 
-/** Adds an answer to each write that is decided behind a gap. */
+/** Replies too early to writes that are decided while an earlier slot is still undecided. */
 function answerEarly(effects: readonly PaxosEffect[], { state }: PaxosReplica): PaxosEffect[] {
   const earlyReplies: PaxosEffect[] = [];
   const behindGap = state.decided.get(state.decidedUpTo + 2);

@@ -42,7 +42,7 @@ export function paxosHarness(protocol: PaxosProtocol) {
       ...genericCards,
     ],
     firstLies: { leader: paxosLie.equivocate, other: paxosLie.forgeDecision },
-    // Without a leader, a replica that hears too few continues outbidding the others, and only chance ends such a duel.
+    // Without a leader, a replica that gets too few responses keeps outbidding the others. Only randomness ends that.
     ...(name === 'paxos' && { backsOff: true, answerTimeoutsMax: (failed) => 5 + 15 * failed }),
     convergence: name === 'paxos' ? 'none' : 'all',
     createChecker: (diskOf) => new PaxosInvariants(diskOf),

@@ -71,7 +71,7 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
   readonly #requested = new Set<string>();
   /** The incarnation that sent the Prepare of each ballot. */
   readonly #prepared = new Map<string, Incarnation>();
-  /** The votes of a Byzantine replica are unknown. Then only what the honest replicas execute is compared. */
+  /** Whether any replica is Byzantine. Its votes are unknown, so only the honest replicas' executions are compared. */
   #hasLiar = false;
   #violations: Violation[] = [];
 
@@ -158,7 +158,7 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
       }
       if (!write.key.startsWith('slot/')) continue;
       const vote = write.value as unknown as Vote;
-      // A decision is written like a vote, and followed by the number of decided slots.
+      // Skip decisions. They are stored like votes, but a later write of `decided` covers their slot.
       const upTo = writes.findLast(
         (one, k) => k > i && one.type === 'put' && one.key === 'decided',
       );

@@ -79,7 +79,7 @@ const chosenButUnknown: Scenario = {
   ],
 };
 
-/** Eight times, the proposer that has just lost does not wait (SPS5). */
+/** Cuts the losing proposer's back-off short eight times, to keep the duel going (SPS5). */
 const retries = Array.from({ length: 8 }, (_, i) =>
   stepsAt(220 + 120 * i, fireTimer(1 + (i % 2), timers.retry)),
 );

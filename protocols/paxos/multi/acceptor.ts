@@ -1,6 +1,6 @@
 /**
- * The acceptor of Multi-Paxos ("Paxos Made Simple", §3). It keeps the rules of `../acceptor.ts`, but one promise holds
- * for all slots (MP1), and one message speaks of many slots.
+ * The acceptor of Multi-Paxos ("Paxos Made Simple", §3). It follows the rules of `../acceptor.ts`, but one promise
+ * holds for all slots (MP1), and one message covers many slots.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -36,7 +36,7 @@ export function onMultiPrepare(paxos: Paxos, from: ReplicaId, prepare: Message<'
   }
 }
 
-/** The votes of each message of one promise. A promise without votes is one message too. */
+/** Splits a promise's votes into one chunk per message. A promise without votes still needs one message. */
 function chunksOf(votes: readonly Vote[]): (readonly Vote[])[] {
   if (votes.length === 0) return [[]];
   return cutIntoBatches(votes, ({ value }) => valueBytes(value), limits.slotsUndecidedMax);

@@ -19,7 +19,7 @@ import {
 } from '../state.ts';
 import { propose } from './proposer.ts';
 
-/** After every step. The last leader may have lost requests, so a new one gets all that are unanswered (MP16). */
+/** After every step: requeues unanswered requests for a new leader, since the old one may have lost them (MP16). */
 export function resendToNewLeader(paxos: Paxos): void {
   const { state } = paxos;
   const ballot = state.leaderId === null ? 0 : promisedIn(paxos, state.decidedUpTo + 1);

@@ -39,7 +39,7 @@ export function onCommit(
   fetchUpTo(paxos, from, commit.decidedUpTo);
 }
 
-/** The slots above `previous` have executed. Their contact replicas hear of it at once, because clients wait there. */
+/** Announces the decided slots above `previous`. Contact replicas are notified at once, since their clients wait. */
 export function announceDecisions(paxos: Paxos, leader: MultiProposer, previous: number): void {
   const { state } = paxos;
   const { decidedUpTo } = state;

@@ -18,7 +18,7 @@ import {
   type PaxosState,
 } from '../state.ts';
 
-/** Whether it leads, or has heard its leader within the shortest election timeout (MP10). */
+/** Whether this replica leads, or has heard from its leader within the shortest election timeout (MP10). */
 export function hearsLeader(state: PaxosState): boolean {
   return state.leaderId === state.self || state.activeTimers.has(timers.leaderHeard);
 }
@@ -40,13 +40,16 @@ export function forgetLeader(paxos: Paxos, higherBallot: number): void {
   if (state.multiProposer?.ballot !== higherBallot) stepDown(paxos, 'outbid');
   clearLeader(state);
   state.tallies.clear();
-  // The new ballot may have no fast steps. If it has, the others ask for help again.
+  // Drop the peers' pending values. If the new ballot has fast steps, the peers will ask for help again.
   for (const other of otherVoters(state)) state.pendingValues.delete(other);
   cancelTimer(paxos, timers.leaderHeard);
   armRandomTimeout(paxos, timers.election);
 }
 
-/** Gives up its ballot (MP9). Its proposals may still be chosen. Their contact replicas hand them to the next leader (MP16). */
+/**
+ * Abandons this replica's ballot (MP9). Open proposals may still be chosen; their contact replicas resend them
+ * to the next leader (MP16).
+ */
 export function stepDown(paxos: Paxos, reason: ReasonOf<PaxosNote, 'steppedDown'>): void {
   const { state } = paxos;
   const leader = asLeader(state);

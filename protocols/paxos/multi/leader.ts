@@ -44,7 +44,7 @@ export function onElectionTimeout(paxos: Paxos): void {
   onPreVoteResponse(paxos, proposer, state.self, { type: 'PreVoteResponse', ballot, promised: 0 });
 }
 
-/** Says that it would promise, unless it hears a leader (MP10). Our addition, after Raft's PreVote. */
+/** Grants a pre-vote, unless this replica knows a live leader (MP10). Our addition, after Raft's PreVote. */
 export function onPreVote(paxos: Paxos, from: ReplicaId, request: Message<'PreVote'>): void {
   const { state, rules } = paxos;
   if (!rules.mayElect(hearsLeader(state))) return;
@@ -85,8 +85,8 @@ export function onCheckQuorumTimeout(paxos: Paxos, leader: MultiProposer): void 
 // ── Heartbeats and reads ────────────────────────────────────────────────────────────────────────────────────────────
 
 /**
- * Sends a heartbeat, which prevents elections (MP9). Every second one also repeats what is overdue: a round trip may
- * take longer than one heartbeat. Our addition.
+ * Sends a heartbeat, which prevents elections (MP9). Overdue proposals are resent only on every second heartbeat,
+ * since a round trip may take longer than one interval. Our addition.
  */
 export function onHeartbeatTimeout(paxos: Paxos, leader: MultiProposer): void {
   beginRound(paxos, leader);

@@ -99,7 +99,7 @@ function becomeLeader(
   }
 
   state.leaderId = state.self;
-  // Above the recovered slots, and those that it orders itself, acceptors may vote for any value (FP1).
+  // The fast path opens after the recovered slots and the slots reserved for classic steps (FP1).
   state.anyFrom = state.setting.fastSteps > 0 ? highest + 1 + leader.classicSlots : null;
   const gaps = values.filter(({ requests }) => requests.length === 0).length;
   note(paxos, { note: 'becameLeader', ballot: leader.ballot, kept: values.length - gaps, gaps });

@@ -48,7 +48,7 @@ export const leaderBased: PaxosVariant = {
       case 'Vote':
         return onVote(paxos, from, message.vote);
       case 'ForwardRequests':
-        // A replica that has a ballot leads, or may lead soon. Any other one refuses.
+        // A leader or a candidate queues forwarded requests. Any other replica refuses them.
         if (proposer) return acceptRequests(paxos, from, message.requests);
         return onProxyMessage(paxos, from, message);
       default:

@@ -37,8 +37,9 @@ import { pbftLie } from './lie-ids.ts';
 type PbftBug = Bug<PbftMessage, PbftState, PbftNote>;
 
 /**
+ * Builds a planted bug by replacing rules of the honest protocol.
  * @param overrides the wrong rules, or a function that makes them for one replica
- * @param scripts schedules that trigger it, if chance is too slow or only a liar can exploit it
+ * @param scripts schedules that trigger the bug, if random runs are too slow or only a liar can exploit it
  */
 function bug(
   description: Omit<PbftBug, 'create' | 'scripts'>,

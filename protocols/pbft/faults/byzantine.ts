@@ -611,7 +611,7 @@ const viewChangeLies: readonly LieKind[] = [
 
 // Lies that harm clients if an epoch has turned an optimisation on.
 
-/** The f replicas that it leaves out: by default the last on the roster, without accomplices. */
+/** The replicas that the liar excludes: by default the last f on the roster that are not accomplices. */
 function excludedReplicas(behaviour: Behaviour, liar: Liar): ReplicaId[] {
   if (behaviour.to !== null) return victimsOf(behaviour, liar);
   const liars = [liar.self, ...accomplicesOf(behaviour, liar)];

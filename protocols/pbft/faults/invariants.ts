@@ -338,7 +338,7 @@ function checkDecision(
 // A replica signs one statement of each kind, nothing in views it left, and nothing that is not on its disk (PI7, K2).
 
 class SignedInvariants {
-  /** Statements that left their machine. A crash can undo others before anybody sees them. */
+  /** The statements that replicas have sent. Unsent ones do not count, because a crash can undo them unseen. */
   readonly #sent = new Map<string, string>();
   /** For each replica the highest view of a VIEW-CHANGE that left its machine, or was made since its restart. */
   readonly #sentViewChange = new Map<ReplicaId, number>();

@@ -112,7 +112,7 @@ export const falseCheckpoint: Script = {
   until: 4_000,
 };
 
-/** With seven replicas, timers that are never reset are 64 times as long after so many views. */
+/** The number of view changes in the script. With seven replicas, a timeout that is never reset grows 64-fold by then. */
 const viewCount = 22;
 
 /** The tick at which the primary of `view` is cut off. It allows for a timeout that doubles with every third view. */

@@ -161,7 +161,7 @@ export const bugs: readonly RaftBug[] = [
     },
   ),
 
-  // Bugs of leaders about what others hold (R9, R15–R17), and of the service (R22).
+  // Bugs in how a leader counts acknowledgements (R9, R15–R17), and bugs of the service (R22).
   bug(
     {
       name: 'old-term-committed-by-counting',

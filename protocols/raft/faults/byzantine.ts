@@ -290,7 +290,7 @@ const followerLies: readonly LieKind[] = [
 
 // Lies that stop progress: endless new terms and needless elections.
 
-/** The Byzantine replica sends an extra message once in so many steps. */
+/** The number of steps between two extra messages of the Byzantine replica. */
 const stepsPerInjection = 4;
 
 /** Sends responses with a higher term, which depose any leader. PreVote and leader stickiness filter only requests. */
@@ -310,7 +310,7 @@ const inflateTerm: LieKind = {
     })),
 };
 
-/** Claims that the leader told it to stand. So even sticky replicas vote for it, or at least adopt its term. */
+/** Fakes a leadership transfer to bypass leader stickiness: the victims vote, or at least adopt the new term. */
 const fakeTransfer: LieKind = {
   id: raftLie.fakeTransfer,
   title: 'Stand for election, and claim that the leader asked you to',

@@ -47,7 +47,7 @@ interface Incarnation {
 }
 
 export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNote> {
-  /** A Byzantine replica's state is not checked. What honest replicas believe because of a Byzantine replica is checked. */
+  /** The Byzantine replicas. Their state is not checked, but their effect on honest replicas is. */
   readonly #liars = new Set<ReplicaId>();
   readonly #incarnations = new Incarnations<RaftState, Incarnation>(newIncarnation);
   readonly #leaders = new Map<number, ReplicaId>();
@@ -67,7 +67,7 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
     return this.#committed.map(({ entry }) => entry);
   }
 
-  /** The cost depends on what the step changed and on the number of replicas, not on the length of the log. */
+  /** Checks one step. The cost grows with the step's changes and the cluster's size, not with the log's length. */
   check(state: Readonly<RaftState>, effects: readonly RaftEffect[]): readonly Violation[] {
     const incarnation = this.#incarnations.of(state);
     const { role } = state;
@@ -218,7 +218,7 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
     return this.#liars.size > 0 && (leader === undefined || this.#liars.has(leader));
   }
 
-  /** What this step committed is the same everywhere (I5), on a majority of disks (I6), and with later leaders (I4). */
+  /** Newly committed entries are equal everywhere (I5), on a majority of disks (I6), and in later leaders' logs (I4). */
   #checkCommitted(incarnation: Incarnation): void {
     const { state } = incarnation;
     for (let index = incarnation.commitIndex + 1; index <= state.commitIndex; index++) {
@@ -330,7 +330,7 @@ class LogDiff {
   #dropped = noEntries;
   #firstDropped = 1;
 
-  /** The first index that differs from last time; above the last index if nothing does. */
+  /** Returns the first index that changed since the last call, or an index past the end if nothing changed. */
   update({ baseIndex, entries }: Log): number {
     this.#firstDropped = this.#baseIndex + 1;
     const droppedCount = baseIndex - this.#baseIndex;

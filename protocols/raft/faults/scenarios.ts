@@ -277,10 +277,10 @@ const lostFsync = scriptOf(
   },
 );
 
-/** At the second check, S1 has had no answer since the first, and steps down. */
+/** Fires S1's quorum check. Fired twice with no response in between, it makes S1 step down. */
 const fireCheckQuorum: ScriptAction = { type: 'ring', machine: S1, timer: timers.checkQuorum };
 
-/** The first round of term 1 is refused in term 2. The refusal arrives when S1 waits for the first round of term 2. */
+/** A heartbeat of term 1 is refused in term 2. The refusal arrives while S1 awaits the same round number in term 2. */
 export const oldRound: Script = {
   ...scriptOf(
     'the refusal of a heartbeat of an old term arrives while a read of a new term waits',

@@ -99,7 +99,7 @@ export const figureEight: Script = {
     ...speedUpClock(4, 1_020, 1_400),
     { type: 'cut', at: 1_400, from: [4], to: [0, 1, 2, 3], bothWays: true },
     ...puts(1_410, 4, 1),
-    // (c) S5 crashes. S1 leads again, and what it has gets a majority.
+    // (c) S5 crashes. S1 leads again, and replicates its old entry to a majority.
     { type: 'vanish', at: 1_450, client: 4 },
     { type: 'crash', at: 1_450, machine: 4, write: 'kept' },
     { type: 'restart', at: 1_460, machine: 0 },
@@ -135,7 +135,7 @@ export const manyOldEntries: Script = {
   until: 2_500,
 };
 
-/** An append of term 1 reaches replica 2 late: it has acknowledged another entry there and has just restarted. */
+/** An append of term 1 reaches replica 2 after it has acknowledged another entry at that index and restarted. */
 export const oldAppend: Script = {
   title: 'an append of a deposed leader reaches a replica that has just restarted',
   protocol: 'raft',
@@ -152,7 +152,7 @@ export const oldAppend: Script = {
     { type: 'cut', at: 1_860, from: [1], to: [2], bothWays: true },
     { type: 'crash', at: 1_870, machine: 2, write: 'kept' },
     { type: 'restart', at: 1_880, machine: 2 },
-    // Both lack the other entry now, and elect one of themselves.
+    // Replicas 0 and 2 now both lack the newer entry, and elect replica 0.
     ...speedUpClock(0, 1_950, 2_900),
   ]),
   until: 3_000,

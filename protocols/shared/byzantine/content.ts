@@ -6,7 +6,7 @@ import type { Mutator } from './mutator.ts';
 
 type LieKind = BehaviourKind<unknown, unknown, unknown>;
 
-/** How many received messages are kept for mutations to borrow from. */
+/** How many received messages the liar keeps. Mutations copy values from them. */
 const receivedMax = 64;
 /** Nesting depth, deeper than in any honest message. */
 const nestingDepth = 500;

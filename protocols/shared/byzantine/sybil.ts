@@ -34,13 +34,13 @@ const nonceOf = (session: number): string =>
 
 /** The real client's command that triggers a burst. */
 interface Trigger {
-  /** Its index in the log. It numbers the burst's keys and requests, so they are new also after a restart. */
+  /** The command's log index. The burst's keys and request numbers derive from it, so a restart repeats none. */
   readonly index: number;
   readonly writer: MemberId;
 }
 
 interface Burst extends Trigger {
-  /** The index that the last burst followed; 0 for none. */
+  /** The log index of the command that triggered the previous burst; 0 before the first burst. */
   readonly lastIndex: number;
   /** The requests of the first burst; empty until they are signed. */
   readonly firstBurst: Batch;
@@ -92,7 +92,7 @@ function adminDrafts({ index, writer, firstBurst, seats }: Burst): RequestDraft[
     { op: 'stop', successor: 'a lie' },
   ];
   const keys = ['own' as const, ...Array(faultsTolerated(seats) + 1).keys()];
-  // A burst has at most three commands, so no number comes twice.
+  // A burst has at most three commands, so `3 * index + i` never repeats a sequence number.
   const session = { nonce: nonceOf(0xffff), ackedBelow: 3 * index };
   return keys.flatMap((key) =>
     commands.map((command, i) => ({ ...session, key, seq: 3 * index + i, command })),
@@ -122,7 +122,7 @@ function injectRequests(
         isPausing = false;
         return [];
       }
-      // After a sleep the timer is lost.
+      // The timer that ends the pause is lost when the machine sleeps, so end the pause now.
       if (event.type === 'wake') isPausing = false;
       const answer = event.type === 'answer' ? event.answer : null;
       if (answer?.type === 'requestsSigned' && answer.lie === card.id) {

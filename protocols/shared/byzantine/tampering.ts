@@ -17,7 +17,7 @@ import { genericLie } from './lie-ids.ts';
 
 /** How many earlier values of each field a liar keeps. */
 const valuesKept = 4;
-/** How many messages of others it may pass on for each of its own. Without a limit, two liars would never stop. */
+/** How many messages the liar may relay for each of its own. Without a limit, two liars would relay for ever. */
 const relaysPerSend = 2;
 
 /** Every protocol that signs has these lies on its menu. */
@@ -39,7 +39,7 @@ const lies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
       const forger = new Forger();
       let sentCount = 0;
       const edit = editSends<unknown, unknown>(victimsOf(behaviour, liar), (message, to) => {
-        // The changed message comes first, in case the receiver keeps only the first. Every other one has no true copy.
+        // Send the changed copy first, in case the receiver keeps only the first. Half the time, omit the original.
         const changed = send(to, forger.changed(message));
         return sentCount++ % 2 === 0 ? [...changed, ...send(to, message)] : changed;
       });
@@ -140,7 +140,7 @@ class Forger {
     const choice = choices[copyCount % choices.length];
     if (!choice) return message;
     const { part, others } = choice;
-    // Its type may no longer fit its content, so a further lie must not read it.
+    // The message's type may no longer match its fields, so other lies must not try to read it.
     return markMalformed(
       part.with(others[Math.floor(copyCount / choices.length) % others.length]) as object,
     );
@@ -162,7 +162,7 @@ function nearbyValues(value: unknown): unknown[] {
   return rest.length === 0 ? [[], [first, first]] : [[], rest, repeated, value.toReversed()];
 }
 
-/** The type of a message may be exchanged for that of another message with the same fields. */
+/** Lists the replaceable parts of a message. Its `type` is one: it can become another type with the same fields. */
 function partsOf(message: unknown): MutablePart[] {
   const { type, ...fields } = message as { readonly type: string };
   const name = `type of ${Object.keys(fields).toSorted().join(' ')}`;

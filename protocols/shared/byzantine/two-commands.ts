@@ -34,7 +34,7 @@ export function awaitTwoCommands<M extends Message, N>(
   return (event, step) => {
     const release = (): Effect<M, N>[] => held.splice(0).flatMap(splitOffFirst).flatMap(step);
     if (event.type === 'timeout' && event.timer === timer) return release();
-    // After a sleep the timer is lost.
+    // The timer is lost when the machine sleeps, so release the held commands now.
     if (event.type === 'wake') return [...step(event), ...release()];
     if (commandsIn(event).length === 0 || !isIdleLeader()) return step(event);
     held.push(event);

@@ -29,7 +29,7 @@ export const behaviourSchema = v.strictObject({
   with: rosterIndices,
   /** The terms or views in which it lies, both ends included; `null`: always. */
   when: v.nullable(v.strictObject({ from: count, until: count })),
-  /** Only with {@link ownLieId}: its TypeScript. It never leaves the liar's tab, except in a saved run. */
+  /** The TypeScript source of a written lie ({@link ownLieId}). It leaves the liar's tab only in a saved run. */
   source: v.exactOptional(v.pipe(v.string(), v.maxLength(lieCharactersMax))),
 });
 export type Behaviour = v.InferOutput<typeof behaviourSchema>;
@@ -59,7 +59,7 @@ export interface ClusterCounts {
 /** Everything that a lie can use. */
 export interface LiarContext<M, S, N> {
   readonly self: ReplicaId;
-  /** In the order of the roster. */
+  /** The voting replicas, in roster order. */
   readonly voters: readonly ReplicaId[];
   readonly timing: Timing;
   readonly state: Readonly<S>;
@@ -83,7 +83,7 @@ export type Lie<M, N> = LieMethods<M, N>['lie'];
 
 /** What must happen before a replica can tell a lie. Without a log, an input takes the place of a command. */
 export type LieTrigger =
-  /** The lie changes no message, so nothing shows when it is told. */
+  /** The lie changes no message, so no event shows that it has taken effect. */
   | 'nothing'
   /** The liar sends or gets any message. */
   | 'message'
@@ -111,7 +111,7 @@ export interface BehaviourKind<M, S, N> {
    */
   readonly title: string;
   readonly waitsFor: LieTrigger;
-  /** Set if it changes the liar's own votes. Then it also waits while the honest replica casts none. */
+  /** Set if the lie changes the liar's own votes. Such a lie has no effect until the replica votes. */
   readonly needsOwnVote?: true;
   /** The expected effect in this room, in one sentence. */
   forecast(room: ClusterCounts): string;

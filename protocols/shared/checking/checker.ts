@@ -4,7 +4,7 @@ import type { DurableState, Effect, Event } from '#protocols/shared/contract/rep
 
 /** A violated invariant. */
 export interface Violation {
-  /** Its number in the protocol's README. */
+  /** The invariant's number in the protocol's README. */
   readonly id: string;
   /** A sentence for people. */
   readonly text: string;

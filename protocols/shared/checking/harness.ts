@@ -36,11 +36,11 @@ export const variantNamed = ({ bugs, variants }: AnyHarness, name: string | null
 
 /** A coverage goal: a rare state that short or fault-free runs never reach. A campaign counts the runs that reach it. */
 export interface DeepState<S, N> {
-  /** In a few words, for example `a lock opened`. */
+  /** The state in a few words, for example `a lock opened`. */
   readonly title: string;
-  /** Whether an honest replica has reached it, if it reports `note` in a step that ends in `state`. */
+  /** Whether an honest replica has reached this goal, given a step's `note` and the `state` after that step. */
   isReachedBy(note: N, state: Readonly<S>): boolean;
-  /** Whether it exists when the switches `on` are on. Absent: always. */
+  /** Whether this goal is reachable with the switches in `on` enabled. If omitted, it is always reachable. */
   existsWith?(on: readonly string[]): boolean;
 }
 

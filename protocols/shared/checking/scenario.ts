@@ -15,11 +15,11 @@ export interface CaptionedStop {
 
 /** One way to play the script. */
 export interface Version {
-  /** `With the rule`; empty if there is only one. */
+  /** The version's label, such as `With the rule`; empty if the scenario has only one version. */
   readonly title: string;
   /** The planted bug of all replicas; `null`: they are honest. */
   readonly bug: string | null;
-  /** In the order of time. */
+  /** The moments at which playback stops to show a caption, earliest first. */
   readonly stops: readonly CaptionedStop[];
 }
 
@@ -30,7 +30,7 @@ export interface Task {
 }
 
 export interface Scenario {
-  /** Lowercase words with hyphens. Part of its address, so it never changes. */
+  /** The scenario's id: lowercase words with hyphens. It is part of the URL, so it must never change. */
   readonly name: string;
   /** What it is about, in a few words. */
   readonly title: string;

@@ -227,7 +227,7 @@ export type PastIncarnation = v.InferOutput<typeof pastIncarnationSchema>;
 export const worldSchema = v.strictObject({
   seed: count,
   nodes: v.pipe(count, v.minValue(1), v.maxValue(limits.votersMax)),
-  /** The last so many `nodes` are not in the first configuration; they may be added later. */
+  /** How many of the `nodes`, counted from the end, start outside the configuration. They may be added later. */
   newcomers: v.optional(count, 0),
   clients: v.pipe(count, v.minValue(1), v.maxValue(limits.votersMax)),
   network: v.strictObject({

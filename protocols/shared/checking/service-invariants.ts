@@ -12,10 +12,10 @@ import { isSame } from '#protocols/shared/kit/same.ts';
 
 type DoneReply = Extract<ClientReply, { type: 'done' }>;
 
-/** Adds violations to `violations`. */
+/** Checks the execution invariants. Each method appends its findings to its `violations` argument. */
 export class ServiceInvariants {
   readonly #applied: { readonly command: Command | null; readonly result: Result }[] = [];
-  /** By client and `seq`. */
+  /** The first reply seen for each executed request, by client and `seq`. */
   readonly #answered = new Map<ClientId, Map<number, DoneReply>>();
   readonly #snapshots = new Map<number, unknown>();
   readonly #invariant: string;

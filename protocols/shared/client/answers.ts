@@ -4,9 +4,9 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 
 /** How many equal answers of distinct replicas a client waits for. */
 export interface ReplyThresholds {
-  /** Final answers: 1, or f + 1 if replicas may lie. */
+  /** How many matching final replies are needed: 1, or f + 1 in a BFT protocol. */
   readonly replies: number;
-  /** Answers of which some may be tentative: any two sets of this size share an honest replica. */
+  /** How many matching replies are needed if some are tentative. Any two such sets share an honest replica. */
   readonly quorum: number;
 }
 

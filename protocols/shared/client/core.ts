@@ -109,7 +109,7 @@ export class Client {
   #highestIndex = 0;
   readonly #directory: Directory;
   #timerRuns = false;
-  /** Timer periods since the last answer, or since it last tried further replicas. */
+  /** Timer periods since the last answer, or since the client last sent hedged requests to other replicas. */
   #silentPeriods = 0;
 
   constructor(options: ClientOptions) {
@@ -261,7 +261,7 @@ export class Client {
   #mayBeStuck({ request, sentTo, age, isBroadcast, retriesLeft }: PendingRequest): boolean {
     const { own, backupsWatchRequests } = this.#options;
     if (age === 0 || isBroadcast || retriesLeft !== null || isQuorumRead(request)) return false;
-    // The tab's own replica is up, and keeps the request for the next leader. Only as the leader it may be the problem.
+    // The tab's own replica is up and forwards the request to the next leader. So suspect it only if it is the leader.
     return sentTo !== own || this.#directory.leader === own || backupsWatchRequests;
   }
 

@@ -7,7 +7,7 @@ export class Directory {
   readonly #own: ReplicaId | null;
   readonly #isBft: boolean;
   readonly #hints: LeaderHints;
-  /** Known to be crashed or paused. */
+  /** The replicas that the host has reported as crashed or paused. */
   readonly #down = new Set<ReplicaId>();
   /** The replicas that let a request time out, and have answered none since. */
   readonly #suspected = new Set<ReplicaId>();

@@ -15,7 +15,7 @@ export interface PendingRequest<R extends ClientMessage = ClientMessage> {
   readonly tried: Set<ReplicaId>;
   /** Timer periods since it was last sent. */
   age: number;
-  /** Already redirected by a hint since the last timeout: two stale hints must not send it back and forth. */
+  /** Whether a leader hint redirected the request since the last timeout. Stops two stale hints from causing a loop. */
   redirected: boolean;
   /** It was sent to all replicas. */
   isBroadcast: boolean;

@@ -9,7 +9,7 @@ export const clockRates = [0.01, 0.5, 1, 10] as const;
 export const clockOffsetsMs = [-10_000, 0, 10_000] as const;
 
 export const clockSchema = v.strictObject({
-  /** Ticks of this clock in one true tick. */
+  /** The clock's speed: how many ticks it counts during one tick of real time. */
   rate: v.picklist(clockRates),
   /** How far its time of day is set ahead, or back if negative. No timer reads the time of day (CK2). */
   offsetMs: v.picklist(clockOffsetsMs),

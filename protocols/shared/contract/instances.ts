@@ -52,9 +52,9 @@ export const instancesSummarySchema = v.strictObject({
     wantsInput: v.boolean(),
     /** Set while it waits for the operation `toss`. */
     wantsToss: v.exactOptional(v.literal(true)),
-    /** The value that it prefers now. */
+    /** The replica's current estimate: the value that it prefers now. */
     value: v.nullable(bitSchema),
-    /** What it has counted in this phase, in the order of the steps. */
+    /** The votes that the replica has counted in this phase, one tally for each step, in order. */
     tallies: v.pipe(v.array(tallySchema), v.maxLength(4)),
     /** The replicas whose messages are missing for its next step. It may need only some of them. */
     waitsFor: upToVoters(replicaIdSchema),

@@ -3,7 +3,7 @@
  * bytes, ticks or characters.
  */
 export const limits = {
-  /** Leaves room to increment: after `term = 2**53` a replica could not count any further. */
+  /** The largest accepted integer. It leaves room to increment: at `term = 2**53` a replica could count no further. */
   integerMax: 2 ** 52,
   /**
    * How far another replica's logical clock may be ahead of ours: more than a room counts in months. Without this limit
@@ -26,7 +26,7 @@ export const limits = {
   storeFractionMax: 1 / 2,
   /** The bytes of the store that are guaranteed to each member. They are reserved for every possible grant. */
   storeBytesReserved: 2_048,
-  /** Members that have their own quota at one time: twice a full room. */
+  /** The most members that can have their own quota at one time: twice the size of a full room. */
   grantsMax: 128,
   /** The one quota for all keys without a grant, so that Sybil identities gain nothing. */
   commonQuota: {
@@ -39,7 +39,7 @@ export const limits = {
     /** Requests that wait in a replica's pool. */
     requestsWaitingMax: 256,
   },
-  /** Sessions in the table that makes requests execute once. Above this the member with the most loses its oldest. */
+  /** The most sessions in the client table. Above this, the member with the most sessions loses its oldest. */
   clientSessionsMax: 4_096,
   /** Results kept for one session; a client may have this many requests in flight. */
   resultsPerClientMax: 1_024,
@@ -54,7 +54,7 @@ export const limits = {
   entriesPerAppendMax: 1_024,
   /** Unanswered AppendEntries to one follower (R21), and new slots that a Paxos leader has in flight (MP5). */
   appendsInFlightMax: 16,
-  /** Queries waiting in a replica for their index, which may never come. Above this the oldest is refused. */
+  /** Queries that wait for an index, which may never come. Above this, the member with the most loses its oldest. */
   queriesWaitingMax: 4_096,
   /** ReadIndex requests that wait at a leader. Above this it tells their senders to retry later. */
   pendingReadsMax: 4_096,
@@ -93,9 +93,9 @@ export const limits = {
   slotsInWindowMax: 32,
   /** Rounds of a binary agreement that a replica keeps beyond its own. It asks again for the messages of later ones. */
   roundsAheadMax: 16,
-  /** Votes and proposals that a watch keeps of one signer: a flood displaces only the signer's own. */
+  /** Votes and proposals kept per signer to detect equivocation. A flood evicts only the signer's own. */
   statementsWatchedMax: 1_024,
-  /** View changes and new views that a watch keeps of one signer: each may list a window of certificates. */
+  /** View changes and new views kept per signer to detect equivocation. Each may hold a window of certificates. */
   largeStatementsWatchedMax: 8,
   /** Pieces of evidence that a watch reports against one member: a Byzantine replica must not fill every screen. */
   evidencePerMemberMax: 16,
@@ -133,7 +133,7 @@ export const limits = {
   signaturesVerifyingMax: 8_192,
   /** Signatures of one sender that are verified at a time, so that a flood cannot take the whole processor. */
   verifyingAtOnceMax: 16,
-  /** Votes held back in case those already being verified suffice. Above this they are verified like any other. */
+  /** The most votes whose verification is deferred, in case earlier ones make a quorum. Further votes are not deferred. */
   votesWaitingMax: 4_096,
   /** The cache of verified signatures. Each signer has its own, so nobody can evict the entries of another. */
   recentStatements: { keysMax: 31, signaturesMax: 512, charactersMax: 1_024 },

@@ -57,7 +57,7 @@ export interface CountedVote {
 }
 
 export interface ProtocolForm {
-  /** The common title of all forms. */
+  /** The title of the protocol family that this variant belongs to. */
   readonly of: string;
   /** The title of this form, such as `Chained`. */
   readonly title: string;
@@ -98,7 +98,7 @@ export interface ProtocolOutline<M, S, N> {
   readonly clientMessage: GenericSchema<unknown, ClientMessage>;
   /** The events that its replicas report to screens. */
   readonly events: EventTable<N>;
-  /** Whether a note of the replica `from` continues or ends an operator's request. Absent: leaders accept no such requests. */
+  /** Whether a note of the replica `from` continues or ends an operator's request. Omit it if leaders accept none. */
   turnOf?(note: N, from: ReplicaId, request: LeaderRequest): RequestProgress | null;
   /** Whether its replicas and clients sign their messages; if so, the host signs and verifies all of them. */
   readonly signed: boolean;

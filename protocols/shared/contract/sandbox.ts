@@ -7,13 +7,13 @@
 export interface FileFailure {
   /** One or two plain sentences without the line. They may quote the file, so draw them only as text. */
   readonly text: string;
-  /** From 1; `null` if no line is to blame. */
+  /** The line of the error, counted from 1; `null` if no single line caused it. */
   readonly line: number | null;
 }
 
 export const failureCharactersMax = 300;
 
-/** The file is at fault, not Synod. */
+/** An error caused by the untrusted file, and not by a bug in Synod. */
 export class FileError extends Error {
   readonly failure: FileFailure;
 
@@ -57,11 +57,11 @@ export type FileHost = (text: string) => string | undefined;
 
 /** A place in a file at which the sandbox notes that it has run. One line can have several. */
 export interface FileProbe {
-  /** From 1. */
+  /** The probe's line number, counted from 1. */
   readonly line: number;
   /** An `operand` is a part of `?:`, `&&`, `||` or `??` that runs only sometimes. A `statement` is any other place. */
   readonly kind: 'statement' | 'operand';
-  /** Its own code assigns to something, or calls a method such as `push` or `add`. */
+  /** Whether the code at this probe assigns to something, or calls a mutating method such as `push` or `add`. */
   readonly isWriting: boolean;
 }
 

@@ -148,7 +148,7 @@ export type InstanceProgress = Pick<
   'phase' | 'value' | 'tallies' | 'waitsFor' | 'wantsToss'
 >;
 
-/** `term` is the phase, and `commitIndex` the newest instance that the replica has decided. */
+/** Builds the summary for screens. `term` holds the phase, and `commitIndex` the newest decided instance. */
 export function summarizeSeries(series: Series, progress: InstanceProgress): ReplicaSummary {
   const { voters, open, past } = series;
   const decided = [...past, open].findLast(({ decision }) => decision !== null)?.instance ?? 0;

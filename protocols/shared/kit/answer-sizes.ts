@@ -9,7 +9,7 @@ export const firstAnswerSize = 20_000;
 
 const sizes = new WeakMap<object, number>();
 
-/** `value` must never change: it is measured once, however often others ask for it (K11). */
+/** The length of `value` as JSON. It is cached, so repeated requests are cheap (K11); `value` must never change. */
 export function sizeOf(value: object): number {
   const size = sizes.get(value) ?? JSON.stringify(value).length;
   sizes.set(value, size);

@@ -35,17 +35,17 @@ interface Download<P> extends Offer<P> {
 
 /** A replica that is asked for chunks. */
 interface Source<P> {
-  /** Shared by all sources of this state. */
+  /** The download that this peer serves. All sources of one state share this object. */
   readonly download: Download<P>;
   /** The chunks that it was asked for and has not sent, oldest first; at most `limits.chunksInFlightMax`. */
   inFlight: number[];
   /** The number of missing chunks that it has sent. */
   delivered: number;
-  /** It has sent no chunk since the last timeout. */
+  /** Whether this peer has sent no chunk since the last timeout. */
   isSilent: boolean;
   /** The retries that were sent to this peer since its last chunk. */
   retries: number;
-  /** It was asked for a chunk that was already in flight. Its next chunk or the next timeout resets this. */
+  /** Whether this peer was asked for a chunk already in flight. Its next chunk or the next timeout resets this. */
   hasDuplicate: boolean;
 }
 

@@ -6,7 +6,7 @@ const noViolations: readonly Violation[] = [];
 
 /** Collects violations until the checker drains them. */
 export class Violations {
-  /** Every partial check adds to it. */
+  /** The violations found since the last drain. Each part of a checker appends to this list. */
   list: Violation[] = [];
 
   fail(id: string, text: string): void {

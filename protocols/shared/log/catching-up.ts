@@ -60,7 +60,7 @@ export interface LogCopy {
   last: number | null;
   /** The highest commit index that a part has named. */
   commit: number;
-  /** The protocol counts a timeout here before it repeats a request. */
+  /** Flow control for the copy's requests. The protocol records a timeout in it before it retries. */
   readonly window: FetchWindow;
 }
 
@@ -79,7 +79,7 @@ export const partSchema: v.GenericSchema<unknown, CatchUpPart> = v.strictObject(
   commit: integerSchema,
 });
 
-/** Up to `after` the replica's log must be known to equal that of `from`, as it does up to its commit index. */
+/** Starts a copy of the log of `from`. Both logs must match up to `after`, as they do up to the commit index. */
 export function beginCopy(from: ReplicaId, after: number): LogCopy {
   return {
     from,

@@ -62,7 +62,7 @@ export function updateClients(core: LogCore): void {
   updateReads(core);
 }
 
-/** The same replica in a later term counts as another leader: it may have dropped what it was handed. */
+/** Whether the leader or its term has changed. A re-elected leader may have dropped the forwarded requests. */
 function hasLeaderChanged({ forwardedTo, leaderId, currentTerm }: LogState): boolean {
   if (forwardedTo === null) return leaderId !== null;
   return forwardedTo.leader !== leaderId || forwardedTo.term !== currentTerm;

@@ -166,7 +166,7 @@ export function loadLog(core: LogCore, durable: DurableState, currentTerm: numbe
     lastTerm = entry.term;
     appendTo(log, [entry]);
   }
-  // A record that the loop has not reached lies behind a gap.
+  // If the disk has more log records than the loop has read, the log has a gap.
   let records = 0;
   for (const key of durable.keys()) if (key.startsWith(logPrefix)) records++;
   if (records !== log.entries.length) return corruptionError(`entry ${lastIndexOf(log) + 1}`);

@@ -51,7 +51,7 @@ export const logEvents = (leader: string) => ({
     { lastIncludedIndex: number, baseIndex: number },
     '{who} takes a snapshot up to entry {lastIncludedIndex}',
   ),
-  /** `from` is `null` if it was on the replica's own disk. */
+  /** The replica loaded a snapshot. `from` is its sender, or `null` if it came from the replica's own disk. */
   snapshotRestored: event(
     'plain',
     { lastIncludedIndex: number, from: optional(replica, 'its own disk') },

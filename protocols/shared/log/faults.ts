@@ -11,7 +11,7 @@ import type { ProxyMessage } from './messages.ts';
 import type { LogRules } from './rules.ts';
 import type { LogState } from './state.ts';
 
-/** `rules`, but a snapshot is taken after every `every` entries and leaves `kept` of them in the log. 0: `rules`. */
+/** Makes `rules` take a snapshot every `every` entries, and keep `kept` in the log. No change if `every` is 0. */
 export function withSnapshotInterval<R extends LogRules>(
   rules: R,
   { every, kept }: ScriptWorld['snapshots'],

@@ -37,11 +37,11 @@ export interface ReadContext {
 export interface ReadIndex {
   readonly type: 'ReadIndex';
   readonly context: ReadContext;
-  /** Whether a lease is enough. */
+  /** The read mode, which says whether the leader may answer from its lease. */
   readonly read: LeaderRead;
 }
 
-/** `success` is false if the replica does not lead, or has too many pending reads. */
+/** The leader's reply to a ReadIndex. `success` is false if the replica does not lead, or has too many pending reads. */
 export type ReadIndexResponse =
   | {
       readonly type: 'ReadIndexResponse';
@@ -84,7 +84,7 @@ export type ProxyMessage = ReadIndex | ReadIndexResponse | ForwardRequests | For
 const readContextSchema = v.strictObject({ incarnation: integerSchema, number: integerSchema });
 const leaderReadSchema = v.picklist(['index', 'lease']);
 
-// The count is checked before the items, as for entries.
+// Checks the length before the items, so that a huge list is refused cheaply.
 const requestsSchema = v.pipe(
   v.custom<unknown[]>((x) => Array.isArray(x) && x.length <= limits.requestsPerMessageMax),
   v.array(clientRequestSchema),

@@ -14,7 +14,7 @@ export interface SendQuota {
   entry: number;
   snapshot: number;
   offset: number;
-  /** An upper bound for the bytes that it was given again. The owner lowers it by one quota in each period. */
+  /** An upper bound for the bytes resent to the peer. The sender lowers it by one quota in each period. */
   repeatedBytes: number;
 }
 
@@ -22,7 +22,7 @@ export interface SendQuota {
 export interface LogSpan {
   readonly after: number;
   readonly last: number;
-  /** An upper bound for their size. Only entries that are given again are measured. */
+  /** An upper bound for the size of the entries. It is computed only for retransmissions. */
   bytes(): number;
 }
 
@@ -30,7 +30,7 @@ export function initialSendQuota(): SendQuota {
   return { entry: 0, snapshot: 0, offset: 0, repeatedBytes: 0 };
 }
 
-/** Whether the replica may get these entries. If so, they count as given. */
+/** Whether the peer's quota allows sending these entries. If so, records them as sent. */
 export function maySendEntries(quota: SendQuota, span: LogSpan): boolean {
   if (span.after < quota.entry && !mayResend(quota, span.bytes())) return false;
   quota.entry = Math.max(quota.entry, span.last);

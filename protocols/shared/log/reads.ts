@@ -35,7 +35,7 @@ export function onQueries(core: LogCore, queries: readonly ClientQuery[]): void 
   askLeader(core, arrived);
 }
 
-/** Too many queries wait, so the members that have the most lose their oldest (K11). Returns those. */
+/** Evicts the oldest queries of the members that have the most, down to the limit (K11). Returns the evicted ones. */
 function evictQueries(waitingQueries: Map<string, WaitingQuery>): ClientQuery[] {
   const keysByMember = new Map<MemberId, string[]>();
   for (const [key, { query }] of waitingQueries) {

@@ -18,7 +18,7 @@ import type { LogRules } from './rules.ts';
 export interface Snapshot {
   readonly lastIncludedIndex: number;
   readonly lastIncludedTerm: number;
-  /** In force at `lastIncludedIndex` (R35). */
+  /** The configuration in force at `lastIncludedIndex` (R35). */
   readonly configuration: Configuration;
   /** The service with its client table, as JSON text: equal on all replicas that applied the same entries. */
   readonly data: string;
@@ -41,7 +41,7 @@ export interface LeaderOfTerm {
 
 /** The requests that wait for their answers at this replica. Each is in one of the two pools. */
 export interface OpenRequests {
-  /** Waiting for a leader, or for their turn. */
+  /** The requests that wait for a leader, or for their turn in fair queuing. */
   queued: RequestPool<OpenRequest>;
   /** Forwarded to the leader in `LogState.forwardedTo`, or appended to the log if this replica is that leader. */
   inFlight: RequestPool<OpenRequest>;
@@ -54,9 +54,9 @@ export interface PendingRead {
   readonly to: ReplicaId;
   readonly context: ReadContext;
   readonly read: LeaderRead;
-  /** The commitIndex to give; `null` until an entry of the leader's own term is committed. */
+  /** The commitIndex to return as the read index; `null` until the leader has committed an entry of its own term. */
   index: number | null;
-  /** The latest round when `index` was set: a later one must be confirmed. */
+  /** The heartbeat round when `index` was set. The leader replies once a quorum has confirmed a later round. */
   after: number;
 }
 
@@ -65,7 +65,7 @@ export interface WaitingQuery {
   readonly query: ClientQuery;
   /** How the leader made sure of `index`; until then, the mode that the client asked for. */
   served: ReadMode;
-  /** It has no read index yet, and needs one. */
+  /** Whether the query still waits for a read index from the leader. */
   needsIndex: boolean;
   /** The number of its pending ReadIndex request; `null` if it has none. */
   requestId: number | null;
@@ -86,7 +86,7 @@ export interface LeaderRole {
 
 export interface LogState {
   readonly self: ReplicaId;
-  /** The layer knows two names: `leader`, which is a {@link LeaderRole}, and `stopped`. */
+  /** The replica's role. The log layer knows only two names: `leader` (a {@link LeaderRole}) and `stopped`. */
   role: { readonly name: string };
   /** Durable. The latest term, view, ballot or epoch; never decreases. */
   currentTerm: number;

@@ -18,9 +18,9 @@ import { armTimer, type LogCore, type LogState, type Snapshot } from './state.ts
 
 /** The part that a replica needs next. */
 export interface PartRequest {
-  /** It has everything up to this position. */
+  /** The requester already has all entries up to this position. */
   readonly after: number;
-  /** The position of the snapshot that has arrived in part, or 0; and how many of its characters have. */
+  /** The position of a partly received snapshot, or 0 for none. `offset` counts the characters received so far. */
   readonly snapshot: number;
   readonly offset: number;
   /** The size of the answer (K24). It has one entry at least, and fills one message at most. */
@@ -59,10 +59,10 @@ export interface TransferSource extends LogCore {
 /** The timer that ends a period of the quota. A script's step `ring` can name it. */
 export const transfersTimer = 'loans';
 
-/** A requester repeats its request in each period. After this many without one, it has finished or is gone. */
+/** A transfer is dropped after this many periods without a request. An active requester asks in every period. */
 export const idlePeriodsMax = 4;
 
-/** Whether `requester` may get these entries. If so, they count as given. */
+/** Whether the quota of `requester` allows sending these entries. If so, records them as sent. */
 export function mayServeEntries(
   source: TransferSource,
   requester: ReplicaId,

@@ -9,7 +9,7 @@ export interface PollResult {
 
 type Effects = readonly ProgramEffect<PollResult>[];
 
-/** Its input is the list of keys from now on. Each key has at most one read in flight. */
+/** Polls a list of keys; each input replaces the list. Each key has at most one read in flight. */
 export class PollProgram implements Program<readonly string[], PollResult> {
   readonly #everyTicks: Ticks;
   #keys: readonly string[] = [];

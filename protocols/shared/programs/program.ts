@@ -6,7 +6,7 @@ import type { Result } from '#protocols/shared/contract/service/client.ts';
 import type { StoreCommand } from '#protocols/shared/contract/service/commands.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 
-/** A `get` goes through the log. */
+/** The commands that a program may send. Even a `get` goes through the log. */
 export type ProgramCommand = Extract<StoreCommand, { readonly op: 'get' | 'cas' }>;
 
 /** The clocks and the randomness that a program gets at each step. */
@@ -27,7 +27,7 @@ export type ProgramEvent<Input> =
   /** The first event. A program has no disk: after a reload, a new one starts. */
   | { readonly type: 'start' }
   | { readonly type: 'input'; readonly input: Input }
-  /** At most one for each `send`. The client repeats a command until it is answered, which may be never. */
+  /** The result of a `send`, delivered at most once. The client retries until it gets one, which may never happen. */
   | { readonly type: 'answer'; readonly id: number; readonly result: Result }
   | { readonly type: 'timer'; readonly timer: string }
   /**
@@ -38,14 +38,17 @@ export type ProgramEvent<Input> =
 
 /** An effect of a program. `Output` is the type of its reports to its screen, or to something outside the cluster. */
 export type ProgramEffect<Output> =
-  /** The program chooses `id`. `store` names another cluster than the device's own; the driver must know the way. */
+  /**
+   * Submits a command under an `id` that the program chooses. `store` names another cluster, which the driver must
+   * reach.
+   */
   | {
       readonly type: 'send';
       readonly id: number;
       readonly command: ProgramCommand;
       readonly store?: string;
     }
-  /** It expires after `ticks` of {@link StepContext.now}, and replaces a running timer of this name. */
+  /** Sets a timer that expires after `ticks` of {@link StepContext.now}. It replaces a running timer of this name. */
   | { readonly type: 'setTimer'; readonly timer: string; readonly ticks: Ticks }
   | { readonly type: 'clearTimer'; readonly timer: string }
   | { readonly type: 'output'; readonly output: Output };

@@ -41,7 +41,7 @@ export class ChangeFeed {
   readonly #service: Service;
   readonly #prefixes: readonly string[];
   readonly #publish: (update: WatchUpdate) => void;
-  /** Oldest first. A `load` has the watched keys as the service has loaded them. */
+  /** The changes that are not yet committed, oldest first. A `load` holds the watched keys of a loaded checkpoint. */
   #uncommitted: (WatchEvent | { readonly type: 'load'; readonly values: Values })[];
 
   /**
@@ -63,7 +63,7 @@ export class ChangeFeed {
     if (index === committed) publish({ events: this.#release(index), index });
   }
 
-  /** To be called with the effects of each step. */
+  /** Publishes the changes that a step has committed. Call it with the effects of each step. */
   afterStep(effects: readonly Progress[]): void {
     const index = effects.findLast(({ type }) => type === 'apply' || type === 'restore')?.index;
     if (index === undefined) return;
@@ -120,7 +120,7 @@ export class KeyWatch {
     if (this.index < 0 && events[0]?.type !== 'gap') return [];
     const fresh: WatchEvent[] = [];
     for (const event of events) {
-      // One entry may change several keys. A rollback restores an index that was told before.
+      // Changes may share an index, since one entry can write several keys. A gap after a rollback may be a duplicate.
       const known = event.type === 'gap' ? (fresh.at(-1)?.index ?? this.index) : this.index;
       if (event.index <= known) continue;
       fresh.push(event);

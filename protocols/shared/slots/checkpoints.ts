@@ -166,7 +166,7 @@ export function relevanceOfCheckpoint(
 // the others go on meanwhile. So a state and the decisions after it are kept until twice the size of a state has been
 // decided since. A replica that fetches faster than people write can then catch up.
 
-// There are at most two such segments: the first stays available until the second is full too.
+// At most two segments of history are kept. The older one stays available until the newer one is full.
 
 /** Keeps the decisions up to `proof`, just before it becomes the stable checkpoint and its slots are deleted. */
 function retainDecisions(core: SlotsCore, proof: CheckpointProof, snapshot: Snapshot): void {

@@ -82,7 +82,7 @@ export interface StoredSlotState {
   readonly stopped: string | null;
 }
 
-/** Reads the layer's records. Call it within `readBack`. */
+/** Reads the slot layer's records from the disk. Call it within `tryRecover`. */
 export function readStored(durable: DurableState): StoredSlotState {
   const header = readAt(durable, stableSchema, 'stable');
   const chunks = Array.from({ length: header?.pieces ?? 0 }, (_, i) =>

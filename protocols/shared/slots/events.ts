@@ -47,7 +47,7 @@ export const slotEvents = ({ title, slot, checkpoints, transfer }: ProtocolTerms
     '{who} refuses a piece of the state that {from} sent: its digest is wrong',
     { rule: transfer },
   ),
-  /** `from` is `null` if the state was on the replica's own disk. */
+  /** The replica installed a state. `from` sent its last chunk, or is `null` if it came from the replica's own disk. */
   stateInstalled: event(
     'plain',
     { n: number, from: optional(replica, null) },

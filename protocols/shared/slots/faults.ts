@@ -40,7 +40,7 @@ export class SlotInvariants {
     this.#service = new ServiceInvariants(ids.execution);
   }
 
-  /** Adds violations to `violations`. */
+  /** Checks one replica after a step, and appends its findings to `violations`. */
   check(
     state: Readonly<SlotState>,
     effects: readonly Effect<unknown, unknown>[],
@@ -73,7 +73,7 @@ export class SlotInvariants {
   }
 }
 
-/** Notes the first value for `key`, and returns whether `value` is another one. */
+/** Remembers the first value seen for `key`, and returns whether `value` differs from it. */
 export function differs<K, V>(known: Map<K, V>, key: K, value: V): boolean {
   if (!known.has(key)) known.set(key, value);
   return known.get(key) !== value;

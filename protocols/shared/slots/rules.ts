@@ -44,7 +44,7 @@ export function checkpointed(service: Service): ServiceCheckpoint {
   return service.checkpoint();
 }
 
-/** Covers the digests of all chunks of the state, so that each chunk can be checked as it arrives (P11, P12). */
+/** A checkpoint's digest. It covers each chunk's digest, so chunks can be verified as they arrive (P11, P12). */
 export function checkpointDigest(chunkDigests: readonly string[]): string {
   return sha256Hex(`synod/pbft/checkpoint/1 ${chunkDigests.join(' ')}`);
 }

@@ -8,7 +8,7 @@ import type { Fetch, FetchDecided, SlotMessage } from './messages.ts';
 import { statusReplySize } from './resending.ts';
 import type { ProvenState, SlotsCore, SlotState } from './state.ts';
 
-/** The stable checkpoint and the last executed slot of another replica, as it says. */
+/** The stable checkpoint and the last executed slot that another replica claims to have. */
 type Position = Pick<FetchDecided, 'stable' | 'executed'>;
 
 /**

@@ -4,7 +4,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { byzantineQuorum, faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 
 export interface SlotSetting {
-  /** In the order of the roster. */
+  /** The voting replicas, in roster order. */
   readonly voters: readonly ReplicaId[];
   /** K: sequence numbers between two checkpoints (P11). */
   readonly checkpointEvery: number;

@@ -53,7 +53,7 @@ export interface ProvenState {
 /** The decisions after an old checkpoint. */
 export interface HistorySegment<D> {
   readonly start: CheckpointProof;
-  /** By sequence number. */
+  /** The segment's decisions, by sequence number. */
   readonly decided: Map<number, D>;
   /** `start` and later stable checkpoints, by sequence number. Each moves the window of a replica that is behind. */
   readonly stable: Map<number, CheckpointProof>;
@@ -73,7 +73,7 @@ export interface StateTransfer {
   readonly ahead: Map<ReplicaId, number>;
   /** Peers that claimed to be ahead, but delivered nothing. Their claims are ignored until the next useful reply. */
   readonly suspected: Set<ReplicaId>;
-  /** True until a state is installed. Then the replica prefers decisions, or it might never catch up under load. */
+  /** Whether to accept a state in place of decisions. False after one is installed, or a busy transfer might never end. */
   takesState: boolean;
   /** The states that are sent in place of decisions. */
   readonly downloads: Downloads<CheckpointProof>;
@@ -144,16 +144,16 @@ export interface Ordering<D> {
   executeReady(): void;
   /** Sends `id` a STATUS that it answers with its own. */
   askForStatus(id: ReplicaId): void;
-  /** A request has begun to wait. */
+  /** Called when a request is added to the pool. */
   onWaiting?(request: SignedRequest): void;
-  /** An answer to `requester` has reached the last executed slot. */
+  /** Called when a reply to `requester` has included all decisions up to the last executed slot. */
   onAllSent?(requester: ReplicaId): void;
   onStopped?(): void;
   /** The view in which this outcome is only tentative; `null` if it is final. */
   tentativeIn?(outcome: RequestOutcome): number | null;
 }
 
-/** What the handlers of one replica quota. */
+/** The state and dependencies that all handlers of one replica share. */
 export interface SlotsCore<D = unknown> {
   readonly state: SlotState<D>;
   readonly context: ReplicaContext;

@@ -181,7 +181,7 @@ function isSurelyBehind({ proven, transfer, setting }: SlotState): boolean {
 function beginTurn(core: SlotsCore, transfer: StateTransfer, peer: ReplicaId): void {
   const { state } = core;
   transfer.peer = peer;
-  // Without a proof, a Byzantine replica could choose whom `peerIfLagging` names.
+  // Remember the peer only if a checkpoint proves the lag. Otherwise a liar could steer `peerIfLagging`.
   if (state.proven) state.peer = peer;
   transfer.chunksAtTurnStart = downloadProgress(transfer.downloads, state.setting.voters);
   startTurn(core, state.rotation);
@@ -250,7 +250,7 @@ export function peerIfLagging(state: SlotState, positions: readonly number[]): R
   const reached = positions.toSorted((a, b) => b - a)[weakQuorumOf(setting) - 1] ?? 0;
   const targetSlot = Math.min(state.targetSlot, reached);
   state.targetSlot = reached;
-  // A transfer has its own turns, but a Byzantine replica may have begun it with an old proof.
+  // A running transfer rotates peers itself. Rely on it only near its proof, since a liar may have sent an old one.
   const covered = transfer && proven ? proven.n + setting.window : executed;
   if (covered >= targetSlot) return null;
   state.peer = peerAfter(state.peer, setting.voters, othersThan(state));

@@ -213,7 +213,8 @@ export class ClusterInvariants implements Checker<
     const fail = (id: string, text: string) =>
       this.#violations.fail(id, `${self} ${text} in height ${body.height}, round ${body.round}`);
     if (body.kind === 'PROPOSAL') {
-      // A new batch may be the one that a proof lacked, which then becomes valid in the same step.
+      // An earlier proof may be for this very batch. Proposing the batch then makes it the valid value in the same
+      // step.
       const isNew = body.validRound === null && (!valid || valid.digest === body.digest);
       if (!isNew && body.validRound !== valid?.round)
         fail('TM1', 'did not propose its valid value');

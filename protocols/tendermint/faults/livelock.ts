@@ -55,7 +55,7 @@ export class Adversary {
   /** The rounds played. */
   round = 0;
   readonly #replicas: readonly Replica<TendermintMessage, TendermintState, TendermintNote>[];
-  /** Sent and not delivered yet, oldest first. */
+  /** The packets in flight, oldest first. */
   readonly #packets: Packet[] = [];
 
   constructor(create: ReplicaFactory) {
@@ -71,7 +71,7 @@ export class Adversary {
     }
   }
 
-  /** Returns everything that later rounds depend on, as text, or `null` if an honest replica has decided. */
+  /** Plays one round. Returns the resulting state as text, to detect a loop; `null` if an honest replica has decided. */
   playRound(): string | null {
     const round = this.round++;
     const proposer = round % voters.length;

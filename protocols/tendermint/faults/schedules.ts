@@ -82,7 +82,7 @@ function onlyOneLocks(witness: number): Move[] {
   ];
 }
 
-/** Round 1: S2 proposes a new value. `locking` get the prevote of S4, and the other two precommit nil first. */
+/** Round 1: S2 proposes a new value. Only `locking` gets the prevote of S4; `others` time out and precommit nil. */
 function twoReplicasLock(locking: number, ...others: number[]): Move[] {
   const first = (from: number): ScriptAction[] =>
     deliver(from, ...allSeats.filter((to) => to !== from));
@@ -106,7 +106,7 @@ export const lockOpens = manualSchedule(
   ],
 );
 
-/** S3 hears only of the nil votes of round 1, and of a late one by S4. So it proposes its old value in round 2. */
+/** S3 never learns that S4 locked in round 1, so it proposes its older value again in round 2. */
 export const oldProof = manualSchedule('[TMS5] a proof that is older than a lock', [
   ...onlyOneLocks(S3),
   deliver(S2, S1, S3, S4),

@@ -15,7 +15,7 @@ type LieKind = BehaviourKind<VrMessage, VrState, VrNote>;
 const noToleranceText = 'VR tolerates no liar: one is enough.';
 const noLog = { after: 0, entries: [], piece: null, last: 0, commit: 0 } as const;
 
-/** Sends its victims the changed messages. */
+/** Builds a lie that applies `change` to every message sent to the victims. */
 const tamperWith =
   (change: (message: VrMessage) => VrMessage): LieKind['begin'] =>
   (behaviour, liar) =>
@@ -42,7 +42,7 @@ function laterOwnView({ currentTerm, voters, self }: Readonly<VrState>): number 
   return Math.min(view, limits.integerMax);
 }
 
-/** Starts a view whose log ends with another command than the primary has just sent, and calls that committed. */
+/** Forges a later view whose log replaces the primary's latest commands, and claims that they are committed. */
 const posingAsPrimary: LieKind['begin'] = (behaviour, liar) => (event, step) => {
   if (event.type !== 'receive' || event.message.type !== 'Prepare') return step(event);
   const { op } = event.message;
@@ -70,7 +70,7 @@ const lies: readonly Omit<LieKind, 'convictedBy'>[] = [
     waitsFor: 'election',
     forecast: () =>
       `The next view change chooses its log, which lacks all committed operations. Replicas that notice this stop. ${noToleranceText}`,
-    // It claims the new view: with the previous one, a longer log of the same view would still win.
+    // The liar reports the new view as `lastNormal`. With the previous view, a longer log would still win.
     begin: tamperWith((message) =>
       message.type === 'DoViewChange'
         ? { ...message, lastNormal: message.view, log: noLog }

@@ -31,9 +31,9 @@ export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
     lastNormal: 0,
     commit: 0,
   }));
-  /** By operation number: what was committed, and in which view that was first seen. */
+  /** Each committed entry, and the view in which its commit was first seen, by operation number. */
   readonly #committed = new Map<number, { readonly entry: LogEntry; readonly view: number }>();
-  /** By view and operation number: the log of its primary, and what it sent in Prepares. */
+  /** Each primary's log (`#logs`) and the entries of its Prepares (`#prepared`), by view and operation number. */
   readonly #logs = new Map<number, Map<number, LogEntry>>();
   readonly #prepared = new Map<string, LogEntry>();
   #isMemoryOnly = false;
@@ -74,7 +74,7 @@ export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
     }
   }
 
-  /** What this step committed is what all others committed there (VRI1). */
+  /** Checks that the entries committed in this step equal those that others committed at the same numbers (VRI1). */
   #checkCommitted(incarnation: Incarnation): void {
     const { self, currentTerm: view, commitIndex, log } = incarnation.state;
     for (let op = incarnation.commit + 1; op <= commitIndex; op++) {
@@ -153,7 +153,7 @@ export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
     return this.#violations.drain();
   }
 
-  /** Nobody has heard of a view whose start never reached the disk. Its primary may start it again with another log. */
+  /** Forgets views whose start never reached the disk: no peer saw them, so they may start again with another log. */
   markCrashed(self: ReplicaId): void {
     const voters = this.#incarnations.end(self)?.state.voters;
     const disk = this.#diskOf(self);

@@ -37,7 +37,7 @@ const handOver = (machine: number, to: number): ScriptAction => ({ type: 'transf
 const removeClient = (client: number): ScriptAction => ({ type: 'vanish', client });
 const unfilter: ScriptAction = { type: 'unfilter' };
 
-/** Client i sends its requests to machine i. */
+/** Builds a script from actions keyed by tick. Client i sends its requests to machine i. */
 export function scriptOf(
   title: string,
   actions: Readonly<Record<number, readonly ScriptAction[]>>,

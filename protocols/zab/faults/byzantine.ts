@@ -51,7 +51,7 @@ const lies: readonly LieKind[] = [
       const claimBest = editSends<ZabMessage, ZabNote>(victimsOf(behaviour, liar), (message, to) =>
         send(to, message.type === 'Vote' ? { ...message, candidate: liar.self, history } : message),
       );
-      // Its own replica must believe that nobody has a better history.
+      // Falsify incoming histories too, so that the liar's own core believes that no peer has a better one.
       return (event, step) => {
         if (event.type !== 'receive' || !('history' in event.message))
           return claimBest(event, step);

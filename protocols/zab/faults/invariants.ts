@@ -92,7 +92,7 @@ export class ZabInvariants implements Checker<ZabMessage, ZabState, ZabNote> {
     if (this.#discoveredEpochs.has(epoch))
       this.#violations.fail('ZBI2', `two leaders in epoch ${epoch}`);
     this.#discoveredEpochs.add(epoch);
-    // Equal zxids mean equal histories up to there, so the last transaction stands for all.
+    // Equal zxids imply equal histories up to there, so checking the last committed transaction is enough.
     const index = 1 + this.#committed.findLastIndex(({ inEpoch }) => inEpoch < epoch);
     if (index > log.baseIndex && termAt(log, index) !== this.#committed[index - 1]?.term) {
       this.#violations.fail(

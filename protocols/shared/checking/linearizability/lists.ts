@@ -2,7 +2,7 @@
 import type { Budget } from './budget.ts';
 import { anyValue, type ModelStep } from './model.ts';
 
-/** Items 0 to n - 1; n marks the end. Restore items in the reverse order of their removal. */
+/** A linked list of the items 0 to n - 1; n marks the end. Restore items in the reverse order of their removal. */
 export interface LinkedList {
   readonly first: number;
   after(item: number): number;

@@ -26,7 +26,7 @@ export interface ModelStep {
   /** The value that the register holds after the step. If it equals `reads`, the step only read. */
   readonly writes: number;
   readonly calledAt: number;
-  /** `null`: it may have happened at any time after the call, or never. Otherwise an order must explain it. */
+  /** When the answer arrived. `null` if none did: the step may have executed at any time after the call, or never. */
   readonly answeredAt: number | null;
 }
 
@@ -40,7 +40,7 @@ type RegisterCommand = Extract<Command, { op: (typeof registerOps)[number] }>;
 export const isRegisterCommand = (command: Command): command is RegisterCommand =>
   registerOps.some((op) => op === command.op);
 
-/** `reads` is `undefined` if the operation does not depend on the current value. */
+/** The value that an operation finds, and the value it leaves. `reads` is `undefined` if any value will do. */
 type Effect = { readonly reads: KeyContent | undefined; readonly writes: KeyContent };
 
 /** Converts the `operations` of one key, in order of calls. Leaves out those without any effect that can be seen. */

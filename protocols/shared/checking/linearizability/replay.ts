@@ -111,7 +111,7 @@ function movesFrom(
   return [...answered, ...unanswered];
 }
 
-/** `null` if the operation would get another answer than it got. */
+/** The values after `operation` executes; `null` if its result would differ from the recorded answer. */
 function valuesAfter(operation: HistoryOperation, values: Values): Values | null {
   const read = (key: string): string | null => values.get(key) ?? null;
   const { result, writes } = executionOf(commandOf(operation), read);

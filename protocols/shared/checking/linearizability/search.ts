@@ -60,7 +60,7 @@ class Search {
   readonly #readerCounts: Int32Array;
   readonly #writerCounts: Int32Array;
   readonly #seen = new Set<string>();
-  /** Per write: an equal one that was called and answered no later, or -1. */
+  /** For each write, the index of an equal write that was called and answered no later; -1 if there is none. */
   readonly #previousEqual: Int32Array;
   readonly #missing = new Map<number, number>();
 
@@ -271,7 +271,7 @@ class Search {
     const state = this.#isUnread(this.#state) ? anyValue : this.#state;
     const first = this.#calls.first >> 5;
     let key = `${state} ${this.#optional.key} ${first}`;
-    // All moves in earlier words are taken.
+    // The words of the bitset before `first` have all bits set, so the key leaves them out.
     let left = this.#linearizedCount - (first << 5);
     for (let index = first; left > 0; index++) {
       const word = this.#word(index);
@@ -284,7 +284,7 @@ class Search {
 
 function previousEqualWrites(required: readonly AnsweredStep[]): Int32Array {
   const before = new Int32Array(required.length).fill(-1);
-  /** Per kind of write, those that overlap the latest one. */
+  /** For each group of equal writes, the writes that overlap in time with the group's latest write. */
   const open = new Map<string, { readonly move: number; readonly answeredAt: number }[]>();
   for (const [move, { reads, writes, calledAt, answeredAt }] of required.entries()) {
     if (reads === writes) continue;

@@ -49,18 +49,18 @@ export function formatWitness(
   return [`${formatViolation(witness)}:`, ...lines, ...others].join('\n');
 }
 
-/** `No order of these operations explains every answer for the key "x"`. */
+/** The heading of a violation: `No order of these operations explains every answer for the key "x"`. */
 export function formatViolation({ key }: ViolationWitness): string {
   return `No order of these operations explains every answer for the key ${quote(key)}`;
 }
 
 /** An operation of a witness as text. */
 export interface WitnessRow extends Pick<HistoryOperation, 'client' | 'calledAt' | 'answeredAt'> {
-  /** `put "1"` */
+  /** The command as text, such as `put "1"`. */
   readonly command: string;
-  /** `done`, `no answer`, or what was found. */
+  /** The answer as text, such as `done`, `no answer`, or the value that was read. */
   readonly answer: string;
-  /** `the last of 968 that wrote "1"`; empty if it stands only for itself. */
+  /** A remark for a row of merged operations: `the last of 968 that wrote "1"`. Empty for a single operation. */
   readonly count: string;
   readonly isUnexplained: boolean;
 }

@@ -10,7 +10,7 @@ import { search, type OrderSearchResult } from './search.ts';
 
 export interface ViolationWitness {
   readonly key: string;
-  /** In order of calls. The results of writes may be ignored; then only the written values matter. */
+  /** The operations that show the violation, in order of calls. For a write, only its value may matter, not its result. */
   readonly witness: readonly HistoryOperation[];
   /** For each row, how many equal operations it represents. The row shows the last of them. */
   readonly times: readonly number[];

@@ -42,13 +42,13 @@ export interface MessageClassifier<M> {
 }
 
 export interface Counts<M> {
-  /** Set if chance decides how long a decision takes. Then everything here counts per phase or round instead. */
+  /** Set if a decision takes a random number of phases or rounds. All counts are then per phase or round. */
   readonly per?: 'phase' | 'round';
   /** Kinds that make up decisions, in the order they are sent. A round has n − 1 messages of the first kind. */
   readonly kinds: readonly CountedKind[];
   /** Kinds that belong to no decision, and retransmissions. */
   readonly apart: readonly CountedKind[];
-  /** At least one; the most expensive first. */
+  /** The theoretical message counts, the most expensive case first. There is at least one. */
   readonly formulas: readonly CountFormula[];
   /** How many decisions a replica has reached since the start of the epoch. */
   decided(summary: ReplicaSummary): number;

@@ -25,7 +25,7 @@ export type Tone = 'plain' | 'election' | 'commit' | 'fault' | 'room' | 'warning
 export interface EventContext {
   readonly who: ReplicaId;
   readonly nameOf: (id: ReplicaId) => string;
-  /** `1.9 s`; empty if no timer caused the step. */
+  /** How long the expired timer had run, such as `1.9 s`; empty if no timer caused the step. */
   readonly waited: string;
 }
 
@@ -160,7 +160,7 @@ export function flag(yes: Phrase, no: Phrase): Field<boolean> {
   return { schema: v.boolean(), format: (value, _, fill) => fillPhrase(value ? yes : no, fill) };
 }
 
-/** A number and its noun: `count('one slot', '# slots')`. */
+/** A number and its noun: `countField('one slot', '# slots')`. */
 export function countField(one: string, many: string, none = many): Field<number> {
   const wording = (value: number): string => (value === 0 ? none : value === 1 ? one : many);
   return { schema: integerSchema, format: (value) => wording(value).replace('#', String(value)) };
@@ -222,7 +222,10 @@ export type RequestProgress = 'goes on' | 'over';
 export interface Folding {
   /** The name of the replica. */
   readonly who: string;
-  /** Equal for replicas that do the same; `null` if the sentence is not about what the replica does. */
+  /**
+   * The sentence without the replica's name, used to group equal events; `null` if it describes no action of the
+   * replica.
+   */
   readonly action: string | null;
   readonly stepOf: string | null;
   readonly sumsUp: string | null;
@@ -248,7 +251,7 @@ export interface EventSentence {
 
 export interface EventTable<N> {
   readonly schema: v.GenericSchema<unknown, N>;
-  /** `null`: the event is not shown. */
+  /** Builds the line that the event list shows for `note`; `null` if the event is not shown. */
   describe(note: N, context: EventContext): EventSentence | null;
   /** Whether the event comes with every decision or is not shown: screens need only a sample of these. */
   isRoutine(note: N): boolean;

@@ -3,7 +3,7 @@ import type { ReplicaId } from '../ids.ts';
 import type { Timing } from '../timing.ts';
 
 export interface Outage {
-  /** In the order of the roster. */
+  /** The voting replicas, in roster order. */
   readonly voters: readonly ReplicaId[];
   /** The voters that are gone. A quorum is left. */
   readonly absent: ReadonlySet<ReplicaId>;
@@ -13,7 +13,7 @@ export interface Outage {
   readonly switches: readonly string[];
 }
 
-/** How many voters in a row are absent, from `first` on. After the last one of the roster comes the first. */
+/** Counts the consecutive absent voters from `first` on, wrapping around at the end of the roster. */
 export function absentInARow({ voters, absent }: Outage, first: ReplicaId | null): number {
   if (first === null) return 0;
   const start = voters.indexOf(first);

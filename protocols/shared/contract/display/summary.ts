@@ -84,7 +84,7 @@ export function summarizeBatch(
   return requests.length > 1 ? { command, more: requests.length - 1 } : { command };
 }
 
-/** ` and 3 more`; empty if there is one command at most. */
+/** The suffix for a batch's remaining commands, such as ` and 3 more`; empty if there are none. */
 export const moreText = ({ more }: CommandsSummary): string => (more ? ` and ${more} more` : '');
 
 export const entrySchema = v.strictObject({

@@ -55,13 +55,13 @@ export interface Terms {
   readonly leads: (name: string, era: number) => string;
   /** The sentence for a stale leader: `Ana still believes it leads term 2`. `null` if the leader rotates with each decision. */
   readonly stillLeads: ((name: string, era: number) => string) | null;
-  /** For a candidate, or for the next leader: `2 votes, 3 needed`. */
+  /** The vote count shown for a candidate or the next leader: `2 votes, 3 needed`. */
   readonly votes: (votes: number, quorum: number) => string;
   /** Labels on a replica's sheet; `null` for what the protocol does not have. */
   readonly leaderKnown: string;
   readonly votedFor: string | null;
   readonly votesFor: string;
-  /** The ordered commands: `Logs`, `log`, `entry`. */
+  /** The protocol's words for the log and its entries: `Logs`, `log`, `entry`. */
   readonly logs: string;
   readonly log: string;
   readonly entry: string;

@@ -12,14 +12,14 @@ export const bidiIsolate = (text: string): string =>
 export const inSentence = (text: string): string =>
   bidiIsolate(text.replace(/[“”]/g, '"').replace(/\p{Cc}/gu, ' '));
 
-/** `Ana, Ben and Eva`. */
+/** Joins names for a sentence: `Ana, Ben and Eva`. */
 export function list(all: readonly string[]): string {
   const names = all.map(bidiIsolate);
   if (names.length <= 1) return names[0] ?? 'nobody';
   return `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 }
 
-/** `1.9 s`; below 0.1 s in milliseconds. */
+/** Formats a duration as `1.9 s`, or in milliseconds if it is below 0.1 s. */
 export function seconds(ms: number): string {
   return ms < 100 ? `${Math.round(ms)} ms` : `${(ms / 1_000).toFixed(1)} s`;
 }

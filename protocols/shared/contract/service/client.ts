@@ -56,7 +56,7 @@ export interface ClientRequest {
 
 /** A member's signature of one of its clients' requests, with the key, since a client need not be on the roster. */
 export interface RequestProof {
-  /** 64 lowercase hex digits. The client's id derives from it. */
+  /** The member's public key, as 64 lowercase hex digits. The client's id derives from it. */
   readonly key: string;
   /** 128 lowercase hex digits. */
   readonly signature: string;
@@ -76,12 +76,11 @@ export interface StampedRequest extends ClientRequest {
 
 /**
  * How a replica may answer a query without an entry in the log:
- *
- * - `index`: the leader confirms that it still leads, by one round of messages that many queries quota
+ * - `index`: the leader confirms that it still leads, by one round of messages that many queries share
  * - `lease`: the leader relies on clocks: nobody else can lead while a majority has recently heard from it
  * - `local`: the replica answers from what it has executed, however old that is
  * - `quorum`: all replicas are asked, and a quorum of equal answers counts, so that an up-to-date honest one is among
- *   them
+ * them
  */
 export const readModes = ['index', 'lease', 'local', 'quorum'] as const;
 export type ReadMode = (typeof readModes)[number];
@@ -297,7 +296,7 @@ export type ClientEffect =
       readonly type: 'answered';
       readonly query: number;
       readonly key: string;
-      /** `log`: the read needed an entry in the log. */
+      /** How the read was served; `log` if it needed an entry in the log. */
       readonly served: Served;
       readonly index: number;
       readonly result: Result;

@@ -94,7 +94,7 @@ export const valueField: CommandField<string> = {
   fromText: (text) => text,
 };
 
-/** `null`: the key is absent. */
+/** The value that a `cas` expects. `null` means that the key must be absent. */
 const oldValueField: CommandField<string | null> = {
   holds: 'value',
   schema: v.nullable(valueField.schema),
@@ -166,7 +166,7 @@ function writeKey(key: string, value: string): Execution {
   return { result: { ok: true, value }, writes: [{ key, value }] };
 }
 
-/** Changes nothing, and answers with the value that the command `current`. */
+/** Refuses a command: writes nothing, and answers with `error` and the key's `current` value. */
 function refuse(error: StoreError, current: string | null): Execution {
   return { result: { ok: false, error, value: current }, writes: [] };
 }
@@ -301,7 +301,7 @@ export function withTexts<C extends Command>(
 /** What `command` does to a store that has room for its writes. */
 export function executionOf(command: StoreCommand, read: ReadKey): Execution {
   const execution = definitionOf(command.op).execute(command, read);
-  // Every replica does this for every entry, and `for … of` or `find` would slow a put down by a fifth.
+  // Hot path: an indexed loop, because `for … of` or `find` would make a put 20% slower.
   for (let i = 0; i < execution.writes.length; i++) {
     const { key, value } = execution.writes[i] as StoreWrite;
     if (value !== null && value.length > limits.valueCharactersMax) {

@@ -32,7 +32,7 @@ export const initialRightsSchema = v.strictObject({
   /** `null`: only a quorum of seats can issue admin commands. */
   founder: v.nullable(replicaIdSchema),
   seats: idsSchema(limits.votersMax),
-  /** Who has a grant besides the founder and the seats. */
+  /** The members that have a grant, besides the founder and the seats. */
   members: idsSchema(initialMembersMax),
   /** If set, an admin command needs f + 1 seats; otherwise a majority. */
   toleratesLiars: v.boolean(),
@@ -131,7 +131,7 @@ export class Rights {
     this.#votes = new Map(seats.map((seat) => [seat, this.#votes.get(seat) ?? new Set()]));
   }
 
-  /** Equal rights serialise to equal texts. */
+  /** The current rights for a checkpoint. Equal rights serialise to the same text. */
   snapshot(): RightsState {
     return {
       seats: [...this.#votes.keys()],

@@ -49,9 +49,9 @@ interface Session {
 /** The part of the table that belongs to one member. */
 interface MemberRecord {
   readonly member: MemberId;
-  /** Cached from `Rights`: each request needs it several times, and the lookups cost a twentieth of Raft's time. */
+  /** The member's quota, cached from `Rights`. Without the cache, the lookups take 5% of Raft's time. */
   quota: QuotaId;
-  /** By ascending id, so the oldest comes first. */
+  /** The member's open sessions by ascending id, so the oldest comes first. */
   readonly sessions: Session[];
   /** The youngest closed session: it and older ones never open again. */
   closed: ClientId | null;
@@ -67,7 +67,7 @@ const errorFrameBytes = 12;
 type Usage = (owner: MemberRecord) => number;
 
 const resultBytesOf: Usage = ({ resultBytes }) => resultBytes;
-/** A member's newest session is never closed. */
+/** Counts the sessions of a member that may be evicted: all but its newest. */
 const olderSessionsOf: Usage = ({ sessions }) => Math.max(0, sessions.length - 1);
 const ifUngranted =
   (usage: Usage): Usage =>
@@ -138,7 +138,7 @@ export class Sessions {
     return this.#add(client, 1);
   }
 
-  /** Scans the forgotten or the kept results, whichever are fewer: `seq` comes from outside and may leap ahead. */
+  /** Drops the results below `seq`. An untrusted `seq` may be huge, so it scans the kept results if they are fewer. */
   forgetBelow(session: Session, seq: number): void {
     const { results, forgottenBelow } = session;
     if (seq - forgottenBelow <= results.size) {
@@ -169,7 +169,7 @@ export class Sessions {
     this.#addBytes(session.owner, bytesOf(outcome));
   }
 
-  /** Sorted, so that equal tables serialise to equal texts. */
+  /** The client table for a checkpoint. It is sorted, so that equal tables serialise to the same text. */
   snapshot(): SessionTable {
     const sessions = [...this.#sessions.values()].sort(byClientId);
     const closed = [...this.#owners.values()].flatMap((owner) => owner.closed ?? []);
@@ -183,7 +183,7 @@ export class Sessions {
     };
   }
 
-  /** The rights must be restored first. */
+  /** Loads the client table from a checkpoint. The rights must be restored first. */
   restore({ sessions, closed }: SessionTable): void {
     this.#sessions.clear();
     this.#owners.clear();

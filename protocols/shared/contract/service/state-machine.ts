@@ -10,10 +10,10 @@ import { limits } from '../limits.ts';
 import { type QuotaId, commonQuota } from './rights.ts';
 import { entryBytesOf } from './quota-bytes.ts';
 
-/** An entry counts at least two bytes. */
+/** The most entries that fit into the store, since each is charged at least two bytes. */
 const entriesMax = limits.stateBytesMax / 2;
 
-/** Counts are limited here; the bytes are limited before parsing. */
+/** The schema of a store's snapshot. It limits counts; the size in bytes is limited before parsing. */
 export const storeSnapshotSchema = v.strictObject({
   /** Pairs of key and value, sorted by key. */
   store: v.pipe(
@@ -33,7 +33,7 @@ export const storeSnapshotSchema = v.strictObject({
   /** For each pair of `store`, the index of its quota in `shares`. */
   holders: v.pipe(v.array(integerSchema), v.maxLength(entriesMax)),
 });
-/** Equal stores serialise to equal texts. */
+/** The content of the store as plain data. Equal stores serialise to the same text. */
 export type StoreSnapshot = v.InferOutput<typeof storeSnapshotSchema>;
 
 /** The bytes that members compete for. The rest is reserved for the common quota and for each grant's minimum. */
@@ -78,7 +78,7 @@ export class KeyValueStore {
     if (writes[0] && !this.#hasRoomFor(writes, quota)) {
       return { ok: false, error: 'state-full', value: this.read(writes[0].key) };
     }
-    // With `for … of`, a put takes half as long again.
+    // Hot path: an indexed loop, because `for … of` would make a put 50% slower.
     for (let i = 0; i < writes.length; i++) {
       const write = writes[i] as StoreWrite;
       if (onChange && write.value !== this.read(write.key)) onChange(write);
@@ -149,7 +149,7 @@ export class KeyValueStore {
     const charge = this.#charges.get(key) ?? this.#addCharge(key, quota);
     const bytes = entryBytesOf(key, value);
     this.#addBytes(charge.usage, -charge.bytes);
-    // Only a write that grows is checked against a quota. If others moved the charge too, two members could evade theirs.
+    // Move the charge only if the entry grows. Other writes skip the quota check, so two members could abuse them.
     if (bytes > charge.bytes) charge.usage = this.#usageOf(quota);
     charge.bytes = bytes;
     this.#addBytes(charge.usage, bytes);

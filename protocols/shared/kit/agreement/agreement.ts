@@ -51,14 +51,14 @@ export interface AgreementRound {
   readonly shares: Map<ReplicaId, Signed<CoinName> | null>;
   /** U: the values that n − f replicas support in this round. It is fixed before this replica reveals its coin share (CC6). */
   union: readonly Bit[] | null;
-  /** `asked` while the host combines shares. Once it is a bit, the round has ended. */
+  /** The round's coin; `asked` while the host combines the shares. Once it is a bit, the round has ended. */
   coin: Bit | 'asked' | null;
 }
 
 export interface Agreement {
-  /** Part of the name of its coins, so no two agreements of an epoch may share it. */
+  /** The agreement's number. It is part of the coins' names, so it must be unique within an epoch. */
   readonly instance: number;
-  /** The last round in which it has sent a BVAL; 1 also before its first. */
+  /** The current round: the last one in which this replica has sent a BVAL, or 1 if it has sent none. */
   round: number;
   /** The state of each round, up to `limits.roundsAheadMax` rounds beyond `round`. */
   readonly rounds: Map<number, AgreementRound>;
@@ -68,7 +68,7 @@ export interface Agreement {
   readonly decisions: Map<ReplicaId, Decided>;
   /** The output. It never changes. */
   decided: Decided | null;
-  /** The others need nothing from it any more, except its DECIDED if that was lost. */
+  /** Whether this replica has stopped taking part. It only resends its DECIDED if that was lost. */
   isHalted: boolean;
 }
 

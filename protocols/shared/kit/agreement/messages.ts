@@ -10,7 +10,7 @@ import { coinShareSchema, roundSchema, type CoinName } from '../signatures/thres
 interface InRound<Kind> {
   readonly kind: Kind;
   readonly instance: number;
-  /** From 1. */
+  /** The round number, counted from 1. */
   readonly round: number;
 }
 
@@ -78,7 +78,7 @@ export const statementSchema: v.GenericSchema<unknown, Signed<AgreementStatement
   coinShareSchema,
 ]);
 
-/** For the `variant` of a protocol's messages. */
+/** The schemas of the agreement's messages. A protocol adds them to its own message `variant`. */
 export const agreementMessageSchemas = [
   v.strictObject({ type: v.literal('BVAL'), statement: signedSchema(bval) }),
   v.strictObject({ type: v.literal('AUX'), statement: signedSchema(aux) }),

@@ -5,8 +5,8 @@ import { BoundedMap } from './bounded-map.ts';
 export const membersKeptMax = 1_024;
 
 /**
- * A map by member that keeps the {@link membersKeptMax} entries that were set last. Keys are free, so a guest who
- * returns with new ones would fill a plain map.
+ * A map by member that keeps the {@link membersKeptMax} entries that were set last. Sybil identities could fill a plain
+ * map.
  */
 export class MemberMap<V> extends BoundedMap<MemberId, V> {
   constructor() {

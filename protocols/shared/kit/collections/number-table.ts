@@ -49,7 +49,10 @@ export class NumberTable<T> {
     this.#slotsUsed--;
   }
 
-  /** A new array, so the table may change meanwhile. The order depends only on earlier calls of `set` and `delete`. */
+  /**
+   * A copy of the keys, safe to iterate while the table changes. The order depends only on past `set` and `delete`
+   * calls.
+   */
   keys(): number[] {
     const keys = this.#numbers.filter((number) => number !== emptySlot);
     return this.#overflow.size === 0 ? keys : [...keys, ...this.#overflow.keys()];
@@ -65,7 +68,7 @@ export class NumberTable<T> {
     return values;
   }
 
-  /** By ascending number. */
+  /** All entries, sorted by ascending number. */
   entries(): [number: number, value: T][] {
     const entries = [...this.#overflow];
     for (const [slot, number] of this.#numbers.entries()) {
@@ -78,7 +81,7 @@ export class NumberTable<T> {
     return number & (this.#numbers.length - 1);
   }
 
-  /** Grows only while at least a quarter would be used: numbers may come from outside. */
+  /** Doubles the capacity only if the table is half full, so that untrusted numbers cannot inflate it by collisions. */
   #growIfCrowded(): void {
     const capacity = this.#numbers.length;
     if (2 * this.size < capacity) return;

@@ -94,7 +94,7 @@ export function writeHex(out: Writer, digits: string, from = 0, to = digits.leng
 
 const nibble = (code: number): number => (code & 15) + 9 * (code >> 6);
 
-/** Lowercase hex digits for exactly so many bytes. */
+/** A codec for a lowercase hex string that encodes exactly `bytes` bytes. */
 export function hexBlock(bytes: number): Codec<string> {
   return {
     write(out, digits) {
@@ -105,7 +105,7 @@ export function hexBlock(bytes: number): Codec<string> {
   };
 }
 
-/** One byte 0 if it is the same client as before, else 1 and the id. */
+/** Encodes a client id: the byte 0 if it repeats the previous id, or else the byte 1 and the id. */
 export const clientIdBlock: Codec<ClientId> = {
   write(out, value) {
     const isNew = value !== out.client;

@@ -121,7 +121,7 @@ export class DigestedMap {
   readonly #entries = new Map<string, { value: string; readonly bucket: number }>();
   /** All keys in code-unit order; `null` after a key was added or deleted. */
   #keys: readonly string[] | null = null;
-  /** Created with their first key: most maps are small. */
+  /** The keys in each bucket. A bucket is created with its first key, because most maps are small. */
   readonly #buckets: Set<string>[] = [];
   readonly #hashes: Uint8Array[] = new Array<Uint8Array>(bucketCount).fill(emptyHash);
   /** Per bucket: 1 if it changed since it was last hashed. */

@@ -90,7 +90,7 @@ export interface ProposalName {
   readonly digest: string;
 }
 
-/** A place without its view or round: `slot 3` for `slot 3 in view 0`. */
+/** The proposal's position without its view or round: `slot 3` for `slot 3 in view 0`. */
 export const shortPlaceOf = ({ place }: ProposalName): string => place.replace(/( in|,) .*/, '');
 
 /** The proposal that a statement makes or votes for. */
@@ -111,7 +111,7 @@ export interface Accountability<S extends Statement = Statement> {
   readonly kinds: readonly EvidenceKind<S>[];
   /** All statements inside `statement`, itself last. */
   statementsIn(statement: Signed<S>): Iterable<Signed<S>>;
-  /** `null` if the statement is neither a proposal nor a vote for one. */
+  /** The proposal that the statement makes or votes for; `null` if it does neither. */
   subjectOf(body: S): Subject | null;
   /** For statements that name no digest: what they say, in a few plain words. */
   wordsFor?(body: S): string | null;

@@ -7,7 +7,7 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Signed } from '../signatures/signed.ts';
 
 export class StatementArchive {
-  /** By signer, then by signature, oldest first. */
+  /** The archived statements by signer, then by signature, oldest first. */
   readonly #bySigner = new Map<MemberId, Map<string, Signed>>();
   readonly #unverified = new Set<Signed>();
   #size = 0;

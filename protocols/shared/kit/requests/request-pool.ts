@@ -42,7 +42,7 @@ interface Queue<R> {
 }
 
 interface ClientRequests<R> {
-  /** Chosen while the client has no pending request, so a change of its grant never moves requests between queues. */
+  /** The client's queue. It is chosen only while nothing is pending, so a new grant never moves requests. */
   queue: Queue<R>;
   readonly pending: NumberTable<Entry<R>>;
 }
@@ -50,7 +50,7 @@ interface ClientRequests<R> {
 export class RequestPool<R extends RequestId = SignedRequest> {
   /** The queues that are not empty. The one whose turn is next comes first. */
   readonly #queues = new Map<QuotaId, Queue<R>>();
-  /** By client and number: a combined string would be built and hashed several times for each request. */
+  /** The pending requests by client, then by `seq`. A combined string key would be slow to build and hash. */
   readonly #clients = new Map<ClientId, ClientRequests<R>>();
   /** The client whose last request left most recently. It keeps its table, which its next batch would grow again. */
   #idleClient: ClientId | null = null;
@@ -74,7 +74,7 @@ export class RequestPool<R extends RequestId = SignedRequest> {
     return hasRoomInPool(quota, size, this.#size);
   }
 
-  /** Does nothing if the request waits already. The caller asks {@link hasRoomFor} first. */
+  /** Adds `request` unless it is already pending. The caller must check {@link hasRoomFor} first. */
   add(request: R, quotas: QuotaLookup): void {
     const { queue, pending } = this.#open(request.client, quotas);
     if (pending.has(request.seq)) return;

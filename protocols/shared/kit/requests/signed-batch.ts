@@ -33,7 +33,7 @@ export const batchSchema: v.GenericSchema<unknown, Batch> = v.pipe(
   v.check((batch) => bytesOfBatch(batch) <= batchBytesMax, 'more than one message can carry'),
 );
 
-/** About what a cheap phone sends in a second, which is less than the timeouts of the pace *Wi-Fi*. */
+/** The most bytes of one broadcast. A cheap phone sends them in about a second, within the *Wi-Fi* timeouts. */
 const broadcastBytesMax = 250_000;
 /** About what a request takes on the wire, compressed and without its text. */
 const usualRequestBytes = 150;

@@ -25,6 +25,6 @@ export interface SignRequests {
 export interface RequestsSigned {
   readonly type: 'requestsSigned';
   readonly lie: string;
-  /** In the order of the drafts. */
+  /** The signed requests, in the order of the drafts. */
   readonly requests: readonly SignedRequest[];
 }

@@ -30,7 +30,7 @@ export interface CiphertextLabel {
   readonly proposer: number;
 }
 
-/** `shares`: equal bodies of distinct voters, at least {@link sharesNeeded}. */
+/** A job that needs threshold keys. `shares` must have equal bodies, from at least {@link sharesNeeded} distinct voters. */
 export type ThresholdJob =
   | { readonly type: 'coin'; readonly shares: readonly Signed<CoinName>[] }
   | { readonly type: 'encrypt'; readonly body: CiphertextLabel; readonly batch: Batch }
@@ -73,7 +73,7 @@ export const decryptionShareSchema = withShare<CiphertextLabel>(
   v.strictObject({ kind: v.literal('DECRYPT'), instance: integerSchema, proposer: integerSchema }),
 );
 
-/** Hex digits: two for each byte of the batch as JSON, and at most 224 more. */
+/** An encrypted batch in hex: two digits for each byte of its JSON, plus at most 224. */
 export const ciphertextSchema = v.pipe(
   v.string(),
   v.maxLength(limits.messageBytesMax),

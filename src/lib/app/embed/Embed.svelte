@@ -9,7 +9,7 @@
   import EmbedFallback from './EmbedFallback.svelte';
   import { embeddedContentAt } from './embedded-content.ts';
 
-  /** All of `embed.html`: a simulated cluster or a lesson, in somebody else's page. */
+  /** The root component of `embed.html`: a simulated cluster or a lesson, inside a third-party page. */
   setEmbedded();
   setLessonTitleLoader(loadLessonTitle);
   let hash = $state(location.hash);

@@ -8,7 +8,7 @@ export type EmbeddedContent =
   | { readonly kind: 'lesson'; readonly id: string; readonly step: string }
   | { readonly kind: 'cluster'; readonly open: () => Promise<SimulationSetup> };
 
-/** `null` for all addresses but those of a lesson, a scenario, a run and *Try alone*. */
+/** Parses an embed's address. Returns `null` unless it names a lesson, a scenario, a run or *Try alone*. */
 export function embeddedContentAt(hash: string): EmbeddedContent | null {
   const [, route, first = '', second = '', third = ''] = hash.replace(/\?.*/s, '').split('/');
   const protocol = protocolNames.find((name) => name === first);

@@ -1,6 +1,6 @@
-/** Adapts the browser's interfaces to a frame in a foreign page, once, so that no screen has to think of that. */
+/** Patches browser APIs for an iframe in a third-party page, so that no screen needs special code for that. */
 
-/** A frame that focuses an element takes the keys from the slides around it, and scrolls their page to itself. */
+/** Keeps the iframe from taking the keyboard focus from the embedding page, or from scrolling that page. */
 export function preventFocusStealing(): void {
   const { prototype } = HTMLElement;
   for (const name of ['focus', 'scrollIntoView'] as const) {
@@ -12,7 +12,7 @@ export function preventFocusStealing(): void {
   }
 }
 
-/** Loads the module at `url`, and gives it the messages that came meanwhile. */
+/** The source of a worker that imports `url`, and then delivers the messages that arrived during the import. */
 const loaderOf = (url: string): string => `
   const early = [];
   onmessage = (event) => early.push(event);
@@ -20,8 +20,8 @@ const loaderOf = (url: string): string => `
 `;
 
 /**
- * A worker's program must come from the document's origin, and no file has the origin of a sandbox. A blob has it. Such
- * a worker also inherits the document's policy.
+ * Starts workers from blobs. A worker's script must have the document's origin, and in a sandboxed iframe no file has
+ * that origin, but a blob does. Such a worker also inherits the document's Content Security Policy.
  */
 export function allowWorkersInSandbox(): void {
   globalThis.Worker = class extends Worker {

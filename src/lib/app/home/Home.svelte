@@ -10,7 +10,7 @@
   import FeaturedScenarios from './FeaturedScenarios.svelte';
   import LearnCard from './LearnCard.svelte';
 
-  /** The first page. What needs the protocols' code is loaded after its text shows, into places of a fixed size. */
+  /** The home page. Parts that need the protocols' code load after the first paint, into boxes of a fixed size. */
   interface Props {
     readonly demoActions: DemoActions;
     readonly onFollow: (typed: string) => Promise<boolean>;

@@ -1,5 +1,5 @@
 /** Calls `load` once the browser has drawn the page. A hidden tab draws nothing, so it loads nothing until it is shown. */
 export function afterFirstPaint<T>(load: () => Promise<T>): Promise<T> {
-  // The callback of a frame runs before its painting, and a task after it.
+  // An animation frame's callback runs before the paint; a timeout set in that callback runs after it.
   return new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve))).then(load);
 }

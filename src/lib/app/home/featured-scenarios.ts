@@ -1,4 +1,4 @@
-/** The scenarios on the first page. It must show them without the protocols' code, so a test checks these copies. */
+/** The home page's scenarios. Their data is copied here to avoid loading the protocols; a test checks the copies. */
 import type { ClusterSketchData } from '#ui/base/kit/graphics/cluster-sketch.ts';
 
 export interface FeaturedScenario {

@@ -10,7 +10,7 @@
   import type { App } from '#app/shell/app.svelte.ts';
   import { setAppContext } from '#app/shell/app-context.ts';
 
-  /** Loads the app for all pages. All but a screen that watches a room are drawn before it is there. */
+  /** Loads the app for all pages. Only the page that watches a room waits for the app before it is drawn. */
   const { children }: { children: Snippet } = $props();
   let app = $state.raw<App | null>(null);
   setSiteAddress(() => app?.rendezvous.site ?? null);
@@ -51,7 +51,7 @@
     ready,
   });
 
-  // No replica runs on behind a page that does not show its room.
+  // Leaving the room's page also leaves the room, so that no replica keeps running unseen.
   afterNavigate(({ from, to }) => {
     const givesUpDemo = isDemoStart(from?.route.id) && !isDemoStart(to?.route.id);
     if ((isRoom(from?.route.id) || givesUpDemo) && !isRoom(to?.route.id)) void app?.goHome();

@@ -14,7 +14,7 @@
   } from '#ui/base/addresses/addresses.ts';
   import { isRemoteInvitation } from '#ui/base/addresses/invitation-params.ts';
   import { getApp } from '#app/shell/app-context.ts';
-  // Loaded together with this page, not after it.
+  // A static import, so that this code loads together with the page, not after it.
   import '#app/shell/app.svelte.ts';
   import RoomOrHall from './RoomOrHall.svelte';
 
@@ -29,7 +29,7 @@
     untrack(() => arrive(to));
   });
 
-  // The link may be for a second device of the founder. Its code soon ends, so a reload must not send it again.
+  // Handles a link that pairs the founder's second device. Its code expires soon, so a reload must not resend it.
   $effect(() => {
     const { screen, place } = app;
     const deviceCode = parseDeviceCode(page.url.hash);

@@ -13,7 +13,7 @@
   import { addVerbatimName } from '#ui/base/translation/verbatim.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** What a scanned link shows. It asks for the name at once; the room loads while its owner types. */
+  /** The page that an invitation link opens. It asks for a name at once, and loads the room while the user types. */
   const appContext = getAppContext();
   const app = $derived(appContext.app);
   let EnterRoom = $state.raw<Component | null>(null);
@@ -23,7 +23,7 @@
       (loaded) => (EnterRoom = loaded.default),
       () => (failure = 'The room did not load. Check your network, and reload this page.'),
     );
-  // After the first screen is shown.
+  // Load the room's modules only after the first screen is shown.
   onMount(() => void setTimeout(load));
 
   const facilitator = $derived(parseFacilitatorName(page.url.hash));
@@ -32,9 +32,12 @@
   const place = $derived(EnterRoom ? app?.place : undefined);
   const isEntering = $derived(!place || place.at === 'home' || place.at === 'entering');
   const problem = $derived(failure || (app?.problem ?? ''));
-  /** A browser that was in a room may have a seat here. It has loaded the code before, so it can wait. */
+  /**
+   * Whether to ask for the name before the room has loaded. A returning browser waits instead: it may already have a
+   * seat here, and it has the modules cached.
+   */
   let asksEarly = $state(!hasEnteredRoom() && !isRemoteInvitation(page.url.hash));
-  /** The name after a press on Join, until the room's code can take it. */
+  /** The name submitted with Join. It is held here until the room's modules have loaded and ask for it. */
   let submittedName = $state('');
 
   $effect(() => {

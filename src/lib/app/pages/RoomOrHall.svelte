@@ -24,7 +24,7 @@
   const selected = $derived(
     app.screens.select(app.place, { isWatching: watching, isLarge: large.current }),
   );
-  /** A demo starts its cluster by itself. */
+  /** Whether a demo is still starting. A demo skips the lobby and starts its cluster automatically. */
   const isStarting = $derived.by(() => {
     const [person] = app.screens.all;
     const phase = person?.view?.header.phase ?? 'joining';
@@ -83,7 +83,7 @@
 {:else if selected.type !== 'outside' && screen && memberCode}
   {@const mayWipe = !watching && app.screens.chosen === 0}
   {#if isStarting}<StartingReplicas awaitedTabs={app.tabs.awaitedTabs} />{/if}
-  <!-- Open sheets and typed text belong to one room. -->
+  <!-- Recreate the page when the room changes, to discard open sheets and typed text. -->
   {#key screen.session.code}
     <memberCode.RoomPage
       {screen}

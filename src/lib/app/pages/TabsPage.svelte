@@ -11,7 +11,7 @@
   import { demoActionsOf, prefetchRoom } from './demo-actions.ts';
   import StartingReplicas from './StartingReplicas.svelte';
 
-  /** What a tab of a demo shows until it is in its room. `ticket` is empty in the tab that was pressed. */
+  /** The page of a demo's tab until it has entered its room. `ticket` is empty in the tab that started the demo. */
   const { ticket }: { readonly ticket: string } = $props();
   const appContext = getAppContext();
   const app = $derived(appContext.app);
@@ -25,7 +25,7 @@
     return () => tab.close();
   });
 
-  // This shows the first tab again. A browser may refuse it.
+  // If WebRTC cannot connect, close this tab so that the first tab shows again. The browser may refuse.
   $effect(() => {
     if (invited?.state === 'noPath') window.close();
   });

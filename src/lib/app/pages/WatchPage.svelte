@@ -9,7 +9,7 @@
   import { getApp } from '#app/shell/app-context.ts';
   import RoomOrHall from './RoomOrHall.svelte';
 
-  /** What a link to watch shows: the room of the address, without a seat. */
+  /** The page for watchers: it shows the room in the address, and takes no seat. */
   const app = getApp();
   function watch(): void {
     const link = { code: page.params.code ?? '', founder: parseFounderId(page.url.hash) };

@@ -1,4 +1,4 @@
-/** What the buttons that start a cluster do. The first page has them too, so this file loads the code of rooms only on demand. */
+/** The actions of the buttons that start a demo. The home page uses them, so the room's modules load lazily. */
 import { goto } from '$app/navigation';
 import { hiddenTabsSleep, type DemoActions } from '#ui/screens/entry/demos.ts';
 import { lastUsedName } from '#ui/screens/entry/last-used-name.ts';
@@ -8,21 +8,21 @@ import type { DemoPlan } from '#app/tabs/own-tabs.svelte.ts';
 import { openTab } from '#app/tabs/open-tab.ts';
 
 let isPrefetched = false;
-/** The button stays until the next page has loaded. A second press would open tabs that get no room. */
+/** Guards against a second press while the next page loads, which would open tabs that get no room. */
 let isLeaving = false;
 
-/** Loads all that a member needs, side by side. The steps of an entry would ask for one part after the other. */
+/** Loads all of a member's modules in parallel. Entering a room would otherwise load them one by one. */
 export function prefetchRoom(): void {
   if (isPrefetched) return;
   isPrefetched = true;
-  // The entry reports a part that does not load.
+  // Failures are ignored here: entering the room reports a module that does not load.
   void Promise.allSettled([
     import('./EnterRoom.svelte'),
     import('#app/room/member-bundle.ts').then(({ prefetchWorkers }) => prefetchWorkers()),
   ]);
 }
 
-/** Only a press starts a demo. Its address does not, so neither Back nor a link can. */
+/** Starts a demo. Only a button press does this, so that neither Back nor a link can start one. */
 function runDemo({ ready }: AppContext, planOf: () => DemoPlan): void {
   if (isLeaving) return;
   isLeaving = true;

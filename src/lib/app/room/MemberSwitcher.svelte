@@ -4,7 +4,7 @@
   import InspectorSection from '#ui/panels/inspector/InspectorSection.svelte';
   import type { TabScreens } from './tab-screens.svelte.ts';
 
-  /** Chooses among the members that this tab holds, with or without a seat, if there is a choice. */
+  /** Switches between the screens of the members that run in this tab. Hidden if there is only one. */
   const { screens }: { readonly screens: TabScreens } = $props();
 </script>
 

@@ -47,12 +47,12 @@
   /** Draws the screen of one member: the lobby, the running room, a lesson or the wall. */
   interface Props {
     readonly screen: RoomScreen;
-    /** `null` before the first view. */
+    /** The screen to draw; `null` until the first view is published. */
     readonly selected: MemberScreen | null;
     readonly onLeave: () => void;
     /** `null` if this page cannot wipe the disk. */
     readonly onWipe: (() => void) | null;
-    /** Opened by a link to watch: it offers no screens of bots. */
+    /** Whether a watcher's link opened this page. If so, the bots' screens are not offered. */
     readonly watching?: boolean;
   }
   const { screen, selected, onLeave, onWipe, watching = false }: Props = $props();
@@ -72,7 +72,7 @@
   });
 
   const turn = $derived(lessons.view?.turn);
-  // Each step of a lesson brings everybody back to it, and to the present.
+  // Each new step of a lesson returns every screen to the lesson's slide, and ends time travel.
   $effect(() => {
     if (turn === undefined) return;
     screens.wantsControls = false;
@@ -88,7 +88,7 @@
   });
   const isBlank = $derived(selected?.type === 'blank');
   const isRunning = $derived(view?.header.phase === 'running');
-  // The start ends the settings of the lobby.
+  // Close the lobby's settings when the cluster starts.
   $effect(() => {
     if (isRunning) screens.wantsControls = false;
   });
@@ -112,7 +112,7 @@
   const rollCall = $derived(view?.rollCall);
   const rollCallId = $derived(rollCall?.id);
 
-  /** Any press wakes a room whose writing rests. */
+  /** Any key or click resumes the automatic writes, which pause while the room is idle. */
   const noteAction = () => screen.session.writer.idle.note();
 
   function onkeydown(event: KeyboardEvent) {

@@ -170,7 +170,7 @@
   </main>
 {/if}
 
-<!-- Only while the slide shows the running cluster. -->
+<!-- Vibrate only while the slide shows the running cluster. -->
 {#if lesson && !lesson.isHidden && !['setup', 'result'].includes(lesson.phase) && !isWall}
   <LeaderVibration seats={view.seats} />
 {/if}

@@ -26,7 +26,7 @@
     readonly view: RoomView;
     readonly actions: RoomActions;
     readonly backTo: BackButtonTarget | null;
-    /** Opened by a link to watch: it offers no screens of bots. */
+    /** Whether a watcher's link opened this page. If so, the bots' screens are not offered. */
     readonly watching: boolean;
     /** The buttons that start activities. */
     readonly startButtons: Snippet;
@@ -41,7 +41,7 @@
   const { session } = $derived(screen);
   const { setAside } = $derived(view.files);
 
-  /** The first screen of a tab is its person's. */
+  /** The Back button. From a bot's screen it returns to screen 0, which is always the user's own. */
   const back = $derived.by((): BackButton | null => {
     if (screens.chosen > 0) return { label: 'Back to my screen', onPress: () => screens.choose(0) };
     const onPress = () => {
@@ -107,7 +107,7 @@
     {#if blockedTabs}
       <Note {...blockedTabs} label="Blocked tabs" icon="bot" tone="ok" />
     {:else if closedTabs}
-      <!-- It keeps the cluster, so the offer of a new room must not hide it. -->
+      <!-- Reopening a tab saves the cluster, so the offer of a new room must not hide this note. -->
       <div class="always"><Note {...closedTabs} label="Closed tabs" icon="disk" tone="ok" /></div>
     {/if}
     {#if tabs.hasNoPath(view.header.code) && view.bots.bots.length > 0}
@@ -118,7 +118,7 @@
         tone="ok"
       />
     {/if}
-    <!-- The replicas of a demo share one device, and sleep together. -->
+    <!-- A demo needs no such note: its replicas share one device, and sleep together. -->
     {#if lifecycle.showsScreenNote && !tabs.isDemo(view.header.code)}
       <KeepScreenOnNote onRead={() => lifecycle.dismissScreenNote()} />
     {/if}

@@ -68,7 +68,7 @@
   <MenuGroup title="This screen">{@render screenItems()}</MenuGroup>
 </Menu>
 {#if controller}
-  <!-- Without its presenter, the lesson stands still. -->
+  <!-- A lesson cannot advance without its presenter, so offer to take over. -->
   {#if mayTakeOver && controls.isOwnerGone}{@render takeOver()}
   {:else if status}<PresenterButtons
       {controls}

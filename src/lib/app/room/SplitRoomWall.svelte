@@ -19,7 +19,7 @@
     readonly view: RoomView;
     readonly groups: GroupState;
     readonly actions: RoomActions;
-    /** `null` if this page only watches. */
+    /** Takes a seat; `null` if this page only watches. */
     readonly onSeat: (() => void) | null;
   }
   const { screen, view, groups, actions, onSeat }: Props = $props();

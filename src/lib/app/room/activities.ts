@@ -13,7 +13,7 @@ const uis = {
   printer: printerUi,
 };
 
-/** The data halves, for the sessions. Lessons and their banks have no other half: the room's screen builds them itself. */
+/** The activities without their UIs, for the sessions. `RoomScreen` itself builds the UI of lessons and banks. */
 export const activities: readonly Activity[] = [
   lessonsActivity,
   banksActivity,

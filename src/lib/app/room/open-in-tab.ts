@@ -1,4 +1,4 @@
-/** Offers of a new tab in this browser: it takes the seat of a bot, or returns to that of a closed tab. */
+/** Buttons that open a new tab in this browser, which takes over the seat of a bot or of a closed tab. */
 import { indexedSeats } from '#runtime/tab/storage/seat-index.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
@@ -28,7 +28,7 @@ export function openInTabButtonOf(
   // A lesson chooses its own seats, and a locked room or a group lets no new tab in.
   const isClosed = person.lessons.isOn || view.header.locked || view.header.group !== null;
   if (isClosed || hiddenTabsSleep.current || app.tabs.hasNoPath(view.header.code)) return null;
-  // The running cluster must commit its end first.
+  // The running cluster must first commit the end of its epoch, which needs a quorum.
   if (view.header.alive + view.header.unheard < view.header.quorum) return null;
   const onPress = (): void => {
     const { ticket, isBlocked } = openTab();
@@ -50,7 +50,7 @@ export function blockedTabsNoteOf(app: App, view: RoomView): TabNote | null {
   return { text, action };
 }
 
-/** In a demo, closing a tab is a crash, and this is its restart. `null` while no tab is missing. */
+/** The note that offers to reopen a demo's closed tab, and so restart its replica. `null` if none is closed. */
 export function closedTabsNoteOf(app: App, { header, seats, members }: RoomView): TabNote | null {
   if (!app.tabs.isDemo(header.code)) return null;
   const gone = seats.filter(

@@ -73,16 +73,19 @@ import { missingHiddenFingerprints } from '#ui/cluster/model/untrusted/hideable-
 import type { MemberPlatform } from '#runtime/platform/platform.ts';
 import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
 
-/** An idle screen takes a picture this often, in ms, to spare batteries. */
+/** An idle screen takes a snapshot only this often, in ms, to save battery. */
 const idleMs = 2_000;
 
 export class RoomScreen {
   /** Replaced as a whole at each publication. */
   view = $state.raw<RoomView | null>(null);
-  /** Replaces the tags of untrusted text. `view` and `timeTravel` have passed it; other data must pass it in a component. */
+  /**
+   * Resolves the tags that stand for untrusted text. `view` and `timeTravel` are already filtered; components must
+   * filter any other data.
+   */
   filterText = $state.raw<UntrustedTextFilter>((data) => data);
   readonly seatChoice: SeatChoice;
-  /** Unlike `view`, it is also current in a hidden tab. */
+  /** The title and icon of the browser tab. Unlike `view`, they are also updated while the tab is hidden. */
   tabStatus = $state.raw<TabStatus>({ title: '', icon: null });
   /** Every member by name, with or without a seat. */
   readonly peopleDirectory: PeopleDirectory = {
@@ -110,7 +113,7 @@ export class RoomScreen {
   );
   readonly #commands = new CommandHistory();
   readonly #eventLogger: EventLogger;
-  /** `null` before the first epoch. */
+  /** The current epoch's cluster, as its traces show it; `null` before the first epoch. */
   #liveCluster: LiveCluster | null = null;
   #lies: RoomLies | null = null;
   readonly #measurements = new RoomMeasurements();
@@ -183,7 +186,7 @@ export class RoomScreen {
     for (const controller of this.activities.all) controller.close();
   }
 
-  /** The first activity that runs. Lessons cover it. */
+  /** The first running activity, if any. During a lesson, the screen shows the lesson instead. */
   get runningActivity(): ActivityController | null {
     return this.activities.all.find(({ config }) => config !== null) ?? null;
   }
@@ -220,7 +223,7 @@ export class RoomScreen {
     this.#redraw.soon();
   }
 
-  /** Checks whether one order explains what all clients saw. `local`: includes reads by `local`. */
+  /** Checks whether the clients' history is linearizable. If `local` is set, the check includes `local` reads. */
   startLinearizabilityCheck(local: boolean): void {
     const onProgress = () => this.#redraw.soon();
     const tagged = (verdict: HistoryVerdict) => this.#tagging.verdict(verdict, this.session.id);
@@ -237,7 +240,10 @@ export class RoomScreen {
     this.#handle.rollCall.answer(code);
   }
 
-  /** The tab that hosts the hall does it, so that no bot comes to live on a remote. A lesson gives out its seats itself. */
+  /**
+   * Frees the seats of members who were removed in bulk. Only the tab that hosts the hall does this, so that no bot
+   * starts on a remote. A lesson assigns its seats itself.
+   */
   #freeSeatsAfterRemoval({ roomConfig, before }: RoomConfigUpdate): void {
     if (!before || roomConfig.removalsOfMany === before.removalsOfMany) return;
     if (firstFacilitatorOf(this.session) !== this.session.id || this.lessons.mayNeedCluster) return;
@@ -247,7 +253,7 @@ export class RoomScreen {
   #reportEpochLoss({ before, roomConfig }: RoomConfigUpdate): void {
     if (!before?.genesis) return;
     const loss = epochLossOf(before, roomConfig, this.session.facilitatorPresence);
-    // A facilitator's tab repeats a recent order that has lost. Its epoch then comes back with its disks.
+    // A lost epoch can return with its disks, because a facilitator's tab retries an order that lost a conflict.
     if (loss !== 'undone' && this.#lostEpoch && hasGenesis(roomConfig, this.#lostEpoch)) {
       this.#lostEpoch = null;
       this.#problem = '';
@@ -277,7 +283,7 @@ export class RoomScreen {
       case 'faults':
       case 'store': {
         const now = this.#platform.clock.now();
-        // The next regular drawing shows a heartbeat, unless other updates may have waited for it.
+        // A mere heartbeat needs no extra redraw, unless other updates may have been waiting for it.
         if (!this.#liveCluster?.receive(event, now)) return;
         this.#advance(now);
         break;
@@ -287,7 +293,7 @@ export class RoomScreen {
         this.#reportEpochLoss(event);
         this.#eventLogger.roomConfig(event);
         this.#freeSeatsAfterRemoval(event);
-        // In the lobby, the next press builds on what is drawn: *One seat more* counts on from the shown number.
+        // Redraw the lobby at once, because the next press uses the shown values: *One seat more* adds to the number.
         if (this.session.isFacilitator && !this.session.roomConfig?.genesis) {
           return this.#redraw.now();
         }
@@ -364,7 +370,7 @@ export class RoomScreen {
     this.#eventLogger.newEpoch(genesis);
   }
 
-  /** Takes everything that can be shown at `now`. */
+  /** Applies all trace updates that can be shown at `now`. */
   #advance(now: number): void {
     this.#forgetRemoved();
     this.#liveCluster?.advance(now, this.#platform.clock.now());
@@ -392,7 +398,7 @@ export class RoomScreen {
     );
   }
 
-  /** The class looks back on a wall or on a facilitator's screen, so these always get the full trace. */
+  /** Whether this screen always needs the full trace. Walls and facilitators do, to show time travel to the class. */
   get #showsAllSteps(): boolean {
     const { isFacilitator, wantsSeat } = this.session;
     if (this.#handle.group) return false;
@@ -404,11 +410,11 @@ export class RoomScreen {
     this.view = this.filterText(this.#picture());
     this.seatChoice.refresh();
     this.timeTravel.publish();
-    // So that the cost of a drawing includes the page's work.
+    // Update the DOM synchronously, so that the measured cost of a redraw includes the rendering.
     flushSync();
   }
 
-  /** Everything that this screen knows now. The history keeps it. */
+  /** Builds a snapshot of all that this screen knows now, and stores it in the history for time travel. */
   #picture(): RoomView {
     const { session } = this;
     const now = this.#platform.clock.now();

@@ -10,7 +10,7 @@ import type { BrowserFlag } from '#runtime/room/seats/member-storage.ts';
 export class SeatChoice {
   wantsSeat = $state(true);
   readonly #handle: JoinedRoom;
-  /** Whether the founder has chosen. It outlasts the tab, as the choice does. */
+  /** Whether the founder has chosen explicitly. Like the choice itself, this persists after the tab closes. */
   readonly #hasChosen: BrowserFlag;
   #isLarge = false;
   #isLecture = false;
@@ -33,13 +33,13 @@ export class SeatChoice {
     this.#becomeWallIfDue();
   }
 
-  /** The room has an agenda or a remote. */
+  /** Records that the room has an agenda or a remote, which may turn this tab into a wall. */
   noteLecture(): void {
     this.#isLecture = true;
     this.#becomeWallIfDue();
   }
 
-  /** Follows the session, in which a remote also gives up its seat. */
+  /** Copies `wantsSeat` from the session, where it also changes when the device becomes a remote. */
   refresh(): void {
     this.wantsSeat = this.#handle.session.wantsSeat;
   }
@@ -55,7 +55,7 @@ export class SeatChoice {
     this.refresh();
   }
 
-  /** The founder of a group's room is a guest of the lecture. */
+  /** Whether this member founded the main room. The founder of a group's room is only a guest of the lecture. */
   get #isLecturer(): boolean {
     const { session, group } = this.#handle;
     return session.id === session.founder && !group;

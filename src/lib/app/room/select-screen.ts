@@ -3,7 +3,7 @@ import type { HallHandle } from '#runtime/room/entry/hall-entry.ts';
 import type { HallView } from '#features/workshop/lessons/public-view.ts';
 import type { TabNavigationState } from '#app/shell/tab-navigation-state.ts';
 
-/** An activity that is open in the room. It stands in the room's slide while the cluster runs; a lesson comes first. */
+/** An activity that is open in the room. The slide shows it while the cluster runs, unless a lesson is on. */
 export interface OpenActivity {
   readonly name: string;
   /** Its name inside a sentence, with the article: `the game`. */
@@ -11,20 +11,20 @@ export interface OpenActivity {
 }
 
 export interface LessonScreenState {
-  /** `null` until it has arrived. `isRewound`: after *Back*, the screens show an earlier page. */
+  /** The workshop's state; `null` until it arrives. `isRewound`: after *Back*, the screens show an earlier page. */
   readonly workshop: { readonly isOver: boolean; readonly isRewound: boolean } | null;
-  /** `null` after the last lesson, and if this page does not know the lesson. `isHidden`: it hides the cluster. */
+  /** The current step; `null` after the last lesson or in an unknown one. `isHidden`: the step hides the cluster. */
   readonly step: { readonly isHidden: boolean; readonly epoch: number } | null;
 }
 
 /** The member whose screen is visible, and its room. */
 export interface MemberScreenState {
   readonly isFacilitator: boolean;
-  /** Without this wish, a member is a wall or a remote. Its replica may still run until the next epoch. */
+  /** `false` for a wall or a remote. Such a member's replica may still run until the next epoch. */
   readonly wantsSeat: boolean;
   /** It is a lecturer's remote. */
   readonly isRemote: boolean;
-  /** Its person has pressed *Controls* or *Settings*, and looks behind the slide for a while. */
+  /** Whether the user has pressed *Controls* or *Settings*, to see these instead of the slide. */
   readonly wantsControls: boolean;
   readonly epoch: number;
   /** Whether a cluster runs. */
@@ -50,7 +50,7 @@ export interface TabScreenState extends TabDisplayState {
   readonly isSplit: boolean;
 }
 
-/** The screens that stand in the room's slide. */
+/** The kinds of content that the room's slide can show. */
 export type SlideContent =
   | { readonly type: 'wall' }
   | { readonly type: 'activitySlide'; readonly name: string }
@@ -62,7 +62,7 @@ type MemberContent =
   | { readonly type: 'slide'; readonly content: SlideContent; readonly offersControls: boolean }
   /** The running room with all its controls. */
   | { readonly type: 'room' }
-  /** All groups; or a person's wait until the cluster of their group runs. */
+  /** `groupWall` shows all groups. `groupWait` is the waiting screen until the cluster of the user's group runs. */
   | { readonly type: 'groupWall' | 'groupWait' }
   | { readonly type: 'wallLobby' | 'lobby' };
 
@@ -75,7 +75,7 @@ export const backButtonLabel = (target: BackButtonTarget): string =>
   `Back to ${target.type === 'activity' ? target.noun : `the ${target.type}`}`;
 
 export type MemberScreen = MemberContent & {
-  /** It is drawn for the last row, without a part of its own. */
+  /** Whether this is a wall: drawn large enough for the back row, and without a player's own controls. */
   readonly isWall: boolean;
   readonly back: BackButtonTarget | null;
 };
@@ -83,7 +83,7 @@ export type MemberScreen = MemberContent & {
 export type SlideScreen = Extract<MemberScreen, { readonly type: 'slide' }>;
 
 export type TabScreen =
-  /** The tab is in no room. Its route draws the place: a form, a wait or a problem. */
+  /** The tab is in no room. Its route draws the page: a form, a loading message or a problem. */
   | { readonly type: 'outside' }
   | { readonly type: 'hall'; readonly handle: HallHandle<HallView>; readonly isWall: boolean }
   | { readonly type: 'moving'; readonly to: 'hall' | 'members' }
@@ -141,7 +141,7 @@ function contentOf(viewer: Viewer): MemberContent {
   return isRunning ? { type: 'room' } : lobbyOf(viewer);
 }
 
-/** A facilitator's laptop may be at the projector, whatever it shows. */
+/** Whether to blank this screen. A facilitator's laptop is blanked too, since it may be on the projector. */
 function isBlanked({ isWallBlank, isRemote, isWall, isFacilitator, isLarge }: Viewer): boolean {
   return isWallBlank && !isRemote && (isWall || (isFacilitator && isLarge));
 }
@@ -159,7 +159,7 @@ function lessonSlideOf({ workshop, step }: LessonScreenState): SlideContent {
   return { type: workshop.isOver ? 'summary' : 'unknownLesson' };
 }
 
-/** Whether the controls could give something away. They do if they show another cluster or moment than the slide. */
+/** Whether the controls could reveal an answer, for example by showing another cluster or time than the slide. */
 function hasSecrets({ lessons, epoch }: Viewer): boolean {
   if (!lessons) return false;
   const { workshop, step } = lessons;

@@ -1,14 +1,14 @@
-/** A replica as the icon of a browser's tab, with the signs of the ring. It must be clear at 16 pixels. */
+/** Draws a replica as a favicon, with the same symbols as the ring. It must be legible at 16 pixels. */
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 
 export interface ReplicaSigns {
   readonly leads: boolean;
   readonly liar: SeatView['liar'];
-  /** It takes the place of the crown. `faulty`: the clock or the disk. */
+  /** A fault symbol, drawn instead of the leader's crown. `faulty`: a faulty clock or disk. */
   readonly mark: keyof typeof markPaths | null;
 }
 
-/** An icon cannot read the page's tokens. These colours show on light and on dark bars. */
+/** Fixed colours, since a favicon cannot read CSS variables. They are visible on light and dark tab bars. */
 const colours = { ink: '#131e27', running: '#66c2a5', down: '#c3ccd2', lie: '#e0459b' };
 
 /** Strokes on a grid of 32 by 32. */

@@ -1,4 +1,4 @@
-/** This tab's replica, as a lesson uses it: by the same controls as its owner, and seen by its own trace. */
+/** Adapts this tab's replica for lessons, which drive it with its owner's controls and observe it by its trace. */
 import { hasReplicaSettings } from '#runtime/controls/actions.ts';
 import type { SummarizedStep } from '#runtime/host/trace.ts';
 import type { TraceBatch } from '#runtime/host/trace-wire.ts';
@@ -11,7 +11,7 @@ import type {
 } from '#features/workshop/lessons/participant/lesson-replica.ts';
 import type { LessonReplicaHooks } from '#features/workshop/in-room/workshop-room.ts';
 
-/** A wipe takes the key with it, and the rights of that key. So no presenter can order it for a facilitator (T1). */
+/** Wipes the replica's disk, except a facilitator's: a wipe also destroys the key and its rights (T1). */
 async function wipeDisk({ session, seat, bots }: JoinedRoom): Promise<void> {
   if (seat.role !== 'bot' && session.isFacilitator) return;
   if (session.controls.onWipe) return session.controls.perform({ type: 'restartWiped' });
@@ -19,10 +19,10 @@ async function wipeDisk({ session, seat, bots }: JoinedRoom): Promise<void> {
   await bots.remove(session.id);
 }
 
-/** It listens as long as the session lives. */
+/** Creates the adapter. Its listener stays registered until the session ends. */
 export function tabLessonReplica(joined: JoinedRoom, hooks: LessonReplicaHooks): LessonReplica {
   const { session } = joined;
-  /** By the id of a command. */
+  /** The callbacks that wait for an answer, by command id. */
   const waiting = new Map<number, AnswerCallback>();
   let lastSent: number | null = null;
   let batch: TraceBatch<unknown> | null = null;

@@ -19,7 +19,7 @@ export class TabScreens {
   wantsControls = $state(false);
   /** `null` unless the room is split. */
   groups = $state.raw<GroupState | null>(null);
-  /** The screens of the big room while those of a group cover them. They keep their past and their lessons. */
+  /** The main room's screens, hidden while this tab is in a group. They keep their history and their lessons. */
   #covered: readonly RoomScreen[] = [];
   #signaling: SignalingView = { state: 'none', text: '' };
   #storage = '';
@@ -39,8 +39,8 @@ export class TabScreens {
   }
 
   /**
-   * Makes the screens match the people and bots of `rooms`. The first room covers the others. Existing screens stay, and so
-   * does the choice of the visible one.
+   * Keeps one screen for each person and bot of `rooms`; only those of the first room can be shown. Existing screens
+   * are reused, and the visible one stays selected.
    */
   sync(rooms: readonly JoinedRoom[], open: (handle: JoinedRoom) => RoomScreen): void {
     const before = this.#open;
@@ -106,7 +106,7 @@ export class TabScreens {
   }
 }
 
-/** `null` before the first view of `screen`. */
+/** Extracts the state that `selectScreen` needs; `null` until `screen` has published a view. */
 function screenStateOf(screen: RoomScreen, wantsControls: boolean): MemberScreenState | null {
   const { view, lessons, timeTravel } = screen;
   if (!view) return null;
@@ -120,7 +120,7 @@ function screenStateOf(screen: RoomScreen, wantsControls: boolean): MemberScreen
     isFacilitator: view.header.facilitator,
     wantsSeat: screen.seatChoice.wantsSeat,
     isRemote: lessons.controls.isRemote,
-    // A lesson's picture has no past, so a moment that a facilitator shows to everybody needs the room's.
+    // A lesson's slide cannot show the past, so following a facilitator's time travel needs the full room view.
     wantsControls: wantsControls || (lessons.isOn && timeTravel.isFollowing),
     epoch: view.header.epoch,
     isRunning: view.header.phase === 'running',

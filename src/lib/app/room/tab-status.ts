@@ -15,12 +15,12 @@ export interface TabStatus {
   readonly icon: string | null;
 }
 
-/** A leader gets its crown after this long, in ms. So a title does not flicker where leaders take turns. */
+/** A leader is shown as such only after this delay, in ms, so the title does not flicker when leaders rotate. */
 const crownAfterMs = 1_000;
 
 type Role = ReplicaSummary['role'];
 
-/** Follows a session's own replica. It draws no view and has no timer at rest, so a hidden tab can afford it. */
+/** Tracks the status of a session's own replica. It builds no view and never polls, so it suits a hidden tab. */
 export class TabStatusTracker {
   readonly #session: ScreenSession;
   /** `room K7PQ2X`, or `group 3`. */
@@ -76,14 +76,17 @@ export class TabStatusTracker {
     const name = moderation.nameOf(id);
     const replica = describeOwnReplica(this.#session, this.#role);
     const title = replica ? [name, ...replica.words].join(' · ') : `${name} in ${this.#place}`;
-    // The words say all that the icon shows.
+    // The title includes all that the icon shows, so the same title means the same icon.
     if (title === this.#title) return;
     this.#title = title;
     this.#onChange({ title, icon: replica && tabIconOf(replica.signs) });
   }
 }
 
-/** Faults come before the role. `null` without a seat, and in lessons: their roles and their answers may be secret. */
+/**
+ * The words and symbols for this tab's replica, faults first. `null` without a seat, and in lessons, where roles and
+ * answers may be secret.
+ */
 function describeOwnReplica(
   session: ScreenSession,
   role: Role | null,

@@ -1,4 +1,4 @@
-/** What this tab shows: a page outside any room, an entry under way, a room, or a sentence that says what to do. */
+/** The app's top-level state: whether this tab is outside a room, entering one, inside one, or showing a notice. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { parseRoomCode, type SignalingError } from '#signaling/rules/messages.ts';
 import { saveBuildVersion } from '#runtime/room/entry/room-record.ts';
@@ -61,7 +61,7 @@ const notLoaded = 'The room did not load. Check your network, and reload this pa
 
 type OnOpen = (screen: RoomScreen) => void;
 
-/** Only a room of students' files asks for the draft. */
+/** Loads the student's draft lazily: only a room that runs students' files needs it. */
 const loadStudentDraft = () => import('#features/own-code/ui/own-file/student-draft.ts');
 
 type MemberCode = typeof import('#app/room/member-modules.ts') & {
@@ -76,7 +76,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
   memberCode = $state.raw<Code | null>(null);
   signaling = $state.raw<SignalingState>({ state: 'closed' });
   seatOffers = $state.raw<readonly SeatOfferView[]>([]);
-  /** Why a seat of this browser is not among {@link seatOffers}; empty if none has another version. */
+  /** Explains that a seat is missing from {@link seatOffers} because of its version; empty if none is. */
   seatVersionProblem = $state('');
   problem = $state('');
   busy = $state(false);
@@ -85,22 +85,22 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
   readonly tabs: OwnTabs;
   /** Called after entering a room, with its code and its address within the page. */
   onEntered: (code: string, hash: string) => void = () => undefined;
-  /** Called with what the note about upgrades depends on; `null` outside a room. */
+  /** Called with the room's version status, which the upgrade note needs; with `null` outside a room. */
   onStanding: (standing: RoomVersionStatus | null) => void = () => undefined;
 
   readonly #importMembers: () => Promise<Code>;
   /** People press twice, or go back while a seat opens. So entering and leaving run one at a time. */
   readonly #transitions = new SerialQueue();
-  /** Calls of {@link goHome} that wait for their turn. The address has left the room already. */
+  /** The number of queued calls of {@link goHome}. While there are any, the URL no longer points to the room. */
   #pendingHomeCalls = 0;
   #connection: RoomConnection<HallView> | null = null;
   #seat: Seat | null = null;
   /** The seat of the tab that this one was duplicated from. */
   #duplicatedSeat: MemberId | null = null;
-  /** As a member of the big room, and of a group's room. */
+  /** This tab's handle in the main room; `#group` is its handle in a group's room. */
   #handle: JoinedRoom | null = null;
   #group: JoinedRoom | null = null;
-  /** Where this tab is in the big room. A group covers that place. */
+  /** This tab's link and navigation state in the main room. In a group, the group's room is shown instead. */
   #home: { readonly link: RoomLink; readonly place: TabNavigationState } | null = null;
   #abandoned: AbandonedRoom | null = null;
   /** The last link that this tab followed. It still counts after the page has asked for a name. */
@@ -213,7 +213,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     if (resumed.why === 'held') this.#duplicatedSeat = id;
     if (resumed.why !== 'none')
       return this.#showNotice(...(await noticeForSeatFailure(this.platform, resumed)));
-    // It loads while the person types a name.
+    // Prefetch the members' modules while the user types a name.
     if (!isHallInvitation(this.platform.href())) void this.loadMembers();
     this.seatOffers = await listSeatOffers(this.platform, code);
     if (this.seatOffers.length > 0) return this.#showNotice('seatOffers');
@@ -246,7 +246,10 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     });
   }
 
-  /** Two replicas with one key. Both run in the tab that holds the seat, since a link has one member at each end. */
+  /**
+   * Starts a twin: a second replica with the same key. Both run in the tab that holds the seat, since a link has one
+   * member at each end.
+   */
   async beTwin(): Promise<void> {
     if (this.#duplicatedSeat) await requestHandover(this.platform, this.#duplicatedSeat, 'twin');
     this.#showNotice('twin');
@@ -297,7 +300,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
   /** Wipes the disk of the crashed replica. Its owner comes back as a new member. */
   wipe(): Promise<void> {
     return this.#moveFromRoom(async ({ session, seat, group }) => {
-      // The founder's key runs the room. Otherwise a deputy could destroy it with a lesson.
+      // Never wipe the founder's key, which controls the room. A deputy could otherwise destroy it through a lesson.
       if (session.founder === session.id) return;
       this.#link = this.#currentRoom;
       for (const room of this.#rooms) await room.session.forensics.loseDisk();
@@ -409,7 +412,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
         return this.#finishEntry(code);
       }
       case 'inGroup':
-        // The address stays that of the big room: a group's room ends, and knows nothing of a lost seat.
+        // Keep the main room's URL: a group's room is temporary, and knows nothing about a lost seat.
         this.#group = event.handle;
         return event.handle ? this.#onMember(event.handle) : this.#show();
       case 'groups':
@@ -421,7 +424,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
         skipOfflineCopy();
         return this.#finishEntry(event.handle.code);
       case 'moved':
-        // A newcomer who has asked on the wrong side first has seen neither.
+        // `#home` stays `null` for a newcomer who is redirected before it has entered either the hall or the room.
         this.#home &&= { ...this.#home, place: { at: 'moving', to: event.to } };
         this.#handle = null;
         return this.#show();
@@ -446,7 +449,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     this.busy = false;
     this.problem = '';
     if (this.#pendingHomeCalls > 0) return;
-    // The seat has stored the founder, so the address stays short enough to read out.
+    // Omit the founder from the URL, to keep it short enough to read aloud. The seat has already stored it.
     this.onEntered(code, roomHash({ code, founder: null }, this.rendezvous.place));
   }
 
@@ -454,7 +457,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     this.signaling = state;
     this.screens.setSignaling(signalingView(state));
     const seat = this.#seat;
-    // Its removal was undone.
+    // The server has accepted a removed seat, so the removal was undone.
     if (state.state === 'connected' && seat?.role === 'removed') void seat.setRole('member');
     if (state.state === 'connected' || state.state === 'other version') this.#noteStanding(state);
     if (this.#currentRoom) return;
@@ -476,7 +479,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     this.#showNotice(...(await noticeForRefusal(error, why)));
   }
 
-  /** `signaling`: its newest answer, if there is one. */
+  /** Reports the room's version status to `onStanding`. `signaling`: the latest signaling state, if known. */
   #noteStanding(signaling?: SignalingState): void {
     if (!this.#currentRoom) return;
     const isFacilitator = this.#handle?.session.isFacilitator ?? false;

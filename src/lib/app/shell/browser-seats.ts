@@ -25,7 +25,7 @@ export async function listSeatOffers(
 /** Whether {@link screenName} made the name. */
 const isScreen = ({ name }: { name: string }): boolean => /screen \d+$/i.test(name);
 
-/** `Ana’s screen 42`: unlike Ana’s own name and those of her other screens. */
+/** A name for a watcher, such as `Ana’s screen 42`. The random number tells Ana’s screens apart. */
 function screenName(platform: PagePlatform, person: string): string {
   const number = Math.ceil(999 * platform.random());
   for (const characters = graphemesOf(person); ; characters.pop()) {
@@ -49,7 +49,7 @@ export async function openWatcherSeat(platform: PagePlatform, code: string): Pro
   });
 }
 
-/** The same for a remote. An earlier one of this browser may still be a deputy. */
+/** The seat for a remote: this tab's, else an earlier remote's (which may still be a deputy), else a new one. */
 export async function openRemoteSeat(platform: PagePlatform, code: string): Promise<SeatOutcome> {
   const resumed = await resumeSeat(platform, code);
   if (resumed.ok || resumed.why === 'failed') return resumed;
@@ -75,7 +75,7 @@ export async function openSeatByName(
     : createSeat(platform, { room: code, name, role: 'member' });
 }
 
-/** `outcome`, unless its seat was in another founder's room with the code of `link`. Then a new seat with that name. */
+/** Returns `outcome`, or a new seat of the same name if the seat is from another founder's room with this code. */
 export async function ensureSeatMatchesLink(
   platform: PagePlatform,
   link: RoomLink | null,

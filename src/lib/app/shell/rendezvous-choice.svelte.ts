@@ -25,7 +25,7 @@ const publicPlace: PeerServerConfig = {
  */
 const offlinePlace: PeerServerConfig = { server: 'peerjs/', ice: '' };
 
-/** A network that drops all packets lets a request wait for minutes. A demo waits this long, in ms. */
+/** A demo's timeout for the site's answer, in ms. If a network drops all packets, a request hangs for minutes. */
 const siteAnswerMsMax = 10_000;
 
 export const needsNetworkText =
@@ -34,7 +34,7 @@ export const needsNetworkText =
 export class RendezvousChoice {
   /** Whether the page came from a Synod server; `null` until that is known. */
   hasOwnServer = $state<boolean | null>(null);
-  /** `null`: the page's own server. */
+  /** The chosen PeerServer; `null` for the page's own server. */
   place = $state.raw<PeerServerConfig | null>(null);
   readonly site: SiteAddress;
   readonly #platform: PagePlatform;
@@ -84,13 +84,16 @@ export class RendezvousChoice {
     if (this.hasOwnServer === null) this.place ??= offlinePlace;
   }
 
-  /** Why no room can be entered at the chosen place; empty if one can. With a PeerServer, another tab may let this one in. */
+  /**
+   * Why the chosen server cannot be used; empty if it can. A PeerServer need not be reachable, since another tab may
+   * let this one in.
+   */
   async check(): Promise<string> {
     const mayWork = this.place !== null || (await this.isReachable());
     return this.problem ?? (mayWork ? '' : needsNetworkText);
   }
 
-  /** The chosen place, or without a choice the one that `seat` used before. */
+  /** Resolves to the chosen server, or, if none is chosen, to the one that `seat` used before. */
   async resolveFor(seat: Seat): Promise<ReturnType<typeof rendezvousFor>> {
     const used = await loadPeerServerConfig(seat);
     this.place ??= used;
@@ -123,7 +126,7 @@ export class RendezvousChoice {
     },
   };
 
-  /** Why the chosen place does not work; `null` if it does. */
+  /** Why the chosen server cannot be used; `null` if it can. */
   get problem(): string | null {
     const outcome = rendezvousFor(this.#platform, this.place);
     return outcome.ok ? null : outcome.error;

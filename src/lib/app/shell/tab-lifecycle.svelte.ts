@@ -12,7 +12,7 @@ import type { PagePlatform } from '#runtime/platform/platform.ts';
 const noteReadKey = 'synod-screen-note';
 
 export interface TabLifecycleHooks {
-  /** None outside a room. */
+  /** This tab's connections to rooms; empty outside a room. */
   entries(): RoomConnection['entries'];
   enterAgain(): void;
 }
@@ -46,7 +46,7 @@ export class TabLifecycle {
     this.#onEvent({ type: 'slept', ms });
   }
 
-  /** Keeps the screen on while this tab holds a seat of a running epoch. */
+  /** Keeps the screen on while this tab runs a replica, or takes part in a lesson or a group. */
   keepScreenOn(held: boolean): void {
     this.#screen.setWanted(held);
   }

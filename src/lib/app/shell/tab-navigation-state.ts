@@ -18,7 +18,7 @@ export type TabNavigationState =
   | { readonly at: 'entering' }
   | { readonly at: 'room'; readonly code: string }
   | { readonly at: 'hall'; readonly handle: HallHandle<HallView> }
-  /** Between the hall and the members of a room. */
+  /** Moving from the hall to the room's members, or back. */
   | { readonly at: 'moving'; readonly to: 'hall' | 'members' }
   | { readonly at: 'notice'; readonly notice: ProblemNoticeKind; readonly detail: string };
 

@@ -14,8 +14,8 @@ import { normalizePath, type Plugin } from 'vite';
 const page = (route: string): string => `src/routes/${route}/+page.svelte`;
 
 /**
- * A chunk has the code for entering a room that its roots import, except what an earlier chunk has. The chunks `small`
- * and `protocols` exist so that their pages need not wait for the app.
+ * The root modules of each chunk. A chunk holds the room-entry code that its roots import, unless an earlier chunk has
+ * it. `small` and `protocols` are separate so that their pages need not wait for the app.
  */
 const chunks = {
   first: [
@@ -39,13 +39,13 @@ const chunks = {
   room: ['src/lib/app/room/member-bundle.ts'],
 };
 const entryRoots = [...chunks.first, ...chunks.app, ...chunks.hall, ...chunks.room];
-/** `common` is the hall's share of `protocols`: a guest in the hall must not load the protocols for it. */
+/** `common` is the part of `protocols` that the hall needs too, so that a hall guest need not load the rest. */
 const chunkNames = ['first', 'small', 'common', 'protocols', 'app', 'hall', 'room'];
 
-/** `embed.html` must load neither the router nor the code of rooms, so its share of each chunk is a file of its own. */
+/** `embed.html` must load neither the router nor room code, so the part of each chunk that it uses is split off. */
 const embedRoots = ['src/lib/app/embed/main.ts'];
 
-/** The modules at the paths `roots`, and all that they lead to. */
+/** The modules at the paths `roots`, and all modules reachable from them through `next`. */
 function reachedFrom(roots: readonly string[], next: (id: string) => string[]): Set<string> {
   const reached = new Set(roots.map((path) => normalizePath(resolve(path))));
   for (const id of reached) for (const other of next(id)) reached.add(other);

@@ -17,9 +17,9 @@ interface InvitedApp {
   join(address: string, name: string): Promise<void>;
 }
 
-/** The opener sends the invitation as soon as it can. Asking again only shows whether it is still there, and why it waits. */
+/** The polling interval. The opener sends the invitation unasked; polls only tell if it is alive, and why it waits. */
 const askEveryMs = 1_000;
-/** A tab that a press has opened waits longer, because its opener may still load its code. */
+/** The limit on unanswered polls. It is higher in a tab that a button opened, as the opener may still be loading. */
 const unansweredMax = { opened: 60, other: 4 };
 
 export class InvitedTab {
@@ -41,7 +41,7 @@ export class InvitedTab {
     this.#ask();
   }
 
-  /** An entry that is under way goes on. */
+  /** Stops asking, and cancels the ticket. A tab that is already invited continues to enter the room. */
   close(): void {
     this.#stopAsking();
     if (this.state === 'invited') return;

@@ -5,14 +5,14 @@ export interface OpenedTab {
   readonly ticket: string;
   /** The browser did not open it. The person may still do that, from the browser's list of blocked tabs. */
   readonly isBlocked: boolean;
-  /** Absent if it is blocked. */
+  /** The new tab's window; absent if the browser blocked it. */
   readonly window?: Pick<Window, 'closed'>;
 }
 
-/** A new tab starts with a copy of its opener's storage. It finds its ticket under this key if a press has opened it. */
+/** The storage key of the ticket. A new tab inherits its opener's storage, and so can tell that a button opened it. */
 export const ticketKey = 'synod-ticket';
 
-/** Call it during a press. */
+/** Opens a tab with a new ticket. Call it during a user gesture, or the browser blocks the pop-up. */
 export function openTab(): OpenedTab {
   const ticket = crypto.getRandomValues(new Uint32Array(4)).join('-');
   tabStorage.set(ticketKey, ticket);

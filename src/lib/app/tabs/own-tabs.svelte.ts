@@ -41,18 +41,21 @@ export interface DemoPlan {
   readonly seats: number;
   /** At most one for each seat but the first. Bots take the other seats. */
   readonly tabs: readonly OpenedTab[];
-  /** Of the first seat; absent: that of every demo. */
+  /** The name of the first seat's member; by default `founderName`. */
   readonly name?: string;
 }
 
 /** A tab that was opened, or that the browser has blocked. */
 interface ExpectedTab {
-  /** `null` until the room can invite it. */
+  /** The facilitator that invites the tab; `null` until the room is ready. */
   host: SeatingHost | null;
-  /** It gets a seat in the first cluster of a demo, or else that of a bot. That starts a new cluster, so it needs a press. */
+  /**
+   * The seat that the tab gets: one in a demo's first cluster, or a bot's. Replacing a bot starts a new cluster, so it
+   * happens only at the user's request.
+   */
   readonly seat: 'first cluster' | 'any bot' | { readonly bot: MemberId };
   state: 'coming' | 'cancelled' | 'noPath';
-  /** Empty until it is invited. */
+  /** The member name assigned to the tab; empty until it is invited. */
   name: string;
   member: MemberId | null;
 }
@@ -60,15 +63,15 @@ interface ExpectedTab {
 const founderName = 'Ana';
 const tabNames = ['Ben', 'Eva', 'Leo', 'Ida', 'Max', 'Noa', 'Kim', 'Uma'];
 
-/** A tab shows the lobby if the first tab of its demo is silent for so many seconds. A stall of this tab counts as one. */
+/** Show the lobby if the demo's first tab is silent for this many seconds. A stall of this tab counts as 1 s. */
 const silentSecondsMax = 20;
 
 /** A tab that does not take a file within this time, in ms, is gone or asleep. */
 const fileAnswerMsMax = 700;
 
 /**
- * All tabs of the browser read these lists: the codes of the demos' rooms, their bots that stand in for blocked tabs, and
- * the codes of those whose tabs WebRTC could not link. Each keeps its newest entries.
+ * Storage keys of three lists that all tabs share: the codes of demo rooms, the bots that replace blocked tabs, and the
+ * codes of demos whose tabs WebRTC could not connect. Each list keeps only its newest entries.
  */
 const demoKey = 'synod-demo';
 const standInsKey = 'synod-demo-bots';
@@ -78,12 +81,12 @@ const listedMax = 32;
 export class OwnTabs {
   /** The code of the room in which this tab shows no lobby, because the cluster starts by itself. */
   skipsLobbyOf = $state<string | null>(null);
-  /** For how many tabs that cluster waits. */
+  /** How many tabs the demo still waits for before it starts its cluster. */
   awaitedTabs = $state(0);
   readonly #platform: PagePlatform;
   readonly #app: OpeningApp;
   readonly #channel: OwnTabChannel;
-  /** By ticket. */
+  /** The tabs that this tab has opened or tried to open, by ticket. */
   readonly #expected = new SvelteMap<string, ExpectedTab>();
   /** The room whose demo this tab is starting. */
   #starting: SeatingHost | null = null;
@@ -172,7 +175,7 @@ export class OwnTabs {
     });
   }
 
-  /** The person of this tab; `null` outside a room. */
+  /** The screen of this tab's user; `null` outside a room. */
   get #host(): SeatingHost | null {
     return this.#app.screens.all[0] ?? null;
   }
@@ -206,7 +209,7 @@ export class OwnTabs {
     this.skipsLobbyOf = code;
     this.awaitedTabs = 0;
     this.#addToList(demoKey, [code]);
-    // An agenda that this tab still holds would make it a wall.
+    // Take a seat explicitly. Otherwise an agenda left in this tab would turn the tab into a wall.
     host.seatChoice.choose(true);
     const stopReporting = repeatOnClock(clock, 1_000, () =>
       this.#channel.send({ type: 'starting', code, awaited: this.awaitedTabs }),
@@ -246,7 +249,7 @@ export class OwnTabs {
     return waitForTabs(session, awaited, (count) => (this.awaitedTabs = count));
   }
 
-  /** If the demo has no cluster, all its tabs show the lobby, where each can start one. */
+  /** Ends a demo's startup. If no cluster has started, all its tabs show the lobby, where each can start one. */
   #endStart(): void {
     const session = this.#starting?.session;
     this.#starting = null;
@@ -298,7 +301,7 @@ export class OwnTabs {
   #onEntering({ ticket, code, member }: Extract<OwnTabMessage, { type: 'entering' }>): void {
     const host = this.#host;
     if (host?.session.code !== code) return;
-    // This does nothing unless the tab is the founder's. A deputy's tab may have been the opener.
+    // Make the new member a deputy. Only the founder's tab can, and it does so even if a deputy opened the new tab.
     void host.facilitatorActions.delegate(member);
     const tab = this.#expected.get(ticket);
     if (tab?.host !== host) return;

@@ -12,23 +12,23 @@ const ticket = v.string();
 const messageSchema = v.variant('type', [
   /** From a new tab, until it is invited. */
   v.object({ type: v.literal('ask'), ticket }),
-  /** From its opener, whose room is not open yet. `problem` is a sentence, or empty. */
+  /** From the opener, while its room is not open yet. `problem` is a sentence, or empty. */
   v.object({ type: v.literal('wait'), ticket, problem: v.string() }),
-  /** From its opener. `address` is the part of the room's link from `#` on. */
+  /** From the opener to the new tab. `address` is the part of the room's link from `#` on. */
   v.object({ type: v.literal('invitation'), ticket, address: v.string(), name: v.string() }),
-  /** From its opener: WebRTC cannot link the two tabs, so a bot takes the seat. */
+  /** From the opener: WebRTC cannot connect the two tabs, so a bot takes the seat. */
   v.object({ type: v.literal('noPath'), ticket }),
   /** From a new tab whose person has gone to another page. */
   v.object({ type: v.literal('cancel'), ticket }),
   /** From the first tab of a demo, each second until its cluster starts. It waits for `awaited` tabs. */
   v.object({ type: v.literal('starting'), code: v.string(), awaited: v.number() }),
-  /** From that tab, if it will not start the cluster. */
+  /** From the first tab of a demo, if it will not start the cluster. */
   v.object({ type: v.literal('notStarting'), code: v.string() }),
   /** From the invited tab, to its opener and to the founder's tab: it enters the room `code` as `member`. */
   v.object({ type: v.literal('entering'), ticket, code: v.string(), member: replicaIdSchema }),
   /** From the page *Write code*, to every tab with a seat in a room of files. */
   v.object({ type: v.literal('file'), source: v.string() }),
-  /** From such a tab: its seat in the room `code` has taken the file. */
+  /** The reply to `file`: the sender's seat in the room `code` has accepted the file. */
   v.object({ type: v.literal('fileTaken'), code: v.string() }),
 ]);
 export type OwnTabMessage = v.InferOutput<typeof messageSchema>;

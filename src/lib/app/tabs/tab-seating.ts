@@ -13,18 +13,18 @@ export interface SeatingHost {
 
 /** A tab that the browser has opened for a demo. */
 export interface AwaitedTab {
-  /** `null` until the tab has said it. */
+  /** The tab's member id; `null` until the tab has reported it. */
   member(): MemberId | null;
   /** Whether its person has closed it, or has gone to another page. */
   isGivenUp(): boolean;
 }
 
 const roundMs = 1_000;
-/** An open tab keeps its seat until no tab has come for so many rounds. A stall of this tab counts as one round. */
+/** Stop waiting after this many rounds in which no tab has connected. A stall of this tab counts as one round. */
 const idleRoundsMax = 90;
-/** For the link to a tab, and for a change of the cluster, in ms. */
+/** The timeout for connecting to a tab and for a change of the cluster, in ms. */
 const stepMsMax = 120_000;
-/** Of orders that were given at the same moment, one holds. So each tab that comes at that moment may cost one try. */
+/** The retry limit. Only one of several concurrent orders wins, so each tab that joins at once may cost a try. */
 const seatTriesMax = 5;
 
 export const botIdsOf = ({ roomConfig }: ScreenSession): MemberId[] =>

@@ -14,21 +14,21 @@ import type { BankAnswer, BankingMessage, BankRequest } from './device/messages.
 import { RoomTimeEstimator } from './device/room-time-estimator.ts';
 import type { BankSwitches } from './program/ledger.ts';
 
-/** From one player in a second. A transfer needs about four. The rest is dropped, so nobody can keep the tab busy. */
+/** The rate limit per player, so that nobody can overload the tab. A transfer needs about four requests. */
 export const bankRequestsPerSecondMax = 15;
 /** A player asks for the room's time this often, in ms. */
 const timePauseMs = 1_000;
-/** So many requests can still get their answer. */
+/** Only the newest requests, up to this number, are remembered; answers to older ones are ignored. */
 const unansweredMax = 64;
 
-/** It serves one epoch, which the member must be in. */
+/** The setup of the banks for one epoch. The member must already be in that epoch. */
 export interface RoomBanksSetup {
   readonly epoch: number;
   readonly presenter: MemberId;
   /** The owner of each account. */
   readonly players: readonly MemberId[];
   readonly switches: BankSwitches;
-  /** `null` in every tab but the presenter's, and there after a reload. */
+  /** Set only in the presenter's tab, and lost when that tab reloads. */
   readonly hillBank: HillBank | null;
 }
 
@@ -44,7 +44,7 @@ export class RoomBanksDriver {
   readonly #setup: RoomBanksSetup;
   readonly #channel: ActivityChannel<BankingMessage>;
   readonly #stopListening: () => void;
-  /** In the presenter's tab: by account, and when the room's time was 0. */
+  /** Used in the presenter's tab: a rate limiter per account, and the local time at which the room's time was 0. */
   readonly #limiters: readonly RateLimiter[];
   readonly #openedAt: number;
   readonly #time = new RoomTimeEstimator();
@@ -59,7 +59,7 @@ export class RoomBanksDriver {
     this.#stopListening = this.#channel.listen((from, message) => this.#onMessage(from, message));
     this.#limiters = setup.players.map(() => new RateLimiter(1_000));
     this.#openedAt = this.#now;
-    // A late answer to an earlier page must fit no request of this one.
+    // Start at a random id, so that a late answer from before a reload matches no new request.
     this.#nextId = Math.floor(room.platform.random() * 2 ** 44);
     if (setup.players.includes(room.id)) this.#askForTime();
   }

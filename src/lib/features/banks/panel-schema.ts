@@ -11,7 +11,7 @@ export const banksPanelSchema = v.strictObject({
   banks: list(
     v.strictObject({
       name: text,
-      /** Where it runs. */
+      /** Says where the bank runs. */
       note: text,
       accounts: list(
         v.strictObject({
@@ -19,21 +19,21 @@ export const banksPanelSchema = v.strictObject({
           /** `null`: it is not known. */
           balance: v.nullable(money),
           isHeld: v.boolean(),
-          /** The decision that has just ended a hold on it. */
+          /** The decision that has just released a hold on this account. */
           freedBy: v.exactOptional(text),
-          /** Its owner's payment. */
+          /** The payment that the account's owner has started, if any. */
           transfer: v.nullable(cellSchema),
           /** The balance that `count` has found; `null` until it has read this account. */
           read: v.nullable(money),
         }),
         2,
       ),
-      /** The decisions that its log has. */
+      /** The transfer records to show from this bank's log. */
       records: list(cellSchema, 2),
     }),
     2,
   ),
-  /** Somebody adds the accounts up. */
+  /** The sum of all accounts, as a reader has found it; `null` if nobody is counting. */
   count: v.nullable(v.strictObject({ label: text, sum: cellSchema })),
 });
 export type SceneBanks = Frozen<v.InferOutput<typeof banksPanelSchema>>;

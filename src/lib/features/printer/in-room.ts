@@ -28,7 +28,7 @@ import { runClientProgram } from '#runtime/room/run-client-program.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
 import type { EpochHandle, RoomHandle } from '#runtime/room/handle.ts';
 
-/** In ms: the board goes out this often if the paper has not changed, and without it the printer counts as gone. */
+/** An unchanged board is broadcast every `boardMs`. After `silentMs` without a board, the printer counts as gone. */
 const boardMs = 1_000;
 const silentMs = 6_000;
 
@@ -42,9 +42,9 @@ interface Components {
   run: EpochHandle;
 }
 
-/** It follows one printer config, and the switches of later configs with the same `id` and `tab`. */
+/** Runs one printer in a room. It also applies the switches of later configs with the same `id` and `tab`. */
 export class RoomPrinterDriver {
-  /** The printer's newest; `null` before the first. */
+  /** The latest status board from the printer; `null` until one arrives. */
   board: PrinterStatusBoard | null = null;
   readonly #room: RoomHandle;
   readonly #config: PrinterConfig;
@@ -52,7 +52,7 @@ export class RoomPrinterDriver {
   readonly #channel: ActivityChannel<PrintingMessage>;
   readonly #stop: readonly (() => void)[];
   #components: Components | null = null;
-  /** Of the last epoch with a log. No program runs before the first. */
+  /** The time to live in the latest epoch that has a log. No program runs before the first such epoch. */
   #ttl: TimeToLive = { short: 0, full: 0 };
   #timer: TimerHandle;
   #receivedAt: number;
@@ -112,7 +112,7 @@ export class RoomPrinterDriver {
     else if (from === tab) this.#onBoard(message.board);
   }
 
-  /** Programs go on in an epoch with the same store (LK7). */
+  /** Enters a new epoch. The programs keep running if it continues the same store (LK7), and restart otherwise. */
   #enter(run: EpochHandle): void {
     const protocol = protocolNamed(run.genesis.protocol);
     if (!hasLog(protocol)) {

@@ -8,7 +8,7 @@ const { list, text, number } = sceneSchemaParts;
 
 export const paperPanelSchema = v.strictObject({
   type: v.literal('paper'),
-  /** The newest ones. `colour` is the same for all lines of one person. */
+  /** The newest lines. `colour` is the same for all lines of one person. */
   lines: list(
     v.strictObject({
       place: number,

@@ -1,4 +1,7 @@
-/** Lessons as an activity: only messages. They run while the room config names a presenter: the hall needs that too. */
+/**
+ * The activity of lessons. It has messages but no config: lessons run while the room config names a presenter, a field
+ * that the hall needs too.
+ */
 import type { Activity } from '#runtime/room/activity.ts';
 import { lessonMessages, type LessonMessage } from './lessons/messages.ts';
 

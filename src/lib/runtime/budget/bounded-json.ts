@@ -1,4 +1,4 @@
-/** Parses foreign JSON. `JSON.parse` cannot be interrupted, so a cheap scan first finds out what it would cost. */
+/** Parses untrusted JSON. `JSON.parse` cannot be interrupted, so a cheap scan first checks size and depth. */
 import { inputBudgets, formatThousands, formatMebibytes, OverBudgetError } from './limits.ts';
 
 const { charactersMax, valuesMax, depthMax } = inputBudgets.json;

@@ -1,20 +1,20 @@
 /**
- * Every limit on links and files, with the attack that it stops (T9). Numbers are counts unless their name says bytes,
- * characters, ticks or ms.
+ * The limits on shared links and imported files, each with the attack that it stops (T9).
+ * Numbers are counts unless their name says bytes, characters, ticks or ms.
  */
 
 /** A link or a file needs more than its budget. The message is one sentence for people. */
 export class OverBudgetError extends Error {}
 
 export const inputBudgets = {
-  /** One piece of work that nothing can interrupt, such as a step of a core: an endless loop must not hang the page. */
+  /** The time limit of uninterruptible work, such as one step of a core: an endless loop must not hang the page. */
   stallMsMax: 2_000,
 
-  /** A saved run with students' files or lies, once somebody has allowed them to run. */
+  /** Looser limits for a saved run with students' files or lies, once the user has allowed that code to run. */
   foreignCode: {
-    /** The sandbox itself ends a call that loops, but on a phone only after seconds. */
+    /** Longer than usual: the sandbox ends an endless loop by itself, but on a phone that takes seconds. */
     stallMsMax: 15_000,
-    /** Its budgets of work are so many times as large: the sandbox is slow, and each start compiles a file. */
+    /** The factor applied to the time budgets: the sandbox is slow, and each start compiles a file. */
     slowness: 10,
   },
 
@@ -22,7 +22,7 @@ export const inputBudgets = {
   json: {
     /** A replica's whole disk is one line. Without a limit, a small file could unpack to fill the memory. */
     charactersMax: 33_554_432,
-    /** Values in it: 90 kB unpack to 30 million empty objects, which take a minute to parse. */
+    /** Values in one text. Without a limit, 90 kB could unpack to 30 million objects, which take a minute to parse. */
     valuesMax: 2_000_000,
     /** Levels of nesting: deeper values overflow the stack of code that walks them. The lie G6 has 500. */
     depthMax: 600,
@@ -31,41 +31,41 @@ export const inputBudgets = {
   /** A link to a run or an agenda: its encoded payload, and its text after unpacking. Also the file of an agenda. */
   link: { payloadCharactersMax: 100_000, bytesMax: 4_194_304 },
 
-  /** A file that is opened in the editor: the browser stores it again at every key. */
+  /** A file opened in the editor must be small, because the browser saves it again at every keystroke. */
   sourceFile: { bytesMax: 262_144 },
 
-  /** One answer of TypeScript in the editor: a few lines of types can keep it busy for ever, and fill the memory. */
+  /** The timeout of a TypeScript query in the editor: a few lines of types can loop for ever and fill the memory. */
   typesMsMax: 10_000,
 
-  /** A script, before it plays. */
+  /** Limits that are checked before a script runs. */
   script: {
     stepsMax: 50_000,
     /** Two days, twice as long as a run in the page: a script must end. */
     ticksMax: 172_800_000,
-    /** Commands of all its steps, and the characters of their values: one `flood` stands for a thousand. */
+    /** The commands in a whole script, and the total length of their values. One `flood` step can send a thousand. */
     commandsMax: 100_000,
     valueCharactersMax: 134_217_728,
-    /** Lies of one machine at a time, which is more than a menu has. Each wraps the others. */
+    /** Simultaneous lies of one machine; no menu offers this many. Each lie adds a wrapper around the core. */
     liesMax: 64,
-    /** How much faster a clock may run. A clock of any speed lets all timers expire in every tick. */
+    /** How much faster a clock may run. Without a limit, a fast clock could fire all timers in every tick. */
     driftMillionthsMax: 100_000_000,
-    /** One step without a command, as JSON: screens show its texts, and filters compare them with every message. */
+    /** The JSON length of a step without a command: screens show its texts, and filters match them on every message. */
     stepCharactersMax: 2_048,
     /** Screens show the title as a heading. */
     titleCharactersMax: 300,
   },
 
-  /** A script, while it plays. */
+  /** Limits that are checked while a script runs. */
   simulation: {
     /** Events and steps of replicas in one tick: without delays, a cluster can work for ever while no time passes. */
     workPerTickMax: 30_000,
     /** Effects of one step: lies that repeat messages multiply each other. */
     effectsMax: 50_000,
-    /** Events that wait for their time: one `echo` adds hundreds. */
+    /** Scheduled events in the simulator's queue. One `echo` step adds hundreds. */
     queuedMax: 200_000,
-    /** Packets on their way in a page, which keeps a list of them with every frame. */
+    /** Packets in flight when the script runs in a page, which stores the list of them with every frame. */
     packetsMax: 10_000,
-    /** Work in all, in a page and in a command. The person who opens the script can allow more. */
+    /** The total computing time, in a page and on the command line. The user who opens the script can allow more. */
     pageMs: 10_000,
     commandMs: 5_000,
   },
@@ -73,28 +73,31 @@ export const inputBudgets = {
   /** The recordings of one member. Its own page stops recording at these limits. */
   recording: {
     bytesMax: 33_554_432,
-    /** After unpacking. */
+    /** The length of the text after decompression. */
     charactersMax: 536_870_912,
-    /** Starts of its replica: each needs a core. */
+    /** Starts of the member's replica. The replay creates a core for each. */
     incarnationsMax: 256,
-    /** Evidence in one incarnation, and its size: it stays in the memory, and its signatures are verified. */
+    /** The number and size of proofs in one incarnation. They stay in memory, and their signatures are verified. */
     proofsMax: 1_024,
     proofCharactersMax: 16_777_216,
-    /** The answers of its files, which a page keeps to show the run: a small file can answer with megabytes. */
+    /** The logged outputs of sandboxed files, which a page keeps to show the run. A small file can output megabytes. */
     sandboxLogBytesMax: 134_217_728,
-    /** Work on it, at first and for each packed MiB. A small recording cannot use up the time of the others. */
+    /**
+     * The time budget of one recording: a base, plus an amount per compressed MiB. Thus a small recording cannot use up
+     * the time of the others.
+     */
     work: { ms: 3_000, msPerMebibyte: 20_000 },
   },
 
-  /** *Save this run*. */
+  /** The timeouts of *Save this run*, which downloads the recordings of the other members. */
   saving: {
     /** How long to wait for one chunk of a recording. */
     chunkMs: 5_000,
-    /** How long to wait for a whole one, at first and for each chunk that came: a slow sender must not hold the saver. */
+    /** The timeout for a whole recording: a base, plus time per received chunk. A slow sender must not block saving. */
     downloadMs: 15_000,
     downloadMsPerChunk: 1_000,
     downloadMsMax: 120_000,
-    /** Work on all answers together. */
+    /** The total time for checking all received recordings. */
     checkingMsMax: 120_000,
   },
 
@@ -102,16 +105,19 @@ export const inputBudgets = {
   run: {
     /** The recordings of a full cluster, and a little more. */
     bytesMax: 1_140_850_688,
-    /** To put steps in order, every step is compared with the next one of each member. */
+    /** Bounds the cost of ordering the steps: every step is compared with the next step of each member. */
     membersMax: 256,
     incarnationsMax: 4_096,
-    /** Lines, at first and for each packed byte. An honest line needs several bytes; a repeated one needs none. */
+    /**
+     * The limit on lines: a base, plus an amount per compressed byte. A real line takes several compressed bytes, but a
+     * repeated line takes almost none.
+     */
     lines: { count: 20_000, perByte: 1 },
-    /** Packed bytes that give no text: an endless gzip header takes quadratic time. */
+    /** Compressed bytes that produce no output: an endless gzip header takes quadratic time. */
     emptyBytesMax: 262_144,
-    /** Work on it, at first and for each packed MiB. */
+    /** The time budget of the whole run: a base, plus an amount per compressed MiB. */
     work: { ms: 8_000, msPerMebibyte: 20_000 },
-    /** Recordings that may hang their cores. After each, the replay begins again. */
+    /** How many recordings may make a core hang. The replay restarts after each hang. */
     stallsMax: 4,
   },
 
@@ -120,16 +126,16 @@ export const inputBudgets = {
     bytesMax: 268_435_456,
     /** Twice the statements that a room keeps. */
     linesMax: 32_768,
-    /** Invalid lines that are reported. Then the check ends: a false signature costs an attacker nothing. */
+    /** The check stops after this many invalid lines, because invalid signatures cost an attacker nothing. */
     problemsMax: 100,
-    /** Work in all. The signatures of a full file take about a minute. */
+    /** The total time of the check. Verifying the signatures of a full file takes about a minute. */
     commandMs: 180_000,
   },
 } as const;
 
-/** `1,204`. */
+/** Formats a number with thousands separators: `1,204`. */
 export const formatThousands = (count: number): string => count.toLocaleString('en');
 
-/** `32 MiB`. */
+/** Formats a size, rounded to whole mebibytes: `32 MiB`. */
 export const formatMebibytes = (bytes: number): string =>
   `${formatThousands(Math.round(bytes / 2 ** 20))} MiB`;

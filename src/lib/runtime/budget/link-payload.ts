@@ -1,12 +1,12 @@
-/** A text as the payload of a link: gzip, and then base64 for addresses. */
+/** Encodes a text for use in a URL, and decodes it: gzip, then URL-safe base64. */
 import { Gunzip, gzipSync, strFromU8, strToU8 } from 'fflate';
 import { inputBudgets, formatThousands, formatMebibytes, OverBudgetError } from './limits.ts';
 
 const { payloadCharactersMax, bytesMax } = inputBudgets.link;
-/** Packed bytes that are read at once. They may expand to a thousand times as many. */
+/** How many compressed bytes are decompressed at once. They may expand by a factor of 1,000. */
 const sliceBytes = 1_024;
 
-/** `null` if `text` or its payload is over the budget of a link. */
+/** Compresses `text` for a URL. Returns `null` if the text or the result is too large for a link. */
 export function encodeLinkPayload(text: string): string | null {
   const bytes = strToU8(text);
   if (bytes.length > bytesMax) return null;
@@ -15,7 +15,10 @@ export function encodeLinkPayload(text: string): string | null {
   return payload.length > payloadCharactersMax ? null : payload;
 }
 
-/** Empty if `payload` is damaged. @throws OverBudgetError */
+/**
+ * Reverses {@link encodeLinkPayload}. Returns an empty string if `payload` is damaged.
+ * @throws OverBudgetError if the payload or its text is too large
+ */
 export function decodeLinkPayload(payload: string): string {
   if (payload.length > payloadCharactersMax) {
     throw new OverBudgetError(

@@ -11,7 +11,7 @@ import { inputBudgets } from './limits.ts';
 import type { TimeSource } from './time-budget.ts';
 import { Watchdog } from './watchdog.ts';
 
-/** `onProgress` gets its progress. It must call `onProgress` or wait for something several times a second. */
+/** A job for another thread. It must call `onProgress` or yield to the event loop several times a second. */
 export type SupervisedJob<Input, Progress, Result> = (
   input: Input,
   onProgress: (progress: Progress) => void,
@@ -27,7 +27,7 @@ export type JobThreadMessage<Progress, Result> =
   | { readonly type: 'died' };
 
 export interface JobThread {
-  /** The clock by which a silence is measured; by default, that of the page. */
+  /** The clock that the watchdog uses for this thread. The default is the page's clock. */
   readonly now?: TimeSource;
   terminate(): void;
 }
@@ -49,7 +49,10 @@ export interface SuperviseOptions<Progress> {
 
 const aliveEveryMs = 100;
 
-/** Rejects with {@link JobStalledError}, with the reason of `signal`, or with an error that has the job's own message. */
+/**
+ * Runs a job in a new thread, under a watchdog. Rejects with {@link JobStalledError} if the job hangs, with the reason
+ * of `signal` if it is aborted, or with the job's error message if it fails.
+ */
 export function superviseJob<Input, Progress, Result>(
   start: (
     input: Input,
@@ -63,7 +66,7 @@ export function superviseJob<Input, Progress, Result>(
     let hasEnded = false;
     const thread = start(input, (message) => {
       if (hasEnded) return;
-      // Until its first message, the thread loads its code.
+      // The watchdog starts only at the first message, because the thread needs time to load its code.
       watchdog.arm();
       if (message.type === 'progress') onProgress?.(message.progress);
       else if (message.type === 'done') end(() => resolve(message.result));
@@ -88,7 +91,7 @@ export function superviseJob<Input, Progress, Result>(
   });
 }
 
-/** The thread's side. */
+/** Runs `job` inside the supervised thread, and posts heartbeats, progress and the result. */
 export async function serveJob<Input, Progress, Result>(
   job: SupervisedJob<Input, Progress, Result>,
   input: Input,
@@ -105,7 +108,7 @@ export async function serveJob<Input, Progress, Result>(
   }
 }
 
-/** A page's {@link JobThread}. `worker` must call {@link serveJobInWorker}. */
+/** Wraps a Web Worker as a {@link JobThread}. `worker` must call {@link serveJobInWorker}. */
 export function jobThreadOf<Progress, Result>(
   worker: Worker,
   input: unknown,

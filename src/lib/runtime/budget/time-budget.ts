@@ -5,10 +5,10 @@ export type TimeSource = () => number;
 
 const pageNow: TimeSource = () => performance.now();
 
-/** The most that the time between two readings counts: a device may have slept, or run other programs. */
+/** The cap on the time between two readings: the device may have slept, or run other programs. */
 const lapMsMax = 500;
 
-/** Adds up the time of some work. Read it often. */
+/** Measures elapsed working time. Read it often, because each interval is capped at `lapMsMax`. */
 export class Stopwatch {
   readonly #now: TimeSource;
   #readAt: number;
@@ -27,7 +27,7 @@ export class Stopwatch {
     return this.#ms;
   }
 
-  /** The time since the last reading does not count. */
+  /** Continues after a pause, and discards the time since the last reading. */
   resume(): void {
     this.#readAt = this.#now();
   }
@@ -45,9 +45,9 @@ export const timeBudgetMsFor = (
   { ms, msPerMebibyte }: { readonly ms: number; readonly msPerMebibyte: number },
 ): number => ms + (msPerMebibyte * bytes) / 2 ** 20;
 
-/** After so much work, in ms, its progress shows whether the rest is hopeless. */
+/** How long work must run, in ms, before we estimate its total time from its progress. */
 const sampleMs = 700;
-/** The beginning of some work may be its slowest part. So only an estimate of so many times the budget counts. */
+/** Work is aborted early only if its estimate exceeds the budget by this factor: the start may be the slowest part. */
 const hopeless = 10;
 
 /** Whether work that has done `share` (0 to 1) in `spentMs` has used up `budgetMs`, or clearly will. */
@@ -59,8 +59,8 @@ export function exceedsTimeBudget(spentMs: number, share: number, budgetMs: numb
 const busyMsMax = 40;
 
 /**
- * Creates a function for long loops: it lets the page do its other work when that is due, and resolves to whether it
- * did. It rejects once `signal` is aborted.
+ * Creates a function that long loops call to yield to the event loop. That function yields only after `busyMsMax`, and
+ * resolves to whether it did. It rejects once `signal` is aborted.
  */
 export function createEventLoopYielder(signal?: AbortSignal): () => Promise<boolean> {
   let pausedAt = performance.now();

@@ -19,7 +19,7 @@ export class Watchdog {
   #stop: (() => void) | null = null;
 
   /**
-   * @param silenceMsMax measured by a {@link Stopwatch}, so a device that slept does not blame the thread
+   * @param silenceMsMax the timeout. A {@link Stopwatch} measures it, so a device's sleep does not trigger it
    * @param onSilence called once; then the watchdog is disarmed
    */
   constructor(silenceMsMax: number, onSilence: () => void, now?: TimeSource, repeat = byInterval) {
@@ -29,13 +29,13 @@ export class Watchdog {
     this.#silence = new Stopwatch(now);
   }
 
-  /** The thread owes a message from now on. Call it at each sign of life. */
+  /** Starts or restarts the timeout. Call it at each message from the thread. */
   arm(): void {
     this.#silence.reset();
     this.#stop ??= this.#repeat(checkEveryMs, () => this.#check());
   }
 
-  /** The thread owes nothing. */
+  /** Cancels the timeout: no message from the thread is expected. */
   disarm(): void {
     this.#stop?.();
     this.#stop = null;

@@ -21,27 +21,27 @@ export type SimpleReplicaAction =
   | { readonly type: 'restart' }
   /** Deletes the disk. The seat stays empty; in a room, its person comes back with a new key. */
   | { readonly type: 'restartWiped' }
-  /** Stops its clock and inbox until `wake`, like a closed laptop. */
+  /** Freezes the replica's clock and inbox until `wake`, like a closed laptop. */
   | { readonly type: 'pause' }
   | { readonly type: 'wake' }
   /** Cuts its links to all other replicas, both ways. */
   | { readonly type: 'cutAll' }
-  /** Ends the faults of its links. The settings of its device stay. */
+  /** Removes the faults of the replica's links. Its clock and disk settings stay. */
   | { readonly type: 'healLinks' }
-  /** Takes back all its {@link ReplicaSettings}. */
+  /** Resets all {@link ReplicaSettings} of the replica: links, clock and disk. */
   | { readonly type: 'healMine' };
 
 export type ReplicaAction =
   | SimpleReplicaAction
-  /** Replaces these faults of its link to `fault.peer`. The others stay, also those that no screen shows yet. */
+  /** Sets the given faults on the link to `fault.peer`. Its other faults stay, even if no screen shows them yet. */
   | { readonly type: 'setLink'; readonly fault: LinkFaultChange }
   /** Replaces these parts of its {@link DeviceSettings}. */
   | { readonly type: 'setDevice'; readonly device: Partial<DeviceSettings> }
-  /** Makes it lie in all of these ways. With an empty list it is honest again. */
+  /** Sets the replica's Byzantine behaviours. An empty list makes it honest again. */
   | { readonly type: 'behave'; readonly behaviours: readonly Behaviour[] }
-  /** Gives it an input, or asks it as the leader to hand over or to change who votes. */
+  /** Gives the replica an input, or asks a leader to transfer leadership or to change the membership. */
   | { readonly type: 'operate'; readonly operation: OperatorRequest }
-  /** Its client sends a command. */
+  /** Sends a command through the replica's own client. */
   | { readonly type: 'send'; readonly command: ClientCommand };
 
 export interface ReplicaControls {
@@ -49,7 +49,7 @@ export interface ReplicaControls {
   perform(action: ReplicaAction): void;
 }
 
-/** What a person may send. Orders belong to the room; a `get` chooses how it is served. */
+/** A store command that a person may send; only the room sends orders. A `get` also chooses its read mode. */
 export type ClientCommand =
   | Exclude<StoreCommand, { op: 'get' }>
   | { readonly op: 'get'; readonly key: string; readonly read: Served };
@@ -84,7 +84,7 @@ export type ReplicaSettings = Readonly<v.InferOutput<typeof replicaSettingsSchem
 
 export const noReplicaSettings: ReplicaSettings = { faults: [], ...faultlessDevice };
 
-/** Only the settings of something that has more fields. */
+/** Copies only the settings out of a larger object. */
 export function replicaSettingsOf({ faults, clock, disk }: ReplicaSettings): ReplicaSettings {
   return { faults, clock, disk };
 }
@@ -94,11 +94,11 @@ export function hasReplicaSettings(settings: ReplicaSettings): boolean {
   return !isSame(replicaSettingsOf(settings), noReplicaSettings);
 }
 
-/** Whether `action` gives links a fault, which `healLinks` takes back. */
+/** Whether `action` sets a link fault, which `healLinks` would remove. */
 export const setsLinkFault = ({ type }: ReplicaAction): boolean =>
   type === 'cutAll' || type === 'setLink';
 
-/** The actions that make the settings which are in force after all of `actions`; none if there are no such settings. */
+/** Reduces `actions` to those that recreate the final link and device settings. Empty if no setting remains. */
 export function settingActionsAfter(actions: readonly ReplicaAction[]): readonly ReplicaAction[] {
   let links: ReplicaAction[] = [];
   let device = faultlessDevice;

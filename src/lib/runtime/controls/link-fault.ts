@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 
-/** A cut `in` acts on what arrives from `peer`. All other faults act on what is sent to it. */
+/** The faults of the link to `peer`. A cut `in` drops incoming messages; the other faults act on outgoing ones. */
 export const linkFaultSchema = v.strictObject({
   peer: replicaIdSchema,
   cut: v.nullable(v.picklist(['both', 'out', 'in'])),
@@ -13,9 +13,9 @@ export const linkFaultSchema = v.strictObject({
   jitterMs: integerSchema,
   /** Per mille: how many of 1,000 messages are lost. */
   loss: integerSchema,
-  /** Per mille: how many get a copy, which has a delay of its own. */
+  /** How many of 1,000 messages are duplicated. The copy has its own delay. */
   duplicate: integerSchema,
-  /** Per mille: how many are held for a moment, while later ones overtake them. */
+  /** How many of 1,000 messages are held back briefly, so that later ones overtake them. */
   reorder: integerSchema,
 });
 export type LinkFault = Readonly<v.InferOutput<typeof linkFaultSchema>>;
@@ -25,10 +25,10 @@ export function noLinkFault(peer: MemberId): LinkFault {
   return { peer, cut: null, delayMs: 0, jitterMs: 0, loss: 0, duplicate: 0, reorder: 0 };
 }
 
-/** The faults of the link to `peer` that change. */
+/** A partial update of the faults of the link to `peer`. */
 export type LinkFaultChange = Pick<LinkFault, 'peer'> & Partial<LinkFault>;
 
-/** The faults of a link after `change`. `faults` has those of each link that had any before. */
+/** Returns the faults of one link after `change`. `faults` lists the current faults of all faulty links. */
 export function linkFaultAfter(faults: readonly LinkFault[], change: LinkFaultChange): LinkFault {
   const before = faults.find(({ peer }) => peer === change.peer) ?? noLinkFault(change.peer);
   return { ...before, ...change };

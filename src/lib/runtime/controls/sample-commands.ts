@@ -1,4 +1,4 @@
-/** What a cluster writes when it writes by itself: in the simulator, and in a room. */
+/** The sample keys and values for automatic writes, in the simulator and in a room. */
 
 /** Few keys keep the state small. With eight values each, a log on a screen shows no command twice. */
 export const sampleMenu = [
@@ -17,5 +17,5 @@ export const sampleKeys = sampleMenu.map(({ key }) => key);
 
 const sampleTexts = new Set<string>(sampleMenu.flatMap(({ key, values }) => [key, ...values]));
 
-/** Whether `text` is a key or a value of the menu. These are our own words, whoever writes them. */
+/** Whether `text` is a sample key or value. Such a text is safe to show, even if a user wrote it. */
 export const isSampleText = (text: string): boolean => sampleTexts.has(text);

@@ -1,6 +1,7 @@
 /**
- * The groups in a facilitator's tab. Each such tab keeps the table. The one that hosts the hall, or would, is the
- * coordinator: it assigns the places, collects the reports, and makes the board. In any other tab this does nothing.
+ * Manages the breakout groups. Every facilitator's tab keeps a copy of the group table. The tab that hosts the hall (or
+ * would, if there were one) is the coordinator: it assigns people to groups, collects their reports, and builds the
+ * board. In a guest's tab this class does nothing.
  */
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
@@ -32,14 +33,14 @@ import {
   type GroupTable,
 } from './table.ts';
 
-/** All in ms. */
+/** How often the coordinator updates and sends the assignments. */
 const tickMs = 500;
 const boardEveryMs = 1_000;
-/** A tab in a group sends its status every 5 s. */
+/** A status expires after this time. A tab in a group sends one every 5 s. */
 const silenceMs = 15_000;
 /** A tab that has loaded or slept waits this long for the table of another facilitator. */
 const catchUpMs = 3_000;
-/** How long a problem of a first member lasts before its group is formed anew. A slow phone reloads in ten seconds. */
+/** How long each problem of a first member may last before its group is re-formed. A slow phone reloads in 10 s. */
 const patienceMs = { 'never came': 8_000, 'is gone': 20_000, 'gives no seats': 20_000 } as const;
 
 /** What the coordinator knows of one tab. */
@@ -47,18 +48,18 @@ interface Contact {
   status: GroupStatus;
   receivedAt: number;
   refusal: GroupAssignment['refusal'];
-  /** `null`: its last status has no answer yet. */
+  /** The assignment last sent to the tab; `null` if the tab's newest status has not been answered yet. */
   sent: GroupAssignment | null;
 }
 
-/** Somebody who is here, and is no bot. */
+/** A participant that is connected, over a link or through the hall, and is not a bot. */
 interface Attendee {
   readonly role: 'person' | 'screen' | 'facilitator';
   readonly via: 'link' | 'hall';
 }
 
 export class GroupCoordinator {
-  /** `null` unless this tab is the coordinator. */
+  /** The overview of all groups that the wall shows; `null` unless this tab is the coordinator. */
   board: GroupBoard | null = null;
   readonly #session: RoomSession;
   readonly #hall: HallHost;
@@ -66,9 +67,9 @@ export class GroupCoordinator {
   #editor: GroupTableEditor | null = null;
   /** The table that was last stored and sent to the other facilitators. */
   #shared: GroupTable | null = null;
-  /** As of the last tick: members first, and then the earliest first. */
+  /** The attendees at the last tick: members before hall guests, each in order of arrival. */
   #attendees: ReadonlyMap<MemberId, Attendee> = new Map();
-  /** By the code of a group's room: since when its first member has a problem. */
+  /** When the problem of each group's first member began, by the code of the group's room. */
   #problemSince = new Map<string, number>();
   #stopTicks: (() => void) | null = null;
   #awakeSince: number;
@@ -81,7 +82,7 @@ export class GroupCoordinator {
     this.#awakeSince = this.#now;
   }
 
-  /** Before the session begins. Runs until the session's clock is closed. */
+  /** Loads the stored table and listens until the session's clock is closed. Call it before the session begins. */
   async begin(): Promise<void> {
     const record = await this.#session.seat.get(this.#recordKey);
     const stored = v.safeParse(groupTableSchema, record.ok ? record.value : undefined);
@@ -97,7 +98,7 @@ export class GroupCoordinator {
     return this.#current?.table.groups ?? [];
   }
 
-  /** The people whom a split would draw now. */
+  /** The people who would be assigned to groups if the room were split now. */
   get drawable(): readonly MemberId[] {
     return idsWithRole(this.#findAttendees(), 'person');
   }
@@ -119,7 +120,7 @@ export class GroupCoordinator {
     return `groups/${this.#session.code}`;
   }
 
-  /** `null` if this tab has no table of the present split. */
+  /** The editor of the current split's table; `null` if this tab has no such table. */
   get #current(): GroupTableEditor | null {
     return this.#editor?.table.split === this.#session.roomConfig?.split?.id ? this.#editor : null;
   }
@@ -158,7 +159,7 @@ export class GroupCoordinator {
     if (group) this.#current?.replaceFirst(group);
   }
 
-  /** A table may overtake the room config that has its split. */
+  /** Adopts a newer table from another facilitator. It may arrive before the room config that announces its split. */
   #onTable(table: GroupTable): void {
     const own = this.#editor?.table;
     if (own?.split === table.split ? outranks(table, own) : !this.#current) this.#edit(table);
@@ -213,7 +214,7 @@ export class GroupCoordinator {
       attendees.set(id, { role, via: 'link' });
     }
     for (const { id, isPresent, hasSpoken, isWatching } of this.#hall.guests) {
-      // Guests speak only to the host.
+      // Guests send messages only to the hall's host, so only the host can require `hasSpoken`.
       if (!isPresent || (this.#hall.isHost && !hasSpoken) || facilitators.includes(id)) continue;
       attendees.set(id, { role: isWatching ? 'screen' : 'person', via: 'hall' });
     }
@@ -229,11 +230,12 @@ export class GroupCoordinator {
     return contact && this.#now - contact.receivedAt < silenceMs ? contact.status : undefined;
   }
 
-  /** Returns how many people find no place. */
+  /** Applies removals and requests to move, and places latecomers. Returns how many people found no place. */
   #assignPlaces(editor: GroupTableEditor): number {
     for (const { id, moves, isLate } of editor.people) {
       const role = this.#attendees.get(id)?.role;
-      // The draw may take a screen for a person. Anybody else would leave and return to get around the limit on moves.
+      // Remove a screen only if the draw mistook it for a person. Otherwise people could reset their count of moves by
+      // becoming a screen and coming back.
       const isDrawnScreen = role === 'screen' && moves === 0 && !isLate;
       if (role === 'facilitator' || isDrawnScreen || !this.#isAdmitted(id)) editor.remove(id);
     }
@@ -251,7 +253,7 @@ export class GroupCoordinator {
     return unplaced;
   }
 
-  /** Makes the board, and forms the groups anew whose first member has failed them for long enough. */
+  /** Builds the board, and re-forms each group whose first member has had a problem for too long. */
   #review(editor: GroupTableEditor, unplaced: number): void {
     const context: GroupPictureContext = {
       protocol: editor.table.protocol,
@@ -340,6 +342,6 @@ const idsWithRole = (
   wanted: Attendee['role'],
 ): MemberId[] => [...attendees].flatMap(([id, { role }]) => (role === wanted ? id : []));
 
-/** Two coordinators who did not hear each other may reach the same version. */
+/** Whether `a` replaces `b`. Two partitioned coordinators may reach the same version, so the content breaks ties. */
 const outranks = (a: GroupTable, b: GroupTable): boolean =>
   a.version === b.version ? canonical(a) > canonical(b) : a.version > b.version;

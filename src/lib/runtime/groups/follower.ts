@@ -24,23 +24,23 @@ import {
 
 /** A tab's way to the coordinator: over the hall, or over a link. */
 export interface GroupChannel {
-  /** `null`: the room is whole. `undefined`: this page has not heard yet. */
+  /** The facilitators' order for all groups; `null` if the room is not split, `undefined` if not known yet. */
   order(): GroupOrder | null | undefined;
-  /** The last one that came. It may be of an earlier split. */
+  /** The last assignment received. It may belong to an earlier split. */
   assignment(): GroupAssignment | null;
   isCoordinatorHere(): boolean;
   send(status: GroupStatus): void;
-  /** The people of a group answer a roll call in the big room. */
+  /** The current step of the big room's roll call, which people in groups answer too. */
   rollCall(): RollCallStep | null;
   answerRollCall(code: string): void;
-  /** Calls `changed` after a new order or assignment, as long as the tab is on this side. */
+  /** Calls `changed` after each new order or assignment, as long as the tab uses this channel. */
   onChange(changed: () => void): void;
 }
 
 /** What a screen shows while its room is split. */
 export interface GroupState {
   readonly instruction: string;
-  /** Whether the coordinator has answered. A person who has no place then has found all groups full. */
+  /** Whether the coordinator has answered. If it has and a person's `place` is `null`, all groups are full. */
   readonly isAnswered: boolean;
   readonly isCoordinatorHere: boolean;
   readonly place: GroupPlace | null;
@@ -51,7 +51,7 @@ export interface GroupState {
 }
 
 export type GroupFollowerEvent =
-  /** `null`: the room is whole. */
+  /** The state has changed. It is `null` if the room is not split. */
   | { readonly type: 'groups'; readonly state: GroupState | null }
   /** The tab has entered the room of its group; `null`: it has left that room. */
   | { readonly type: 'inGroup'; readonly handle: JoinedRoom | null };
@@ -59,9 +59,9 @@ export type GroupFollowerEvent =
 export interface GroupFollowerOptions {
   readonly clock: Clock;
   readonly store: HallStore;
-  /** The group that this tab asks for first: that of the seat that its person has wiped. */
+  /** The group to ask for at the start: the one that this person was in before wiping their seat. */
   readonly wantedGroup: number | null;
-  /** Loads the code of members. Resolves to `null` if that fails. */
+  /** Lazily loads the modules that a group member needs. Resolves to `null` if that fails. */
   readonly load: () => Promise<((host: GroupEntryHost) => GroupEntry) | null>;
   readonly emit: (event: GroupFollowerEvent) => void;
 }
@@ -69,14 +69,17 @@ export interface GroupFollowerOptions {
 const recordKey = 'group';
 const storedSchema = v.strictObject({ order: groupOrderSchema, place: groupPlaceSchema });
 
-/** All in ms. */
+/** How often the follower reads its channel and checks whether a status is due. */
 const tickMs = 500;
-/** An unchanged status is repeated this often, or less often by those whom no wall shows: they may be a thousand. */
+/**
+ * An unchanged status is resent at this interval. Tabs without a group or a board use the longer interval, because
+ * there may be a thousand of them.
+ */
 const repeatMs = 5_000;
 const idleRepeatMs = 20_000;
 
 export class GroupFollower {
-  /** `null` outside a group, and while the code of members loads. */
+  /** This tab's membership of its group's room; `null` outside a group, and while its modules load. */
   entry: GroupEntry | null = null;
   readonly #options: GroupFollowerOptions;
   #channel: GroupChannel | null = null;
@@ -98,7 +101,7 @@ export class GroupFollower {
     if (options.wantedGroup !== null) this.#request = { attempt: 0, number: options.wantedGroup };
   }
 
-  /** Reads the place of an earlier page. */
+  /** Restores the place that was stored before the page was reloaded. */
   async load(): Promise<void> {
     const stored = v.safeParse(storedSchema, (await this.#options.store.get(recordKey)).value);
     if (!stored.success) return;
@@ -108,7 +111,7 @@ export class GroupFollower {
     this.#assignment = { split: order.id, place, refusal: null, board: null };
   }
 
-  /** `null`: the tab moves between the hall and the members. */
+  /** Switches to `channel`. Pass `null` while the tab moves between the hall and the members' links. */
   follow(channel: GroupChannel | null): void {
     this.#channel = channel;
     this.#sent = null;
@@ -116,13 +119,13 @@ export class GroupFollower {
     if (channel) this.#update();
   }
 
-  /** A person who waits at the door of the big room is in no group, and gets no word of the coordinator. */
+  /** A person who is not admitted to the big room joins no group, and gets no messages from the coordinator. */
   setKeptOut(isKeptOut: boolean): void {
     this.#isKeptOut = isKeptOut;
     if (this.#channel) this.#update();
   }
 
-  /** Asks for the group with this number. The state has the answer. */
+  /** Asks to move to the group with this number. The answer appears in {@link GroupState}. */
   choose(number: number): void {
     const attempt = Math.max(this.#options.clock.wallClock(), (this.#request?.attempt ?? 0) + 1);
     this.#request = { attempt, number };
@@ -135,7 +138,7 @@ export class GroupFollower {
     this.#update();
   }
 
-  /** The tab leaves the big room. It may come back to the same group. */
+  /** Call it when the tab leaves the big room. The stored place is kept, so the tab can return to its group. */
   close(reason: CloseReason): void {
     this.#isClosed = true;
     this.#target = null;

@@ -1,4 +1,7 @@
-/** A tab in the room of its group. It obeys the facilitators of the big room itself, whatever the first member does. */
+/**
+ * Runs a tab in its group's room. The tab applies the orders of the big room's facilitators itself, so it need not
+ * trust the group's first member.
+ */
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
@@ -24,7 +27,7 @@ export interface GroupEntryHost {
   readonly place: GroupPlace;
   isCoordinatorHere(): boolean;
   onInside(handle: JoinedRoom): void;
-  /** After each new report. It is on time also in a hidden page. */
+  /** Called after each new report. It is not throttled in a hidden page. */
   onTick(): void;
 }
 
@@ -46,17 +49,17 @@ export class GroupEntry implements GroupMembership {
   readonly protocol: RoomProtocolName;
   readonly moderation: Moderation;
   readonly room: RoomEntry;
-  /** `null` until the tab is in the room. */
+  /** The newest report for the coordinator; `null` until the tab is in the group's room. */
   report: GroupReport | null = null;
   readonly #host: GroupEntryHost;
-  /** The big room, as far as moderation reads it. */
+  /** A stub of the big room, with only the fields that {@link Moderation} reads. */
   readonly #bigRoom = {
     roomConfig: initialRoomConfig(''),
     door: initialOpenDoor,
     facilitators: [],
     members: new MemberDirectory(),
   };
-  /** Also of those who have left, because the log still has their commands. */
+  /** The names of the group's members. Former members stay, because the log still has their commands. */
   readonly #names = new Map<MemberId, string>();
   #heals: number;
 
@@ -69,7 +72,7 @@ export class GroupEntry implements GroupMembership {
     this.protocol = v.is(protocolNameSchema, protocol) ? protocol : defaultProtocol;
     this.moderation = new Moderation(this.#bigRoom);
     this.#moderate();
-    // The door of this room is a guest's word. Only the big room can put a person out.
+    // Ignore events about admission: a guest controls this room's door, and only the big room may remove a person.
     this.room = new RoomEntry(
       { ...options, code, founder, wantsSeat: true, group: this },
       (event) => {
@@ -99,7 +102,10 @@ export class GroupEntry implements GroupMembership {
     if (!isSame(before, this.members)) this.room.reviewLinks();
   }
 
-  /** Any other key gets a drawn name, so that the first member cannot put a text into the roster. */
+  /**
+   * Copies names and removals from the big room. Keys without a name there get a generated one, so that the first
+   * member cannot show arbitrary text through the roster.
+   */
   #moderate(): void {
     for (const { id, name } of this.place.members) this.#names.set(id, name);
     const given = [...this.#names].map(([id, name]) => ({ id, name }));
@@ -128,7 +134,7 @@ export class GroupEntry implements GroupMembership {
       if (!lies) member.controls.stopLying();
     }
     this.#heals = heals;
-    // The wall shows whether the cluster commits, so it does not rest.
+    // Keep the automatic writes from going idle, because the wall shows whether the cluster commits.
     const { idle } = session.writer;
     if (this.isCoordinatorHere() && !idle.isRecent('anything')) idle.note();
   }

@@ -9,16 +9,16 @@ import {
 } from './messages.ts';
 import { groupTableSchema } from './table.ts';
 
-// With their read-only types, which a hall's messages have too.
+// These schemas are annotated with the read-only types that the hall's messages use too.
 const status: v.GenericSchema<unknown, GroupStatus> = groupStatusSchema;
 const assignment: v.GenericSchema<unknown, GroupAssignment> = groupAssignmentSchema;
 
 export const groupMessageSchemas = [
   v.strictObject({ type: v.literal('groupStatus'), status }),
   v.strictObject({ type: v.literal('groupAssignment'), assignment }),
-  /** Between facilitators, so that each can take over. */
+  /** Replicates the table between facilitators, so that each can take over as coordinator. */
   v.strictObject({ type: v.literal('groupTable'), table: groupTableSchema }),
-  /** Asks the coordinator to form the group in this room anew. */
+  /** Asks the coordinator to re-form the group whose room has this code. */
   v.strictObject({ type: v.literal('groupAnew'), code: roomCodeSchema }),
 ] as const;
 export type GroupMessage = v.InferOutput<(typeof groupMessageSchemas)[number]>;

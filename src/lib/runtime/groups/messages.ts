@@ -10,18 +10,18 @@ import { roomCodeSchema } from '#signaling/rules/messages.ts';
 import { nameSchema } from '#signaling/rules/names.ts';
 
 export const groupLimits = {
-  /** More rings do not fit on a wall. */
+  /** The wall has no space to draw more clusters than this. */
   groupsMax: 64,
   /** People in a group, and seats in its cluster. */
   seatsMax: 7,
-  /** Of one person in one split. Each move starts a new epoch in two groups. */
+  /** How often one person may change groups in one split. Each move starts a new epoch in two groups. */
   movesMax: 3,
-  /** A group remembers so many people who have left it, to hide their values if they are removed. */
+  /** How many former members a group remembers, so that it can hide their values if they are removed later. */
   formerMax: 16,
   /** Screens that get the board, besides the facilitators'. Any key can call itself a screen. */
   screensMax: 4,
   instructionCharactersMax: 120,
-  /** Of a name on the board, so that the largest board fits one frame. */
+  /** Names on the board are cut to this length, so that the largest board fits in one frame. */
   nameCharactersMax: 16,
 } as const;
 
@@ -41,20 +41,20 @@ export const formerMembersSchema = v.pipe(
   v.maxLength(groupLimits.formerMax),
 );
 
-// To everybody, signed: in the room config, and in the state of the hall.
+// Sent to everybody, signed, as part of the room config and of the hall's state.
 
 export const groupSplitEntries = {
   /** New for each split. */
   id: integerSchema,
   /** One line for all phones. It may be empty. */
   instruction: textSchema(groupLimits.instructionCharactersMax),
-  /** Changes with each *Heal all groups*. */
+  /** A counter that changes each time a facilitator presses *Heal all groups*. */
   heals: integerSchema,
 };
 
 export const groupOrderSchema = v.strictObject({
   ...groupSplitEntries,
-  /** These three are those of the big room's config. */
+  /** The next three fields are copied from the big room's config. */
   lies: v.boolean(),
   recorded: v.boolean(),
   hidden: v.pipe(v.array(textSchema(16)), v.maxLength(256)),
@@ -63,35 +63,38 @@ export type GroupOrder = Of<typeof groupOrderSchema>;
 
 // From a tab to the coordinator.
 
-/** `cut off`: it runs, and has cut all its links. `crashed`: also if it has halted by itself. */
+/** A replica's condition. `cut off`: it runs, but has cut all its links. `crashed` includes a halted replica. */
 const conditionSchema = v.picklist(['running', 'starting', 'crashed', 'paused', 'cut off']);
 
 const replicaReportSchema = v.strictObject({
   seat: seatIndexSchema,
   condition: conditionSchema,
-  /** The seat that it takes for the leader. */
+  /** The seat that this replica believes to be the leader. */
   leader: v.nullable(seatIndexSchema),
   /** Whether it has committed something new in the last seconds. */
   commits: v.boolean(),
-  /** By its own word. */
+  /** Whether the replica's own tab declares that it lies. */
   lies: v.boolean(),
 });
 export type GroupReplicaReport = Of<typeof replicaReportSchema>;
 
 const clusterReportSchema = v.strictObject({
   id: shortDigestSchema,
-  /** In the order of the ring. `null` is a bot. */
+  /** The member in each seat, in roster order. `null` stands for a bot. */
   seats: v.pipe(perSeat(v.nullable(replicaIdSchema)), v.minLength(1)),
-  /** Those in the sender's tab. */
+  /** The replicas that run in the sender's tab. */
   replicas: perSeat(replicaReportSchema),
   /** The seats against which the sender has verified evidence. */
   convicted: perSeat(seatIndexSchema),
-  /** Whether the sender has a seat in the epoch that waits for the end of this one. */
+  /** Whether the sender has a seat in the next epoch, which starts when this one ends. */
   isNext: v.boolean(),
 });
 export type GroupClusterReport = Of<typeof clusterReportSchema>;
 
-/** It has no text. `code`: of the group's room. `cluster`: `null` before its first epoch. */
+/**
+ * A tab's report on its group, without free text. `code` identifies the group's room. `cluster` is `null` before that
+ * room's first epoch.
+ */
 const reportSchema = v.strictObject({
   code: roomCodeSchema,
   cluster: v.nullable(clusterReportSchema),
@@ -101,9 +104,9 @@ export type GroupReport = Of<typeof reportSchema>;
 /** All that a tab wants the coordinator to know, so that a new coordinator needs nothing else. */
 export const groupStatusSchema = v.strictObject({
   split: integerSchema,
-  /** The group that its person asks for. `attempt` is new for each press. */
+  /** The group that the tab's user asks to join. Each press of the button has a new `attempt`. */
   request: v.nullable(v.strictObject({ attempt: integerSchema, number: groupNumberSchema })),
-  /** `null` while the tab is in no group's room. */
+  /** The tab's report on its group; `null` while the tab is not in a group's room. */
   report: v.nullable(reportSchema),
 });
 export type GroupStatus = Of<typeof groupStatusSchema>;
@@ -112,13 +115,13 @@ export type GroupStatus = Of<typeof groupStatusSchema>;
 
 export const groupPlaceSchema = v.strictObject({
   number: groupNumberSchema,
-  /** Of the group's room. A group that is formed anew has another one. */
+  /** The code of the group's room. It changes when the group is re-formed. */
   code: roomCodeSchema,
   /** The group's first member. */
   founder: replicaIdSchema,
-  /** Its name in the registry. */
+  /** The protocol's name in the registry. */
   protocol: textSchema(64),
-  /** With the names that the big room shows. */
+  /** The group's members, with the names that the big room shows. */
   members: perSeat(v.strictObject({ id: replicaIdSchema, name: nameSchema })),
   /** Former members whom a facilitator has removed. */
   removed: formerMembersSchema,
@@ -126,9 +129,9 @@ export const groupPlaceSchema = v.strictObject({
 export type GroupPlace = Of<typeof groupPlaceSchema>;
 
 const seatPictureSchema = v.strictObject({
-  /** `null` for a bot. */
+  /** The name of the person in the seat; `null` for a bot. */
   name: v.nullable(textSchema(groupLimits.nameCharactersMax)),
-  /** `unknown`: its tab does not report. */
+  /** The replica's condition; `unknown` if its tab sends no reports. */
   condition: v.picklist([...conditionSchema.options, 'unknown']),
   liar: v.nullable(v.picklist(['lies', 'convicted'])),
 });
@@ -138,7 +141,7 @@ const pictureSchema = v.strictObject({
   number: groupNumberSchema,
   /** `stalled`: a quorum runs, and does not commit. `silent`: no member reports. */
   state: v.picklist(['commits', 'no quorum', 'stalled', 'starting', 'silent']),
-  /** Without a cluster: the members. */
+  /** The seats of the group's cluster, or one entry for each member if there is no cluster yet. */
   seats: perSeat(seatPictureSchema),
   leader: v.nullable(seatIndexSchema),
   /** Members who report, and have no seat in this cluster. */
@@ -147,16 +150,16 @@ const pictureSchema = v.strictObject({
 export type GroupPicture = Of<typeof pictureSchema>;
 
 const boardSchema = v.strictObject({
-  /** As people call it. */
+  /** The protocol's display name. */
   protocol: textSchema(64),
-  /** What its clusters do while their state is `commits`. */
+  /** The verb that the wall shows for a cluster in the state `commits`. */
   verb: v.picklist(['commit', 'decide', 'run']),
-  /** Without the groups that have no member. */
+  /** All groups that have at least one member. */
   groups: v.pipe(v.array(pictureSchema), v.maxLength(groupLimits.groupsMax)),
   /** People for whom no group has a place. */
   unplaced: integerSchema,
 });
-/** What a wall shows of all groups. It has no code and no id. */
+/** The overview of all groups that a wall shows. It contains no room codes and no member ids. */
 export type GroupBoard = Of<typeof boardSchema>;
 
 const refusalSchema = v.picklist(['no such group', 'full', 'too many moves']);
@@ -164,11 +167,11 @@ export type GroupRefusal = Of<typeof refusalSchema>;
 
 export const groupAssignmentSchema = v.strictObject({
   split: integerSchema,
-  /** `null` for a screen or a facilitator, and if all groups are full. */
+  /** The tab's group; `null` for a screen or a facilitator, and if all groups are full. */
   place: v.nullable(groupPlaceSchema),
-  /** The answer to the `request` with this attempt, unless it was granted. */
+  /** Why the tab's `request` with this `attempt` was refused; `null` if none was. */
   refusal: v.nullable(v.strictObject({ attempt: integerSchema, why: refusalSchema })),
-  /** Only for the facilitators and the first screens. */
+  /** The overview of all groups. Only the facilitators and the first `screensMax` screens get it. */
   board: v.nullable(boardSchema),
 });
 export type GroupAssignment = Of<typeof groupAssignmentSchema>;

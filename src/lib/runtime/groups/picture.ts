@@ -1,6 +1,6 @@
 /**
- * What the coordinator believes of one group. Reports are claims: a tab speaks only for its own replicas, and a statement
- * about the cluster needs most of those who have a seat (T4). Pure.
+ * Derives the state of one group from its members' reports. Reports are untrusted: a tab reports only for its own
+ * replicas, and a claim about the cluster needs a majority of the seated members (T4). Pure.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { shorten } from '#protocols/shared/contract/display/words.ts';
@@ -25,7 +25,7 @@ export interface GroupPictureContext {
   readonly nameOf: (id: MemberId) => string;
 }
 
-/** By member, of those who report from the group's room. `null`: it knows no cluster there. */
+/** The cluster that each member in the group's room reports; `null` if that member knows of no cluster. */
 type Reports = ReadonlyMap<MemberId, GroupClusterReport | null>;
 
 function reportsOf({ members, code }: BreakoutGroup, { statusOf }: GroupPictureContext): Reports {
@@ -40,13 +40,16 @@ function reportsOf({ members, code }: BreakoutGroup, { statusOf }: GroupPictureC
 const isSameCluster = (a: GroupClusterReport, b: GroupClusterReport): boolean =>
   a.id === b.id && isSame(a.seats, b.seats);
 
-/** Of those that are equally common, the first. */
+/** Returns the most frequent element. In a tie, the first one wins. */
 function mostCommon<T>(all: readonly T[], isEqual: (a: T, b: T) => boolean): T | undefined {
   const counts = all.map((one) => all.filter((other) => isEqual(one, other)).length);
   return all[counts.indexOf(Math.max(...counts))];
 }
 
-/** Latecomers count only if nobody else reports: keys that join a group in a flood must not outvote its people. */
+/**
+ * The cluster that most members report. Latecomers count only if nobody else reports, so that Sybil identities cannot
+ * outvote the original members.
+ */
 function agreedCluster(
   { members }: BreakoutGroup,
   reports: Reports,
@@ -91,7 +94,7 @@ export function groupPictureOf(group: BreakoutGroup, context: GroupPictureContex
     id ? seated.get(id)?.replicas.find((one) => one.seat === seat) : undefined,
   );
   const witnessesMin = Math.min(2, new Set(owners).size);
-  // Also those who still load the code: faster keys must not be a majority meanwhile.
+  // Also count members whose pages are still loading, so that faster Sybil identities are no majority meanwhile.
   const heard = members.filter(
     ({ id, isLate }) => seated.has(id) || (!isLate && context.statusOf(id)),
   ).length;
@@ -112,7 +115,7 @@ export function groupPictureOf(group: BreakoutGroup, context: GroupPictureContex
   return { number, state, seats, leader: state === 'commits' ? leaderOf(running) : null, unseated };
 }
 
-/** A seat that does not report may still run: its phone may have lost only the server. */
+/** Derives a group's state. A seat without a report may still run: it may have lost only the signaling server. */
 function stateOf(
   seats: readonly GroupSeatPicture[],
   running: readonly GroupReplicaReport[],
@@ -127,7 +130,7 @@ function stateOf(
   return running.length < quorum ? 'starting' : 'stalled';
 }
 
-/** Where the lead rotates, reports of different moments name different leaders, and none has a majority. */
+/** The leader that is named most often. No majority is required: with rotating leaders, the reports disagree. */
 function leaderOf(running: readonly GroupReplicaReport[]): number | null {
   const named = running.filter(({ commits }) => commits).map(({ leader }) => leader);
   const leader = mostCommon(named, Object.is);
@@ -136,11 +139,10 @@ function leaderOf(running: readonly GroupReplicaReport[]): number | null {
 
 /**
  * Why `group` needs another first member; `null` if it does not, or if nobody could take over.
- *
- * - `never came`: the others are in the group's room, and nobody has seen it there.
- * - `is gone`: it reports no cluster, and the group does not commit, or somebody needs a seat.
- * - `gives no seats`: most of the others have none. Each of them gets one try. Latecomers alone count only if they are two
- *   or more, and nobody else reports.
+ * - `never came`: the others are in the group's room, but nobody has seen the first member there.
+ * - `is gone`: the first member reports no cluster, and the group does not commit or somebody needs a seat.
+ * - `gives no seats`: most other members have no seat. Each of them gets one try as first member. Latecomers alone
+ * count only if there are at least two, and nobody else reports.
  */
 export function firstMemberProblem(
   group: BreakoutGroup,

@@ -9,14 +9,14 @@ import { turnMsOf } from '#runtime/room/writing/turns.ts';
 import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
 import type { GroupReplicaReport, GroupReport } from './messages.ts';
 
-/** A replica commits if it has done so within this many turns of the room's own writes. */
+/** A replica counts as committing if it has committed within this many turns of the room's automatic writes. */
 const recentTurns = 4;
 
 interface Progress {
   readonly leader: MemberId | null;
-  /** The highest commit index, or the newest instance. A restart may lower the replica's own. */
+  /** The highest commit index or instance seen so far. The replica's current value may be lower after a restart. */
   readonly reached: number;
-  /** When that last grew; `null` if it has not since this page saw the replica first. */
+  /** When `reached` last grew; `null` if it has not grown since this page first saw the replica. */
   readonly grewAt: number | null;
 }
 
@@ -43,7 +43,7 @@ export class GroupReporter {
       code,
       cluster: {
         id: cluster,
-        // The first member writes the names of the roster.
+        // A bot's name alone is not trusted, because the first member writes the roster's names.
         seats: run.genesis.roster.map(({ id, name }) =>
           v.is(botNameSchema, name) && !group?.members.includes(id) ? null : id,
         ),
@@ -85,7 +85,7 @@ export class GroupReporter {
     const { voters, timing, protocol } = run.setting;
     const { leader = null, grewAt = null } = this.#progress.get(run) ?? {};
     const isRecent = (at: number): boolean => this.#now - at < recentTurns * turnMsOf(timing);
-    // Without consensus, a replica takes each write by itself.
+    // A protocol without consensus always counts as committing: each replica applies writes on its own.
     const commits =
       protocolNamed(protocol).isUnordered === true || (grewAt !== null && isRecent(grewAt));
     const condition = conditionOf(member, voters);

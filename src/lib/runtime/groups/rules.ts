@@ -1,4 +1,4 @@
-/** How large a group is, and the little that its first member may order in its room. Pure. */
+/** The sizes of groups, and the few settings that a first member may change in its group's room. Pure. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import {
@@ -20,7 +20,7 @@ import { groupLimits, type GroupOrder } from './messages.ts';
 export const groupSeatsMin = (protocol: RoomProtocolName): number =>
   seatsForOneFault(protocol, defaultRoomSwitches(protocol));
 
-/** The people of a full group: four tolerate a liar, and five tolerate two crashes. */
+/** The target size of a group: four replicas tolerate one Byzantine fault, and five tolerate two crashes. */
 export const groupSizeOf = (protocol: RoomProtocolName): number =>
   protocolNamed(protocol).signed ? 4 : 5;
 
@@ -61,7 +61,10 @@ export function groupOrderOf({ split, lies, recorded, moderation }: RoomConfig):
   return { id, instruction, heals, lies, recorded, hidden: moderation.hidden };
 }
 
-/** The fields that epochs and bots need, and two that repeat the facilitator's orders. All others stay as in a new room. */
+/**
+ * The config fields that a first member may change: those for epochs and bots, and two that repeat the facilitator's
+ * orders. All other fields must keep their initial values.
+ */
 const writableFields: readonly string[] = [
   'genesis',
   'next',

@@ -6,18 +6,18 @@ import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import type { GroupMembership } from './group-entry.ts';
 import { groupDoor, groupEpochRules, groupQuorum, groupSeatsMin } from './rules.ts';
 
-/** An empty epoch waits this long for the phones that are missing, in ms. */
+/** How long to wait for missing members before starting an epoch with an empty store. */
 const gatherMs = 8_000;
-/** People who come and go within this time, in ms, cause one epoch together. */
+/** Debounces joins and leaves: all changes within this time cause only one new epoch. */
 const settleMs = 2_000;
 
-/** Bots replace absent people once the others have been no quorum for this long, in ms. */
+/** Bots replace absent people after the group has lacked a quorum for this long. */
 const absenceMsMax = 60_000;
 
 export class GroupStarter {
   readonly #handle: JoinedRoom;
   readonly #group: GroupMembership;
-  /** Since when the seats are not as they should be. */
+  /** When the seats began to need a change; `null` while they are correct. */
   #wrongSince: number | null = null;
   #noQuorumSince: number | null = null;
   #isOrdering = false;
@@ -34,7 +34,7 @@ export class GroupStarter {
     this.#followOrders();
     const now = clock.now();
     const hasQuorum = this.#hasQuorum();
-    // A tab that does not hear the coordinator either may be the one that is absent.
+    // If the coordinator is unreachable too, this tab itself may be the one that is offline.
     const isDeserted = !hasQuorum && this.#group.isCoordinatorHere();
     this.#noQuorumSince = isDeserted ? (this.#noQuorumSince ?? now) : null;
     const mayWait = !roomConfig?.next && now - (this.#noQuorumSince ?? now) < absenceMsMax;
@@ -57,7 +57,7 @@ export class GroupStarter {
     if (order.recorded !== session.roomConfig?.recorded) void facilitator.record(order.recorded);
   }
 
-  /** The seats of the epoch that waits, or else of the one that runs. */
+  /** The seats of the pending epoch, or of the running one if none is pending. */
   get #planned(): readonly MemberId[] {
     const { roomConfig } = this.#handle.session;
     const genesis = roomConfig?.next?.draft ?? roomConfig?.genesis?.genesis;
@@ -74,7 +74,7 @@ export class GroupStarter {
     return this.#belongs(id) && this.#handle.session.links.isReachable(id);
   }
 
-  /** A member who sleeps keeps its seat. */
+  /** Whether all seats belong to the group and each present member has one. An absent member keeps its seat. */
   #areSeatsRight(): boolean {
     const planned = this.#planned;
     const isSeated = (id: MemberId): boolean => planned.includes(id) || !this.#isHere(id);
@@ -91,7 +91,7 @@ export class GroupStarter {
     );
   }
 
-  /** Seats those who are here. If that fails, a later tick tries again. */
+  /** Orders an epoch with the present members, filled up with bots. If that fails, a later tick retries. */
   async #order(state: 'carried' | 'empty'): Promise<void> {
     const { session, bots, facilitator } = this.#handle;
     const { members, protocol } = this.#group;

@@ -20,9 +20,9 @@ const memberSchema = v.strictObject({
   id: replicaIdSchema,
   /** How often it has changed groups. */
   moves: integerSchema,
-  /** Whether it came after the group was last formed. */
+  /** Whether the member joined after the group was last formed. */
   isLate: v.boolean(),
-  /** Whether a group was formed anew while it was the first member. */
+  /** Whether this member has been replaced as a group's first member. */
   hasFailed: v.boolean(),
 });
 type Member = v.InferOutput<typeof memberSchema>;
@@ -55,8 +55,9 @@ export interface GroupTableContext {
 const newMember = (id: MemberId): Member => ({ id, moves: 0, isLate: false, hasFailed: false });
 
 /**
- * Draws the groups. `people`: earliest first. If places are short, the earliest get them. The earliest of a group is its
- * first member: that phone has had most time to load the code, and keys that come in a flood are late.
+ * Assigns `people`, given in order of arrival, to random groups. If there are too few places, the earliest get them.
+ * The earliest person of a group becomes its first member: that phone has had the most time to load the app, and a
+ * flood of Sybil identities arrives late.
  */
 export function drawGroupTable(
   split: { readonly id: number; readonly protocol: RoomProtocolName },
@@ -139,7 +140,7 @@ export class GroupTableEditor {
     this.#form(group);
   }
 
-  /** Another protocol forms all groups anew, so that no phone waits for its first member to obey. */
+  /** Changes the protocol and re-forms all groups, so that the change does not depend on their first members. */
   setProtocol(protocol: RoomProtocolName): void {
     if (protocol === this.table.protocol) return;
     this.table.protocol = protocol;
@@ -163,7 +164,7 @@ export class GroupTableEditor {
     this.table.version++;
   }
 
-  /** An absent member keeps its place until somebody needs it. */
+  /** Adds `member` to `group`. If the group is full, an absent member is evicted. */
   #add(member: Member, group: BreakoutGroup): void {
     const absent = group.members.findLast(({ id }) => !this.#context.isPresent(id));
     if (absent && group.members.length >= seatsMax) this.remove(absent.id);

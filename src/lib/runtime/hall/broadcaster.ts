@@ -1,6 +1,7 @@
 /**
- * The host's frames for the whole hall. A new state goes out at once, and what changes every second goes in a small
- * frame of its own. It stays below the server's budget, since the server would otherwise stop reading this tab.
+ * Sends the host's broadcasts to the hall. A new state goes out at once; data that changes every second goes in a small
+ * `progress` frame. The broadcaster stays below the server's rate limit, because the server would otherwise stop
+ * reading from this tab.
  */
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { relayHeaderBytes, signalingLimits } from '#signaling/rules/messages.ts';
@@ -30,12 +31,12 @@ const byteRate = {
   burst: signalingRates.bytesToEachGuest.burst / 2,
   perSecond: signalingRates.bytesToEachGuest.perSecond / 2,
 };
-/** What a seal adds, with room to spare. */
+/** An upper bound on the bytes that encryption and signing add to a frame. */
 const sealBytes = 128;
 const packedBytesMax = signalingLimits.messageBytesMax - relayHeaderBytes - sealBytes;
 /** The picture of the running cluster is sent at most this often, in ms. */
 const clusterEveryMs = 1_000;
-/** Outside lessons, each person adds this to that pause: the hall shares its Wi-Fi with the seats. */
+/** Outside lessons, each guest adds this to `clusterEveryMs`, because guests and replicas share the Wi-Fi. */
 const clusterMsPerPerson = 10;
 
 export interface HallBroadcasterOptions {
@@ -44,7 +45,7 @@ export interface HallBroadcasterOptions {
   readonly send: (frame: Frame) => void;
 }
 
-/** `state` without what a `progress` updates, and without its live pictures. */
+/** The part of `state` whose changes are sent at once: everything except progress and live pictures. */
 function coreOf({ view, ...state }: HallState): unknown {
   const { lesson } = view;
   const isLive = ['setup', 'act', 'watch'].includes(lesson?.phase ?? '');
@@ -61,7 +62,7 @@ const progressOf = ({ view, people }: HallState) => ({
   progress: view.lesson?.progress ?? null,
 });
 
-/** One hall key, and all that is sent with it. A new key needs a new broadcaster. */
+/** Sends all broadcasts that are encrypted with one hall key. A new key needs a new broadcaster. */
 export class HallBroadcaster {
   readonly #options: HallBroadcasterOptions;
   readonly #key = newHallKey();
@@ -72,7 +73,7 @@ export class HallBroadcaster {
   #lastFrame: Frame | null = null;
   #lastSent = { progress: null as unknown, rank: -1, at: -Infinity };
   #paidAt = -Infinity;
-  /** Frames leave in the order of their counts, although signing takes time. */
+  /** A promise chain that keeps frames in sequence order, although signing is asynchronous. */
   #sending: Promise<void> = Promise.resolve();
 
   constructor(options: HallBroadcasterOptions) {
@@ -85,7 +86,7 @@ export class HallBroadcaster {
     return { key: this.#key, since: this.#last?.count ?? 0 };
   }
 
-  /** Of the frame that {@link repeat} sends. */
+  /** The size of the newest state frame, which {@link repeat} sends. */
   get stateBytes(): number {
     return this.#lastFrame?.length ?? 0;
   }
@@ -95,7 +96,7 @@ export class HallBroadcaster {
     void this.#sending.then(() => this.#lastFrame && send(this.#lastFrame));
   }
 
-  /** Sends what is due. To be called at each change, and several times a second. */
+  /** Broadcasts the state or its progress, if one is due. Call it at each change, and several times a second. */
   update(state: HallState, rank: number): void {
     const now = this.#options.clock.now();
     if (this.#isDue(state, now) && spendTokens(this.#states, hostMessageRules.state.rate, now)) {
@@ -128,7 +129,7 @@ export class HallBroadcaster {
     if (!last) return true;
     if (now < this.#paidAt) return false;
     if (!isSame(coreOf(state), coreOf(last.state))) return true;
-    // Pictures leave half of the budget to the next question.
+    // Pictures may use only half of the byte budget. The rest is reserved for the next question.
     const mayDraw =
       spendWithDebt(this.#bytes, byteRate, now, 0) === 0 && this.#bytes.tokens > byteRate.burst / 2;
     const crowdMs = state.view.lesson ? 0 : state.people * clusterMsPerPerson;

@@ -1,7 +1,7 @@
 /**
- * The picture of a cluster at one moment, as a few kB of plain data: a ring of seats, and up to two panels. The presenter
- * makes it from the same reports as a result's sentence (build-scene.ts), and every screen draws it in the same way
- * (ui/cluster/scene). Like all texts of a lesson, its texts have mentions in the place of names until a screen gets them.
+ * The picture of a cluster at one moment, as a few kB of plain data: a ring of seats, and up to two panels. The
+ * presenter builds it from the same reports as the text of a result (build-scene.ts), and every screen draws it in the
+ * same way (ui/cluster/scene). As in all texts of a lesson, names are placeholders (mentions) until a screen gets them.
  */
 import * as v from 'valibot';
 import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
@@ -9,23 +9,26 @@ import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
 export const sceneLimits = {
   seatsMax: 10,
   panelsMax: 2,
-  /** Of one seat. */
+  /** Speech bubbles of one seat. */
   factsMax: 2,
   remarksMax: 6,
-  /** Of a table, a tally or a chart of bars. */
+  /** Rows of a table, a tally or a bar chart. */
   rowsMax: 5,
-  /** In one row of a tally. */
+  /** Cells in one row of a tally. */
   countedMax: 40,
-  /** In one lane of a timeline. */
+  /** Spans in one lane of a timeline. */
   spansMax: 12,
-  /** Of a diagram of messages: its phases, and the fields that it shows of a message. */
+  /** Phases of a message diagram, and the fields that the diagram shows of one message. */
   phasesMax: 8,
   carriedMax: 6,
-  /** Of a chain. */
+  /** Blocks in a chain panel. */
   blocksMax: 5,
-  /** The scenes of a step before its result. */
+  /** Earlier scenes that a lesson step keeps, to replay how its result came about. */
   earlierMax: 4,
-  /** Of a lesson's scene as JSON, before it has names. A result and its earlier scenes must fit one frame to the hall. */
+  /**
+   * The JSON length of a lesson's scene, before names are filled in. A result and its earlier scenes must fit in one
+   * frame to the hall.
+   */
   charactersMax: 16_000,
 } as const;
 
@@ -39,9 +42,14 @@ const place = v.pipe(number, v.maxValue(seatsMax - 1));
 type Of<S extends v.GenericSchema> = Frozen<v.InferOutput<S>>;
 
 /**
- * Each has its own outline and icon, so that none depends on colour. `open`: not final yet. `done`: final, or well.
- * `sent`: a message. `fault`: a lie, a refusal or a wrong answer. `lost`: struck out. `missing`: a place that nothing has filled.
- * `planned`: it has not happened yet.
+ * The states of a cell. Each has its own outline and icon, so that none depends on colour.
+ * - `open`: not final yet
+ * - `done`: final, or successful
+ * - `sent`: a message
+ * - `fault`: a lie, a refusal or a wrong answer
+ * - `lost`: struck out
+ * - `missing`: an empty slot
+ * - `planned`: has not happened yet
  */
 const stateSchema = v.picklist([
   'plain',
@@ -64,13 +72,13 @@ const cellSchema = v.strictObject({
   state: stateSchema,
   /** Whether `text` is a value, such as `pizza` or `price = 10`. It then has that value's colour, and is not translated. */
   isValue: v.exactOptional(v.boolean()),
-  /** With `done`: its replica takes it for final, but it is forged, or another replica contradicts it. It gets no tick. */
+  /** Marks a `done` cell whose value is forged, or conflicts with another replica's. It gets no check mark. */
   isWrong: v.exactOptional(v.boolean()),
-  /** What stood here before, and is lost. It is struck out. */
+  /** The cell's previous text, which was lost. Screens strike it out. */
   was: v.exactOptional(text),
   /** A small second line, such as a time. */
   note: v.exactOptional(text),
-  /** Whether the result is about it. No cell is marked while a step runs. */
+  /** Whether the step's result refers to this cell. No cell is marked while a step runs. */
   isMarked: v.exactOptional(v.boolean()),
 });
 /** The one building block of all pictures: an entry, a vote, an answer, a stretch of time. */
@@ -79,25 +87,25 @@ export type SceneCell = Of<typeof cellSchema>;
 const seatSchema = v.strictObject({
   id: v.pipe(v.string(), v.maxLength(32)),
   name: text,
-  /** `unknown`: it has not reported, or the picture shows what another replica knows. */
+  /** `unknown` means that the replica has not reported, or that the picture shows another replica's knowledge. */
   condition: v.picklist(['running', 'crashed', 'paused', 'starting', 'halted', 'wiped', 'unknown']),
-  /** `claims`: only by its own report; no majority follows it. */
+  /** Whether the replica is the leader. `claims`: it reports that it leads, but no majority follows it. */
   lead: v.nullable(v.picklist(['leads', 'claims'])),
-  /** The leader that it knows. */
+  /** The index of the seat that this replica considers the leader. */
   follows: v.nullable(place),
   /** Its term, view or ballot; `null` unless the scene has an `eraLabel`. */
   era: v.nullable(number),
-  /** `lies`: by its own report. `convicted`: by verified evidence. */
+  /** Whether the replica is Byzantine. `lies`: it reports so itself. `convicted`: verified evidence proves it. */
   liar: v.nullable(v.picklist(['lies', 'convicted'])),
-  /** A fault that it has put on its links: a delay, or a cut of all of them in one direction. */
+  /** A fault on the replica's links: a delay (`slow`), or a cut of all outgoing (`mute`) or incoming (`deaf`) ones. */
   links: v.nullable(v.picklist(['slow', 'mute', 'deaf'])),
-  /** What else is special about it, in a word or two: `slow disk`, `no seat`. */
+  /** Short labels for anything else that is special about the seat: `slow disk`, `no seat`. */
   remarks: list(text, sceneLimits.remarksMax),
-  /** Seats with different numbers cannot reach each other. In a scene with a `distance`, they are only far apart. */
+  /** The seat's side of a network partition. In a scene with a `distance`, the sides are connected but far apart. */
   side: place,
-  /** Whether the sentence names it. */
+  /** Whether the sentence that goes with the picture names this seat. */
   isMarked: v.boolean(),
-  /** What it or its client says, in speech bubbles: `waits for pizza`. */
+  /** Speech bubbles of the replica or its client: `waits for pizza`. */
   facts: list(cellSchema, sceneLimits.factsMax),
 });
 export type SceneSeat = Of<typeof seatSchema>;
@@ -105,12 +113,12 @@ export type SceneSeat = Of<typeof seatSchema>;
 const tableSchema = v.strictObject({
   type: v.literal('table'),
   title: text,
-  /** What its states mean: `committed`. */
+  /** The legend, which explains the states of the cells: `committed`. */
   key: list(cellSchema, 3),
   rows: list(
     v.strictObject({
       label: text,
-      /** By seat; `null`: it has nothing here. */
+      /** One cell for each seat; `null` if the seat has nothing in this row. */
       cells: list(v.nullable(cellSchema), seatsMax),
       /** Whether its cells should be equal, and are not. */
       isConflict: v.boolean(),
@@ -118,7 +126,7 @@ const tableSchema = v.strictObject({
     rowsMax,
   ),
 });
-/** What each seat has: logs, stores, votes. */
+/** A table with one column for each seat, to compare logs, stores or votes. */
 export type SceneTable = Of<typeof tableSchema>;
 
 const tallySchema = v.strictObject({
@@ -128,7 +136,7 @@ const tallySchema = v.strictObject({
     v.strictObject({
       label: text,
       cells: list(cellSchema, sceneLimits.countedMax),
-      /** A line after so many cells, with its word: `majority`. */
+      /** A threshold line that is drawn after `count` cells, with a label such as `majority`. */
       quorum: v.exactOptional(v.strictObject({ count: number, label: text })),
     }),
     rowsMax,
@@ -140,19 +148,19 @@ export type SceneTally = Of<typeof tallySchema>;
 const timelineSchema = v.strictObject({
   type: v.literal('timeline'),
   title: text,
-  /** What the spans without words mean. */
+  /** The legend for the spans that have no text. */
   key: v.exactOptional(list(cellSchema, 3)),
   lengthMs: v.pipe(number, v.minValue(1)),
   lanes: list(
     v.strictObject({
       label: text,
-      /** Oldest first, within `lengthMs`. One without a length is an event. */
+      /** The lane's intervals, oldest first, within `lengthMs`. A span of length 0 is a single event. */
       spans: list(
         v.strictObject({
           fromMs: number,
           toMs: number,
           cell: cellSchema,
-          /** It has not ended: `toMs` is only the moment of the picture. */
+          /** Whether the span is still running. `toMs` is then the time of the picture. */
           isOngoing: v.exactOptional(v.boolean()),
         }),
         sceneLimits.spansMax,
@@ -161,7 +169,7 @@ const timelineSchema = v.strictObject({
     seatsMax,
   ),
 });
-/** What happened when: leaders, pauses, waits. */
+/** A timeline, which shows leaders, pauses or waits as intervals. */
 export type SceneTimeline = Of<typeof timelineSchema>;
 
 const barsSchema = v.strictObject({
@@ -170,7 +178,7 @@ const barsSchema = v.strictObject({
   bars: list(
     v.strictObject({
       label: text,
-      /** With its unit: `0.9 s`. */
+      /** The bar's value as text, with its unit: `0.9 s`. */
       amount: text,
       /** Its length, from 0 to 1. */
       share: v.pipe(v.number(), v.minValue(0), v.maxValue(1)),
@@ -179,7 +187,7 @@ const barsSchema = v.strictObject({
     rowsMax,
   ),
 });
-/** Amounts on one scale. */
+/** A bar chart whose bars share one scale. */
 export type SceneBars = Of<typeof barsSchema>;
 
 const flag = v.exactOptional(v.literal(true));
@@ -188,17 +196,17 @@ const flowSchema = v.strictObject({
   type: v.literal('flow'),
   /** Whether a client has a lane before those of the seats. */
   hasClient: v.boolean(),
-  /** By seat: a word under its name, or none. */
+  /** For each seat, the word that is shown under its name; it may be empty. */
   roles: list(text, seatsMax),
-  /** It keeps room for this many phases, so that it does not move while it grows. */
+  /** The diagram reserves space for this many phases, so that its layout stays fixed as phases are added. */
   columns: v.pipe(number, v.maxValue(sceneLimits.phasesMax)),
   phases: list(
     v.strictObject({
-      /** Of its messages. */
+      /** The name of the messages in this phase. */
       name: text,
-      /** Whether the sentence is about it. */
+      /** Whether the sentence that goes with the picture describes this phase. */
       isNew: v.boolean(),
-      /** `null` is the client. `isLost`: its receiver has not got it. */
+      /** The messages of this phase. A `from` or `to` of `null` is the client. `isLost`: the message did not arrive. */
       arrows: list(
         v.strictObject({
           from: v.nullable(place),
@@ -215,18 +223,18 @@ const flowSchema = v.strictObject({
   /** The name of a new message, and its content. */
   carrier: text,
   carries: list(cellSchema, sceneLimits.carriedMax),
-  /** What each seat has after the last phase. */
+  /** The state of each seat after the last phase, as rows of a table. */
   rows: list(
     v.strictObject({ label: text, cells: list(v.nullable(cellSchema), seatsMax) }),
     rowsMax,
   ),
 });
-/** Who sent which message to whom, phase by phase, as papers draw it. */
+/** A message sequence diagram, phase by phase, as the papers draw it. */
 export type SceneFlow = Of<typeof flowSchema>;
 
 const chainSchema = v.strictObject({
   type: v.literal('chain'),
-  /** Oldest first. `link`: the label of its arrow to the block before it. */
+  /** The blocks, oldest first. `link` labels the arrow from a block to its parent. */
   blocks: list(
     v.strictObject({ label: text, cell: cellSchema, link: text }),
     sceneLimits.blocksMax,
@@ -256,19 +264,19 @@ export type ScenePanel =
   | FeaturePanels[keyof FeaturePanels];
 
 const ringSchema = v.strictObject({
-  /** In the order of the ring. Empty while the roles are secret. */
+  /** The seats, in their order on the ring. Empty while the roles are secret. */
   seats: list(seatSchema, seatsMax),
-  /** Without it, the panels have the whole picture. */
+  /** Whether the ring of seats is drawn. If not, the panels fill the picture. */
   hasRing: v.boolean(),
-  /** Whether the seats have yet to be split, or moved, into their sides. */
+  /** Whether the sides are only planned: the seats are not yet partitioned or moved apart. */
   areSidesPlanned: v.exactOptional(v.boolean()),
   /** Cut links between two seats of one side. */
   cuts: list(v.strictTuple([place, place]), (seatsMax * (seatsMax - 1)) / 2),
-  /** Who gave or told what to whom. */
+  /** Labelled arrows, each for something that one seat sent to another. */
   arrows: list(v.strictObject({ from: place, to: place, cell: cellSchema }), seatsMax),
-  /** The names of the places of side 0 and side 1, and how far apart they are: `0.4 s`. */
+  /** The names of the sites of side 0 and side 1, and the latency between them: `0.4 s`. */
   distance: v.nullable(v.strictObject({ sites: v.strictTuple([text, text]), label: text })),
-  /** What the numbers in the circles are: `term`. Empty if there are none. */
+  /** The protocol's word for the `era` numbers of the seats, such as `term`. Empty if none are shown. */
   eraLabel: text,
   /** A sentence above the picture. A lesson leaves it empty, since its slide has the sentence. */
   headline: text,

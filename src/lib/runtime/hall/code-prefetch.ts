@@ -1,21 +1,21 @@
-/** When a guest downloads the code of members, so that a split or a seat need not wait for it. */
+/** Decides when a guest prefetches the JavaScript that members need, so that a split or a seat starts at once. */
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 import { repeatOnClock } from '#runtime/platform/clock.ts';
 import type { HallGuest } from './guest.ts';
 
-/** All in ms. */
+/** How often the guest checks whether the download is due. */
 const tickMs = 1_000;
-/** People enter together. This leaves the Wi-Fi to their first pages, and lets their count grow. */
+/** The minimum delay. People join together: their first page loads need the Wi-Fi, and their count is still growing. */
 const pauseMs = 5_000;
-/** The code has about 1 MB, so a hall takes about 700 kB/s: half of what one access point carries. */
+/** Spreads the downloads (about 1 MB each) to about 700 kB/s, half the throughput of one access point. */
 const windowMsPerPerson = 1_500;
-/** A hall of more than 400 people has many access points. */
+/** The window stops growing at 400 people, because a larger hall has many access points. */
 const windowMsMax = 600_000;
 
 /**
- * Downloads at a random moment of a window that grows with the hall. A question cancels the download: a guest sends and
- * repeats a vote only while its question is open. The time of a question does not count, or all who became due would start
- * together after it. Returns a function that prevents further attempts.
+ * Starts the download at a random time in a window that grows with the hall. An open question cancels the download,
+ * because votes can be sent and retried only during the question. The countdown also pauses then; otherwise many guests
+ * would start together after the question. Returns a function that prevents further attempts.
  */
 export function scheduleCodePrefetch(
   platform: Pick<PagePlatform, 'clock' | 'random' | 'prefetchMemberCode'>,

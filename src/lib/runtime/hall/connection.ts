@@ -1,4 +1,4 @@
-/** What both ends of a hall need of the tab that they run in. A script can give all of it. */
+/** The interfaces that a hall's host and guests need from their tab. A script can implement them too. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import type { MessageToTab } from '#signaling/rules/messages.ts';

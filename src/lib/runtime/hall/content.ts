@@ -1,6 +1,6 @@
 /**
- * What a hall carries for the lessons: a view for all guests, and each guest's vote. The lessons define the view, and
- * give a guest its schemas. The hall reads only the fields that stand here.
+ * The data that a hall carries for lessons: one view for all guests, and each guest's vote. The lessons define the view
+ * and its schemas. The hall reads only the fields that are declared here.
  */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
@@ -13,9 +13,9 @@ interface LessonContent {
   readonly scene: ClusterScene | null;
   /** A guest sends only a vote for this `turn`. */
   readonly question: { readonly turn: number } | null;
-  /** What changes every second. It travels in a small message of its own. */
+  /** The data that changes every second. It is sent in a small separate message. */
   readonly progress: object;
-  /** `null` while the steps run. The hall cannot write then. */
+  /** The record of the finished lesson. `null` while its steps run; guests cannot write during that time. */
   readonly record: object | null;
 }
 
@@ -27,7 +27,7 @@ export interface HallContent {
 
 export const emptyHallContent = { lesson: null, summary: null } as const;
 
-/** A guest drops each broadcast that fails these. They must bound every text, list and number. */
+/** The schemas by which a guest validates broadcasts. They must bound every text, list and number. */
 export interface HallContentSchemas<View extends HallContent = HallContent> {
   /** It must accept {@link emptyHallContent}. */
   readonly view: v.GenericSchema<unknown, View>;
@@ -36,24 +36,24 @@ export interface HallContentSchemas<View extends HallContent = HallContent> {
   readonly scene: v.GenericSchema<unknown, ClusterScene>;
 }
 
-/** The keys and values of guests whose writers the host sends to a remote: those of two batches of writes. */
+/** For how many of the guests' latest keys and values the host tells a remote the writer: two batches of writes. */
 export const latestWritesMax = 32;
 
-/** The answers to one question. An accusation has one for each seat. */
+/** The most answers that a question may offer. An accusation offers one for each seat. */
 export const voteAnswersMax = sceneLimits.seatsMax;
 
 export const audienceVoteSchema = v.strictObject({
   turn: integerSchema,
   answer: v.pipe(integerSchema, v.maxValue(voteAnswersMax - 1)),
 });
-/** `turn`: that of the round. */
+/** One person's answer to a question. `turn` identifies the round of voting. */
 export type AudienceVote = Frozen<v.InferOutput<typeof audienceVoteSchema>>;
 
 export const ownAudienceVotesSchema = v.strictObject({
-  /** The newest one that the presenter has counted and stored. This confirms it. */
+  /** The person's newest vote that the presenter has counted and stored. It serves as the acknowledgement. */
   vote: v.nullable(audienceVoteSchema),
-  /** `null` unless the room keeps a score. */
+  /** The person's score; `null` unless the room keeps scores. */
   score: v.nullable(integerSchema),
 });
-/** What the presenter sends to one person alone. */
+/** One person's counted vote and score, which the presenter sends only to that person. */
 export type OwnAudienceVotes = Frozen<v.InferOutput<typeof ownAudienceVotesSchema>>;

@@ -1,4 +1,4 @@
-/** The guests of a hall, as a facilitator's tab knows them: from the server, from their own word, and from its disk. */
+/** A facilitator's list of the hall's guests, built from the server's announcements, their messages and the disk. */
 import * as v from 'valibot';
 import { hexToBytes } from '@noble/hashes/utils.js';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
@@ -19,20 +19,20 @@ import { guestMessageRules, guestMutedMs, guestRefusalRate } from './message-tab
 /** One guest of the hall. */
 export interface HallPerson {
   readonly id: MemberId;
-  /** What the person typed. Screens show the room's `nameOf` instead. */
+  /** The name that the person typed. Screens show the room's `nameOf` instead. */
   readonly name: string;
   /** When this tab first learned of the guest, in ms since 1970. */
   readonly since: number;
   readonly isPresent: boolean;
-  /** Whether it has ever proved its key to this tab. A bare socket at the server has not. */
+  /** Whether the guest has ever authenticated to this tab. Connecting to the server is not enough. */
   readonly hasSpoken: boolean;
   /** A screen that only watches. */
   readonly isWatching: boolean;
   /** When it raised its hand for a seat, in ms since 1970; `null`: the hand is down. */
   readonly handSince: number | null;
-  /** Whether it made no link when it was last called to a seat. */
+  /** Whether the guest failed to connect when it was last called to a seat. */
   readonly hasMissedCall: boolean;
-  /** Whether it has sent too much in the last minutes. */
+  /** Whether the guest was muted in the last few minutes for sending too much. */
   readonly isFlooding: boolean;
 }
 
@@ -42,45 +42,45 @@ const storedSchema = v.array(
   v.strictTuple([replicaIdSchema, v.string(), integerSchema, v.nullable(integerSchema)]),
 );
 
-/** A guest stays marked for this long after it was muted, in ms: the facilitator may be busy. */
+/** How long a muted guest stays marked as flooding, in ms, so that a busy facilitator still sees the mark. */
 const floodingMs = 300_000;
-/** A thousand arrivals cause few writes. */
+/** The list is saved at most this often, so that a thousand arrivals cause only a few disk writes. */
 const storeEveryMs = 2_000;
-/** Screens get a new list at most this often, in ms for each full hundred of guests: drawing it takes time for each. */
+/** The minimum interval between updates of the list on screen, in ms per full 100 guests: long lists draw slowly. */
 const listMsPerHundred = 250;
-/** Frames of one guest that wait unopened: a write between two statuses. */
+/** The most frames that are queued for one guest: enough for a write between two statuses. */
 const inboxMax = 3;
 
-/** A guest with its cipher and its rate limits. They belong to the key, so a new connection does not refill them. */
+/** The host's state for one guest, with cipher and rate limits. It is kept per key, so reconnecting resets no limit. */
 export class GuestSession {
   person: HallPerson;
-  /** How many guests came before it and are not removed, as of the last {@link GuestRegistry.listed}. */
+  /** The number of admitted guests who arrived earlier. It is updated with {@link GuestRegistry.listed}. */
   place = 0;
-  /** Whether {@link GuestRegistry.listed} has it. Before that, the room has no name for it. */
+  /** Whether the guest is in {@link GuestRegistry.listed} yet. Until then, the room has no name for it. */
   isListed = false;
-  /** Its frames that wait for the budget, oldest first. */
+  /** Received frames that wait for the host's work budget, oldest first. */
   readonly inbox: Uint8Array[] = [];
-  /** Whether its next turn sends it an `update`, and the newest state. */
+  /** Whether the host must send an `update`, or the newest state, when it next serves this guest. */
   isUpdateDue = false;
   isStateDue = false;
   /** `null` until the server has announced the guest to this page. */
   publicKey: Uint8Array | null = null;
   secret: Promise<Uint8Array | null> | null = null;
-  /** `null` before the handshake. */
+  /** The cipher of the channel to this guest; `null` before the handshake. */
   seal: GuestCipher | null = null;
-  /** Whether it has sent something under `seal`. */
+  /** Whether the guest has completed the handshake by sending a status encrypted with `seal`. */
   isWelcomed = false;
   votes: OwnAudienceVotes | null = null;
   receipt: RollCallReceipt | null = null;
   assignment: GroupAssignment | null = null;
-  /** The `hand` of its last status, and the last one that this tab has lowered. */
+  /** The `hand` value in the guest's last status, and the last such value that this tab has lowered. */
   hand: number | null = null;
   loweredHand: number | null = null;
-  /** For its next update. */
+  /** The answer to a pairing request, to be sent with the guest's next update. */
   pairing: PairingAnswer | null = null;
-  /** The name that was last sent to it. */
+  /** The display name that the host last sent to this guest. */
   sentName = '';
-  /** When it last got a state of its own, by the host's clock. */
+  /** When the host last scheduled a resend of the state to this guest alone, by the host's clock. */
   repeatedAt = -Infinity;
   mutedUntil = -Infinity;
   readonly #buckets: Partial<Record<keyof typeof guestMessageRules | 'refusals', TokenBucket>> = {};
@@ -94,14 +94,17 @@ export class GuestSession {
     return this.inbox.length > 0 || this.isUpdateDue || this.isStateDue;
   }
 
-  /** The newest frame always stays, because a status says everything. A `hello` that the guest has given up goes. */
+  /**
+   * Queues `frame`. It replaces the last queued frame if that is an outdated `hello`, or if the inbox is full: a newer
+   * status supersedes an older one.
+   */
   receive(frame: Uint8Array): void {
     const last = this.inbox.at(-1);
     if (last && (this.inbox.length >= inboxMax || isGuestHello(last))) this.inbox.pop();
     this.inbox.push(frame);
   }
 
-  /** Whether a message of this type and size is within its rule. If so, it counts. */
+  /** Whether a message is within the size and rate limits of its type. If so, it uses up a token. */
   allows(type: keyof typeof guestMessageRules, bytes: number, now: number): boolean {
     const { kB, rate } = guestMessageRules[type];
     return (
@@ -121,7 +124,7 @@ export interface GuestRegistryOptions {
   readonly clock: Pick<Clock, 'now' | 'wallClock'>;
   readonly store: HallStore;
   readonly code: string;
-  /** Whether guests speak to this tab. Any other tab cannot tell a person from a bare socket, so it keeps both. */
+  /** Whether this tab receives guests' messages. If not, it cannot authenticate guests, so it keeps them all. */
   readonly hearsGuests: () => boolean;
   readonly isAdmitted: (id: MemberId) => boolean;
   /** When a former member came into the room, in ms since 1970; `null` for anybody else. */
@@ -130,7 +133,7 @@ export interface GuestRegistryOptions {
 
 export class GuestRegistry {
   readonly #options: GuestRegistryOptions;
-  /** Earliest first. */
+  /** All known guests, in order of arrival. */
   #all = new Map<MemberId, GuestSession>();
   #people: readonly HallPerson[] | null = [];
   #listed: readonly HallPerson[] = [];
@@ -144,12 +147,12 @@ export class GuestRegistry {
     this.#options = options;
   }
 
-  /** It stays the same array until somebody changes. */
+  /** All known guests. Returns the same array until a guest changes. */
   get people(): readonly HallPerson[] {
     return (this.#people ??= Array.from(this.#all.values(), ({ person }) => person));
   }
 
-  /** The same for screens. In a full hall it is up to five seconds old, however often keys change or come and go. */
+  /** A throttled copy of {@link people} for screens. In a full hall it is up to five seconds old. */
   get listed(): readonly HallPerson[] {
     this.#listIfDue();
     return this.#listed;
@@ -169,7 +172,7 @@ export class GuestRegistry {
     return this.#all.values();
   }
 
-  /** Notes a guest whom the server announces. `null` if its key is not that of its id, or the hall is full. */
+  /** Adds a guest that the server announced. Returns `null` if its key does not match its id, or the hall is full. */
   add({ id, name, publicKey }: PresentMember): GuestSession | null {
     const key = hexToBytes(publicKey);
     const member = memberIdOf(key);
@@ -183,12 +186,12 @@ export class GuestRegistry {
     return guest;
   }
 
-  /** A socket that never spoke leaves no trace, unless it has sent too much. */
+  /** Marks a guest as absent. A guest that never authenticated is deleted, unless it is marked as flooding. */
   leave(id: MemberId): void {
     const guest = this.#all.get(id);
     if (!guest?.person.isPresent) return;
     this.update(guest, { isPresent: false });
-    // It may get a newer one as a member.
+    // The assignment could become stale: the guest may get a newer one as a member.
     guest.assignment = null;
     if (!this.#mayBePerson(guest.person) && !guest.person.isFlooding) this.#all.delete(id);
   }
@@ -205,7 +208,10 @@ export class GuestRegistry {
     this.#people = null;
   }
 
-  /** Adds the guests of an earlier page, as absent: a lock admits only those on the list, and results need their names. */
+  /**
+   * Restores the guests from before a reload, as absent. A locked room admits only known guests, and results need their
+   * names.
+   */
   async load(): Promise<void> {
     const stored = v.safeParse(storedSchema, (await this.#options.store.get(this.#key)).value);
     for (const [id, name, since, handSince] of stored.success ? stored.output : []) {
@@ -219,7 +225,7 @@ export class GuestRegistry {
     this.#list();
   }
 
-  /** Marks those who flood, and stores the list. To be called several times a second. */
+  /** Updates each guest's `isFlooding`, and saves the list. Call it several times a second. */
   tick(): void {
     const now = this.#options.clock.now();
     for (const guest of this.#all.values()) {
@@ -236,7 +242,7 @@ export class GuestRegistry {
     void this.#options.store.put(this.#key, rows);
   }
 
-  /** A member who moves to the hall stays ahead of the keys that came into the room later. */
+  /** Adds a new guest. A former member keeps its original arrival time, and so stays ahead of later arrivals. */
   #insert(id: MemberId, name: string): GuestSession {
     const since = this.#options.memberSince(id);
     const guest = new GuestSession(id, name, since ?? this.#options.clock.wallClock());
@@ -278,7 +284,7 @@ export class GuestRegistry {
     return hasSpoken || !this.#options.hearsGuests();
   }
 
-  /** If a script brings too many keys, its own go first: those that are removed, and then the newest. */
+  /** Evicts one absent guest: a removed one if possible, else the newest. Thus Sybil identities go first. */
   #forgetOne(): void {
     const absent = this.people.filter(({ isPresent }) => !isPresent);
     const last = absent.findLast(({ id }) => !this.#options.isAdmitted(id)) ?? absent.at(-1);

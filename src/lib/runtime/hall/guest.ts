@@ -34,7 +34,7 @@ import { RollCallAnswer, type RollCallStep } from './roll-call.ts';
 import type { Cryptography } from '#runtime/host/crypto/cryptography.ts';
 
 export interface HallGuestOptions<View extends HallContent> {
-  /** It must not have entered yet: the guest learns its room from `inHall`. */
+  /** A connection that has not joined the hall yet: the guest learns its room from the `inHall` event. */
   readonly connection: HallConnection;
   readonly identity: HallIdentity;
   readonly crypto: Cryptography;
@@ -49,39 +49,42 @@ export interface HallGuestOptions<View extends HallContent> {
 export interface HallWrite extends HallPut {
   readonly id: number;
   readonly outcome: HallWriteOutcome;
-  /** Only if it was overwritten unseen: the `id` of its loss. The words stay in the cluster, where they can be hidden. */
+  /**
+   * The `id` of the lost update, if this write was overwritten unseen. The texts stay in `cluster`, where they can be
+   * hidden.
+   */
   readonly lossId?: string;
 }
 
 export interface HallGuestState<View extends HallContent = HallContent> {
-  /** If not, the rest is what the host sent last. */
+  /** Whether the host is reachable. If not, the other fields keep the values that it sent last. */
   readonly isHostReachable: boolean;
-  /** Both as all screens show them; empty until the host has sent them. */
+  /** The display names of the host and of this guest; empty until the host has sent them. */
   readonly hostName: string;
   readonly name: string;
-  /** In the hall, with this guest. */
+  /** The number of people in the hall, including this guest. */
   readonly people: number;
   /** Whether big screens show an empty page. */
   readonly isBlank: boolean;
   readonly view: View;
-  /** `null` if none runs, or while a lesson has its own picture. */
+  /** The picture of the running cluster; `null` if none runs, or while a lesson has its own picture. */
   readonly cluster: HallCluster | null;
   /** The vote that the presenter has counted, and the score. */
   readonly own: OwnAudienceVotes;
   /** The last vote of this guest. It is counted once `own.vote` is the same. */
   readonly sent: AudienceVote | null;
   readonly isHandRaised: boolean;
-  /** `null` unless the room asks everybody for the code on the wall. */
+  /** This guest's progress in a roll call; `null` unless the room asks everybody for the code on the wall. */
   readonly rollCall: RollCallStep | null;
   readonly pairing: PairingRequestState;
-  /** `null` unless the room is split. */
+  /** The order that splits the room into groups; `null` unless the room is split. */
   readonly groupOrder: GroupOrder | null;
-  /** The last one that came. */
+  /** The latest group assignment that this guest received. */
   readonly assignment: GroupAssignment | null;
   readonly writing: HallWriteAvailability;
-  /** When the quota allows the next write, by the clock of the options. */
+  /** When the quota allows the next write, by `options.clock`. */
   readonly writeAt: number;
-  /** The last few, the newest first. */
+  /** This guest's last few writes, newest first. */
   readonly writes: readonly HallWrite[];
 }
 
@@ -111,15 +114,15 @@ const storedSchema = v.strictObject({
   delegation: v.nullable(delegationSchema),
 });
 
-/** All in ms. */
+/** How often the guest checks its timeouts and retries. */
 const tickMs = 500;
-/** How often a guest asks while its vote is not counted or its write has no outcome, and how often otherwise. */
+/** The interval between statuses: `retryMs` while a vote or a write is unconfirmed, else `refreshMs`. */
 const retryMs = 3_000;
 const refreshMs = 30_000;
-/** A write that the host has not acknowledged by then may have been lost, or its answer. */
+/** The timeout of a write. After it, the outcome is unknown: the write or its answer may have been lost. */
 const writeMsMax = 35_000;
 const writesMax = 5;
-/** Presses that come faster are sent as one, so that a nervous thumb stays within what the server passes on. */
+/** The rate limit of statuses. Faster button presses are merged, so that the guest stays within the server's limit. */
 const statusRate = { burst: 4, everyMs: 3_000 };
 
 export class HallGuest<View extends HallContent = HallContent> {
@@ -134,13 +137,13 @@ export class HallGuest<View extends HallContent = HallContent> {
   #timer: TimerHandle | null = null;
   #status = { isDue: true, sentAt: -Infinity, paidUntil: -Infinity };
   #wroteAt = -Infinity;
-  /** As in `status`. */
+  /** When the hand was raised, in ms since 1970; `null` if it is down. Each `status` carries this value. */
   #hand: number | null = null;
   readonly #rollCall = new RollCallAnswer();
   #rollCallSentAt = -Infinity;
   #groupStatus: GroupStatus | null = null;
   #stored = '';
-  /** The id of each loss that the host has named last. */
+  /** The ids of the lost updates in the host's latest picture of the cluster. */
   #lossIds: ReadonlySet<string> = new Set();
 
   constructor(options: HallGuestOptions<View>) {
@@ -158,7 +161,7 @@ export class HallGuest<View extends HallContent = HallContent> {
     ];
   }
 
-  /** It stays the same object until something changes. */
+  /** The current state. Returns the same object until something changes. */
   get state(): HallGuestState<View> {
     // The channel to the host has checked the view and its progress with the schemas of `View`.
     return this.#state as HallGuestState<View>;
@@ -175,13 +178,13 @@ export class HallGuest<View extends HallContent = HallContent> {
     return () => this.#listeners.delete(changed);
   }
 
-  /** Repeats the vote until it is counted, or until its question is over. `turn`: that of the question. */
+  /** Sends the vote, and retries until it is counted or the question closes. `vote.turn` identifies the question. */
   vote(vote: AudienceVote): void {
     this.#change({ sent: vote });
     this.#sendStatus();
   }
 
-  /** It goes with each status, for as long as its split lasts. */
+  /** Sets the group status, which is sent with every `status` message until its split ends. */
   sendGroupStatus(status: GroupStatus): void {
     this.#groupStatus = status;
     this.#sendStatus();
@@ -203,7 +206,7 @@ export class HallGuest<View extends HallContent = HallContent> {
     const id = Math.max(this.#options.clock.wallClock(), (writes[0]?.id ?? 0) + 1);
     if (!isHostReachable || this.#isWriting || !v.is(hallPutSchema, put)) return false;
     this.#wroteAt = this.#options.clock.now();
-    // The host would refuse it too, and would take many such presses for a flood.
+    // Refuse a write over the quota locally. The host would refuse it too, and would treat many of them as a flood.
     const isEarly = this.#wroteAt < writeAt;
     if (!isEarly && !this.#host?.send({ type: 'write', id, put })) return false;
     const outcome = isEarly
@@ -214,14 +217,17 @@ export class HallGuest<View extends HallContent = HallContent> {
     return true;
   }
 
-  /** Repeats the eight digits from the wall until `state.rollCall` has the verdict. */
+  /** Sends the eight digits from the wall, and retries until `state.rollCall` has the verdict. */
   answerRollCall(code: string): void {
     this.#rollCall.give(code, this.#options.clock.wallClock());
     this.#rollCallSentAt = -Infinity;
     this.#tick();
   }
 
-  /** Sends the code on the founder's screen. This device stays in the hall until the founder confirms its number. */
+  /**
+   * Asks to become a deputy, with the code that the founder's screen shows. This device stays in the hall until the
+   * founder confirms its number.
+   */
   askPairing(code: string): void {
     this.#pairing.ask(code);
   }
@@ -241,7 +247,7 @@ export class HallGuest<View extends HallContent = HallContent> {
     return this.#state.writes[0]?.outcome.type === 'waiting';
   }
 
-  /** A vote for a question that is over is not sent: it could count for the wrong one. */
+  /** The vote for the open question, or `null`. An older vote is not sent: it could count for the wrong question. */
   get #openVote(): AudienceVote | null {
     const { sent, view } = this.#state;
     return sent && view.lesson?.phase === 'ask' && sent.turn === view.lesson.question?.turn
@@ -304,7 +310,7 @@ export class HallGuest<View extends HallContent = HallContent> {
     this.#change({ people, view: lesson ? { ...view, lesson } : view });
   }
 
-  /** A loss that was known before a write was sent is not that write's. */
+  /** Marks this guest's writes that were overwritten. Only new losses count: an old one cannot concern a later write. */
   #withLosses(losses: readonly HallLostWrite[]): readonly HallWrite[] {
     const fresh = losses.filter(({ id }) => !this.#lossIds.has(id));
     this.#lossIds = new Set(losses.map(({ id }) => id));
@@ -330,7 +336,7 @@ export class HallGuest<View extends HallContent = HallContent> {
     });
   }
 
-  /** The host takes nothing before the first status. */
+  /** Returns whether the code was sent. A due status goes first: the host accepts nothing before the first status. */
   #sendPairingCode(code: string): boolean {
     const host = this.#host;
     if (!host?.isHostFounder || this.#status.isDue) return false;
@@ -372,7 +378,7 @@ export class HallGuest<View extends HallContent = HallContent> {
     this.#status = { isDue: false, sentAt: now, paidUntil: paid };
   }
 
-  /** The host takes no other message before the first status. */
+  /** Sends or retries the answer to a roll call. A due status goes first: the host accepts nothing before one. */
   #sendRollCallIfDue(host: HostChannel, now: number): void {
     const { due } = this.#rollCall;
     if (!due || this.#status.isDue || now - this.#rollCallSentAt < retryMs) return;
@@ -395,7 +401,7 @@ export class HallGuest<View extends HallContent = HallContent> {
     for (const changed of this.#listeners) changed();
   }
 
-  /** Not before the earlier record is read. */
+  /** Saves the vote, the hand and the delegation. Does nothing until `#load` has read the previous record. */
   #store(): void {
     const { sent } = this.#state;
     const stored = { sent, hand: this.#hand, delegation: this.#host?.delegation ?? null };
@@ -414,7 +420,7 @@ const isShownAs = (whole: string, shown: string): boolean =>
 
 const recordKey = ({ code }: Pick<RoomIdentity, 'code'>): string => `hall-guest/${code}`;
 
-/** For a member who has got a seat: back in the hall, it must not be first in line again. */
+/** Clears the saved raised hand of a guest who got a seat, so that it is not first in the queue when it returns. */
 export async function lowerStoredHand(store: HallStore, code: string): Promise<void> {
   const stored = v.safeParse(storedSchema, (await store.get(recordKey({ code }))).value);
   if (stored.success && stored.output.hand !== null)

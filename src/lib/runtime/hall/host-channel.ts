@@ -1,6 +1,7 @@
 /**
- * A guest's channel to the host: it finds the host among the facilitators, shakes hands, and opens what the host sends.
- * The server names the founder and shows delegations. Only the founder's signature makes a deputy.
+ * A guest's channel to the host. It finds the host among the facilitators, performs the handshake, and decrypts the
+ * host's frames. The server names the founder and forwards delegations, but a deputy is trusted only with the founder's
+ * signature.
  */
 import { hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
@@ -38,12 +39,13 @@ import { hostMessageRules, hostSilenceMs } from './message-table.ts';
 import type { Cryptography } from '#runtime/host/crypto/cryptography.ts';
 
 /**
- * In ms: a `hello` without an answer is repeated after the first, and a busy host gets twice the time at each try. A guest
- * whose message has no answer after the second shakes hands again. It may only have waited for the host's budget.
+ * An unanswered `hello` is retried after `answerMs`, with exponential backoff up to `answerMsMax`. If any other message
+ * is unanswered for `answerMsMax`, the guest repeats the handshake. That timeout is long because a busy host queues
+ * messages.
  */
 const answerMs = 3_000;
 const answerMsMax = 12_000;
-/** Frames that wait for their turn. More are a flood. */
+/** The most frames that may wait to be processed. Further frames are dropped. */
 const waitingMax = 64;
 
 export interface HostChannelOptions {
@@ -54,7 +56,7 @@ export interface HostChannelOptions {
   readonly schemas: HallContentSchemas;
   readonly room: RoomIdentity;
   readonly onMessage: (message: HallBroadcast | HallGuestUpdate) => void;
-  /** The host knows nothing of this guest, or this guest lacks its newest state. */
+  /** Called when the guest must send a status: after a handshake, or when it has missed the host's newest state. */
   readonly wantsStatus: () => void;
 }
 
@@ -65,16 +67,16 @@ interface CurrentHost {
   readonly seal: GuestCipher;
   readonly key: Uint8Array;
   readonly keyId: string;
-  /** A state with a lower count is old. */
+  /** Broadcasts with a lower sequence number than this are stale, and are dropped. */
   readonly since: number;
-  /** The counts of the newest state and of the newest broadcast. */
+  /** The sequence numbers of the newest state and of the newest broadcast. */
   state: number;
   count: number;
   rank: number;
   receivedAt: number;
 }
 
-/** A broadcast that this guest has no key for. */
+/** Broadcasts that this guest cannot decrypt yet. Their sender is a candidate for the next handshake. */
 interface Offer {
   readonly from: MemberId;
   readonly head: BroadcastHeader;
@@ -83,7 +85,7 @@ interface Offer {
 }
 
 export class HostChannel {
-  /** The newest one that the founder has signed. */
+  /** The newest list of deputies that the founder has signed. */
   delegation: Delegation | null = null;
   readonly #options: HostChannelOptions;
   readonly #agree: KeyAgreement;
@@ -113,12 +115,12 @@ export class HostChannel {
     return this.#host?.id === this.#options.room.founder;
   }
 
-  /** The count of the newest state from this host; 0: none. */
+  /** The sequence number of the newest state from this host; 0 if none has arrived. */
   get stateCount(): number {
     return this.#host?.state ?? 0;
   }
 
-  /** Returns whether there is a host to send it to. */
+  /** Encrypts and sends `message`. Returns `false` if there is no host, or a handshake is in progress. */
   send(message: HallGuestMessage): boolean {
     const { connection, clock } = this.#options;
     if (!this.#host || this.#hello) return false;
@@ -228,7 +230,7 @@ export class HostChannel {
       plain && decodeJson(this.#broadcastSchema, plain, hostMessageRules.state.kB * 1_000);
     if (!decoded?.ok) return;
     const message = decoded.value;
-    // A state that was asked for may come after a later `progress`.
+    // A resent state may arrive after a newer `progress`, so only states are accepted out of order.
     if (head.count > host.count) {
       host.count = head.count;
       host.rank = head.rank;
@@ -242,7 +244,7 @@ export class HostChannel {
     this.tick();
   }
 
-  /** The first frames under a new key are kept, so that a question needs no second trip after the handshake. */
+  /** Buffers broadcasts under an unknown key, so that the guest can read them right after the handshake. */
   #onOffer(from: MemberId, head: BroadcastHeader, frame: Uint8Array): void {
     const before = this.#offer?.head.keyId === head.keyId ? this.#offer.frames : [];
     const frames = [...before.slice(-3), frame];

@@ -1,6 +1,6 @@
 /**
- * The hall in a member's tab. Every facilitator's tab knows the guests; the one that is the host talks with them. In
- * any other tab, and in a room without a hall, it does nothing.
+ * The host's side of the hall. Every facilitator's tab tracks the guests, but only the current host talks to them. In
+ * any other tab, and in a room without a hall, this code does nothing.
  */
 import type { Result } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
@@ -44,22 +44,22 @@ import type { Cryptography } from '#runtime/host/crypto/cryptography.ts';
 
 export type { HallPerson };
 
-/** What the host reads of its room, and does in it. */
+/** The interface through which the hall's host uses its room. */
 export interface HostedRoom {
   readonly code: string;
   policy(): SignedPolicy | null;
-  /** `null` unless this tab is the host. Otherwise from 0, and higher for those who stand in. */
+  /** This tab's rank as host: 0 is the first choice, and substitutes are higher. `null` if it is not the host. */
   rank(): number | null;
   nameOf(id: MemberId): string;
   /** When a former member came into the room, in ms since 1970; `null` for anybody else. */
   memberSince(id: MemberId): number | null;
   /** Whether big screens show an empty page. */
   isBlank(): boolean;
-  /** `null` unless the room is split. */
+  /** The order that splits the room into groups; `null` unless the room is split. */
   groupOrder(): GroupOrder | null;
   /** Whether a facilitator presents lessons. */
   hasLessons(): boolean;
-  /** Whether the cluster takes writes, apart from lessons. */
+  /** Whether the cluster accepts writes from guests, without regard to a running lesson. */
   writing(): Exclude<HallWriteAvailability, 'lesson'>;
   /** The number of the running epoch if it started with an empty store; otherwise `null`. */
   emptyEpoch(): number | null;
@@ -82,16 +82,16 @@ export type HallHostEvent =
   | { readonly type: 'changed' }
   /** A guest has opened its channel to this host, or has opened it again. */
   | { readonly type: 'welcomed'; readonly from: MemberId }
-  /** It comes again until {@link HallHost.sendVotes} confirms it. Nobody has checked its turn. */
+  /** A guest's vote, whose `turn` is unchecked. The guest resends it until {@link HallHost.sendVotes} confirms it. */
   | { readonly type: 'vote'; readonly from: MemberId; readonly vote: AudienceVote }
-  /** It comes again until {@link HallHost.setReceipt} gives its verdict. */
+  /** A guest's answer to a roll call. The guest resends it until {@link HallHost.setReceipt} gives a verdict. */
   | ({ readonly type: 'rollCall'; readonly from: MemberId } & RollCallAttempt)
   | { readonly type: 'groupStatus'; readonly from: MemberId; readonly status: GroupStatus }
   /** A device has sent this code, to become a deputy. It waits for {@link HallHost.answerPairing}. */
   | { readonly type: 'pair'; readonly from: MemberId; readonly code: string };
 
 const tickMs = 250;
-/** A guest who lacks the newest state gets it at most this often, in ms: a small frame must not cause many large ones. */
+/** The state is resent to one guest at most this often, in ms. This prevents amplification attacks. */
 const repeatEveryMs = 2_000;
 
 export class HallHost {
@@ -105,7 +105,7 @@ export class HallHost {
   readonly #stops: (() => void)[];
   /** `null` unless this tab is the host. */
   #broadcaster: HallBroadcaster | null = null;
-  /** `null` until this tab knows the lessons. */
+  /** The lesson view for the guests; `null` until {@link show} is first called. */
   #view: HallContent | null = null;
   #cluster: HallCluster | null = null;
   #rollCall: number | null = null;
@@ -163,22 +163,25 @@ export class HallHost {
     return this.#broadcaster !== null;
   }
 
-  /** Earliest first, with those who are absent, removed, or members by now. The same array until somebody changes. */
+  /**
+   * All guests in order of arrival, including those who are absent, removed, or now members. Returns the same array
+   * until a guest changes.
+   */
   get guests(): readonly HallPerson[] {
     return this.#registry.people;
   }
 
-  /** The same for screens. In a large hall, it follows {@link guests} only every few seconds. */
+  /** A throttled copy of {@link guests} for screens. In a large hall, it is updated only every few seconds. */
   get listed(): readonly HallPerson[] {
     return this.#registry.listed;
   }
 
-  /** For the room's table of names, which need not be made again for each raised hand. */
+  /** The guests for the room's table of names. The array changes only when a guest comes or goes. */
   get named(): readonly NamedGuest[] {
     return this.#registry.named;
   }
 
-  /** Whether `id` is a guest and no screen. It may have left since it voted. */
+  /** Whether `id` is a guest that takes part, rather than only watching. It may have left since it voted. */
   mayVote(id: MemberId): boolean {
     return this.#registry.get(id)?.person.isWatching === false;
   }
@@ -189,7 +192,7 @@ export class HallHost {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Sets what the hall sees of lessons, with names. A change goes out at once; its `progress` once a second. */
+  /** Sets the guests' lesson view, with names filled in. Changes are sent at once, but `progress` once a second. */
   show(view: HallContent): void {
     this.#view = view;
     this.#publish();
@@ -233,7 +236,7 @@ export class HallHost {
     this.#scheduleUpdate(guest);
   }
 
-  /** In a tab that is not the host: exactly these guests have their hands up, the earliest first. */
+  /** Copies the host's list of raised hands, earliest first, into a tab that is not the host. */
   followHands(raised: readonly MemberId[]): void {
     const now = this.#options.clock.wallClock();
     for (const guest of this.#registry.all()) {
@@ -257,7 +260,7 @@ export class HallHost {
     return this.#writes.settle(id, answer);
   }
 
-  /** A new epoch has begun, so no write of the old one gets an answer. */
+  /** Call it when a new epoch begins: the pending writes of the old epoch will get no answer. */
   endEpoch(): void {
     this.#writes.endEpoch();
   }
@@ -279,7 +282,7 @@ export class HallHost {
     }
   }
 
-  /** Runs from the first guest on. */
+  /** Does the periodic work. The timer starts when the first guest is known. */
   #tick(): void {
     const { clock, room } = this.#options;
     if (this.#timer !== null) clock.clear(this.#timer);
@@ -333,7 +336,7 @@ export class HallHost {
     );
   }
 
-  /** If the door keeps out a guest who has the hall key, the others get a new one. The server may not enforce the door. */
+  /** Rotates the hall key if `policy` excludes a guest who has it. We do not trust the server to exclude that guest. */
   #followDoor(policy: SignedPolicy): void {
     if (policy === this.#checked) return;
     this.#checked = policy;
@@ -372,7 +375,7 @@ export class HallHost {
     return admissionOf(this.#options.room.policy(), person.id) === 'admitted';
   }
 
-  /** Opens nothing: a frame waits for the budget, and the next ones may replace it. */
+  /** Queues a frame without decrypting it. It waits for the work budget, and a later frame may replace it. */
   #onFrame(from: MemberId, frame: Uint8Array): void {
     const guest = this.#registry.get(from);
     const now = this.#options.clock.now();
@@ -384,7 +387,7 @@ export class HallHost {
     this.#budget.request(guest);
   }
 
-  /** One turn of a guest: one of its frames, and what is due to it. Returns the cost. */
+  /** Handles one queued frame of `guest`, and sends it any due state or update. Returns the cost of this work. */
   #serve(guest: GuestSession): number {
     const frame = guest.inbox.shift();
     let cost = frame ? this.#handle(guest, frame) : 0;
@@ -395,7 +398,7 @@ export class HallHost {
     return cost;
   }
 
-  /** A vote counts although its guest has left while it waited. Returns the cost. */
+  /** Handles one frame, and returns its cost. A queued vote counts even if the guest has left meanwhile. */
   #handle(guest: GuestSession, frame: Uint8Array): number {
     const { id, isPresent } = guest.person;
     if (this.#registry.get(id) !== guest || !this.#isAdmitted(guest)) return 0;
@@ -410,7 +413,7 @@ export class HallHost {
   }
 
   #open(guest: GuestSession, frame: Uint8Array): void {
-    // It may be meant for an earlier page of this tab.
+    // Without a cipher, ignore the frame with no penalty: it may belong to a session from before this tab's reload.
     if (!guest.seal) return;
     const now = this.#options.clock.now();
     const plain = guest.seal.open(frame);
@@ -440,7 +443,7 @@ export class HallHost {
 
   #onMessage(guest: GuestSession, message: HallGuestMessage): void {
     const { id: from, isWatching } = guest.person;
-    // A screen takes no part, but it must be able to answer a roll call, and a lecturer's remote to pair.
+    // A watching device may not write. It may still answer a roll call, or pair as a lecturer's remote.
     const isBarred = isWatching && message.type === 'write';
     if (message.type === 'status') this.#onStatus(guest, message);
     else if (isBarred || !guest.isWelcomed) return guest.refuse(this.#options.clock.now());

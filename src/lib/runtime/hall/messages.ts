@@ -15,13 +15,13 @@ import { ownAudienceVotesSchema, audienceVoteSchema, type HallContentSchemas } f
 import { rollCallAttemptEntries, rollCallCodeSchema, rollCallReceiptSchema } from './roll-call.ts';
 
 export const hallLimits = {
-  /** Of what a guest writes, in UTF-16 code units. */
+  /** The length of a key and of a value that a guest writes, in UTF-16 code units. */
   keyCharactersMax: 24,
   valueCharactersMax: 80,
-  /** The store's entries that the hall sees, and the characters of each key and value. */
+  /** How many entries of the store guests see, and how many characters of each key and value. */
   entriesMax: 12,
   shownCharactersMax: 100,
-  /** The lost writes that the hall gets, and the characters that say what each lost to. */
+  /** How many lost updates guests get, and the length of the text that names the winning write. */
   lossesMax: 12,
   winnerCharactersMax: 400,
 } as const;
@@ -31,7 +31,7 @@ type Of<S extends v.GenericSchema> = Frozen<v.InferOutput<S>>;
 const displayNameSchema = textSchema(200);
 const displayTextSchema = textSchema(hallLimits.shownCharactersMax);
 
-// From a guest.
+// From a guest to the host.
 
 export const hallPutSchema = v.strictObject({
   key: v.pipe(v.string(), v.minLength(1), v.maxLength(hallLimits.keyCharactersMax), wellFormed),
@@ -39,19 +39,19 @@ export const hallPutSchema = v.strictObject({
 });
 export type HallPut = Of<typeof hallPutSchema>;
 
-/** The host answers each of them with an `update`. */
+/** The messages that a guest sends. The host answers each with an `update`. */
 export const hallGuestMessageSchema = v.variant('type', [
-  /** All that the guest wants the host to know, so that a new host needs nothing else. */
+  /** The guest's complete state, so that a new host needs no earlier message. */
   v.strictObject({
     type: v.literal('status'),
-    /** The number of the newest state that it has from this host; 0: none. */
+    /** The sequence number of the newest state that the guest has from this host; 0 if it has none. */
     state: integerSchema,
     vote: v.nullable(audienceVoteSchema),
     /** A number that is new each time the guest raises its hand; `null`: the hand is down. */
     hand: v.nullable(integerSchema),
-    /** A screen that only watches is no person, and has no vote. */
+    /** Whether the device only watches. It then does not count as a person, and cannot vote. */
     isWatching: v.boolean(),
-    /** Only while the room is split. */
+    /** The guest's status in its group. Present only while the room is split. */
     group: v.exactOptional(groupStatusSchema),
   }),
   v.strictObject({ type: v.literal('write'), id: integerSchema, put: hallPutSchema }),
@@ -67,7 +67,10 @@ export type HallGuestMessage = Of<typeof hallGuestMessageSchema>;
 
 // From the host to one guest.
 
-/** `open`, or why the hall cannot write now. During a `lesson`, writes would falsify its result. `off`: by a facilitator. */
+/**
+ * `open`, or the reason why guests cannot write now. `lesson`: writes would distort the lesson's result. `off`: a
+ * facilitator has disabled writing.
+ */
 const writingSchema = v.picklist(['open', 'no cluster', 'lesson', 'frozen', 'off']);
 export type HallWriteAvailability = Of<typeof writingSchema>;
 
@@ -76,8 +79,8 @@ const outcomeSchema = v.variant('type', [
   /** The cluster's own answer, and the write's place in its log. */
   v.strictObject({ type: v.literal('answered'), index: integerSchema, result: resultSchema }),
   /**
-   * It was not sent to the cluster. `quota`: the guest's own is used up. `busy`: too many others wait. `full`: the hall's
-   * part of the store has no room for it.
+   * The write was not sent to the cluster. `quota`: the guest has hit its rate limit. `busy`: too many writes are
+   * queued. `full`: the hall's storage quota is used up.
    */
   v.strictObject({
     type: v.literal('refused'),
@@ -88,37 +91,37 @@ const outcomeSchema = v.variant('type', [
 ]);
 export type HallWriteOutcome = Of<typeof outcomeSchema>;
 
-/** All that the host has for this guest alone. */
+/** The host's private message to one guest, with all state that concerns only this guest. */
 export const hallGuestUpdateSchema = v.strictObject({
   type: v.literal('update'),
-  /** As all screens show it; empty until they do. */
+  /** The guest's display name; empty until the room has listed the guest. */
   name: displayNameSchema,
-  /** `null`: this host has not got them yet. */
+  /** The guest's counted vote and score; `null` if this host does not have them yet. */
   votes: v.nullable(ownAudienceVotesSchema),
   /** The last `hand` that the host has lowered. */
   loweredHand: v.nullable(integerSchema),
   /** The founder's answer to a `pair`, in the next update only. */
   pairing: v.nullable(pairingAnswerSchema),
-  /** `null`: this host has judged no answer of the guest to a roll call. */
+  /** The verdict on the guest's answer to a roll call; `null` if this host has given none. */
   receipt: v.nullable(rollCallReceiptSchema),
   /** The guest's last write. */
   write: v.nullable(v.strictObject({ id: integerSchema, outcome: outcomeSchema })),
-  /** Until the guest may write again. */
+  /** The time until the guest may write again. */
   writeInMs: integerSchema,
-  /** Only while the room is split. */
+  /** The guest's group assignment. Present only while the room is split. */
   assignment: v.exactOptional(groupAssignmentSchema),
 });
 export type HallGuestUpdate = Of<typeof hallGuestUpdateSchema>;
 
 // From the host to all.
 
-/** A put of the host's client that was overwritten unseen. Long texts end with `…`. */
+/** A lost update: a put of the host's client that was overwritten unseen. Truncated texts end with `…`. */
 const lossSchema = v.strictObject({
   key: displayTextSchema,
   value: displayTextSchema,
-  /** It tells this loss from an earlier one of the same put. */
+  /** Distinguishes this loss from an earlier loss of the same key and value. */
   id: textSchema(40),
-  /** `Ana’s “pizza”` */
+  /** Describes the write that overwrote this one: `Ana’s “pizza”`. */
   winner: textSchema(hallLimits.winnerCharactersMax),
 });
 export type HallLostWrite = Of<typeof lossSchema>;
@@ -143,28 +146,28 @@ const clusterSchemaOf = (content: HallContentSchemas) =>
 /** The running cluster, as the host's tab sees it. */
 export type HallCluster = Of<ReturnType<typeof clusterSchemaOf>>;
 
-/** The broadcasts of a host whose content has these schemas. */
+/** Builds the schema of the host's broadcasts from the schemas of their content. */
 export const hallBroadcastSchemaOf = (content: HallContentSchemas) =>
   v.variant('type', [
     v.strictObject({
       type: v.literal('state'),
-      /** The host's own, so that a server alone cannot hide the withdrawal of a deputy. */
+      /** The host's copy of the list of deputies, so that the server alone cannot hide that a deputy was revoked. */
       delegation: delegationSchema,
       hostName: displayNameSchema,
       isBlank: v.boolean(),
       /** The id of the roll call that runs, if any. */
       rollCall: v.nullable(integerSchema),
-      /** `null` unless the room is split. */
+      /** The order that splits the room into groups; `null` unless the room is split. */
       groupOrder: v.nullable(groupOrderSchema),
       writing: writingSchema,
       view: content.view,
       cluster: v.nullable(clusterSchemaOf(content)),
       people: integerSchema,
     }),
-    /** What changes every second. It also shows that the host is still there. */
+    /** The data that changes every second. This message is also the host's heartbeat. */
     v.strictObject({
       type: v.literal('progress'),
-      /** The number of the state that it updates. */
+      /** The sequence number of the `state` message that this one updates. */
       state: integerSchema,
       people: integerSchema,
       progress: v.nullable(content.progress),

@@ -5,25 +5,25 @@ import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { roomCodeSchema } from '#signaling/rules/messages.ts';
 import type { Clock } from '#runtime/platform/clock.ts';
 
-/** A device repeats its request this often, in ms, also while it shows its number. So it learns when the code ends. */
+/** A device repeats its request this often, in ms, even while it shows its number, to learn when the code expires. */
 export const pairingRepeatMs = 3_000;
-/** After this long without a word from the other, in ms, each side gives the other up. */
+/** Each side abandons the pairing after this long without a message from the other, in ms. */
 export const pairingSilenceMsMax = 30_000;
 
-/** The founder's answer to a code. `nonce` is `null` if the code is wrong, or has ended. */
+/** The founder's answer to a pairing code. `nonce` is `null` if the code is wrong or has expired. */
 export const pairingAnswerSchema = v.strictObject({
   code: roomCodeSchema,
   nonce: v.nullable(v.pipe(v.string(), v.regex(/^[0-9a-f]{32}$/))),
 });
 export type PairingAnswer = v.InferOutput<typeof pairingAnswerSchema>;
 
-/** The device waits for an answer; it shows its number; it has failed. */
+/** The steps of pairing. In `asking` the device waits for the founder; in `comparing` it shows its number. */
 export type PairingRequestState =
   | { readonly step: 'idle' | 'asking' }
   | { readonly step: 'comparing'; readonly number: string }
   | { readonly step: 'refused' | 'unanswered' };
 
-/** Six digits, as `123 456`. */
+/** Derives the six-digit number that the founder compares to confirm a device: `123 456`. */
 export function pairingNumber(nonce: string, device: MemberId): string {
   const digest = sha256Hex(`synod/pairing/1 ${nonce} ${device}`);
   const digits = String(Number.parseInt(digest.slice(0, 12), 16) % 1_000_000).padStart(6, '0');
@@ -41,7 +41,7 @@ export interface PairingRequestOptions {
 export class PairingRequest {
   readonly #options: PairingRequestOptions;
   #state: PairingRequestState = { step: 'idle' };
-  /** `null` unless this device is asking or comparing. */
+  /** The pairing code that is being sent; `null` unless this device is asking or comparing. */
   #code: string | null = null;
   #sentAt = -Infinity;
   #silentSince = 0;
@@ -65,14 +65,14 @@ export class PairingRequest {
     this.#become({ step: 'idle' }, null);
   }
 
-  /** The caller has checked that the answer is the founder's. */
+  /** Handles the answer to a code. The caller must have checked that it comes from the founder. */
   onAnswer({ code, nonce }: PairingAnswer): void {
     if (code !== this.#code) return;
     if (nonce === null) return this.#become({ step: 'refused' }, null);
     this.#become({ step: 'comparing', number: pairingNumber(nonce, this.#options.self) }, code);
   }
 
-  /** To be called at least every second or two. */
+  /** Resends the code, or times out. Call it at least every second or two. */
   tick(): void {
     const { clock, send } = this.#options;
     const now = clock.now();

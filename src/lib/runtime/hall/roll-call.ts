@@ -1,19 +1,22 @@
 /**
- * One person's side of a roll call (room/roll-call): the code that they typed, and what the counting tab said to it.
- * Guests of the hall and members share it.
+ * One person's side of a roll call (room/roll-call): the code that they typed, and the verdict of the counting tab.
+ * Both guests and members use this module.
  */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
 
-/** A key that guesses the code can tell all others. With five tries each, 2,000 keys succeed once in 10,000 times. */
+/**
+ * The code must resist guessing by Sybil identities, which can share a correct guess. With five tries each, 2,000
+ * identities succeed with a probability of 1 in 10,000.
+ */
 export const rollCallDigits = 8;
 export const rollCallCodeSchema = v.pipe(
   v.string(),
   v.regex(new RegExp(`^\\d{${rollCallDigits}}$`)),
 );
 
-/** The code in what a person typed: `1234 5678`. `null` if it has another number of digits. */
+/** Extracts the code from typed text such as `1234 5678`. Returns `null` unless it has exactly eight digits. */
 export function parseRollCallCode(typed: string): string | null {
   const digits = typed.normalize('NFKC').replace(/\D/g, '');
   return v.is(rollCallCodeSchema, digits) ? digits : null;
@@ -39,11 +42,11 @@ export type RollCallStep = 'asked' | 'sending' | RollCallReceipt['verdict'];
 export class RollCallAnswer {
   /** The id of the running roll call; `null` if there is none. */
   call: number | null = null;
-  /** What the counting tab has sent last. After its reload, that may be less than before. */
+  /** The latest verdict from the counting tab. That tab may forget a verdict when it reloads. */
   receipt: RollCallReceipt | null = null;
   #typed: RollCallAttempt | null = null;
 
-  /** `null` without a roll call. */
+  /** The step that the person's screen shows; `null` if no roll call runs. */
   get step(): RollCallStep | null {
     if (this.call === null) return null;
     return this.due ? 'sending' : (this.#currentReceipt?.verdict ?? 'asked');
@@ -59,9 +62,8 @@ export class RollCallAnswer {
   }
 
   /**
-   * Does nothing without a roll call, or if `code` has not eight digits.
-   *
-   * @param now ms since 1970, so that an attempt after a reload is a new one
+   * Records a typed code as a new attempt. Does nothing without a roll call, or unless `code` has eight digits.
+   * @param now ms since 1970, so that an attempt after a reload gets a new number
    */
   give(code: string, now: number): void {
     if (this.call === null || !v.is(rollCallCodeSchema, code)) return;

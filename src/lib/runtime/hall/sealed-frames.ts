@@ -63,7 +63,7 @@ export class GuestCipher {
   #sent = 0;
   #received = 0;
 
-  /** @param nonces the guest's, then the host's */
+  /** @param nonces the guest's nonce, followed by the host's */
   constructor(end: 'host' | 'guest', secret: Uint8Array, nonces: Uint8Array, room: string) {
     const keys = hkdf(sha256, secret, nonces, utf8ToBytes(`synod/hall/1 ${room}`), 2 * keyBytes);
     const ofHost = keys.subarray(0, keyBytes);
@@ -78,7 +78,7 @@ export class GuestCipher {
     return frameOf(Uint8Array.of(hallFrameKinds.sealed), bytesOfCount(count), sealed);
   }
 
-  /** `null` unless the other end has sealed it, and after all frames that were opened before. */
+  /** Decrypts a frame. Returns `null` if it is forged, replayed, or older than a frame that was already accepted. */
   open(frame: Uint8Array): Uint8Array | null {
     const count = frame.length > countBytes ? countAt(frame, 1) : 0;
     if (count <= this.#received) return null;
@@ -88,10 +88,10 @@ export class GuestCipher {
   }
 }
 
-/** What opens the host's broadcasts. */
+/** The hall key, which a guest gets in the handshake and needs to decrypt the host's broadcasts. */
 export interface HallKeyTicket {
   readonly key: Uint8Array;
-  /** The count of the newest state. Earlier broadcasts are old. */
+  /** The sequence number of the newest state. The guest drops earlier broadcasts as stale. */
   readonly since: number;
 }
 
@@ -106,7 +106,7 @@ export const newGuestHello = (): Frame =>
 export const isGuestHello = (frame: Uint8Array): boolean =>
   frame[0] === hallFrameKinds.hello && frame.length === 1 + nonceBytes;
 
-/** What both ends of a handshake know. `secret`: that of their two identities. */
+/** The inputs that both ends of a handshake know. `secret` is the X25519 shared secret of their identities. */
 interface Handshake {
   readonly hello: Uint8Array;
   readonly secret: Uint8Array;
@@ -125,7 +125,7 @@ export function sealWelcome(
   return { frame: frameOf(Uint8Array.of(hallFrameKinds.welcome), hostKey, nonce, ticket), seal };
 }
 
-/** The public key that a `welcome` names. Nothing has proved it yet. */
+/** The host's public key as a `welcome` claims it. It is not authenticated yet. */
 export const hostKeyInWelcome = (welcome: Uint8Array): Uint8Array => welcome.slice(1, 1 + keyBytes);
 
 /** The guest's end of the new channel; `null` unless `welcome` answers this very `hello`. */
@@ -141,12 +141,12 @@ export function openWelcome(
   return { ticket: { key: plain.slice(0, keyBytes), since: countAt(plain, keyBytes) }, seal };
 }
 
-/** What anybody can read of a broadcast. */
+/** The unencrypted header of a broadcast. */
 export interface BroadcastHeader {
   /** 0 to 255. Of two hosts, guests follow the lower rank. */
   readonly rank: number;
   readonly keyId: string;
-  /** From 1. No count is used twice with one key. */
+  /** The sequence number, from 1. It is also the nonce, so it is never reused with one key. */
   readonly count: number;
 }
 
@@ -167,7 +167,7 @@ export async function sealBroadcast(
   return frameOf(unsigned, await sign(signedBytesOf(unsigned)));
 }
 
-/** `null` if `frame` is too short for a broadcast. */
+/** Parses the header of a broadcast. Returns `null` if `frame` is too short. */
 export function broadcastHeaderOf(frame: Uint8Array): BroadcastHeader | null {
   if (frame.length < broadcastHeadBytes + signatureBytes) return null;
   return {
@@ -177,7 +177,10 @@ export function broadcastHeaderOf(frame: Uint8Array): BroadcastHeader | null {
   };
 }
 
-/** The message in a frame that has a {@link broadcastHeaderOf}; `null` unless the host has signed it. Every guest has `key`. */
+/**
+ * Decrypts a frame that {@link broadcastHeaderOf} accepts. Returns `null` unless the host has signed it: encryption
+ * alone does not prove the sender, because every guest has `key`.
+ */
 export async function openBroadcast(
   frame: Uint8Array,
   { key, hostKey }: { readonly key: Uint8Array; readonly hostKey: Uint8Array },

@@ -9,11 +9,11 @@ import { entryBytesOf } from '#protocols/shared/contract/service/quota-bytes.ts'
 import type { HallStore } from './connection.ts';
 import { hallLimits, type HallPut } from './messages.ts';
 
-/** In bytes as the store counts them. */
+/** The hall's storage quotas, in bytes as the store counts them. */
 const hallSpaceLimits = {
-  /** For all guests. A script can use it up. */
+  /** The pool that all guests share. An attacker's script can use it up. */
   commonBytes: 32_768,
-  /** After that, each of the earliest guests still has room for one write of the largest size in Latin letters. */
+  /** When the pool is full, this many of the earliest guests each keep a reserve for one largest write in Latin letters. */
   ownersMax: 400,
   ownBytes: 2 * (hallLimits.keyCharactersMax + hallLimits.valueCharactersMax),
   /** A key counts at least this much, so that the list of keys stays short. */
@@ -30,23 +30,23 @@ const storedSchema = v.strictObject({
 
 export interface SpaceUser {
   readonly id: MemberId;
-  /** How many guests came before it. */
+  /** The number of guests who arrived before this one. */
   readonly place: number;
 }
 
-/** It counts each key with its longest value, and does not learn of deletions. */
+/** Tracks the hall's use of its quota. Each key counts with its longest value so far; deletions are not seen. */
 export class HallStoreSpace {
   readonly #disk: HallStore;
   readonly #recordKey: string;
   /** The last epoch that started with an empty store. */
   #epoch: number | null = null;
-  /** Bytes by key; by guest, bytes of the common part, and of their own room. */
+  /** The bytes used by each key, by each guest in the shared pool, and by each guest in its reserve. */
   #keys = new Map<string, number>();
   #common = new Map<MemberId, number>();
   #owners = new Map<MemberId, number>();
   #isSaved = true;
 
-  /** @param code that of the room */
+  /** @param code the room's code */
   constructor(disk: HallStore, code: string) {
     this.#disk = disk;
     this.#recordKey = `hall-space/${code}`;
@@ -62,7 +62,7 @@ export class HallStoreSpace {
     this.#owners = new Map(owners);
   }
 
-  /** Does nothing if nothing has changed. */
+  /** Writes the usage to disk, if it has changed. */
   save(): void {
     if (this.#isSaved) return;
     this.#isSaved = true;
@@ -74,7 +74,7 @@ export class HallStoreSpace {
     });
   }
 
-  /** The running epoch has this number, and started with an empty store. */
+  /** Resets the usage, once per epoch. Call it if the running `epoch` started with an empty store. */
   noteEmptyEpoch(epoch: number): void {
     if (epoch === this.#epoch) return;
     if (this.#keys.size > 0) this.#isSaved = false;
@@ -101,7 +101,7 @@ export class HallStoreSpace {
     return this.#fitsCommon(growth) || this.#fitsOwn(guest, growth);
   }
 
-  /** Counts a put for which it {@link hasRoom}. */
+  /** Charges `put` to the quota. The caller must have checked {@link hasRoom}. */
   take({ id }: SpaceUser, put: HallPut): void {
     const growth = this.#growthOf(put);
     if (growth === 0) return;

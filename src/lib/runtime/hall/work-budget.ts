@@ -11,21 +11,21 @@ import {
 } from '#signaling/rules/token-bucket.ts';
 import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 
-/** What work costs. One unit is about 80 µs on a slow laptop. */
+/** The cost of each kind of work, in units of about 80 µs on a slow laptop. */
 export const hallWorkCosts = {
-  /** To open a frame and act on it, or to seal and send one. */
+  /** Decrypting and handling one frame, or encrypting and sending one. */
   frame: 1,
-  /** Once for each key. */
+  /** The X25519 key agreement, which runs once for each guest. */
   keyAgreement: 6,
   /** For each KiB of a state or a board that goes to one guest. */
   stateKiB: 1,
 } as const;
 
-/** What it costs to send one guest a frame of so many bytes. */
+/** The cost, in units, of sending one guest a frame of `bytes` bytes. */
 export const hallFrameCost = (bytes: number): number =>
   hallWorkCosts.frame + Math.floor(bytes / 1_024) * hallWorkCosts.stateKiB;
 
-/** Units for the whole hall. With the burst, a full hall votes at once. */
+/** The rate limit for the whole hall, in units of work. The burst lets a full hall vote at once. */
 export const hallWorkRate = { burst: 3_000, perSecond: 800 } as const;
 
 /** One guest's quota: an equal part of half the rate. With the burst, it enters and votes a few times. */
@@ -34,7 +34,7 @@ const shareRate = {
   perSecond: hallWorkRate.perSecond / 2 / signalingLimits.hallGuestsMax,
 } as const;
 
-/** One task does at most so many units, and the next one begins so many ms later. So the wall draws in between. */
+/** The work limit of one task, and the interval between tasks. The wall draws between two tasks. */
 const taskUnitsMax = 200;
 const taskEveryMs = 50;
 
@@ -49,7 +49,7 @@ export class HallWorkBudget<Guest extends BudgetedGuest> {
   readonly #serve: (guest: Guest) => number;
   readonly #total: TokenBucket;
   readonly #shares = new WeakMap<Guest, TokenBucket>();
-  /** The guest who has waited longest comes first. */
+  /** The guests with pending work, the longest waiting first. */
   readonly #waiting = new Set<Guest>();
   #timer: TimerHandle | null = null;
   #ranAt = -Infinity;
@@ -61,7 +61,7 @@ export class HallWorkBudget<Guest extends BudgetedGuest> {
     this.#total = createTokenBucket(hallWorkRate, clock.now());
   }
 
-  /** Gives `guest` turns until it has no work left, in later tasks. */
+  /** Queues `guest`. Later tasks serve it until it has no work left. */
   request(guest: Guest): void {
     this.#waiting.add(guest);
     this.#schedule();

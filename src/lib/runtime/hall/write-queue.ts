@@ -16,16 +16,19 @@ import type { HallStoreSpace, SpaceUser } from './store-space.ts';
 export const hallWriteLimits = {
   batchMax: 8,
   batchEveryMs: 2_000,
-  /** Ten seconds of writes. Beyond that, a guest gets in only if its turn has come, or if few of them are by earlier guests. */
+  /**
+   * The queue holds ten seconds of writes. A full queue still admits a guest with a reserved turn, or any guest if few
+   * queued writes are from earlier guests.
+   */
   queueMax: 40,
-  /** A guest's pause after a write. It grows when many write: see {@link pauseAmong}. */
+  /** The minimum wait between two writes of a guest. The wait grows with the load: see {@link pauseAmong}. */
   pauseMsMin: 5_000,
-  /** After this long a write in the queue is refused, and the outcome of one in the cluster is unknown. */
+  /** After this timeout, a queued write is refused, and a submitted write gets the outcome `unknown`. */
   timeoutMs: 15_000,
 } as const;
 
 const msPerWrite = hallWriteLimits.batchEveryMs / hallWriteLimits.batchMax;
-/** A guest counts as a writer for this long after its pause, in ms. */
+/** How long a guest stays in the list of recent writers after its pause ends, in ms. */
 const activeMs = 30_000;
 
 export interface HallWriteQueueOptions {
@@ -44,7 +47,7 @@ interface GuestWrite {
   readonly guest: SpaceUser;
   readonly id: number;
   readonly put: HallPut;
-  /** When it came, and later when it was submitted. */
+  /** When the write arrived or, once it is submitted, when it was submitted. */
   at: number;
   outcome: HallWriteOutcome;
 }
@@ -52,21 +55,21 @@ interface GuestWrite {
 interface Writer {
   readonly last: GuestWrite;
   pausedUntil: number;
-  /** When it first found the hall too busy since its last write was submitted; `null` if it has not. */
+  /** The time of the guest's first write that was refused as `busy` since its last submitted one; else `null`. */
   waitsSince: number | null;
 }
 
 /**
- * Half of each batch goes to the guests who came earliest, and only earlier writers make a guest pause for long. So a
- * script takes little from those who were there before it. The other half goes to those who have waited longest: a guest
- * who finds the hall too busy gets a turn, and then goes before all who began to wait later. So nobody is refused for ever.
+ * A fair queue for guests' writes. Half of each batch goes to the guests who joined earliest, and only earlier writers
+ * can make a guest's pause long. So an attacker's script takes little from guests who joined before it. The other half
+ * goes to the longest waiting: a guest refused as `busy` keeps its position for its next try, so nobody starves.
  */
 export class HallWriteQueue {
   readonly #options: HallWriteQueueOptions;
   /** The guests who wrote recently, or tried to. */
   readonly #writers = new Map<MemberId, Writer>();
   #queue: GuestWrite[] = [];
-  /** By the id of the answer. The client repeats them until it has one, so they block the next batch. */
+  /** Writes in flight, by request id. The client retries them until they are answered, and the next batch waits. */
   readonly #submitted = new Map<number, GuestWrite>();
   #submittedAt = -Infinity;
 
@@ -82,7 +85,7 @@ export class HallWriteQueue {
     return { write: { id, outcome }, writeInMs };
   }
 
-  /** Queues or refuses a write. While one of this guest waits, no other counts. */
+  /** Queues or refuses a write. It is ignored while another write of the same guest is pending. */
   add(guest: MemberId, id: number, put: HallPut): void {
     const now = this.#options.clock.now();
     const known = this.#writers.get(guest);
@@ -108,7 +111,7 @@ export class HallWriteQueue {
     return true;
   }
 
-  /** The client of the old epoch is gone, and no answer will come. */
+  /** Marks all writes in flight as `unknown`: the old epoch's client is gone, so no answer will come. */
   endEpoch(): void {
     for (const write of this.#submitted.values()) this.#end(write, { type: 'unknown' });
     this.#submitted.clear();
@@ -177,7 +180,7 @@ export class HallWriteQueue {
     writer.pausedUntil = now + pauseAmong(waiting, writer);
   }
 
-  /** A guest counts as a writer for longer than its write can be in the queue. */
+  /** The entry always exists, because a writer expires later than its queued write does. */
   #writerOf({ guest }: GuestWrite): Writer {
     return this.#writers.get(guest.id) as Writer;
   }
@@ -205,7 +208,10 @@ export class HallWriteQueue {
   }
 }
 
-/** In ms: as long as one write of each of `writers` takes, but at most one batch for each who came before `writer`. */
+/**
+ * The pause of `writer` in ms: the time to submit one write of each of `writers`, capped at one batch interval for each
+ * of them who joined earlier.
+ */
 function pauseAmong(writers: readonly Writer[], writer: Writer): number {
   const earlier = writers.filter(({ last }) => last.guest.place < writer.last.guest.place);
   return Math.min(writers.length * msPerWrite, earlier.length * hallWriteLimits.batchEveryMs);

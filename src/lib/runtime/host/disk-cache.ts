@@ -15,12 +15,12 @@ export type UnstoredWrites = Readonly<v.InferOutput<typeof unstoredWritesSchema>
 
 type Range = Extract<Write, { type: 'deleteRange' }>;
 
-/** Keeps only the net effect of its writes, so it never grows beyond the replica's durable state. */
+/** The write cache of a lying disk. It keeps only the net effect of writes, so it never outgrows the durable state. */
 export class DiskCache {
-  /** The calls of `add`. */
+  /** How many times `add` was called. */
   count = 0;
   readonly #records = new Map<string, Json>();
-  /** No two of them overlap or touch. */
+  /** The deleted key ranges, merged so that no two overlap or touch. */
   #deleted: Range[] = [];
 
   add(writes: readonly Write[]): void {
@@ -52,7 +52,7 @@ export class DiskCache {
 
 export type LogSummary = Pick<ReplicaSummary, 'log' | 'lastIndex'>;
 
-/** The index up to which the log `now` is still the log that was `stored`. A leader may have replaced entries since. */
+/** The last index at which the current log, `now`, still matches `stored`. A leader may have replaced entries since. */
 export function storedLogIndexOf(stored: LogSummary, now: LogSummary): number {
   const oldest = stored.log[0]?.index ?? Infinity;
   const firstNew = now.log.find(

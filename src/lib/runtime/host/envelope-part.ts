@@ -1,4 +1,4 @@
-/** Takes messages out of an envelope, so that each keeps the step that sent it. */
+/** Helpers that split an envelope, and keep each message together with the number of the step that sent it. */
 import type { Envelope } from './environment.ts';
 
 /** `envelope` with only the messages at `places`. */

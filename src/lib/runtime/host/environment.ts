@@ -48,7 +48,7 @@ export interface HostEnvironment<M, N> {
    * Calls `ReplicaHost.alarm` once, at `at` or as soon as possible after it. Replaces the previous alarm. `null`: no alarm.
    */
   setAlarm(at: Ticks | null): void;
-  /** Uniform over the 32-bit unsigned integers; seeded in the simulator, where a script can fix a flip. */
+  /** A uniform random 32-bit unsigned integer. The simulator seeds it, and a script there can force a coin flip. */
   random(use?: 'flip'): number;
   /** Milliseconds since 1970, for the trace only. */
   wallClock(): number;

@@ -1,6 +1,6 @@
 /**
- * Digests of what a replica has executed, for screens to compare (DK5). Once a disk has lost writes, two logs may have
- * different entries of one term, and no rule of a protocol for crashes notices that.
+ * Digests of what a replica has executed, which screens compare to detect divergence (DK5). After a disk has lost
+ * writes, two logs may hold different entries with the same term, and crash-tolerant protocols do not notice.
  */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
@@ -9,13 +9,16 @@ import { shortDigestSchema } from '#protocols/shared/contract/display/summary.ts
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import type { TracedEffect } from './trace.ts';
 
-/** Of one report. A busy replica reports only its newest commands; the digest of its state covers the others. */
+/** A busy replica reports only this many of its newest commands. The digest of its state covers the others. */
 export const digestsPerReportMax = 16;
-/** Of each hash. They only tell honest mistakes apart. A liar can report any digest anyway. */
+/** Hex digits kept of each hash. A few suffice to detect honest divergence; a liar can report any digest anyway. */
 const digitsKept = 6;
 
 export const executedDigestSchema = v.strictTuple([
-  /** `command`: a hash of the command at the index, then one of its result. `state`: of the store and the client table. */
+  /**
+   * The kind of digest. `command` hashes the command at the index, then its result. `state` hashes the store and the
+   * client table.
+   */
   v.picklist(['command', 'state']),
   integerSchema,
   shortDigestSchema,
@@ -25,10 +28,10 @@ export type ExecutedDigest = Readonly<v.InferOutput<typeof executedDigestSchema>
 type Effects = readonly TracedEffect<unknown, unknown>[];
 type Applied = Extract<Effects[number], { type: 'apply' }>;
 
-/** Of a longer text, only its length and both ends count. Hashing all of it would slow a busy replica down. */
+/** For a long text, we hash only its length and this many characters at each end, to keep a busy replica fast. */
 const endCharacters = 128;
 
-/** For `JSON.stringify`. The order of a command's fields depends on the way it came, so they are sorted. */
+/** A replacer for `JSON.stringify`. It shortens long texts, and sorts fields, whose order may differ between replicas. */
 function comparable(_: string, value: unknown): unknown {
   if (typeof value === 'string' && value.length > 2 * endCharacters) {
     return [value.length, value.slice(0, endCharacters), value.slice(-endCharacters)];
@@ -77,7 +80,10 @@ export class ExecutedDigests {
       this.#applied = this.#applied.slice(-digestsPerReportMax);
   }
 
-  /** The commands since the last call. If there are none, the state: its digest costs too much for a busy replica. */
+  /**
+   * Returns the digests of the commands executed since the last call. If there are none, it returns the digest of the
+   * state, which is too expensive for a busy replica.
+   */
   nextReport(): readonly ExecutedDigest[] {
     const commands = this.#applied.slice(-digestsPerReportMax).map(digestOf);
     this.#applied = [];

@@ -15,7 +15,7 @@ export type LoadedStorage = Pick<Storage, 'persist'>;
 
 export interface FaultyStorageOptions {
   readonly real: LoadedStorage;
-  /** Calls `run` after `ms` of real time, never during the call. A bent clock does not change the speed of a disk. */
+  /** Calls `run` asynchronously after `ms` of real time. An injected clock drift does not change a disk's speed. */
   readonly after: (ms: number, run: () => void) => void;
   /** The replica's log now. */
   readonly log: () => LogSummary;
@@ -36,13 +36,13 @@ export class FaultyStorage implements LoadedStorage {
   readonly #options: FaultyStorageOptions;
   #fault: DiskFault = null;
   #cache = new DiskCache();
-  /** The first one is under way. */
+  /** The queue of writes and flushes. The first job is in progress. */
   readonly #jobs: Job[] = [];
   /** Ends the delay of the slow write that is under way, if there is one. */
   #endDelay: (() => void) | null = null;
-  /** After the real disk has refused a write, a lie must not acknowledge later ones. */
+  /** The real disk's first error. All later writes fail with it, even if the disk is set to lie. */
   #refusal: PersistOutcome | null = null;
-  /** The log when the lie began. */
+  /** The replica's log at the time when the disk began to lie. */
   #stored: LogSummary = { log: [], lastIndex: 0 };
 
   constructor(options: FaultyStorageOptions) {
@@ -59,14 +59,14 @@ export class FaultyStorage implements LoadedStorage {
     return this.#cache.count;
   }
 
-  /** What a crash would lose now; `null`: nothing that was acknowledged. */
+  /** The acknowledged writes that a crash would lose now; `null` if there are none. */
   get unstored(): UnstoredWrites | null {
     const writes = this.#cache.count;
     if (writes === 0) return null;
     return { writes, storedIndex: storedLogIndexOf(this.#stored, this.#options.log()) };
   }
 
-  /** The state that was acknowledged to the replica, if the real disk has `real`. */
+  /** The state that the replica believes is durable: the real disk's state, `real`, plus the cached writes. */
   claimed(real: DurableState): DurableState {
     if (this.#cache.count === 0) return real;
     const records = new Map(real);
@@ -74,7 +74,7 @@ export class FaultyStorage implements LoadedStorage {
     return records;
   }
 
-  /** The replica has read its disk, and its log is what it found there. */
+  /** Call it once the replica has loaded its log. A lying disk records that log as the part that is really stored. */
   started(): void {
     if (this.#fault?.type === 'lying') this.#noteStored();
   }

@@ -21,7 +21,10 @@ export const fieldValueSchema = v.variant('type', [
   /** A list without commands. */
   v.strictObject({ type: v.literal('list'), length: v.number() }),
   v.strictObject({ type: v.literal('commands'), batch: commandsSummarySchema }),
-  /** What the describing tab calls the value, such as `tea` for a bit. It must not quote a key or a value. */
+  /**
+   * A name that the describing tab gives the value, such as `tea` for a bit. It must not quote the store's keys or
+   * values.
+   */
   v.strictObject({ type: v.literal('label'), text: untrustedText('words', v.string()) }),
 ]);
 export type FieldValue = Frozen<v.InferOutput<typeof fieldValueSchema>>;
@@ -34,7 +37,7 @@ export function fieldValueOfScalar(value: string | number | boolean): FieldValue
     : { type: 'string', text: shorten(value) };
 }
 
-/** `3`, `1f3a9c02`, `of 4`, `put x=1 and 2 more`. */
+/** Formats a value for display: `3`, `1f3a9c02`, `of 4`, `put x=1 and 2 more`. */
 export function fieldValueText(value: FieldValue): string {
   switch (value.type) {
     case 'number':

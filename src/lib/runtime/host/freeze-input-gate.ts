@@ -8,7 +8,7 @@ import type { ReplicaInput } from './environment.ts';
 import { envelopePart } from './envelope-part.ts';
 
 export interface HeldInput<M> {
-  /** Grows with the time of arrival. */
+  /** A sequence number, in order of arrival. */
   readonly id: number;
   readonly from: MemberId;
   /** An envelope has exactly one message here. */
@@ -17,7 +17,7 @@ export interface HeldInput<M> {
 
 export class FreezeInputGate<M> {
   readonly #deliver: (from: MemberId, arrival: ReplicaInput<M>) => void;
-  /** `null`: the gate is open. */
+  /** The inputs that are held back; `null` while the gate is open. */
   #held: HeldInput<M>[] | null = null;
   #lastId = 0;
 
@@ -25,7 +25,7 @@ export class FreezeInputGate<M> {
     this.#deliver = deliver;
   }
 
-  /** Oldest first; `null` while the gate is open. */
+  /** The inputs that are held back, oldest first; `null` while the gate is open. */
   get held(): readonly HeldInput<M>[] | null {
     return this.#held;
   }
@@ -56,7 +56,10 @@ export class FreezeInputGate<M> {
   }
 }
 
-/** As many as an inbox holds. The sender with the most loses its oldest, so a flood displaces only itself. */
+/**
+ * Trims `held` to the inbox limit. It drops the oldest inputs of the heaviest sender, so a flood hurts only that
+ * sender.
+ */
 function trimmed<M>(held: readonly HeldInput<M>[]): HeldInput<M>[] {
   const counts = new Map<MemberId, number>();
   for (const { from } of held) counts.set(from, (counts.get(from) ?? 0) + 1);

@@ -52,13 +52,11 @@ export interface ReplicaHostOptions {
   /** Runs the jobs that the core requests. */
   readonly answer?: (job: KeyJob) => MaybePromise<KeyAnswer>;
   /**
-   * Gets every statement of this replica when it leaves. A statement that a crash stopped does not count: after the
-   * restart, the replica may say something else. `null`: nobody listens.
+   * Called with each statement of this replica when it is sent; may be `null`. A statement that a crash kept from being
+   * sent is not reported, because the replica may sign a different one after its restart.
    */
   readonly onStatement: ((statement: Signed) => void) | null;
-  /**
-   * Called before a message of a later Lamport interval is processed: the last chance to show the state until then.
-   */
+  /** Called before a message of a later Lamport interval is processed, so that the state can be reported first. */
   readonly intervalEnds?: () => void;
   /** Called after every turn, when the state includes all received messages; and when a message was dropped. */
   readonly turnEnded: (() => void) | null;
@@ -106,7 +104,7 @@ export class ReplicaHost<M, S, N> {
   #events = 0;
   #inbox: ReplicaInput<M>[] = [];
   #loopback: M[] = [];
-  /** Stepping, or waiting for the disk or the signer. */
+  /** Whether a turn is in progress: the host is stepping the core, or waiting for the disk or the signer. */
   #busy = false;
   #running = false;
   #halted = false;
@@ -139,7 +137,7 @@ export class ReplicaHost<M, S, N> {
     if (this.#halted) return;
     if ('envelope' in arrival && !this.#senders.accept(arrival.from, arrival.envelope)) {
       this.counters.stale++;
-      // Others may be waiting for this message; it will not come.
+      // Votes in the verification queue may be waiting for this dropped message, so let them proceed.
       return this.#options.turnEnded?.();
     }
     if (this.#inbox.length >= limits.inboxEnvelopesMax) {
@@ -158,7 +156,10 @@ export class ReplicaHost<M, S, N> {
     this.#run();
   }
 
-  /** Call it when the state is shown. This state includes all steps so far; later steps belong to the next interval. */
+  /**
+   * Starts a new Lamport interval. Call it when the state is reported to screens, so that later steps fall after the
+   * cut.
+   */
   endInterval(): Pick<LogicalClock, 'lamport' | 'heard'> {
     this.#clock.beginInterval();
     return { lamport: this.#clock.lamport, heard: this.#clock.heard };
@@ -182,13 +183,13 @@ export class ReplicaHost<M, S, N> {
     this.#setAlarm();
   }
 
-  /** Time continues as if it had never stopped. */
+  /** Restarts the clock from where `freeze` stopped it. */
   unfreeze(): void {
     this.#time.unfreeze();
     this.#run();
   }
 
-  /** From now on its timers run at `rate`, also those that are set already (CK2). */
+  /** Makes the replica's timers run at `rate`, including those that are already set (CK2). */
   setClockRate(rate: ClockRate): void {
     if (rate === this.#timers.rate) return;
     this.#time.noticeStall(this.#alarmAt, this.#options.stallTicks);
@@ -382,7 +383,10 @@ export class ReplicaHost<M, S, N> {
     this.#environment.setAlarm(at);
   }
 
-  /** Only a late alarm shows that the machine slept. A slow clock's next timer may be minutes away, so it rings earlier. */
+  /**
+   * When the next alarm is due. Only a late alarm reveals that the machine slept, so with a slow clock, whose next
+   * timer may be minutes away, the alarm is set earlier.
+   */
   #nextAlarm(): Ticks | null {
     const next = this.#timers.next();
     if (next === null || this.#timers.rate >= 1) return next;

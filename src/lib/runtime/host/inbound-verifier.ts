@@ -29,7 +29,7 @@ export interface InboundVerifierOptions<M> {
   readonly refused: (from: MemberId, why: string) => void;
   /** Whether this message can still affect the replica. */
   readonly relevanceOf: (message: M) => Relevance;
-  /** Gets every accepted statement before the host does. `null`: nobody listens. */
+  /** Called with every accepted statement before the host gets it; `null` if there is no listener. */
   readonly onStatement: ((statement: Signed, status: SignatureStatus) => void) | null;
 }
 
@@ -51,7 +51,7 @@ interface PendingInput<M> {
 /** Messages of one sender that are being verified, or wait for that, in order. */
 interface SenderQueue<M> {
   readonly waiting: PendingInput<M>[];
-  /** Signatures in it. */
+  /** The total number of signatures in `waiting`. */
   signatures: number;
 }
 
@@ -61,7 +61,7 @@ export class InboundVerifier<M> {
   readonly #options: InboundVerifierOptions<M>;
   readonly #lanes = new Map<MemberId, SenderQueue<M>>();
   readonly #voteQueue: VoteVerificationQueue<QueuedVote<M>>;
-  /** By sender: votes that are being verified. */
+  /** How many votes of each sender are being verified. */
   readonly #voting = new Map<MemberId, number>();
 
   constructor(options: InboundVerifierOptions<M>) {
@@ -134,7 +134,7 @@ export class InboundVerifier<M> {
       const left = (this.#voting.get(from) ?? 0) - votes.length;
       if (left > 0) this.#voting.set(from, left);
       else this.#voting.delete(from);
-      // Outside this promise, which would swallow the core's exceptions.
+      // Deliver in a separate microtask, because this promise would swallow the core's exceptions.
       queueMicrotask(() => settle(isGood));
     });
   }
@@ -178,7 +178,7 @@ export class InboundVerifier<M> {
     const { verifier } = this.#options;
     const lane: SenderQueue<M> = { waiting: [], signatures: 0 };
     this.#lanes.set(from, lane);
-    // Outside this promise, which would swallow the core's exceptions.
+    // Deliver in a separate microtask, because this promise would swallow the core's exceptions.
     const settleLater = (isGood: boolean, waiting: PendingInput<M>) =>
       queueMicrotask(() => this.#settle(from, isGood, waiting));
     settleLater(await verdict, first);

@@ -13,7 +13,7 @@ export type LogicalMoment = readonly [incarnation: number, lamport: number];
  */
 const intervalSteps = 4_096;
 
-/** As many as a trace may name: senders with many keys must not make an honest replica's trace invalid. */
+/** Caps `heard` at the size that the trace schema allows, so that Sybil senders cannot invalidate an honest trace. */
 const heardMax = 2 * limits.votersMax;
 
 export class LogicalClock {
@@ -24,7 +24,7 @@ export class LogicalClock {
   readonly #seat: number;
   readonly #counts: number[];
 
-  /** @param voters those whose steps are counted; `self` need not be among them */
+  /** @param voters the replicas that have an entry in the vector clock; `self` need not be among them */
   constructor(self: ReplicaId, voters: readonly ReplicaId[]) {
     this.#voters = voters;
     this.#seat = voters.indexOf(self);
@@ -45,7 +45,7 @@ export class LogicalClock {
     const sender = this.#voters.indexOf(from);
     for (let seat = 0; seat < this.#counts.length; seat++) {
       const count = clock[seat] ?? 0;
-      // A restarted replica counts from the beginning again.
+      // Always take the sender's own count, even if it is lower: a restarted replica counts from 0 again.
       const isNew = seat === sender || count > (this.#counts[seat] ?? 0);
       if (seat !== this.#seat && isNew) this.#counts[seat] = count;
     }
@@ -62,12 +62,12 @@ export class LogicalClock {
 
   /** Counts one step of this replica; `events` is the number of its steps so far. */
   tick(events: number): void {
-    // A liar can push the clock forward step by step, but never beyond a value that all accept.
+    // Cap the clock, so that a liar cannot push it beyond the largest integer that receivers accept.
     this.lamport = Math.min(this.lamport + 1, limits.integerMax);
     if (this.#seat >= 0) this.#counts[this.#seat] = events;
   }
 
-  /** A copy: one count per seat, in the order of the roster. */
+  /** A copy of the vector clock: one count per seat, in the order of the roster. */
   vector(): readonly number[] {
     return this.#counts.slice();
   }

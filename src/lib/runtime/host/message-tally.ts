@@ -12,7 +12,7 @@ export type MessageTotals = Readonly<Record<string, number>>;
 
 export class MessageTally<M> {
   readonly #sorter: MessageClassifier<M> | null;
-  /** A liar's malformed message may be sorted into another kind, and screens refuse a trace that has one. */
+  /** The kinds that may be counted. A liar's malformed message could yield another, and screens would reject the trace. */
   readonly #kinds: ReadonlySet<string>;
   readonly #totals: Record<string, number> = {};
 
@@ -41,7 +41,7 @@ export class MessageTally<M> {
   }
 }
 
-/** `null` for a malformed message of a liar (G6). */
+/** The kind under which `message` is counted; `null` for a liar's malformed message (G6). */
 function kindOf<M>(message: M, to: ReplicaId, sorter: MessageClassifier<M>): string | null {
   try {
     return sorter.sort(to, message);

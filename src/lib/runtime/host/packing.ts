@@ -26,7 +26,10 @@ const headBytes = 5;
 
 const encoder = new TextEncoder();
 
-/** @param plain must not begin with a zero. */
+/**
+ * Compresses `plain` if it is long and compression makes it shorter.
+ * @param plain must not begin with a zero byte, which marks compressed messages.
+ */
 export function packMessages(plain: Bytes): Bytes {
   if (plain.byteLength <= plainBytesMax) return plain;
   const packed = withHead(plain, deflateSync(plain, { level: 1 }));
@@ -34,8 +37,9 @@ export function packMessages(plain: Bytes): Bytes {
 }
 
 /**
- * Packs a message of any length. What it shares with the last 32 KiB of `dictionary` costs almost nothing. Lower levels miss
- * the long matches there, and higher ones take up to 100 ms for values that a guest has chosen. `null` if the result is too long.
+ * Compresses a message, however short, using the last 32 KiB of `dictionary`. Returns `null` if the result is too long.
+ * DEFLATE levels below 6 miss long matches in the dictionary; higher ones take up to 100 ms on values that a guest has
+ * crafted.
  */
 export function packWithDictionary(plain: Uint8Array, dictionary?: Uint8Array): Bytes | null {
   return withHead(plain, deflateSync(plain, { level: 6, ...(dictionary && { dictionary }) }));
@@ -82,14 +86,14 @@ export function unpackedSizeOf(bytes: Uint8Array): number {
   return new DataView(bytes.buffer, bytes.byteOffset).getUint32(1, true);
 }
 
-/** The first bit says that the first block is the last. A thousand empty blocks would each cost a Huffman table. */
+/** Whether `body` is one small DEFLATE block; bit 0 marks the final block. Many blocks would each cost a Huffman table. */
 function isSmallBlock(body: Uint8Array): boolean {
   return body.byteLength <= deflatedBytesMax && ((body[0] ?? 0) & 1) === 1;
 }
 
 function inflate(body: Uint8Array, size: number, dictionary?: Uint8Array): Uint8Array {
   if (!isSmallBlock(body)) throw new RangeError('empty, too long, or several blocks');
-  // One byte more shows a message that is longer than announced.
+  // The buffer has one extra byte, to detect a message that is longer than its header says.
   const plain = inflateSync(body, {
     out: new Uint8Array(size + 1),
     ...(dictionary && { dictionary }),

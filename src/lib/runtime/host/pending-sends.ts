@@ -15,7 +15,7 @@ export interface PendingSendsContext<M> {
   readonly signing: MessageSigner | null;
   persist(writes: readonly Write[], done: (outcome: PersistOutcome) => void): void;
   release(outbox: ReplicaOutbox<M>): void;
-  /** No more messages of this turn may be sent. */
+  /** Called if the disk or the signer fails. No more messages of this turn may be sent. */
   failed(why: string): void;
 }
 
@@ -93,7 +93,7 @@ export class PendingSends<M> {
   #whenSigned(outbox: ReplicaOutbox<M>, then: () => void): void {
     if (!outbox.awaitsSignatures) return then();
     const failed = (error: unknown) => this.#context.failed(`It cannot sign: ${String(error)}`);
-    // Outside the promise, which would swallow the core's exceptions.
+    // Continue in a separate microtask, because the promise would swallow the core's exceptions.
     outbox.signed().then(() => queueMicrotask(then), failed);
   }
 }

@@ -8,23 +8,23 @@ import type {
   ProgramEvent,
 } from '#protocols/shared/programs/program.ts';
 
-/** Calls `answer` at most once. */
+/** Sends a program's command to a store, and calls `answer` at most once with the result. */
 export type ProgramCommandSender = (
   command: ProgramCommand,
   answer: (result: Result) => void,
 ) => void;
 
-/** What the owner of a program gives to either driver. */
+/** The callbacks that a program's owner supplies, in a tab or in the simulator. */
 export interface ProgramOwner<Output> {
   readonly output: (output: Output) => void;
-  /** The route to a store that a `send` names. Without a route, the command gets no answer. */
+  /** Returns the sender for the store that a `send` effect names. If absent, such a command gets no answer. */
   readonly routeTo?: (store: string) => ProgramCommandSender;
   /** The true time of day, in ms; by default, the driver's true clock. */
   readonly timeOfDay?: () => number;
 }
 
 export interface ProgramDevice {
-  /** The true clock. */
+  /** The true time, without the device's clock drift or offset. */
   readonly now: () => Ticks;
   /** Calls `run` once, after `ticks` of the true clock or later. Returns a function that cancels this. */
   readonly after: (ticks: Ticks, run: () => void) => () => void;
@@ -71,7 +71,7 @@ export class ProgramRunner<Input, Output> {
   #isRunning = false;
   #hasEnded = false;
 
-  /** The program starts at the first {@link setCondition}. */
+  /** The program does not start until the first call of {@link setCondition}. */
   constructor(program: Program<Input, Output>, device: ProgramDevice, owner: ProgramOwner<Output>) {
     this.#program = program;
     this.#device = device;
@@ -90,7 +90,7 @@ export class ProgramRunner<Input, Output> {
     return this.#condition;
   }
 
-  /** Whether it has reached the effect of {@link stopBefore}, and waits for {@link resume}. */
+  /** Whether the program has stopped at the effect chosen by {@link stopBefore}, and waits for {@link resume}. */
   get isStopped(): boolean {
     return this.#isStopped;
   }
@@ -121,7 +121,7 @@ export class ProgramRunner<Input, Output> {
     this.#stopsBefore = test;
   }
 
-  /** Ends a stop, or takes back one that has not begun. */
+  /** Continues a stopped program, or cancels a {@link stopBefore} that has not triggered yet. */
   resume(): void {
     this.#stopsBefore = null;
     this.#isStopped = false;

@@ -8,7 +8,7 @@
  */
 import type { DurableState, Json, Write } from '#protocols/shared/contract/replica.ts';
 
-/** `error` is a sentence for a person. */
+/** The result of a write. `error` is a sentence that can be shown to the user. */
 export type PersistOutcome = { readonly ok: true } | { readonly ok: false; readonly error: string };
 
 export type LoadOutcome =

@@ -1,4 +1,4 @@
-/** The store with which one epoch ends and the next begins, in pieces that a tab can check one by one. */
+/** Splits the store that one epoch hands to the next into chunks, which a tab can verify one by one. */
 import type { StoreSnapshot } from '#protocols/shared/contract/service/state-machine.ts';
 import {
   cutIntoChunks,
@@ -7,7 +7,7 @@ import {
 } from '#protocols/shared/kit/certified-state.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 
-/** Equal stores have equal pieces. */
+/** Splits a snapshot into chunks with their digests. Equal stores give equal chunks. */
 export const storePiecesOf = ({ store, shares, holders }: StoreSnapshot): ChunkedState =>
   withDigests(cutIntoChunks({ store, shares, holders }));
 

@@ -6,11 +6,11 @@
 /** Length of a slice in ms. The last computation of a slice may exceed it. */
 const sliceMs = 4;
 
-/** The result of `compute`, which runs after all earlier calls. It must not throw. */
+/** Queues `compute` behind all earlier calls, and resolves to its result. `compute` must not throw. */
 export type RunInTimeSlice = <T>(compute: () => T) => Promise<T>;
 
 interface EventLoop {
-  /** In ms. */
+  /** The current time, in ms. */
   now(): number;
   /** Resolves after the tasks that are due now. */
   nextTask(): Promise<void>;
@@ -32,13 +32,13 @@ export function createTimeSlices(loop: EventLoop): RunInTimeSlice {
   };
 }
 
-/** The slices of this thread. */
+/** The scheduler that all slow computations of this thread share. */
 export const runInTimeSlice = createTimeSlices({
   now: () => performance.now(),
   nextTask: eventLoopTurn,
 });
 
-/** Uses a message to itself, because browsers delay timers but not messages. */
+/** Yields to the event loop. It uses a `MessageChannel`, because browsers throttle timers but not messages. */
 function eventLoopTurn(): Promise<void> {
   const { port1, port2 } = new MessageChannel();
   return new Promise((resolve) => {

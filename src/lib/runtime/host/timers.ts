@@ -9,15 +9,15 @@ import type { Ticks } from '#protocols/shared/contract/replica.ts';
 interface Timer {
   readonly name: string;
   setAt: Ticks;
-  /** Its whole duration at the present rate. */
+  /** The timer's full duration at the current clock rate. */
   ticks: Ticks;
-  /** `null`: not running. */
+  /** When the timer expires; `null` if it is not running. */
   dueAt: Ticks | null;
 }
 
 export interface RunningTimer {
   readonly name: string;
-  /** Its whole duration at the present rate, and what is left of it. */
+  /** The timer's full duration at the current clock rate, and its remaining time. */
   readonly ticks: Ticks;
   readonly leftTicks: Ticks;
 }
@@ -31,7 +31,7 @@ export class Timers {
     return this.#rate;
   }
 
-  /** CK2: each running timer keeps the part that has passed, and runs the rest at the new rate. */
+  /** Changes the clock rate. Each running timer keeps its progress, and runs the rest at the new rate (CK2). */
   setRate(rate: ClockRate, now: Ticks): void {
     for (const timer of this.#timers) {
       if (timer.dueAt === null || timer.dueAt <= now) continue;
@@ -41,7 +41,10 @@ export class Timers {
     this.#rate = rate;
   }
 
-  /** @param ownTicks its duration on the device's clock */
+  /**
+   * Starts or restarts the timer `name`.
+   * @param ownTicks the duration on the device's own clock, which may run fast or slow
+   */
   set(name: string, now: Ticks, ownTicks: Ticks): void {
     const ticks = trueTicks(ownTicks, this.#rate);
     const timer = this.#named(name);
@@ -89,7 +92,7 @@ export class Timers {
     timer.dueAt = now;
   }
 
-  /** Removes and returns the timer that is due the longest, or `null`. Equal ones are ordered by name. */
+  /** Stops and returns the most overdue timer, or `null` if none is due. Ties are broken by name. */
   takeDue(now: Ticks): { timer: string; setAt: Ticks } | null {
     let due: Timer | null = null;
     for (const timer of this.#timers) {

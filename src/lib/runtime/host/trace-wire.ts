@@ -40,15 +40,15 @@ import type { MessageTotals } from './message-tally.ts';
 import { clusterIdSchema } from './wire.ts';
 import type { ReplicaStepId, TracedEffect, TraceEvent } from './trace.ts';
 
-/** Effects of one kind that a step shows; the rest is only counted. */
+/** The most effects of one kind that the trace of a step includes. The rest are only counted. */
 export const effectsPerKindMax = 12;
 
-/** More than fit into the frame of an honest batch. Each event costs every screen work. */
+/** Limits the work that one batch causes on every screen. An honest batch fills its frame before this limit. */
 const eventsPerBatchMax = 160;
-/** Commands that a step shows of the requests that caused it. */
+/** The most client requests whose commands the trace of a step includes. */
 const requestsPerStepMax = 2;
 
-/** Stands for a timer that its protocol's terms do not name. A lie or a student's file may give a timer any name. */
+/** Replaces a timer name that the protocol's `terms` do not list. A lie or a student's file may use any name. */
 const otherTimer = 'other';
 
 const timerSchema = ({ timers, leaderTimers }: Terms) =>
@@ -175,9 +175,9 @@ export interface TraceBatch<N> {
   /** The latest known moment of each other replica: `summary` depends on these. */
   readonly heard: Readonly<Record<ReplicaId, LogicalMoment>>;
   readonly summary: ReplicaSummary;
-  /** Since the replica started. */
+  /** How many messages of each kind the replica has sent since it started. */
   readonly sent: MessageTotals;
-  /** Of what it has executed, for the comparison with other replicas. */
+  /** Digests of what the replica has executed, for comparison with other replicas. */
   readonly digests?: readonly ExecutedDigest[];
   readonly events: readonly WireTraceEvent<N>[];
 }

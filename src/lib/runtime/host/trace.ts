@@ -15,7 +15,7 @@ export type ReplicaStepId = readonly [incarnation: number, number: number];
 /** The input of a step. */
 export type TracedCause<M> =
   | { readonly type: 'start'; readonly incarnation: number; readonly records: number }
-  /** Verified or not: a message that comes after the decision needs no proof. */
+  /** A received message. It may be unverified, because a vote that arrives after the decision is not checked. */
   | {
       readonly type: 'receive';
       readonly from: ReplicaId;

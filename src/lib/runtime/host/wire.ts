@@ -44,7 +44,10 @@ export function decodeJson<T>(
 
 /** Levels of lists and objects. The deepest honest message, a fork with NEW-VIEWs, has about half as many. */
 const depthMax = 32;
-/** Each list or object costs an allocation. Honest JSON has at most one in this many bytes; `{},` has one in three. */
+/**
+ * Limits the density of arrays and objects, which each cost an allocation. Honest JSON has at most one per this many
+ * bytes; a repeated `{},` has one per three.
+ */
 const bytesPerContainerMin = 8;
 const containersFree = 1_024;
 const quote = 0x22;
@@ -71,13 +74,13 @@ function isCheapToParse(json: Uint8Array): boolean {
   return containers <= containersFree + json.length / bytesPerContainerMin;
 }
 
-/** Whether no version of an honest sender or of the menu's lies causes this error of decoding, in any epoch. */
+/** Whether a decoding error indicates an attack: no honest sender or built-in lie causes it, in any version or epoch. */
 export const isHostileDecodeError = (error: string): boolean =>
   ['too large', 'damaged', 'too deep or too dense'].includes(error);
 
 /**
- * The same for a message of one epoch. One that names another cluster is `null`, and no error: it may be an honest
- * message of another protocol.
+ * Like {@link decodeJson}, for a message of one epoch. A message that names another cluster gives `null` rather than an
+ * error, because it may be an honest message of another protocol.
  */
 export function decodeForCluster<T>(
   schema: v.GenericSchema<unknown, T>,
@@ -128,7 +131,7 @@ export function requestEnvelopeSchema(
   });
 }
 
-/** Decodes requests of `from`, who may only send requests of its own clients (K9). `null`: of another cluster. */
+/** Decodes requests of `from`, who may send only those of its own clients (K9). Gives `null` for another cluster's. */
 export function decodeRequests(
   schema: v.GenericSchema<unknown, RequestEnvelope>,
   bytes: Uint8Array,

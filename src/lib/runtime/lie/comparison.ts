@@ -20,19 +20,19 @@ export interface LieCall {
   readonly to: number;
   readonly honest: unknown;
   readonly sent: readonly unknown[];
-  /** The lines that ran, from 1, ascending. */
+  /** The numbers of the source lines that ran, from 1, ascending. */
   readonly lines: readonly number[];
   readonly prints: readonly string[];
 }
 
-/** A text that the lie may have chosen. */
+/** An untrusted text that the lie's code may have chosen. */
 const lieTextSchema = untrustedText('words', v.string());
 
 const comparedMessageSchema = v.strictObject({
   type: lieTextSchema,
   fields: v.array(
     v.strictObject({
-      /** As the lie's author writes it: `statement.body.digest`. */
+      /** The field's path, as the lie's author writes it in code: `statement.body.digest`. */
       path: lieTextSchema,
       value: fieldValueSchema,
       isChanged: v.boolean(),
@@ -42,7 +42,7 @@ const comparedMessageSchema = v.strictObject({
 });
 export type ComparedMessage = Frozen<v.InferOutput<typeof comparedMessageSchema>>;
 
-/** The receivers that were treated alike. */
+/** One row of a comparison. It groups the receivers that the lie treated in the same way. */
 const rowSchema = v.strictObject({
   to: v.array(v.number()),
   honest: comparedMessageSchema,
@@ -60,9 +60,9 @@ export const lieComparisonSchema = v.strictObject({
 });
 export type LieComparison = Frozen<v.InferOutput<typeof lieComparisonSchema>>;
 
-/** Fields of one card. Changed ones come before others, if there are more. */
+/** The most fields that are shown of one message. If there are more, changed fields have priority. */
 const fieldsMax = 7;
-/** Rows of one comparison: a lie may tell each of thirty replicas something else. */
+/** The most rows in one comparison: a lie may send each of thirty replicas a different message. */
 const rowsMax = 8;
 /** Unchanged objects below this level are left out. */
 const depthMax = 3;
@@ -109,7 +109,7 @@ function comparisonOf(calls: readonly LieCall[], voters: readonly ReplicaId[]): 
 const changedFirst = <T extends { readonly isChanged: boolean }>(items: readonly T[]): T[] =>
   items.toSorted((a, b) => Number(b.isChanged) - Number(a.isChanged));
 
-/** The honest card marks its differences from the first changed message of the same type. */
+/** Builds the display cards of the messages. The honest one is compared with the first changed message of its type. */
 function cardsOf(honest: unknown, sent: readonly unknown[], voters: readonly ReplicaId[]) {
   const isAlike = (message: unknown): boolean => messageTypeOf(message) === messageTypeOf(honest);
   const changed = sent.find((message) => message !== honest && isAlike(message)) ?? honest;
@@ -141,13 +141,13 @@ interface Field {
   readonly isChanged: boolean;
 }
 
-/** These tell a reader nothing, unless the lie has changed them. */
+/** Fields that are hidden unless the lie has changed them, because they tell a reader nothing. */
 const hiddenFields = new Set(['type', 'kind', 'signature', 'share']);
 
 const isObject = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null;
 
-/** The parts of `value`, down to those in which it differs from `other`. */
+/** Yields the fields of `value` to display, and descends into nested fields to find where it differs from `other`. */
 function* fieldsOf(value: unknown, other: unknown, path: readonly string[]): Generator<Field> {
   const isChanged = !isSame(value, other);
   if (!isChanged && (hiddenFields.has(path.at(-1) ?? '') || path.length > depthMax)) return;
@@ -180,11 +180,11 @@ function describeValue(value: unknown, voters: readonly ReplicaId[]): FieldValue
   if (requests.length > 0) return { type: 'commands', batch: summarizeBatch(requests) };
   if (!Array.isArray(value)) return { type: 'label', text: '{…}' };
   if (value.length > 4 || value.some(isObject)) return { type: 'list', length: value.length };
-  // Such a list has numbers, ids or digests. Keys and values stand in objects.
+  // Safe as a label: a flat list holds only numbers, ids or digests. Users' keys and values are inside objects.
   return { type: 'label', text: shorten(JSON.stringify(value)) };
 }
 
-/** `'prepare'`, `1f3a9c02…`, `3 items`, `put x=1 and 2 more`. */
+/** Formats a value for a comparison: `'prepare'`, `1f3a9c02…`, `3 items`, `put x=1 and 2 more`. */
 export function formatComparedValue(value: FieldValue): string {
   if (value.type === 'string') return `'${value.text}'`;
   if (value.type === 'digest') return `${value.digits}…`;

@@ -1,4 +1,4 @@
-/** The types that the editor shows for a lie. Those of the messages come from the protocol's schema. */
+/** The TypeScript declarations that the editor shows for a lie. Message types are generated from the protocol's schema. */
 import type { GenericSchema } from 'valibot';
 
 /** The parts of a valibot schema that say which values it accepts. */
@@ -64,7 +64,7 @@ export function messageTypeDeclarations(message: GenericSchema): string {
 export const lieDeclarations = (message: GenericSchema): string =>
   `${lieApi}\n${messageTypeDeclarations(message)}`;
 
-/** In a pipe, the last schema says most: a list's first one only checks its length. */
+/** The last schema of a pipe, which is the most specific. For a list, the first one only checks the length. */
 const lastOf = (shape: Shape): Shape => {
   const last = shape.pipe?.findLast(({ kind }) => kind === 'schema');
   return last ? lastOf(last) : shape;
@@ -85,16 +85,16 @@ function pascalCase(words: string): string {
   return parts.map((part) => part.charAt(0).toUpperCase() + part.slice(1)).join('');
 }
 
-/** Names that an interface would extend instead of declaring them. */
+/** Names that are already declared. A generated interface must avoid them, or TypeScript would merge the two. */
 const reservedNames = ['Id', 'Message', 'Signed', 'Promise', 'Record', 'Map', 'Set', 'Error'];
 
 /** Gives each object of a schema an interface. Equal objects share one. */
 class NamedTypes {
-  /** By the text of their fields, inner ones first. */
+  /** The name of each interface, keyed by the text of its fields. Inner objects come first. */
   readonly #names = new Map<string, string>();
   #hasSigned = false;
 
-  /** The messages come first. */
+  /** The source text of all interfaces, with those of messages first. */
   get declarations(): string[] {
     const all = [...this.#names].map(([fields, name]) => `interface ${name} {\n${fields}}`);
     const isMessage = (text: string): boolean => /^interface \w+Message\d* /.test(text);
@@ -102,7 +102,10 @@ class NamedTypes {
     return [...all.filter(isMessage), ...(this.#hasSigned ? [signedType] : []), ...parts];
   }
 
-  /** @param field the name under which the value stands */
+  /**
+   * Returns the TypeScript type for the schema `given`.
+   * @param field the name of the field that holds the value; it is used to name new interfaces
+   */
   textOf(given: Shape, field: string): string {
     const shape = lastOf(given);
     const { type, entries, options = [], item, wrapped } = shape;
@@ -125,7 +128,7 @@ class NamedTypes {
       case 'boolean':
       case 'null':
         return type;
-      // The ids of members and clients.
+      // The custom schemas are those of member ids and client ids, which are strings.
       case 'custom':
         return 'string';
       default:

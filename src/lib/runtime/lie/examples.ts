@@ -14,7 +14,7 @@ ${body}
 }
 `;
 
-/** It changes nothing. */
+/** A lie file that sends every message unchanged. */
 export const honestLie = fileOf(`  // Return the messages to send in its place.
   return [message];`);
 
@@ -61,7 +61,7 @@ export function lieExamples({
   // A vote names its proposal in one of these fields.
   const field = ['block', 'digest'].find((name) => types.includes(`  ${name}: string`));
   return [
-    // Without an order, nobody proposes.
+    // A protocol that does not order commands has no proposals.
     ...(isUnordered ? [] : [{ title: 'Two proposals', source: twoProposals }]),
     ...(isSigned && field ? [{ title: 'Two votes', source: otherDigest(field) }] : []),
     { title: 'Silent towards some', source: silentToSome },

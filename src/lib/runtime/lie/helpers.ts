@@ -12,7 +12,7 @@ import { validateLieMessage } from './messages.ts';
 
 export type AnyLiarContext = LiarContext<unknown, unknown, unknown>;
 
-/** By their names in the lie. Each throws a `FileError` without a line if it cannot use `value`. */
+/** The helpers, by the names that a lie calls. Each throws a `FileError` without a line number on a bad argument. */
 export const lieHelpers = { digestOf: digestFor, secondProposal } as const;
 
 function digestFor(value: unknown, harness: AnyHarness, { state }: AnyLiarContext): string {
@@ -24,12 +24,13 @@ function digestFor(value: unknown, harness: AnyHarness, { state }: AnyLiarContex
   return digest;
 }
 
-/** No lie reacts to this event. */
+/** A dummy event, to which no lie reacts. */
 const noEvent = { type: 'timeout', timer: '' } as const;
 
 /**
- * A protocol's first lie for a leader, or else its first card, tells its victims another version of a proposal. So this gives that
- * lie one step, in which the replica sends `message` to a victim, and returns the version that the victim would get.
+ * Returns a conflicting version of the proposal `value`. It reuses the protocol's built-in equivocation, which is its
+ * first lie for a leader, or else its first card. That lie runs for one step, in which the replica sends the proposal
+ * to a victim. The result is the version that the victim would get.
  */
 function secondProposal(value: unknown, harness: AnyHarness, liar: AnyLiarContext): unknown {
   const message = validateLieMessage(value, harness.protocol, 'The argument of secondProposal');

@@ -1,4 +1,4 @@
-/** One instance of a lie in the sandbox. It trusts nothing that comes out. */
+/** One instance of a user's lie in the sandbox. All output of the sandbox is treated as untrusted. */
 import * as v from 'valibot';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import {
@@ -16,13 +16,13 @@ import { lieSandboxRuntime } from './sandbox-runtime.ts';
 
 /** Limits on one call of `lie`. The sandbox limits its work and its memory. */
 const callLimits = {
-  /** As many as the lie *Flood* sends. A lie must not make a phone sign without end. */
+  /** Messages that one call may return: as many as the lie *Flood* sends. This bounds the signing work on a phone. */
   messagesMax: 8,
-  /** Of JSON, beyond so many copies of the honest message: a heartbeat must not grow to megabytes. */
+  /** JSON characters allowed beyond `messagesMax` copies of the honest message: a heartbeat must not grow to megabytes. */
   extraCharactersMax: 65_536,
-  /** Helpers run outside the sandbox, where nothing counts their work. */
+  /** Helper calls are limited because they run outside the sandbox, where their work is not metered. */
   helperCallsMax: 16,
-  /** Later prints are dropped, and longer ones are cut. */
+  /** The number and length of `console.log` outputs. Further ones are dropped, and longer ones are truncated. */
   printsMax: 4,
   printCharactersMax: 200,
 } as const;
@@ -117,5 +117,5 @@ export class LieFile {
   }
 }
 
-/** The sandbox gives the empty text for a value that JSON does not have. */
+/** Parses the sandbox's output. The text is empty for a value that JSON cannot represent. */
 const parsed = (text: string): unknown => (text === '' ? null : parseBoundedJson(text));

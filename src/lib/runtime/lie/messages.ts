@@ -17,10 +17,9 @@ const falseShare = 'f'.repeat(96);
 type MessageFormat = Pick<AnyHarness['protocol'], 'message' | 'title'>;
 
 /**
- * `value`, if it is a message of the protocol. Signatures and shares may be missing.
- *
- * @param what the subject of the error's sentence
- * @throws FileError without a line
+ * Returns `value` if it is a message of the protocol. Signatures and shares may be missing.
+ * @param what how the error message names the value
+ * @throws FileError without a line number
  */
 export function validateLieMessage(
   value: unknown,

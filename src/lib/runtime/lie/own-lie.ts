@@ -1,4 +1,4 @@
-/** A lie that a person has written, as one more line of a protocol's menu. */
+/** Makes a lie that a user has written available as one more entry in a protocol's menu of lies. */
 import { editSend, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
 import { ownLieId, type BehaviourKind, type Lie } from '#protocols/shared/checking/behaviour.ts';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
@@ -19,9 +19,9 @@ import { LieFile } from './lie-file.ts';
 export interface LieObserver {
   /** Gets all calls of `lie` in one step of the replica `self`, if there were any. */
   stepped?(self: ReplicaId, calls: readonly LieCall[]): void;
-  /** Gets the types of messages of one step in which the lie has changed something. */
+  /** Called after a step in which the lie changed messages, with one comparison for each changed message type. */
   changed?(comparisons: readonly LieComparison[]): void;
-  /** The lie has ended. From now on the replica sends what an honest one would. */
+  /** Called when the lie's code fails. From then on, the replica behaves honestly. */
   failed?(self: ReplicaId, failure: FileFailure): void;
 }
 
@@ -50,9 +50,9 @@ class WrittenLie {
   readonly #liar: AnyLiarContext;
   readonly #victims: readonly ReplicaId[];
   readonly #observer: LieObserver | undefined;
-  /** `null` once it has failed. */
+  /** The sandboxed file of the lie; `null` once it has failed. */
   #file: LieFile | null;
-  /** Of the present step. */
+  /** The calls of `lie` during the current step. */
   #calls: LieCall[] = [];
 
   constructor(

@@ -2,8 +2,9 @@
 import type { FileRuntime } from '#protocols/shared/contract/sandbox.ts';
 
 /**
- * The first call is `{ me, voters }`, and answers whether the file declares `lie`. Each later call is `[to, message]`,
- * and answers with what `lie` has returned. It asks its host `[name, argument]`. All of these are JSON.
+ * The calling convention, all in JSON. The first call passes `{ me, voters }`, and returns whether the file declares
+ * `lie`. Each later call passes `[to, message]`, and returns the result of `lie`. The sandbox calls a helper by sending
+ * `[name, argument]` to its host.
  */
 export const lieSandboxRuntime: FileRuntime = {
   globals: ['me', 'others', 'secondProposal', 'digestOf', 'signerOf', 'console'],

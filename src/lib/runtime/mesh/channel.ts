@@ -9,11 +9,12 @@ import type { MeshKind, LinkPath } from './transport.ts';
 export interface Channel {
   /** The claimed identity of the other end. */
   readonly peer: MemberId;
-  /** `null` until it is known, some milliseconds after it opened. */
+  /** The network path that the channel takes. `null` until it is known, a few milliseconds after opening. */
   readonly path: LinkPath | null;
   /**
-   * The same text at both ends, and unique to this channel: the DTLS fingerprints of a data channel. The handshake
-   * signs it, so that a signaling server cannot sit in the middle. Empty where nobody could.
+   * The channel binding: a text that is equal at both ends and unique to this channel, such as its DTLS fingerprints.
+   * The handshake signs it, so that the signaling server cannot be a man in the middle. Empty where that attack is
+   * impossible.
    */
   readonly binding: string;
   /** Bytes taken by `send` that have not left yet. */
@@ -32,8 +33,8 @@ export interface Channel {
   /** Sends what is still buffered, then closes. */
   close(): void;
   /**
-   * How often the network stack at the other end has answered so far, even while its page sleeps. `null`: not known
-   * now. Missing if the channel cannot know.
+   * The number of ICE checks that the peer has answered; its browser answers even while its page sleeps. `null` if
+   * unknown now. Absent if the channel has no such checks.
    */
   iceResponses?(): Promise<number | null>;
 }
@@ -47,15 +48,16 @@ export interface ChannelSource {
    * `unreachable`: nothing was started, because signaling is not available now.
    */
   dial(peer: MemberId): 'dialing' | 'unreachable';
-  /** Asks `peer` to dial: of the two, `peer` is the one that dials. */
+  /** Asks `peer` to dial this member. Used when `peer` is the dialling side of the pair. */
   requestDial(peer: MemberId): void;
   onDialRequest(dialRequested: (peer: MemberId) => void): void;
-  /** Channels dialled by either side, once they are open. */
+  /** Registers the callback for each channel that opens, whichever side dialled. */
   onChannel(opened: (channel: Channel) => void): void;
   onFailed(failed: (peer: MemberId, why: string) => void): void;
   /**
-   * When `peer` last made progress towards a channel, on the clock of the links. Before its first step: when any peer
-   * did, since on a slow machine peers wait for each other. Absent if progress cannot be seen.
+   * When the negotiation with `peer` last made progress, on the links' clock. If it has made none, returns the last
+   * progress with any peer, because negotiations wait for each other on a slow machine. Absent if the source cannot
+   * observe progress.
    */
   steppedAt?(peer: MemberId): number;
   /** Whether a channel to `peer` is open. */

@@ -22,7 +22,7 @@ export function encodeByeFrame(reason: CloseReason): Bytes {
   return Uint8Array.of(frameType.bye, linkCloseReasons.indexOf(reason));
 }
 
-/** `null` when malformed. */
+/** Reads the reason from a `bye` frame; `null` if the frame is malformed. */
 export function decodeByeReason(frame: Uint8Array): CloseReason | null {
   return frame.byteLength === 2 ? (linkCloseReasons[frame[1] ?? -1] ?? null) : null;
 }

@@ -1,4 +1,4 @@
-/** What is in flight to one peer, held back by delay or by the timing profile. */
+/** The queue of sections for one peer that are held back by an injected delay or by the timing profile. */
 import { meshLimits } from './limits.ts';
 import type { FrameSection } from './transport.ts';
 
@@ -19,7 +19,7 @@ export class DelayedFrameSections {
     return this.#flights.length;
   }
 
-  /** `null` when nothing is in flight. */
+  /** When the next section is due; `null` if nothing is in flight. */
   get nextDueAt(): number | null {
     return this.#flights[0]?.dueAt ?? null;
   }
@@ -29,7 +29,7 @@ export class DelayedFrameSections {
     return Math.max(at + flightMs, this.#lastDueAt);
   }
 
-  /** `late`: others may overtake it. Returns whether there was room. */
+  /** Queues a section, or returns `false` if the queue is full. Later sections may overtake a `late` one. */
   add(flight: Flight, order: 'in-order' | 'late'): boolean {
     const { section, dueAt } = flight;
     const size = section.bytes.byteLength;

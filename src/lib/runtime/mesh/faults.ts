@@ -41,9 +41,9 @@ export interface FaultyMeshOptions {
 
 /** One peer's faults and what is in flight to it. */
 interface FaultyLink {
-  /** As this tab's user set them. */
+  /** The faults that this tab's user has set. */
   own: LinkFault;
-  /** Those in force: this tab's faults, and the cut of a partition. */
+  /** The effective faults: `own`, plus the cut of a partition. */
   faults: LinkFault;
   readonly counters: { -readonly [Name in keyof FaultCounters]: number };
   readonly delayed: DelayedFrameSections;
@@ -228,7 +228,7 @@ export class FaultyMesh implements MeshTransport {
     const flight = this.#baseDelayMs + delayMs + jitterMs * this.#random();
     const held = this.#chance(reorder) ? 1 + meshLimits.reorderHoldMs * this.#random() : 0;
     const arrivesAt = delayed.arrivalOf(at, flight);
-    // Unless an earlier section is due already, and only waits for its timer.
+    // Send an undelayed section at once, unless it would overtake an earlier one that is due but not yet delivered.
     if (arrivesAt + held <= at && (delayed.nextDueAt ?? Infinity) > at) {
       now.push(section);
       return;

@@ -5,13 +5,13 @@
  * | frame | first byte | then |
  * |---|---|---|
  * | sections | 1 | for each: kind (1), length (2), bytes |
- * | chunk | 2 | kind (1), 1 = the first or 0 = a later one (1), on the first: length of the whole (4), bytes |
+ * | chunk | 2 | kind (1), 1 = first or 0 = later (1), on the first: total length (4), bytes |
  * | ping, pong | 3, 4 | number of the ping (4) |
- * | bye | 5 | reason in UTF-8 |
+ * | bye | 5 | index of the reason in close-reasons.ts (1) |
  * | hello, proof, ready | 6, 7, 8 | see hello.ts |
- * | moved | 9 | nothing: this is the last frame on this channel, the link moves to a better one |
+ * | moved | 9 | nothing: the last frame on this channel; the link moves to a better one |
  *
- * Numbers are little-endian. Nothing here throws on foreign bytes.
+ * Numbers are little-endian. Nothing here throws on untrusted bytes.
  */
 import { meshLimits } from './limits.ts';
 import type { FrameSection, FrameSectionKind } from './transport.ts';
@@ -105,7 +105,7 @@ function cut({ kind, bytes }: FrameSection, frames: Bytes[]): void {
   }
 }
 
-/** `null` when malformed. The sections share the frame's memory. */
+/** Splits a frame into its sections, which share the frame's memory. Returns `null` if it is malformed. */
 export function unpackSections(frame: Uint8Array): FrameSection[] | null {
   const sections: FrameSection[] = [];
   let at = 1;
@@ -124,7 +124,7 @@ export function unpackSections(frame: Uint8Array): FrameSection[] | null {
 
 interface Unfinished {
   readonly size: number;
-  /** Grows as chunks arrive: the announced size alone must not cost memory. `null`: they are discarded. */
+  /** The chunks so far; `null` if they were discarded. Nothing is preallocated, because `size` is untrusted. */
   chunks: Uint8Array[] | null;
   /** Bytes so far; less than `size`. */
   received: number;
@@ -135,7 +135,7 @@ export type ChunkAssemblyResult =
   | { readonly type: 'incomplete' }
   | { readonly type: 'malformed' };
 
-/** The assemblers of all links of a mesh. When they keep too much together, the one with the most loses its sections. */
+/** Bounds the total memory of a mesh's assemblers. Over the limit, the largest one discards its unfinished sections. */
 export class ChunkAssemblerPool {
   readonly #open = new Set<ChunkAssembler>();
 
@@ -178,7 +178,7 @@ export class ChunkAssembler {
     return sum;
   }
 
-  /** Loses the unfinished sections. Their further chunks are no error: the sender may be honest. */
+  /** Discards the unfinished sections. Their remaining chunks are ignored without error: the sender may be honest. */
   discard(): void {
     for (const unfinished of this.#unfinished.values()) unfinished.chunks = null;
   }

@@ -36,7 +36,7 @@ export interface HandshakeOptions {
 
 export type HandshakeResult =
   | { readonly type: 'proved'; readonly member: MeshMember }
-  /** `never`: another try would fail in the same way. */
+  /** The handshake failed. `retry` is `never` if another attempt would fail in the same way. */
   | { readonly type: 'refused'; readonly why: string; readonly retry: 'later' | 'never' };
 
 export class Handshake {
@@ -57,7 +57,7 @@ export class Handshake {
     this.#timer = this.#limit();
   }
 
-  /** Early frames of the other end are handled at once, so `done` may be called before this returns. */
+  /** Starts the handshake. Frames that arrived early are handled at once, so `done` may run before this returns. */
   begin(): void {
     this.channel.onClose((why) => this.#end({ type: 'refused', why, retry: 'later' }));
     this.channel.send(encodeHello(this.#self));

@@ -19,9 +19,9 @@ import { meshLimits } from './limits.ts';
 
 /** Holds a member's key. */
 export interface HelloSigner {
-  /** 32 bytes. */
+  /** The Ed25519 public key, 32 bytes. */
   readonly publicKey: Uint8Array;
-  /** 64 bytes. Two signatures of one message may differ, so never compare signatures. */
+  /** Returns a 64-byte signature. Two signatures of one message may differ, so never compare signatures. */
   sign(message: Uint8Array): Promise<Uint8Array>;
 }
 
@@ -40,7 +40,7 @@ export interface MeshMember {
   readonly incarnation: number;
 }
 
-/** `true`, or why this member is refused. */
+/** Returns `true` to admit the member, or else the reason for refusing it. */
 export type AdmissionCheck = (member: MeshMember) => true | CloseReason;
 
 export interface HandshakeHello extends MeshMember {
@@ -76,7 +76,7 @@ export function encodeHello({ publicKey, nonce, incarnation }: HandshakeHello): 
   return frame;
 }
 
-/** `null` when malformed, or when anybody could sign for the key. */
+/** Parses a hello. Returns `null` if it is malformed, or has a weak key for which anybody could sign. */
 export function decodeHello(frame: Uint8Array): HandshakeHello | null {
   if (frame.byteLength !== helloBytes) return null;
   if (frame[0] !== frameType.hello || frame[1] !== version) return null;

@@ -16,73 +16,71 @@ export const meshLimits = {
   sectionsPerFrameMax: 1_024,
   /** Bytes in the channel's own buffer. Urgent frames cannot overtake what is there. */
   channelBytesMax: 262_144,
-  /** Below this, the channel asks for more, so that it is never idle while frames wait. */
+  /** The low-water mark: the channel's buffer is refilled below this, so that it never runs empty while frames wait. */
   channelRefillBytes: 65_536,
-  /** Buffered here and in the channel. Above this, `send` returns `backpressure`. */
+  /** `send` returns `backpressure` when a link's queues and its channel together buffer this much. */
   highWaterBytes: 1_048_576,
-  /** Waiting frames of one link. Otherwise a peer that never reads would fill this page's memory. */
+  /** The size of a link's send queue. Without a limit, a peer that never reads would fill this page's memory. */
   queueBytesMax: 8_388_608,
-  /** Waiting traces of one link. The sender has to queue the rest. */
+  /** The size of a link's queue of traces. The sender must keep further traces itself. */
   traceQueueBytesMax: 262_144,
 
   /** Messages kept until there is a receiver: an honest side sends one hello and waits for ours. */
   earlyMessagesMax: 8,
   nonceBytes: 32,
   /**
-   * Between two steps of a handshake. Stops strangers that hold a channel open without proving a key. Signing takes a
-   * slow phone 10 ms, but if 31 tabs share two cores, a message may wait for seconds.
+   * The timeout for each step of a handshake, so that an unauthenticated peer cannot hold a channel open. Signing takes
+   * a slow phone 10 ms, but if 31 tabs share two CPU cores, a message may wait for seconds.
    */
   stepTimeoutMs: 15_000,
-  /** From the last step of a negotiation to the open channel. ICE gives up after about 17 s (Chromium 156). */
+  /** The timeout from a negotiation's last step to the open channel. ICE gives up after about 17 s (Chromium 156). */
   connectTimeoutMs: 15_000,
-  /** For all steps of a negotiation together: 31 tabs on two busy cores take half of it. */
+  /** The time limit of a whole negotiation. With 31 tabs on two busy CPU cores, it takes half of this. */
   connectMsMax: 60_000,
 
   /** Time for the last messages to leave before a connection is destroyed. */
   lingerMs: 300,
-  /** When to read the path again: a check of the other end may overtake the candidate with the type of its address. */
+  /** The ICE path is read again after this delay: the peer's check may arrive before the candidate that gives its type. */
   lateCandidateMs: 3_000,
 
   /** A PeerServer that has not answered after this long counts as unreachable. */
   claimTimeoutMs: 8_000,
   /** How often a tab sends itself a message to find out whether the id at the PeerServer is its own. */
   echoEveryMs: 300,
-  /** If a message to itself has not come back after this long, the tab has lost the PeerServer. */
+  /** A tab considers the PeerServer lost if a message that it sent to itself has not come back after this long. */
   echoTimeoutMs: 2_000,
 
   /** How often links are checked. */
   tickMs: 500,
-  /** Longest silence of a healthy side, in a small room and in a large one. */
+  /** The heartbeat interval of an idle link, in a small room and in a large one. */
   heartbeatMs: { small: 1_000, large: 2_000 },
   /** The round trip is measured at least this often, even if other frames are sent. */
   roundTripEveryMs: 10_000,
-  /** Three heartbeats of a small room, or one of a large one, plus some time for bad Wi-Fi. */
+  /** A link is `suspect` after this silence: three heartbeats of a small room or one of a large, plus slack for Wi-Fi. */
   suspectAfterMs: 3_500,
-  /** ICE notices a dead network after 8 to 18 s, and never notices a stalled tab. */
+  /** A link is closed after this silence. ICE notices a dead network after 8 to 18 s, but never a stalled tab. */
   downAfterMs: 20_000,
   /** After this silence, which a healthy side never reaches, check the network stack at the other end. */
   livenessAfterMs: 2_600,
-  /** How long an answer of the network stack counts: ICE asks every 2 s (Chromium) to 6 s (RFC 7675). */
+  /** How long an ICE response proves that the device is alive. ICE checks every 2 s (Chromium) to 6 s (RFC 7675). */
   livenessFreshMs: 8_000,
-  /** Longest wait for a silent page whose device answers. Meanwhile, what it is sent piles up in its memory. */
+  /** The longest wait for a silent page whose device still answers. Meanwhile, our messages pile up in its memory. */
   asleepMsMax: 120_000,
-  /** After sleep or a change of network, a link that does not answer in time is replaced. Phones need a third. */
+  /** After sleep or a network change, a link is replaced unless it answers within this time. Phones need a third of it. */
   probeMs: 1_200,
-  /** If a check runs this late, this page slept, not the others. */
+  /** If a periodic check runs this late, we assume that this page slept, and do not blame peers for the silence. */
   ownLagMs: 1_000,
 
   redialFirstMs: 500,
   redialMaxMs: 10_000,
-  /** An announcement or a restart replaces a dial only if it is older than this. */
+  /** An announcement or a restart does not replace a dial that is younger than this. */
   redialFreshMs: 200,
 
-  /**
-   * If a negotiation makes no progress for this long, the server relays. People who wait longer think it is broken.
-   */
+  /** Fall back to the relay after this long without progress. With a longer wait, users think that the page is broken. */
   relayAfterMs: 4_000,
-  /** Short, since both ends are already connected to the server. */
+  /** The timeout for opening a relayed channel. It is short, since both ends are already connected to the server. */
   relayOpenTimeoutMs: 5_000,
-  /** In flight on one relayed channel. With 63 peers this is less than the server buffers for one tab. */
+  /** The flow-control window of one relayed channel. The windows of 63 peers fit in the server's buffer for one tab. */
   relayWindowBytes: 49_152,
   /** Pauses between attempts at a direct channel while the server relays: each makes an RTCPeerConnection. */
   upgradePausesMs: [5_000, 15_000, 45_000, 120_000, 300_000],
@@ -92,12 +90,15 @@ export const meshLimits = {
   /** Peers that are remembered. A room holds 64, and a member that lost its disk comes back as a new one. */
   peersMax: 256,
   /**
-   * Offers and dial requests accepted from one peer at once, and the pause until one more. Each costs an
-   * RTCPeerConnection, of which Chromium refuses the 500th of a page, or the keys of a relayed channel.
+   * The rate limit on one peer's offers and dial requests. Each costs a key agreement for a relayed channel, or an
+   * RTCPeerConnection; Chromium refuses the 500th of those in a page.
    */
   offersBurst: 6,
   offerEveryMs: 5_000,
-  /** The same for all signals. A negotiation has about ten, and the browser sends packets to each candidate. */
+  /**
+   * The rate limit on all signals of one peer. A negotiation has about ten; each candidate makes the browser send
+   * packets.
+   */
   signalsBurst: 128,
   signalEveryMs: 200,
 

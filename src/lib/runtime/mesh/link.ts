@@ -23,9 +23,9 @@ import type { CloseReason } from './close-reasons.ts';
 export interface LinkEvents {
   /** The sections share memory with the frame they came in. */
   sections(sections: readonly FrameSection[]): void;
-  /** `up` and `suspect` alternate. */
+  /** Called when the link switches between `up` and `suspect`, or moves to another channel. */
   changed(): void;
-  /** Last event of a link. `said-bye`: it left on purpose. */
+  /** The last event of a link. `said-bye` means that the peer left on purpose. */
   ended(how: 'failed' | 'said-bye', why: string): void;
 }
 
@@ -68,7 +68,7 @@ export class PeerLink {
   receivedFrames = 0;
   badFrames = 0;
   #move: Move | null = null;
-  /** The other end has moved before this one. */
+  /** Whether the peer has switched to the new channel before this side did. */
   #othersMoved = false;
 
   constructor(
@@ -127,12 +127,12 @@ export class PeerLink {
     return this.#isSilent && this.#liveness.isAlive;
   }
 
-  /** Silent long enough to check its network stack. A suspect link stays so even if our own check was late. */
+  /** Whether the peer is silent long enough to probe its device. A suspect link counts even if our own tick was late. */
   get #isSilent(): boolean {
     return this.#state === 'suspect' || this.silentMs >= meshLimits.livenessAfterMs;
   }
 
-  /** The last measurement; `null` before the first. */
+  /** The latest measured round-trip time; `null` before the first measurement. */
   get roundTripMs(): number | null {
     return this.#roundTrip.ms;
   }
@@ -154,7 +154,7 @@ export class PeerLink {
     return this.#state !== 'ended' && this.#outbox.idle;
   }
 
-  /** If nothing is queued, the frame is on the channel when this returns. */
+  /** Sends `sections` by priority. If no frames are queued, they go to the channel synchronously. */
   send(sections: readonly FrameSection[]): SendOutcome {
     if (this.#state === 'ended') return 'no-link';
     if (sections.some(({ bytes }) => bytes.byteLength > meshLimits.sectionBytesMax)) {
@@ -167,7 +167,8 @@ export class PeerLink {
       const mine = only(sections, lane);
       if (mine.length === 0) continue;
       const answer = this.#outbox.push(lane, packSections(mine));
-      // A waiting trace must not slow down the sections sent with it.
+      // Backpressure on traces is reported only if the call has nothing but traces, so that it never slows other
+      // traffic.
       if (lane !== 'trace' || mine === sections) outcome = worse(outcome, answer);
     }
     return outcome;
@@ -192,11 +193,11 @@ export class PeerLink {
     }, meshLimits.probeMs);
   }
 
-  /** To be called every {@link meshLimits.tickMs}. */
+  /** Checks for silence and sends heartbeats. Call it every {@link meshLimits.tickMs}. */
   tick({ timing, heartbeatMs }: LinkTick): void {
     if (this.#state === 'ended') return;
     const now = this.clock.now();
-    // This page slept and received nothing. Frames that came meanwhile may still be queued.
+    // This page slept, so do not blame the peer for the silence: its frames may still be queued.
     if (timing === 'late') this.#receivedAt = now;
     const silent = now - this.#receivedAt;
     if (this.#isSilent) this.#liveness.poll(this.channel);
@@ -266,7 +267,7 @@ export class PeerLink {
     this.#meter.refuse(id);
   }
 
-  /** `false` when malformed. */
+  /** Handles one frame by its type. Returns `false` if it is malformed. */
   #handleFrame(frame: Uint8Array): boolean {
     switch (frame[0]) {
       case frameType.sections: {
@@ -282,7 +283,7 @@ export class PeerLink {
       case frameType.ping: {
         const id = decodePingId(frame);
         if (id === null) return false;
-        // The pong also shows that we live, so of two idle sides only one sends pings.
+        // The pong counts as our heartbeat, so only one side of an idle link sends pings.
         this.#sentAt = this.clock.now();
         this.#outbox.pushControl(encodePingPong('pong', id));
         return true;
@@ -321,7 +322,7 @@ export class PeerLink {
   }
 }
 
-/** The sections of one lane; the same array if all of them are, as usual. */
+/** The sections that belong to `lane`. Returns the same array if all do, which is the usual case. */
 function only(sections: readonly FrameSection[], lane: PriorityLane): readonly FrameSection[] {
   const belongs = ({ kind }: FrameSection): boolean => priorityLaneOf(kind) === lane;
   return sections.every(belongs) ? sections : sections.filter(belongs);

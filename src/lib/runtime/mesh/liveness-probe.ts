@@ -10,7 +10,7 @@ export class LivenessProbe {
 
   constructor(private readonly clock: Clock) {}
 
-  /** Whether it has answered between two checks within the last {@link meshLimits.livenessFreshMs}. */
+  /** Whether the peer's count of ICE responses has grown within the last {@link meshLimits.livenessFreshMs}. */
   get isAlive(): boolean {
     return this.clock.now() - this.#answeredAt < meshLimits.livenessFreshMs;
   }

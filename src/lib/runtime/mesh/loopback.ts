@@ -151,7 +151,7 @@ export type { LoopbackSource };
 export class LoopbackHub {
   #members = new Map<MemberId, LoopbackSource>();
   #tasks: (() => void)[] = [];
-  /** A message to itself, because browsers delay timers but not messages. */
+  /** The hub schedules tasks by posting to this port, because browsers throttle timers but not messages. */
   readonly #wire: MessagePort;
 
   constructor([near, far]: readonly [MessagePort, MessagePort]) {

@@ -23,9 +23,9 @@ const headerBytes = 2 * idBytes;
 const nothing = new Uint8Array();
 
 export interface MemberMultiplexerOptions {
-  /** The tab's person. */
+  /** The member id of the person who uses this tab. */
   readonly self: MemberId;
-  /** The member in whose tab a member runs: its own id for everybody with links of their own. */
+  /** Returns the person whose tab runs `member`. For a member with its own links, that is the member itself. */
   readonly tabOf: (member: MemberId) => MemberId;
   readonly clock: Clock;
   /** Two connected ports, for the links within the tab. */
@@ -36,7 +36,7 @@ export interface MemberMultiplexerOptions {
 interface Endpoint {
   readonly relayed: (from: MemberId, bytes: Uint8Array) => void;
   readonly undelivered: (to: MemberId) => void;
-  /** Members to whom it has sent frames. */
+  /** The members to which this endpoint has sent frames. */
   readonly others: Set<MemberId>;
 }
 
@@ -57,7 +57,7 @@ export class MemberMultiplexer {
     this.#options = options;
   }
 
-  /** Channels for the tab's person: those of `direct`, and to the bots of this tab and of others. */
+  /** The channel source of the tab's person. It uses `direct` for other people, and also reaches the bots of all tabs. */
   own(direct: ChannelSource): ChannelSource {
     const { self, tabOf } = this.#options;
     const [near, carried] = this.#within(self);
@@ -106,7 +106,8 @@ export class MemberMultiplexer {
       relay: (to, bytes) => {
         endpoint.others.add(to);
         const tab = this.#options.tabOf(to);
-        // `to` has ceased to be a bot. The person's link to it is this very channel, which cannot carry itself.
+        // If `to` is no longer a bot, the link to its tab is this same channel, and a channel cannot tunnel through
+        // itself.
         const isCircular = tab === to && self === this.#options.self;
         if (isCircular || !this.#carry(tab, { to, from: self, bytes })) undelivered(to);
       },
@@ -134,7 +135,7 @@ export class MemberMultiplexer {
     const from = bytesToHex(section.subarray(idBytes, headerBytes)) as MemberId;
     if (section.byteLength < headerBytes) return;
     const bytes = section.subarray(headerBytes);
-    // A tab may speak only for its own members. The first frame of a new one may come before the room config that names it.
+    // A tab may send only for its own members. A new bot's first frame may arrive before the room config that lists it.
     const isOfTab = this.#options.tabOf(from) === tab;
     const endpoint = isOfTab ? this.#endpoints.get(to) : undefined;
     if (bytes.byteLength === 0) endpoint?.undelivered(from);
@@ -142,7 +143,7 @@ export class MemberMultiplexer {
     else this.#carry(tab, { to: from, from: to, bytes: nothing });
   }
 
-  /** The link to `tab` is gone, and with it what it carried. */
+  /** Fails all channels that were tunnelled through the link to `tab`, which is down. */
   #lose(tab: MemberId): void {
     for (const { others, undelivered } of this.#endpoints.values()) {
       for (const other of others) if (this.#options.tabOf(other) === tab) undelivered(other);

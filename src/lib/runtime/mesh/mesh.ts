@@ -31,12 +31,12 @@ export interface MeshOptions {
   readonly incarnation: number;
   /** Called for every hello, before any proof. Admits everybody if absent. */
   readonly admits?: AdmissionCheck;
-  /** No limits if absent. */
+  /** Rate-limits incoming frames. If absent, there are no limits. */
   readonly meter?: LinkMeter;
   readonly clock: Clock;
-  /** Clock for timeouts of others. */
+  /** The clock for deadlines that peers must meet, in handshakes and probes. */
   readonly timeoutClock: Clock;
-  /** In [0, 1). */
+  /** A random number in [0, 1), for the jitter of redials. */
   readonly random: () => number;
 }
 
@@ -82,7 +82,7 @@ export class Mesh implements MeshTransport {
     for (const peer of this.#peers.values()) peer.restart(how);
   }
 
-  /** The same for one link, whose other end has moved. */
+  /** Like {@link restart}, but only for the link to `peer`, when the route to that peer has changed. */
   restartLink(peer: MemberId, how: 'at once' | 'unless it lives'): void {
     this.#peers.get(peer)?.restart(how);
   }

@@ -1,6 +1,6 @@
 /**
- * The send queue of one channel. The channel gets only little at a time, so that urgent frames can overtake the rest.
- * It gets a trace only when it is empty.
+ * The send queue of one channel. It keeps the channel's buffer small, so that urgent frames can overtake the rest. A
+ * trace is sent only when that buffer is empty.
  */
 import type { Channel } from './channel.ts';
 import type { Bytes } from './framing.ts';

@@ -26,14 +26,14 @@ export interface MeshPeerContext {
   readonly assemblers: ChunkAssemblerPool;
   readonly handshake: HandshakeOptions;
   readonly clock: Clock;
-  /** In [0, 1): spreads the redials of a whole room. */
+  /** A random number in [0, 1). It adds jitter to the backoff, so that a room's members do not all redial at once. */
   readonly random: () => number;
   sections(from: MemberId, sections: readonly FrameSection[]): void;
   changed(status: LinkStatus): void;
 }
 
 export class MeshPeer {
-  /** Whether the signaling server says that it is present. Only then is it dialled. */
+  /** Whether the signaling server lists the peer as present. Only a present peer is dialled. */
   #present = false;
   #link: PeerLink | null = null;
   #handshake: Handshake | null = null;
@@ -56,12 +56,12 @@ export class MeshPeer {
     private readonly context: MeshPeerContext,
   ) {}
 
-  /** The last identity proved. */
+  /** The identity that the peer proved in its last handshake; `null` before the first. */
   get member(): MeshMember | null {
     return this.#member;
   }
 
-  /** Whether it can be forgotten without loss. */
+  /** Whether the mesh may evict this entry: the peer is absent, and has neither a link nor a handshake. */
   get isForgettable(): boolean {
     return !this.#present && this.#link === null && this.#handshake === null;
   }
@@ -70,7 +70,7 @@ export class MeshPeer {
     this.#present = true;
     this.#announcedAt = this.#now();
     this.#failures = 0;
-    // A reloaded page has no link, so it dials or asks to be dialled.
+    // An existing link needs no dial. If the peer has reloaded, its new page dials or asks to be dialled.
     if (this.#link === null) this.#dialAnew();
   }
 
@@ -97,8 +97,8 @@ export class MeshPeer {
   }
 
   /**
-   * A busy page may wrongly think that it slept. So a dial that makes progress is not restarted: otherwise none would
-   * ever finish.
+   * Restarts the current dial only if it makes no progress. A busy page may wrongly think that it slept, and if it
+   * always restarted its dials, none would finish.
    */
   #probeDial(timeoutClock: Clock): void {
     const { source } = this.context;
@@ -226,7 +226,7 @@ export class MeshPeer {
 
   #ended(how: 'failed' | 'said-bye', why: string): void {
     this.#retire();
-    // The next page may arrive before the old page's goodbye.
+    // After a reload, the peer's new page may start connecting before the old page's `bye` arrives.
     const returning = this.#handshake !== null || this.#dialledAt !== null;
     if (how === 'failed' || returning) return this.#failed(why);
     this.#present = false;
@@ -261,7 +261,7 @@ export class MeshPeer {
     }
   }
 
-  /** The request can get lost, and the peer may believe that this member has left. So it has a time limit too. */
+  /** Asks the peer to dial, with a timeout: the request may be lost, or the peer may believe that we have left. */
   #requestDial(): void {
     const { source, clock } = this.context;
     source.requestDial(this.id);
@@ -277,7 +277,7 @@ export class MeshPeer {
     wait(source.steppedAt?.(this.id));
   }
 
-  /** The side that dials tries again soon. The other side asks only if that does not come. */
+  /** The dialling side retries with exponential backoff. The other side waits the maximum delay, then asks for a dial. */
   #scheduleRedial(): void {
     this.#cancelRedial();
     if (!this.#present || this.#link !== null) return;

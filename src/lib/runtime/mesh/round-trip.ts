@@ -1,4 +1,4 @@
-/** Measures the round trip of a link. All pings show whether the other end lives, but only some are measured. */
+/** Measures the round-trip time of a link. Every ping tests liveness, but only some are timed. */
 import type { Clock } from '#runtime/platform/clock.ts';
 import { meshLimits } from './limits.ts';
 
@@ -8,7 +8,7 @@ export class RoundTripMeter {
   /** The newest ping that was answered. */
   #answered = 0;
   #measuredAt: number;
-  /** `null` before the first answer. */
+  /** The latest round-trip time; `null` before the first answer. */
   ms: number | null = null;
 
   constructor(private readonly clock: Clock) {

@@ -1,4 +1,4 @@
-/** What channels need of an RTCPeerConnection, whichever library negotiated it. */
+/** Helpers that inspect an RTCPeerConnection, whichever library negotiated it. */
 import { meshLimits } from './limits.ts';
 import { icePathOf, iceResponseCountOf } from './webrtc/ice-path.ts';
 import type { LinkPath } from './transport.ts';

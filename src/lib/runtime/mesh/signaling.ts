@@ -20,9 +20,9 @@ export interface MeshSignaling {
 /** What the links need from a server that relays for pairs without a direct link. */
 export interface FrameRelay {
   readonly connected: boolean;
-  /** In order, to members that are connected to the same server. */
+  /** Sends `bytes` to a member that is connected to the same server. The order is preserved. */
   relay(to: MemberId, bytes: Bytes): void;
-  /** This and the following also return a function that stops listening. */
+  /** Listens for relayed frames. Each `on…` method returns a function that stops listening. */
   onRelayed(receive: (from: MemberId, bytes: Uint8Array) => void): () => void;
   onUndelivered(failed: (to: MemberId) => void): () => void;
   /** Called when the connection to the server ends. Everything in flight is lost. */
@@ -58,7 +58,7 @@ export const negotiationStepSchema = v.strictObject({
 });
 export type NegotiationStep = v.InferOutput<typeof negotiationStepSchema>;
 
-/** `null` when it is not a step of a negotiation. */
+/** Parses a signal. Returns `null` if `data` is not a valid negotiation step. */
 export function parseNegotiationStep(data: string): NegotiationStep | null {
   try {
     const result = v.safeParse(negotiationStepSchema, JSON.parse(data), { abortEarly: true });

@@ -29,7 +29,10 @@ export type FrameSectionKind =
   | 'relayed'
   | 'relayedTrace';
 
-/** Bytes for one receiver at a member. Everything that one turn produces for a member is sent in one call. */
+/**
+ * A payload for one component of a member, such as its replica. All sections of one turn for a member are sent in one
+ * call.
+ */
 export interface FrameSection {
   readonly kind: FrameSectionKind;
   readonly bytes: Uint8Array;
@@ -39,13 +42,13 @@ export interface FrameSection {
 export type SendOutcome = 'queued' | 'backpressure' | 'no-link';
 
 export type LinkState =
-  /** Being introduced, or in the handshake. */
+  /** The channel is being negotiated, or the handshake is running. */
   | 'connecting'
   /** The other side has proved its key. */
   | 'up'
   /** Up, but silent for longer than its heartbeats allow: a sleeping phone, a throttled tab, a dead network. */
   | 'suspect'
-  /** Gone. Dialled again with growing pauses, unless the other side sent `bye`. */
+  /** There is no link. The peer is dialled again with backoff, unless it sent `bye`. */
   | 'down';
 
 /**
@@ -61,9 +64,9 @@ export type LinkPath = 'memory' | 'direct' | 'stun' | 'turn' | 'relayed' | 'carr
 export interface LinkStatus {
   readonly peer: MemberId;
   readonly state: LinkState;
-  /** Why it is not up, in words for a person; empty when it is. */
+  /** Why the link is not up, as text for the user; empty while it is up. */
   readonly why: string;
-  /** How its bytes travel; `null` while it is not up, and until it is known. */
+  /** The link's network path; `null` without a link, and until the path is known. */
   readonly path: LinkPath | null;
   /** The other side's page load, from its signed hello: grows with each reload. 0 before the first hello. */
   readonly incarnation: number;
@@ -74,7 +77,7 @@ export interface LinkStatus {
    * but the network and the device work.
    */
   readonly deviceAnswers: boolean;
-  /** Milliseconds, the last measured; `null` before the first. */
+  /** The latest measured round-trip time; `null` before the first measurement. */
   readonly roundTripMs: number | null;
   /** Bytes queued here and in the channel. */
   readonly bufferedBytes: number;
@@ -88,7 +91,7 @@ export interface LinkStatus {
   readonly connections: number;
 }
 
-/** Limits what arrives over the links, below the sections (room/guard/message-table.ts). */
+/** Rate-limits incoming frames before their sections are read. The limits are in room/guard/message-table.ts. */
 export interface LinkMeter {
   /** Counts a frame with sections, a control frame, or a carried section. Returns whether to read it. */
   count(from: MemberId, type: 'frame' | 'control' | 'carried', bytes: number): boolean;

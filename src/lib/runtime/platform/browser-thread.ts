@@ -1,4 +1,4 @@
-/** The platform of a browser's thread. It also works in Node, but for its storage. */
+/** The platform of any browser thread. Everything except its storage also works in Node. */
 import { browserSubtleCrypto } from '#runtime/host/crypto/ed25519.ts';
 import { cryptographyOf } from '#runtime/host/crypto/cryptography.ts';
 import { PlainClock } from './clock.ts';

@@ -9,7 +9,7 @@ import { prefetchMemberCode } from '#runtime/version/prefetch.ts';
 import { browserThreadPlatform } from './browser-thread.ts';
 import type { PagePlatform, Socket, SocketEvents } from './platform.ts';
 
-/** What the types promise, but an insecure context or a browser may lack. */
+/** Parts of `navigator` that an insecure context or some browsers lack, whatever the DOM types say. */
 interface OptionalParts {
   readonly locks?: LockManager;
   readonly storage?: StorageManager;
@@ -40,7 +40,7 @@ export const browserPagePlatform: PagePlatform = {
   persistStorage: () => askStorage((storage) => storage.persist()),
 };
 
-/** Whether the browser keeps the storage. Does not ask the person. */
+/** Whether the browser has granted persistent storage. This check never prompts the user. */
 export const isStoragePersisted = (): Promise<boolean> =>
   askStorage((storage) => storage.persisted());
 
@@ -58,7 +58,7 @@ function openSocket(url: string, events: SocketEvents): Socket {
   socket.binaryType = 'arraybuffer';
   socket.onmessage = ({ data }: MessageEvent<unknown>) => events.message(data);
   socket.onclose = ({ code }) => events.close(code);
-  // A close follows.
+  // Errors need no handling, because a `close` event always follows.
   socket.onerror = () => undefined;
   return {
     send: (message) => socket.send(message),
@@ -87,7 +87,7 @@ function onTabEvent(listener: (event: TabEvent) => void): () => void {
   return () => listening.abort();
 }
 
-/** The browser's event also fires for every new speed estimate, which is ignored. */
+/** Calls `changed` when the network type changes. The browser's event also fires for speed estimates; we ignore those. */
 function onNetworkChange(changed: () => void, signal: AbortSignal): void {
   const { connection } = optional();
   let type = connection?.type;

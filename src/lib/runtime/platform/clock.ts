@@ -7,7 +7,7 @@ import type { MemberPlatform, WorkerHandle } from './platform.ts';
 
 export type TimerHandle = number;
 
-/** The slack of a regular check, in ms. A tab wakes this often anyway, to measure its lag. */
+/** How late a periodic check may run, in ms. A tab wakes this often anyway, to measure its lag. */
 export const periodicCheckSlackMs = 250;
 
 export interface Clock {
@@ -70,7 +70,7 @@ export class PlainClock implements Clock {
 interface PendingTimer {
   readonly fn: () => void;
   readonly dueAt: number;
-  /** With its slack. */
+  /** The latest time at which the timer should fire: `dueAt` plus its slack. */
   readonly latestAt: number;
 }
 
@@ -126,7 +126,7 @@ export class WorkerClock implements Clock {
   #wakeBy(dueAt: number): void {
     if (dueAt >= this.#wakesAt) return;
     this.#wakesAt = dueAt;
-    // Browsers drop the fraction, and a wake-up that comes too early needs another.
+    // Round up: browsers truncate the delay, and waking too early would cost a second wake-up.
     const ms = Math.max(0, Math.ceil(dueAt - this.now()));
     if (this.#worker !== null) this.#worker.postMessage(ms);
     else this.#plain.setTimeout(() => this.#wake(), ms);
@@ -154,7 +154,10 @@ export class WorkerClock implements Clock {
   }
 }
 
-/** The program of a {@link WorkerClock}'s worker. Its result takes a time in ms, and calls `post` after the last such time. */
+/**
+ * Creates the message handler of a {@link WorkerClock}'s worker. Each call resets one timer, which calls `post` after
+ * `ms`.
+ */
 export function createClockWorkerHandler(clock: Clock, post: () => void): (ms: number) => void {
   let timer: TimerHandle | null = null;
   return (ms) => {

@@ -13,7 +13,7 @@ import type {
 import type { Clock } from './clock.ts';
 import type { TabEvent } from '#runtime/tab/lifecycle.ts';
 
-/** What every thread has: a page, or one of its workers. */
+/** The services that every thread has, whether it is a page or a worker. */
 export interface Platform {
   /** The thread's own timers. A browser slows those of a hidden page. */
   readonly clock: Clock;
@@ -32,10 +32,10 @@ export interface Platform {
   readonly reportError: (error: unknown) => void;
 }
 
-/** Small texts by key. A note that the browser refuses lasts as long as the page. */
+/** Stores small strings by key. If the browser refuses a value, it is kept in memory until the page closes. */
 export interface KeyValueStorage {
   get(key: string): string | null;
-  /** Returns whether the browser has taken it. */
+  /** Returns whether the browser has stored the value. */
   set(key: string, value: string): boolean;
   drop(key: string): void;
   keys(): string[];
@@ -45,24 +45,24 @@ export type WebLocks = Pick<LockManager, 'request' | 'query'>;
 export type TabChannel = Pick<BroadcastChannel, 'postMessage' | 'onmessage' | 'close'>;
 
 export interface Socket {
-  /** Throws before the first message has come. Drops the message if the socket has closed. */
+  /** Sends a message. Throws if none has been received yet. Drops the message if the socket has closed. */
   send(message: string | Uint8Array<ArrayBuffer>): void;
   /** Closes the socket after what was sent before. No event follows. */
   close(): void;
 }
 
 export interface SocketEvents {
-  /** A string or an ArrayBuffer. */
+  /** Called with each received message, which is a string or an ArrayBuffer. */
   message(data: unknown): void;
-  /** Last event, with the code of RFC 6455 §7.4. A socket that dies on the way has no such event. */
+  /** The last event, with the close code of RFC 6455 §7.4. It does not fire if the network fails silently. */
   close(code: number): void;
 }
 
-/** What a page has besides. It is enough for a guest in the hall. */
+/** The services that a page adds to {@link Platform}. A guest in the hall needs no others. */
 export interface PagePlatform extends Platform {
   /** Shared by all tabs of this browser. */
   readonly browserStorage: KeyValueStorage;
-  /** They survive a reload, and a duplicated tab starts with a copy. */
+  /** Storage for this tab only. It survives a reload, and a duplicated tab starts with a copy. */
   readonly tabStorage: KeyValueStorage;
   /** Web Locks; `null` without a secure context. */
   locks(): WebLocks | null;
@@ -71,7 +71,7 @@ export interface PagePlatform extends Platform {
   /** Opens a WebSocket. Never calls back before it returns. */
   openSocket(url: string, events: SocketEvents): Socket;
   fetch(url: URL): Promise<Pick<Response, 'status' | 'json'>>;
-  /** Puts the code of members into the browser's cache, and runs none of it. Rejects after a failure or an abort. */
+  /** Downloads the JavaScript that members need into the cache, without running it. Rejects on failure or abort. */
   prefetchMemberCode(signal: AbortSignal): Promise<void>;
   /** The address of the page. */
   href(): string;
@@ -81,7 +81,7 @@ export interface PagePlatform extends Platform {
   isHidden(): boolean;
   /** `false` only if the device knows that it has no network. */
   isOnline(): boolean;
-  /** Calls `listener` with the events of the tab's life. Returns a function that stops this. */
+  /** Calls `listener` with the tab's lifecycle events. Returns a function that stops listening. */
   onTabEvent(listener: (event: TabEvent) => void): () => void;
   /** Asks the browser not to clear the storage when it runs short of space. Resolves to whether it agrees. */
   persistStorage(): Promise<boolean>;
@@ -100,7 +100,7 @@ export interface DeviceCapabilities {
   readonly persisted: boolean;
 }
 
-/** What the page of a member has besides: workers and links. It loads with the code of members. */
+/** The services that a member's page adds: workers and WebRTC. Their code is loaded only for members. */
 export interface MemberPlatform extends PagePlatform {
   startWorker(program: WorkerKind): WorkerHandle;
   /** Two connected ports, which can be given to workers. */

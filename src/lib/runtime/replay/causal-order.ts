@@ -8,34 +8,43 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 export interface StepPosition {
   /** In ms since 1970 on the replica's own machine. */
   readonly at: number;
-  /** The message that it received: from whom, and how many steps the sender had taken in its incarnation; `null`: none. */
+  /**
+   * The sender of the message that this step received, and how many steps the sender's incarnation had taken by then.
+   * `null` if the step received no message.
+   */
   readonly received: { readonly from: ReplicaId; readonly steps: number } | null;
 }
 
 export interface IncarnationSteps {
   readonly member: ReplicaId;
   readonly epoch: number;
-  /** Whether its disk was not empty at its start. After a reload, the first incarnation of an epoch is not in the file. */
+  /**
+   * Whether this is a restart: the disk was not empty at the start. The order in the file cannot tell, because a reload
+   * loses the recording of an epoch's first incarnation.
+   */
   readonly isLater: boolean;
-  /** Of its steps, in order. */
+  /** The time and the cause of each step, in order. */
   readonly marks: readonly StepPosition[];
 }
 
 export interface OrderedStep {
   /** The index of the incarnation that takes its next step. */
   readonly incarnation: number;
-  /** In ms since 1970 on the clock of the first incarnation's machine. Never decreases. */
+  /** The time of the step, in ms since 1970 on the clock of the first incarnation's machine. Never decreases. */
   readonly at: number;
 }
 
 /** A step waits this long for the one that caused it, in ms: longer than the error of the estimated clocks. */
 const causeWaitMs = 100;
-/** A round trip that seems longer than this, in ms, is probably wrong: messages in one direction tell more. */
+/** A round trip that seems longer than this is probably mismeasured, so one-way estimates are preferred to it. */
 const tripMsMax = 1_500;
-/** Steps from which the clocks are estimated, about. Nothing else runs meanwhile. */
+/** About how many steps are sampled to estimate the clock offsets. The estimate blocks the thread. */
 const samplesMax = 200_000;
 
-/** @param incarnations those of each replica, oldest first */
+/**
+ * Yields all steps in causal order.
+ * @param incarnations the incarnations of all replicas; for each replica, the oldest comes first
+ */
 export function* inCausalOrder(incarnations: readonly IncarnationSteps[]): Generator<OrderedStep> {
   const ahead = clockOffsetsOf(incarnations);
   const notBefore = epochStartsOf(incarnations, ahead);
@@ -47,7 +56,7 @@ export function* inCausalOrder(incarnations: readonly IncarnationSteps[]): Gener
   }
   /** By replica: how many steps it has taken in its present incarnation. */
   const taken = new Map<ReplicaId, number>();
-  /** When a step is due, even without its cause: the last steps before a crash may not be recorded. */
+  /** When a step is due. It waits only briefly for its cause: the last steps before a crash may not be recorded. */
   const dueAt = ({ at, received }: StepPosition): number =>
     !received || (taken.get(received.from) ?? 0) >= received.steps ? at : at + causeWaitMs;
   for (let last = -Infinity; ;) {
@@ -74,8 +83,8 @@ export function* inCausalOrder(incarnations: readonly IncarnationSteps[]): Gener
 }
 
 /**
- * By epoch: when most replicas had ended the epoch before it. A stage leaves an epoch at the first step of the next, so
- * one recording with false times must not begin that early (T4).
+ * The earliest start of each epoch: the time when most replicas had ended the previous one. The stage switches epochs
+ * at the first step of the next one, so one recording with forged times must not start it early (T4).
  */
 function epochStartsOf(
   incarnations: readonly IncarnationSteps[],
@@ -100,9 +109,9 @@ function epochStartsOf(
 }
 
 /**
- * How far the clock of each machine is ahead of the first one's, in ms. The fastest messages in both directions took
- * about the same time, so half the difference of their apparent times is that of the clocks. If all messages went in
- * one direction, the fastest is taken to have needed no time. The pairs with the shortest round trips are used first.
+ * Estimates how far each machine's clock is ahead of the first machine's, in ms. We assume that the lowest latency is
+ * the same in both directions, so the offset is half the difference of the two measured latencies. If all messages went
+ * one way, we assume that the lowest latency was 0. Pairs with the shortest round trips are used first.
  */
 function clockOffsetsOf(incarnations: readonly IncarnationSteps[]): ReadonlyMap<ReplicaId, number> {
   const quickest = quickestOf(incarnations);
@@ -124,12 +133,12 @@ function clockOffsetsOf(incarnations: readonly IncarnationSteps[]): ReadonlyMap<
   return ahead;
 }
 
-/** By `epoch sender receiver`: the shortest time of a message, in ms, by the clocks of both. */
+/** The lowest measured latency for each key `epoch sender receiver`, in ms. It includes the clock offset. */
 function quickestOf(incarnations: readonly IncarnationSteps[]) {
   const quickest = new Map<string, { epoch: number; from: ReplicaId; to: ReplicaId; ms: number }>();
   const steps = incarnations.reduce((sum, { marks }) => sum + marks.length, 0);
   const stride = Math.ceil(steps / samplesMax);
-  // By `epoch member`: its first incarnation in that epoch, and its first later one.
+  // For each key `epoch member`: the member's first incarnation in that epoch, and its first restart.
   const firsts = new Map<string, IncarnationSteps>();
   const laters = new Map<string, IncarnationSteps>();
   for (const incarnation of incarnations) {
@@ -144,12 +153,12 @@ function quickestOf(incarnations: readonly IncarnationSteps[]) {
         const { at, received } = marks[i] as StepPosition;
         if (!received || received.from === to) continue;
         const { from } = received;
-        // If it sent the message in a later incarnation, this step was earlier, and the message only seems slower.
+        // If a later incarnation sent the message, we pick too early a step. That only overestimates the latency.
         const sent = senders.get(`${epoch} ${from}`)?.marks[received.steps - 1];
         if (!sent) continue;
         const pair = `${epoch} ${from} ${to}`;
         const ms = at - sent.at;
-        // A step of a later incarnation cannot have sent it if a round trip would then take less than no time.
+        // A negative round-trip time shows that the restarted incarnation did not send this message.
         if (isLater && ms + (quickest.get(`${epoch} ${to} ${from}`)?.ms ?? -Infinity) < 0) continue;
         if (ms < (quickest.get(pair)?.ms ?? Infinity)) quickest.set(pair, { epoch, from, to, ms });
       }

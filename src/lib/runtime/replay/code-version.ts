@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 
 const folder = new URL('../../../../protocols/', import.meta.url);
 
-/** 16 hex digits, the same on every system. Documents and hidden files do not count. */
+/** Hashes the TypeScript files in `protocols/`, except hidden ones, to 16 hex digits: the same on every system. */
 export function computeCodeVersion(): string {
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .map((path) => path.replaceAll('\\', '/'))

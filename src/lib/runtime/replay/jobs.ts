@@ -1,4 +1,4 @@
-/** The work on a stranger's recordings, for a thread that can be ended: see `supervised-replay.ts`. */
+/** The jobs that replay untrusted recordings. They run in a thread that can be killed: see `supervised-replay.ts`. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Sandbox } from '#protocols/shared/contract/sandbox.ts';
 import { inputBudgets, OverBudgetError } from '#runtime/budget/limits.ts';
@@ -14,16 +14,19 @@ import { replaySavedRun } from './replay.ts';
 import { recordingSandbox, type SandboxLog } from './recorded-sandbox.ts';
 import { replayReportOf, type ReplayReport } from './report.ts';
 
-/** What to do with students' files and lies in a recording. `record`: run them, and log their answers for a page. */
+/**
+ * How to treat students' code (replicas and lies) in a recording. `record` runs it, and logs its outputs so that a page
+ * can replay them.
+ */
 export type ForeignCodeMode = 'skip' | 'run' | 'record';
 
 export interface ReplayJobResult {
   readonly report: ReplayReport;
   /** The members whose recordings no page may play. */
   readonly skipped: readonly MemberId[];
-  /** Whether a recording has such code. */
+  /** Whether any recording contains untrusted code. */
   readonly hasForeignCode: boolean;
-  /** By the number of the incarnation in the file. */
+  /** The logged outputs of each incarnation's sandbox, by the incarnation's index in the file. */
   readonly sandboxLogs: ReadonlyMap<number, SandboxLog>;
 }
 
@@ -35,21 +38,21 @@ export interface ReplayJobInput extends Pick<ReplayJobResult, 'skipped'> {
 }
 
 interface ReplayProgress {
-  /** Of the file, from 0 to 1. */
+  /** The fraction of the file that has been replayed, from 0 to 1. */
   readonly share: number;
-  /** Whose core runs; `null`: nobody's. */
+  /** The member whose core is running, or `null` if no core is. */
   readonly member: MemberId | null;
 }
 
 let loading: Promise<Sandbox> | null = null;
 
-/** Only a recording with foreign code loads it. */
+/** Loads the sandbox on first use. Only recordings with untrusted code need it. */
 function sandbox(): Promise<Sandbox> {
   loading ??= import('#runtime/sandbox/sandbox.ts').then(({ loadSandbox }) => loadSandbox());
   return loading;
 }
 
-/** A member whose sandbox logs are full is reported like a core that fails. */
+/** Creates sandboxes that log into `sandboxLogs`. A member that exceeds its quota is reported as a failed core. */
 function recordingInto(sandboxLogs: Map<number, SandboxLog>) {
   const spent = new Map<MemberId, number>();
   return async (incarnation: number, member: MemberId): Promise<Sandbox> => {

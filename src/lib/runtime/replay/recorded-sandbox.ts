@@ -1,7 +1,7 @@
 /**
- * Lets a page show a run of strangers' code without running that code. A worker plays the run, and writes every answer of
- * the sandbox to a log. The page plays the same run, so it asks the same questions in the same order, and the log
- * answers them.
+ * Lets a page show a run of untrusted code without running that code. A worker replays the run, and logs every result
+ * of the sandbox. The page replays the same run, so it makes the same calls in the same order, and reads the results
+ * from the log.
  */
 import {
   FileError,
@@ -23,9 +23,8 @@ export type SandboxLog = Entry[];
 const withoutSearch = { probes: () => [], save: () => null };
 
 /**
- * `sandbox`, with all its answers added to `log`.
- *
- * @param spend called with about the bytes of each entry; it throws if there is no more space
+ * Wraps `sandbox` so that every result is appended to `log`.
+ * @param spend called with the approximate size of each entry in bytes; it throws if there is no more space
  */
 export function recordingSandbox(
   sandbox: Sandbox,
@@ -76,7 +75,7 @@ export function recordingSandbox(
   };
 }
 
-/** What an entry takes in the memory besides its text. */
+/** The memory overhead of one log entry, in addition to its text. */
 const entryBytes = 48;
 
 /** A sandbox that runs nothing, and answers from the start of `log`. It throws at the end of the log. */
@@ -91,7 +90,7 @@ export function replayingSandbox(log: Readonly<SandboxLog>): Sandbox {
       try {
         host?.(entry[1]);
       } catch (error) {
-        // The log has this failure next, as the sandbox reported it.
+        // A `FileError` is ignored here: the next log entry holds the same failure, and throws it.
         if (!(error instanceof FileError)) throw error;
       }
     }

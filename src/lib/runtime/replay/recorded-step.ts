@@ -27,18 +27,17 @@ export interface RecordedStep {
 
 export interface RecordedStepId {
   readonly member: MemberId;
-  /** Which of its incarnations. */
+  /** The number of the member's incarnation that took the step. */
   readonly incarnation: number;
-  /** From 1. */
+  /** The number of the step in that incarnation, from 1. */
   readonly number: number;
 }
 
 /**
- * `null` if `recording` does not have the step, or gives its replica a state that no trace may have.
- * A stranger's recording needs a worker: see `workers.ts`.
- *
- * @param pause called between the lines
- * @param loadSandbox without it, the steps of strangers' code are not found
+ * Replays `recording` up to one step. An untrusted recording needs a worker: see `workers.ts`.
+ * @param pause called between two lines
+ * @param loadSandbox without it, the steps of untrusted code are not found
+ * @returns `null` if the step is missing, or the replica's state fails the schema for traces
  */
 export async function findRecordedStep(
   recording: Bytes,

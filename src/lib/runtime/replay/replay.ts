@@ -22,7 +22,7 @@ import { ReplayedIncarnation, type IncarnationPosition } from './replayed-incarn
 export interface ReplayedRun {
   readonly run: SavedRunHeader;
   readonly incarnations: readonly ReplayedIncarnation[];
-  /** The members whose recordings were too much work, and were skipped. */
+  /** The members whose recordings were skipped because they took too long to replay. */
   readonly skipped: readonly MemberId[];
 }
 
@@ -31,18 +31,18 @@ export type ReplayOutcome =
   /** `error` says why this is no saved run of this version, where it is damaged, or which budget it exceeds. */
   | { readonly ok: false; readonly error: string };
 
-/** Called before each line, with the share of the file that is done, from 0 to 1, and the member that is played. */
+/** Called before each line, with the fraction of the file that is done (0 to 1) and the member being replayed. */
 export type ReplayProgressCallback = (share: number, member: MemberId | null) => unknown;
 
 export interface ReplayOptions {
   /** Members whose recordings to skip. */
   readonly skipped?: readonly MemberId[];
   /**
-   * The clock for the budgets of time. Without it there are none: the file has already played under supervision
-   * (`supervised-replay.ts`).
+   * The clock for the time limits. Omit it to replay without limits a file that has already passed the supervised
+   * replay (`supervised-replay.ts`).
    */
   readonly now?: TimeSource;
-  /** The sandbox for an incarnation, by its number in the file, from 0. Without it, strangers' code does not run. */
+  /** Returns the sandbox for the incarnation with this index in the file. Without it, untrusted code does not run. */
   readonly sandboxFor?: ((incarnation: number, member: MemberId) => Promise<Sandbox>) | undefined;
 }
 
@@ -78,7 +78,7 @@ const failure = (error: string): ReplayOutcome => ({ ok: false, error });
 const noRun = 'This is no saved run of Synod, or it is damaged.';
 const tooMuchWork = 'Its steps take too long, or one of them does not end.';
 
-/** What the recordings of one member have used. */
+/** The resources that the replay of one member's recordings has used. */
 interface MemberUsage {
   ms: number;
   bytes: number;
@@ -89,13 +89,13 @@ class Reader {
   run: SavedRunHeader | null = null;
   readonly incarnations: ReplayedIncarnation[] = [];
   readonly skipped: Set<MemberId>;
-  /** Of the last line, from 1. */
+  /** The number of the line that was read last, from 1. */
   number = 0;
   readonly #announce: (member: MemberId) => ReturnType<ReplayProgressCallback>;
   readonly #spent: Stopwatch | null;
   readonly #sandboxFor: ReplayOptions['sandboxFor'];
   readonly #usages = new Map<MemberId, MemberUsage>();
-  /** Packed bytes so far, and those of the present slice. */
+  /** The compressed bytes that have been read: in total, and in the current chunk. */
   #read = 0;
   #sliceBytes = 0;
   /** Where the next incarnation would begin. */
@@ -111,7 +111,7 @@ class Reader {
     this.#sandboxFor = sandboxFor;
   }
 
-  /** The next lines end before byte `read`, in the gzip file that begins at `start`. */
+  /** Advances the read position: the next lines end before byte `read`, in the gzip file that begins at `start`. */
   reach(read: number, start: number): void {
     if (start !== this.#position.start) this.#position = { start, incarnations: 0 };
     if (read > this.#read) {
@@ -139,7 +139,7 @@ class Reader {
       if (line.type === 'proof' && usage.proofCharacters > proofCharactersMax) return;
       await this.#announce(incarnation.member);
       await incarnation.playLine(line);
-      // A stage also needs its summaries, so the supervised replay makes some.
+      // The page will compute summaries for the stage, so the supervised replay tries some within its time limit.
       if (this.#spent && incarnation.steps % summaryEvery === 1) void incarnation.summary;
     }
     this.#charge(this.#readTime() - beforeMs);
@@ -176,7 +176,10 @@ class Reader {
       if (incarnation.member === member) incarnation.refuse(tooMuchWork);
   }
 
-  /** The time so far, in ms. @throws OverBudgetError */
+  /**
+   * Returns the elapsed time in ms.
+   * @throws OverBudgetError if it exceeds the limit for the bytes read so far
+   */
   #readTime(): number {
     const ms = this.#spent?.read() ?? 0;
     if (ms <= timeBudgetMsFor(this.#read, inputBudgets.run.work)) return ms;
@@ -197,7 +200,10 @@ class Reader {
 const { proofCharactersMax } = inputBudgets.recording;
 const summaryEvery = 32;
 
-/** An epoch has the genesis that most members recorded; in a tie, the first in the file, which is the saver's. */
+/**
+ * Refuses each incarnation whose genesis differs from the one that most members recorded for that epoch. In a tie, the
+ * first genesis in the file wins, which comes from the member that saved the file.
+ */
 function refuseOtherGeneses(incarnations: readonly ReplayedIncarnation[]): void {
   const digests = incarnations.map(({ head }) => genesisDigest(head.genesis));
   const members = new Map<string, Set<MemberId>>();

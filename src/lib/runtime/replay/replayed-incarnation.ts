@@ -29,7 +29,7 @@ type Step = Extract<SavedRunLine, { type: 'step' }>;
 
 /** A step with other effects than recorded. */
 export interface ReplayDifference {
-  /** From 1. */
+  /** The number of the step, from 1. */
   readonly step: number;
   readonly recorded: Step;
   /** The effects of the new core, or the message of its exception. */
@@ -43,8 +43,8 @@ export interface IncarnationPosition {
 }
 
 /**
- * Gives one incarnation the sandbox for its strangers' code: a real one in a thread that can be ended, or a sandbox log
- * in a page.
+ * Loads the sandbox for one incarnation's untrusted code. A thread that can be killed gets a real sandbox; a page gets
+ * one that replays a log.
  */
 export type LoadSandbox = () => Promise<Sandbox>;
 
@@ -52,36 +52,36 @@ export interface ReplayedIncarnationOptions {
   /** Whether names and values were left out of its file. */
   readonly anonymous: boolean;
   readonly position?: IncarnationPosition;
-  /** Without it, strangers' code does not run, and an incarnation with such code is not replayed. */
+  /** Without this loader, untrusted code does not run, and an incarnation with such code is not replayed. */
   readonly loadSandbox?: LoadSandbox | undefined;
 }
 
-/** The recording has a stranger's code, and nobody has allowed it to run. */
+/** Thrown if the recording contains untrusted code that the user has not allowed to run. */
 class NotAllowed extends Error {}
 
 export class ReplayedIncarnation implements IncarnationSteps {
   readonly head: IncarnationHeader;
   readonly position: IncarnationPosition;
-  /** Of each step so far. */
+  /** The time and the cause of each step replayed so far. */
   readonly marks: StepPosition[] = [];
-  /** Evidence and forks that its page knew, not verified, by the number of steps before them. */
+  /** The evidence and forks that the member's page recorded, unverified. The key is the number of steps before them. */
   readonly proofs = new Map<number, unknown[]>();
-  /** Of its last step. Effects that were recorded as checksums are known only if the new core repeats them. */
+  /** The effects of the last step. An effect recorded as a checksum appears only if the new core reproduces it. */
   effects: readonly unknown[] = [];
-  /** `null`: the replica was running when the run was saved. */
+  /** Why the recording ended; `null` if the replica was still running when the run was saved. */
   end: RecordingEndReason | null = null;
   /** The settings of its device at the present step. */
   device = faultlessDevice;
-  /** Its lies at the present step, as they were declared to other members. It is replaced when they change. */
+  /** The replica's current lies, as declared to the other members. A change replaces the array. */
   declared: readonly Behaviour[] = [];
-  /** Whether its disk was not empty at its start. */
+  /** Whether this is a restart: the disk was not empty at the start. */
   isLater = false;
   difference: ReplayDifference | null = null;
   /** Why it cannot be replayed, as a sentence; `null` if it can. */
   problem: string | null = null;
-  /** Whether its recording is false or too much work, so that no stage may show it. */
+  /** Whether the recording is invalid or too slow to replay. The stage must not show a refused recording. */
   isRefused = false;
-  /** Whether its recording has a stranger's code. */
+  /** Whether the recording contains untrusted code. */
   hasCode = false;
   /** The replicated state that it holds; empty if it has not started. */
   service = new Service();
@@ -116,13 +116,13 @@ export class ReplayedIncarnation implements IncarnationSteps {
     return incarnation;
   }
 
-  /** It takes no more steps. Its state stays, and the next incarnation gets the memory of its sandbox. */
+  /** Stops the core and frees its sandbox for the next incarnation. The core's state stays readable. */
   close(): void {
     this.#honest?.close?.();
     this.#current = null;
   }
 
-  /** The same incarnation before its first step. */
+  /** Returns a new replay of the same incarnation, positioned before its first step. */
   again(): Promise<ReplayedIncarnation> {
     return ReplayedIncarnation.begin(this.head, this.#options);
   }
@@ -151,7 +151,10 @@ export class ReplayedIncarnation implements IncarnationSteps {
     }
   }
 
-  /** @throws NotAllowed */
+  /**
+   * Loads the sandbox once.
+   * @throws NotAllowed if untrusted code may not run
+   */
   async #loadSandbox(): Promise<Sandbox> {
     const { loadSandbox } = this.#options;
     this.hasCode = true;
@@ -160,14 +163,17 @@ export class ReplayedIncarnation implements IncarnationSteps {
     return this.#sandbox;
   }
 
-  /** @param why a sentence */
+  /**
+   * Stops the replay, and bars this incarnation from the stage.
+   * @param why the reason, as a sentence
+   */
   refuse(why: string): void {
     this.#leaveUnplayed(why);
     this.isRefused = true;
     this.difference = null;
   }
 
-  /** Its further steps are only counted. */
+  /** Drops the core. Later steps are counted, but not replayed. */
   #leaveUnplayed(why: string): void {
     this.problem = why;
     this.#honest = null;
@@ -197,7 +203,7 @@ export class ReplayedIncarnation implements IncarnationSteps {
     }
   }
 
-  /** Never rejects: a line that cannot be taken spoils only this incarnation. */
+  /** Replays one line of the recording. Never rejects: an invalid line fails only this incarnation. */
   async playLine(line: Exclude<SavedRunLine, { type: 'run' | 'life' }>): Promise<void> {
     try {
       if (line.type === 'step') this.#step(line);

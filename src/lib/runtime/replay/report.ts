@@ -15,7 +15,7 @@ import { matchesRecordedEffect } from '#runtime/tab/replica/recorder.ts';
 import type { ReplayedIncarnation } from './replayed-incarnation.ts';
 import type { ReplayedRun } from './replay.ts';
 
-/** Characters of an effect that are shown, and of those how many before the first difference. */
+/** How many characters of an effect the report shows, and how many of them precede the first difference. */
 const shownMax = 600;
 const beforeMax = 200;
 /** Characters of an effect that are compared: a forged one may have millions. */
@@ -30,9 +30,9 @@ const ends = {
 const onlyChecksum = 'another effect: the replica was busy, and recorded only its checksum';
 
 export interface IncarnationReport {
-  /** `Ben, start 2: Raft, epoch 1`. */
+  /** For example `Ben, start 2: Raft, epoch 1`. */
   readonly title: string;
-  /** `1,204 steps in 61 s, all equal`. */
+  /** For example `1,204 steps in 61 seconds, all equal`. */
   readonly result: string;
   readonly state: 'equal' | 'different' | 'not replayed';
   /** The gaps in its recording. */
@@ -52,7 +52,7 @@ export interface DifferenceReport {
 export interface ReplayReport {
   readonly state: IncarnationReport['state'];
   readonly title: string;
-  /** Of all recordings together. */
+  /** The total number of steps in all recordings. */
   readonly steps: number;
   readonly incarnations: readonly IncarnationReport[];
   readonly gaps: readonly string[];
@@ -63,7 +63,10 @@ export interface ReplayReport {
 const count = (n: number, word: string): string =>
   `${n.toLocaleString('en')} ${word}${n === 1 ? '' : 's'}`;
 
-/** @param code the version of the protocols' code that replayed it */
+/**
+ * Describes the result of a replay.
+ * @param code the version of the protocols' code that ran the replay
+ */
 export function replayReportOf({ run, incarnations }: ReplayedRun, code: string): ReplayReport {
   const all = incarnations.map((incarnation) => incarnationReportOf(incarnation, incarnations));
   const different = incarnations.find(({ difference }) => difference);

@@ -1,6 +1,6 @@
 /**
- * A stranger's recording first plays in a thread that can be ended (T9). If a core hangs there, its member's recordings
- * are skipped, and the others play again. A page then plays only what has passed.
+ * An untrusted recording is first replayed in a thread that can be killed (T9). If a core hangs there, the replay
+ * starts again without that member's recordings. The page then plays only the recordings that passed.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { inputBudgets, OverBudgetError } from '#runtime/budget/limits.ts';

@@ -23,9 +23,9 @@ import type { ReplayedIncarnation } from './replayed-incarnation.ts';
 type StepLine = Extract<SavedRunLine, { type: 'step' }>;
 
 export interface TracedReplayStep {
-  /** `null` if the step is malformed. */
+  /** The trace event of the step; `null` if the step is malformed. */
   readonly event: WireTraceEvent<unknown> | null;
-  /** Whether it wrote, executed or noted something. */
+  /** Whether the step has a `persist`, `apply` or `note` effect. */
   readonly isNotable: boolean;
   /** In which ways the replica lies from this step on; `null`: as before. */
   readonly behaviours: readonly Behaviour[] | null;
@@ -39,14 +39,14 @@ export class ReplayTracer {
   readonly digests: ExecutedDigests;
   readonly #lines: AsyncIterator<SavedRunLine>;
   readonly #protocol: AnyOutline;
-  /** A stage gets only what a screen in a room would accept as a trace. */
+  /** Replayed traces must pass the same schemas as live traces in a room. */
   readonly #causeSchema: v.GenericSchema;
   readonly #effectSchema: v.GenericSchema;
   readonly #summarySchema: v.GenericSchema;
   /** When each running timer was set. */
   readonly #timers = new Map<string, number>();
 
-  /** @param lines those of `incarnation` after its head */
+  /** @param lines the lines of `incarnation` that follow its header */
   constructor(incarnation: ReplayedIncarnation, lines: AsyncIterator<SavedRunLine>) {
     this.#incarnation = incarnation;
     this.store = new StorePublisher(incarnation.service, 0);
@@ -87,7 +87,7 @@ export class ReplayTracer {
     return this.#incarnation.steps;
   }
 
-  /** `null` if it cannot be stepped, or no longer does what was recorded. */
+  /** The replica's current state; `null` if it cannot be replayed, or has diverged from the recording. */
   get summary(): ReplicaSummary | null {
     const summary = this.#incarnation.difference ? null : this.#incarnation.summary;
     return v.is(this.#summarySchema, summary) ? summary : null;
@@ -170,7 +170,7 @@ export class ReplayTracer {
   }
 }
 
-/** `drawn`: how long the next timers run, in order. */
+/** Converts an effect to its form in a trace. Each `setTimer` takes its recorded duration from the front of `drawn`. */
 function traced(effect: Effect<unknown, unknown>, drawn: Ticks[]): TracedEffect<unknown, unknown> {
   if (effect.type === 'persist') return { type: 'persist', records: effect.writes.length };
   if (effect.type !== 'setTimer') return effect;

@@ -1,4 +1,4 @@
-/** The page's interface to the workers that play a stranger's recordings. */
+/** The page's interface to the workers that replay untrusted recordings. */
 import { inputBudgets } from '#runtime/budget/limits.ts';
 import {
   superviseJob,
@@ -28,7 +28,7 @@ export function replayInWorker(
   return superviseReplay(start, { file, code: codeVersion, foreignCode }, supervision);
 }
 
-/** `null` if `recording` does not have the step. Rejects if it cannot be played. */
+/** Resolves to the step, or to `null` if `recording` does not have it. Rejects if the replay fails. */
 export function findStepInWorker(
   recording: Bytes,
   stepId: RecordedStepId,

@@ -32,9 +32,9 @@ export type ActivityMessage<Rows extends readonly MessageDefinition[]> = Frozen<
 >;
 
 export interface Activity<Config = unknown, M extends TaggedMessage = TaggedMessage> {
-  /** Its key in the room config's `activities`. */
+  /** The activity's key in the room config's `activities`. */
   readonly name: string;
-  /** Its part of the room config while it runs. Absent if it has only messages. */
+  /** The schema of the activity's part of the room config. Absent if the activity has only messages. */
   readonly config?: v.GenericSchema<unknown, Config & Json>;
   readonly messages: readonly MessageDefinition<M>[];
 }

@@ -22,7 +22,7 @@ const refusals: Readonly<Record<Exclude<Admission, 'admitted'>, CloseReason>> = 
 
 export interface ConnectedMemberOptions extends Omit<SessionOptions, 'mesh' | 'keyOf' | 'dialler'> {
   readonly source: ChannelSource;
-  /** Clock for timeouts of others. */
+  /** The clock that measures timeouts of remote peers. */
   readonly timeoutClock: Clock;
   /** Whether `member` runs in this tab. A bot needs its first link before it has the newest room config. */
   readonly isInTab?: (member: MemberId) => boolean;
@@ -81,7 +81,7 @@ export function openConnectedMember(given: ConnectedMemberOptions): ConnectedMem
       if (why !== null) mesh.drop(id, why);
     }, disconnectGraceMs);
   };
-  // A policy may come during a handshake.
+  // Check the door again when a link comes up, because the policy may have changed during the handshake.
   mesh.onLink(({ peer, state }) => {
     if (state === 'up') dropLater(peer);
   });

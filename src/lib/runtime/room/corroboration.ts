@@ -1,7 +1,8 @@
 /**
- * A replica speaks only about itself (T4). Any seat can send a false trace, under every protocol. So a tab says
- * something about the whole cluster only if its own replica says so, or so many seats that one of them is honest.
- * Otherwise it names the seat that says it. Every such sentence, mark and decision goes through this file.
+ * Decides when claims in traces are believed. A replica reports only on itself (T4), and under every protocol any seat
+ * can send a false trace. So a tab states something about the whole cluster only if its own replica says it, or enough
+ * seats that one of them is honest. Otherwise it names the seat that makes the claim. Every such sentence, mark and
+ * decision goes through this file.
  */
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import { protocolNamed } from '#protocols/registry.ts';
@@ -18,25 +19,25 @@ export interface ClaimSource {
 /** A replica that this tab runs, simulates or plays again. */
 export const trustedClaimSource: ClaimSource = { confirmationsNeeded: 1 };
 
-/** For the replica of another tab, among `voters` seats: f + 1, or a majority if the protocol tolerates no liar. */
+/** How many of `voters` seats must confirm a remote replica's claim: f + 1 under BFT, otherwise a majority. */
 export function confirmationsNeededAmong(
   voters: number,
   { protocol, switches }: Pick<EpochConfig, 'protocol' | 'switches'>,
 ): number {
   const { repliesNeeded, instances } = protocolNamed(protocol);
-  // With a log, a switch may ask for more replies, but it never changes f.
+  // Ignore the switches of a protocol with a log: they may require more replies, but never change f.
   const replies = repliesNeeded(voters, instances ? switches : []);
   return replies > 1 ? replies : majority(voters);
 }
 
-/** Whether a thing counts for the cluster if these distinct seats say it. */
+/** Whether these distinct seats are enough to confirm a claim about the cluster. */
 export const isCorroborated = (supporters: readonly ClaimSource[]): boolean =>
   supporters.some(({ confirmationsNeeded }) => supporters.length >= confirmationsNeeded);
 
-/** What a seat says of a number that only grows, such as a term or an index; `undefined` if it is not heard. */
+/** Reads a monotonic number, such as a term or an index, from a seat's report; `undefined` if it has none. */
 type NumberOf<W> = (seat: W) => number | undefined;
 
-/** The greatest number that enough seats have reached; `null` if too few are heard. */
+/** The greatest number that enough seats have reached; `null` if too few seats report. */
 export function highestCorroboratedNumber<W extends ClaimSource>(
   seats: readonly W[],
   numberOf: NumberOf<W>,
@@ -47,7 +48,7 @@ export function highestCorroboratedNumber<W extends ClaimSource>(
       return number === undefined ? [] : { number, needed: seat.confirmationsNeeded };
     })
     .sort((one, other) => other.number - one.number);
-  // `needed` is the least of the claims so far: each of them supports all smaller numbers.
+  // The lowest threshold among the claims so far. A claim of a number also supports all smaller numbers.
   let needed = Infinity;
   for (const [i, claim] of claims.entries()) {
     needed = Math.min(needed, claim.needed);
@@ -57,8 +58,8 @@ export function highestCorroboratedNumber<W extends ClaimSource>(
 }
 
 /**
- * The greatest number that a picture of all seats may show. Honest seats are often ahead of the others, by `lead` at
- * most. If too few seats are heard, it counts from the one that is furthest behind.
+ * The greatest number that a view of all seats may show: the corroborated number plus `lead`, by which an honest seat
+ * may be ahead. If too few seats report, the lowest reported number is the base.
  */
 export function highestPlausibleNumber<W extends ClaimSource>(
   seats: readonly W[],
@@ -72,7 +73,7 @@ export function highestPlausibleNumber<W extends ClaimSource>(
   );
 }
 
-/** The words that most seats use for a thing that they all name by its digest. Of equals, the first. */
+/** The most frequent of the descriptions that seats give for one digest. In a tie, the first one wins. */
 export function mostCommonText(texts: readonly string[]): string | undefined {
   const counts = new Map<string, number>();
   for (const text of texts) counts.set(text, (counts.get(text) ?? 0) + 1);

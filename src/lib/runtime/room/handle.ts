@@ -20,7 +20,7 @@ export interface RoomHandle {
   /** This member. */
   readonly id: MemberId;
   readonly code: string;
-  /** Its timers are on time also while the page is hidden. */
+  /** A clock whose timers are not throttled while the page is hidden. */
   readonly clock: Clock;
   readonly platform: Pick<MemberPlatform, 'random' | 'randomBytes' | 'load'>;
   readonly storage: MemberStorage;
@@ -36,11 +36,11 @@ export interface RoomHandle {
   /** The name that screens may show for `member`, after moderation. */
   nameOf(member: MemberId): string;
 
-  /** `null` until the first one has arrived. */
+  /** The newest room config; `null` until the first one has arrived. */
   readonly roomConfig: RoomConfig | null;
   /** Whether a facilitator has stopped the clocks of all replicas. */
   readonly isFrozen: boolean;
-  /** `null` before the first epoch. */
+  /** The running epoch; `null` before the first one. */
   readonly run: EpochHandle | null;
   /** Whether this member's replica runs, is paused or has crashed; `null` without a replica. */
   readonly machine: ReplicaMachineState | null;

@@ -10,7 +10,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { roomCodeSchema, signalingLimits } from '#signaling/rules/messages.ts';
 import type { FacilitatorPresence } from './config/facilitator-presence.ts';
 
-/** A screen shows the earliest ones, so that a guest with many keys can neither fill it nor move a button. */
+/** A screen shows only this many, the earliest, so that Sybil identities can neither fill it nor move a button. */
 export const invitationsShownMax = 3;
 
 export const invitationSchema = v.strictObject({
@@ -25,7 +25,7 @@ type Absence = Pick<FacilitatorPresence, 'goneMs' | 'isAbandoned'>;
 
 export class Invitations {
   readonly #absence: Absence;
-  /** By sender, in the order of arrival; `null`: this tab's user has declined it. */
+  /** Each sender's invitation, in order of arrival; `null` if this tab's user has declined it. */
   readonly #received = new Map<MemberId, Invitation | null>();
 
   constructor(absence: Absence) {
@@ -41,7 +41,7 @@ export class Invitations {
     return open.slice(0, invitationsShownMax);
   }
 
-  /** The sender may have missed the facilitators a little earlier than this tab, so a short absence is enough. */
+  /** Stores an invitation if the facilitators are gone, even briefly: the sender may have noticed it earlier. */
   onInvitation(from: MemberId, invitation: Invitation): void {
     if (this.#absence.goneMs === null || this.#received.has(from)) return;
     if (this.#received.size < signalingLimits.membersPerRoomMax)

@@ -51,10 +51,10 @@ export interface JoinedRoom<Session = ScreenSession> {
   readonly seat: Seat;
   readonly facilitator: Facilitator;
   readonly door: DoorController;
-  /** The guests without links. A bot shares the hall of its tab. */
+  /** Serves the hall's guests, who have no links. A bot shares this with its tab's owner. */
   readonly hall: HallHost;
   readonly rollCall: RollCall;
-  /** Only a room at a server of ours can open its hall. */
+  /** The kind of signaling that the room uses. Only a room on our own server can open a hall. */
   readonly via: Rendezvous['via'];
   /** The group that this room belongs to; `null` for any other room. */
   readonly group: GroupMembership | null;

@@ -8,7 +8,7 @@ export interface MemberInfo {
   readonly id: MemberId;
   /** What the person typed; empty until it is known. Screens show `Moderation.nameOf` instead. */
   readonly name: string;
-  /** Whether the signaling server or a link says that it is here. A link or a dial that fails takes that back. */
+  /** Whether the signaling server or a link shows the member to be present. A failed link or dial resets it. */
   readonly present: boolean;
   /** Whether the signaling server says that it has a socket among the members, whatever became of its link. */
   readonly isAtServer: boolean;
@@ -67,7 +67,7 @@ export class MemberDirectory {
     return JSON.stringify(before) !== JSON.stringify(after);
   }
 
-  /** A guest who returns with new keys must not fill the memory: the first absent member goes. */
+  /** Evicts the oldest absent member, so that Sybil identities cannot fill the memory. */
   #forgetOne(): void {
     const all = this.all();
     const { id } = all.find((one) => !one.present && !one.isAtServer) ?? (all.at(-1) as MemberInfo);

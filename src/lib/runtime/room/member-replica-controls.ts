@@ -43,7 +43,7 @@ export class MemberReplicaControls implements ReplicaControls {
   /** The storage key under which {@link device} survives a reload. */
   readonly #storageKey: string;
   #device: DeviceSettings;
-  /** The count of *Heal all* that this tab has obeyed last; `null` before its first room config. */
+  /** The last value of the *Heal all* counter that this tab has applied; `null` before its first room config. */
   #heals: number | null;
   #isDeclarationDue = false;
 
@@ -110,18 +110,18 @@ export class MemberReplicaControls implements ReplicaControls {
     if (isMissed) this.#heal();
   }
 
-  /** Ends all lies. A disk that says "written" too early is one; a slow disk is not. */
+  /** Ends all lies. A disk that acknowledges writes too early counts as a lie; a slow disk does not. */
   stopLying(): void {
     if (this.#session.forensics.isLying) this.#session.forensics.behave([]);
     if (this.#device.disk?.type === 'lying') this.#setDevice({ ...this.#device, disk: null });
   }
 
-  /** A written lie starts after its trial, not at the press. The facilitator may have forbidden lies meanwhile. */
+  /** Drops a custom lie if lies are forbidden now. It starts only after a trial run, so the rule may have changed. */
   #allowedOf(behaviours: readonly Behaviour[]): readonly Behaviour[] {
     return behaviours.filter(({ what }) => what !== ownLieId || this.#session.roomConfig?.lies);
   }
 
-  /** The other faults of the links stay. */
+  /** Cuts the links to all other cluster members, and keeps their other faults. */
   #cutAll(): void {
     const { run, mesh, id } = this.#session;
     const { faults } = this.settings;
@@ -155,7 +155,7 @@ export class MemberReplicaControls implements ReplicaControls {
     this.#options.emit({ type: 'linkSet', fault });
   }
 
-  /** One press may change thirty links: the others hear of it once. */
+  /** Batches changes into one broadcast, because one button may change thirty links. */
   #declareSoon(): void {
     if (this.#isDeclarationDue) return;
     this.#isDeclarationDue = true;

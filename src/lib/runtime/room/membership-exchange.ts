@@ -29,11 +29,11 @@ export type MembershipClaim = v.InferOutput<typeof membershipClaimSchema>;
 
 const storedSchema = v.pipe(v.string(), v.parseJson(), membershipClaimSchema);
 
-/** Members whose claims are kept: a guest with many keys must not fill the memory. */
+/** How many members' claims are kept, so that Sybil identities cannot fill the memory. */
 const claimsMax = 256;
 
 export interface MembershipExchangeOptions {
-  /** They keep the seats through a reload. */
+  /** Keeps the known membership across a reload. */
   readonly storage: KeyValueStorage;
   readonly self: MemberId;
   readonly isFacilitator: (member: MemberId) => boolean;
@@ -51,7 +51,7 @@ export class MembershipExchange {
   readonly #options: MembershipExchangeOptions;
   /** The newest claim of each member. It may arrive before the room config of its epoch. */
   readonly #claims = new Map<MemberId, MembershipClaim>();
-  /** `null` unless the protocol can change its members. */
+  /** The running epoch; `null` unless its protocol supports membership changes. */
   #epoch: Epoch | null = null;
   /** The configuration that this tab has stored and broadcast, by {@link configurationKeyOf}. */
   #settled = '';
@@ -84,7 +84,7 @@ export class MembershipExchange {
     this.#settle();
   }
 
-  /** Handles what `from` believes. */
+  /** Handles the configuration that `from` claims to be current. */
   onClaim(from: MemberId, claim: MembershipClaim): void {
     const isKept = this.#claims.has(from) || this.#claims.size < claimsMax || this.#counts(from);
     if (isKept) this.#claims.set(from, claim);
@@ -145,7 +145,10 @@ const claimOf = ({ setting, membership }: Epoch): MembershipClaim => ({
   latest: membership.latest,
 });
 
-/** The configurations that `needed` claims name, each with a log that they have all reached: a liar cannot raise it. */
+/**
+ * The configurations that `needed` claims agree on. Each has the log position that all these claims have reached, so a
+ * Byzantine replica cannot inflate it.
+ */
 function confirmed(
   claims: readonly ConfigurationAtLogEnd[],
   needed: number,

@@ -80,7 +80,7 @@ export class Membership {
     return this.#latest.configuration.learners;
   }
 
-  /** `leaving`: it is in neither list, but counts until a change is done. */
+  /** A member's role. `leaving`: it is neither voter nor learner, but counts until the membership change is done. */
   standingOf(id: ReplicaId): 'voter' | 'learner' | 'leaving' {
     if (this.learners.includes(id)) return 'learner';
     return this.voters.includes(id) ? 'voter' : 'leaving';

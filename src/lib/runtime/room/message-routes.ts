@@ -5,7 +5,7 @@ import type { MessageRoutes } from './router.ts';
 import type { RoomSession } from './session.ts';
 import type { SessionEvent } from './session-events.ts';
 
-/** A message without a handler does not compile. `emit` reaches the session's listeners. */
+/** The handler for each message type; a missing one does not compile. `emit` notifies the session's listeners. */
 export function messageRoutesOf(
   session: RoomSession,
   emit: (event: SessionEvent) => void,
@@ -66,7 +66,7 @@ export function messageRoutesOf(
     certificateWanted: toForensics,
     certificate: toForensics,
 
-    // Collected on request.
+    // Histories and recordings, which are fetched on request.
     historyWanted: (from, message) => session.linearizability?.onMessage(from, message),
     history: (from, message) => session.linearizability?.onMessage(from, message),
     recordingWanted: (from, message) => session.recordings.onMessage(from, message),

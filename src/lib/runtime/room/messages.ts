@@ -32,11 +32,11 @@ import { activeSchema } from './writing/idle-tracker.ts';
  */
 export const lookBackMessageSchema = v.strictObject({
   type: v.literal('lookBack'),
-  /** Names one time that a facilitator shows the past. Tours have no order. A screen can leave one for good. */
+  /** The id of one replay of the past by a facilitator. Ids are unordered. A screen can leave a tour permanently. */
   tour: integerSchema,
   /** How long ago the moment was: clocks of devices differ. `null`: the tour is over. */
   agoMs: v.nullable(integerSchema),
-  /** How fast it is played; 0: it stands still. */
+  /** The playback speed in percent; 0 means paused. */
   percent: v.pipe(integerSchema, v.maxValue(1_000)),
 });
 
@@ -57,7 +57,7 @@ const behavioursSchema = v.pipe(
 
 /** A person's declaration that their own replica no longer follows the protocol. It is no evidence. */
 export interface FaultDeclaration {
-  /** How it lies; empty: it does not. */
+  /** The replica's Byzantine behaviours; empty if it is honest. */
   readonly behaviours: v.InferOutput<typeof behavioursSchema>;
   /** Its disk was deleted. The seat stays empty: with the old key and no memory, the replica could vote twice. */
   readonly lostDisk: boolean;
@@ -109,7 +109,7 @@ export const roomMessageSchema = v.variant('type', [
     type: v.literal('declared'),
     cluster: clusterIdSchema,
     behaviours: behavioursSchema,
-    /** It cannot be taken back within the epoch. */
+    /** Whether the sender's disk has lost acknowledged writes. Once true, it stays true for the epoch. */
     lostWrites: v.boolean(),
   }),
   diskLostSchema,
@@ -122,7 +122,7 @@ export const roomMessageSchema = v.variant('type', [
     type: v.literal('evidence'),
     cluster: clusterIdSchema,
     evidence: v.unknown(),
-    /** The sender's own replica got all its parts. Nobody can check that, but it says nothing about another replica. */
+    /** Claims that the sender's own replica received all statements of the evidence. Unverifiable, but accuses nobody. */
     isHeld: v.exactOptional(v.literal(true)),
   }),
   /** Asks for the votes by which the receiver's replica decided a slot. */
@@ -143,7 +143,7 @@ export const roomMessageSchema = v.variant('type', [
     type: v.literal('slotsWanted'),
     cluster: clusterIdSchema,
     first: integerSchema,
-    /** Of the slots that fit one answer, only so many of the newest. */
+    /** How many slots to return: the newest of those that fit into one answer. */
     count: v.pipe(integerSchema, v.minValue(1), v.maxValue(slotsPerAnswerMax)),
   }),
   v.strictObject({
@@ -227,11 +227,11 @@ export const machineReportSchema = v.strictObject({
   incarnation: integerSchema,
   ...replicaSettingsSchema.entries,
   faults: faultsSchema,
-  /** `null` where several replicas share one page. */
+  /** How smoothly the tab runs; `null` if several replicas share one page. */
   lag: v.nullable(lagReportSchema),
   /** Messages that wait for its replica; only in a frozen room. */
   waiting: v.optional(integerSchema),
-  /** Only while its lying disk keeps writes, and after the crash that lost them. */
+  /** Writes that a lying disk has acknowledged but not stored. Present while there are any, and after their loss. */
   unstored: v.exactOptional(unstoredWritesSchema),
 });
 export type MachineReport = v.InferOutput<typeof machineReportSchema>;

@@ -8,11 +8,11 @@ import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 export interface PeerRequest<Answer> {
   /** Sends the request. It is called once. */
   readonly send: () => void;
-  /** Whether an answer belongs to this request, and not to an earlier one. Absent: each does. */
+  /** Whether an answer belongs to this request, and not to an earlier one. If absent, every answer is accepted. */
   readonly accepts?: (answer: Answer) => boolean;
   /** How long to wait for this answer, in ms. */
   readonly waitMs?: number;
-  /** The end of the time that a series of requests may take together, on the clock. After it, nothing is sent. */
+  /** An absolute deadline on the clock, which a series of requests can share. After it, nothing is sent. */
   readonly until?: number;
   readonly signal?: AbortSignal | undefined;
 }

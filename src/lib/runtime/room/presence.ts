@@ -11,7 +11,7 @@ import type { RoomMessenger } from './relays/messenger.ts';
 import type { RoomRouter } from './router.ts';
 import type { Seat } from './seats/seats.ts';
 
-/** Changed links are announced after this many quiet ms, and at the latest after {@link linksWaitMs}. */
+/** The debounce time for announcing changed links. The delay is never longer than {@link linksWaitMs}. */
 const linksQuietMs = 500;
 const linksWaitMs = 4_000;
 
@@ -119,7 +119,7 @@ export class PresenceTracker {
     this.onDevice(seat.id, device);
   }
 
-  /** `present`: by the word of the signaling server. A member whose link is up stays present without it. */
+  /** Records whether the signaling server reports a member as `present`. A member whose link is up stays present. */
   onServerReport(
     id: MemberId,
     { name = '', present, isLinked }: { name?: string; present: boolean; isLinked: boolean },

@@ -7,7 +7,7 @@ export type RandomBelow = (n: number) => number;
 
 const words = 2 ** 32;
 
-/** Unpredictable. Words beyond the last whole multiple of `n` are drawn again. */
+/** An unpredictable {@link RandomBelow}. It uses rejection sampling to avoid modulo bias. */
 export const randomBelowOf =
   ({ randomBytes }: Pick<Platform, 'randomBytes'>): RandomBelow =>
   (n) => {

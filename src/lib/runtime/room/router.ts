@@ -12,7 +12,7 @@ import type { MessageTable, MessageType } from './guard/message-table.ts';
 import type { RoomMessage } from './messages.ts';
 import type { RoomMessenger } from './relays/messenger.ts';
 
-/** A handler that returns a text refuses the message, at the cost of its sender. The text says what is wrong. */
+/** A handler rejects a message by returning an error text, which is charged to the sender's budget. */
 type Handler<M> = (from: MemberId, message: M) => MaybePromise<string | null> | MaybePromise<void>;
 
 /** One handler for each built-in message. */
@@ -68,7 +68,7 @@ export class RoomRouter {
   channel<M extends TaggedMessage>(activity: Activity<unknown, M>): ActivityChannel<M> {
     const channel = this.#channels.get(activity);
     if (!channel) throw new Error(`this room has no activity ${activity.name}`);
-    // It gets only messages that have passed the schemas of this activity.
+    // The cast is safe: the channel gets only messages that have passed this activity's schemas.
     return channel as unknown as ActivityChannel<M>;
   }
 

@@ -19,7 +19,7 @@ export function runClientProgram<Input, Output>(
   owner: ProgramOwner<Output>,
 ): ProgramRunner<Input, Output> {
   const { clock, platform } = room;
-  /** By the ids of this epoch's client. */
+  /** The callbacks of pending commands, by their request id in this epoch's client. */
   const unanswered = new Map<number, (result: Result) => void>();
   let genesis = room.run?.genesis;
   const device: ProgramDevice = {

@@ -23,7 +23,7 @@ export type SessionEvent =
   | { readonly type: 'changed' }
   | ({ readonly type: 'roomConfig' } & RoomConfigUpdate)
   | { readonly type: 'steps'; readonly from: ReplicaId; readonly batch: TraceBatch<unknown> }
-  /** The notes of this tab's replica up to its last `steps`, which have only a sample of them if it is busy. */
+  /** All notes of this tab's replica up to its last `steps` event, which has only a sample when the replica is busy. */
   | { readonly type: 'noted'; readonly notes: readonly unknown[] }
   /** Every step of this tab's replica, after `ReplicaMachine.reportSteps`. */
   | ({ readonly type: 'stepped' } & SummarizedStep)

@@ -15,12 +15,12 @@ export interface SessionOptions
   readonly platform: MemberPlatform;
   readonly seat: Seat;
   readonly mesh: FaultyMesh;
-  /** Its timers are on time also while the page is hidden. */
+  /** A clock whose timers are not throttled while the page is hidden. */
   readonly clock: Clock;
   readonly code: string;
-  /** Who opened the room. */
+  /** The member who opened the room. */
   readonly founder: MemberId;
-  /** All that may run in this room. Every member must have the same list. */
+  /** The activities that may run in this room. Every member must have the same list. */
   readonly activities: readonly Activity[];
   readonly wantsSeat: boolean;
   /** The disk of an earlier seat was wiped: this is a new member with the old name. */

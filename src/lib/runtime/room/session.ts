@@ -115,7 +115,7 @@ export class RoomSession implements RoomHandle {
   readonly seatClaims: MembershipExchange;
   readonly shareKeys: ShareKeyCollector;
   readonly recordings: RecordingExchange;
-  /** Who lies, by declaration and by evidence. */
+  /** Tracks which replicas are Byzantine, from declarations and from evidence. */
   readonly forensics: RoomForensics;
   readonly controls: MemberReplicaControls;
   readonly files: RoomFiles;
@@ -127,7 +127,7 @@ export class RoomSession implements RoomHandle {
   readonly traceReceiver: TraceReceiver = new TraceReceiver(this);
   run: EpochRun | null = null;
   machine: ReplicaMachineState | null = null;
-  /** Whether one order explains what the clients of this epoch saw. */
+  /** Checks the clients' histories of the running epoch for linearizability. */
   linearizability: LinearizabilityCheck | null = null;
   readonly #options: SessionOptions;
   readonly #listeners = new Set<(event: SessionEvent) => void>();
@@ -202,7 +202,7 @@ export class RoomSession implements RoomHandle {
     mesh.onLink((status) => this.#onLink(status));
   }
 
-  /** Each part takes from these what its own options name. */
+  /** The options that the session's parts have in common. Each part uses only the fields that it declares. */
   #sharedOptions() {
     return {
       ...this.#options,
@@ -285,7 +285,10 @@ export class RoomSession implements RoomHandle {
     return this.facilitators.includes(this.id);
   }
 
-  /** Those who may send a facilitator's messages, and so get recordings. The first member of a group only signs its epochs. */
+  /**
+   * The members who may send facilitator messages, and so fetch recordings. A group's room has none: its first member
+   * only signs the epochs.
+   */
   get trustedFacilitators(): readonly MemberId[] {
     return this.#options.group ? [] : this.facilitators;
   }
@@ -387,7 +390,7 @@ export class RoomSession implements RoomHandle {
     this.mesh.leave(reason);
   }
 
-  /** Such a replica is as silent as a crashed one, also for watchers, whose links it has not cut. */
+  /** Whether the replica has secret link faults. It must then look crashed, even to watchers, whose links are not cut. */
   get #isSecretlyCutOff(): boolean {
     return this.#isSecret && this.mesh.ownFaults.length > 0;
   }
@@ -410,7 +413,7 @@ export class RoomSession implements RoomHandle {
     } else void this.router.dispatch(from, message).then((why) => why && this.#refuse(from, why));
   }
 
-  /** `null` if it is refused, or of another epoch. */
+  /** Decodes a trace message; `null` if it is invalid or belongs to another epoch. */
   #decodeTrace(from: MemberId, type: TraceMessageType, body: Uint8Array): TraceMessage | null {
     const decoded = this.run?.traceDecoder.decode(type, body);
     if (decoded?.ok) return decoded.value;
@@ -424,7 +427,7 @@ export class RoomSession implements RoomHandle {
     if (message.type === 'machine') this.relays.reported(from, message);
     if (message.type === 'steps') {
       if (from === this.id) this.seatClaims.learn(message.summary);
-      // A facilitator's screen sees the other side of a partition. Her replica must not learn from that.
+      // A facilitator's screen gets traces from across a partition, but its forensics must not use them.
       if (!this.mesh.isOnOtherSide(from)) this.forensics.compare(from, message.summary);
       this.#emit({ type: 'steps', from, batch: message });
     } else if (message.type === 'machine') this.#emit({ type: 'machine', from, report: message });
@@ -435,7 +438,7 @@ export class RoomSession implements RoomHandle {
     if (from !== this.id) this.guard.budgets.refuse(from, refusal);
   }
 
-  /** A closed link costs this page nothing, while an ignored one still costs an event for each frame. */
+  /** Closes the link to a flooding member for `ms`. Merely ignoring it would still cost an event for each frame. */
   #mute(member: MemberId, ms: number): void {
     const { dialler, clock, platform } = this.#options;
     platform.warn(`Member ${member} sent too much. This tab does not listen for ${ms / 1_000} s.`);
@@ -520,11 +523,11 @@ export class RoomSession implements RoomHandle {
         this.reporter.report();
         return this.#changed();
       case 'unstored':
-        // The others hear at once that there are such writes, and their number with the regular report.
+        // Tell the others at once about the first unstored write. Later counts go with the regular report.
         return this.reporter.reportChange((event.unstored?.writes ?? 0) > 1 ? 'own screen' : 'all');
       case 'trace': {
         const batch = this.#decodeTrace(this.id, 'steps', event.bytes);
-        // For all screens; this tab's own shows it at once.
+        // Send the trace to the other screens. This tab's own screen gets it directly, below.
         if (run.seated && !this.#isSecretlyCutOff)
           this.traceSender.send(run, event.bytes, batch?.type === 'steps' ? batch : null);
         this.reporter.traced();
@@ -551,11 +554,11 @@ export class RoomSession implements RoomHandle {
       case 'prints':
         return this.files.addPrints(event.lines);
       case 'hung':
-        // The replica was not at fault, if it ran a written lie.
+        // If the replica hung while it ran a custom lie, blame the lie: disable it and restart.
         if (this.forensics.endOwnLie(silentFailure)) void run.restart();
         return;
       case 'liesMissing':
-        // No screen may call a replica a liar that is honest.
+        // The worker cannot run the lies, so withdraw the declaration: no screen may show an honest replica as a liar.
         return this.forensics.behave([]);
       default:
         return this.forensics.onReplicaEvent(event);
@@ -565,7 +568,7 @@ export class RoomSession implements RoomHandle {
   #declare(): void {
     this.reporter.declareFaults();
     this.reporter.report();
-    // After a healing, screens must hear the log of the time of the cut, before a new leader replaces it.
+    // Publish a trace now: after a heal, screens must see the partitioned log before a new leader overwrites it.
     if (!this.#isSecret) this.run?.machine?.askForTrace();
   }
 

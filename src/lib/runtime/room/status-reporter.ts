@@ -40,7 +40,7 @@ export class StatusReporter {
     for (const message of this.catchUpMessages()) this.#session.router.broadcast(message);
   }
 
-  /** The messages that a latecomer needs. Even without faults: a screen behind a cut may know those of an earlier page. */
+  /** The link faults, for a latecomer. An empty list is sent too, because a screen may have faults from before a reload. */
   catchUpMessages(): readonly RoomMessage[] {
     const { run, mesh, isSecret } = this.#session;
     if (!run || isSecret) return [];
@@ -68,7 +68,7 @@ export class StatusReporter {
     return this.#isPublic ? this.#currentReport() : null;
   }
 
-  /** A new link or a new screen knows nothing yet. The next regular report has everything. */
+  /** Makes the next regular report complete, for a new link or screen that knows nothing yet. */
   forget(): void {
     this.#filter.forget();
     this.#storeDueAt = 0;

@@ -20,7 +20,7 @@ import { truncateText, indexedTextCharactersMax } from './moderation/writer-inde
 /** Pause between a tab's reports about its machine, in ms. After three missing reports its seat counts as stale. */
 export const reportIntervalMs = 1_000;
 
-/** Twice as long with many members, since everybody reports to everybody. */
+/** The report interval, doubled in a large room because everybody reports to everybody. */
 export const reportIntervalMsFor = (members: number): number =>
   (members <= limits.smallRoomMax ? 1 : 2) * reportIntervalMs;
 
@@ -30,8 +30,8 @@ const repeatMs = 3 * reportIntervalMs;
 const lagStepMs = 250;
 
 /**
- * Finds regular reports that need not be sent. In an idle room they would be a quarter of all frames, although the trace
- * of a running replica already shows that it lives.
+ * Suppresses regular reports that add nothing. In an idle room they would be a quarter of all frames, although a
+ * running replica's trace already serves as its heartbeat.
  */
 export class RedundantReportFilter {
   #sent = { text: '', at: -Infinity };
@@ -84,8 +84,8 @@ export function declaredFaults({ membership }: EpochRun, mesh: FaultyMesh): read
 }
 
 /**
- * The first entries, for members without a copy. Long texts are shortened. The page may know a writer of an earlier
- * epoch.
+ * Reports the store's first entries, for members without a copy. Long values are truncated. `moderation` supplies
+ * writers from earlier epochs.
  */
 export function buildStoreReport(
   run: EpochRun,
@@ -103,7 +103,7 @@ export function buildStoreReport(
   };
 }
 
-/** The parts that begin in the reported start of each value. Above the limit, a value is one part without a writer. */
+/** The parts that begin within each value's reported prefix. Over the limit, a value becomes one part without a writer. */
 function reportedParts(all: readonly (readonly ValuePart[])[]): [number, MemberId | null][][] {
   let room = storeReportPartsMax;
   return all.map((parts) => {

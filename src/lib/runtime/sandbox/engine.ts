@@ -1,11 +1,11 @@
 /**
- * One instance of QuickJS with its own memory, called through its C interface. The package's JavaScript is not used: it
- * starts an instance only asynchronously, gives it the clock, and keeps state outside the memory. Here the memory is the
- * whole state, so a copy of it starts a file in microseconds, whatever the file before has done.
+ * One instance of QuickJS with its own memory, called through its C interface. We avoid the package's JavaScript
+ * wrapper: it starts instances only asynchronously, exposes the clock, and keeps state outside the memory. Here the
+ * memory is the whole state, so restoring a snapshot starts a file in microseconds, whatever the previous file did.
  */
 import { fuelExportName } from './fuel.ts';
 
-/** The build shortens all names. A test compares these two tables with the package. */
+/** The QuickJS build minifies its export and import names. A test checks both tables against the package. */
 export const quickJsExportNames = {
   malloc: 'v',
   free: 'M',
@@ -34,9 +34,9 @@ export const sandboxMemoryMiB = 32;
 const pages = sandboxMemoryMiB * 16;
 /** The build reserves this much between its static data and its heap. */
 const stackAreaBytes = 5 * 2 ** 20;
-/** What QuickJS may use of it. It must run out before the browser's own stack does. */
+/** The part of the stack area that QuickJS may use. It must overflow before the browser's own stack does. */
 const stackBytes = 64 * 1_024;
-/** Larger than any gap in the heap of a file that has not run yet. */
+/** A block of this size fits no gap in the heap of a file that has not run yet, so allocating it finds the heap's end. */
 const gapBytesMax = 8 * 2 ** 20;
 /** The allocator needs some room at the end of the memory. */
 const lastBytes = 16 * 1_024;
@@ -65,7 +65,7 @@ function named<Names extends Record<string, string>>(names: Names, from: WebAsse
 }
 
 export class QuickJsEngine {
-  /** Answers the function from {@link newHostFunction}. */
+  /** Handles the calls that sandboxed code makes to the function from {@link newHostFunction}. */
   host: (text: string) => string | undefined = () => undefined;
   readonly fuel: { value: number };
   readonly buffer: ArrayBuffer;
@@ -80,7 +80,7 @@ export class QuickJsEngine {
   /** @param module QuickJS, after `addFuelMetering` */
   constructor(module: WebAssembly.Module) {
     const memory = new WebAssembly.Memory({ initial: pages, maximum: pages });
-    // The clock, the time zone, the environment and all files: each answers 0.
+    // Stub out the imports for the clock, the time zone, the environment and files: each returns 0.
     const nothing = WebAssembly.Module.imports(module).map(({ name }) => [name, () => 0]);
     const imports = {
       ...Object.fromEntries(nothing),
@@ -127,9 +127,8 @@ export class QuickJsEngine {
   }
 
   /**
-   * Like {@link save}, for a file that has run, and so may have left any gap in its heap. One block that reaches the end of
-   * the memory proves that nothing lies behind the heap.
-   *
+   * Like {@link save}, but for a file that has run, whose heap may have gaps of any size. To confirm the end of the
+   * heap, it allocates one block from there to the end of the memory.
    * @returns `null` if the heap is larger than `heapBytesMax`
    */
   saveSmall(heapBytesMax: number): QuickJsEngineImage | null {
@@ -145,7 +144,7 @@ export class QuickJsEngine {
     }
   }
 
-  /** Also mends an engine that was stopped in the middle of a call. */
+  /** Restores a snapshot. This also repairs an engine that was interrupted in the middle of a call. */
   restore({ context, data, heap, end }: QuickJsEngineImage): void {
     this.#context = context;
     this.#bytes.set(data);
@@ -174,7 +173,10 @@ export class QuickJsEngine {
     return { value: this.#c.QTS_NewArrayBuffer(this.#context, start, length), start };
   }
 
-  /** @throws SandboxThrownError */
+  /**
+   * Calls a function in the engine.
+   * @throws SandboxThrownError if that function throws
+   */
   call(callee: WasmPointer, values: readonly WasmPointer[]): WasmPointer {
     const c = this.#c;
     const list = c.malloc(4 * values.length);
@@ -184,7 +186,10 @@ export class QuickJsEngine {
     return this.#unlessThrown(result);
   }
 
-  /** Calls a function from text to text. @throws SandboxThrownError */
+  /**
+   * Calls a function in the engine that takes a string and returns one.
+   * @throws SandboxThrownError
+   */
   callWithText(callee: WasmPointer, text: string): string {
     const value = this.#newString(text);
     const result = this.call(callee, [value]);
@@ -194,7 +199,10 @@ export class QuickJsEngine {
     return answer;
   }
 
-  /** Where so many bytes are free. @throws SandboxMemoryError */
+  /**
+   * Returns the address of a free block of `length` bytes.
+   * @throws SandboxMemoryError
+   */
   #freeBlockOf(length: number): WasmPointer {
     const start = this.#c.malloc(length);
     this.#c.free(start);

@@ -1,4 +1,4 @@
-/** The sentences that explain why a call ended. */
+/** The error messages for calls that fail in the sandbox. */
 import { SandboxMemoryError, sandboxMemoryMiB, SandboxThrownError } from './engine.ts';
 
 const endlessCodeText = 'This code does not end, or it does far too much work for one call.';
@@ -6,7 +6,7 @@ export const tooMuchOutputText = 'This call sends, stores or prints far too much
 const tooMuchMemory = `The file needs more than its ${sandboxMemoryMiB} MiB of memory.`;
 const tooDeep = 'Calls or data are nested too deeply. Does a function call itself without end?';
 
-/** For names that other places for JavaScript have. */
+/** Hints for globals that exist in browsers or Node, but not in the sandbox. */
 const hints: readonly (readonly [RegExp, string])[] = [
   [/^(Date|performance)$/, 'A file has no clock.'],
   [/^(set|clear)(Timeout|Interval|Immediate)$/, 'A replica has setTimer and cancelTimer instead.'],
@@ -36,7 +36,7 @@ function describeThrown(thrown: string): string {
   return sentence.charAt(0).toUpperCase() + sentence.slice(1);
 }
 
-/** @returns `null` if the error is not the file's */
+/** Explains an error to the file's author. Returns `null` if the sandboxed file did not cause it. */
 export function describeSandboxError(error: unknown, fuelLeft: number): string | null {
   if (error instanceof SandboxThrownError)
     return describeThrown(error.message.slice(0, 1_000) || 'no reason');

@@ -1,9 +1,8 @@
 /**
- * Makes a WebAssembly module count its work. QuickJS's own interrupt is asked only between the file's statements, so a
- * built-in function can run for ever. Here every turn of every loop of the engine costs one unit of fuel, and a copy
- * costs by its length. The module traps when the fuel is below zero: at the same point on every device.
- *
- * The numbers are those of the WebAssembly specification, chapter 5 (binary format).
+ * Adds fuel metering to a WebAssembly module. QuickJS polls its own interrupt handler only between statements, so a
+ * built-in function could run forever. Here each iteration of every loop in the engine costs one unit of fuel, and a
+ * memory copy costs in proportion to its length. The module traps when the fuel is below zero, at the same point on
+ * every device. The opcodes are from the WebAssembly specification, chapter 5 (binary format).
  */
 
 /** The name of the exported global that holds the fuel: a signed 32-bit integer. */
@@ -33,7 +32,7 @@ const extended = { lastConversion: 7, copy: 10, fill: 11 } as const;
 const noResult = 0x40;
 const mutableZero = [0x7f, 0x01, op.i32, 0, op.end];
 const globalKind = 3;
-/** A copy costs one unit for 2^4 bytes. */
+/** A memory copy costs one unit of fuel per 2^4 bytes. */
 const bytesPerUnitLog = 4;
 
 class Reader {
@@ -52,7 +51,7 @@ class Reader {
     return this.bytes[this.at++] ?? 0;
   }
 
-  /** An unsigned LEB128 number. It also skips a signed one. */
+  /** Reads an unsigned LEB128 number. It can also be used to skip a signed one. */
   number(): number {
     let value = 0;
     for (let weight = 1; ; weight *= 128) {
@@ -66,7 +65,7 @@ class Reader {
     for (let i = 0; i < count; i++) this.number();
   }
 
-  /** The bytes that follow their length. */
+  /** Reads a length-prefixed byte string. */
   sized(): Uint8Array {
     const length = this.number();
     return this.bytes.subarray(this.at, (this.at += length));
@@ -111,7 +110,10 @@ function readInstruction(code: Reader): 'loop' | 'copy' | 'nothing' {
   return byte === op.loop ? 'loop' : 'nothing';
 }
 
-/** @param fuel the index of the fuel's global. The next global holds the length of a copy for a moment. */
+/**
+ * Rewrites the code section so that loops and memory copies consume fuel.
+ * @param fuel the index of the global that holds the fuel. The next global is a temporary for the length of a copy.
+ */
 function meteredCode(section: Reader, fuel: number): Part[] {
   const get = (index: number) => [op.globalGet, ...leb(index)];
   const set = (index: number) => [op.globalSet, ...leb(index)];

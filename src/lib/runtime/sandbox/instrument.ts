@@ -1,6 +1,6 @@
 /**
- * Makes a file record its lines while it runs. A file is always run in this form, so it behaves the same whether or not
- * somebody asks for the lines, and every failure has its line.
+ * Instruments a file so that it records which lines run. Files always run instrumented, so they behave the same whether
+ * or not the lines are read, and every failure has a line number.
  */
 import type { AnyNode } from 'acorn';
 import { FileError, type FileProbe } from '#protocols/shared/contract/sandbox.ts';
@@ -9,22 +9,22 @@ import { ScriptEditor } from './script-editor.ts';
 
 /** In the script, item 0 of this array is the current line, and item n is 1 once the nth probe has run. */
 export const lineMarksVariable = '$synodLines';
-/** Holds the result of a call for a moment. */
+/** The name of the temporary variable that holds a call's result while the current line is restored. */
 export const callResultVariable = '$synodResult';
 
 export interface InstrumentedFile {
-  /** Statements without `export`. They need the two variables above. */
+  /** The instrumented code, without `export`. It needs {@link lineMarksVariable} and {@link callResultVariable}. */
   readonly script: string;
   readonly lineCount: number;
   readonly probes: readonly FileProbe[];
-  /** By name: the lines that write to something of that name. */
+  /** For each name of a variable or field, the lines that write to it. */
   readonly writers: ReadonlyMap<string, ReadonlySet<number>>;
 }
 
-/** Levels of the syntax tree. Each `else if` is one. */
+/** The maximum depth of the syntax tree. Each `else if` adds a level. */
 const depthMax = 150;
 const changingMethods = /^(push|pop|shift|unshift|splice|sort|reverse|fill|copyWithin)$/;
-/** Those of `Set`, `Map` and `Object`. */
+/** The mutating methods of `Set`, `Map` and `Object`. */
 const otherChangingMethods = /^(add|set|delete\w*|clear|assign|define\w+)$/;
 const noImport = 'A file cannot import anything. All that it can use is there without an import.';
 const noAsync =
@@ -52,7 +52,10 @@ function refuseUnsupported(node: AnyNode): void {
   }
 }
 
-/** `saved.log[i].term` writes to `saved` and to `log`, but not to the `term` beside the log. */
+/**
+ * The names that an assignment to `target` writes to. For `saved.log[i].term` they are `saved` and `log`; `term` is
+ * left out, because it would be mistaken for `saved.term`.
+ */
 function namesIn(target: AnyNode): string[] {
   if (target.type === 'Identifier') return [target.name];
   if (target.type === 'ArrayPattern') {
@@ -92,7 +95,7 @@ interface Wrapper {
   readonly texts: readonly [before: string, between: string, after: string];
 }
 
-/** @param node the field `field` of `parent` @returns `null` if it gets no probe */
+/** Chooses how to insert a probe before `node`, which is `parent[field]`. Returns `null` if it gets no probe. */
 function wrapperOf(node: AnyNode, parent: AnyNode, field: string): Wrapper | null {
   const isStatement = /(Statement|Declaration)$/.test(node.type);
   if (isStatement) {
@@ -147,8 +150,8 @@ class Writer {
       const [before, after] = wrapper ? this.#addProbe(child, wrapper) : ['', ''];
       const childLine = wrapper?.kind === 'statement' ? lineOf(child) : line;
       const childProbe = wrapper ? this.probes.length - 1 : around.probe;
-      // A call moves the current line into another function, so it is set again afterwards. But brackets would end an
-      // optional chain.
+      // The callee overwrites the current line, so we restore it after the call. Calls in an optional chain are left
+      // alone, because parentheses would break the chain.
       const isCall = child.type === 'CallExpression' && !isInChain(child);
       this.editor.insert(child.start, isCall ? `${before}(${callResultVariable}=` : before);
       this.visit(child, depth + 1, { line: childLine, probe: childProbe });

@@ -1,4 +1,4 @@
-/** Reads a stranger's TypeScript: strips the types, keeps the lines, and refuses what is too long or too deep. */
+/** Parses untrusted TypeScript: strips the types, keeps line numbers, and rejects code that is too long or too deep. */
 import { parse, type Program } from 'acorn';
 import { transform } from 'sucrase';
 import { FileError, sourceCharactersMax } from '#protocols/shared/contract/sandbox.ts';
@@ -10,11 +10,11 @@ export interface ParsedSourceFile {
   readonly tree: Program;
 }
 
-/** Parsers call themselves for each level, and devices differ in how deep they can go. No device fails at this depth. */
+/** The limit on nested brackets. Parsers recurse, and stack sizes differ, but every device handles this depth. */
 const bracketsMax = 64;
 export const nestedTooDeeplyText = 'The code is nested too deeply here.';
 
-/** Counts also in strings and comments, where nobody leaves so many brackets open. */
+/** Rejects deep nesting. Brackets in strings and comments count too: normal text never reaches the limit. */
 function checkBrackets(lines: readonly string[]): void {
   let depth = 0;
   for (const [i, line] of lines.entries()) {
@@ -26,10 +26,10 @@ function checkBrackets(lines: readonly string[]): void {
   }
 }
 
-/** Sucrase reads a usual character about three times. Some nestings double that with each level. */
+/** Bounds the parser's work. Sucrase reads a character about three times, but some nestings double that per level. */
 const readsMax = (characters: number): number => 50_000 + 12 * characters;
 
-/** A source that counts how often Sucrase reads it, and knows where. Sucrase itself has no limit. */
+/** A string that tracks where Sucrase reads, and throws after too many reads. Sucrase itself has no limit. */
 class CountedSource extends String {
   #reads = 0;
   #at = 0;
@@ -55,11 +55,11 @@ function read(source: CountedSource): ParsedSourceFile {
   return { script, tree: parse(script, { ...options, ecmaVersion: 2024 }) };
 }
 
-/** Firefox calls an overflow of the stack an `InternalError`, and acorn has its own words. */
+/** Detects a stack overflow. Firefox throws an `InternalError` for it, and acorn has a message of its own. */
 const isOverflow = (error: unknown): boolean =>
   error instanceof RangeError || /too much recursion|stack space/.test(String(error));
 
-/** @throws FileError */
+/** @throws FileError if the source is too long, is nested too deeply or has a syntax error */
 export function parseSourceFile(
   source: string,
   charactersMax = sourceCharactersMax,

@@ -38,7 +38,10 @@ export const sandboxPrelude = `(host, shared, file, runtime) => {
   return (text) => serve(text) ?? '';
 }`;
 
-/** The script as a function of its marks and its globals. The file may declare a name of the API again. */
+/**
+ * Wraps the script in a function that takes the probes' marks and the globals. The script gets an inner scope, so it
+ * may shadow names of the API.
+ */
 export function wrapSandboxScript(script: string, { globals, functions }: FileRuntime): string {
   const found = functions.map(
     (name) => `${name}: typeof ${name} === 'function' ? ${name} : void 0`,

@@ -1,4 +1,4 @@
-/** `#quickjs` in a browser. */
+/** Implements the import `#quickjs` in a browser: fetches the WebAssembly binary. */
 import address from '@jitl/quickjs-wasmfile-release-sync/wasm?url';
 import { chunkLoadErrorText } from '#runtime/version/missing-chunks.ts';
 

@@ -1,4 +1,4 @@
-/** `#quickjs` in Node. */
+/** Implements the import `#quickjs` in Node: reads the WebAssembly binary from its package. */
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 

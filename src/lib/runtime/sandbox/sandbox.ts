@@ -1,4 +1,4 @@
-/** Runs strangers' files in QuickJS. Use it only in a worker or in Node, in a thread that somebody can end. */
+/** Runs untrusted files in QuickJS. Use it only in a worker or in Node, in a thread that can be killed. */
 import {
   type CompiledFile,
   FileError,
@@ -17,18 +17,18 @@ import { parseSourceFile } from './parse.ts';
 import { sandboxPrelude, wrapSandboxScript } from './prelude.ts';
 
 /**
- * A unit is about one instruction of QuickJS. An instance starts with `max`, and each call adds `perCall` up to that.
- * So one call may do much, but not every call. The host's work for a text from inside costs `perHostCall`.
+ * A token bucket for CPU work; one unit is about one QuickJS instruction. An instance starts with `max`, and each call
+ * refills `perCall`, up to `max`. Each call from the sandbox to the host costs `perHostCall`.
  */
 const fuel = { max: 50_000_000, perCall: 2_000_000, perHostCall: 300 } as const;
-/** All texts that leave the sandbox in one call. After a restart, a Raft commits its whole log in one. */
+/** The limit on all output of one call. It is large because a restarted Raft commits its whole log in one call. */
 const outputCharactersMax = 16 * 2 ** 20;
-/** Engines that wait for their next file. Each keeps its memory. The judge's largest cluster needs 31. */
+/** The size of the pool of idle engines, each of which keeps its memory. The judge's largest cluster needs 31. */
 const idleMax = 32;
-/** A Raft with a short log needs about a fifth of this. */
+/** The largest heap that a snapshot may have. A Raft with a short log needs about a fifth of it. */
 const savedHeapBytesMax = 2 ** 20;
 
-/** A compiled file, before its first call or between two. */
+/** A snapshot of a compiled file, taken before its first call or between two calls. */
 interface Template {
   readonly image: QuickJsEngineImage;
   readonly fuelLeft: number;
@@ -51,7 +51,7 @@ class FileInstance implements FileIncarnation {
   readonly #pool: EnginePool;
   #marks: Int32Array;
 
-  /** @param seed `null` goes on with the random numbers of the template */
+  /** @param seed the seed of `Math.random`; `null` continues the random sequence of the template */
   constructor(pool: EnginePool, template: Template, seed: number | null) {
     const engine = pool.take();
     engine.restore(template.image);
@@ -130,7 +130,7 @@ class FileInstance implements FileIncarnation {
 class QuickJsSandbox implements Sandbox, EnginePool {
   readonly #module: WebAssembly.Module;
   readonly #empty: QuickJsEngineImage;
-  /** An instance that nobody closes is collected with its engine, so it leaks nothing. */
+  /** The pool references only idle engines, so an unclosed instance is garbage-collected with its engine. */
   readonly #idle: QuickJsEngine[] = [];
 
   constructor(module: WebAssembly.Module) {

@@ -1,21 +1,21 @@
 /**
- * Finds the place of a bracket that is missing, or one too many. A parser often notices that only at the end of the file.
- * Here each bracket is left out in turn. The wrong one is that without which the other pairs agree best with the indentation.
+ * Locates a missing or extra bracket, which a parser often notices only at the end of the file. We omit each bracket in
+ * turn, and blame the one whose removal makes the remaining pairs agree best with the indentation.
  */
 import { tokenizer } from 'acorn';
 
 export interface BracketProblem {
-  /** From 1. */
+  /** The line number, from 1. */
   readonly line: number;
-  /** Whole sentences. They quote nothing of the file. */
+  /** The error message, in whole sentences. It never quotes the file. */
   readonly text: string;
 }
 
 interface Bracket {
   readonly sign: string;
-  /** From 1. */
+  /** The line number, from 1. */
   readonly line: number;
-  /** That of its line, or of the line on which the head of its block begins. */
+  /** The indentation of the bracket's line, or of the first line of a multi-line header such as `if (…) {`. */
   readonly indent: number;
   /** Only closing brackets stand before it on its line. */
   readonly isLeading: boolean;
@@ -39,10 +39,10 @@ type BracketKind = (typeof kinds)[number];
 
 const isClosing = (sign: string): boolean => kinds.some(({ close }) => close === sign);
 
-/** The work grows with the square of their number. A Raft has about 400. */
+/** Files with more brackets are not analysed, because the search is quadratic. A Raft has about 400. */
 const bracketsMax = 3_000;
 
-/** In steps of two columns. So the space that stays of `} else` does not count. */
+/** The indentation in units of two columns. Rounding down ignores the space left when `} else` loses its `}`. */
 function indentOf(line = ''): number {
   const margin = line.slice(0, line.length - line.trimStart().length);
   return Math.floor(margin.replaceAll('\t', '    ').length / 2);
@@ -106,7 +106,10 @@ class Pairing {
     return 2 * this.#dedents.size - this.brackets.length;
   }
 
-  /** `cost`: how much the pairs contradict the indentation. `flatShare`: the blocks with a line that is not indented, from 0 to 1. */
+  /**
+   * Pairs all brackets except `omitted`. `cost` measures how much the pairs contradict the indentation. `flatShare` is
+   * the fraction of blocks (0 to 1) that contain a line that is not indented.
+   */
   without(omitted: Bracket | null): { cost: number; flatShare: number; unclosed: Bracket[] } {
     const unclosed: Bracket[] = [];
     const count = { unopened: 0, blocks: 0, flat: 0, hanging: 0, shifted: 0 };
@@ -126,7 +129,7 @@ class Pairing {
       else if (bracket.indent !== opening.indent) count.shifted++;
     }
     const { unopened, blocks, flat, hanging, shifted } = count;
-    // People seldom shift a closing bracket. A bracket without a partner is worse than any pair.
+    // People rarely misindent a closing bracket, so that counts twice. An unmatched bracket costs the most.
     const cost = flat + hanging + 2 * shifted + 4 * (unopened + unclosed.length);
     return { cost, flatShare: flat / Math.max(blocks, 1), unclosed };
   }
@@ -136,7 +139,7 @@ class Pairing {
 const isInside = (line: string, bracket: Bracket): boolean =>
   line.trim() !== '' && indentOf(line) > bracket.indent;
 
-/** The line on which the partner of `opening` is missing, or after which. */
+/** The line in which, or after which, the closing bracket for `opening` is missing. */
 function placeOfClosing(layout: Layout, opening: Bracket, errorLine: number | null): number {
   const { lines, brackets } = layout;
   const dedent = dedentAfter(layout, opening);
@@ -151,13 +154,16 @@ function placeOfClosing(layout: Layout, opening: Bracket, errorLine: number | nu
   }
   const last = block.findLastIndex((line) => isInside(line, opening));
   if (last < 0) return opening.line;
-  // Such as the rest of `});`.
+  // The next line may hold what is left of a sequence such as `});`. Then the bracket is missing there.
   const rest = brackets.find(({ line }) => line === dedent);
   const hasRest = rest?.isLeading && isClosing(rest.sign) && rest.indent === opening.indent;
   return hasRest ? dedent : opening.line + last;
 }
 
-/** The line above the indented block that `closing` ends, if that line opens none. Otherwise its own line. */
+/**
+ * The line where the opening bracket for `closing` is missing: the line above the indented block, if it opens no
+ * bracket; otherwise the line of `closing`.
+ */
 function placeOfOpening(layout: Layout, pairing: Pairing, closing: Bracket): number {
   const head = layout.codeLines.findLast(
     ({ line, indent }) => line < closing.line && indent <= closing.indent,
@@ -193,7 +199,7 @@ function problemOf(
   errorLine: number | null,
 ): BracketProblem | null {
   const pairing = new Pairing(layout, kind);
-  // Among equals, the one nearest to the bracket that a parser leaves without a partner.
+  // The order breaks ties: we prefer the suspect nearest to the bracket that a parser would leave unmatched.
   const suspects =
     pairing.surplus > 0
       ? pairing.brackets.filter(({ sign }) => sign === kind.open)
@@ -229,7 +235,7 @@ export function findUnmatchedBracket(source: string, errorLine: number): Bracket
   }
   if (layout.brackets.length > bracketsMax) return null;
   const unbalanced = kinds.filter((kind) => new Pairing(layout, kind).surplus !== 0);
-  // With a second mistake in the body of an arrow function, the parser blames the head.
+  // With a second mistake, the parser's line is unreliable: it blames an arrow function's head for its body.
   const trustedLine = unbalanced.length === 1 ? errorLine : null;
   const problems = unbalanced.flatMap((kind) => problemOf(layout, kind, trustedLine) ?? []);
   return problems.toSorted((a, b) => a.line - b.line)[0] ?? null;

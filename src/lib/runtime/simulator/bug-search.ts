@@ -5,7 +5,7 @@ import { votersMinOf } from '#protocols/shared/contract/switches.ts';
 import { SeededRandom } from './random.ts';
 import { runScript, runSeed, type SeedRunOptions } from './run.ts';
 
-/** Only `random faults` know nothing of the bug. A schedule and a search for livelocks were written for it. */
+/** How a bug was found. Only `random faults` is generic; the other two methods were written for the bug. */
 export type BugSearchMethod = 'random faults' | 'a written schedule' | 'the search for livelocks';
 
 export interface BugFinding {
@@ -19,9 +19,9 @@ export interface BugSearchResult {
   readonly bug: string;
   readonly title: string;
   readonly seenIn: string;
-  /** `null`: the bug survived. */
+  /** How the bug was found; `null` if no run exposed it. */
   readonly found: BugFinding | null;
-  /** Runs with random faults, and their events. */
+  /** The number of runs with random faults, and their total number of events. */
   readonly seeds: number;
   readonly events: number;
 }
@@ -29,7 +29,7 @@ export interface BugSearchResult {
 export interface BugSearchOptions {
   readonly harness: AnyHarness;
   readonly bug: Bug<unknown, unknown, unknown>;
-  /** How many events the random faults get. Then the lab plays what was written for the bug. */
+  /** The event budget for random faults. When it is spent, the search plays the schedules written for the bug. */
   readonly eventsMax: number;
   readonly firstSeed?: number;
 }
@@ -57,18 +57,18 @@ export function searchForBug({
   return { bug: bug.name, title: bug.title, seenIn: bug.seenIn, found, seeds, events };
 }
 
-/** A run that knows only what kind of promise the bug breaks, and which switches it needs. */
+/** Draws the options of one run. It uses only the property that the bug breaks, and the switches that it needs. */
 function runFor(harness: AnyHarness, bug: BugSearchOptions['bug'], seed: number): SeedRunOptions {
   const { protocol, liarsTolerated, faultsTolerated } = harness;
   const switches = bug.switches ?? [];
   const random = new SeededRandom(seed, 'lab');
   let smallest = votersMinOf(protocol, switches);
   while (faultsTolerated(smallest, switches) < 1) smallest++;
-  // Small clusters most often, because there a quorum forms and breaks quickly.
+  // Prefer small clusters, in which quorums form and break quickly.
   const nodes = Math.min(protocol.votersMax, smallest + random.pick([0, 0, 0, 0, 1, 2, 2, 3]));
   // Liars expose some bugs and hide others.
   const liars = random.chance(700) ? liarsTolerated(nodes, switches) : 0;
-  // Short runs try more worlds. That pays if only the end of a run is judged, or if every instance begins anew.
+  // Short runs try more seeds. That helps if only the end of a run is checked, or if each instance starts afresh.
   const isShort = bug.breaks === 'liveness' || protocol.instances !== undefined;
   const eventsMax = random.pick(isShort ? [300, 1_000, 3_000] : [2_000, 4_000, 8_000]);
   return { seed, nodes, mode: bug.breaks, eventsMax, liars, switches, tactics: 'drawn' };

@@ -11,8 +11,8 @@ export const clientOfMember = (member: MemberId): number | null =>
   /^c0{27}/.test(member) ? parseInt(member.slice(4), 16) : null;
 
 /**
- * Every client has a grant, and client 0 is the founder. A world that continues a room has the rights of that room,
- * because its logs must execute as they did there. Its clients are strangers.
+ * The initial rights in a simulation: every client has a grant, and client 0 is the founder. A simulation that
+ * continues a room keeps that room's rights, so that its logs execute as they did there; its clients have no grants.
  */
 export function simulatedRightsOf(
   { clients, past }: ScriptWorld,

@@ -31,7 +31,10 @@ import { SeededRandom } from './random.ts';
 
 /** A request or query and its answer, with the log index that the answer names. */
 export interface ClientCall extends HistoryEntry {
-  /** `log`: request `seq`; otherwise query `seq`, in the requested mode, or after the answer in the actual one. */
+  /**
+   * With `log`, `seq` numbers a request. Otherwise `seq` numbers a query, and this is its read mode: first the
+   * requested one, and after the answer the one that was used.
+   */
   served: Served;
   answeredAt: Ticks | null;
   result: HistoryEntry['result'];
@@ -56,9 +59,9 @@ export interface SimulatedClientsContext {
   readonly counts: FaultCounts;
   /** The read modes of the replicas. If there are none, queries become commands. */
   readonly reads: readonly ReadMode[];
-  /** `null` in a protocol whose clients do not sign. */
+  /** Returns the signer of a member; `null` in a protocol whose clients do not sign. */
   readonly signerOf: ((member: MemberId) => Signer) | null;
-  /** The time of day at a client, in ms; `null` in a protocol whose clients do not stamp. */
+  /** Reads a client's wall clock, in ms; `null` in a protocol whose clients do not timestamp their writes. */
   readonly timeOfDayAt: ((client: number) => number) | null;
   readonly send: (client: number, replica: number, requests: readonly ClientMessage[]) => void;
   readonly onCall: ((call: ClientCall) => void) | null;
@@ -71,13 +74,13 @@ interface Seat {
   /** Unanswered requests by number, and unanswered queries. */
   readonly asked: Map<number, ClientCall>;
   readonly queried: Map<number, ClientCall>;
-  /** Counts its timers. Only the newest one expires. */
+  /** The number of the client's newest timer. Older timers are ignored when they expire. */
   timer: number;
-  /** When that one is due. */
+  /** When the newest timer expires. */
   dueAt: Ticks;
 }
 
-/** With more unanswered requests, a client waits, so that an outage does not fill the log with old requests. */
+/** Backpressure: a client with this many unanswered requests waits, so an outage does not fill the log with them. */
 const unansweredMax = 8;
 
 function unansweredIn({ asked, queried }: Seat): number {
@@ -93,9 +96,9 @@ export class SimulatedClients {
   readonly #seats: Seat[] = [];
   /** The machines that have crashed or are paused. */
   readonly #away = new Set<number>();
-  /** The rates that people have set, by machine. */
+  /** The clock rates that users have set, by machine. */
   readonly #rates = new Map<number, ClockRate>();
-  /** Who waits for the result of a {@link call}. */
+  /** The callbacks that wait for the result of a {@link call}. */
   readonly #callers = new Map<ClientCall, (result: Result) => void>();
   #created = 0;
   /** During a freeze: the timers that would have expired. */
@@ -166,7 +169,7 @@ export class SimulatedClients {
     this.#notifyUnavailable(i);
   }
 
-  /** For client `i`, as much time passes as it waits for an answer. */
+  /** Makes client `i` retry now, as if its wait for an answer had timed out. */
   retry(i: number): void {
     const seat = this.#seats[i];
     if (seat) this.#perform(i, seat, seat.core.retry());
@@ -228,7 +231,7 @@ export class SimulatedClients {
     return this.#seats.map((_, i) => machines + i);
   }
 
-  /** The seat of `client`, also of an earlier one, derived from the member in its id. */
+  /** The index of the seat of `client`, parsed from its id. It also works for a client that has vanished. */
   seatOf(client: ClientId): number {
     return Number(`0x${client.slice(4, 32)}`);
   }
@@ -243,7 +246,7 @@ export class SimulatedClients {
     return this.#seats.reduce((sum, seat) => sum + unansweredIn(seat), 0);
   }
 
-  /** When the oldest of these requests was made; `Infinity` if there is none. */
+  /** When the oldest unanswered request of the current clients was made; `Infinity` if there is none. */
   waitingSince(): Ticks {
     const oldest = this.#seats.flatMap(({ asked, queried }) =>
       [asked, queried].map((open) => open.values().next().value?.calledAt ?? Infinity),

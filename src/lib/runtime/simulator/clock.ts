@@ -7,7 +7,7 @@ const millionth = 1_000_000;
 export const stoppedClockDrift = -millionth;
 
 export class SkewedClock {
-  /** Its value at world time `#since`. */
+  /** The clock's reading at simulation time `#since`. */
   #base: Ticks;
   #since: Ticks = 0;
   #rate = millionth;
@@ -16,17 +16,17 @@ export class SkewedClock {
     this.#base = base;
   }
 
-  /** Its value at world time `now`. */
+  /** The clock's reading at simulation time `now`. */
   at(now: Ticks): Ticks {
     return this.#base + Math.floor(((now - this.#since) * this.#rate) / millionth);
   }
 
-  /** The world time at which it first shows `ticks` or more. */
+  /** The simulation time at which this clock first shows `ticks` or more. */
   worldTime(ticks: Ticks): Ticks {
     return this.#since + Math.ceil(((ticks - this.#base) * millionth) / this.#rate);
   }
 
-  /** From world time `now` on, it runs faster by this many millionths. */
+  /** From simulation time `now` on, the clock runs faster by `millionths` parts per million. */
   drift(now: Ticks, millionths: number): void {
     this.#base = this.at(now);
     this.#since = now;

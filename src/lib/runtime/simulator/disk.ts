@@ -1,6 +1,6 @@
 /**
- * A machine's disk. A write takes time. A crash during a write loses it, tears it, or comes just too late. A torn write
- * leaves some records, but its checksum is wrong, so the whole write is dropped, as in the journal of a tab.
+ * A machine's disk. A write takes time, and a crash meanwhile loses it, tears it, or lets it complete. A torn write
+ * fails its checksum, so all its records are dropped, as in the journal of a tab.
  */
 import type { DurableState, Json, Write } from '#protocols/shared/contract/replica.ts';
 import type { ScriptWorld } from '#protocols/shared/checking/schedule.ts';
@@ -20,9 +20,9 @@ export class SimulatedDisk implements LoadedStorage {
   readonly #queue: EventQueue;
   readonly #random: SeededRandom;
   readonly #counts: FaultCounts;
-  /** The state that it reports. */
+  /** The records that the disk has acknowledged. */
   #claimed = new Map<string, Json>();
-  /** The state after a crash, if the disk lies; otherwise the same map. */
+  /** The records that survive a crash. It is the same map as `#claimed`, unless the disk lies about fsync. */
   #durable = this.#claimed;
   #pending: readonly Write[] | null = null;
   #unsynced: (readonly Write[])[] = [];
@@ -47,7 +47,7 @@ export class SimulatedDisk implements LoadedStorage {
     return this.#claimed;
   }
 
-  /** Takes writes that were durable before the world began. */
+  /** Preloads writes that were durable before the simulation began. */
   load(writes: readonly Write[]): void {
     applyWrites(this.#claimed, writes);
   }

@@ -12,9 +12,9 @@ export interface SimulatorEnvironmentContext {
   readonly queue: EventQueue;
   readonly clock: SkewedClock;
   readonly storage: LoadedStorage;
-  /** For the timers. */
+  /** The randomness for the durations of timers. */
   readonly random: Pick<SeededRandom, 'next'>;
-  /** Draws the next flip. */
+  /** Draws the next coin flip of a randomized protocol. */
   readonly flip: () => number;
   /** The delay of everything on this machine (F13). */
   readonly lateness: () => Ticks;

@@ -4,7 +4,7 @@ import type { Ticks } from '#protocols/shared/contract/replica.ts';
 interface QueueEntry {
   readonly at: Ticks;
   readonly order: number;
-  /** Returns whether this was an event; a postponed alarm is not. */
+  /** Runs the entry, and returns whether it counts as an event. A postponed alarm, for example, does not. */
   readonly run: () => boolean;
 }
 
@@ -24,7 +24,7 @@ export class EventQueue {
     return this.#heap.length;
   }
 
-  /** `at` must not lie in the past. */
+  /** Schedules `run` for the time `at`, which must not be in the past. */
   at(at: Ticks, run: () => boolean): void {
     const due = { at, order: this.#order++, run };
     const heap = this.#heap;

@@ -27,7 +27,7 @@ export class SimulatedLoad {
     this.#planNext();
   }
 
-  /** From now on, clients write only sometimes. */
+  /** Reduces the load to an occasional write. */
   calm(): void {
     this.#every = restEvery;
   }

@@ -29,13 +29,13 @@ export interface SimulatedMachineContext {
   /** All machines, including newcomers. */
   readonly roster: readonly ReplicaId[];
   readonly cluster: string;
-  /** How often it had started before this world began. */
+  /** How often the machine had started before this simulation began. */
   readonly starts: number;
   readonly timing: Timing;
   readonly queue: EventQueue;
   readonly clock: SkewedClock;
   readonly disk: SimulatedDisk;
-  /** For the timers, and for the flips. */
+  /** Separate sources of randomness for timers and for coin flips. */
   readonly random: Pick<SeededRandom, 'next'>;
   readonly flips: SeededRandom;
   /** The service as it is at the start of the epoch. */
@@ -45,13 +45,13 @@ export interface SimulatedMachineContext {
   readonly summarize: (state: Readonly<unknown>) => ReplicaSummary;
   readonly send: (outgoing: OutgoingMessages<unknown>) => void;
   readonly trace: ((event: TraceEvent<unknown, unknown>) => void) | null;
-  /** `null` in a protocol without signatures. */
+  /** The machine's signing and verifying tools; `null` in a protocol without signatures. */
   readonly keys: {
     readonly signer: Signer;
     readonly verifier: Verifier;
     readonly madeUpSigner: (key: number) => Signer;
   } | null;
-  /** A message of a member was dropped. */
+  /** Called when an incoming message is rejected. */
   readonly refused: (from: MemberId, why: string) => void;
   /** Whether a message can still affect its replica in this state. */
   readonly relevanceOf: (state: Readonly<unknown>, message: unknown) => Relevance;
@@ -59,9 +59,9 @@ export interface SimulatedMachineContext {
   readonly onStatement:
     | ((statement: Signed, status: SignatureStatus | 'falseShare') => void)
     | null;
-  /** A crash has lost this many writes that its disk had acknowledged. */
+  /** Called when a crash loses acknowledged writes, with their number. */
   readonly onLoss: (writes: number) => void;
-  /** It crashes or is paused; it starts or wakes. */
+  /** `onAway` is called when the machine crashes or pauses, `onBack` when it starts or wakes. */
   readonly onAway: () => void;
   readonly onBack: () => void;
 }
@@ -77,14 +77,14 @@ interface Incarnation {
 
 export class SimulatedMachine {
   readonly self: ReplicaId;
-  /** Its disk is lost, and with it its identity. */
+  /** Whether the machine has permanently lost its disk, and so its identity. It cannot start again. */
   lost = false;
   paused = false;
-  /** Its lying disk has lost writes, so it counts as faulty from then on (DK3). */
+  /** Whether a crash has lost acknowledged writes. The machine counts as faulty from then on (DK3). */
   hasLostWrites = false;
-  /** The values of its next flips, as a script has fixed them. */
+  /** The results of the next coin flips, if a script has fixed them. */
   fixedFlips: number[] = [];
-  /** As last set by `drift`. It stays readable while the clock is stopped. */
+  /** The clock drift last set by `drift`. Stopping the clock does not change this field. */
   driftMillionths = 0;
   /** Called at each start, when {@link service} is new and the replica has not taken a step. */
   onStart: (() => void) | null = null;
@@ -94,7 +94,7 @@ export class SimulatedMachine {
   #lateTicks: Ticks = 0;
   #deviceClock = trueClock;
   #diskFault: DiskFault = null;
-  /** What its last crash has lost. */
+  /** The acknowledged writes that the last crash lost. */
   #lostAtCrash: UnstoredWrites | null = null;
 
   constructor(context: SimulatedMachineContext) {
@@ -186,7 +186,7 @@ export class SimulatedMachine {
     this.#context.onAway();
   }
 
-  /** Takes input from `from`. Returns whether the machine is up. */
+  /** Takes input from `from`. Returns whether it was delivered at once: `false` if the machine is down or slow. */
   receive(from: MemberId, arrival: ReplicaInput<unknown>): boolean {
     if (!this.#running) return false;
     if (this.#lateTicks === 0) {
@@ -245,7 +245,7 @@ export class SimulatedMachine {
     this.#running?.storage.setFault(fault);
   }
 
-  /** What a crash would lose; while it is down, what its crash has lost. */
+  /** The acknowledged writes that a crash would lose now; while the machine is down, those that its crash lost. */
   get unstored(): UnstoredWrites | null {
     return this.#running ? this.#running.storage.unstored : this.#lostAtCrash;
   }
@@ -260,7 +260,7 @@ export class SimulatedMachine {
     if (!this.paused) this.#running?.host.expire([timer]);
   }
 
-  /** As its person has set it. The host follows it, so neither a drift nor a freeze changes it. */
+  /** The clock setting that the user chose. The host applies it, so neither a drift nor a freeze changes it. */
   get deviceClock(): ClockSetting {
     return this.#deviceClock;
   }
@@ -276,7 +276,7 @@ export class SimulatedMachine {
     this.#setClock(millionths);
   }
 
-  /** Its clock stands still until the next `drift`. */
+  /** Stops the machine's clock until the next call of `drift`. */
   stopClock(): void {
     this.#setClock(stoppedClockDrift);
   }

@@ -34,7 +34,7 @@ interface Path {
   cut: boolean;
   cloggedUntil: number;
   faults: PathFaults | null;
-  /** In the order of sending. */
+  /** The packets in flight, in the order in which they were sent. */
   readonly transit: PacketInTransit[];
   /** The latest arrival so far. A packet that arrives earlier has overtaken another. */
   lastArrival: number;
@@ -44,15 +44,15 @@ interface Path {
 }
 
 interface Block {
-  /** `null`: all messages. */
+  /** The names of the blocked messages; `null` blocks all. */
   readonly messages: readonly string[] | null;
   readonly until: Ticks;
 }
 
-/** A path remembers at least so many packets, and at most twice as many. */
+/** Each path keeps its latest packets for replay: at least this many, and at most twice as many. */
 const rememberedMin = 400;
 
-/** A reordered packet is up to this late, as in a room. */
+/** The maximum extra delay of a reordered packet, the same as in a room. */
 const reorderTicks = 120;
 
 interface Filter {
@@ -66,7 +66,7 @@ export interface SimulatedNetworkContext {
   readonly counts: FaultCounts;
   readonly seed: number;
   readonly endpoints: number;
-  /** The first so many endpoints are machines. Packets between them take `flightTicks` longer. */
+  /** The number of machines, which are the first endpoints. Packets between them take `flightTicks` longer. */
   readonly machines: number;
   readonly flightTicks: Ticks;
   readonly nameOf: (message: unknown) => string;
@@ -78,9 +78,9 @@ export class SimulatedNetwork {
   readonly #context: SimulatedNetworkContext;
   readonly #paths: Path[];
   #filters: Filter[] = [];
-  /** Since when packets between machines wait; `null`: they do not. */
+  /** When the network was frozen, or `null` if it is not. During a freeze, packets between machines wait. */
   frozenAt: Ticks | null = null;
-  /** Whether they arrive in spite of the freeze, each after one tick. */
+  /** Whether packets are delivered despite the freeze, each after one tick. */
   isFlowing = false;
   #sent = 0;
   readonly #listeners: ((from: number, envelope: Envelope<unknown>) => void)[] = [];
@@ -162,12 +162,12 @@ export class SimulatedNetwork {
     return all;
   }
 
-  /** Whether some packet will arrive by itself. */
+  /** Whether any packet in flight is neither held nor frozen. */
   get isBusy(): boolean {
     return this.#paths.some(({ transit }) => transit.some((one) => !this.#waits(one)));
   }
 
-  /** Each packet continues from where it stood. */
+  /** Ends the freeze. Each packet arrives after the rest of its delay. */
   unfreeze(): void {
     const { now } = this.#context.queue;
     const since = this.frozenAt ?? now;
@@ -226,7 +226,7 @@ export class SimulatedNetwork {
     }
   }
 
-  /** Old packets arrive, again or at last. They had passed the place of any later cut. */
+  /** Delivers old packets again, including lost ones. They ignore cuts, as if they had passed before the cut. */
   echo({ from, to, since, until }: Extract<ScriptStep, { type: 'echo' }>): void {
     const { queue, counts, deliver } = this.#context;
     const dueAt = queue.now;
@@ -239,7 +239,7 @@ export class SimulatedNetwork {
     }
   }
 
-  /** What the path remembers, the oldest packet first. */
+  /** The packets recently sent on this path, oldest first. */
   sentOn(from: number, to: number): readonly SentPacket[] {
     return this.#between([from], [to])[0]?.sent ?? [];
   }
@@ -286,7 +286,7 @@ export class SimulatedNetwork {
       counts.F6++;
       return;
     }
-    // A person who delivers by hand is not offered packets that cannot arrive.
+    // During a freeze the user delivers packets by hand, so drop those that a cut would stop anyway.
     if (path.cut && this.frozenAt !== null) return;
     const ticks = this.#delay(path);
     const dueAt = queue.now + ticks;

@@ -24,7 +24,7 @@ export interface PacketInTransit {
   readonly isHeld: boolean;
 }
 
-/** A packet of the past. */
+/** A packet that was sent earlier, kept so that it can be replayed. */
 export interface SentPacket {
   readonly at: Ticks;
   readonly packet: Packet;
@@ -47,7 +47,7 @@ function fieldOf(objects: readonly unknown[], name: string): unknown {
       );
 }
 
-/** The oldest matching message as a packet of its own, the packet that it is in, and what is left of that one. */
+/** Finds the oldest matching message. `one` is its packet, `picked` has only that message, and `rest` the others. */
 export function pickMessageInTransit(
   transit: readonly PacketInTransit[],
   where: Where,

@@ -66,7 +66,7 @@ export class SeededRandom {
   }
 }
 
-/** For so many ticks, {@link timeSeededRandom} gives the same number. */
+/** How long {@link timeSeededRandom} keeps returning the same number. */
 const steadyTicks = 256;
 
 /** Random 32-bit unsigned integers that depend on the time, not on how many were drawn before. */

@@ -42,19 +42,22 @@ export interface SeedRunOptions {
   readonly nodes: number;
   readonly mode: SimulationMode;
   readonly eventsMax: number;
-  /** By default, the seed draws their number. */
+  /** The number of clients. By default it is drawn from the seed. */
   readonly clients?: number;
   readonly outsiders?: UnhealedMachineMode;
   /** Number of liars; `tolerated`: a random number that the protocol tolerates. */
   readonly liars?: number | 'tolerated';
   /** The names of the protocol's switches that are on. */
   readonly switches?: readonly string[];
-  /** Faults that look at the cluster; `drawn`: the seed chooses them, but none in busy mode. By default, there are none. */
+  /**
+   * The tactics: faults that react to the cluster's state. None by default. With `drawn`, the seed chooses them, except
+   * in busy mode, which then has none.
+   */
   readonly tactics?: readonly TacticName[] | 'drawn';
 }
 
 export interface SimulationRunOptions extends Omit<SimulationOptions, 'world'> {
-  /** Gets the cluster of a seed before it starts, to add programs of clients. */
+  /** Called with the simulation of a seed before it starts, so that the caller can add client programs. */
   readonly onCreated?: (simulation: Simulation) => void;
 }
 
@@ -64,7 +67,7 @@ export interface RunOutcome {
   /** All injected steps, ready for a script. */
   readonly steps: readonly ScriptStep[];
   readonly events: number;
-  /** Steps of replicas. */
+  /** The total number of steps that replicas took. */
   readonly replicaSteps: number;
   /** Length of the run. */
   readonly ticks: Ticks;
@@ -90,7 +93,7 @@ export interface RunOutcome {
   readonly liars: number;
   /** For each behaviour that had an effect: how many messages it changed, added or withheld. */
   readonly lies: Readonly<Record<string, number>>;
-  /** `null` without liars or without signatures. */
+  /** The evidence and forks that were found; `null` without liars or without signatures. */
   readonly forensics: ForensicRecord | null;
 }
 
@@ -117,7 +120,7 @@ export function playbackOfSeed(
   const mayLose = Math.max(0, faultsMax - liars.length);
   const names = messageNamesWith(harness, switches);
   const { convergence } = harness;
-  // A replica that recovers needs a majority of the others, so none of them may stay away.
+  // A replica that forgets its state needs a majority of the others to recover, so all machines must be healed.
   const crashLosesState = harness.crashLosesState(switches);
   const isSynchronous = harness.timing === 'synchronous';
   const healing = {
@@ -138,7 +141,8 @@ export function playbackOfSeed(
       faulty.add(machine);
       return true;
     };
-    // So does a machine whose lying disk loses writes (DK3). An unordered protocol promises nothing that it could break.
+    // A machine whose disk loses acknowledged writes also counts as faulty (DK3). An unordered protocol needs no such
+    // limit, because it has no guarantee that the loss could break.
     const mayForget = (machine: number): boolean =>
       Boolean(harness.protocol.isUnordered) ||
       (mode === 'safety' && harness.liarsTolerated(nodes, switches) > 0 && mayFail(machine));
@@ -174,8 +178,9 @@ function withoutMemory(simulation: Simulation, machine: number): number {
   return summaries.filter((summary) => !summary || summary.isRecovering).length;
 }
 
-/** With too many liars, a protocol with signatures guarantees nothing. Then we only check who is convicted.
- * Without a log there are no certificates that show a fork, so the checkers stay on.
+/**
+ * With more liars than it tolerates, a BFT protocol guarantees nothing, so we turn the checkers off and only check who
+ * is convicted. They stay on for protocols without a log, which have no certificates to show a fork.
  */
 function optionsFor(
   options: SimulationRunOptions,
@@ -229,7 +234,7 @@ function swarmFor(
   }
   if (instances) swarm = withoutFaultKind(withoutFaultKind(swarm, 'vanish'), 'flood');
   if (timing === 'synchronous') swarm = synchronousSwarm(swarm);
-  // Only the placement decides which machines are gone for good.
+  // In this mode the healing chooses which machines stay down, so no random fault may destroy a disk.
   if (outsiders === 'crashed') swarm = withoutFaultKind(swarm, 'lose');
   return mode === 'safety' ? swarm : recoverableSwarm(swarm);
 }

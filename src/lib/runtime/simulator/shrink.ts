@@ -18,7 +18,7 @@ export interface ShrinkResult {
 }
 
 export interface ShrinkOptions {
-  /** Limit for all tests together, because a run may be long. */
+  /** The limit on the events of all attempts together, because a single run may be long. */
   readonly eventsMax: number;
 }
 
@@ -85,7 +85,7 @@ class Search {
     return this.#script.steps.length;
   }
 
-  /** A history is judged only at the end of its run. This finds about the earliest end at which it fails. */
+  /** Binary-searches for the earliest end at which the run still fails. Client histories are checked only at the end. */
   dropEnd(): void {
     for (let ticks = this.#script.until >> 1; ticks > 0; ticks >>= 1) {
       const until = this.#script.until - ticks;

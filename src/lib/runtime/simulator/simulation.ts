@@ -43,7 +43,7 @@ export interface SimulationOptions {
   readonly world: ScriptWorld;
   /** A planted bug to run instead of the honest protocol. */
   readonly bug?: Variant<unknown, unknown, unknown> | null;
-  /** `off` only measures the speed of the rest. */
+  /** Whether the invariant checkers run. Turn them off, for example, to measure the speed of the simulator. */
   readonly checkers?: 'on' | 'off';
   readonly trace?: (event: TraceEvent<unknown, unknown>) => void;
   /** Gets every statement that a replica signed or accepted. */
@@ -61,7 +61,7 @@ export interface SimulationOptions {
   readonly spend?: WorkBudgetCheck;
 }
 
-/** In ms since 1970. It is later than the stamps of any real room that a world continues. */
+/** The wall-clock time at tick 0, in ms since 1970. It is later than any timestamp from a real room. */
 const firstTimeOfDay = 2 ** 44;
 
 const genesis = '5ca1ab1e'.repeat(8);
@@ -178,7 +178,7 @@ export class Simulation {
     return { domain: this.#domain, voters: this.#replicas, switches, isSigned, falseShares };
   }
 
-  /** Whether it has ever lied, or lost writes that it had acknowledged. Evidence may convict only such a replica. */
+  /** Whether a replica has ever lied, or lost acknowledged writes. Evidence may convict only such a replica. */
   readonly isFaulty = (id: ReplicaId): boolean =>
     this.liars.has(id) || this.machines.some((one) => one.self === id && one.hasLostWrites);
 

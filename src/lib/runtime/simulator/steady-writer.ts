@@ -17,9 +17,9 @@ const pollTicks = 250;
 export class SteadyWriter {
   /** The client that writes; `null` until a step has named one. */
   client: number | null = null;
-  /** `null` while it is stopped. */
+  /** The pause after each answer; `null` while the writer is stopped. */
   #pauseTicks: Ticks | null = null;
-  /** How long it has had nothing to wait for. Time in a freeze does not count. */
+  /** How long the writer has been idle. Time during a freeze does not count. */
   #restedTicks: Ticks = 0;
   #isPollScheduled = false;
   #writes = 0;
@@ -35,7 +35,7 @@ export class SteadyWriter {
     return this.#pauseTicks !== null;
   }
 
-  /** Starts without a pause, or stops. */
+  /** Starts the writer, without a pause before its first write. If `pauseTicks` is `null`, stops it. */
   set({ client, pauseTicks }: Extract<ScriptStep, { type: 'writer' }>): void {
     this.client = client;
     this.#pauseTicks = pauseTicks;
@@ -43,7 +43,7 @@ export class SteadyWriter {
     this.#schedulePoll();
   }
 
-  /** A command that is on its way still gets its answer. */
+  /** Stops writing. A command that is already in flight still gets its answer. */
   stop(): void {
     this.#pauseTicks = null;
   }
@@ -58,7 +58,7 @@ export class SteadyWriter {
     });
   }
 
-  /** Returns whether it has written. */
+  /** Writes if the pause is over, and returns whether it did. */
   #poll(): boolean {
     const { network, clients, options } = this.#simulation;
     if (this.client === null || this.#pauseTicks === null || network.frozenAt !== null)

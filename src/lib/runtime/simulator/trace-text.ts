@@ -104,7 +104,7 @@ export class TraceDigest {
     this.#hash.update(utf8ToBytes(`${JSON.stringify(event)}\n`));
   }
 
-  /** 64 hex digits. Afterwards nothing can be added. */
+  /** Returns the digest as 64 hex digits. No event can be added afterwards. */
   hex(): string {
     return bytesToHex(this.#hash.digest());
   }

@@ -66,7 +66,7 @@ export async function madeUpSignerForEpoch(
   return createEpochSigner(holder, signingDomainOf(epoch));
 }
 
-/** The keys need no check here: the roster's ids were checked against them when the genesis came. */
+/** Creates the epoch's signature verifier. The keys were already checked against the roster's ids with the genesis. */
 export function verifierForEpoch(
   epoch: EpochConfig,
   { crypto, randomBytes }: Platform,

@@ -7,14 +7,14 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { unpackedSizeOf } from '#runtime/host/packing.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 
-/** Unpacked bytes of one sender that may be unread. A worker checks them in about 10 ms. */
+/** The window: how many uncompressed bytes of one sender may be unread. A worker checks that many in about 10 ms. */
 export const flowWindowBytes = 131_072;
-/** The worker confirms this much at once. */
+/** The worker sends a receipt once it has read this many bytes of a sender. */
 const receiptBytes = flowWindowBytes / 4;
-/** A small message still costs a turn of the worker. */
+/** Each message counts as at least this size, because even a small one costs the worker an event-loop turn. */
 const messageBytesMin = 256;
 
-/** The worker has read `bytes` more of `from`. */
+/** Acknowledges that the worker has read `bytes` more bytes from the sender `from`. */
 export interface ReadReceipt {
   readonly type: 'read';
   readonly from: MemberId;
@@ -24,7 +24,7 @@ export interface ReadReceipt {
 const weightOf = (message: Uint8Array): number =>
   Math.max(messageBytesMin, unpackedSizeOf(message));
 
-/** The page's side. */
+/** The page's side of flow control: counts each sender's bytes that the worker has not acknowledged. */
 export class FlowWindows {
   readonly #unread = new MemberMap<number>();
 
@@ -32,7 +32,10 @@ export class FlowWindows {
     return (this.#unread.get(from) ?? 0) < flowWindowBytes;
   }
 
-  /** Counts `message`, and returns the bytes to post. Posting copies the whole buffer of a view, so views are cut. */
+  /**
+   * Counts `message` against the window, and returns the bytes to post. `postMessage` would copy a view's whole buffer,
+   * so a small view gets a buffer of its own.
+   */
   post(from: MemberId, message: Uint8Array): Uint8Array {
     this.#unread.set(from, (this.#unread.get(from) ?? 0) + weightOf(message));
     return message.buffer.byteLength > 2 * message.byteLength ? message.slice() : message;
@@ -43,7 +46,7 @@ export class FlowWindows {
   }
 }
 
-/** The worker's side. */
+/** The worker's side of flow control: acknowledges the bytes that it has read. */
 export class ReadReceipts {
   readonly #post: (receipt: ReadReceipt) => void;
   readonly #unconfirmed = new MemberMap<number>();
@@ -58,7 +61,7 @@ export class ReadReceipts {
     this.#confirm(from);
   }
 
-  /** A paused or frozen replica keeps what it gets, so it confirms nothing. */
+  /** Withholds receipts while the replica is paused or frozen, because it then buffers its messages. */
   hold(why: 'paused' | 'frozen'): void {
     this.#holds.add(why);
   }

@@ -13,7 +13,7 @@ export interface TimerLag {
 
 /** Interval of the timers. */
 const probeMs = 250;
-/** Only delays of this recent time count. */
+/** The length of the sliding window over which delays are measured. */
 const lookBackMs = 3_000;
 /** A delay up to this is normal. */
 const onTimeMs = 50;

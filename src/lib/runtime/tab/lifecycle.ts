@@ -62,7 +62,7 @@ const transition = (state: TabState, ...effects: TabEffect[]): TabTransition => 
   effects,
 });
 
-/** Accepts every event in every state; an impossible event changes nothing. */
+/** Returns the next state and its effects. An event that is impossible in the current state changes nothing. */
 export function stepTabLifecycle(state: TabState, event: TabEvent): TabTransition {
   const { presence, network } = state;
   // A page that was left ignores all events until it is restored.

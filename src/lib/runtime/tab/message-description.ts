@@ -54,14 +54,15 @@ export const messageDescriptionSchema = v.variant('type', [
 export type MessageDescription = Frozen<v.InferOutput<typeof messageDescriptionSchema>>;
 
 /**
- * @param message may be anything. It has no fields unless it is an object
- * @param instances of a protocol without a log: its values are shown as words
+ * Describes the first fields of a message.
+ * @param message any value; only an object has fields
+ * @param instances for a protocol without a log: supplies the words that stand for its values
  */
 export function describeMessage(message: unknown, instances?: Instances): MessageDescription {
   return { type: 'message', fields: [...fieldsOf(message, instances)].slice(0, fieldsMax) };
 }
 
-/** A malformed request, which a forged recording may have, is only counted. */
+/** Describes the first few requests. A malformed one, as in a forged recording, is only counted. */
 export function describeRequests(requests: readonly ClientMessage[]): MessageDescription {
   const commands = requests
     .slice(0, fieldsMax)
@@ -80,8 +81,10 @@ export function describeReply(reply: ClientReply): MessageDescription {
 }
 
 /**
- * `view 0, n 3, digest 1f3a9c02, batch put x=1 and 2 more`, `put x=1, get y and 3 more`, `its command 3: a lie`. Empty
- * for a message without fields.
+ * Formats a description; a message without fields gives an empty string. Examples:
+ * - `view 0, n 3, digest 1f3a9c02, batch put x=1 and 2 more`
+ * - `put x=1, get y and 3 more`
+ * - `its command 3: a lie`
  */
 export function descriptionText(description: MessageDescription): string {
   switch (description.type) {
@@ -96,7 +99,7 @@ export function descriptionText(description: MessageDescription): string {
   }
 }
 
-/** The description as text. Only for a message without untrusted text, or where nobody moderates. */
+/** Formats a message, bypassing moderation. Use it only for trusted text, or where there is no moderation. */
 export const formatMessage = (message: unknown, instances?: Instances): string =>
   descriptionText(describeMessage(message, instances));
 
@@ -118,7 +121,7 @@ function outcomeOf(reply: ClientReply): FieldValue {
   return { type: 'string', text: shorten(result.value) };
 }
 
-/** These tell a reader nothing. `saw` holds signed votes of others, which serve only as evidence. */
+/** Fields that would not help a reader. `saw` holds signed votes of others, which serve only as evidence. */
 const hiddenFields = new Set(['type', 'kind', 'signature', 'saw']);
 
 function* fieldsOf(

@@ -1,4 +1,4 @@
-/** Runs asynchronous jobs one after the other, so that each finds what the one before has left. */
+/** Runs asynchronous jobs one at a time, so that each job sees the results of the previous one. */
 
 export class SerialQueue {
   #last: Promise<unknown> = Promise.resolve();

@@ -1,28 +1,28 @@
 /**
- * A phone keeps its screen on while it plays a video, also without a wake lock. NoSleep.js made this way known.
- * Chromium counts a video out of sight only if it has sound and is not muted, and WebKit counts none with `loop`.
+ * Keeps a phone's screen on without a wake lock, by playing a video, as NoSleep.js does. In Chromium, an invisible
+ * video has this effect only with an unmuted sound track. In WebKit, a video with `loop` does not have it.
  */
 
-/** In static/. Each has four seconds of a black picture and a silent sound track. */
+/** The videos in `static/`. Each has four seconds of a black picture and a silent sound track. */
 const files = { 'video/mp4': 'silence.mp4', 'video/webm': 'silence.webm' };
 const rewindAtSeconds = 2;
 
 export class SilentVideo {
   readonly #video = document.createElement('video');
 
-  /** Requests no file yet. */
+  /** Prepares the element. The video file is not downloaded until `play`. */
   constructor() {
     const video = this.#video;
     video.playsInline = true;
-    // In a hidden page the video is of no use, so it runs to its end.
+    // Loop by rewinding, but not in a hidden page, where the video is of no use.
     video.ontimeupdate = () => {
       if (video.currentTime > rewindAtSeconds && !document.hidden) video.currentTime = 0;
     };
-    // If this happens during a press, Safari lets the element play later without another.
+    // If `load` is called during a user gesture, Safari lets the element play later without another gesture.
     video.load();
   }
 
-  /** A browser refuses this until the person has pressed something, so call it again after each press. */
+  /** Starts the video. Browsers refuse that before a user gesture, so call it again after each gesture. */
   play(): void {
     const video = this.#video;
     if (!video.hasChildNodes()) {

@@ -10,10 +10,13 @@ export class ScreenWakeLock {
   #wanted = false;
   #isRequesting = false;
   #held: WakeLockSentinel | null = null;
-  /** Only in a browser without a wake lock. */
+  /** The fallback that keeps the screen on in a browser without the Wake Lock API. */
   #video: SilentVideo | null = null;
 
-  /** `refused` is called if the browser has no screen lock, or does not allow it now. No page can tell whether the video helps. */
+  /**
+   * @param refused called if the browser has no wake lock, or denies it. It is called even if the fallback video plays,
+   * because a page cannot tell whether that works.
+   */
   constructor(refused: () => void) {
     this.#refused = refused;
   }
@@ -26,7 +29,7 @@ export class ScreenWakeLock {
     this.#video?.pause();
   }
 
-  /** To be called during each press of the person, also before the screen must stay on. */
+  /** Call this during every user gesture, even before the screen must stay on: the fallback video needs a gesture. */
   onPress(): void {
     if (wakeLock()) return;
     this.#video ??= new SilentVideo();
@@ -49,7 +52,7 @@ export class ScreenWakeLock {
       }
       if (!this.#wanted) await this.#held?.release();
     } catch {
-      // A page that has just been hidden is always refused.
+      // Browsers always deny the lock to a hidden page, so that case is not reported.
       if (!document.hidden) this.#refused();
     } finally {
       this.#isRequesting = false;

@@ -1,4 +1,4 @@
-/** The messages between the page and its workers. Bytes are transferred, never copied. */
+/** The messages between the page and its workers. A replica's worker transfers its buffers instead of copying them. */
 import * as v from 'valibot';
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type {
@@ -45,15 +45,15 @@ export interface EpochConfig {
   readonly cluster: string;
   /** The full digest: 64 hex digits. Signatures cover it, and the epoch. */
   readonly genesis: string;
-  /** From 1. */
+  /** The number of the epoch, from 1. */
   readonly number: number;
   readonly protocol: RoomProtocolName;
   readonly voters: readonly ReplicaId[];
   /** Public keys of `voters`, in their order: 64 hex digits each. */
   readonly keys: readonly string[];
-  /** Their keys for signature shares, 192 hex digits each; empty in protocols without shares. */
+  /** The voters' public keys for signature shares, 192 hex digits each; empty in protocols without shares. */
   readonly shareKeys: readonly string[];
-  /** Only in protocols with threshold keys. */
+  /** The dealt threshold keys, in protocols that use them. */
   readonly deal?: ThresholdKeyDeal;
   readonly timing: Timing;
   /** The planted bug of its replicas, from the protocol's harness; `null`: none. */
@@ -97,7 +97,7 @@ export type ToReplicaWorker =
   | Exclude<ManualStep, { readonly type: 'retry' }>
   /** An instruction from the replica's user. */
   | { readonly type: 'operate'; readonly operation: OperatorRequest }
-  /** Sets its lies from now on. An empty list makes it honest; earlier lies are not taken back. */
+  /** Sets the replica's lies from now on. An empty list makes it honest; earlier lies are not undone. */
   | { readonly type: 'behave'; readonly behaviours: readonly Behaviour[] }
   /** Asks for a {@link WitnessedStatements}: about one slot, or `null`: everything. */
   | { readonly type: 'testify'; readonly slot: SlotDigest | null }
@@ -114,7 +114,7 @@ export interface OutgoingSections {
 
 /** Signed statements that a replica has seen, so that others can check them. */
 export interface WitnessedStatements {
-  /** The slot that it was asked about. */
+  /** The slot that the request asked about; `null` for all slots. */
   readonly slot: SlotDigest | null;
   /** All stored statements that it signed or verified; empty if it was asked about one slot. */
   readonly statements: readonly Signed[];
@@ -128,7 +128,7 @@ const lieReportMessageSchema = v.strictObject({
   with: v.array(replicaIdSchema),
   name: untrustedText('words', v.string()),
   description: messageDescriptionSchema,
-  /** The commands in it; without a log, its value as a label. Absent if it has neither. */
+  /** The commands in the message or, in a protocol without a log, its value as a label. Absent if it has neither. */
   carries: v.exactOptional(batchSummarySchema),
   /** Set if the liar signs a statement in it. */
   isSigned: v.exactOptional(v.literal(true)),
@@ -136,7 +136,7 @@ const lieReportMessageSchema = v.strictObject({
   subject: v.exactOptional(
     v.strictObject({
       act: v.picklist(['proposal', 'vote']),
-      /** `slot 3`. */
+      /** The position of the proposal, for example `slot 3`. */
       about: untrustedText('words', v.string()),
     }),
   ),
@@ -145,7 +145,7 @@ export type LieReportMessage = Frozen<v.InferOutput<typeof lieReportMessageSchem
 
 /** One lie, for the liar's own screen. The schema tells that screen where the untrusted text is. */
 export const lieReportSchema = v.strictObject({
-  /** Its number on the menu. */
+  /** The id of this kind of lie in the protocol's menu. */
   what: untrustedText('words', v.string()),
   /** Messages that an honest replica would have sent in this step, and that were not sent. */
   instead: v.array(lieReportMessageSchema),
@@ -157,11 +157,11 @@ export const lieReportSchema = v.strictObject({
 export type LieReport = Frozen<v.InferOutput<typeof lieReportSchema>>;
 
 export interface NumberedLie extends LieReport {
-  /** From 1. */
+  /** The sequence number of this lie, from 1. */
   readonly number: number;
 }
 
-/** Of each lie that is in force and has been told, the first report. `known` are those from before `fresh`. */
+/** The first report of each active lie that has one. The reports in `known` are older than those in `fresh`. */
 export function firstLiesOf(
   lying: readonly Behaviour[],
   known: readonly NumberedLie[],
@@ -171,28 +171,28 @@ export function firstLiesOf(
   return [...new Set(lying.flatMap(({ what }) => all.find((lie) => lie.what === what) ?? []))];
 }
 
-/** What a lie that this tab's person has written has done. */
+/** Reports the effects of a lie that this tab's user has programmed. */
 export interface OwnLieReport {
   readonly source: string;
   /** The newest steps in which it has changed a message, at most {@link lieReportsMax}, oldest first. */
   readonly sent: readonly LieComparison[];
-  /** Why it has ended by itself. */
+  /** The error that stopped the lie's code; `null` if there was none. */
   readonly failure: FileFailure | null;
 }
 
 export type FromReplicaWorker =
-  /** `sent` has only steps since the last such message. */
+  /** An update on the user-written lie. `sent` has only the steps since the previous update. */
   | ({ readonly type: 'ownLie' } & OwnLieReport)
   /** The statements that this replica holds prove that somebody lied. */
   | { readonly type: 'evidence'; readonly evidence: Evidence }
   | ({ readonly type: 'testimony' } & WitnessedStatements)
   /** The newest lies since the last message, at most {@link lieReportsMax}; `total`: all lies of this incarnation. */
   | { readonly type: 'lies'; readonly lies: readonly LieReport[]; readonly total: number }
-  /** In a frozen room, at each change; `null` when the freeze has ended. */
+  /** The messages and timers that wait in a frozen room, sent at each change; `null` when the freeze has ended. */
   | { readonly type: 'waiting'; readonly waiting: WaitingInput | null }
   /**
-   * What a lying disk keeps in memory, at each change. The first comes before any message that relies on a cached
-   * write.
+   * The writes that a lying disk holds only in memory, sent at each change. The first report precedes any message that
+   * depends on such a write.
    */
   | { readonly type: 'unstored'; readonly unstored: UnstoredWrites | null }
   /** The disk was read and the core started. */
@@ -201,16 +201,16 @@ export type FromReplicaWorker =
   | { readonly type: 'behaved' }
   /** The code of the lies that were requested last did not load, so the replica tells none of them. */
   | { readonly type: 'liesMissing' }
-  /** The replica stopped. `damaged`: its disk can never be used again. `line`: of the file that has failed. */
+  /** The replica stopped. `damaged` means that its disk is unusable forever. `line` is where a student's file failed. */
   | {
       readonly type: 'halted';
       readonly why: string;
       readonly damaged: boolean;
       readonly line?: number;
     }
-  /** A worker that has a sandbox sends this several times a second. */
+  /** The heartbeat for the page's watchdog. A worker with a sandbox sends it several times a second. */
   | { readonly type: 'alive' }
-  /** What its file has printed since the last such message: at most the newest {@link printedLinesMax} lines. */
+  /** The output of the student's file since the last such message: at most the newest {@link printedLinesMax} lines. */
   | { readonly type: 'prints'; readonly lines: readonly string[] }
   /** Messages for others, if any, and the lines of this incarnation's recording up to the steps that sent them. */
   | {
@@ -248,7 +248,10 @@ export type FromReplicaWorker =
   | ReadReceipt
   | MessageRefusal;
 
-/** A message of a member was dropped. `lie`: a lie of the menu or a race can cause this; `invalid`: nothing honest. */
+/**
+ * A member's message was dropped. `as` is `lie` if a lie from the menu or a race can explain the message, and `invalid`
+ * if no honest tab could have sent it.
+ */
 export interface MessageRefusal {
   readonly type: 'refused';
   readonly from: MemberId;
@@ -268,7 +271,10 @@ export type ToClientWorker =
       /** The key of the client's member. */
       readonly secretKey: Uint8Array;
       readonly epoch: EpochConfig;
-      /** What its signatures cover; `null` if it does not sign. The page looks these up, so the worker loads no protocol. */
+      /**
+       * The domain of the client's signatures; `null` if it does not sign. The page supplies this and the following
+       * fields, so that the worker need not load a protocol.
+       */
       readonly domain: SigningDomain | null;
       readonly backupsWatchRequests: boolean;
       /** Set if the client stamps its commands with the time of day. */

@@ -4,11 +4,11 @@
  */
 import { createHash } from 'node:crypto';
 
-/** Edge has Chrome's numbers. Every browser on an iPhone or an iPad has Safari's, which is that of iOS. */
+/** The minimum versions. Edge follows Chrome's. All browsers on iPhone and iPad follow Safari's, which is that of iOS. */
 export const oldestBrowsers = { chrome: 117, firefox: 121, safari: 16.4 };
 const { chrome, firefox, safari } = oldestBrowsers;
 
-/** The build rewrites newer syntax of JavaScript and CSS for these. It adds no missing function. */
+/** The build transpiles JavaScript and CSS syntax for these browsers. It adds no polyfills. */
 export const buildTarget = [
   `chrome${chrome}`,
   `edge${chrome}`,
@@ -71,8 +71,9 @@ export const requiredCssFeatures = [
 ];
 
 /**
- * It is ES5, so that every browser can parse it. It must stand first in `<body>`: it replaces that element, the parser
- * goes on to fill the old one, and a script outside the document never runs. So nothing else of Synod starts.
+ * The inline script that shows an error in a browser that is too old. It is ES5, so every browser can parse it. It must
+ * come first in `<body>`: it replaces that element, so the parser puts Synod's other scripts into the detached old
+ * body, where they never run.
  */
 export const browserCheck = `(function () {
   function has(path) {
@@ -91,7 +92,7 @@ export const browserCheck = `(function () {
   document.documentElement.replaceChild(body, document.body);
 })();`;
 
-/** The name of the check in a content security policy. */
+/** The hash that allows the inline {@link browserCheck} in a content security policy. */
 export const browserCheckHash = /** @type {const} */ (
   `sha256-${createHash('sha256').update(browserCheck).digest('base64')}`
 );

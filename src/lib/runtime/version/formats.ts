@@ -4,7 +4,7 @@
  */
 
 export interface StoredFormat {
-  /** What people call it. It follows "This" in a sentence. */
+  /** The format's name in error messages, as in "This saved run is from …". */
   readonly name: string;
   /** A whole number from 1. Raise it when a field changes its name, its form or its meaning. */
   readonly version: number;
@@ -13,18 +13,17 @@ export interface StoredFormat {
 export const storedFormats = {
   /** A seat's IndexedDB database with all its records, and the notes whose keys have the seat's id. */
   seatDisk: { name: 'seat', version: 9 },
-  /** Also within a workshop's file, and as the `past` of a script. */
+  /** A saved run. This version also covers runs within a workshop's file, and the `past` of a script. */
   savedRun: { name: 'saved run', version: 3 },
   transcript: { name: 'transcript', version: 3 },
-  /** Also raise it when the simulator plays the same script in another way. */
+  /** A script in a URL. Raise the version also when the simulator plays the same script differently. */
   scriptLink: { name: 'link', version: 4 },
 } as const satisfies Record<string, StoredFormat>;
 
 /**
- * One sentence for people if data of `format` has another version. It repeats no untrusted text.
- *
- * @param found the version that the data names, unchecked. `undefined` counts as older: the format had no version then
- * @returns `null` if `found` is this version, or is no version at all. The format's schema then decides
+ * Returns a message for the user if the data has another version than `format`. It quotes no untrusted text.
+ * @param found the unvalidated version in the data. `undefined` counts as older: early formats had no version
+ * @returns `null` if `found` is the current version or not a number. The format's schema then decides
  */
 export function formatVersionProblem(
   { name, version }: StoredFormat,
@@ -39,5 +38,5 @@ export function formatVersionProblem(
   return null;
 }
 
-/** Its message is a sentence of {@link formatVersionProblem}, which needs no words around it. */
+/** Thrown for data of another version. Its message comes from {@link formatVersionProblem}, and can be shown as is. */
 export class FormatVersionError extends Error {}

@@ -21,7 +21,10 @@ export function onMissingChunk(listener: () => void): () => void {
 /** The message of an error for a chunk that is fetched, not imported. */
 export const chunkLoadErrorText = 'A part of Synod did not load. Reload.';
 
-/** Whether an error's message is that, or that of a failed `import()` in Chromium, Firefox or Safari, which has no type. */
+/**
+ * Whether `message` is {@link chunkLoadErrorText}, or that of a failed `import()` in Chromium, Firefox or Safari. Such
+ * errors have no class of their own.
+ */
 export const isChunkLoadFailure = (message: string): boolean =>
   message === chunkLoadErrorText ||
   /dynamically imported module|importing a module script failed/i.test(message);
@@ -29,7 +32,7 @@ export const isChunkLoadFailure = (message: string): boolean =>
 /** Returns `worker`, and reports if its program does not load. The bundler needs `new Worker(new URL(…))` spelt out. */
 export function watchLoading(worker: Worker): Worker {
   worker.addEventListener('error', ({ message }) => {
-    // Only an error of a program that runs has a message.
+    // An error event without a message means that the worker's script did not load.
     if (!message || isChunkLoadFailure(message)) reportMissingChunk();
   });
   return worker;

@@ -1,9 +1,9 @@
 /** The page's side of the service worker (`src/service-worker.ts`), which keeps a copy of Synod in the browser. */
 import { buildVersion, siteVersion } from './version.ts';
 
-/** The copy begins when the page has had this long for its own files, in ms. */
+/** The delay before the offline copy is downloaded, so that the page loads its own files first. */
 const pauseMs = 2_000;
-/** A hall scans a room's link at one moment, and needs its Wi-Fi to enter. Its tabs wait longer, and not equally long. */
+/** A longer delay with jitter for rooms: a whole hall opens the link at once, and needs the Wi-Fi to join. */
 const hallPauseMs = { min: 15_000, spread: 30_000 };
 
 let timer: ReturnType<typeof setTimeout> | undefined;
@@ -16,7 +16,7 @@ export function scheduleOfflineCopy(): void {
   timer = setTimeout(() => void register().catch(() => undefined), pause);
 }
 
-/** Makes no copy in this page, if none was begun: hundreds of copies would take the Wi-Fi from a hall. */
+/** Cancels the offline copy unless it has begun. Hundreds of downloads would saturate a hall's Wi-Fi. */
 export function skipOfflineCopy(): void {
   clearTimeout(timer);
 }
@@ -24,7 +24,7 @@ export function skipOfflineCopy(): void {
 async function register(): Promise<void> {
   // An old tab cannot get its files any more, and must not disturb the copy of a newer one.
   if (!navigator.serviceWorker || (await siteVersion()) !== 'same') return;
-  // With the version in the address and not in the script, the browser does not begin a copy at a moment of its own.
+  // The version is in the URL, not in the script. A changed script would let the browser start a download at any time.
   const script = `service-worker.js?${new URLSearchParams({ version: buildVersion })}`;
   const { active } = await navigator.serviceWorker.register(script);
   active?.postMessage(buildVersion);
@@ -43,6 +43,6 @@ export async function forgetOfflineCopy(): Promise<void> {
       if (name.startsWith(`${scope} `)) await caches.delete(name);
     }
   } catch {
-    // A browser that refuses all this has no copy.
+    // A browser that denies access to service workers or caches has no copy to delete.
   }
 }

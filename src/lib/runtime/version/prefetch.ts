@@ -7,8 +7,8 @@ import { memberFilesPathOf, type MemberFiles } from './member-files.ts';
 import { buildVersion } from './version.ts';
 
 /**
- * For a member, before the first epoch: the server may be gone by then. libsodium comes under any protocol: people enter
- * a room one after the other, but all their workers start at the same moment.
+ * Prefetches the workers' code before the first epoch, because the server may be gone by then. libsodium, where needed,
+ * is fetched for every protocol: people join one by one, but all their workers start at the same moment.
  */
 export function prefetchWorkers(): void {
   // If this fails, the replica itself reports that its program failed to load.
@@ -17,7 +17,7 @@ export function prefetchWorkers(): void {
     .catch(() => undefined);
 }
 
-/** For a guest in the hall: one file at a time. A later call finds the finished files in the cache. */
+/** Prefetches the code of members for a guest in the hall, one file at a time. Finished files stay cached on abort. */
 export async function prefetchMemberCode(signal: AbortSignal): Promise<void> {
   const options = { signal, priority: 'low' } as const;
   for (const path of await listFiles(['page', 'workers'], options)) await download(path, options);

@@ -10,8 +10,8 @@ export const buildVersion = typeof __VERSION__ === 'string' ? __VERSION__ : '';
 export const releaseVersion = buildVersion.replace(/\+.*/, '');
 
 /**
- * What a reload would bring: the version of this tab, another one, or nothing. Versions have no order, so that a
- * return to an earlier build is an upgrade like any other.
+ * How the version that the site serves compares with this tab's. Versions are not ordered, so a rollback counts as an
+ * upgrade like any other.
  */
 export type SiteVersion = 'same' | 'other' | 'unreachable';
 

@@ -9,7 +9,7 @@ import { posix } from 'node:path';
 import type { Plugin, Rolldown } from 'vite';
 import { memberFilesPathOf, type MemberFiles } from './member-files.ts';
 
-/** A lazy import of one of these modules is an on-demand entry. What the rest imports statically stays in the copy. */
+/** Lazy imports of these modules load on demand. Modules that other code imports statically stay in the offline copy. */
 const onDemand =
   /\/src\/(routes\/code|lib\/(runtime\/sandbox|features\/own-code))\/|\/watched-sandbox\.ts$|\/libsodium-wrappers\//;
 
@@ -19,7 +19,7 @@ function isOnDemandEntry({ facadeModuleId, moduleIds }: Rolldown.OutputChunk): b
   return (isPage ? moduleIds : [facadeModuleId ?? '']).some((id) => onDemand.test(id));
 }
 
-/** The bundler frees its own objects at the end of each worker's build. */
+/** Copies the fields that we need, because the bundler frees its chunk objects after each worker's build. */
 const outlineOf = (chunk: Rolldown.OutputChunk) => ({
   isEntry: chunk.isEntry,
   isOnDemandEntry: isOnDemandEntry(chunk),
@@ -82,7 +82,7 @@ export function fileListPlugins(version: string): { page: Plugin; worker: Plugin
     apply: 'build',
     applyToEnvironment: ({ name }) => name === 'client',
     generateBundle: {
-      // Vite adds the workers and the style sheets in its own plugins.
+      // Run after Vite's own plugins, which add the workers and the style sheets to the bundle.
       order: 'post',
       handler(_options, bundle) {
         collect(bundle);

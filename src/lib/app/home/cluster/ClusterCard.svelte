@@ -2,7 +2,7 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import { afterFirstPaint } from '../after-first-paint.ts';
 
-  /** The place of the running cluster. Its size does not depend on its content, so nothing moves when that has loaded. */
+  /** The card around the demo cluster. Its size is fixed, so the layout does not shift when the cluster loads. */
   const loading = afterFirstPaint(async () => {
     const [{ default: RunningCluster }, { DemoCluster }] = await Promise.all([
       import('./RunningCluster.svelte'),
@@ -42,7 +42,7 @@
     padding-inline: var(--s2);
   }
 
-  /* In a translation, it may reach into the note beside it. */
+  /* A translated link may be longer and overlap the note beside it, so it has an opaque background. */
   a:not(:hover) {
     background: var(--surface);
   }

@@ -27,14 +27,14 @@
 
   const ring = new RingState(() => ({ seats, partition: null }));
   ring.em = 12;
-  // Without motion, the dots would appear and vanish all the time.
+  // With reduced motion, messages are hidden: their dots would only flicker.
   const flights = $derived(prefersReducedMotion.current ? [] : view.flights);
 
   const touch = new MediaQuery('pointer: coarse');
   const verb = $derived(touch.current ? 'Tap' : 'Click');
   let hasCrashed = $state(false);
   let hasRestarted = $state(false);
-  /** It stands below the replica on top, inside the ring. */
+  /** The hint for a new visitor. It is drawn inside the ring, below the top replica. */
   const hint = $derived.by(() => {
     if (!hasCrashed) return `${verb} a replica to crash it`;
     return !hasRestarted && seats[0] && isReplicaDown(seats[0])

@@ -7,7 +7,7 @@
   import ClusterRing from './ClusterRing.svelte';
   import { DemoClusterPlayer } from './demo-cluster-player.svelte.ts';
 
-  /** The three rows of `ClusterCard`: how the cluster stands, its ring, and its log. */
+  /** The three rows of `ClusterCard`: the cluster's status, its ring, and its log. */
   const { cluster }: { readonly cluster: DemoCluster } = $props();
   const player = new DemoClusterPlayer(untrack(() => cluster));
   const { view, clock, noteInput } = $derived(player);

@@ -8,7 +8,7 @@ const rate = 1.5;
 const idleTimeoutMs = 60_000;
 /** Events that are closer than this, in ms, are drawn together. */
 const stepMsMin = 50;
-/** If the page has stalled for longer, the cluster does not catch up. */
+/** The most ticks that one step simulates. After a longer stall of the page, the cluster does not catch up. */
 const stepTicksMax = 3_000;
 
 export class DemoClusterPlayer {
@@ -20,14 +20,14 @@ export class DemoClusterPlayer {
   #inputAt = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  /** It is paused until {@link setVisible} says otherwise. */
+  /** The player starts paused, until {@link setVisible} is called with `true`. */
   constructor(cluster: DemoCluster) {
     this.#cluster = cluster;
     this.view = cluster.view;
     this.#setClock(0);
   }
 
-  /** Whether the picture is in the window of a visible tab. */
+  /** Plays while the cluster is in the viewport of a visible tab, and pauses otherwise. */
   setVisible(isVisible: boolean): void {
     this.#isVisible = isVisible;
     if (isVisible) this.noteInput();

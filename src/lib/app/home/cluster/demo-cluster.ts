@@ -1,6 +1,6 @@
 /**
- * The cluster of the first page: the simulation that *Try alone* opens with, and what a picture needs of it. It keeps no
- * past, so it can run for any time.
+ * The home page's cluster: the simulation that *Try alone* starts with, and its view model. It keeps no history, so it
+ * can run indefinitely.
  */
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
@@ -21,7 +21,7 @@ const { script } = runningClusterSetup(demoProtocol).scenario;
 
 /** As many commands as the widest picture shows. */
 const entriesShown = 4;
-/** By then, so many commands are written. */
+/** The cluster runs this long before it is shown, which is enough to write `entriesShown` commands. */
 const headStartTicks = 30_000;
 
 export interface DemoEntryView {
@@ -40,7 +40,7 @@ export interface DemoClusterView {
   readonly quorum: number;
   /** The last commands of the most recent log, oldest first. */
   readonly entries: readonly DemoEntryView[];
-  /** How the cluster stands, in a short sentence. */
+  /** The cluster's status, in a short sentence. */
   readonly state: { readonly text: string; readonly tone: 'ok' | 'unknown' | 'fail' };
 }
 
@@ -49,7 +49,7 @@ export class DemoCluster {
   now: Ticks = 0;
   readonly #playback: ScriptPlayback;
   readonly #firstLeader: number;
-  /** By machine; of a crashed one, its last. */
+  /** The latest summary of each machine. A crashed machine keeps the one from before its crash. */
   #summaries: readonly (ReplicaSummary | null)[] = [];
   /** A replica forgets its commit index in a crash, but what was committed stays so. */
   #commitIndex = 0;
@@ -81,7 +81,7 @@ export class DemoCluster {
   toggle(machine: number): void {
     const { simulation } = this.#playback;
     const at = this.now;
-    // The picture counts a copy once its replica has it, so a write that is under way is completed.
+    // The picture already shows an entry that is still being written as a copy, so the crash keeps that write.
     if (simulation.machines[machine]?.isUp)
       simulation.inject({ type: 'crash', at, machine, write: 'kept' });
     else simulation.inject({ type: 'restart', at, machine });

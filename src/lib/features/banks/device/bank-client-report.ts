@@ -9,20 +9,20 @@ export const hillBankReplicas = 3;
 
 /** `to` and `after` are accounts. */
 export type BankClientCommand =
-  /** With `after`, the teller begins as soon as the bank shows that this account has paid. */
+  /** Pays `to`. If `after` is set, the transfer starts once the bank shows that account `after` has paid. */
   | { readonly type: 'pay'; readonly to: number; readonly after?: number }
-  /** The teller ends when it has both holds. */
+  /** Starts a transfer, and abandons it once the teller holds both accounts. */
   | { readonly type: 'payAndWalkAway'; readonly to: number }
   /** `read`: the newest balances of these banks. `audit`: those at the timestamp that this client's first audit chose. */
   | { readonly type: 'read' | 'audit'; readonly banks: readonly BankIndex[] }
-  /** `skew`: the offset in ε. */
+  /** Sets the clock's offset to `skew` times ε, the clock's uncertainty bound. */
   | { readonly type: 'setClock'; readonly skew: number };
 
 const integer = (min: number, max: number) =>
   v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
 const money = integer(-balanceMax, balanceMax);
 
-/** In ms of the room's time: more than a day. */
+/** The largest time in a report, in ms of the room's time: more than a day. */
 export const reportedTimeMsMax = 100_000_000;
 const time = integer(0, reportedTimeMsMax);
 
@@ -31,23 +31,23 @@ const reportedTransferSchema = v.strictObject({
   /** `blocked`: it waits until the hold of another transfer is gone. `left`: its teller has ended without an outcome. */
   state: v.picklist(['running', 'blocked', 'paid', 'aborted', 'left']),
   beganAt: time,
-  /** Until the outcome; before that, the whole seconds so far. */
+  /** The time from start to outcome. While the transfer runs: the time so far, rounded down to whole seconds. */
   tookMs: time,
-  /** By the teller's own clock; `null` before it is chosen. */
+  /** The commit timestamp, by the teller's own clock; `null` until it is chosen. */
   timestamp: v.nullable(time),
 });
 export type ReportedTransfer = Frozen<v.InferOutput<typeof reportedTransferSchema>>;
 
 export const bankClientReportSchema = v.strictObject({
-  /** Of its own account, as it has last read them. `balance` is `null` if the account is damaged. */
+  /** The balance and hold of the client's own account, as last read. `balance` is `null` if it is damaged. */
   balance: v.nullable(money),
   hold: v.nullable(money),
   /** The offset of its clock, in ms. */
   offsetMs: integer(-60_000, 60_000),
   transfer: v.nullable(reportedTransferSchema),
-  /** What the record of that transfer says; `null` without one. */
+  /** The state in the record of `transfer`; `null` if there is no record. */
   record: v.nullable(v.picklist(['open', 'commit', 'abort'])),
-  /** By account; `null` for one that it has not read, or that is damaged. */
+  /** The balances found by `read` or `audit`, by account; `null` for an unread or damaged account. */
   counted: v.pipe(v.array(v.nullable(money)), v.maxLength(lessonAccounts)),
 });
 export type BankClientReport = Frozen<v.InferOutput<typeof bankClientReportSchema>>;

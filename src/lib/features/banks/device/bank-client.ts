@@ -25,7 +25,7 @@ export interface BankClientDevice extends Omit<BankPhoneDevice, 'home' | 'ledger
   readonly switches: BankSwitches;
 }
 
-/** Ends when the record has a decision. */
+/** Polls a transfer's record and emits its state, until the transfer commits or aborts. */
 function* watchRecord(transfer: string): Coroutine<TransferRecord['state'] | null> {
   for (;;) {
     const state = (yield* readRecord(transfer))?.state ?? null;
@@ -35,13 +35,13 @@ function* watchRecord(transfer: string): Coroutine<TransferRecord['state'] | nul
   }
 }
 
-/** A teller settles only after it has answered its person. So what follows this begins after that answer. */
+/** Waits until the payment of `payer` is settled. A teller answers first, so the payer has the answer by then. */
 function* awaitPaymentOf(payer: number): Coroutine<null> {
   while ((yield* readAccount(payer))?.versions.length === 1) yield* sleep(watchPauseTicks);
   yield* emitOutput(null);
 }
 
-/** The lesson's own cluster is River Bank, whichever bank has the account. */
+/** A player's client. Its home bank is always River Bank, the lesson's cluster, wherever its account is. */
 export class BankClient {
   readonly #phone: BankPhone;
   /** All programs but the teller. */
@@ -62,7 +62,7 @@ export class BankClient {
     this.#run(watchAccount(device.self), (account) => (this.#account = account));
   }
 
-  /** `null` until it has read its account. */
+  /** The client's report to the lesson; `null` until it has read its account. */
   get report(): BankClientReport | null {
     return (
       this.#account && {

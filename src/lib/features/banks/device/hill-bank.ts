@@ -21,7 +21,7 @@ import { Simulation } from '#runtime/simulator/simulation.ts';
 import { hillBankReplicas, lessonAccounts } from './bank-client-report.ts';
 import type { HillBankResult } from './messages.ts';
 
-/** Whether `text` is what the teller of `sender` (SH7), or anybody who settles a hold (SH11), makes of `before`. */
+/** Whether `text` is a legal successor of `before`: `sender` sets a hold (SH7), or anybody settles one (SH11). */
 function isNextStep(before: Account, text: string, sender: number): boolean {
   const after = decodeAccount(text);
   if (!after) return false;
@@ -52,7 +52,7 @@ function isAllowed(command: ProgramCommand, sender: number): boolean {
   return before !== null && isNextStep(before, command.value, sender);
 }
 
-/** Far more than the first election takes. */
+/** The timeout for one command. It is far longer than the first election takes. */
 const commandTicksMax = 60_000;
 
 export class HillBank {
@@ -78,7 +78,7 @@ export class HillBank {
     clients.call(0, command, (result) => results.push(result));
     const end = queue.now + commandTicksMax;
     while (results.length === 0 && queue.next <= end) this.simulation.runNext();
-    // It would grow as long as the lesson lasts.
+    // Clear the history, which would otherwise grow for the whole lesson.
     clients.history.length = 0;
     const [result] = results;
     if (result?.ok) return { ok: true, value: result.value };

@@ -6,7 +6,7 @@ import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
 import type { ActivityMessage } from '#runtime/room/activity.ts';
 import { allowedSenders } from '#runtime/room/guard/message-rule.ts';
 
-/** Only ASCII, so that a message has no more bytes than its row allows. */
+/** Only ASCII, so that a message stays within the byte limit of its rule. */
 const ascii = (lengthMax: number) =>
   v.pipe(v.string(), v.maxLength(lengthMax), v.regex(/^[ -~]*$/));
 const key = ascii(64);
@@ -29,14 +29,14 @@ export type HillBankResult = Frozen<v.InferOutput<typeof resultSchema>>;
 
 const { all, facilitators } = allowedSenders;
 
-/** `epoch`: that of the lesson's cluster, which has a Hill Bank of its own. `id`: the player chooses it. */
+/** `epoch` is the epoch of the lesson's cluster; each has its own Hill Bank. The player chooses the request's `id`. */
 export const bankingMessages = [
   {
     schema: v.strictObject({
       type: v.literal('bankRequest'),
       epoch: integerSchema,
       id: integerSchema,
-      /** `null`: it only asks for the time. */
+      /** `null` if the request only asks for the room's time. */
       command: v.nullable(commandSchema),
     }),
     rule: { from: all, kB: 1.6, rate: [30, 48], travels: 'to one' },
@@ -47,7 +47,7 @@ export const bankingMessages = [
       epoch: integerSchema,
       id: integerSchema,
       result: v.nullable(resultSchema),
-      /** In ms (SH14). */
+      /** The room's time at the answer, in ms. Players synchronize their clocks with it (SH14). */
       roomTime: integerSchema,
     }),
     rule: { from: facilitators, kB: 1.3, rate: [45, 60], travels: 'to one' },

@@ -1,4 +1,4 @@
-/** One person's device: its clock, its teller, and its way to the other bank. */
+/** One person's device: its clock, its teller (the transfer coordinator), and its link to the other bank. */
 import { paymentAmount, type BankIndex } from '#features/banks/program/account-encoding.ts';
 import { programFromCoroutine, type Coroutine } from '#features/banks/program/coroutine.ts';
 import type { LedgerConfig } from '#features/banks/program/ledger.ts';
@@ -15,7 +15,7 @@ import type {
 } from '#runtime/host/program-runner.ts';
 import { reportedTimeMsMax, type ReportedTransfer } from './bank-client-report.ts';
 
-/** The largest offset of a clock that keeps its promise, in ε. The rest of ε is for the error of measuring. */
+/** The largest offset of a correct clock, as a fraction of the uncertainty ε. The rest covers measurement error. */
 export const honestClockSkew = 0.8;
 
 /** A device's estimate of the room's time, and how wrong it may be (SH14). Both are in ms. */
@@ -42,15 +42,15 @@ export interface BankPhoneDevice {
   readonly onProgress?: (progress: TransferProgress, to: number) => void;
 }
 
-/** Times are in ms of the room's time, without the offset of the phone's clock. */
+/** A transfer that this phone started. Times are in ms of the room's time, without the phone's clock offset. */
 export interface OwnTransfer {
   readonly to: number;
   readonly beganAt: number;
   readonly runner: ProgramRunner<never, TransferProgress>;
   progress: TransferProgress | null;
-  /** When its person got the outcome. */
+  /** When the user got the outcome; `null` until then. */
   answeredAt: number | null;
-  /** The step before which it stopped last; `null` unless it goes step by step. */
+  /** The step before which the teller last paused; `null` unless it runs step by step. */
   stoppedAt: TellerStep | null;
 }
 
@@ -65,9 +65,9 @@ const clampTime = (ms: number): number => Math.max(0, Math.min(reportedTimeMsMax
 const stepwiseStops: readonly TellerStep[] = ['secondHold', 'wait', 'decide', 'settle'];
 
 export class BankPhone {
-  /** The offset that its person has set, in ε. */
+  /** The clock offset that the user has set, in multiples of the uncertainty ε. */
   skew = 0;
-  /** The newest. */
+  /** The latest transfer that this phone started. */
   transfer: OwnTransfer | null = null;
   readonly #device: BankPhoneDevice;
 
@@ -75,7 +75,7 @@ export class BankPhone {
     this.#device = device;
   }
 
-  /** SH15: ε grows if the measurement of the room's time is too coarse for it. */
+  /** The clock's offset and uncertainty ε. ε grows if the estimate of the room's time is too imprecise (SH15). */
   get clock(): { readonly offsetMs: number; readonly epsilonMs: number } {
     const { ledger, roomTime } = this.#device;
     return {
@@ -87,7 +87,7 @@ export class BankPhone {
     };
   }
 
-  /** Its ε follows {@link clock}, because a running program also gets each new estimate of the room's time. */
+  /** The ledger config, with a live ε from {@link clock}, since running programs also get each new time estimate. */
   get ledger(): LedgerConfig {
     const epsilonNow = (): number => this.clock.epsilonMs;
     return {
@@ -120,7 +120,7 @@ export class BankPhone {
     return this.transfer?.runner.hasEnded ?? true;
   }
 
-  /** Does nothing unless {@link mayPay}. */
+  /** Starts a transfer to account `to`. Does nothing unless {@link mayPay}. */
   pay(to: number): void {
     const { self: from, roomTime, onProgress } = this.#device;
     if (!this.mayPay || to === from) return;
@@ -158,7 +158,7 @@ export class BankPhone {
     this.transfer?.runner.end();
   }
 
-  /** Runs a program with this phone's clock and its way to the other bank. The caller ends it. */
+  /** Runs a program with this phone's clock and its link to the other bank. The caller must end the program. */
   run<Output>(coroutine: Coroutine<Output>, output: (output: Output) => void) {
     const { home, run, roomTime, sendToOtherBank } = this.#device;
     return run(programFromCoroutine(coroutine, home), {

@@ -7,7 +7,7 @@ interface Sample {
   readonly errorMs: number;
 }
 
-/** About twenty seconds, in which two clocks drift apart by far less than 1 ms. */
+/** The samples cover about twenty seconds, in which two clocks drift apart by far less than 1 ms. */
 const samplesMax = 20;
 
 export class RoomTimeEstimator {
@@ -18,7 +18,7 @@ export class RoomTimeEstimator {
     return this.#samples.toSorted((a, b) => a.errorMs - b.errorMs)[0] ?? null;
   }
 
-  /** `sentAt` and `now` are by the own clock. */
+  /** Adds the sample of one round trip. `sentAt` and `now` are readings of the local clock. */
   add(sentAt: number, roomTime: number, now: number): void {
     if (sentAt > now) return;
     const differenceMs = roomTime - (sentAt + now) / 2;

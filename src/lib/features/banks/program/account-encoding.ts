@@ -9,7 +9,7 @@ export const bankNames = ['River Bank', 'Hill Bank'] as const;
 export const bankOf = (account: number): BankIndex => (account % 2) as BankIndex;
 
 export const openingBalance = 100;
-/** Of every payment that a person makes. */
+/** The fixed amount of every payment. */
 export const paymentAmount = 10;
 export const balanceMax = 999_999;
 export const accountVersionsMax = 16;
@@ -48,10 +48,10 @@ export interface AccountHold {
 }
 
 export interface Account {
-  /** Rises with each write, so that a late copy of a command finds no match (SH3). 0: the key is absent. */
+  /** Incremented by each write, so that a late duplicate of a `cas` fails (SH3). 0 means that the key is absent. */
   readonly revision: number;
   readonly hold: AccountHold | null;
-  /** At least one; the oldest first. */
+  /** The history of the balance, oldest first; never empty. */
   readonly versions: readonly BalanceVersion[];
 }
 
@@ -70,7 +70,7 @@ export function encodeAccount({ revision, hold, versions }: Account): string | n
   return JSON.stringify({ revision, hold, versions }).padEnd(encodedAccountLength);
 }
 
-/** `null` if no program has written this text. */
+/** Parses a stored account. Returns `null` if the text is damaged: not exactly what `encodeAccount` writes. */
 export function decodeAccount(text: string | null): Account | null {
   if (text === null) return unwritten;
   const parsed = v.safeParse(accountSchema, text);
@@ -90,7 +90,7 @@ export function encodeTransferRecord(record: TransferRecord): string {
 export const encodedOpenRecord = encodeTransferRecord({ state: 'open' });
 const encodedAbortRecord = encodeTransferRecord({ state: 'abort' });
 
-/** `null` if the key is absent, or if no program has written this text. */
+/** Parses a stored record. Returns `null` if the key is absent or the text is malformed. */
 export function decodeTransferRecord(text: string | null): TransferRecord | null {
   if (text === encodedOpenRecord) return { state: 'open' };
   if (text === encodedAbortRecord) return { state: 'abort' };

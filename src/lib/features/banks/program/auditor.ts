@@ -1,4 +1,4 @@
-/** Two ways to read all accounts: at one timestamp (Spanner §4.1.3), and each whenever its turn comes. */
+/** Two ways to read all accounts: a snapshot at one timestamp (Spanner §4.1.3), or each one's latest balance. */
 import { resolveHold } from './transfer-resolution.ts';
 import {
   isTimestampFarAhead,
@@ -12,21 +12,21 @@ import { newestVersionOf, type Account } from './account-encoding.ts';
 
 export interface AuditResult {
   readonly timestamp: number;
-  /** By account; `null` for one that is damaged. */
+  /** The balances at `timestamp`, by account; `null` for a damaged account. */
   readonly balances: readonly (number | null)[];
 }
 
 export const accountNumbersOf = ({ accounts }: LedgerConfig): number[] =>
   Array.from({ length: accounts }, (_, i) => i);
 
-/** SH16. Returns once no later transfer can get a timestamp at or below it (SH8). */
+/** Picks an audit's timestamp (SH16), and waits until no new transfer can get one at or below it (SH8). */
 export function* chooseAuditTimestamp(ledger: LedgerConfig): Coroutine<never, number> {
   const timestamp = (yield* readClockInterval(ledger)).latest;
   yield* waitForTimestamp(ledger, 'mayAudit', timestamp);
   return timestamp;
 }
 
-/** SH16. It sets no hold. */
+/** Reads all balances at one timestamp, without setting any hold (SH16). */
 export function* auditorCoroutine(ledger: LedgerConfig): Coroutine<AuditResult> {
   for (;;) {
     const timestamp = yield* chooseAuditTimestamp(ledger);
@@ -38,7 +38,7 @@ export function* auditorCoroutine(ledger: LedgerConfig): Coroutine<AuditResult> 
   }
 }
 
-/** SH17. `forgotten`: the account has no version as old as `timestamp`. */
+/** Reads an account's balance at `timestamp` (SH17). Returns `forgotten` if no version that old is kept. */
 export function* balanceAt(
   ledger: LedgerConfig,
   number: number,
@@ -54,7 +54,7 @@ export function* balanceAt(
   return current.versions.every(([at]) => isTimestampFarAhead(at, clock)) ? null : 'forgotten';
 }
 
-/** `null` if the account is damaged. The read is linearizable, but a sum of such reads means nothing. */
+/** Reads the latest balance; `null` if damaged. Each read is linearizable, but several reads are not a snapshot. */
 export function* newestBalance(number: number): Coroutine<never, number | null> {
   const account = yield* readAccount(number);
   return account && newestVersionOf(account)[1];
@@ -74,7 +74,7 @@ const statusOf = (account: Account | null): AccountStatus => ({
 /** The pause between two reads of something that a screen shows. */
 export const watchPauseTicks = 1_000;
 
-/** Reads one account again and again. It helps with no hold. */
+/** Polls one account and emits its status. It never resolves a hold. */
 export function* watchAccount(number: number): Coroutine<AccountStatus> {
   for (;;) {
     yield* emitOutput(statusOf(yield* readAccount(number)));

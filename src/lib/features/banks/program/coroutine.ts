@@ -29,7 +29,7 @@ type Instruction<Output> =
 
 export type Coroutine<Output, Returned = void> = Generator<Instruction<Output>, Returned, unknown>;
 
-/** The wait for the first answer, and the longest wait between two copies of a command. */
+/** The first and the largest timeout of the exponential backoff for resending a command. */
 const resendTicks = 4_000;
 const resendTicksMax = 16_000;
 
@@ -81,7 +81,7 @@ interface SuspendedTask<Output> {
   readonly task: Task<Output>;
   readonly sending: SendInstruction<Output> | null;
   timeouts: number;
-  /** Whether the own client still has the command, and repeats it by itself. */
+  /** Whether the device's own client is still retrying the command, so that this runner need not resend it. */
   isWithClient: boolean;
 }
 
@@ -134,7 +134,7 @@ class CoroutineRunner<Output> implements Program<never, Output> {
     this.#send(id, waiting, sending);
   }
 
-  /** Our addition: nothing goes on in an empty bank (SH5). In any other new epoch, the timers send the commands again. */
+  /** Our addition: an epoch with an empty store drops all tasks (SH5). In any other, the timers resend the commands. */
   #onEpoch({ isEmpty }: { readonly isEmpty: boolean }): void {
     if (this.#home === null) return;
     if (isEmpty) this.#waiting.clear();

@@ -13,7 +13,7 @@ import {
 export interface BankSwitches {
   /** Half the width of a clock's interval, in ms. On one device, it may grow while a program runs (SH15). */
   readonly epsilonMs: number;
-  /** Without a record, the teller alone decides (SH13). */
+  /** Whether the decision is stored in a replicated record. If not, the teller alone decides (SH13). */
   readonly hasRecord: boolean;
   readonly hasCommitWait: boolean;
 }
@@ -38,10 +38,10 @@ export function* readClockInterval({ epsilonMs }: LedgerConfig): Coroutine<never
   return { earliest: Math.floor(timeOfDay - epsilonMs), latest: Math.ceil(timeOfDay + epsilonMs) };
 }
 
-/** No clock here is so wrong. */
+/** The most that a real timestamp can be ahead of a clock, in ms. No clock here has a larger error. */
 const leadMsMax = 120_000;
 
-/** Whether only a forged text can have led to `timestamp`. Nobody waits for such a time. */
+/** Whether `timestamp` is so far in the future that it must come from forged data. No program waits for it. */
 export const isTimestampFarAhead = (timestamp: number, { latest }: ClockInterval): boolean =>
   timestamp > latest + leadMsMax;
 
@@ -58,7 +58,7 @@ export function* waitForTimestamp(
   }
 }
 
-/** `null`: its text is damaged. */
+/** Reads an account from its bank. Returns `null` if the stored text is damaged. */
 export function* readAccount(number: number): Coroutine<never, Account | null> {
   const key = accountKey(number);
   return decodeAccount((yield* sendToBank(bankOf(number), { op: 'get', key })).value);
@@ -74,7 +74,7 @@ export function* changeAccount(
   change: Partial<Pick<Account, 'hold' | 'versions'>>,
 ): Coroutine<never, Account | null> {
   const value = encodeAccount({ ...current, ...change, revision: current.revision + 1 }) as string;
-  // Nobody could read this text, and Hill Bank would drop it without an answer (SH2).
+  // Do not write a value that cannot be decoded. Hill Bank would also drop it without an answer (SH2).
   if (!decodeAccount(value)) return null;
   const result = yield* sendToBank(bankOf(number), {
     op: 'cas',

@@ -18,18 +18,18 @@ export interface ClockInterval {
 }
 
 export interface BankRules {
-  /** SH8. `readings`: the teller's clock at its start, and after both holds were confirmed. */
+  /** Picks the commit timestamp (SH8). `readings`: the teller's clock at its start, and after both holds. */
   timestampFor(
     readings: { readonly atStart: ClockInterval; readonly afterHolds: ClockInterval },
     held: readonly Account[],
   ): number;
-  /** SH9. Whether the teller may decide a commit at `timestamp`. */
+  /** Commit wait: whether the teller may now commit at `timestamp` (SH9). */
   mayCommit(clock: ClockInterval, timestamp: number): boolean;
   /** SH10. The one command that decides a transfer. */
   decisionCommand(key: string, wanted: TransferDecision): ProgramCommand;
-  /** SH4, SH10. The decision that counts, given what that command left in the record; `null`: there is none. */
+  /** The final decision, given the record after `decisionCommand`; `null` if there is none (SH4, SH10). */
   standingDecision(found: TransferRecord | null, wanted: TransferDecision): TransferDecision | null;
-  /** SH12. How long a helper watches an open record. Safety does not depend on it. */
+  /** How long a helper waits before it aborts an open transfer (SH12). Safety does not depend on this. */
   patience(epsilonMs: number): Ticks;
   /** SH16. Whether an audit at `timestamp` may begin to read. */
   mayAudit(clock: ClockInterval, timestamp: number): boolean;
@@ -37,7 +37,7 @@ export interface BankRules {
   isUncertain(account: Account, timestamp: number): boolean;
 }
 
-/** At the pace Wi-Fi, this is enough for a teller's commands and a change of leader. */
+/** The time allowed for a teller. At the Wi-Fi pace, it covers the teller's commands and a change of leader. */
 const tellerTicks = 10_000;
 
 export const bankRules: BankRules = {

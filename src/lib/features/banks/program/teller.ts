@@ -45,16 +45,16 @@ export type TellerStep =
 /** Why a teller itself aborts. `refused`: an account is damaged or at its limit, or a bank is full. */
 type Refusal = 'tooLittle' | 'refused';
 
-/** `aborted`: a helper was first. `unknown`: the decision has no answer; another outcome may follow. */
+/** `aborted`: a helper aborted it first. `unknown`: the decision is unconfirmed; another outcome may follow. */
 export type TransferOutcome = 'paid' | 'aborted' | 'unknown' | Refusal;
 
-/** The teller emits this before each step, and whenever something else in it changes. */
+/** A transfer's state. The teller emits it before each step, and whenever another field changes. */
 export interface TransferProgress {
   readonly transfer: string;
   readonly step: TellerStep;
   /** Whether it waits until the hold of another transfer is gone. */
   readonly isBlocked: boolean;
-  /** `null` before it is chosen. */
+  /** The commit timestamp; `null` until it is chosen. */
   readonly timestamp: number | null;
   readonly outcome: TransferOutcome | null;
 }
@@ -64,7 +64,7 @@ export function* tellerCoroutine(
   payment: Payment,
 ): Coroutine<TransferProgress> {
   const { timeOfDay, random } = yield* readCurrentMoment();
-  // A teller has no disk for a counter. Two ids are equal only with the same millisecond and the same 32 bits.
+  // The id is the time plus 32 random bits, because a teller has no disk on which to keep a counter.
   const unique = [timeOfDay, random * 2 ** 32].map((n) => Math.floor(Math.abs(n)).toString(36));
   yield* new Teller(ledger, payment, `${payment.from}-${unique.join('')}`).run();
 }
@@ -108,7 +108,7 @@ class Teller {
     yield* this.#emit({ step: 'done' });
   }
 
-  /** SH6. After a mismatch, a copy of this command has written the record. */
+  /** Creates the transfer's record (SH6). A mismatch is a success too: a duplicate of this command created it. */
   *#openRecord(): Coroutine<never, boolean> {
     const key = transferRecordKey(this.#progress.transfer);
     const command = { op: 'cas', key, expected: null, value: encodedOpenRecord } as const;
@@ -116,7 +116,10 @@ class Teller {
     return result.ok || result.error === 'cas-mismatch';
   }
 
-  /** SH7 to SH9. Returns the timestamp. All tellers take their holds in one order, so they cannot deadlock. */
+  /**
+   * The prepare phase: holds both accounts, picks the timestamp, does the commit wait, and returns the timestamp (SH7
+   * to SH9). All tellers take holds in the same order, so they cannot deadlock.
+   */
   *#prepare(): Coroutine<TransferProgress, number | Refusal> {
     const ledger = this.#ledger;
     const { from, to, amount } = this.#payment;

@@ -17,16 +17,16 @@ import {
 /** The pause between two reads of an undecided transfer. */
 const pollTicks = 400;
 
-/** `null` if it is absent or damaged. */
+/** Reads a transfer's record from the payer's bank. Returns `null` if it is absent or damaged. */
 export function* readRecord(transfer: string): Coroutine<never, TransferRecord | null> {
   const command = { op: 'get', key: transferRecordKey(transfer) } as const;
   return decodeTransferRecord((yield* sendToBank(bankOf(payerOf(transfer)), command)).value);
 }
 
 /**
- * SH10. Returns the decision that stands, which may be another's; `null` if the record is damaged.
- *
- * @param ifLate an output for the case that the answer takes long
+ * Tries to decide a transfer (SH10). Returns the final decision, which another program may have made first; `null` if
+ * the record is damaged.
+ * @param ifLate the output to emit if the answer is late
  */
 export function* decideTransfer<Output = never>(
   { rules }: LedgerConfig,
@@ -39,7 +39,7 @@ export function* decideTransfer<Output = never>(
   return rules.standingDecision(decodeTransferRecord(value), wanted);
 }
 
-/** SH11. Removes the hold that `held` has. Returns the account at some time after that; `null` if it is damaged. */
+/** Applies `decision` and removes the hold (SH11). Returns a later state of the account; `null` if damaged. */
 export function* settleHold(
   number: number,
   held: Account,
@@ -56,7 +56,7 @@ export function* settleHold(
   return current;
 }
 
-/** SH12. Returns like {@link settleHold}, once the hold is gone. */
+/** Waits until another transfer's hold is gone, settling it if possible (SH12). Returns like {@link settleHold}. */
 export function* resolveHold(
   ledger: LedgerConfig,
   number: number,

@@ -19,8 +19,8 @@ type Run = <Output>(
 const auditPauseTicks = 1_000;
 
 /**
- * A teller may hold one account while it waits for an abandoned hold on the other (SH12). An audit that waited only as
- * long would abort that teller too.
+ * Doubles the time before an audit aborts a transfer. A live teller may hold one account while it waits for an
+ * abandoned hold on the other (SH12), and an audit with the same timeout would abort that teller too.
  */
 const morePatient = (ledger: LedgerConfig): LedgerConfig => ({
   ...ledger,
@@ -35,7 +35,7 @@ function* auditForEver(ledger: LedgerConfig): Coroutine<AuditResult> {
 }
 
 export class BankMonitor {
-  /** As it has last read them. */
+  /** The status of each account, as the monitor last read it. */
   readonly accounts: AccountStatus[];
   /** `last`: the balances that the last audit found; `wrong`: how many found a wrong sum. */
   readonly audits = { last: null as AuditResult['balances'] | null, count: 0, wrong: 0 };

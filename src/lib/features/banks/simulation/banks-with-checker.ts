@@ -17,13 +17,13 @@ import {
 } from './simulated-banks.ts';
 import { BankChecker } from './checker.ts';
 
-/** Longer than any copy of a message is late, and than the pause between two copies of a command. */
+/** A wait that exceeds both the longest message delay and the longest pause between two resends of a command. */
 const calmTicks = 20_000;
 
 export class BanksWithChecker {
   readonly banks: SimulatedBanks;
   readonly checker: BankChecker;
-  /** What has not ended in {@link runUntilSettled}. */
+  /** The kind of program that failed to finish in {@link runUntilSettled}, if any. */
   #stuck: 'a teller' | 'an audit' | null = null;
 
   constructor(
@@ -72,7 +72,7 @@ export class BanksWithChecker {
     return this.banks.phones.map((_, number) => read.get(number) ?? null);
   }
 
-  /** Gives the monitor's auditor its time for the holds that are left. Returns whether both banks answer. */
+  /** Runs until the monitor's auditor has had time to resolve all remaining holds. Returns whether both banks answer. */
   runUntilSettled(): boolean {
     if (!this.readAll(6 * calmTicks)) return false;
     const { phones } = this.banks;
@@ -80,7 +80,7 @@ export class BanksWithChecker {
     if (!this.banks.runUntil(isIdle, 6 * calmTicks)) this.#stuck = 'a teller';
     for (const phone of phones) phone.walkAway();
     const { rules, epsilonMs } = this.banks.ledger;
-    // The audit that is under way may have passed an account before a late copy of its hold came.
+    // Wait for two audits: the current one may have read an account before a late duplicate set a hold on it.
     const audits = this.banks.monitor.audits.count + 2;
     const ticksMax = 2 * (2 * rules.patience(epsilonMs) + 2 * epsilonMs + calmTicks);
     const end = this.banks.now + ticksMax;

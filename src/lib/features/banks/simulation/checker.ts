@@ -1,4 +1,4 @@
-/** Judges SHI1 to SHI6 from outside: by people's answers, and by every text that a client of either bank got. */
+/** Checks the banks' invariants (SHI1 to SHI6) from outside, from users' outcomes and all values that clients read. */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { HistoryEntry } from '#protocols/shared/client/core.ts';
 import type { AuditResult } from '#features/banks/program/auditor.ts';
@@ -15,7 +15,7 @@ import {
   type TransferDecision,
 } from '#features/banks/program/account-encoding.ts';
 
-/** Times are true. */
+/** A transfer as the checker saw it. `beganAt` and `at` are true simulator times, without clock skew. */
 interface Transfer {
   readonly from: number;
   readonly to: number;
@@ -25,16 +25,16 @@ interface Transfer {
 
 export interface BankCheckInput {
   readonly history: readonly Pick<HistoryEntry, 'command' | 'result'>[];
-  /** Whether all have come to rest, and each account was read since. Otherwise a part of each invariant is judged. */
+  /** Whether all programs have finished and each account was then read. If not, invariants are checked only in part. */
   readonly isSettled: boolean;
-  /** Whether all clocks have kept their promise. Only then must SHI5 and SHI6 hold. */
+  /** Whether all clocks stayed within ε. Only then must timestamp order (SHI5) and audits (SHI6) be correct. */
   readonly trustsClocks: boolean;
 }
 
-/** What the stores have shown. */
+/** The history of both stores, rebuilt from the results that clients received. */
 class StoreHistory {
   readonly decisions = new Map<string, TransferDecision>();
-  /** By account and timestamp. Each write follows a read, so no version drops out of an account unseen. */
+  /** Balances by account and timestamp. Each write follows a read, so every version is seen before it is dropped. */
   readonly versions: readonly Map<number, number>[];
   readonly newest: Account[] = [];
   readonly violations: Violation[] = [];

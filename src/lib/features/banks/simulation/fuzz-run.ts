@@ -23,15 +23,15 @@ export interface BanksFuzzOptions {
   /** Replicas of each bank. */
   readonly nodes: number;
   readonly seed: number;
-  /** Of both clusters together, before they are healed. */
+  /** How many events both clusters run in total before the faults are healed. */
   readonly eventsMax: number;
   readonly bug?: BankBug | null;
 }
 
 export interface BanksFuzzOutcome {
-  /** The first of each invariant. */
+  /** The first violation of each invariant. */
   readonly violations: readonly Violation[];
-  /** Before the healing. */
+  /** How many events ran before the faults were healed. */
   readonly events: number;
   readonly counts: BankChecker['counts'];
   /** Whether both banks recovered. Disks that are lost for good can leave one without a quorum. */
@@ -54,9 +54,9 @@ class BanksFuzzRun {
   readonly #trustsClocks: boolean;
   /** How far clocks are off, in ε. */
   readonly #skew: number;
-  /** Of the messages between the phones and the other bank. */
+  /** The loss rate of messages between the phones and the other bank. */
   readonly #lossPerMille: number;
-  /** Of people's actions: stalls of a teller, and its end. */
+  /** How many of 1,000 user actions stall or end a teller. */
   readonly #tellerFaultsPerMille: number;
   #isOver = false;
 
@@ -66,7 +66,7 @@ class BanksFuzzRun {
     this.#options = options;
     this.#random = random;
     const epsilonMs = random.pick([100, 1_000] as const);
-    // Mostly far too short, so that helpers and tellers race for the decision.
+    // The helpers' timeout is usually far too short, so that helpers and tellers race for the decision.
     this.#patience = random.pick([200, 1_000, 3_000, bankRules.patience(epsilonMs)]);
     this.#lossPerMille = random.pick([0, 5, 30]);
     this.#tellerFaultsPerMille = random.pick([0, 20, 100]);
@@ -74,7 +74,7 @@ class BanksFuzzRun {
     const clusterOf = (bank: BankIndex) => {
       const harness = harnesses[bank];
       const faults = faultsForClientPrograms(harness, 2 * seed + bank);
-      // An offset of 10 s breaks the promise.
+      // The `clocks` tactic sets offsets of 10 s, far beyond ε, so omit it if clocks must be correct.
       const tactics = faults.tactics.filter((one) => one !== 'clocks' || !this.#trustsClocks);
       const seedOptions = { ...faults, tactics, nodes, eventsMax, clients: accounts / 2 };
       return playbackOfSeed({ harness }, seedOptions);
@@ -138,7 +138,7 @@ class BanksFuzzRun {
     });
   }
 
-  /** A payer says so, and others act at once. Only such pairs can show a wrong order. */
+  /** Starts an audit or new payments right after a payment. Only such close pairs can reveal a wrong timestamp order. */
   #followUpPayment(): void {
     const { banks: simulated } = this.#checked;
     if (this.#isOver) return;

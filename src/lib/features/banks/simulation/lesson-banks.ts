@@ -1,4 +1,4 @@
-/** The banks of a lesson alone: its simulated cluster is River Bank. `../in-room.ts` does the same in a room. */
+/** The banks of a single-player lesson, whose simulated cluster is River Bank. For rooms, see `../in-room.ts`. */
 import { BankClient } from '#features/banks/device/bank-client.ts';
 import { lessonAccounts } from '#features/banks/device/bank-client-report.ts';
 import { HillBank } from '#features/banks/device/hill-bank.ts';

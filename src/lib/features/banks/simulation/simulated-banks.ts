@@ -34,7 +34,7 @@ export interface SimulatedBanksOptions {
   readonly rules?: BankRules;
   /** The delay of each copy of a command for the other bank, or of its answer; none if it is lost. */
   readonly delays?: () => readonly Ticks[];
-  /** How far the phones' estimate of the room's time is ahead, in ms. They know that it may be so wrong. */
+  /** How far the phones' estimate of the room's time is ahead, in ms. The phones also get this as their error bound. */
   readonly timeErrorMs?: () => number;
   readonly onProgress?: (progress: TransferProgress, payment: { from: number; to: number }) => void;
 }
@@ -47,7 +47,7 @@ const monitorClient = 1_000;
 export const clientIndexOfAccount = (account: number): number => Math.floor(account / 2);
 
 export class SimulatedBanks {
-  /** The caller may replace one by another driver of the same simulation. */
+  /** The two clusters. The caller may replace either with another driver of the same simulation. */
   readonly clusters: [SteppableCluster, SteppableCluster];
   readonly ledger: LedgerConfig;
   readonly monitor: BankMonitor;
@@ -107,7 +107,7 @@ export class SimulatedBanks {
     });
   }
 
-  /** Runs the earlier event of the two clusters, until `isReached` or for `ticksMax`. Returns whether it got there. */
+  /** Runs both clusters' events in time order until `isReached`, for at most `ticksMax`. Returns `false` on timeout. */
   runUntil(isReached: () => boolean, ticksMax: Ticks): boolean {
     const end = this.now + ticksMax;
     while (!isReached()) {
@@ -126,7 +126,7 @@ export class SimulatedBanks {
     this.runUntil(() => false, ticks);
   }
 
-  /** The way to the client with this number in `bank`, and back. */
+  /** Returns a function that sends commands to `client` of `bank`, with simulated delays in both directions. */
   #routeTo(bank: BankIndex, client: number): ProgramCommandSender {
     const transmit = (deliver: () => void): void => {
       for (const ticks of this.#options.delays?.() ?? [linkTicks]) this.after(ticks, deliver);

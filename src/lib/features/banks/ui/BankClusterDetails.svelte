@@ -8,7 +8,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import type { SimulatedBanksModel } from './simulated-model.svelte.ts';
 
-  /** One of the two simulated clusters at a time. Its leader can crash. */
+  /** Shows the replicas and the log of one simulated bank, with a button that crashes its leader. */
   interface Props {
     readonly model: SimulatedBanksModel;
   }

@@ -6,7 +6,7 @@
   import type { PanelContext } from '#ui/cluster/scene/panels/panel-sizes.ts';
   import { banksFormOf } from './panel-layout.ts';
 
-  /** Two banks. An account is a stack of coins, and a lock stands on one that is held. Below, a count adds them up. */
+  /** Draws each account as a stack of coins, with a padlock if it is locked. An optional row below sums them. */
   const { panel, context }: { readonly panel: SceneBanks; readonly context: PanelContext } =
     $props();
   const { banks, count } = $derived(panel);

@@ -13,7 +13,7 @@
   const { self, transfer, mayPay } = $derived(phone);
   const others = $derived([...names.keys()].filter((account) => account !== self));
   let chosen = $state<number | null>(null);
-  /** At first, a neighbour in the other bank. */
+  /** The default payee is the next account, which is in the other bank. */
   const payee = $derived(chosen !== null && chosen !== self ? chosen : (self + 1) % names.length);
   let isStepwise = $state(false);
 

@@ -5,7 +5,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { bankProtocols, type BankProtocolName } from './view.ts';
 
-  /** Each bank may run another protocol. */
+  /** Lets the user choose a protocol for each bank. */
   interface Props {
     chosen: [BankProtocolName, BankProtocolName];
   }

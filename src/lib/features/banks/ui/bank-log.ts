@@ -49,7 +49,7 @@ export class BankLog {
     }));
   }
 
-  /** In the order of the log. */
+  /** Describes the latest successful writes, in log order. */
   lines(names: readonly string[]): { index: number; text: string }[] {
     return this.#writes
       .flatMap(({ index, command, result }) =>
@@ -59,7 +59,7 @@ export class BankLog {
       .sort((a, b) => a.index - b.index);
   }
 
-  /** Empties the clients' history, which would grow as long as the page is open. */
+  /** Takes the new writes from the clients' history, and clears that history so that it does not grow for ever. */
   collect(): void {
     const fresh = this.#simulation.clients.history.splice(0);
     const writes = [...this.#writes, ...fresh.filter(({ command }) => command.op === 'cas')];

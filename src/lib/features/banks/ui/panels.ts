@@ -14,10 +14,10 @@ import {
 import type { SceneBanks } from '#features/banks/panel-schema.ts';
 import type { SceneCell, SceneTally, SceneTimeline } from '#runtime/hall/cluster-scene.ts';
 
-/** The owner of the account with its place in a list. */
+/** The owner of an account. Its index in a list of customers is the account's number. */
 export interface BankCustomer {
   readonly name: string;
-  /** Absent until it has reported. */
+  /** The latest report of the customer's client; absent until the first one. */
   readonly bankClient?: BankClientReport;
 }
 
@@ -41,7 +41,7 @@ function transferCell(
 
 const recordStates = { open: 'open', commit: 'done', abort: 'plain' } as const;
 
-/** Only the records of tellers that are gone: the others tell nothing new. */
+/** The cell for a customer's transfer record, only if the teller has left. Other records add no information. */
 function recordCells({ name, bankClient }: BankCustomer): readonly SceneCell[] {
   if (!bankClient?.record || bankClient.transfer?.state !== 'left') return [];
   const { record } = bankClient;
@@ -115,7 +115,10 @@ const clockNote = (offsetMs: number): string =>
     ? 'clock is right'
     : `clock ${Math.abs(offsetMs) / 1_000} s ${offsetMs < 0 ? 'behind' : 'ahead'}`;
 
-/** Those who have paid, in two orders. A payment that began after another, and stands before it, is a fault (SHI5). */
+/**
+ * Compares the real order of payments with their timestamp order. A payment that began after another had finished, but
+ * has no higher timestamp, is marked as a fault (SHI5).
+ */
 export function paymentOrderPanel(all: readonly BankCustomer[]): SceneTally {
   const paid = paymentsOf(all)
     .flatMap(({ state, timestamp, ...one }) =>

@@ -17,9 +17,9 @@ import { bankPhoneViewOf, type BanksView } from './view.ts';
 
 const accounts = 4;
 const names = simulatedMemberNames.slice(0, accounts);
-/** Enough for PBFT. */
+/** Replicas per bank. PBFT needs four to tolerate one fault. */
 const nodes = 4;
-/** By then each cluster has a leader. */
+/** The simulation runs this long before it is shown, so that each cluster has a leader. */
 const headStartTicks = 4_000;
 /** While the others pay by themselves, one of them tries about this often. */
 const paymentPauseTicks = 1_000;

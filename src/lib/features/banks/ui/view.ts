@@ -5,19 +5,19 @@ import type { AuditResult } from '#features/banks/program/auditor.ts';
 import type { TransferOutcome, TellerStep } from '#features/banks/program/teller.ts';
 import type { BankCustomer } from './panels.ts';
 
-/** The programs are the same under every protocol with a log. */
+/** The protocols that a bank can run. The banks' programs work unchanged with any protocol that has a log. */
 export const bankProtocols = ['raft', 'zab', 'pbft'] as const;
 export type BankProtocolName = (typeof bankProtocols)[number];
 
-/** The first three lists are by account. */
+/** The data of the free-play page. `names`, `customers` and `audited` are indexed by account. */
 export interface BanksView {
   readonly names: readonly string[];
   readonly customers: readonly BankCustomer[];
-  /** By the last audit; `null` before the first. */
+  /** The balances that the last audit found; `null` before the first audit. */
   readonly audited: AuditResult['balances'] | null;
   /** The title of each bank's protocol. */
   readonly protocols: readonly [string, string];
-  /** The one that the person holds. */
+  /** The phone that the user currently controls. */
   readonly phone: BankPhoneView;
 }
 
@@ -53,7 +53,7 @@ const steps: readonly TellerStep[] = [
 ];
 const indicatorLabels = ['hold 1', 'hold 2', 'wait', 'decide', 'settle'] as const;
 
-/** A transfer that was not paid shows no step as done at its end. */
+/** The progress indicator of each step. A failed transfer shows no step as done. */
 export function transferStepIndicatorsOf(transfer: TransferView | null) {
   const hasFailed = transfer?.outcome && !['paid', 'unknown'].includes(transfer.outcome);
   const at = transfer && !hasFailed ? steps.indexOf(transfer.step) - 1 : -1;

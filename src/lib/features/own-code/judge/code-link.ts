@@ -1,4 +1,4 @@
-/** A file in the address of the page *Write code*, with its stage, and perhaps with a run to play. */
+/** The contents of a link to the page *Write code*: a source file, its stage, and optionally a run to play. */
 import * as v from 'valibot';
 import { parseBoundedJson } from '#runtime/budget/bounded-json.ts';
 import { inputBudgets, OverBudgetError } from '#runtime/budget/limits.ts';
@@ -13,16 +13,15 @@ const linkedCodeSchema = v.strictObject({
 
 export type CodeLinkPayload = v.InferOutput<typeof linkedCodeSchema>;
 
-/** The address within the page, `#/code/…`; `null` if it would be over the budget of a link. */
+/** Encodes `code` as the URL fragment `#/code/…`. Returns `null` if it exceeds the size limit of a link. */
 export function codeLink(code: CodeLinkPayload): string | null {
   const payload = v.is(linkedCodeSchema, code) ? encodeLinkPayload(JSON.stringify(code)) : null;
   return payload && `#/code/${payload}`;
 }
 
 /**
- * Reads the payload after `#/code/`. It runs nothing.
- *
- * @throws an error with a sentence for people, which never repeats the link
+ * Parses the payload after `#/code/`, without running its code.
+ * @throws an error with a message for the user, which never quotes the link
  */
 export function parseCodeLink(payload: string): CodeLinkPayload {
   try {

@@ -1,13 +1,13 @@
 /** What one command costs in a steady cluster of three, from the client's request until every replica has committed it. */
 
-/** Heartbeats and answers count too. */
+/** The network traffic for one command, including heartbeats and answers. */
 export interface CommandCost {
   readonly messages: number;
-  /** Of those messages, as JSON. */
+  /** The total size of the messages, encoded as JSON. */
   readonly bytes: number;
 }
 
-/** A test measures it as the judge measures every file. */
+/** The cost of a command in the sample solution. A test compares these numbers with the judge's measurement. */
 export const sampleCommandCost: CommandCost = { messages: 8, bytes: 672 };
 
 export function describeCommandCost({ messages, bytes }: CommandCost): string {

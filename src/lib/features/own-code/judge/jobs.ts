@@ -1,4 +1,4 @@
-/** The judge as jobs for a thread that can be ended (`budget/supervisor.ts`). */
+/** The judge's entry points, as jobs for a worker thread that `budget/supervisor.ts` can terminate. */
 import { loadSandbox } from '#runtime/sandbox/sandbox.ts';
 import type { RunTrace } from './run-trace.ts';
 import { judgeFiles, traceFileRun } from './judge.ts';
@@ -10,9 +10,9 @@ import type { JudgeProgress, JudgeVerdict } from './verdict.ts';
 export interface JudgeJobInput {
   readonly source: string;
   readonly upTo: StageNumber;
-  /** From 0 to 2³¹ − 1; by default 0, as on the page. */
+  /** The seed of the runs, from 0 to 2³¹ − 1. The default is 0, which the page uses too. */
   readonly seed?: number;
-  /** The random runs of each stage, which follow its prepared ones; by default as many as on the page. */
+  /** The number of random runs in each stage, after the prepared runs. The default is the number that the page uses. */
   readonly randomRuns?: number | undefined;
 }
 
@@ -33,7 +33,7 @@ export async function judgeJob(
   return judgeFiles(await loadSandbox(), [source], { upTo, onProgress, runsOf, seed });
 }
 
-/** Its progress only shows that it still works. */
+/** Plays one run with the file and returns its trace. `onProgress` only signals that the job does not hang. */
 export async function traceJob(
   { source, run }: TraceJobInput,
   onProgress: (progress: null) => void,

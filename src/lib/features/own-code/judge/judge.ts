@@ -20,27 +20,27 @@ import { runsPerStage, searchCallsMax, searchCallsPerRun } from './runs-per-stag
 import { withVariables } from './variables/inspect-run.ts';
 import type { JudgeProgress, JudgeStageResult, JudgeVerdict } from './verdict.ts';
 
-/** Calls of the file for shortening one run, and for all attempts to find a shorter one. */
+/** Budgets in calls of the file: for shrinking one failing run, and for the whole search for a short one. */
 const shorteningCalls = { oneRun: 12_000, all: 16_000 } as const;
-/** The judge looks for no other run if its trace has at most so many steps. */
+/** The judge stops looking for a shorter failing run once its trace has at most this number of steps. */
 const shortEnough = 12;
-/** Progress is reported at least so often, so that a watchdog can tell a slow file from one that hangs. */
+/** The most calls between two progress reports. The reports let a watchdog tell a slow file from one that hangs. */
 const callsPerHeartbeat = 128;
 
 export interface JudgeOptions {
   /** The last stage to play; by default all. */
   readonly upTo?: StageNumber;
   readonly onProgress?: (progress: JudgeProgress) => void;
-  /** How many runs each stage plays; by default `runsPerStage`. The search grows with them. */
+  /** How many runs each stage plays; by default `runsPerStage`. The search budget grows with this number. */
   readonly runsOf?: Readonly<Record<StageNumber, number>>;
-  /** From 0 to 2³¹ − 1. Each seed has other runs; by default 0, as on the page. */
+  /** The seed of the runs, from 0 to 2³¹ − 1. The default is 0, which the page uses too. */
   readonly seed?: number;
 }
 
 /**
- * Every budget counts runs and calls, so the verdict depends on nothing but the sources and the options.
- *
- * @param sources one file, or several, which then share each cluster
+ * Judges the files stage by stage, until one stage fails. The verdict is deterministic, because all budgets count runs
+ * and calls, and not time.
+ * @param sources one file, or several files that run together in each cluster
  */
 export function judgeFiles(
   sandbox: Sandbox,
@@ -119,9 +119,8 @@ function playStage(
 }
 
 /**
- * Plays `run` with this file, which need not be the one that it was found for.
- *
- * @param onProgress called while the file answers
+ * Plays `run` with `source` and returns the trace. The run may have been found for another file.
+ * @param onProgress called regularly, as long as the file does not hang
  */
 export function traceFileRun(
   sandbox: Sandbox,
@@ -176,7 +175,7 @@ const errorTrace = (run: JudgedRun, failure: BrokenRule): RunTrace => ({
   skipped: 0,
 });
 
-/** If the shortened run is still long, a later run may break the same rule more directly. */
+/** Shrinks the failing run. If its trace is still long, tries later runs, which may break the same rule in fewer steps. */
 function shortestTrace(
   judged: CountedFiles,
   first: JudgedRunOutcome,

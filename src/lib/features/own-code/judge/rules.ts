@@ -3,7 +3,7 @@ import type { StageNumber } from './run-schema.ts';
 
 export interface JudgeRule {
   readonly stage: StageNumber;
-  /** In Ongaro and Ousterhout 2014. `null` for a rule of this page. */
+  /** The section of the Raft paper (Ongaro and Ousterhout 2014), or `null` for a rule that only this judge has. */
   readonly section: string | null;
   readonly text: string;
 }

@@ -1,6 +1,6 @@
 /**
- * A run, as the judge finds it and as a link carries it. Its steps name no timer of the file and no content of a message,
- * so the same run plays again after an edit. A step that no longer applies is left out.
+ * The schema of a run, which the judge produces and a link can carry. Steps contain no timer names and no message
+ * contents, so a run can be replayed after the file is edited. A step that is no longer possible is skipped.
  */
 import * as v from 'valibot';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -12,11 +12,14 @@ const whole = (min: number, max: number) =>
 export const judgedRunLimits = {
   replicasMax: limits.votersMax,
   stepsMax: 1_000,
-  /** Commands of one step. */
+  /** The most commands in one `request` step. */
   commandsMax: 2 * limits.entriesPerAppendMax,
   /** Calls of the file in one run. A link must not keep a device busy for minutes. */
   callsMax: 40_000,
-  /** All that the file gets, sends, prints and writes in one run, as JSON. The judge keeps it in memory. */
+  /**
+   * The limit on all that the file receives, sends, prints and writes in one run, as JSON. The judge keeps it in
+   * memory.
+   */
   charactersMax: 32 * 2 ** 20,
 } as const;
 
@@ -39,11 +42,11 @@ const stepSchema = v.variant('type', [
     from: replica,
     to: replica,
     kind: v.picklist(['RequestVote', 'Vote', 'Append', 'Appended']),
-    /** The index of a step, or -1 for the start. It means the last such message that was sent until then. */
+    /** Selects the last matching message that was sent up to the step with this index (-1 is the start). */
     sentBy: whole(-1, judgedRunLimits.stepsMax),
-    /** It means an earlier message instead, by so many. One step can send several on one link. */
+    /** The number of matching messages to go back from the one that `sentBy` selects. One step can send several. */
     earlier: v.optional(whole(1, judgedRunLimits.callsMax)),
-    /** Only so many entries of an `Append` arrive, as if the leader sent smaller batches. */
+    /** Truncates an `Append` to this number of entries, as if the leader had sent a smaller batch. */
     entriesMax: v.optional(whole(0, limits.entriesPerAppendMax)),
   }),
   /** Clients give `count` new commands to a replica that says that it leads. */
@@ -65,9 +68,12 @@ const stepSchema = v.variant('type', [
   v.strictObject({
     type: v.literal('heal'),
     among: v.pipe(v.array(replica), v.maxLength(judgedRunLimits.replicasMax)),
-    /** Messages that have not arrived yet do so now. Without this, they are lost. */
+    /** If set, the messages that are still in flight are delivered. Otherwise they are lost. */
     keepsMessages: v.optional(v.literal(true)),
-    /** The leader must then stay for two election timeouts. From stage 3 on, all must also commit under constant writes. */
+    /**
+     * If set, the leader must keep its role for two election timeouts. From stage 3 on, all replicas must also commit
+     * under constant writes.
+     */
     lasts: v.optional(v.literal(true)),
     /** From stage 3 on: clients then write a few hundred commands, and the last must not cost much more than earlier ones. */
     measuresCost: v.optional(v.literal(true)),
@@ -82,7 +88,7 @@ export const judgedRunSchema = v.strictObject({
   replicas: whole(3, judgedRunLimits.replicasMax),
   /** These replicas run the judge's own Raft, and not the student's file. */
   neighbours: v.optional(v.pipe(v.array(replica), v.maxLength(judgedRunLimits.replicasMax))),
-  /** Decides `timing`, and how long a message takes in a healing. By default it is Fast. */
+  /** Sets the file's `timing`, and the network latency in a `heal` step. The default is the profile Fast. */
   pace: v.optional(paceSchema),
   /** Decides the length of each random timer, and `Math.random`. */
   seed: whole(0, 2 ** 31),

@@ -1,15 +1,15 @@
-/** The times of a run. They follow from its pace, as in a room. */
+/** Derives the timeouts and the network latency of a run from its pace, in the same way as a room does. */
 import { profileTitles, timingOf, type PaceChoice } from '#protocols/shared/contract/timing.ts';
 import type { FileSetting } from '#protocols/own/calls.ts';
 
-/** The pace of a run that names none. No measured pace is faster. */
+/** The pace of a run that does not specify one. A room that measures its pace never gets a faster one. */
 const defaultJudgedPace = 'fast';
 
-/** All in ms. */
+/** The heartbeat interval, the election timeouts and the network latency of a run, all in ms. */
 export type RunTiming = FileSetting['timing'] & {
   /** How long a message takes while the network works. */
   readonly flight: number;
-  /** For a sentence: `a room set to “Lecture”`. */
+  /** Describes the pace in a failure message, for example `a room set to “Lecture”`. */
   readonly roomText: string;
 };
 

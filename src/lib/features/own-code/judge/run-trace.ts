@@ -5,16 +5,16 @@ import type { BrokenRule } from './rules.ts';
 import type { JudgedRun } from './run-schema.ts';
 
 export interface RunTrace {
-  /** It produces this trace again. Steps that did not apply are still in it. */
+  /** The run that reproduces this trace. It still contains the skipped steps. */
   readonly run: JudgedRun;
-  /** The start of all replicas, before the first step. Empty from the first replica on that failed to start. */
+  /** The start of each replica, before the first step. If one replica fails to start, the later ones are missing. */
   readonly start: readonly RunTraceStep[];
   readonly steps: readonly RunTraceStep[];
-  /** It happened in the last step, or in the start if there is no step. `null`: nothing was found in this run. */
+  /** The rule that was broken in the last step (or at the start, if there are no steps), or `null` if none was. */
   readonly failure: BrokenRule | null;
-  /** `null` without a failure, and if the variables could not be read. */
+  /** The line that the failure depends on most. `null` if nothing failed, or if the variables could not be read. */
   readonly decision: TracedDecision | null;
-  /** Steps of the run that did not apply, for example since the edited file no longer sends their message. */
+  /** The number of steps that were skipped, for example because the edited file no longer sends their message. */
   readonly skipped: number;
 }
 
@@ -26,19 +26,22 @@ export interface TracedMessage {
   readonly message: OwnMessage;
   /** The index in `steps` of the step that sent it; -1 for the start. */
   readonly sentIn: number;
-  /** No step of the trace delivers it. */
+  /** Whether no step of the trace delivers this message. */
   readonly isLost: boolean;
 }
 
 export type RunTraceStepCause =
   | { readonly type: 'start' }
-  /** Timers expire. All but the last one sent nothing. No name: the replica waited, and no timer expired. */
+  /**
+   * The timers in `names` expired, and only the last can have sent anything. If `names` is empty, the replica only
+   * waited.
+   */
   | { readonly type: 'timer'; readonly names: readonly string[]; readonly waitedMs: number }
   | {
       readonly type: 'message';
-      /** As it arrived. */
+      /** The message as the replica received it, which may have fewer entries than were sent. */
       readonly arrived: TracedMessage;
-      /** It has arrived before. */
+      /** Whether this is a duplicate delivery of the message. */
       readonly isRepeat: boolean;
       /** Entries that the judge left off an `Append`, as a leader with smaller batches would. */
       readonly entriesLeftOff: number;
@@ -48,7 +51,7 @@ export type RunTraceStepCause =
   | { readonly type: 'restart' }
   /** From now on, all clocks run and the network works between these replicas. The others are cut off. */
   | { readonly type: 'heal'; readonly among: readonly number[] }
-  /** Many timers and messages of a healing, or many lost heartbeats of a leader, shown as one step. */
+  /** Many calls, shown as one step: timers and messages during a `heal`, or the lost heartbeats of a leader. */
   | { readonly type: 'stretch'; readonly ms: number; readonly calls: number };
 
 /** A value as text: `open`, the `items` with commas, and `close`. A number or a string is one item without brackets. */
@@ -65,7 +68,7 @@ export interface VariableChange {
   readonly name: string;
   /** `null`: the variable no longer exists. */
   readonly value: VariableValue | null;
-  /** It is in the object from `disk`. */
+  /** Whether the variable is part of the object from `disk()`, and so survives a crash. */
   readonly isDurable: boolean;
   /** The line that wrote it last, if that is known. */
   readonly line: number | null;
@@ -74,10 +77,13 @@ export interface VariableChange {
 /** The line that the failure depends on most closely. The mistake itself can be elsewhere, or be a missing line. */
 export interface TracedDecision {
   readonly replica: number;
-  /** The index in `steps` of the step in which it ran; -1 for the start. */
+  /** The index in `steps` of the step in which the line ran; -1 for the start. */
   readonly step: number;
   readonly line: number;
-  /** At most three that the line read or wrote, also through local names and calls. The first explains most. */
+  /**
+   * Up to three variables that the line read or wrote, directly or through locals and calls. The most relevant is
+   * first.
+   */
   readonly variables: readonly string[];
 }
 
@@ -92,23 +98,26 @@ export interface RunTraceStep {
   readonly cause: RunTraceStepCause;
   /** The replica whose file ran. `null` for `heal` and `stretch`, which have no lines, prints or sends. */
   readonly replica: number | null;
-  /** Since the start, in ms. */
+  /** The time since the start of the run, in ms. */
   readonly at: number;
   /** The lines that ran, ascending. */
   readonly lines: readonly number[];
-  /** The calls of files in this step, also those that a `stretch` leaves out. */
+  /** The number of file calls in this step, including those that a `stretch` hides. */
   readonly calls: number;
-  /** At the start, all variables. `null`: they could not be read, here and in all later steps. */
+  /**
+   * The variables that this step changed; at the start, all variables. After a failed reading it is `null` in every
+   * step.
+   */
   readonly variableChanges: readonly VariableChange[] | null;
   readonly prints: readonly string[];
   readonly sent: readonly TracedMessage[];
   readonly commits: readonly { readonly index: number; readonly command: string | null }[];
-  /** `ms: null` cancels the timer. */
+  /** The timers that this step set or cancelled. `ms: null` means that the timer was cancelled. */
   readonly timers: readonly { readonly name: string; readonly ms: number | null }[];
   /** After the step: all replicas, S1 first. */
   readonly replicas: readonly TracedReplica[];
   /** After the step: for each direction of a link, the newest message that a later step delivers. */
   readonly inFlight: readonly TracedMessage[];
-  /** Replicas that the last healing left out. Before a healing, single messages are lost, and no link is cut. */
+  /** The replicas that the last `heal` step excluded. Before such a step, no link is cut: only single messages are lost. */
   readonly cutOff: readonly number[];
 }

@@ -10,8 +10,8 @@ export const runsPerStage: Readonly<Record<StageNumber, number>> = {
 };
 
 /**
- * After its runs, a stage searches from the states that they have reached. Each run adds so many calls of the file to the
- * budget of that search. Stages 1 and 3 have no faults, so there is nothing to try.
+ * The calls of the file that each run adds to its stage's search budget. The search starts from states that the runs
+ * have reached. Stages 1 and 3 have no faults, so they have no search.
  */
 export const searchCallsPerRun: Readonly<Record<StageNumber, number>> = {
   1: 0,
@@ -21,5 +21,8 @@ export const searchCallsPerRun: Readonly<Record<StageNumber, number>> = {
   5: 120,
 };
 
-/** A search keeps all its calls in memory. With so many, it has usually tried two moves from every state. */
+/**
+ * The upper limit of a search budget, because a search keeps all its calls in memory. It is usually enough for two
+ * moves from every state.
+ */
 export const searchCallsMax = 100_000;

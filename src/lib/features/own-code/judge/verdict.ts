@@ -7,47 +7,47 @@ import { searchCallsPerRun } from './runs-per-stage.ts';
 
 export interface JudgeProgress {
   readonly stage: StageNumber;
-  /** Runs of this stage in which nothing was found, and the number of all its runs. */
+  /** The number of runs of this stage that have passed so far, out of `runs`. */
   readonly passed: number;
   readonly runs: number;
-  /** Set while the search follows the runs: the part of it that is done, from 0 to 1. */
+  /** The fraction of the search that is done, from 0 to 1. It is `null` until the search begins, after the runs. */
   readonly searched: number | null;
-  /** Set once the next run or the search has failed, while the judge shortens it. */
+  /** The broken rule, once a run or the search has failed. The judge is then shrinking the failing run. */
   readonly failure: BrokenRule | null;
 }
 
 /** How far the search of one stage got. A move is one thing that happens to a replica, such as a rival's request. */
 export interface SearchExtent {
-  /** The states in which a replica ran some code for the first time in its situation. */
+  /** The number of start states. In each, a replica ran some code for the first time in its situation. */
   readonly states: number;
-  /** From so many, the rarest, it has tried each move, and a second one after each that made a difference. */
+  /** The number of states, the rarest, that were searched two moves deep. Only a move with an effect gets a second. */
   readonly withTwoMoves: number;
-  /** From so many others, it has tried each single move. The budget was too small for the rest. */
+  /** The number of further states that were searched one move deep. The budget did not cover the remaining states. */
   readonly withOneMove: number;
   readonly continuations: number;
 }
 
 export interface JudgeStageResult {
   readonly stage: StageNumber;
-  /** Runs in which nothing was found. If it is less than `runs`, the next one failed. */
+  /** The number of runs that broke no rule. If it is less than `runs`, the next run failed. */
   readonly passed: number;
   readonly runs: number;
   /** Those of the passed runs that ended early, because the file needed more calls than a large run may have. */
   readonly cutShort: number;
-  /** `null` if the stage has no search, or if a run has failed before it. */
+  /** How far the search got. `null` if the stage has no search, or if a run failed before the search. */
   readonly search: SearchExtent | null;
-  /** Only in the stage that measures it. */
+  /** The cost of one command. Only stage 3 measures it. */
   readonly cost?: CommandCost;
 }
 
 export interface JudgeVerdict {
   /** The stages that were played, from 1 on. Only the last one can have failed. */
   readonly stages: readonly JudgeStageResult[];
-  /** `null`: nothing was found. That does not prove the file correct. */
+  /** The broken rule with its trace, or `null` if the judge found none. `null` does not prove the file correct. */
   readonly failure: (BrokenRule & { readonly stage: StageNumber; readonly trace: RunTrace }) | null;
-  /** The lines with a statement that never ran, ascending. Of several files, it means the first. Empty after a failure. */
+  /** The lines with a statement that never ran, ascending. It covers only the first file, and is empty after a failure. */
   readonly linesNeverRun: readonly number[];
-  /** Calls of the file, also for shortening. */
+  /** The total number of calls of the file, including those for shrinking a failing run. */
   readonly calls: number;
 }
 
@@ -90,12 +90,12 @@ function describeLinesNeverRun(lines: readonly number[]): string {
   return `Code on ${lines.length === 1 ? 'line' : 'lines'} ${list} never ran, so nothing has tested it.`;
 }
 
-/** What a verdict knows besides its failure. */
+/** The statistics of a verdict: how thorough the check was, and what a command costs. */
 export interface VerdictDetails {
   readonly runsCutShort: number;
   readonly search: SearchExtent | null;
   readonly linesNeverRun: readonly number[];
-  /** `null` unless the file has passed all stages that were played, and stage 3 among them. */
+  /** The cost of one command. `null` if any stage failed, or if stage 3 was not played. */
   readonly cost: CommandCost | null;
 }
 
@@ -109,7 +109,7 @@ export const verdictDetailsOf = (verdict: JudgeVerdict): VerdictDetails => ({
 const describeRunsCutShort = (runs: number): string =>
   `${runs} large ${runs === 1 ? 'run' : 'runs'} ended early, because the file needed very many calls.`;
 
-/** One sentence for each, about a file in which nothing was found. */
+/** Describes each detail in one sentence, for a file that has passed. */
 export function describeVerdictDetails(details: VerdictDetails): string[] {
   const { runsCutShort, search, linesNeverRun, cost } = details;
   return [

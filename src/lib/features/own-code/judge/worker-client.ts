@@ -1,6 +1,6 @@
 /**
- * The page's interface to the judge. Each job has a worker of its own, which ends with the job, with `signal`, or when the
- * file keeps it silent. The promise then rejects with the signal's reason, or with `JobStalledError`.
+ * The page's interface to the judge. Each job runs in its own worker, which ends with the job. If `signal` aborts, the
+ * promise rejects with its reason. If the file hangs, it rejects with `JobStalledError`. Both end the worker.
  */
 import { fileSilenceMsMax } from '#protocols/shared/contract/sandbox.ts';
 import { superviseJob, jobThreadOf, type SuperviseOptions } from '#runtime/budget/supervisor.ts';

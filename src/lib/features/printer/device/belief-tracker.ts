@@ -1,18 +1,18 @@
-/** Who believes that it holds the lock, by its own report, and by the true clock of the printer's tab. */
+/** Tracks when each client believed that it held the lock, from its reports, timed by the printer's true clock. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { printingLimits, type PrinterStatusBoard } from './messages.ts';
 
-/** A locked phone still believes, but says nothing. After this many ms of silence, its tab counts as closed. */
+/** A belief expires after this many ms without a report. This is long, as a sleeping phone is silent but believes. */
 const silentMsMax = 60_000;
 
 interface Span {
   readonly from: number;
-  /** It lies ahead while the belief lasts. */
+  /** The end of the span. It is in the future while the belief lasts. */
   to: number;
 }
 
 export class LockBeliefTracker {
-  /** In the order of their first belief, so that no bar changes its place. */
+  /** Each member's spans of belief. Members stay in the order of their first belief, so that no bar moves. */
   readonly #spans = new Map<MemberId, readonly Span[]>();
 
   record(member: MemberId, believes: boolean, now: number): void {
@@ -25,7 +25,7 @@ export class LockBeliefTracker {
     }
   }
 
-  /** The bars that end last. It forgets those that have left the board. */
+  /** Returns the bars of the most recent believers, and forgets members whose spans are too old to show. */
   at(now: number): PrinterStatusBoard['beliefs'] {
     const { barMs, believersMax } = printingLimits;
     const endOf = (member: MemberId): number => this.#spans.get(member)?.at(-1)?.to ?? 0;

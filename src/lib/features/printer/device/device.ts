@@ -10,15 +10,15 @@ import type { PrinterSwitches } from './messages.ts';
 /** A driver calls `tick` of each print client and server this often, in true ms. */
 export const printerTickMs = 250;
 
-/** A driver watches these in the device's replica, and passes the updates to each `lockView`. */
+/** The key prefixes that a driver watches in the device's replica. It passes the updates to each `lockView`. */
 export const lockWatchKeyPrefixes: readonly string[] = [printerLockKey, sessionKeyPrefix];
 
 export interface PrintingDevice {
   readonly self: MemberId;
   readonly rules: LockRules;
-  /** In the present epoch. */
+  /** The time to live of locks and sessions in the current epoch. */
   readonly ttl: () => TimeToLive;
-  /** True ms. They must also rise from one page load to the next. */
+  /** The real time in ms, without clock faults. It must keep increasing across page loads. */
   now(): number;
   /** Uniform in [0, 1). */
   random(): number;

@@ -38,14 +38,14 @@ export class LockView {
     return !this.#device.seats().includes(this.#device.self);
   }
 
-  /** The seats whose sessions live, as far as it knows. */
+  /** The seats that have a live session, as far as this device knows. */
   get here(): readonly MemberId[] {
     const hasSession = (member: MemberId): boolean =>
       lockStateOf(this.#read(sessionKey(member)) ?? null).type === 'held';
     return this.#device.seats().filter(hasSession);
   }
 
-  /** Sets the keys that matter now. It must be called again when the seats have changed. */
+  /** Sets the keys to follow. Call it again after the seats have changed. */
   updateKeys(keys: readonly string[]): void {
     this.#keys = keys;
     const polledKeys = this.isPolling ? keys : [];
@@ -63,7 +63,7 @@ export class LockView {
     return events;
   }
 
-  /** The log of a new epoch counts from 1 again. */
+  /** Resets the watch, because log indexes restart at 1 in a new epoch. */
   onEpoch(): void {
     this.watch = new KeyWatch();
   }
@@ -72,7 +72,7 @@ export class LockView {
     this.#poll.end();
   }
 
-  /** `undefined`: it does not know. */
+  /** The known value of `key`: `null` if the key is absent, `undefined` if this device does not know yet. */
   #read(key: string): string | null | undefined {
     if (this.isPolling) return this.#polled.get(key);
     return this.watch.index < 0 ? undefined : (this.watch.values.get(key) ?? null);

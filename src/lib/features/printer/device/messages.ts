@@ -9,7 +9,7 @@ import { ttlMsMax } from '#features/printer/program/lock-encoding.ts';
 import { linesPerPage, paperLinesMax } from '#features/printer/program/paper.ts';
 
 export const printingLimits = {
-  /** The board has bars for so many people, each of so many parts, within the last `barMs`. */
+  /** The board shows at most `believersMax` bars of `spansMax` spans each, covering the last `barMs`. */
   believersMax: 6,
   spansMax: 4,
   barMs: 40_000,
@@ -19,7 +19,7 @@ const list = <S extends v.GenericSchema>(item: S, lengthMax: number) =>
   v.pipe(v.array(item), v.maxLength(lengthMax));
 type Of<S extends v.GenericSchema> = Frozen<v.InferOutput<S>>;
 
-/** What keeps pages apart: nothing, the lock, or the lock and a printer that checks tokens (LK10). */
+/** The ways to keep pages from mixing: none, the lock, or the lock plus a check of fencing tokens (LK10). */
 export const printerGuards = ['none', 'lock', 'fencing'] as const;
 export type PrinterGuard = (typeof printerGuards)[number];
 
@@ -27,10 +27,10 @@ export type PrinterGuard = (typeof printerGuards)[number];
 export const printerConfigSchema = v.strictObject({
   /** The facilitator in whose tab the printer is. */
   tab: replicaIdSchema,
-  /** Another number means a new printer, with new paper. */
+  /** Identifies the printer. A new id starts a new printer with blank paper. */
   id: integerSchema,
   guard: v.picklist(printerGuards),
-  /** Whether a waiter waits a random time before a take (LK8). */
+  /** Whether a waiter adds a random delay (jitter) before it tries to take the lock (LK8). */
   waitsAtRandom: v.boolean(),
 });
 export type PrinterConfig = Of<typeof printerConfigSchema>;
@@ -44,13 +44,13 @@ const lineEntries = {
 };
 
 const printRequestSchema = v.strictObject({
-  /** The epoch that its sender is in: it names the store of its tokens (LK11). */
+  /** The sender's epoch. It tells the printer which store issued the tokens (LK11). */
   epoch: integerSchema,
   /** Whether its sender believes that it holds the lock. */
   believes: v.boolean(),
-  /** Only while it waits: in how many ms it takes the lock, unless that is renewed (LK5). */
+  /** Set while the sender waits: the ms until it takes over the lock, unless the holder renews it (LK5). */
   waitsMs: v.exactOptional(v.pipe(integerSchema, v.maxValue(ttlMsMax))),
-  /** Its newest lines. A phone that wakes has no link at first, so it repeats them; `serial` rises with each line. */
+  /** The sender's newest lines. They are resent, as a waking phone has no link at first. `serial` rises per line. */
   lines: list(v.strictObject({ serial: integerSchema, ...lineEntries }), linesPerPage),
 });
 /** From a print client to the print server. */
@@ -75,7 +75,7 @@ const agoSchema = v.pipe(integerSchema, v.maxValue(printingLimits.barMs));
 
 const boardSchema = v.strictObject({
   paper: printerPaperSchema,
-  /** Who has believed that it holds the lock, from and until how many ms ago; 0: it still does. */
+  /** When each member believed that it held the lock, as [from, until] in ms ago. An `until` of 0 means still now. */
   beliefs: list(
     v.strictObject({
       member: replicaIdSchema,
@@ -85,14 +85,14 @@ const boardSchema = v.strictObject({
   ),
   /** The seats with a live session. */
   here: list(replicaIdSchema, limits.votersMax),
-  /** Who has waited longest for the lock, the rest of that one's wait, and how many wait in all. */
+  /** The member that has waited longest for the lock, its remaining wait, and the number of waiters. */
   waiting: v.nullable(
     v.strictObject({ first: replicaIdSchema, leftMs: integerSchema, count: integerSchema }),
   ),
-  /** The last sender of a token that the lock did not have, while the printer ignores it (LK13). */
+  /** The latest sender that the printer is ignoring because it sent a token that the lock never issued (LK13). */
   ignored: v.nullable(v.strictObject({ member: replicaIdSchema, token: tokenSchema })),
 });
-/** From the printer's tab to all. */
+/** The printer's status, which its tab broadcasts to all members. */
 export type PrinterStatusBoard = Of<typeof boardSchema>;
 
 export const emptyPrinterBoard: PrinterStatusBoard = {
@@ -134,7 +134,7 @@ export type PrintClientCommand =
   | { readonly type: 'print' | 'cancel' | 'wake' }
   /** The program will stop between its check and the printing of this line of its page, or of any later one (LK12). */
   | { readonly type: 'sleep'; readonly line: number }
-  /** It wakes at the worst moment: when the next holder is in the middle of a page. */
+  /** Wakes the program at the worst moment: when the next holder is in the middle of a page. */
   | { readonly type: 'wakeOnNextPage' }
   /** Opens the session. */
   | { readonly type: 'openSession' };

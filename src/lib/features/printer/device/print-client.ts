@@ -24,7 +24,7 @@ import type { PrintingDevice } from './device.ts';
 import { type PrintClientCommand, type PrinterStatusBoard, type PrintRequest } from './messages.ts';
 import { LockView } from './lock-view.ts';
 
-/** A request goes out again after this many ms, and so many times after the last change. */
+/** A request is resent every `repeatMs`, up to `repeatsMax` times after the last change. */
 const repeatMs = 2_000;
 const repeatsMax = 15;
 /** The events of its watch that a client keeps for its screen. */
@@ -39,13 +39,13 @@ export interface PrintClientView {
   readonly ttl: TimeToLive;
   /** The key for which the store has no room; `null` if there is none. Its program goes on trying (LK17). */
   readonly lacksRoomFor: 'lock' | 'session' | null;
-  /** `set`: it will stop the program before a line. `asleep`: it has. */
+  /** `set`: the program will be stopped before a line. `asleep`: it is stopped now. */
   readonly sleepState: 'off' | 'set' | 'asleep';
   /** Whether the whole device is paused. */
   readonly isPaused: boolean;
-  /** The lock as the program knows it, and for how many ms of its clock; `null` if it knows nothing. */
+  /** The lock's last observed state, and how long it has been unchanged by the program's clock; `null` if unknown. */
   readonly lock: { readonly state: LockState; readonly unchangedMs: number } | null;
-  /** `null` without a replica. `recentEvents`: its newest events, oldest first. */
+  /** The state of the watch; `null` without a replica. `recentEvents` are ordered oldest first. */
   readonly watch: {
     readonly index: number;
     readonly recentEvents: readonly WatchEvent[];
@@ -68,7 +68,7 @@ export class PrintClient {
   #recentEvents: readonly WatchEvent[] = [];
   #lines: PrintRequest['lines'] = [];
   #believes = false;
-  /** A first request tells the printer that an earlier page of this member no longer believes anything. */
+  /** Starts with one request due, which clears any belief that this member reported before a page reload. */
   #sent = { at: -Infinity, repeatsLeft: 1 };
   /** The lock's text, as the program knew it at the last request. */
   #lastSentText: string | null | undefined;
@@ -191,7 +191,7 @@ export class PrintClient {
     return this.#session?.program.lacksRoom ? 'session' : null;
   }
 
-  /** In true ms. */
+  /** The time until this client may take over the lock, in real ms (corrected for its clock's rate). */
   get #waitsMs(): number {
     const { observed, patience } = this.#page.lock;
     if (!observed) return 0;

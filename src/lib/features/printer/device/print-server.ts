@@ -19,9 +19,9 @@ import { LockView } from './lock-view.ts';
 import { FencingTokenCheck, type SuspectFencingToken } from './token-check.ts';
 import { LockWaiterTracker } from './waiter-tracker.ts';
 
-/** More than a room has members. */
+/** How many senders' serials are remembered. It exceeds the number of members in a room. */
 const sendersMax = 128;
-/** How long the sender of a false token is ignored, in ms. Not for good: somebody else may have lowered the lock's token. */
+/** How long a false token's sender is ignored, in ms. Not for ever: another person may have lowered the lock's token. */
 export const falseTokenBanMs = 60_000;
 
 export const printServerStateSchema = v.strictObject({
@@ -34,7 +34,7 @@ export const printServerStateSchema = v.strictObject({
   }),
   /** The serial of the last line of each sender. */
   serials: v.array(v.strictTuple([replicaIdSchema, integerSchema])),
-  /** `highest` belongs to the store of these epochs. */
+  /** The range of epochs that share the store from which the token `highest` comes. */
   firstEpoch: integerSchema,
   lastEpoch: integerSchema,
 });
@@ -43,11 +43,11 @@ export type PrintServerState = Frozen<v.InferOutput<typeof printServerStateSchem
 
 export interface PrintServerStorage {
   readonly stored: PrintServerState | null;
-  /** Returns when it is stored. If it is lost, the printer reads the lock again, which is safe too. */
+  /** Stores the state synchronously. Losing it is safe: the printer then reads the lock again. */
   save(state: PrintServerState): void;
 }
 
-/** It serves one store. After an epoch that starts empty, the driver makes a new one with the same storage. */
+/** The print server for one store. When an epoch starts empty, the driver makes a new server on the same storage. */
 export class PrintServer {
   readonly lockView: LockView;
   readonly #device: PrintingDevice;
@@ -56,7 +56,7 @@ export class PrintServer {
   readonly #check: FencingTokenCheck;
   readonly #beliefs = new LockBeliefTracker();
   readonly #waiters = new LockWaiterTracker();
-  /** Oldest first. */
+  /** The senders that are banned for a false token, oldest first. */
   #ignored: readonly { member: MemberId; token: number; until: number }[] = [];
   #reader: ProgramRunner<never, string | null> | null = null;
   #state: PrintServerState;
@@ -95,7 +95,7 @@ export class PrintServer {
     };
   }
 
-  /** Lines that come too early are not lost: their client repeats them. */
+  /** Handles a client's request. Lines that arrive before the printer is ready are dropped; the client resends them. */
   onRequest(from: MemberId, { epoch, believes, waitsMs, lines }: PrintRequest): void {
     const device = this.#device;
     const isOfEarlierStore = epoch < this.#state.firstEpoch;
@@ -133,7 +133,7 @@ export class PrintServer {
     this.lockView.close();
   }
 
-  /** LK11: through the log, so that no line with a higher token can have been printed before. */
+  /** Reads the lock's token through the log, so that no line with a higher token can have been printed yet (LK11). */
   #readHighest(): void {
     const device = this.#device;
     const reader = device.run(new CreateLockProgram(device.ttl().short / 10), (text) => {
@@ -143,7 +143,7 @@ export class PrintServer {
     this.#reader = reader;
   }
 
-  /** LK13. */
+  /** Bans the sender of a token that the lock never issued, and reads the real token again (LK13). */
   #onFalseToken({ token, from }: SuspectFencingToken): void {
     const until = this.#device.now() + falseTokenBanMs;
     if (from !== null) this.#ignored = [...this.#ignored, { member: from, token, until }];

@@ -1,6 +1,6 @@
 /**
- * LK13: finds out whether the printer's highest token is one that the lock has given. It reads after a line has been
- * printed or refused, so no line waits for it (LK9).
+ * Checks that the lock really issued the printer's highest token (LK13). The check runs after a line is printed or
+ * refused, so it delays no line (LK9).
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { lockStateOf, printerLockKey } from '#features/printer/program/lock-encoding.ts';
@@ -10,7 +10,7 @@ import type { PrintingDevice } from './device.ts';
 
 export interface SuspectFencingToken {
   readonly token: number;
-  /** Who has just sent it; `null` if the printer has known it for longer. */
+  /** The member that has just sent the token; `null` if the printer already knew the token. */
   readonly from: MemberId | null;
 }
 
@@ -31,7 +31,7 @@ export class FencingTokenCheck {
   readonly #device: PrintingDevice;
   readonly #onFalse: (suspect: SuspectFencingToken) => void;
   #reader: ReturnType<typeof readLock> | null = null;
-  /** It came after the read had begun, so that read says nothing about it. */
+  /** The highest suspect token that arrived during the current read. It needs a new read. */
   #next: SuspectFencingToken | null = null;
 
   /** @param onFalse called if the lock has a lower token. All other suspect tokens are dropped then. */
@@ -51,7 +51,7 @@ export class FencingTokenCheck {
       const next = this.#next;
       this.#reader = null;
       this.#next = null;
-      // LKI1: tokens rise, and a take is committed before its first line is sent.
+      // A real token never exceeds the lock's: tokens only rise (LKI1), and are committed before they are used.
       if (lock.type !== 'foreign' && lock.token < suspect.token) this.#onFalse(suspect);
       else if (next) this.verify(next);
     });

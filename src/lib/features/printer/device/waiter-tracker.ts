@@ -1,8 +1,8 @@
-/** Who waits for the lock, by its own report. */
+/** Tracks the clients that report that they are waiting for the lock. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { PrinterStatusBoard } from './messages.ts';
 
-/** A waiter says so every two seconds. After this many ms of silence, it no longer counts. */
+/** A waiter is dropped after this many ms without a report. It normally reports every two seconds. */
 const silentMsMax = 5_000;
 
 export class LockWaiterTracker {

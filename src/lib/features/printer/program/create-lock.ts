@@ -4,7 +4,7 @@ import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { Program, ProgramEffect, ProgramEvent } from '#protocols/shared/programs/program.ts';
 import { encodeFreeLock, printerLockKey } from './lock-encoding.ts';
 
-/** Its output is the text of the key after the command; `null` if the store had no room. Its owner then ends it. */
+/** Outputs the lock key's value after the command, or `null` if the store is full. The caller then ends it. */
 export class CreateLockProgram implements Program<never, string | null> {
   readonly #retryTicks: Ticks;
   #sent = 0;

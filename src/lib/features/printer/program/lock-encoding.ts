@@ -9,14 +9,14 @@ export const sessionKeyPrefix = 'here/';
 const memberTagOf = (member: MemberId): string => member.slice(-8);
 export const sessionKey = (member: MemberId): string => sessionKeyPrefix + memberTagOf(member);
 
-/** One run of a program: its member's tag, and a random number. `random` is in [0, 1). */
+/** A holder id for one run of a program: the member's tag and a random number. `random` is in [0, 1). */
 export const lockHolderIdOf = (member: MemberId, random: number): string =>
   `${memberTagOf(member)}.${Math.floor(random * 36 ** 6).toString(36)}`;
 
 export const isLockHolderOf = (member: MemberId, holder: string): boolean =>
   holder.startsWith(`${memberTagOf(member)}.`);
 
-/** `holder token beat ttl`. The token counts the takes of this key, and the beat counts the renewals of this take. */
+/** A held lock, stored as `holder token beat ttl`. `token` counts acquisitions; `beat` counts this one's renewals. */
 export interface HeldLock {
   readonly holder: string;
   readonly token: number;
@@ -27,15 +27,15 @@ export interface HeldLock {
 
 export type LockState =
   | ({ readonly type: 'held' } & HeldLock)
-  /** `free token`. An absent key is free, with token 0. */
+  /** A free lock, stored as `free <token>`. An absent key is free, with token 0. */
   | { readonly type: 'free'; readonly token: number }
-  /** A person has written something else into the key. It counts as held, and so it is taken over after T. */
+  /** A user has overwritten the key with other text. It counts as held, and is taken over after the time to live. */
   | { readonly type: 'foreign' };
 
-/** The highest token that a text can have. Only a text that a person has written leads there; 1 follows it. */
+/** The highest token; the next one wraps around to 1. Only a hand-written value can get this high. */
 export const lockTokenMax = 999_999_999_999;
 
-/** More than T is under any protocol and pace. */
+/** The largest time to live that can be encoded. It exceeds the real one under every protocol and pace. */
 export const ttlMsMax = 99_999_999;
 
 /** LK17: all texts are padded to the longest one, so that only the first write of a key needs room in the store. */
@@ -58,7 +58,7 @@ export function lockStateOf(text: string | null): LockState {
   return { type: 'held', holder, token: Number(token), beat: Number(beat), ttl: Number(ttl) };
 }
 
-/** 0 for an untrusted text. */
+/** The token in a lock's stored text; 0 if the text is malformed. */
 export function lockTokenOf(text: string | null): number {
   const state = lockStateOf(text);
   return state.type === 'foreign' ? 0 : state.token;

@@ -25,7 +25,7 @@ export interface LockConfig {
   readonly key: string;
   /** See `lockHolderIdOf`. */
   readonly holder: string;
-  /** It changes only with an epoch. */
+  /** The current time to live. It changes only between epochs. */
   readonly ttl: () => TimeToLive;
   readonly rules: LockRules;
 }
@@ -43,7 +43,7 @@ interface Lease {
   readonly until: Ticks;
 }
 
-/** A take or a renewal. */
+/** An attempt to acquire or renew the lock. */
 interface Claim {
   readonly held: HeldLock;
   readonly sentAt: Ticks;
@@ -54,19 +54,19 @@ type Effects = readonly ProgramEffect<never>[];
 const timer = 'lock';
 
 export class LeaseLock {
-  /** Its program sets this. The next {@link step} then takes the lock, or releases it. */
+  /** Whether the program wants the lock. It sets this, and the next {@link step} takes or releases the lock. */
   isWanted = false;
-  /** Whether it waits a random time before a take (LK8). */
+  /** Whether to add a random delay (jitter) before trying to take the lock (LK8). */
   waitsAtRandom = false;
   /** Whether its last write was refused because the store had no room for the key (LK17). */
   lacksRoom = false;
   readonly #config: LockConfig;
   #observed: LockObservation | null = null;
-  /** The highest token in any text so far. A person may have deleted or overwritten that text. */
+  /** The highest token seen so far. It is kept here because a user may delete or overwrite the key. */
   #highest = 0;
-  /** Its last successful claim, as long as no answer has shown another text. The lease may be over. */
+  /** The last successful claim, until an answer shows a different value in the key. Its lease may have expired. */
   #own: (Claim & { readonly until: Ticks }) | null = null;
-  /** Its last claim that no answer has shown. It may still execute: a copy can, even after a refusal. */
+  /** The last claim that is not yet confirmed. It may still execute, as a duplicate can even after a refusal. */
   #claim: Claim | null = null;
   /** Its one command in flight (LK3). */
   #inFlight: { readonly id: number; readonly sentAt: Ticks; readonly isRead: boolean } | null =
@@ -74,7 +74,7 @@ export class LeaseLock {
   #sent = 0;
   /** LK15: whether its last answer took longer than the time between two renewals. */
   #isClusterSlow = false;
-  /** When it must read the key, because it does not know what became of a command. */
+  /** When to read the key, to learn the unknown outcome of a command; `null` if no such read is needed. */
   #readsAt: Ticks | null = null;
   /** When an answer last showed the text of the key. */
   #confirmedAt: Ticks = -Infinity;
@@ -87,24 +87,24 @@ export class LeaseLock {
     this.#config = config;
   }
 
-  /** `null` before it knows anything of the key. */
+  /** The key's last observed value, and since when it is unchanged; `null` before the first observation. */
   get observed(): LockObservation | null {
     return this.#observed;
   }
 
-  /** LK4: its token, and from when until when its lease runs by its own clock; `null` if none does at `now`. */
+  /** The lease held at `now`: its token, start and end by the local clock; `null` if none is held (LK4). */
   leaseAt(now: Ticks): Lease | null {
     const own = this.#own;
     if (!own || now >= own.until) return null;
     return { token: own.held.token, from: own.sentAt, until: own.until };
   }
 
-  /** The token of its take, until an answer shows that the lock has passed on. This alone allows no line. */
+  /** The token last acquired, until an answer shows that the lock has passed on. Printing also needs a valid lease. */
   get lastToken(): number | null {
     return this.#own?.held.token ?? null;
   }
 
-  /** LK5, LK15: how long it must see the present text before it takes the lock. No text can ask for more than T. */
+  /** How long the key must stay unchanged before this waiter takes over; at most the full time to live (LK5, LK15). */
   get patience(): Ticks {
     const state = lockStateOf(this.#observed?.text ?? null);
     const { short, full } = this.#config.ttl();
@@ -113,7 +113,10 @@ export class LeaseLock {
     return state.type === 'held' ? Math.min(state.ttl, full) : short;
   }
 
-  /** LK14: whether it has the key, but the answers come too late for a lease. A sleep or an election can delay one or two. */
+  /**
+   * Whether three claims in a row were confirmed only after their lease had expired (LK14). A sleep or an election can
+   * delay one or two.
+   */
   get isTooSlow(): boolean {
     return this.#own !== null && this.#lateClaims >= 3;
   }
@@ -130,7 +133,7 @@ export class LeaseLock {
     if (event.type === 'epoch') this.#enterEpoch(event, now);
   }
 
-  /** Takes in what a watch has found. That may be older than the answers, so a holder believes only those. */
+  /** Records a value from the watch. A holder ignores it, since it may be older than the answers to its commands. */
   onWatched(text: string | null, now: Ticks): void {
     if (!this.#own) this.#observe(text, now);
   }
@@ -146,11 +149,11 @@ export class LeaseLock {
     const next = this.#next(moment);
     if (!next) return [{ type: 'clearTimer', timer }];
     if (next.at > moment.now) return [{ type: 'setTimer', timer, ticks: next.at - moment.now }];
-    // LK4: a text that it has sent before counts from then.
+    // A resent claim keeps its first send time, because the lease counts from then (LK4).
     if (next.claims && !isSame(next.claims, this.#claim?.held)) {
       this.#claim = { held: next.claims, sentAt: moment.now };
     }
-    // LK6: others may take the lock long before the answer to a release is back.
+    // End the lease when the release is sent: others may take the lock long before its answer arrives (LK6).
     if (this.#own && !this.isWanted) this.#own = { ...this.#own, until: moment.now };
     this.#inFlight = { id: ++this.#sent, sentAt: moment.now, isRead: next.command.op === 'get' };
     return [{ type: 'send', id: this.#inFlight.id, command: next.command }];
@@ -167,7 +170,7 @@ export class LeaseLock {
     if (own && !this.isWanted)
       return { at: moment.now, command: rules.releaseCommand(key, own.held) };
     if (own) {
-      // LK15: it never shrinks, because the old lease runs on until the answer is back.
+      // A renewal never shortens the time to live, because the old lease stays in use until the answer arrives (LK15).
       const ttl = Math.max(own.held.ttl, this.#isClusterSlow ? full : short);
       const claims = { ...rules.renewed(own.held), ttl };
       const value = encodeHeldLock(claims);
@@ -177,18 +180,18 @@ export class LeaseLock {
     if (!this.isWanted) return null;
     if (!observed) return { at: moment.now, command: read };
     const { patience } = this;
-    // A holder renews twice in this time. So it is gone, or the cluster is slow, or the watch is silent.
+    // Re-read the key after two missed renewals: the holder may be gone, the cluster slow, or the watch stale.
     const recheckAt = observed.since + short / 2;
     if (patience > 0 && this.#confirmedAt < recheckAt) return { at: recheckAt, command: read };
     const claims = { holder, token: (this.#highest % lockTokenMax) + 1, beat: 0, ttl: short };
     const expiresAt = observed.since + patience;
     const drawn = this.#afterRandomWait(observed, Math.max(expiresAt, moment.now), moment.random);
-    // Its patience may have grown since the draw.
+    // `patience` may have grown since the random delay was drawn.
     const at = Math.max(expiresAt, drawn);
     return { at, command: rules.takeCommand(key, observed.text, claims), claims };
   }
 
-  /** LK8: without this, all waiters ask at once, and all but one in vain. */
+  /** Adds jitter to `from`. Without it, all waiters try to take the lock at once, and all but one fail (LK8). */
   #afterRandomWait(observed: LockObservation, from: Ticks, random: number): Ticks {
     if (this.#draw?.for !== observed) {
       const ticks = this.waitsAtRandom ? (random * this.#config.ttl().short) / 10 : 0;
@@ -197,7 +200,7 @@ export class LeaseLock {
     return this.#draw.endsAt;
   }
 
-  /** An answer shows the text of the key after the command: also a mismatch does (LK7). */
+  /** Handles an answer. Both a success and a `cas` mismatch carry the key's value after the command (LK7). */
   #onAnswer(result: Result, now: Ticks): void {
     this.#inFlight = null;
     if (!result.ok && result.error !== 'cas-mismatch') {
@@ -220,7 +223,7 @@ export class LeaseLock {
     return rules.leaseEnd({ sentAt, answeredAt }, Math.min(held.ttl, ttl().full));
   }
 
-  /** LK7: an epoch that carries its data carries the lock. Its T may be shorter. */
+  /** The lock survives into an epoch that keeps the store, but its time to live may be shorter there (LK7). */
   #enterEpoch({ isEmpty }: { readonly isEmpty: boolean }, now: Ticks): void {
     const own = this.#own;
     if (own) this.#own = { ...own, until: Math.min(own.until, this.#leaseEndOf(own, now)) };

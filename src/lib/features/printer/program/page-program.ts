@@ -12,7 +12,7 @@ import type {
 import { LeaseLock, type KeyObservation, type LockConfig } from './lock.ts';
 import { linesPerPage, type PageLine } from './paper.ts';
 
-/** How long it takes to prepare a line: well within the fifth of its time to live by which a lease ends early. */
+/** The time to prepare one line. It is well within the lease's safety margin, a fifth of the time to live. */
 const ticksPerLineOf = (ttl: Ticks): Ticks => Math.min(1_000, ttl / 10);
 
 export type PrintPageProgramInput =
@@ -23,8 +23,8 @@ export type PrintPageProgramInput =
   | KeyObservation;
 
 /**
- * `renewing`: a check has found the lease over, and the page waits for a renewal (LK16). `lost`: none came, and the page
- * stays unfinished. With line 0, it never began (LK14).
+ * `renewing`: the lease has expired, and the page waits for a renewal (LK16). `lost`: no renewal came, and the page
+ * stays unfinished; if the line number is 0, the page never began (LK14).
  */
 export type PrintJobPhase = 'idle' | 'waiting' | 'printing' | 'renewing' | 'done' | 'lost';
 
@@ -42,7 +42,7 @@ const noLine: PageLine = { number: 0, token: 0 };
 export class PrintPageProgram implements Program<PrintPageProgramInput, PrintPageProgramOutput> {
   readonly lock: LeaseLock;
   phase: PrintJobPhase = 'idle';
-  /** The line that it prepares, or the last one that it did. */
+  /** The line being prepared, or else the last line printed. */
   line = noLine;
   readonly #lineTicks: Ticks;
 
@@ -80,7 +80,7 @@ export class PrintPageProgram implements Program<PrintPageProgramInput, PrintPag
     if (this.phase !== 'waiting') return [];
     const lease = this.lock.leaseAt(now);
     if (lease) return [...this.#become('printing'), this.#prepare(1, lease.token)];
-    // LK14: otherwise it would renew for ever, and nobody would print.
+    // Give up if answers come too late for a lease. Otherwise this holder would renew for ever, and block all (LK14).
     if (!this.lock.isTooSlow) return [];
     this.line = noLine;
     return this.#become('lost');

@@ -9,7 +9,7 @@ export const paperLinesMax = 24;
 export interface PageLine {
   /** Its place on its page, from 1 to {@link linesPerPage}. */
   readonly number: number;
-  /** 0 without a lock. */
+  /** The sender's fencing token; 0 if it prints without a lock. */
   readonly token: number;
 }
 
@@ -27,7 +27,7 @@ export interface PaperLine extends SubmittedPageLine {
 export interface PrinterPaper {
   /** The newest lines, oldest first. */
   readonly lines: readonly PaperLine[];
-  /** A line with the number 1 begins a page. */
+  /** How many pages were begun. Each line with the number 1 begins a page. */
   readonly pages: number;
   readonly mixedPages: number;
   readonly refusedLines: number;

@@ -1,4 +1,4 @@
-/** The resource that the lock protects (LK9 to LK11). It is outside the cluster, and never asks it about a line. */
+/** The printer: the resource that the lock protects. It accepts lines without asking the cluster (LK9 to LK11). */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import {
   paperLinesMax,

@@ -21,7 +21,7 @@ export interface LockRules {
 }
 
 export const lockRules: LockRules = {
-  // LK1, LK2: of all who have seen the same text, only one can replace it.
+  // A `cas`, so that only one of the waiters that saw the same value gets the lock (LK1, LK2).
   takeCommand: (key, observed, held) => ({
     op: 'cas',
     key,
@@ -29,7 +29,7 @@ export const lockRules: LockRules = {
     value: encodeHeldLock(held),
   }),
 
-  // LK3: a waiter has no other sign of life than a new text.
+  // Each renewal changes the value, since only a change tells waiters that the holder is alive (LK3).
   renewed: (held) => ({ ...held, beat: held.beat + 1 }),
 
   // LK6: the key keeps the token, so that the next one is higher.
@@ -40,13 +40,13 @@ export const lockRules: LockRules = {
     value: encodeFreeLock(held.token),
   }),
 
-  // LK4: nobody can see the text before it was sent, so no waiter starts its T earlier. The fifth that is left over allows
-  // for clocks that differ a little.
+  // The lease counts from the send time, because no waiter can start its timeout earlier (LK4). It lasts 80 % of the
+  // time to live; the rest is a margin for clock drift.
   leaseEnd: ({ sentAt }, ttl) => sentAt + 0.8 * ttl,
 
-  // LK5: another text restarts the wait.
+  // Any change of the value restarts the waiter's timeout (LK5).
   observe: (before, text, now) => (before?.text === text ? before : { text, since: now }),
 
-  // LK10: all lines of one page have the same token.
+  // An equal token passes too, because all lines of one page carry the same token (LK10).
   passesFence: (token, highest) => token >= highest,
 };

@@ -1,6 +1,6 @@
 /**
- * A session is a lock that nobody else wants: its device renews it while it is awake, and a sweeper frees it after T.
- * It resembles an ephemeral node of ZooKeeper. But that node belongs to a session, which the cluster itself ends.
+ * A session is a lock that nobody else wants: its device renews it while awake, and a sweeper frees it after the time
+ * to live. It resembles an ephemeral node of ZooKeeper, but there the cluster itself ends the session.
  */
 import type { Result } from '#protocols/shared/contract/service/client.ts';
 import type {
@@ -18,7 +18,7 @@ export class SessionProgram implements Program<KeyObservation, never> {
   readonly #lock: LeaseLock;
 
   constructor(config: LockConfig) {
-    // The sweeper always waits for T, so a shorter time would only cause more renewals.
+    // The sweeper always waits for the full time to live, so a shorter one would only cause more renewals.
     const ttl = (): TimeToLive => ({ short: config.ttl().full, full: config.ttl().full });
     this.#lock = new LeaseLock({ ...config, ttl });
     this.#lock.isWanted = true;
@@ -43,13 +43,13 @@ interface SweptKey {
 }
 
 /**
- * Frees each key that it is shown, once its text has not changed for T. After T/2 it reads the key, and its clock stops
- * until the answer (LK18). Each key has a timer with its name.
+ * Frees each observed key whose value has not changed for the full time to live. Halfway through, it reads the key, and
+ * pauses the countdown until the answer arrives (LK18). Each key has a timer of the same name.
  */
 export class SessionSweeperProgram implements Program<KeyObservation, never> {
   readonly #ttl: () => TimeToLive;
   readonly #keys = new Map<string, SweptKey>();
-  /** The commands in flight, by their ids, with what it knew when it sent them. */
+  /** The commands in flight, by id, each with the key's known state at the time of sending. */
   readonly #inFlight = new Map<number, { key: string; known: SweptKey }>();
   #sent = 0;
 
@@ -83,7 +83,7 @@ export class SessionSweeperProgram implements Program<KeyObservation, never> {
     const known = sent && this.#keys.get(sent.key);
     if (!sent || !known) return [];
     this.#inFlight.delete(id);
-    // What it was shown meanwhile may be newer than the answer, and is not shown again.
+    // Prefer a value observed since the command was sent: it may be newer than the answer, and is not reported again.
     const isNewer = (result.ok || result.error === 'cas-mismatch') && known === sent.known;
     const text = isNewer ? result.value : known.text;
     return [this.#wait(sent.key, { text, isConfirmed: isNewer && text === known.text })];
@@ -96,7 +96,7 @@ export class SessionSweeperProgram implements Program<KeyObservation, never> {
       : { type: 'setTimer', timer: key, ticks: this.#ttl().full / 2 };
   }
 
-  /** The `cas` checks again, so an old observation frees no session that lives (WT5). */
+  /** Confirms the value by a read, or frees the key. It uses `cas`, so a stale value cannot end a live session (WT5). */
   #readOrFree(key: string): readonly ProgramEffect<never>[] {
     const known = this.#keys.get(key);
     if (!known || [...this.#inFlight.values()].some((sent) => sent.key === key)) return [];

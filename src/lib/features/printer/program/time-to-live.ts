@@ -6,18 +6,21 @@ import type { Timing } from '#protocols/shared/contract/timing.ts';
 import type { AnyOutline } from '#protocols/registry.ts';
 
 export interface TimeToLive {
-  /** Of a lock whose holder gets its answers promptly (LK15): 10 s, and never less than four retries of a client. */
+  /** The lock's time to live while the cluster answers promptly (LK15): 10 s, or four client retries if longer. */
   readonly short: Ticks;
-  /** T: of a session, and of a lock whose holder gets its answers late. At least `short`. */
+  /** The time to live T of a session, and of a lock while the cluster answers slowly. At least `short`. */
   readonly full: Ticks;
 }
 
 type Cluster = Pick<Outage, 'voters' | 'timing' | 'switches'>;
 
-/** A lease of 0.8 T must outlast the wait for its own answer. So must the 0.75 T after a session's renewal is due. */
+/**
+ * The time to live T, as a multiple of a command's worst latency. That latency must fit into a lease (0.8 T), and into
+ * the 0.75 T that remain when a session's renewal is due.
+ */
 const waitsPerTtl = 1.5;
 
-/** The messages in a row that one command takes. Basic HotStuff needs nearly so many, if a block is under way. */
+/** A bound on the message delays of one command. Basic HotStuff comes close to it if a block is under way. */
 const flightsPerCommand = 24;
 
 export function timeToLiveOf(protocol: AnyOutline, cluster: Cluster): TimeToLive {
@@ -30,7 +33,7 @@ export function timeToLiveOf(protocol: AnyOutline, cluster: Cluster): TimeToLive
 function longestWaitOf(protocol: AnyOutline, cluster: Cluster): Ticks {
   const { voters, timing, switches } = cluster;
   const down = voters.length - protocol.quorum(voters.length, switches);
-  // A client that hears nothing asks the next replica. If replicas may lie, it asks all of them at once.
+  // After a timeout, a client tries the next replica. Under a BFT protocol, it then tries all of them at once.
   const askedInVain = protocol.repliesNeeded(voters.length, switches) > 1 ? 1 : down;
   const leaderWaits = worstOutagesOf(cluster, down).map(
     (outage) => protocol.waitTicks?.(outage) ?? timing.electionTicksMax,

@@ -12,11 +12,11 @@ import {
 
 export interface PrintingBug {
   readonly name: string;
-  /** The invariant that finds it. */
+  /** The id of the invariant that this bug violates. */
   readonly breaks: string;
-  /** Set if it does no harm in most clusters: one in which it does. */
+  /** A cluster in which the bug shows. Set only if the bug is harmless in most clusters. */
   readonly cluster?: { readonly protocol: ProtocolName; readonly nodes: number };
-  /** `printing` exists by the first event. */
+  /** Returns the options that plant the bug. `printing()` may be called from the first event on. */
   options(
     simulation: Simulation,
     printing: () => SimulatedPrinting,
@@ -66,7 +66,7 @@ const watchByGet: PrintingBug = {
   },
 };
 
-/** The time to live follows from the pace alone. */
+/** The bug: the time to live depends only on the pace, and ignores how slow the protocol can be. */
 const ttlIgnoresProtocol: PrintingBug = {
   name: 'ttl-ignores-protocol',
   breaks: 'LKI7',

@@ -1,6 +1,6 @@
 /**
- * Checks LKI1, LKI2, LKI3, LKI5 and LK10 from outside, by the true clock. `fuzz-run.ts` checks LKI4 and LKI6, and
- * `lone-holder.ts` LKI7 and LKI8.
+ * Checks safety from outside, by the true clock: rising tokens (LKI1), mutual exclusion (LKI2), fencing (LKI3, LK10)
+ * and watches (LKI5). `fuzz-run.ts` checks LKI4 and LKI6; `lone-holder.ts` checks LKI7 and LKI8.
  */
 import { isAdminCommand } from '#protocols/shared/contract/service/commands.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
@@ -16,15 +16,15 @@ import { commonQuota } from '#protocols/shared/contract/service/rights.ts';
 
 type Change = Extract<WatchEvent, { type: 'change' }>;
 
-/** LKI2 assumes that no clock is slower than 0.8 of another. Within this drift, in millionths, that holds. */
+/** The drift bound, in millionths, that keeps each clock at 0.8 of any other or more, as mutual exclusion needs (LKI2). */
 export const leaseClockDriftMax = 110_000;
 
 export class PrintingChecker {
-  /** What a run has reached. */
+  /** Coverage counters: how often the run reached each situation. */
   readonly counts = { takes: 0, takeovers: 0, twoHolders: 0, printed: 0, refused: 0, gaps: 0 };
   readonly #simulation: Simulation;
   readonly #ttl: Ticks;
-  /** The watched keys, from the committed commands. A repeated `cas` finds no match, because no text returns (LK1). */
+  /** The watched keys, replayed from committed commands. A duplicate `cas` fails, as no value ever repeats (LK1). */
   readonly #store = new KeyValueStore();
   readonly #changes: Change[] = [];
   #replayed = 0;
@@ -45,7 +45,7 @@ export class PrintingChecker {
     });
   }
 
-  /** LKI2. To be called after each answer, because only an answer begins or extends a lease. */
+  /** Checks mutual exclusion (LKI2). Call it after each answer, because only an answer begins or extends a lease. */
   checkHolders(printClients: readonly PrintClient[]): void {
     this.#replay();
     const holders = printClients.flatMap(({ token }, person) =>
@@ -53,12 +53,12 @@ export class PrintingChecker {
     );
     if (holders.length < 2) return;
     this.counts.twoHolders++;
-    // A wait or a lease that a bad clock has measured is over 2 T later.
+    // A faulty clock excuses two holders for twice the time to live. By then, all that it timed has ended.
     if (this.#hasBadClock || this.#simulation.queue.now < this.#badClockAt + 2 * this.#ttl) return;
     this.#found('LKI2', `${holders.join(' and ')} hold the lock at once`);
   }
 
-  /** LKI3 and LK10, for a printer with fencing. To be called whenever it stores something. */
+  /** Checks fencing: printed tokens never fall (LKI3), and the newest is never refused (LK10). Call it on each save. */
   checkPaper({ printer }: PrintServerState): void {
     const line = printer.paper.lines.at(-1);
     const { place, highest, known } = this.#printed;
@@ -74,7 +74,7 @@ export class PrintingChecker {
     if (line.token < highest) this.#found('LKI3', `token ${line.token} printed after ${highest}`);
   }
 
-  /** LKI5 and WT3. To be called with the new events of each update of a watch. */
+  /** Checks that a watch reports exactly the committed changes (LKI5, WT3). Call it with each update's new events. */
   checkWatch(printClient: PrintClient, events: readonly WatchEvent[]): void {
     this.#replay();
     const { index, values } = printClient.lockView.watch;

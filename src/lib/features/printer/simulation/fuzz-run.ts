@@ -1,7 +1,8 @@
 /**
- * One seed of the printer under all faults: those of `npm run synod -- simulate` with its liars and tactics, bad disks and clocks,
- * freezes, people who print, fall asleep and reload, requests that are late or lost, and a printer that loses its state.
- * Afterwards it heals all, for LKI4 and LKI6. A second cluster has only faults that must do no harm, for LKI7 and LKI8.
+ * Runs one seed of the printer under all faults: those of `npm run synod -- simulate` with its liars and tactics, bad
+ * disks and clocks, freezes, people who print, fall asleep and reload, late or lost requests, and a printer that loses
+ * its state. It then heals all faults, and checks that the lock passes on (LKI4) and that dead sessions end (LKI6). A
+ * second cluster has only faults that must do no harm (LKI7, LKI8).
  */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
@@ -30,10 +31,13 @@ export interface PrinterFuzzOptions {
 
 export interface PrinterFuzzOutcome {
   readonly violation: Violation | null;
-  /** Events and counts end at the healing. `liars`: replicas that lied, or lost acknowledged writes. */
+  /**
+   * `events` and `counts` cover the run until faults are healed. `liars`: replicas that lied or lost acknowledged
+   * writes.
+   */
   readonly events: number;
   readonly counts: PrintingChecker['counts'] & { readonly liars: number };
-  /** From the end of a holder until a waiter had the lock, in T; `null` if the cluster did not recover (LKI4). */
+  /** The time from a holder's exit to the takeover, in TTLs; `null` if the cluster did not recover (LKI4). */
   readonly takeoverTtls: number | null;
 }
 
@@ -78,7 +82,7 @@ class PrinterFuzzRun implements PrintingWithChecker {
     this.#random = new SeededRandom(seed, 'storm');
     this.#hasSessions = !bug;
     const planted = bug?.options(simulation, () => this.printing);
-    // The shortest time that the rules allow, so that the short faults of a run outlast it.
+    // The shortest time to live that the rules allow, so that even the short faults of a run outlast it.
     const short = 4 * simulation.timing.clientRetryTicks;
     const { printing, checker } = createPrintingWithChecker(simulation, {
       people: nodes + 1,
@@ -95,7 +99,7 @@ class PrinterFuzzRun implements PrintingWithChecker {
     this.printing = printing;
     this.checker = checker;
     this.#openSessions();
-    // Clocks as far apart as LKI2 allows.
+    // In half of the runs, clocks drift as far apart as mutual exclusion tolerates (LKI2).
     for (const machine of this.#random.chance(500) ? simulation.machines : []) {
       machine.drift(this.#random.pick([-leaseClockDriftMax, leaseClockDriftMax]));
     }
@@ -128,7 +132,7 @@ class PrinterFuzzRun implements PrintingWithChecker {
     return (queue.now - endedAt) / ttl;
   }
 
-  /** LKI6, and that no watch has fallen silent. Only one person keeps its tab open. */
+  /** Closes all seats' tabs but one. Checks that their sessions end (LKI6), and that each watch catches up. */
   checkAtRest(): void {
     const { machines, monitor, isFaulty } = this.simulation;
     const { printing } = this;
@@ -149,7 +153,10 @@ class PrinterFuzzRun implements PrintingWithChecker {
     }
   }
 
-  /** LKI4, LKI6: three requests in a row may add to `ticks`. Each counts like the slowest so far, but at most as T/2. */
+  /**
+   * Whether `isReached` holds within `ticks` plus the time for three requests (LKI4, LKI6). Each request is allowed the
+   * highest latency seen so far, but at most half the time to live.
+   */
   #isReachedInTime(isReached: () => boolean, ticks: Ticks): boolean {
     const { clients, queue } = this.simulation;
     let slowest = 0;

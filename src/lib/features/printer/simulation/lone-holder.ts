@@ -1,4 +1,4 @@
-/** LKI7 and LKI8: everybody is awake, and one person at a time prints. Neither tolerated crashes nor a full store harm them. */
+/** Checks that neither tolerated crashes (LKI7) nor a full store (LKI8) harm awake users who print one at a time. */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import { quietWorld } from '#protocols/shared/checking/schedule.ts';
@@ -21,11 +21,11 @@ export interface ToleratedFaults {
   readonly switches: readonly string[];
   /** The machines that crash, all at once. A quorum must be left. Their people stay awake. */
   readonly crashed: readonly number[];
-  /** In ms after the first person has pressed *Print*. */
+  /** When the machines crash, in ms after the first person has pressed *Print*. */
   readonly crashesAfter: Ticks;
-  /** Who prints, one after the other. */
+  /** The people who print, in order. */
   readonly people: readonly number[];
-  /** Whether these people first write all that the store takes from them. */
+  /** Whether each of `people` first writes to the store until it refuses more. */
   readonly fillsStore: boolean;
 }
 
@@ -33,7 +33,7 @@ export interface LoneHolderOutcome {
   readonly violation: Violation | null;
   /** How many pages the printer has begun. */
   readonly pages: number;
-  /** The longest wait of a command, in T. */
+  /** The highest latency of any command, as a multiple of the time to live. */
   readonly longestWaitTtls: number;
 }
 
@@ -102,7 +102,7 @@ export function fillStore(simulation: Simulation, client: number): void {
   }
 }
 
-/** How long it waits for anything, in T. No rule bounds an election that is drawn by lot. */
+/** The timeout of every wait, in TTLs. It is generous, because a randomized election has no upper bound. */
 const patienceTtls = 20;
 
 class LoneHolderRun {
@@ -158,10 +158,10 @@ class LoneHolderRun {
       this.#runUntil(() => !isPageUnderWay(printClient.phase));
       if (printClient.phase !== 'done')
         return `the page of person ${person} is ${printClient.phase}`;
-      // The next person would be a waiter until the release is through.
+      // Wait for the release to finish, so that the next person does not have to wait for the lock.
       this.#runUntil(() => printClient.view.lock?.state.type === 'free');
     }
-    // In a full store, the beats must gain a digit.
+    // With a full store, run until the renewal counters gain a digit, which must not need more space.
     this.#runUntil(() => false, (fillsStore ? 4 : 1.5) * ttl);
     return this.#hasEndedSession() ? 'the session of a person who is awake has ended' : null;
   }

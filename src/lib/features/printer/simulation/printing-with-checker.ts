@@ -28,7 +28,7 @@ export function createPrintingWithChecker(
     },
     onWatched(person, events) {
       const printClient = made?.printClients[person];
-      // A liar's store may have anything.
+      // Skip faulty replicas, whose stores may contain anything.
       if (printClient && !simulation.isFaulty(simulation.idOf(person)))
         checker.checkWatch(printClient, events);
     },

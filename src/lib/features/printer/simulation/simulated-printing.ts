@@ -24,7 +24,7 @@ export interface SimulatedPrintingOptions {
   /** Person i has client i, and the replica of machine i if there is one. The printer has the world's last client. */
   readonly people: number;
   readonly switches: PrinterSwitches;
-  /** By default, that of the cluster. */
+  /** The time to live; by default, it is derived from the cluster. */
   readonly ttl?: TimeToLive;
   readonly rules?: LockRules;
   /** Replaces the transport from a print client to the server. `deliver` hands a request over. */
@@ -48,10 +48,10 @@ export function simulatedTimeToLiveOf({ options, machines, timing }: Simulation)
 }
 
 export class SimulatedPrinting {
-  /** T. */
+  /** The full time to live, which the rules call T. */
   readonly ttl: Ticks;
   switches: PrinterSwitches;
-  /** By person. */
+  /** The print clients, indexed by person. */
   readonly printClients: PrintClient[];
   printServer: PrintServer;
   readonly #simulation: Simulation;
@@ -64,7 +64,7 @@ export class SimulatedPrinting {
   readonly #committed = new Map<MemberId, number>();
   #state: PrintServerState | null = null;
 
-  /** It must be made before the cluster has executed a command, and {@link onEvent} must get the cluster's trace. */
+  /** Construct this before the cluster executes any command, and pass the cluster's trace to {@link onEvent}. */
   constructor(simulation: Simulation, options: SimulatedPrintingOptions) {
     const { machines } = simulation;
     this.#simulation = simulation;
@@ -121,7 +121,7 @@ export class SimulatedPrinting {
     this.#reload(this.serverClient);
   }
 
-  /** A new print client has a new watch, which begins wherever its replica is. */
+  /** Simulates a reload of a client's tab. A new print client's watch starts at its replica's current index. */
   #reload(client: number): void {
     const before = this.printClients[client];
     if (client === this.serverClient) {

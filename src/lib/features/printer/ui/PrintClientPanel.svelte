@@ -40,7 +40,7 @@
     asleep: 'Wake up',
   });
 
-  /** Never before the first line: that would begin a page of its own. */
+  /** Never falls asleep before line 1, because a late line 1 would begin a new page instead of mixing into another. */
   function toggleSleep() {
     const line = phase === 'printing' ? 2 : 3;
     actions.perform(sleepState === 'off' ? { type: 'sleep', line } : { type: 'wake' });
@@ -70,7 +70,7 @@
       <p class="soft number"><Explained text={detail} /></p>
     </div>
   </div>
-  <!-- It stays in its place, so that neither a thumb nor the keyboard loses it. -->
+  <!-- This button is never removed or moved, so it stays under the thumb and keeps the keyboard focus. -->
   <button
     class="print"
     class:primary={!isBusy && !isWaiting}

@@ -119,7 +119,7 @@
     font-weight: var(--semibold);
   }
 
-  /* A huge ticket must not push its sender's name out. */
+  /* A very long ticket number must not push the sender's name out of the line. */
   .ticket {
     flex: none;
     max-width: 45%;

@@ -9,7 +9,7 @@
   import { SimulatedPrinterModel } from './simulated-model.svelte.ts';
   import SimulatedPrinterView from './SimulatedPrinterView.svelte';
 
-  /** The printer alone. The programs are the same under every protocol with a log. */
+  /** The printer's single-player page. Its programs work unchanged with any protocol that has a log. */
   const offered: readonly ProtocolName[] = ['raft', 'zab', 'pbft'];
   let protocol = $state<ProtocolName>('raft');
   setGlossarySubject(() => printerDictionary);

@@ -4,7 +4,7 @@
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import { printerGuardLabels } from './view.ts';
 
-  /** What keeps pages apart. A change holds from the next page on; fencing holds at once. */
+  /** The switches for the lock and for fencing. Fencing applies at once; other changes apply from the next page. */
   interface Props {
     readonly switches: PrinterSwitches;
     readonly onChange: (change: Partial<PrinterSwitches>) => void;

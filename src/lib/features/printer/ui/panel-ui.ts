@@ -6,7 +6,7 @@ import type { Size } from '#ui/cluster/stage/ring/geometry.ts';
 import { describePrintedPages, layoutPaper } from './printed-pages.ts';
 import PrintedPages from './PrintedPages.svelte';
 
-/** Its columns stand side by side, or on a phone two in a line. */
+/** The panel's size: all columns side by side, or wrapped into two rows on a phone. */
 function paperSizeOf(paper: ScenePrintout): FittedSize {
   const { sheets, refused, columnWidth, rows } = layoutPaper(paper);
   const columns = Math.max(1, sheets.length + Number(refused.length > 0));

@@ -9,16 +9,16 @@ export type PrintedLine = ScenePrintout['lines'][number];
 export interface PrintedSheet {
   /** The number of its page, from 1. */
   readonly page: number;
-  /** Of its whole page. `null`: it may still go on, or its first lines are gone. */
+  /** The state of the sheet's whole page; `null` if the page may still continue, or its first lines were dropped. */
   readonly state: 'clean' | 'mixed' | 'unfinished' | null;
-  /** Whether it goes on with the page of the sheet before. */
+  /** Whether this sheet continues the page of the previous sheet. */
   readonly isContinued: boolean;
   readonly lines: readonly PrintedLine[];
 }
 
-/** Room for a page and two lines of somebody else. */
+/** A sheet holds one page, plus two lines that another sender has mixed into it. */
 const sheetLinesMax = linesPerPage + 2;
-/** In em: a sheet without tickets still needs room for its heading. */
+/** The minimum width of a sheet, in em. Even without tickets, its heading must fit. */
 const columnWidthMin = 8.6;
 
 const isRefused = ({ fate }: PrintedLine): boolean => fate === 'refused';
@@ -31,7 +31,7 @@ function pageStateOf(lines: readonly PrintedLine[], isLast: boolean): PrintedShe
   return isLast ? null : 'unfinished';
 }
 
-/** Oldest first. */
+/** Splits the accepted lines into sheets, oldest first. */
 export function printedSheetsOf({ lines, pages }: ScenePrintout): readonly PrintedSheet[] {
   const printed = lines.filter((line) => !isRefused(line));
   const byPage = new Map<number, PrintedLine[]>();
@@ -71,7 +71,7 @@ export function layoutPaper(paper: ScenePrintout) {
 const describeLine = ({ name, number, token }: PrintedLine): string =>
   `line ${number} of ${name}${token > 0 ? `, ticket ${token}` : ''}`;
 
-/** For screen readers. */
+/** Describes the sheets and the refused lines for screen readers. */
 export const describePrintedPages = (paper: ScenePrintout): readonly string[] => [
   ...printedSheetsOf(paper).map(
     ({ page, state, lines }) =>

@@ -1,4 +1,4 @@
-/** The printer on one member's screen. A `$derived` that reads it follows it. */
+/** The printer's model for one member's screen. Its getters are reactive. */
 import type { PrintClient } from '#features/printer/device/print-client.ts';
 import type { PrinterStatusBoard, PrinterConfig } from '#features/printer/device/messages.ts';
 import { RoomPrinterDriver } from '#features/printer/in-room.ts';
@@ -17,7 +17,7 @@ export class RoomPrinterModel implements ActivityInstance {
     this.#printing = new RoomPrinterDriver(controller.room, config, () => this.refresh());
   }
 
-  /** `null` before the first. */
+  /** The latest status board from the printer; `null` until one arrives. */
   get board(): PrinterStatusBoard | null {
     return this.#tracked.board;
   }

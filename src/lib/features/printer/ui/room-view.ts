@@ -12,7 +12,7 @@ import {
   type PrinterUsers,
 } from './view.ts';
 
-/** A `$derived` that calls this follows the printer. */
+/** Builds the printer's view. It is reactive: a `$derived` that calls it updates when the printer changes. */
 export function printerRoomView(controller: PrinterController) {
   const { instance, room } = controller;
   const seats = room.run?.membership.voters ?? [];
@@ -40,7 +40,7 @@ export function printerHallSceneOf(controller: PrinterController): ClusterScene 
   };
 }
 
-/** Empty if there is none. */
+/** Explains why the printer does not work; empty if it works. */
 function problemOf(controller: PrinterController, { nameOf }: PrinterUsers): string {
   const { instance, config, hasFailed, room } = controller;
   const { run } = room;

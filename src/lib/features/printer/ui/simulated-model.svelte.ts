@@ -8,9 +8,9 @@ import { Simulation } from '#runtime/simulator/simulation.ts';
 import { simulatedMemberNames } from '#ui/screens/alone/scenarios.ts';
 import type { PrintClientActions, PrinterUsers } from './view.ts';
 
-/** Enough for PBFT. */
+/** The number of replicas. PBFT needs four to tolerate one fault. */
 const nodes = 4;
-/** By then the cluster has a leader, and the sessions are open. */
+/** The simulation runs this long before it is shown, so that it has a leader and open sessions. */
 const headStartTicks = 6_000;
 
 export class SimulatedPrinterModel implements PrintClientActions {

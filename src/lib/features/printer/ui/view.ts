@@ -80,7 +80,7 @@ function describeLock({ lock }: PrintClientView, people: PrinterUsers): string {
   return `${who}; unchanged for ${Math.floor(unchangedMs / 1_000)}\u00a0s.`;
 }
 
-/** The large sentence of a print client, and the one below it. */
+/** The headline of a print client's panel, and the detail line below it. */
 export function describePrintClient(
   printClient: PrintClientView,
   people: PrinterUsers,
@@ -117,7 +117,7 @@ export function describePrintClient(
   }
 }
 
-/** Empty if the store has room for the keys of this print client. */
+/** The warning that the store is too full for this client's keys; empty if there is room. */
 export function describeLackOfRoom({ lacksRoomFor }: PrintClientView): string {
   if (!lacksRoomFor) return '';
   const key = lacksRoomFor === 'lock' ? 'the lock' : 'your session';
@@ -130,7 +130,7 @@ export function describeTimeToLive({ short, full }: PrintClientView['ttl']): str
   return `Without a renewal, a lock ends after ${soon}, or after ${late} if the cluster is slow. A session ends after ${late}.`;
 }
 
-/** A value is never shown as it is, because anybody can write any text into a key. */
+/** Describes a watch event. It never shows the raw value, because anybody can write any text into a key. */
 export function describeWatchEvent(event: WatchEvent, people: PrinterUsers): string {
   if (event.type === 'gap') {
     const keys = pluralize(event.values.length, 'key');
@@ -148,7 +148,7 @@ export function describeWatchEvent(event: WatchEvent, people: PrinterUsers): str
   return owner ? `${name} opens a session` : `${name} takes ${what}, ticket ${state.token}`;
 }
 
-/** Who believes now that it holds the lock. */
+/** A sentence that names everybody who now believes that they hold the lock. */
 export function describeLockHolders(
   { beliefs }: PrinterStatusBoard,
   { nameOf }: PrinterUsers,
@@ -168,7 +168,7 @@ export function describePrinterPaper({ paper }: PrinterStatusBoard): string {
   return `${pluralize(pages, 'page')}, ${mixedPages} mixed${refused}.`;
 }
 
-/** Empty if nobody waits. */
+/** A sentence about the clients that wait for the lock; empty if there are none. */
 export function describeLockWaiters(
   { waiting }: PrinterStatusBoard,
   { nameOf }: PrinterUsers,
@@ -192,7 +192,7 @@ export function describeLateLine({ paper }: PrinterStatusBoard, { nameOf }: Prin
   return late.fate === 'mixed' ? `${line} is on a wrong page.` : `${line} was refused.`;
 }
 
-/** Empty if the printer ignores nobody. */
+/** A sentence about the sender that is banned for a false token; empty if there is none. */
 export function describeIgnoredSender(
   { ignored }: PrinterStatusBoard,
   { nameOf }: PrinterUsers,
@@ -204,7 +204,7 @@ export function describeIgnoredSender(
 
 type Span = readonly [fromAgo: number, toAgo: number];
 
-/** The times in `span` at which somebody else believed the same. */
+/** The parts of `span` in which another client also believed that it held the lock. */
 export function overlappingSpansOf(span: Span, others: readonly Span[]): readonly Span[] {
   // The release and the next take are reported over different links, so a moment of overlap means nothing.
   const leastMs = 300;

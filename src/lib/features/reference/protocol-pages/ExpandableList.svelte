@@ -13,7 +13,7 @@
   const { items, noun, row }: Props = $props();
 
   const firstCount = 4;
-  /** A single further item needs no more room than the button. */
+  /** Collapse the list only if that hides at least two items, since the button takes as much space as one. */
   const isLong = $derived(items.length > firstCount + 1);
   let isOpen = $state(false);
 </script>

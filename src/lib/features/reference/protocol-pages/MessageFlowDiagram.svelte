@@ -10,7 +10,7 @@
   /** A lane for each party, and an arrow for each message. Time runs to the right if all steps fit, else downwards. */
   const { flow, lanes }: { flow: MessageFlow; lanes: readonly FlowLane[] } = $props();
 
-  /** Pixels that the names of the lanes need, and a letter in the name of a message. */
+  /** Widths in px: of the column with the lanes' names, and of one letter in a message's name. */
   const namesPx = 96;
   const letterPx = 7.5;
   const stepPx = (step: FlowStep): number =>
@@ -127,7 +127,7 @@
     color: var(--ink-soft);
   }
 
-  /* A tick lies on the border between two steps, above both. */
+  /* A check mark lies on the border between two steps, so it must be drawn above both. */
   .marks {
     z-index: 1;
   }

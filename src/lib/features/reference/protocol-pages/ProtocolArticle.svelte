@@ -6,7 +6,7 @@
   import LinkList from './LinkList.svelte';
   import RuleList from './RuleList.svelte';
 
-  /** All that stands below the name of a protocol. */
+  /** The body of a protocol's page: everything below its title. */
   const { article }: { article: ProtocolArticleData } = $props();
   const { harness, guide, keyFigures } = $derived(article);
   const { paper, firstPaper, uses, usesRemark } = $derived(guide);

@@ -14,7 +14,7 @@
 </script>
 
 <Page {title} section="protocols">
-  <!-- The heading stands in the column of the article. -->
+  <!-- Suppress the page's default heading, because the article's column has its own. -->
   {#snippet heading()}{/snippet}
   <div class="columns">
     <article>
@@ -110,7 +110,7 @@
     box-shadow: 0 2px var(--ink);
   }
 
-  /* As high as the window, so that what follows does not jump into sight and out again. */
+  /* The placeholder is as high as the window, so that the content below does not flash into view during loading. */
   .waiting {
     min-height: 100dvh;
     margin-top: var(--s2);

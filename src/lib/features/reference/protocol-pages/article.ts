@@ -14,13 +14,13 @@ export interface ArticleLink {
   readonly href: string;
   readonly title: string;
   readonly remark?: string;
-  /** Set if it leads to a lesson, which has a tick. */
+  /** The lesson that the link opens, if any. The list then shows whether the user has completed it. */
   readonly lesson?: Lesson;
 }
 
 export interface ArticleList {
   readonly links: readonly ArticleLink[];
-  /** If the protocol has none of its own: the title of the other form that these belong to. */
+  /** If the protocol has no links of its own, the title of the variant whose links are shown instead. Otherwise `null`. */
   readonly borrowedFrom: string | null;
 }
 
@@ -75,7 +75,7 @@ function lessonLinks({ protocol }: AnyHarness): ArticleLink[] {
   }));
 }
 
-/** In the order of the menu, each with its forecast for the cluster that the link opens. */
+/** Links to the protocol's lies, in the order of their menu. Each has the lie's predicted effect on the linked cluster. */
 async function lieLinks(name: ProtocolName): Promise<ArticleLink[]> {
   const [choicesIn, harness] = await Promise.all([
     loadLieMenu(name),

@@ -24,7 +24,7 @@ const withoutOrder = { value: 'Goes on, not safe', remark: 'reads can be old, an
 /** The formula that gives `count` for f = 1, such as `3f + 1` for 4. */
 const inTermsOfF = (count: number): string => `${count === 2 ? '' : count - 1}f + 1`;
 
-/** With all switches off. */
+/** Computes the key figures of a protocol, with all its optional switches off. */
 export function protocolKeyFiguresOf(harness: AnyHarness, guide: Guide): ProtocolKeyFigure[] {
   const { protocol } = harness;
   const n = seatsForOneFault(protocol.name as ProtocolName);
@@ -46,7 +46,7 @@ export function protocolKeyFiguresOf(harness: AnyHarness, guide: Guide): Protoco
   ];
 }
 
-/** The cheapest case is the figure. The others stand in the remark. */
+/** The message complexity. The value is the formula of the cheapest case, and the remark lists the other cases. */
 function messagesOf({ counts, instances, terms }: AnyProtocol): ProtocolKeyFigure[] {
   const [cheapest, ...others] = counts?.formulas.toReversed() ?? [];
   if (!cheapest) return [];

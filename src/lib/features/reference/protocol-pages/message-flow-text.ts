@@ -57,7 +57,7 @@ export interface FlowLane {
   readonly role: string;
 }
 
-/** The client if there is one, and then the replicas from the leader on. */
+/** The diagram's lanes: the client, if there is one, and then the replicas, starting with the leader. */
 export function flowLanesOf(
   { names, leader, crashed }: MessageFlow,
   protocol: AnyProtocol,
@@ -73,7 +73,7 @@ export function flowLanesOf(
   return instances ? replicas : [{ party: 'client', name: 'Client', role: '' }, ...replicas];
 }
 
-/** What the arrows and ticks of a step show, for a screen reader. */
+/** Describes the arrows and check marks of a step for a screen reader. */
 export function describeFlowStep({ messages, deciders }: FlowStep, { names }: MessageFlow): string {
   const nameOf = (party: FlowParticipant) => (party === 'client' ? 'the client' : names[party]);
   const list = (parties: readonly FlowParticipant[]) =>

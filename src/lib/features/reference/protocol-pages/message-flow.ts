@@ -1,4 +1,4 @@
-/** The messages of one decision, recorded in a simulated run. It knows no protocol by name. */
+/** Records the messages of one decision in a simulated run. It has no code for any particular protocol. */
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import {
   quietWorld,
@@ -32,7 +32,7 @@ export type FlowParticipant = number | 'client';
 export interface FlowMessage {
   readonly from: FlowParticipant;
   readonly to: FlowParticipant;
-  /** As in the paper; `Request` and `Reply` for those of the client. */
+  /** The message's name in the paper. Messages from and to the client are called `Request` and `Reply`. */
   readonly name: string;
   /** The id of its `CountedKind`; `null` if the protocol does not count it towards a decision. */
   readonly kind: string | null;
@@ -40,7 +40,7 @@ export interface FlowMessage {
 
 /** Messages that are sent within one delay, so that none of them can cause another. */
 export interface FlowStep {
-  /** How long nothing but heartbeats was sent before it; 0 if that is less than a delay. */
+  /** The idle time before this step, in which only heartbeats were sent. It is 0 if shorter than one message delay. */
   readonly waitedTicks: Ticks;
   readonly messages: readonly FlowMessage[];
   /** The machines that execute the command, or decide, before the next step. */
@@ -48,21 +48,24 @@ export interface FlowStep {
 }
 
 export interface MessageFlow {
-  /** By machine. */
+  /** The name of each machine, by its number. */
   readonly names: readonly string[];
   /** The machine that led at the start; `null` in a protocol without a leader. */
   readonly leader: number | null;
   readonly crashed: number | null;
   readonly steps: readonly FlowStep[];
-  /** The whole run. It waits at the moment at which the first step begins. */
+  /** The script of the whole run. Its playback pauses where the diagram's first step begins. */
   readonly script: Script;
 }
 
-/** The faults that make a difference to `protocol`. Without a log, nobody replaces a leader. */
+/** The faults that the diagram offers. A leader's crash needs a protocol with a log, since no other replaces its leader. */
 export const flowFaultsOf = ({ terms, instances }: AnyProtocol): readonly FlowFault[] =>
   terms.legend.leader === null || instances ? ['none', 'follower'] : ['none', 'follower', 'leader'];
 
-/** The cluster is the smallest that tolerates one fault. With a log, an earlier command has settled who leads. */
+/**
+ * Records one decision in the smallest cluster that tolerates one fault. With a log, a warm-up command first
+ * establishes the leader.
+ */
 export function recordMessageFlow(
   harness: AnyHarness,
   guide: Guide,
@@ -97,7 +100,7 @@ export function recordMessageFlow(
   };
 }
 
-/** The machine that proposes the first command after the warm-up. Where leaders take turns, it does not lead yet. */
+/** Finds the machine that proposes the first command after the warm-up. With rotating leaders, it is not the leader yet. */
 function nextProposer(harness: AnyHarness): number {
   const trial = new FlowRecorder(harness);
   trial.warmUp();
@@ -142,7 +145,7 @@ class FlowRecorder {
   readonly names: readonly string[];
   readonly script: Script & { readonly steps: ScriptStep[] };
   readonly simulation: ScriptPlayback['simulation'];
-  /** Since {@link begin}, without heartbeats. */
+  /** The messages that were sent since {@link begin}, without heartbeats. */
   sent: TimedMessage[] = [];
   /** Since {@link begin}: when each machine executed a command, or decided an instance. */
   readonly decided = new Map<number, Ticks>();
@@ -176,7 +179,7 @@ class FlowRecorder {
     this.simulation.start();
   }
 
-  /** Lets the cluster execute a first command, and learns what it sends afterwards. */
+  /** Executes a first command, and then notes which messages the idle cluster sends. Those count as heartbeats. */
   warmUp(): void {
     this.write(0, 'soup');
     this.playUntil(() => this.simulation.clients.unanswered() === 0);
@@ -207,7 +210,10 @@ class FlowRecorder {
     while (!isDone() && this.simulation.queue.now < end);
   }
 
-  /** Plays everything before the tick that is `ticks` from now. Steps come first at one tick, also in a replay. */
+  /**
+   * Advances the clock by `ticks`, but leaves the last tick's events unplayed. Script steps that are added next then
+   * run before those events, as in a replay.
+   */
   #wait(ticks: Ticks): void {
     const { queue } = this.simulation;
     const end = queue.now + ticks;

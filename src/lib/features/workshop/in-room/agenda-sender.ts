@@ -1,6 +1,6 @@
 /**
- * An agenda has notes and right answers, so the workshop that guests get is without it. The presenter sends it to the
- * other facilitators alone, sealed: they show its notes, and can take over.
+ * Sends the agenda, encrypted, to the other facilitators, so that they can show its notes and take over. Guests never
+ * get the agenda, because it contains notes and right answers.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { RoomHandle } from '#runtime/room/handle.ts';
@@ -9,13 +9,13 @@ import type { Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
 import type { LessonCipher } from './lesson-cipher.ts';
 
 /**
- * In ms: nobody confirms it, so it is sent again, after pauses that double from the short one to the long one. A remote
- * that was just paired may not be ready for the first copy.
+ * Bounds of the exponential backoff for resending the agenda, in ms. Nobody acknowledges an agenda, and a remote that
+ * was just paired may miss the first copy.
  */
 const pauseMs = 1_000;
 const pauseMsMax = 10_000;
 
-/** What a facilitator last got, when, and how long the same agenda waits after that. */
+/** The agenda that was last sent to a facilitator, the time of sending, and the delay until it is resent. */
 interface SentAgenda {
   readonly agenda: Agenda | null;
   readonly at: number;
@@ -32,13 +32,13 @@ export class AgendaSender {
     this.#cipher = cipher;
   }
 
-  /** `member` has missed something, or has reloaded. */
+  /** Resends the agenda soon to `member`, who has missed a message or has reloaded. */
   remind(member: MemberId): void {
     const sent = this.#sent.get(member);
     if (sent) this.#sent.set(member, { ...sent, agenda: null });
   }
 
-  /** While this tab presents: sends what is due. */
+  /** Sends `agenda` to each other facilitator whose resend delay has passed. */
   share(agenda: Agenda): void {
     const { id, facilitators, members, clock } = this.#room;
     const now = clock.now();

@@ -24,7 +24,7 @@ export async function startLessonCluster(
   const cluster = lessonClusterOf(lesson, run);
   const { protocol, profile = 'wifi', bug = null, switches = [] } = cluster;
   const seats = publicSeatOrderOf(lesson, run);
-  // A new bot proves its key a moment later.
+  // A new bot needs a moment to prove its key. The next tick tries again.
   if (seats.some((id) => !links.hasProvedKey(id))) return;
   if (!room.roomConfig?.lies && lessonActionsOf(lesson).some(isLieAction))
     await facilitatorActions.allowLies(true);

@@ -1,6 +1,6 @@
 /**
- * One simulated cluster of a room's lesson, in the presenter's tab. It reports to the room's runner in the names of the
- * players. So questions, results and pictures reach the screens as those of any other step do.
+ * Simulates the cluster of a room's lesson in the presenter's tab. It sends reports to the room's runner under the
+ * players' ids, so questions, results and pictures reach the screens as in any other step.
  */
 import { isStepRunning } from '#features/workshop/lessons/lesson-run.ts';
 import type {
@@ -10,12 +10,12 @@ import type {
 import { simulatedEpoch } from '#features/workshop/lessons/runner/simulated-steps.ts';
 import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
 
-/** With these two, the run does not depend on the room or on the timers of the tab. */
+/** A fixed seed and tick length make the run independent of the room and of the tab's timers. */
 const seed = 1;
 const tickMs = 100;
-/** What nobody needs to watch runs so many times faster. */
+/** The speed factor for the parts that nobody needs to watch: setup, replayed steps and skipped steps. */
 const speedup = 10;
-/** It simulates at most this long at once, in ms, so that the tab keeps serving the room. */
+/** The most simulated time for one tick, in ms, so that the tab keeps serving the room. */
 const dueMsMax = 2_000;
 
 export class ClusterSimulation {
@@ -76,7 +76,7 @@ export class ClusterSimulation {
     for (const { id, report } of this.#withPlayerIds(reports)) this.runner.onReport(id, report);
   }
 
-  /** Plain data, with the id of a role's player wherever it has that of the role's machine. */
+  /** Copies JSON data, and replaces the id of each simulated machine with the id of the player of its role. */
   #withPlayerIds<T>(data: T): T {
     const { participants } = this.#simulation;
     const playerOf = (id: string): string =>

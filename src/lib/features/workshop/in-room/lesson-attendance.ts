@@ -1,4 +1,4 @@
-/** Who is here to play and to vote, as the presenter's tab knows it. */
+/** Tracks, in the presenter's tab, which people are present and can play or vote. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { WorkshopRoom } from './workshop-room.ts';
 import type { RoleCandidate } from '#features/workshop/lessons/lesson-run.ts';
@@ -14,16 +14,16 @@ export class LessonAttendance {
   readonly #handle: WorkshopRoom;
   /** For how many ms each member has not reported. */
   readonly #silent = new Map<MemberId, number>();
-  /** As of the last tick. */
+  /** The people who were present and allowed to vote at the last tick. */
   #voters: ReadonlySet<MemberId> = new Set();
-  /** For so many more ms, people may still be on their way back. */
+  /** The rest of the grace period in which people may still reconnect, in ms. */
   #returningMs = 0;
 
   constructor(handle: WorkshopRoom) {
     this.#handle = handle;
   }
 
-  /** Without bots and screens, and without those whose key has not arrived yet. */
+  /** The present people who want a seat and have proved their key. Bots and screens are left out. */
   get people(): readonly RoleCandidate[] {
     const { roomConfig } = this.#handle.room;
     return this.#present
@@ -32,12 +32,12 @@ export class LessonAttendance {
       .map(({ id }) => ({ id, isBot: false }));
   }
 
-  /** `false` for a while after {@link expectReturns}. */
+  /** Whether the grace period that {@link expectReturns} starts is over. */
   get isSettled(): boolean {
     return this.#returningMs <= 0;
   }
 
-  /** People may be on their way back: after a reload here or there, or a takeover. */
+  /** Starts a grace period for people to reconnect, after a reload (of this tab or theirs) or a takeover. */
   expectReturns(): void {
     this.#returningMs = silentMs;
   }

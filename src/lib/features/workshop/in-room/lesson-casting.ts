@@ -1,4 +1,4 @@
-/** Finds the players of a lesson in a room: people by their turns, and bots for the roles that are left. */
+/** Chooses the players of a lesson in a room: people in rotation, and bots for the remaining roles. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import {
@@ -16,7 +16,7 @@ import { SeatRotation } from './seat-rotation.ts';
 import type { WorkshopRoom } from './workshop-room.ts';
 
 interface CastingOptions {
-  /** Who gets the first secret card; `null`: it is drawn. */
+  /** The member who gets the first secret card; `null` for a random one. */
   readonly holder: MemberId | null;
   /** These members get seats, even if it is the turn of others. */
   readonly staying: readonly MemberId[];
@@ -31,7 +31,7 @@ export class LessonCasting {
     this.#seatRotation = new SeatRotation(handle);
   }
 
-  /** `players` with the people of `cast` at their end, in an order that tells nothing about the roles. */
+  /** Appends the people of `cast` to `players`, sorted by id so that the order does not reveal their roles. */
   withPlayersOf(cast: LessonRun['cast'], players: Workshop['players'] = []) {
     const { members } = this.#handle.room;
     const added = sortedById(cast).flatMap(({ id, isBot }) => {
@@ -60,7 +60,7 @@ export class LessonCasting {
     { holder, staying }: CastingOptions,
   ): Promise<LessonRun['cast']> {
     const { seating, room } = this.#handle;
-    // A wiped disk takes the key with it. Only one role is safe from that, and the presenter gets it.
+    // Wiping a disk destroys its key, so other facilitators get no role. The presenter gets the only safe one.
     const isAtRisk = ({ id }: RoleCandidate): boolean =>
       wipesDisks(lesson) && id !== room.id && room.facilitators.includes(id);
     const seats = lessonRolesOf(lesson, Infinity).length;

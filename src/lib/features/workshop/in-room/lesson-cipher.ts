@@ -1,6 +1,6 @@
 /**
- * Seals the cards, reports and votes of a lesson between two members, so that the tabs that forward them cannot read them.
- * Both ends derive one key from their identities by X25519.
+ * Encrypts the cards, reports and votes of a lesson between two members, so that the tabs that forward them cannot read
+ * them. Both ends derive one key from their identities by X25519.
  */
 import { xchacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { managedNonce } from '@noble/ciphers/utils.js';
@@ -28,7 +28,7 @@ import type { OwnAudienceVotes, AudienceVote } from '#runtime/hall/content.ts';
 import type { Identity } from '#runtime/room/seats/identity.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 
-/** More than the most voters with the longest names in the most rounds, and than the longest agenda. */
+/** The size limit for decompressed data. The largest possible ballots and the longest agenda fit within it. */
 const unpackedBytesMax = 2_000_000;
 
 const textOf = (bytes: Uint8Array | null): string | null =>
@@ -59,18 +59,18 @@ export class LessonCipher {
     this.#keyOf = keyOf;
   }
 
-  /** `null` while the key of `to` is unknown. */
+  /** Encrypts a secret role for `to`. Returns `null` while the key of `to` is unknown. */
   sealCard(to: MemberId, role: LessonRole): string | null {
     return this.#seal(to, utf8ToBytes(role));
   }
 
-  /** `null` unless it is a card that `from` has sealed for this member. */
+  /** Decrypts a secret role. Returns `null` unless `from` has encrypted it for this member. */
   openCard(from: MemberId, sealed: string): LessonRole | null {
     const text = textOf(this.#open(from, sealed));
     return lessonRoles.find((role) => role === text) ?? null;
   }
 
-  /** All sealed reports have one length. The oldest events are left out until the report fits. */
+  /** Encrypts a report, padded to a fixed length. The oldest events are dropped until the report fits. */
   sealReport(to: MemberId, report: LessonReport): string | null {
     const { sealedReportBytes } = lessonLimits;
     const { replica } = report;
@@ -83,17 +83,17 @@ export class LessonCipher {
     });
   }
 
-  /** `null` unless it is a well-formed report that `from` has sealed for this member. */
+  /** Decrypts a report. Returns `null` unless it is well-formed and `from` has encrypted it for this member. */
   openReport(from: MemberId, sealed: string): LessonReport | null {
     return parsed(lessonReportSchema, this.#open(from, sealed));
   }
 
-  /** All sealed votes and confirmations have one length. */
+  /** Encrypts a vote or its confirmation, padded to a fixed length so that the size reveals nothing. */
   sealVote(to: MemberId, vote: AudienceVote | OwnAudienceVotes): string | null {
     return this.#seal(to, utf8ToBytes(JSON.stringify(vote).padEnd(lessonLimits.sealedVoteBytes)));
   }
 
-  /** `null` unless `from` has sealed it for this member, and it fits `schema`. */
+  /** Decrypts a vote or confirmation. `null` unless `from` has encrypted it for this member and it fits `schema`. */
   openVote<T>(from: MemberId, sealed: string, schema: v.GenericSchema<unknown, T>): T | null {
     return parsed(schema, this.#open(from, sealed));
   }
@@ -150,7 +150,7 @@ export class LessonCipher {
     }
   }
 
-  /** Keys of small order never get here: links and relays refuse them. */
+  /** Derives and caches the key shared with `other`. Links and relays have already refused keys of small order. */
   #sharedWith(other: MemberId): Uint8Array | null {
     const known = this.#shared.get(other);
     if (known) return known;

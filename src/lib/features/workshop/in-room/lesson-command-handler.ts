@@ -35,7 +35,7 @@ import { setPendingAgenda } from '#features/workshop/ui/lessons/agendas/stored-a
 
 const minuteMs = 60_000;
 
-/** What outlasts a reload. `began`: the start of the lessons, in ms since 1970. */
+/** The history of pages, stored to survive a reload. `began` is the start of the lessons, in ms since 1970. */
 const shownHistorySchema = v.strictObject({
   began: v.nullable(integerSchema),
   pages: lessonPageHistorySchema,
@@ -51,7 +51,7 @@ export class LessonCommandHandler {
   readonly #durations = new StepDurations();
   readonly #storedHistory: DiskValue<ShownHistory>;
   #history: ShownHistory = { began: null, pages: [] };
-  /** It starts at the time of day, so that no command from before a reload fits. */
+  /** Counts executed commands. It starts at the wall-clock time, so commands from before a reload are stale. */
   #commands: number;
   /** The page on the screens, and since when it is shown, on the room's clock. */
   #page = { key: '', since: 0 };
@@ -94,14 +94,14 @@ export class LessonCommandHandler {
     };
   }
 
-  /** In every facilitator's tab, since any of them may take over: the screens have shown `page` for `ms`. */
+  /** Records that the screens have shown `page` for `ms`. Every facilitator does so, since any may take over. */
   recordPage(page: LessonPage, ms: number): void {
     this.#durations.tick(page.run, ms);
     const pages = appendLessonPage(this.#history.pages, page);
     if (pages !== this.#history.pages) this.#save({ ...this.#history, pages });
   }
 
-  /** Sets the clock by the presenter's status. */
+  /** Synchronises the elapsed time of the lessons with the presenter's status. */
   follow({ minutes }: PresenterStatus): void {
     if (minutes === null || minutes === this.status.minutes) return;
     this.#save({
@@ -114,7 +114,7 @@ export class LessonCommandHandler {
     this.#save({ ...this.#history, pages: [] });
   }
 
-  /** Returns why it was ignored; `null` if it was executed. */
+  /** Executes a command and returns `null`, or returns the reason for refusing it. */
   execute({ version, command }: VersionedCommand): CommandRefusal | null {
     const context = this.#context();
     const refusal = commandRefusalOf(command, version, context);
@@ -168,7 +168,7 @@ export class LessonCommandHandler {
     else controller.next();
   }
 
-  /** Another agenda has its own clock, and the places of the earlier pages mean nothing in it. */
+  /** Starts a lesson or an agenda item. A different agenda resets the elapsed time and the history of pages. */
   #start(
     {
       choice,
@@ -197,7 +197,10 @@ export class LessonCommandHandler {
     void controller.start(choice, { isScored, isByName, holder: null });
   }
 
-  /** A lesson that has reached its verdict keeps its record, so it can only begin anew. */
+  /**
+   * Says whether `playAgain` would repeat the step or the lesson, and how long that takes. A lesson that has reached
+   * its verdict keeps its record, so it can only restart from the beginning.
+   */
   #again({ run, earlier }: LecturerCommandContext): PresenterStatus['again'] {
     const shown = earlier ?? run;
     const lesson = lessonOf(shown);

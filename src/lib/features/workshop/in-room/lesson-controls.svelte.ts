@@ -19,19 +19,19 @@ import type { WorkshopController } from './workshop-controller.ts';
 import { LessonCommandHandler } from './lesson-command-handler.ts';
 import type { WorkshopRoom } from './workshop-room.ts';
 
-/** In ms: the status is resent this often, and counts as lost after this long. A command times out then too. */
+/** In ms: the interval for resending the status, and the timeout for both the status and a command. */
 const repeatMs = 1_000;
 const lostMs = 5_000;
 
 export class LessonControls {
-  /** The last one that came; `null` for a guest, and before the first. */
+  /** The presenter's latest status; `null` for a guest, and until the first one arrives. */
   status = $state.raw<PresenterStatus | null>(null);
   isConnected = $state(false);
   /** Whether the tab of `owner` has left the room, as far as this one can tell. */
   isOwnerGone = $state(false);
   /** Whether this device shows the remote instead of the lesson. */
   isRemote = $state(false);
-  /** Why the last press did nothing. Each press makes a new object. */
+  /** Why the last button press was ignored. Each ignored press creates a new object. */
   ignored = $state.raw<{ readonly why: string } | null>(null);
   readonly #handle: WorkshopRoom;
   /** Whether this browser uses this member as a remote. */
@@ -64,7 +64,7 @@ export class LessonControls {
     return presenter ?? founder;
   }
 
-  /** Only in a facilitator's tab. */
+  /** The handler of commands. It exists only in a facilitator's tab. */
   get commandHandler(): LessonCommandHandler | undefined {
     return this.#own?.commandHandler;
   }
@@ -76,7 +76,10 @@ export class LessonControls {
     if (isRemote) this.#handle.own.setWantsSeat(false);
   }
 
-  /** Resolves to whether it was executed. If not, `ignored` says why. A start in this tab resolves when it is done. */
+  /**
+   * Executes `command` here or sends it to `owner`, and resolves to whether it was executed. If not, `ignored` says
+   * why. A `start` in this tab resolves only when the start is complete.
+   */
   async dispatch(command: LecturerCommand): Promise<boolean> {
     const refusal = await (this.#isForOwnTab(command)
       ? this.#execute(command)
@@ -85,7 +88,7 @@ export class LessonControls {
     return refusal === null;
   }
 
-  /** Says why a press did nothing; `null` takes that away. */
+  /** Shows why a button press was ignored; `null` clears the message. */
   ignore(refusal: CommandRefusal | null): void {
     this.ignored = refusal && { why: commandRefusalLabels[refusal] };
   }
@@ -118,7 +121,7 @@ export class LessonControls {
         this.#handle.room.channel(lessonsActivity).send(member, { type: 'lessonStatus', status });
   }
 
-  /** The guard has checked that a facilitator sent it. */
+  /** Handles a status, a command or a reply. The guard has checked that these come from a facilitator. */
   receive(from: MemberId, message: LessonMessage): void {
     const { clock } = this.#handle.room;
     if (message.type === 'lessonStatus' && from === this.owner && this.#own) {
@@ -141,7 +144,7 @@ export class LessonControls {
     });
   }
 
-  /** The founder's laptop then becomes a wall. It is repeated, because that tab may be reloading. */
+  /** Tells the founder's tab that a remote exists, so that it becomes a wall. Repeated, as that tab may be reloading. */
   #announceRemote(now: number): void {
     const { room } = this.#handle;
     if (room.id === room.founder || now - this.#announcedAt < lostMs) return;
@@ -149,14 +152,20 @@ export class LessonControls {
     room.channel(lessonsActivity).send(room.founder, { type: 'lessonRemote' });
   }
 
-  /** Guests of the hall talk only with its host. With the host's status, *People* works on a remote as it does there. */
+  /**
+   * Copies raised hands and guests' writes from the status of the hall's host, so that the panel *People* works on a
+   * remote too. Guests of the hall talk only with the host.
+   */
   #followHall(host: MemberId, { firstHands, written }: PresenterStatus): void {
     const { hall, moderation } = this.#handle;
     if (!hall.isHost) hall.followHands(firstHands);
     for (const one of written) moderation.writers.onProxiedWrite(one, host);
   }
 
-  /** A facilitator who starts a lesson becomes the presenter, unless the device is a remote of a tab that is here. */
+  /**
+   * Whether this tab executes the command itself. A facilitator who starts a lesson becomes the presenter, unless the
+   * device is a remote and the tab that it controls is still present.
+   */
   #isForOwnTab({ type }: LecturerCommand): boolean {
     if (this.owner === this.#handle.room.id) return true;
     if (this.isRemote) return type === 'start' && this.isOwnerGone;

@@ -1,6 +1,7 @@
 /**
- * The presenter sends the live scene to each member, about 1 kB when packed. A timeline changes it at every tick, and so
- * can one false report. So a larger room gets it less often: the presenter shares its Wi-Fi with the seats.
+ * Rate-limits the live scene, which the presenter sends to each member (about 1 kB compressed). A timeline or a false
+ * report can change it at every tick. A larger room gets it less often, because the presenter shares its Wi-Fi with the
+ * seats.
  */
 import type { ClusterScene } from '#runtime/hall/cluster-scene.ts';
 
@@ -8,18 +9,18 @@ import type { ClusterScene } from '#runtime/hall/cluster-scene.ts';
 const pauseMsPerMember = 20;
 
 export class LiveScenePacer {
-  /** What the members are to have. */
+  /** The scene to send to the members. */
   scene: ClusterScene | null = null;
   #takenAt = -Infinity;
 
-  /** Takes `scene` if the pause is over. The first one of a step, and its end, do not wait. */
+  /** Accepts `scene` if the pause is over. The first scene of a step, and the final `null`, are accepted at once. */
   offer(scene: ClusterScene | null, members: number, nowMs: number): void {
     if (scene && this.scene && nowMs - this.#takenAt < (members - 1) * pauseMsPerMember) return;
     this.scene = scene;
     this.#takenAt = nowMs;
   }
 
-  /** The workshop has changed, so the scene before no longer belongs to it. */
+  /** Drops the scene, which is out of date once the workshop has changed. */
   forget(): void {
     this.scene = null;
   }

@@ -17,7 +17,7 @@ export class PresentedCluster {
   readonly #controls: LessonClusterControls;
   /** The epoch that this tab last started for a lesson, with the ids of its cluster and of those before it. */
   #started: { readonly epoch: number; readonly lineage: readonly string[] } | null = null;
-  /** It is only in memory. */
+  /** The simulated cluster, if any. It is only in memory, so a reload loses it. */
   #simulation: ClusterSimulation | null = null;
 
   constructor(handle: WorkshopRoom, controls: LessonClusterControls) {
@@ -41,7 +41,7 @@ export class PresentedCluster {
     return isCurrent ? this.#simulation : null;
   }
 
-  /** What replaces the room's own facts in a simulated step; empty in any other. No player can hold such a step up. */
+  /** The input that overrides the room's own in a simulated step, so that no player can block it; otherwise empty. */
   simulatedInputOf(runner: LessonRunner | null): Partial<LessonRunnerInput> {
     if (!runner || !isSimulatedStep(runner.lesson, runner.run)) return {};
     const present = runner.run.cast.map(({ id }) => id);
@@ -49,14 +49,14 @@ export class PresentedCluster {
     return { present, overdue: [], lacksLinks: false, wiped: [], board: undefined, ...input };
   }
 
-  /** Whether a reload has taken this tab's part of it. */
+  /** Whether a reload has lost this tab's part of the cluster: the simulation, or the application's state. */
   isLost(runner: LessonRunner): boolean {
     return runner.run.epoch === simulatedEpoch
       ? !this.simulationOf(runner)
       : this.#controls.applications.isLost(runner.run);
   }
 
-  /** Whether a facilitator has started an epoch of their own. If they did not hear this tab, it can have any number. */
+  /** Whether a facilitator has replaced the lesson's epoch. If they missed this tab's epoch, theirs can have any number. */
   isReplaced({ epoch }: LessonRun): boolean {
     const { run } = this.#handle.room;
     if (!run) return false;

@@ -1,4 +1,4 @@
-/** What the presenter's tab sends of its workshop. */
+/** Builds the public copy of the workshop, which the presenter's tab sends to the members. */
 import { withoutRightAnswer } from '#features/workshop/lessons/agenda/agenda-lesson.ts';
 import { lessonOf } from '#features/workshop/lessons/content/index.ts';
 import { sortedById } from '#features/workshop/lessons/lesson-run.ts';
@@ -7,7 +7,7 @@ import { areRolesSecret, publicLessonRun } from '#features/workshop/lessons/role
 import { withoutPastScenes } from '#features/workshop/lessons/scenes/past-scenes.ts';
 import type { LessonCipher } from './lesson-cipher.ts';
 
-/** Without the agenda and open right answers. A secret role is sealed for its player. */
+/** Removes the agenda and the right answers of open questions, and encrypts each secret role for its player. */
 export function publicWorkshopOf(whole: Workshop, cipher: LessonCipher): Workshop {
   const lesson = lessonOf(whole.run);
   const workshop = withoutPastScenes(whole, lesson);

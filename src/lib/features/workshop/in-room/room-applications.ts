@@ -1,4 +1,7 @@
-/** One member's part in the application of a lesson's cluster. `ui/lessons/alone/simulated-applications.ts` is the same alone. */
+/**
+ * One member's part in the application of a lesson's cluster. For a lesson played alone, see
+ * `simulated-applications.ts`.
+ */
 import type { HillBank } from '#features/banks/device/hill-bank.ts';
 import type { RoomBanksDriver } from '#features/banks/in-room.ts';
 import { printerActivity } from '#features/printer/activity.ts';
@@ -25,9 +28,9 @@ function settingsOf(run: LessonRun | null): ApplicationSettings {
 export class RoomApplications {
   readonly #room: RoomHandle;
   readonly #printer: PrinterController;
-  /** Of the newest cluster that this tab has started as the presenter. It is only in memory. */
+  /** The Hill Bank of the newest cluster that this tab has started as the presenter. It is only in memory. */
   #hillBank: HillBank | null = null;
-  /** `key` names an epoch and its presenter. `driver` is `null` while its code loads. */
+  /** This member's connection to the banks. `key` names an epoch and its presenter; `driver` is `null` while loading. */
   #banks: { readonly key: string; driver: RoomBanksDriver | null } | null = null;
   #settings: ApplicationSettings = {};
 
@@ -42,7 +45,7 @@ export class RoomApplications {
       : bankApplicationClient(this.#banks?.driver?.client);
   }
 
-  /** `undefined` without a printer, and before its first board. */
+  /** The printer's status board; `undefined` without a printer, or until the first board arrives. */
   get board(): PrinterStatusBoard | undefined {
     return (this.#hasPrinter && this.#printer.instance?.board) || undefined;
   }
@@ -52,7 +55,7 @@ export class RoomApplications {
     return run.epoch > 0 && settingsOf(run).banks !== undefined && !this.#hillBank;
   }
 
-  /** The presenter ends the last application, and opens its part of the next one, before that one's epoch starts. */
+  /** In the presenter's tab, before a new epoch starts: closes the previous application and opens the next one. */
   async open({ printer, banks }: ApplicationSettings): Promise<void> {
     const { load } = this.#room.platform;
     this.#hillBank = null;
@@ -65,7 +68,7 @@ export class RoomApplications {
     this.#hillBank = new HillBank(raft);
   }
 
-  /** Takes the run that this member knows; `null` outside lessons. A printer follows the room config by itself. */
+  /** Opens or closes the banks to match `run` (`null` outside lessons). A printer follows the room config by itself. */
   follow(run: LessonRun | null): void {
     const room = this.#room;
     const { presenter } = room;
@@ -87,7 +90,7 @@ export class RoomApplications {
       .then(({ RoomBanksDriver }) => {
         if (this.#banks === banks) banks.driver = new RoomBanksDriver(room, setup);
       })
-      // Its report then has no client, and the step goes on without it, as for any player that holds it up.
+      // If loading fails, this member reports no client. The step goes on without it, as for any stalled player.
       .catch(() => undefined);
   }
 

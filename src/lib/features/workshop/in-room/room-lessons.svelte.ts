@@ -60,7 +60,7 @@ const repeatMs = 2_000;
 const idleTickMs = 1_000;
 /** A member gets the whole workshop at most this often, in ms: a small report must not cause a large answer each time. */
 const workshopPauseMs = 1_000;
-/** A report with many recorded messages delays the next one, so that a flooded replica stays within its rate (T5). */
+/** A report delays the next by one tick per this many characters, so a flooded replica keeps its rate limit (T5). */
 const reportCharactersPerTick = 12_000;
 
 const noWorkshop: Workshop = {
@@ -84,14 +84,14 @@ interface StoredWorkshop {
 export class RoomLessons implements LessonActions {
   /** Whether the room shows lessons. */
   isOn = $state(false);
-  /** As every member knows it; `null` until it has arrived. */
+  /** The public state of the workshop, the same for every member; `null` until it has arrived. */
   workshop = $state.raw<Workshop | null>(null);
   /** The agenda that was started last; `null` for a guest. */
   agenda = $state.raw<Agenda | null>(null);
   view = $state.raw<LessonView | null>(null);
   /** The finished lessons, with names; up to date only while no lesson runs. */
   past = $state.raw<readonly LessonRecord[]>([]);
-  /** `null` unless this member is a facilitator. The first member of a group is only a guest. */
+  /** Leads the lessons; `null` unless this member is a facilitator. Always `null` in the room of a group. */
   controller = $state.raw<WorkshopController | null>(null);
   /** Whether this tab is the presenter, and the presenter's name. */
   isPresenter = $state(false);
@@ -109,7 +109,7 @@ export class RoomLessons implements LessonActions {
   readonly #stop: () => void;
   #participant: LessonParticipant | null = null;
   #progress = emptyLessonProgress;
-  /** It belongs to `workshop`. */
+  /** The live picture of the cluster, for the current version of `workshop`. */
   #liveScene: ClusterScene | null = null;
   readonly #scenePacer = new LiveScenePacer();
   #version = 0;
@@ -120,7 +120,7 @@ export class RoomLessons implements LessonActions {
   #timer: TimerHandle | null = null;
   #tickedAt = 0;
   #lastSent = { text: '', at: 0 };
-  /** By member: when it last got the whole workshop as an answer. */
+  /** When each member was last sent the whole workshop in reply to a report. */
   readonly #answeredAt = new MemberMap<number>();
 
   constructor(handle: WorkshopRoom, screen: FacilitatorScreen) {
@@ -213,7 +213,7 @@ export class RoomLessons implements LessonActions {
     this.controls.receive(from, message);
   }
 
-  /** A facilitator stores it, so that it has the results also after the lessons and a reload. */
+  /** Takes the presenter's workshop. A facilitator also saves it, to keep the results after the lessons and a reload. */
   #follow(by: MemberId, sent: Workshop): void {
     const workshop = withKnownScenes(sent, this.#stored?.workshop ?? noWorkshop);
     this.#stored = { by, workshop };
@@ -223,7 +223,7 @@ export class RoomLessons implements LessonActions {
     void this.#storedWorkshop.save(stored);
   }
 
-  /** Only players seal their reports. */
+  /** Decrypts a report. Only players encrypt their reports, so any other sender gets `null`. */
   #opened(from: MemberId, sealed: string): LessonReport | null {
     const isPlayer = this.workshop?.run?.cast.some(({ id }) => id === from);
     return isPlayer ? this.handle.cipher.openReport(from, sealed) : null;
@@ -259,7 +259,7 @@ export class RoomLessons implements LessonActions {
     this.isPresenter = presenter === room.id;
     if (!this.#stored) return;
     if (room.roomConfig && !room.facilitators.includes(this.#stored.by)) {
-      // A withdrawn deputy may have written anything. None of it stays on a screen, or keeps running.
+      // The workshop came from a deputy who was since revoked, so it is untrusted. Discard all of it.
       this.#stored = { by: room.founder, workshop: noWorkshop };
       this.controller?.follow(noWorkshop);
       this.controller?.followAgenda(null);
@@ -315,7 +315,7 @@ export class RoomLessons implements LessonActions {
     this.#version = 0;
     this.#screen.applications.follow(null);
     this.handle.own.setSecret(false);
-    // A new bot does not have the room config yet, and shares the hall of its tab.
+    // Only a facilitator may clear the hall's screens: a new bot, which has no room config yet, shares its tab's hall.
     if (this.handle.room.isFacilitator) this.handle.hall.show({ lesson: null, summary: null });
   }
 
@@ -331,7 +331,7 @@ export class RoomLessons implements LessonActions {
     this.#liveScene = controller.liveScene;
     if (workshop.agenda) this.#agendaSender.share(workshop.agenda);
     if (isNew) {
-      // It has the true roles, so that the lesson can go on after a reload.
+      // The stored workshop has the true roles, so that the lesson can go on after a reload.
       this.#stored = { by: id, workshop };
       void this.#storedWorkshop.save(this.#stored);
       const now = clock.wallClock();
@@ -345,7 +345,7 @@ export class RoomLessons implements LessonActions {
         .broadcast(this.#message(isNew ? this.workshop : null));
   }
 
-  /** After a reload, the keys of the players arrive one by one. */
+  /** Whether more cards can be encrypted now. After a reload, the keys of the players arrive one by one. */
   #hasMoreCards(controller: WorkshopController): boolean {
     const { run, cards } = this.workshop ?? noWorkshop;
     const areMissing = this.handle.own.isSecret && cards.length < (run?.cast.length ?? 0);
@@ -394,7 +394,7 @@ export class RoomLessons implements LessonActions {
     this.handle.hall.show({ lesson, summary: isOver ? { verdicts, topScores } : null });
   }
 
-  /** `null` for a player who cannot read its card yet. */
+  /** Returns `run` with this member's secret role filled in; `null` for a player who cannot decrypt its card yet. */
   #withOwnCard(run: LessonRun): LessonRun | null {
     const { id } = this.handle.room;
     if (run.epoch === 0 || !run.cast.some((one) => one.id === id)) return run;

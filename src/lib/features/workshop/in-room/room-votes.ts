@@ -1,7 +1,7 @@
 /**
  * One member's side of votes in a room. It repeats its vote until the presenter confirms it. A facilitator also keeps
- * the ballots: it counts them while it presents, and otherwise receives them from the presenter. All of it is sealed.
- * The votes of the hall go into the same ballots.
+ * the ballots: it counts them while it presents, and otherwise receives them from the presenter. All these messages are
+ * encrypted. The votes of the hall go into the same ballots.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
@@ -24,11 +24,11 @@ import {
 import { VoteCounter } from './vote-counter.ts';
 import type { WorkshopRoom } from './workshop-room.ts';
 
-/** In ms: between two copies of a vote, between two changes of it, and between two copies of the ballots. */
+/** Shortest intervals, in ms: for resending a vote, for sending a changed vote, and for sharing the ballots. */
 const repeatMs = 1_500;
 const changeMs = 150;
 const sharePauseMs = 1_000;
-/** The ballots are sent again after so many ms, since nobody confirms them. */
+/** The interval for resending unchanged ballots, in ms. Nobody acknowledges them. */
 const shareAgainMs = 10_000;
 
 const noVotes: OwnAudienceVotes = { vote: null, score: null };
@@ -44,7 +44,7 @@ export class RoomVotes {
   #vote: AudienceVote | null;
   #own = { by: '', votes: noVotes };
   #sent: { readonly vote: AudienceVote | null; readonly at: number } = { vote: null, at: 0 };
-  /** While this tab presents: the members who must learn their own votes, and the ballots that facilitators have. */
+  /** While this tab presents: the members who need a confirmation, and each facilitator's version of the ballots. */
   readonly #unconfirmed = new Set<MemberId>();
   readonly #shared = new Map<MemberId, number>();
   #sharedAt = 0;
@@ -99,13 +99,13 @@ export class RoomVotes {
     }
   }
 
-  /** `member` has missed something, or has reloaded. */
+  /** Resends the confirmation (and, to a facilitator, the ballots) after `member` has missed a message or reloaded. */
   remind(member: MemberId): void {
     this.#unconfirmed.add(member);
     this.#shared.delete(member);
   }
 
-  /** Sends what is due. */
+  /** Sends this member's vote if it is due. The presenter also sends confirmations and the ballots. */
   tick(presenter: MemberId, view: PublicLessonView | null): void {
     const { id, clock } = this.#handle.room;
     const now = clock.now();

@@ -13,11 +13,11 @@ import {
 } from '#features/workshop/lessons/roles/seat-queue.ts';
 import type { DiskValue } from '#runtime/room/seats/member-storage.ts';
 
-/** The turns are on this tab's disk, so they outlast a reload. Another facilitator counts its own. */
+/** The history of turns is on this tab's disk, so it survives a reload. Each facilitator keeps its own. */
 export class SeatRotation {
   readonly #handle: WorkshopRoom;
   readonly #storedHistory: DiskValue<SeatHistory>;
-  /** `null` until it has been read from the disk. */
+  /** The seats offered so far; `null` until the history has been read from the disk. */
   #history: SeatHistory | null = null;
 
   constructor(handle: WorkshopRoom) {
@@ -26,11 +26,10 @@ export class SeatRotation {
   }
 
   /**
-   * Resolves to at most `seats` people who are members by then. With a hall, that takes up to `callMsMax`. If a guest
-   * does not connect in that time, the next in line gets its seat.
-   *
+   * Chooses at most `seats` people, and resolves when they are members. With a hall, that takes up to `callMsMax`. If a
+   * guest does not connect in that time, the next in line gets its seat.
    * @param members the members who want a seat
-   * @param staying those of them who get one in any case; that is no new turn
+   * @param staying the members who get a seat in any case, without using up a turn
    */
   async fill(
     seats: number,

@@ -15,21 +15,21 @@ import type { OwnAudienceVotes, AudienceVote } from '#runtime/hall/content.ts';
 import type { Moderation, ModerationRules } from '#runtime/room/moderation/moderation.ts';
 import { pollsOf } from '#features/workshop/lessons/lesson-run.ts';
 
-/** Between two writes, in ms. */
+/** The shortest interval between two writes of the ballots to disk, in ms. */
 export const ballotWriteIntervalMs = 500;
 
 export interface VoteCounterOptions {
   /** Resolves when the write is over. */
   readonly write: (ballots: StoredBallots) => Promise<unknown>;
   readonly moderation: Pick<Moderation, 'names' | 'rules' | 'isRemoved'>;
-  /** Called when a write is over, with those whose {@link VoteCounter.updateFor} has changed. */
+  /** Called after a write, with the voters whose {@link VoteCounter.ownOf} has changed. */
   readonly confirmed: (changed: readonly MemberId[]) => void;
 }
 
-/** What follows from the ballots on the disk. */
+/** The votes and scores according to the ballots that are already on disk. */
 interface ConfirmedVotes {
   readonly votes: ReadonlyMap<MemberId, AudienceVote>;
-  /** `null` unless the room keeps a score. */
+  /** The score of each voter; `null` unless the room keeps a score. */
   readonly scores: ReadonlyMap<MemberId, number> | null;
 }
 
@@ -46,7 +46,7 @@ export class VoteCounter {
   /** The rules that `#ballots` were last compared with. */
   #rules: ModerationRules | null = null;
   #confirmed: ConfirmedVotes = { votes: new Map(), scores: null };
-  /** What the last write had. */
+  /** The version of the ballots, and the workshop, at the last write. */
   #written: { readonly version: number; readonly workshop: Workshop } | null = null;
   #isWriting = false;
   #pauseMs = 0;
@@ -55,7 +55,7 @@ export class VoteCounter {
     this.#options = options;
   }
 
-  /** Without the votes of those who are removed now. */
+  /** The ballots, without the votes of the people who are currently removed from the room. */
   get ballots(): Ballots {
     const { moderation } = this.#options;
     if (moderation.rules !== this.#rules) {
@@ -69,7 +69,7 @@ export class VoteCounter {
     return ownIn(this.#confirmed, id);
   }
 
-  /** Takes other ballots: from the disk or from the presenter; without `stored`, none. */
+  /** Replaces the ballots with `stored`, from the disk or the presenter. Without `stored`, clears them. */
   follow(stored?: StoredBallots): void {
     this.#ballots = new Ballots(stored);
     this.#rules = null;
@@ -78,14 +78,14 @@ export class VoteCounter {
     void this.#options.write(this.#ballots.stored);
   }
 
-  /** While this tab presents `workshop`: `ms` have passed. */
+  /** Counts, stores and confirms new votes. Called while this tab presents, with the `ms` since the last call. */
   tick(ms: number, workshop: Workshop): void {
     this.#pauseMs -= ms;
     if (this.#isWriting || this.#pauseMs > 0) return;
     this.#pauseMs = ballotWriteIntervalMs;
     const { ballots } = this;
     const { names, rules } = this.#options.moderation;
-    // The first device of a person may still vote, so this is not done only once.
+    // Move a person's votes to their new device. This is repeated, because the old device may still vote.
     for (const { id, was } of rules.given) if (was) ballots.move(was, id);
     ballots.rename((id) => names.get(id));
     if (this.#written?.version === ballots.version && this.#written.workshop === workshop) return;
@@ -103,7 +103,7 @@ export class VoteCounter {
     const { ballots } = this;
     const lesson = lessonOf(run);
     const finished = past.flatMap(({ polls }) => polls);
-    // After *Back*, a question is asked anew.
+    // Drop the rounds that no longer count: after *Back*, a question is asked again.
     ballots.retainRounds([...finished, ...(run?.votes ?? [])].flatMap(({ turns }) => turns));
     const running = lesson && run && run.phase !== 'verdict' ? pollsOf(lesson, run) : [];
     const scores = isScored ? ballots.scores([...finished, ...running]) : null;

@@ -70,7 +70,7 @@ import type { WorkshopRoom } from './workshop-room.ts';
 const goneMsMax = 20_000;
 
 export interface LessonStartOptions extends Pick<Workshop, 'isScored' | 'isByName'> {
-  /** Who gets the first secret card; `null`: it is drawn. */
+  /** The member who gets the first secret card; `null` for a random one. */
   readonly holder: MemberId | null;
 }
 
@@ -88,14 +88,14 @@ const withoutAfterSplit = ({ afterSplit: _after, ...workshop }: Workshop): Works
 export interface FacilitatorScreen extends LessonClusterControls {
   readonly view: { readonly split: { readonly disabledBecause: string | null } } | null;
   setProblem(problem: string): void;
-  /** It is told when the room has an agenda or a remote, and may then make this tab a wall. */
+  /** `noteLecture` is called when the room gets an agenda or a remote. It may turn this tab into a wall. */
   readonly seatChoice: { noteLecture(): void };
 }
 
 export class WorkshopController {
-  /** Replaced at every change. While this tab presents, it has the true roles and no cards. */
+  /** The workshop's state, replaced at every change. While this tab presents, it has the true roles and no cards. */
   workshop: Workshop;
-  /** Why the last work failed, as a sentence; empty if it did not. */
+  /** Why the last queued task failed, as a sentence; empty if it succeeded. */
   problem = '';
   readonly #handle: WorkshopRoom;
   readonly #screen: FacilitatorScreen;
@@ -128,7 +128,7 @@ export class WorkshopController {
     this.#runner?.onReload();
   }
 
-  /** It can be one tick ahead of `workshop.run`. */
+  /** The latest state of the running lesson. It can be one tick ahead of `workshop.run`. */
   get run(): LessonRun | null {
     return this.#runner?.run ?? this.workshop.run;
   }
@@ -153,12 +153,12 @@ export class WorkshopController {
     return this.#runner?.progress ?? emptyLessonProgress;
   }
 
-  /** Who has voted what. Another facilitator has them as they were at most a second ago. */
+  /** The votes of each voter. In a facilitator who is not presenting, they are up to a second old. */
   get ballots(): Ballots {
     return this.#counter.ballots;
   }
 
-  /** The votes on the question of this step so far, by round and answer; empty without one. Never for a wall. */
+  /** The vote counts for this step's question, by round and answer; empty without one. A wall must not show them. */
   get tally(): VoteState['counts'] {
     const { run } = this.workshop;
     const lesson = lessonOf(run);
@@ -180,7 +180,7 @@ export class WorkshopController {
     return publicWorkshopOf(recountedWorkshop(this.workshop, this.ballots), this.#handle.cipher);
   }
 
-  /** Another facilitator is the presenter, and has sent this. */
+  /** Adopts the workshop that another facilitator, the presenter, has sent. */
   follow(workshop: Workshop): void {
     if (this.#working > 0) return;
     this.workshop = { ...workshop, agenda: this.workshop.agenda };
@@ -188,7 +188,7 @@ export class WorkshopController {
     this.#attendance.reset();
   }
 
-  /** The same for its agenda; `null` forgets it. */
+  /** Adopts an agenda, such as the one that the presenter has sent; `null` clears it. */
   followAgenda(agenda: Agenda | null): void {
     if (this.#working > 0 || isSame(agenda, this.workshop.agenda)) return;
     this.workshop = { ...this.workshop, agenda };
@@ -208,14 +208,14 @@ export class WorkshopController {
     });
   }
 
-  /** A single lesson keeps the agenda, so that the lecturer can go back to it. */
+  /** Starts a lesson or an agenda item. A single lesson keeps the agenda, so that the lecturer can return to it. */
   start(choice: LessonChoice, { holder, ...plan }: LessonStartOptions): Promise<void> {
     const { room, facilitator } = this.#handle;
-    // Otherwise the presenter would answer the return with its own next item.
+    // Take over first, or the old presenter would start its own next item when the groups return.
     if (this.isSplit && room.presenter && room.presenter !== room.id) void this.takeOver();
     return this.#enqueue(async () => {
       if (this.isSplit) await facilitator.callBack();
-      // Before the roles are assigned, because a wall gets none.
+      // This tab must become a wall before the roles are assigned, because a wall gets no role.
       if ('agenda' in choice) this.#screen.seatChoice.noteLecture();
       const run = await this.#firstRun(choice, holder);
       const { agenda } = 'agenda' in choice ? choice : this.workshop;
@@ -297,7 +297,7 @@ export class WorkshopController {
     this.#runner?.askAgain();
   }
 
-  /** Holds from the next question on. */
+  /** Sets whether votes are recorded by name, from the next question on. */
   setByName(isByName: boolean): void {
     this.workshop = { ...this.workshop, isByName };
   }
@@ -308,7 +308,7 @@ export class WorkshopController {
     this.workshop = page ? { ...workshop, earlier: page } : workshop;
   }
 
-  /** Plays `step` of the running lesson again, in the room's own cluster if that can. The votes up to it stay. */
+  /** Plays `step` again, in the room's real cluster if possible. The votes up to that step are kept. */
   playAgain(step: number): void {
     void this.#enqueue(() =>
       this.#restart((lesson, run, cast) => {
@@ -381,7 +381,7 @@ export class WorkshopController {
     else if (runner.isSpoiled && !isBlocked && !isWaiting)
       void this.#enqueue(() => this.#restart(restartInterruptedStep));
     else if (run.epoch === 0) {
-      // The order of the seats can tell a secret role, so such a cluster starts only with the cards.
+      // The order of the seats can reveal a secret role, so the cluster starts only when the cards are dealt.
       const isEarly = hasSecretCards(lesson) && isQuestionPhase(run);
       if (isEarly) return;
       this.#isStartingCluster = true;
@@ -409,7 +409,7 @@ export class WorkshopController {
     void this.#work.then(() => (this.workshop = withoutAfterSplit(this.workshop)));
   }
 
-  /** An item without a cluster is among the finished ones only while it stands at its end, so it counts once. */
+  /** Stores `run`, and adds its record to `past` at the verdict. An item without a cluster never has two records. */
   #recordRun(lesson: Lesson, run: LessonRun): void {
     const past = [
       ...this.workshop.past.filter((record) => !run.item || record.lesson !== run.lesson),
@@ -425,7 +425,7 @@ export class WorkshopController {
       this.workshop = { ...this.workshop, topScores };
   }
 
-  /** In ms since 1970. */
+  /** The wall-clock time, in ms since 1970. */
   get #now(): number {
     return this.#handle.room.clock.wallClock();
   }

@@ -1,4 +1,7 @@
-/** Lessons seat people and lead the whole room, so they need more than a {@link RoomHandle}. The app provides it. */
+/**
+ * The interface that the app provides to lessons. They seat people and lead the room, so a {@link RoomHandle} is not
+ * enough.
+ */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { HallHost } from '#runtime/hall/host.ts';
 import type { Facilitator } from '#runtime/room/config/facilitator.ts';
@@ -33,12 +36,12 @@ interface LessonSeating {
   /** The people outside the hall; `null` if the room has no hall. */
   outsideHall(): readonly MemberId[] | null;
   isInHall(member: MemberId): boolean;
-  /** Resolves to the people of the call who have got a seat. */
+  /** Calls people to seats, and resolves to those who got one. */
   promote(call: SeatCall): Promise<readonly MemberId[]>;
   sendToHall(members: readonly MemberId[]): Promise<void>;
   /** The bots of this tab. */
   bots(): readonly MemberId[];
-  /** Adds as many as the room has places for. Resolves to the disk's error, or to an empty string. */
+  /** Adds up to `count` bots, as far as the room has space. Resolves to the disk's error, or to an empty string. */
   addBots(count: number): Promise<string>;
 }
 

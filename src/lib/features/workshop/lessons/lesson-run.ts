@@ -1,4 +1,4 @@
-/** What follows from a lesson and the state of its run: who plays what, what is hidden, and the verdict. */
+/** Pure queries on a lesson and its run: who plays which role, what is secret, and the verdict. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type {
@@ -25,7 +25,7 @@ export type RoleCandidate = Omit<LessonPlayer, 'role'>;
 export const lessonStepOf = ({ steps }: Lesson, { step }: Pick<LessonRun, 'step'>): LessonStep =>
   steps[step] ?? steps[0];
 
-/** Whether the steps after this one go through its messages. */
+/** Whether the next step is a review, which walks through the recorded messages of this step. */
 export const isReviewed = ({ steps }: Lesson, { step }: Pick<LessonRun, 'step'>): boolean =>
   steps[step + 1]?.isReview ?? false;
 
@@ -36,14 +36,14 @@ export const clusterStartStep = ({ steps }: Lesson, step: number): number =>
 export const lessonClusterOf = (lesson: Lesson, { step }: LessonRun): LessonCluster =>
   lesson.steps[clusterStartStep(lesson, step)]?.cluster ?? lesson.steps[0].cluster;
 
-/** Whether anybody may become its first leader, who must then transfer leadership to L. */
+/** Whether the cluster elects its first leader. The winner must then transfer leadership to L. */
 export const electsFirstLeader = ({ protocol, scenario }: LessonCluster): boolean =>
   !scenario && protocolNamed(protocol).operations.includes('transferLeadership');
 
 export const isSecretStep = (step: LessonStep | undefined): boolean =>
   step?.acts?.some(({ card }) => card) ?? false;
 export const hasSecretCards = ({ steps }: Lesson): boolean => steps.some(isSecretStep);
-/** A custom question, a custom sentence and a scenario have none. */
+/** The distinct protocols that the lesson's clusters name. */
 export const lessonProtocolsOf = ({ steps }: Lesson) => [
   ...new Set(steps.flatMap(({ cluster }) => cluster?.protocol ?? [])),
 ];
@@ -56,7 +56,7 @@ export const isQuestionPhase = ({ phase }: LessonRun): boolean =>
 /** Whether the step waits for the cluster or for acts. */
 export const isStepRunning = ({ phase }: LessonRun): boolean =>
   ['setup', 'act', 'watch'].includes(phase);
-/** The later steps build on what this result lacks, so none of them may follow it. */
+/** Whether the run shows an unexpected result. Later steps build on the expected one, so they cannot follow. */
 export const isUnexpectedResult = ({ phase, results }: LessonRun): boolean =>
   phase === 'result' && results.at(-1)?.isExpected === false;
 /** Whether the step has a new cluster, in which nobody may act yet. */
@@ -72,7 +72,7 @@ export const currentSecretStep = (lesson: Lesson, run: LessonRun): LessonStep | 
     isSecretStep,
   );
 
-/** The roles of `lesson` if so many people want one. */
+/** The roles of `lesson` for the given number of people who want to play. */
 export function lessonRolesOf({ steps }: Lesson, people: number): readonly LessonRole[] {
   const clusters = steps.flatMap(({ cluster }) => cluster ?? []);
   const sizes = clusters.map(({ seats, seatsMax = seats }) =>
@@ -82,7 +82,7 @@ export function lessonRolesOf({ steps }: Lesson, people: number): readonly Lesso
   return clusters.some(({ hasNewcomer }) => hasNewcomer) ? [...seats, 'Z'] : seats;
 }
 
-/** In the order of the ring. */
+/** The players that `who` selects, in the order of the ring. */
 export function lessonPlayersOf(
   lesson: Lesson,
   run: LessonRun,
@@ -104,20 +104,23 @@ export const playerActOf = (
 ): RoleAct | undefined =>
   step.acts?.find(({ who }) => lessonPlayersOf(lesson, run, who).some((one) => one.id === id));
 
-/** Stands in a text for the name of `id`. */
+/** A mention: the placeholder `{id}`, which screens replace with the member's name. */
 export const memberMentionOf = (id: MemberId): string => `{${id}}`;
 
-/** `text` such that nothing in it counts as a role or a mention. {@link withMentionsResolved} turns it back. */
+/** Escapes braces, so that nothing in `text` is read as a role or a mention. {@link withMentionsResolved} undoes it. */
 export const escapeMentions = (text: string): string => text.replaceAll('{', '{}');
 
-/** `text` with players instead of roles. */
+/** Replaces each role in `text`, such as `{L}`, with a mention of its player. */
 export const substituteRoles = ({ cast }: LessonRun, text: string): string =>
   text.replace(/\{([A-Z])\}/g, (all, role) => {
     const player = cast.find((one) => one.role === role);
     return player ? memberMentionOf(player.id) : all;
   });
 
-/** Plain data with names instead of the mentions in all its texts. Call it once for each text. A name's own dot also ends a sentence. */
+/**
+ * Copies JSON data, and replaces the mentions in its strings with names. Do not apply it twice to the same text. A name
+ * that ends with a dot gets no second one at the end of a sentence.
+ */
 export const withMentionsResolved = <T>(data: T, nameOf: (id: MemberId) => string): T =>
   JSON.parse(JSON.stringify(data), (_key, value: unknown) =>
     typeof value === 'string'
@@ -128,7 +131,7 @@ export const withMentionsResolved = <T>(data: T, nameOf: (id: MemberId) => strin
       : value,
   ) as T;
 
-/** By id, so that the order tells nothing about the roles, and is the same on every screen. */
+/** Sorts by id, so that the order does not reveal the roles, and is the same on every screen. */
 export const sortedById = <T extends Pick<RoleCandidate, 'id'>>(
   people: readonly T[],
 ): readonly T[] => people.toSorted((a, b) => (a.id < b.id ? -1 : 1));
@@ -151,14 +154,14 @@ export function answerChoicesOf(
 export const voteStateOf = ({ votes, step }: LessonRun): VoteState | undefined =>
   votes.find((one) => one.step === step);
 
-/** The turn that the votes of the newest round name. */
+/** The id of the newest round of voting: the turn at which it began. Each vote carries this id. */
 export const voteRoundOf = ({ turns }: VoteState): number => turns.at(-1) ?? 0;
 
 /** A question has at most two rounds, and the second comes before its answer is shown. */
 export const mayRepeatQuestion = (run: LessonRun): boolean =>
   run.phase === 'voted' && voteStateOf(run)?.turns.length === 1;
 
-/** The results from the question of `step` up to the one that answers it; `null` before that one. */
+/** The results from the question of `step` up to the result that answers it; `null` until it is answered. */
 export function resultsSettlingQuestion(
   lesson: Lesson,
   run: LessonRun,
@@ -170,7 +173,7 @@ export function resultsSettlingQuestion(
   return results.at(-1)?.step === settling ? results : null;
 }
 
-/** The questions whose counts are in `run`. One has its right answer once a result has shown that. */
+/** The questions of `run` that have vote counts. Each includes its right answer once a result has shown it. */
 export function pollsOf(lesson: Lesson, run: LessonRun): readonly Poll[] {
   return run.votes.flatMap(({ step, turns, isByName, counts }): Poll | [] => {
     const { ask } = lessonStepOf(lesson, { step });
@@ -192,7 +195,7 @@ export function pollsOf(lesson: Lesson, run: LessonRun): readonly Poll[] {
   });
 }
 
-/** The results whose pictures the verdict shows. If the run went another way, that is the result which its verdict quotes. */
+/** The results whose pictures the verdict shows. After an unexpected result, it shows only that one. */
 export function recapResultsOf(lesson: Lesson, { results }: LessonRun): LessonRun['results'] {
   const other = results.find(({ isExpected }) => !isExpected);
   if (other) return [other];

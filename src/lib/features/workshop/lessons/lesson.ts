@@ -1,4 +1,7 @@
-/** What a file in `content/` consists of. In every text, `{L}` stands for the name of whoever plays the role L. */
+/**
+ * The types and helpers for writing a lesson in `content/`. In every text, `{L}` stands for the name of the player with
+ * the role L.
+ */
 import type { Served } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
@@ -28,36 +31,36 @@ import type { Transmission } from './walk-throughs/transmissions.ts';
 export interface Lesson {
   /** Lowercase words with hyphens. Part of its address, so it never changes. */
   readonly id: string;
-  /** It must not give the answer away. */
+  /** The title on all screens. It must not reveal the answer to a question. */
   readonly title: string;
   /**
    * What it is about, in one to four of the field's standard words: `Leader election`. Screens show it with the title, so
    * it must not give the answer away either. Empty for an item of an agenda that is played as a lesson.
    */
   readonly subject: string;
-  /** Its number in `chapters`; 0 is the introduction. */
+  /** The index of the lesson's chapter in `chapterTitles`; 0 is the introduction. */
   readonly chapter: number;
-  /** In a room, with time to talk. */
+  /** How long the lesson takes in a room, including discussion. */
   readonly minutes: number;
   /** What people do in it, in one sentence. A handout has it, so it must not give the answer away. */
   readonly goal: string;
   /** The ids of the lessons that should come before it. */
   readonly assumes: readonly string[];
-  /** For the facilitator. */
+  /** Teaching notes for the facilitator. */
   readonly notes: {
-    /** The wrong belief that it corrects. */
+    /** The misconception that the lesson corrects. */
     readonly belief: string;
     /** A question for the talk afterwards. */
     readonly talk: string;
-    /** What can spoil it in a room. */
+    /** A warning about what can go wrong when the lesson runs in a room. */
     readonly caveat?: string;
   };
   readonly steps: readonly [LessonStep & { readonly cluster: LessonCluster }, ...LessonStep[]];
-  /** The commands of its scenario. Reports can name only these, and those of its acts. */
+  /** The commands that the lesson's scenario sends. Reports can name only these, and the commands of the acts. */
   readonly commands?: readonly ClientCommand[];
-  /** A page that shows more. The lesson alone offers it after the verdict. */
+  /** A link to a page with more on the subject. It is offered after the verdict when one person plays alone. */
   readonly more?: { readonly title: string; readonly href: string };
-  /** Every screen but a wall shows it beside the results, at the verdict. */
+  /** A related case from real systems. At the verdict, every screen but a wall shows it beside the results. */
   readonly realCase?: RealWorldCase;
   /** What the run has shown, if the result of every step is as expected. */
   readonly verdict: string;
@@ -66,11 +69,11 @@ export interface Lesson {
 /** A new, empty epoch. L leads it at first; A, B, C … follow in the order of the ring. */
 export interface LessonCluster extends ApplicationSettings {
   readonly protocol: ProtocolName;
-  /** Bots take the seats that are left. */
+  /** The smallest number of replicas. Bots fill the seats for which there are no people. */
   readonly seats: number;
   /** If more people are here, up to this many get a seat; at most 9. */
   readonly seatsMax?: number;
-  /** `wifi` by default. */
+  /** The timing profile; `wifi` by default. */
   readonly profile?: ProfileName;
   readonly bug?: string;
   readonly switches?: readonly string[];
@@ -82,7 +85,7 @@ export interface LessonCluster extends ApplicationSettings {
 
 /** A step asks its question, lets people act, waits for the effect, and shows the result. */
 export interface LessonStep {
-  /** One or two words for the list of steps, which a wall does not spell. */
+  /** One or two words for the list of steps. A wall does not show these words. */
   readonly title: string;
   readonly cluster?: LessonCluster;
   readonly ask?: LessonQuestion;
@@ -91,35 +94,35 @@ export interface LessonStep {
    * names no act and no effect: screens make the instruction from `acts`.
    */
   readonly caption?: string;
-  /** A role has the first act that names it. */
+  /** The buttons of this step. If several acts name a role, it gets the first. */
   readonly acts?: readonly RoleAct[];
   /** What `until` waits for, as a noun: `a new leader`. */
   readonly waits: string;
   readonly until: (observed: ObservedCluster) => boolean;
-  /** What happened. Without it, the next step begins at once. */
+  /** Says what happened in the step. Without this function, the next step begins at once. */
   readonly result?: (observed: ObservedCluster) => string | LessonOutcome;
-  /** What the picture needs, besides the ring, to show what the result says. */
+  /** Returns the panels, arrows and bubbles that illustrate the result, in addition to the ring. */
   readonly show?: (observed: ObservedCluster) => StepPicture;
   /**
    * The verdict shows the picture of this result again, under this label of two to four words: `Without the rule`. At
    * most two steps have one. If none has, the verdict shows the result that answers the last question.
    */
   readonly recap?: string;
-  /** Nothing runs in it: it shows more of the last step that ran, by that step's reports. `walkThrough` sets this. */
+  /** Marks a review: a step that runs nothing, but explains the reports of the last step that ran. Set by `walkThrough`. */
   readonly isReview?: true;
-  /** Whether its result answers the last question. */
+  /** Whether this step's result answers the most recent question. */
   readonly settles?: true;
-  /** What a person learns from their own replica while the cards are secret. Gets the first entry that it had. */
+  /** Builds a player's private hint while the cards are secret, from the first log entry of the player's replica. */
   readonly clue?: (entry: string) => string;
 }
 
 export type LessonQuestion = {
-  /** What is going to happen. */
+  /** The premise of the question: what is going to happen. */
   readonly given: string;
   readonly text: string;
   /** Why the tempting answer is wrong. Phones, notes and the handout have it; a wall does not. */
   readonly why: string;
-  /** For its picture, if the acts of its step say less than `given`, or would give the answer away. */
+  /** Overrides the question's picture, if the step's acts say less than `given`, or would reveal the answer. */
   readonly situation?: QuestionSituation;
 } &
   /** 2 to 6 answers. `right`: the place of one, from 0; `null` if none is right. */
@@ -128,17 +131,17 @@ export type LessonQuestion = {
     | { readonly suspects: RoleSelector; readonly right: LessonRole }
   );
 
-/** `all`: everybody with a seat. */
+/** One role, a list of roles, or `all` for everybody with a seat. */
 export type RoleSelector = LessonRole | readonly LessonRole[] | 'all';
 
-/** One button. */
+/** One button in a step: the roles that get it, its label, and its actions. */
 export interface RoleAct {
   readonly who: RoleSelector;
   /** An order, without “I” and “my”: `Heal the links`. The wall says `Tom: heal the links.` */
   readonly label: string;
-  /** In order. After a command, the rest waits for its answer. */
+  /** Performed in order. After a client command, the remaining actions wait for its answer. */
   readonly actions: readonly LessonAction[];
-  /** It takes effect only when everybody has pressed. */
+  /** If set, the actions start only when everybody has pressed their button. */
   readonly isSimultaneous?: true;
   /**
    * A secret instruction. Screens hide the cluster until the next question is closed. Until then a player knows
@@ -155,32 +158,32 @@ export interface SendAction {
    * stops when an attempt is answered in time. The attempt after the last timeout waits for as long as it takes.
    */
   readonly timeoutsMs?: readonly number[];
-  /** The participant puts a roll of its own in the place of `random()`, before it sends the command. */
+  /** If set, the participant replaces `random()` with a random number before it sends the command. */
   readonly rollsFirst?: true;
 }
 
-/** What a participant does to its replica. It becomes one or several of a person's actions. */
+/** An action of a participant on its replica. It maps to one or more of the controls that a person has. */
 export type LessonAction =
   | { readonly control: SimpleReplicaAction['type'] }
   | SendAction
-  /** Without a log. It waits until its replica wants an input. */
+  /** Proposes a bit in a protocol without a log, as soon as the replica wants an input. */
   | { readonly input: Bit }
   /** Flips the coin that its replica waits for. */
   | { readonly toss: true }
-  /** The rest waits until its replica reports this event. A command before it does not wait for its answer. */
+  /** Delays the remaining actions until the replica reports this event. A command just before it is not awaited. */
   | { readonly on: string }
   | { readonly links: RoleSelector; readonly cut?: LinkFault['cut']; readonly delayMs?: number }
   /** Changes these settings of its device. They last until `healAction`. */
   | { readonly device: Partial<DeviceSettings> }
-  /** For its client of the cluster's application. */
+  /** A command for the participant's client of the cluster's application. */
   | ApplicationAction
   /** Until the step ends: whenever its replica has led for a moment, it pauses for this long. */
   | { readonly stallMs: number }
-  /** `lie`: its id on the menu. */
+  /** Starts a Byzantine behaviour. `lie` is its id in the menu of lies. */
   | { readonly lie: string; readonly to?: RoleSelector; readonly with?: RoleSelector }
   /** The leader's participant asks its replica for this membership change, until the step ends. */
   | { readonly voters: RoleSelector }
-  /** The steps of the scenario after the first tick, up to the second. */
+  /** Plays the scenario's steps within this range of ticks: after the first number, up to the second. */
   | { readonly play: readonly [number, number] };
 
 export interface LessonOutcome {
@@ -214,7 +217,7 @@ export interface ReportedReplica
       | 'commands'
       | 'answers'
     > {
-  /** For a text. Screens put the name of its player in this place. */
+  /** A placeholder for use in texts. Screens replace it with the name of the replica's player. */
   readonly name: string;
   /** The first command of each of its newest entries. */
   readonly log: readonly string[];
@@ -224,42 +227,42 @@ export interface ReportedReplica
   readonly stamps: Readonly<Record<string, number>>;
   readonly decisions: readonly string[];
   readonly answers: readonly (CommandAnswer | null)[];
-  /** To the last command of its client; `null` while that waits. */
+  /** The answer to the client's last command; `null` while that command is pending. */
   readonly answer: CommandAnswer | null;
 }
 
 /** The cluster as the lesson runner observes it through the players' reports. */
 export interface ObservedCluster extends Readonly<Record<LessonRole, ReportedReplica>> {
-  /** Those with a seat. One is missing if only its report holds the step up. */
+  /** The replicas with a seat. One may be left out, if its report alone keeps the step from ending. */
   readonly all: readonly ReportedReplica[];
   /** The size of the cluster. */
   readonly seats: number;
   /** The running leader, if a majority reports that it leads. */
   readonly leader: ReportedReplica | undefined;
-  /** Whether no command waits. */
+  /** Whether all client commands have been answered. */
   readonly isAnswered: boolean;
   /** Whole seconds since everybody has acted, and since any report last changed. */
   readonly seconds: number;
   readonly stillSeconds: number;
-  /** Since the first press of this step took effect, in ms. */
+  /** The time since the first button press of this step took effect, in ms. */
   readonly stepMs: number;
-  /** For pictures: its reports in this cluster, oldest first. `atMs` is a value of `stepMs`, and 0 for all before the first press. */
+  /** A replica's reports in this cluster, oldest first. `atMs` is `stepMs` at arrival; 0 before the first press. */
   readonly historyOf: (one: ReportedReplica) => readonly {
     readonly atMs: number;
     readonly replica: ReportedReplica;
-    /** Whether an earlier step ended with it. */
+    /** Whether this is the last report of an earlier step. */
     readonly endsStep: boolean;
   }[];
-  /** Messages for decisions in this step, without heartbeats and elections. */
+  /** How many messages were sent for decisions in this step, without heartbeats and elections. */
   readonly messages: number;
   /** The recorded messages of this cluster. Only a review, and the step before it, have any. */
   readonly transmissions: () => readonly Transmission[];
-  /** By evidence that the presenter has verified. */
+  /** The replicas that are proved to have lied, by evidence that the presenter has verified. */
   readonly convicted: readonly ReportedReplica[];
   readonly isForked: boolean;
-  /** What the printer has, in the presenter's own tab; empty without one. */
+  /** The printer's status, from the presenter's own tab; empty without a printer. */
   readonly board: PrinterStatusBoard;
-  /** The figures of the earlier steps, oldest first. */
+  /** The numbers that earlier steps measured (`LessonOutcome.figure`), oldest first. */
   readonly figures: readonly number[];
   /** The events of this step with this name. */
   readonly events: (name: LessonProtocolEventName) => readonly ReportedProtocolEvent[];
@@ -277,7 +280,7 @@ export const roleAct = (
   actions,
 });
 export const asSimultaneousAct = (one: RoleAct): RoleAct => ({ ...one, isSimultaneous: true });
-/** All cards have the same button, so that a neighbour learns nothing from it. */
+/** An act with a secret instruction. All cards have the same button label, so that a neighbour learns nothing. */
 export const secretCardAct = (
   who: RoleSelector,
   order: string,
@@ -306,7 +309,7 @@ export const writeLunchAct = (who: RoleSelector, food: string): RoleAct =>
 
 export const unexpectedOutcome = (text: string): LessonOutcome => ({ text, isExpected: false });
 export const isReplicaUp = ({ condition }: ReportedReplica): boolean => condition === 'running';
-/** Whether it has reported this event in this step. */
+/** Whether the replica has reported an event called `name` in this step. */
 export const hasReportedEvent = (
   { notes }: ReportedReplica,
   name: LessonProtocolEventName,
@@ -314,7 +317,7 @@ export const hasReportedEvent = (
 /** How often `word` occurs in its log, committed or not. */
 export const countWordInLog = ({ log }: ReportedReplica, word: string): number =>
   log.filter((text) => text.includes(word)).length;
-/** Whether `word` is in the committed part of its log. An answer can reach a report before that does. */
+/** Whether `word` is in the committed part of the replica's log. A report can show the client's answer earlier. */
 export const hasCommittedWord = (
   { log, indexes, committed }: ReportedReplica,
   word: string,
@@ -339,9 +342,9 @@ export const majorityLunch = ({ all }: ObservedCluster): string | undefined =>
 /** Whether another replica than L leads, by the reports of a majority. */
 export const hasNewLeader = ({ L, leader }: ObservedCluster): boolean =>
   leader !== undefined && leader !== L;
-/** Waits for all answers. That none comes can only be seen by waiting: for several election timeouts. */
+/** Whether all commands are answered, or 8 s (several election timeouts) have passed. */
 export const isAnsweredOrStuck = ({ isAnswered, seconds }: ObservedCluster): boolean =>
   isAnswered || seconds >= 8;
-/** Waits until all replicas have reported their last message. */
+/** Whether all commands are answered and no report has changed for 2 s, so that all messages are counted. */
 export const isQuiescent = ({ isAnswered, stillSeconds }: ObservedCluster): boolean =>
   isAnswered && stillSeconds >= 2;

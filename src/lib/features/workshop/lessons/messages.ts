@@ -25,16 +25,16 @@ export type LessonRole = (typeof lessonRoles)[number];
 export const lessonLimits = {
   /** People whose votes a workshop keeps: more than a room and its hall hold at once. */
   votersMax: 2_000,
-  /** To one question. */
+  /** The most answer choices of one question. */
   answersMax: voteAnswersMax,
   /** People whose scores everybody sees. */
   topScoresMax: 10,
   nameMax: 100,
   stepsMax: 16,
   questionsMax: 5,
-  /** Pictures of a verdict. */
+  /** The most pictures that a verdict shows. */
   recapMax: 2,
-  /** How often interruptions can make steps of one lesson begin again: no player can stop a lesson. */
+  /** The most restarts of steps after interruptions in one lesson, so that no player can block it for ever. */
   interruptionsMax: 3,
   /** Finished lessons that a workshop keeps. Every latecomer gets them all. */
   pastMax: 40,
@@ -46,15 +46,15 @@ export const lessonLimits = {
   heldVotesMax: 12,
   /** In a report: the newest events of this step. */
   notesMax: 64,
-  /** Any number in a report. A sum of such numbers still fits into the presenter's own message. */
+  /** The largest number in a report. A sum of such numbers still fits into the presenter's own message. */
   countMax: 1_000_000_000,
-  /** A sealed report is padded to this size, so that its length tells nothing. */
+  /** An encrypted report is padded to this size, so that its length reveals nothing. */
   sealedReportBytes: 4_096,
-  /** The same for a vote, and for its confirmation. */
+  /** An encrypted vote, and its confirmation, are padded to this size. */
   sealedVoteBytes: 96,
-  /** All ballots, packed. */
+  /** The size limit for all ballots, after compression. */
   sealedBallotsBytes: 400_000,
-  /** An agenda, packed. */
+  /** The size limit for an agenda, after compression. */
   sealedAgendaBytes: 400_000,
 } as const;
 
@@ -62,13 +62,13 @@ const { answersMax, stepsMax, itemsMax } = lessonLimits;
 const list = <S extends v.GenericSchema>(item: S, lengthMax: number) =>
   v.pipe(v.array(item), v.maxLength(lengthMax));
 const hex = (digitsMax: number) => v.pipe(textSchema(digitsMax), v.regex(/^[\da-f]*$/));
-/** The output of `LessonCipher` for so many bytes: they follow a nonce, and a tag follows them. */
+/** The schema of a `LessonCipher` ciphertext in hex: a nonce, up to `bytes` of data, and an authentication tag. */
 const sealed = (bytes: number) => hex(2 * (24 + bytes + 16));
 const text = textSchema(1_000);
 const players = list(replicaIdSchema, lessonRoles.length);
 type Of<S extends v.GenericSchema> = Frozen<v.InferOutput<S>>;
 
-// From the presenter.
+// The data that the presenter sends.
 
 export const outcomeSchema = v.strictObject({
   text,
@@ -79,19 +79,27 @@ export const outcomeSchema = v.strictObject({
 const resultSchema = v.strictObject({
   step: integerSchema,
   ...outcomeSchema.entries,
-  /** Whose reports say so, and whose report was left out (T4). Empty if the result needs no single report. */
+  /** Names the players whose reports the result depends on, and any report left out (T4). Empty if there are none. */
   source: text,
   /** The player whose report was left out. A wall has no room for `source`, but says this. */
   leftOut: v.exactOptional(replicaIdSchema),
-  /** In a room: it comes from a simulated cluster. */
+  /** Set in a room if the result comes from a simulated cluster. */
   isSimulated: v.exactOptional(v.literal(true)),
-  /** In a room: ms since 1970, by the presenter's clock. */
+  /** The time of the result. In a room, it is in ms since 1970, by the presenter's clock. */
   at: integerSchema,
-  /** The picture of its moment. It is sent only while screens may show it: see past-scenes.ts. */
+  /** The picture of the cluster at this result. It is sent only while screens may show it: see past-scenes.ts. */
   scene: v.exactOptional(clusterSceneSchema),
 });
 
-/** People vote; the vote is closed; the cluster starts; they act; the step waits; it is over; all steps are. */
+/**
+ * The phases of a step, in order:
+ * - `ask`, `voted`: the vote is open, then closed
+ * - `setup`: the cluster starts
+ * - `act`: the players press their buttons
+ * - `watch`: the step waits for the effect
+ * - `result`: the step is over
+ * - `verdict`: all steps are over
+ */
 export const lessonPhases = ['ask', 'voted', 'setup', 'act', 'watch', 'result', 'verdict'] as const;
 
 /** The turn at which each round of a question began. */
@@ -100,11 +108,11 @@ const turns = v.pipe(list(integerSchema, 2), v.minLength(1));
 const voteStateSchema = v.strictObject({
   step: integerSchema,
   turns,
-  /** `over`: the lesson has gone on. */
+  /** The vote is open (`ask`) or closed (`voted`), or the lesson has moved on (`over`). */
   phase: v.picklist(['ask', 'voted', 'over']),
   /** Whether the screens said that the lecturer may save who answered what. */
   isByName: v.boolean(),
-  /** By round and answer. Empty until everybody may know them. */
+  /** The vote counts, by round and answer. Empty until they may be shown to everybody. */
   counts: list(list(integerSchema, answersMax), 2),
 });
 /** The vote on one question. Who voted what is not in it: see ballots.ts. */
@@ -112,9 +120,9 @@ export type VoteState = Of<typeof voteStateSchema>;
 
 const runSchema = v.strictObject({
   lesson: textSchema(64),
-  /** Only for an item of an agenda that has no cluster. `lesson` is then an id that no other run has. */
+  /** The agenda item, if it has no cluster. `lesson` is then an id that no other run has. */
   item: v.exactOptional(slideItemSchema),
-  /** Only within an agenda. */
+  /** The position in the agenda; absent for a lesson outside an agenda. */
   place: v.exactOptional(agendaPositionSchema),
   /** Changes whenever a step begins, also across lessons. */
   turn: integerSchema,
@@ -122,7 +130,7 @@ const runSchema = v.strictObject({
   phase: v.picklist(lessonPhases),
   /** The epoch of this step's cluster; 0: it has yet to be started. */
   epoch: integerSchema,
-  /** While roles are secret, only the presenter has the true ones: see secret-roles.ts. */
+  /** The players and their roles. While roles are secret, only the presenter has the true ones (secret-roles.ts). */
   cast: list(
     v.strictObject({ role: v.picklist(lessonRoles), id: replicaIdSchema, isBot: v.boolean() }),
     lessonRoles.length,
@@ -133,7 +141,7 @@ const runSchema = v.strictObject({
   interrupted: v.exactOptional(list(integerSchema, lessonLimits.interruptionsMax)),
   /** In a room: the first steps of the clusters that the presenter's tab simulates. */
   simulated: v.exactOptional(list(integerSchema, stepsMax)),
-  /** Whether bots now act for the people who have not. */
+  /** Whether bots now act for the people who have not pressed their buttons. */
   isLate: v.boolean(),
   votes: list(voteStateSchema, lessonLimits.questionsMax),
   results: list(resultSchema, stepsMax),
@@ -146,7 +154,7 @@ const runSchema = v.strictObject({
       lessonLimits.questionsMax,
     ),
   ),
-  /** What led to the last result. */
+  /** The scenes that led to the last result, so that screens can replay them. */
   replay: v.exactOptional(sceneReplaySchema),
 });
 /** The state of one lesson. */
@@ -164,7 +172,7 @@ export const pollSchema = v.strictObject({
     v.strictObject({ text, count: integerSchema, before: v.nullable(integerSchema) }),
     answersMax,
   ),
-  /** `null` if there is no right answer; also, and without a `why`, if the run has not shown it. */
+  /** The index of the right answer. `null` if there is none, or if the run has not shown it (`why` is then empty). */
   right: v.nullable(integerSchema),
   why: text,
 });
@@ -182,7 +190,7 @@ export const lessonRecordSchema = v.strictObject({
 /** The record of a lesson that has reached its verdict, or was stopped after a vote. */
 export type LessonRecord = Of<typeof lessonRecordSchema>;
 
-/** The highest scores first. They have names, since only facilitators know the names of the hall. */
+/** The leaderboard, highest score first. It includes names, since only facilitators know those of the hall's guests. */
 export const topScoresSchema = list(
   v.strictObject({
     id: replicaIdSchema,
@@ -242,7 +250,7 @@ export const lessonProgressSchema = v.strictObject({
 });
 export type LessonProgress = Of<typeof lessonProgressSchema>;
 
-// From a participant.
+// The data that a participant sends.
 
 const count = v.pipe(integerSchema, v.maxValue(lessonLimits.countMax));
 /** An index into the lesson's string table: see replica-report.ts. */
@@ -284,11 +292,11 @@ export const lessonProtocolEventReasons = ['locked', 'log-behind'] as const;
 
 const noteSchema = v.strictObject({
   note: v.picklist(lessonProtocolEventNames),
-  /** Its view, phase, round, ballot or last index; 0 if it has none. */
+  /** The event's view, phase, round, ballot or last index; 0 if it has none. */
   number: count,
-  /** Without a log: its coin, input or decision. */
+  /** In a protocol without a log: the event's coin, input or decision. */
   bit: v.exactOptional(bitSchema),
-  /** The replicas that it names. */
+  /** The replicas that the event names. */
   ids: players,
   reason: v.nullable(v.picklist(lessonProtocolEventReasons)),
 });
@@ -302,25 +310,25 @@ const replicaSchema = v.strictObject({
   term: count,
   committed: count,
   voters: players,
-  /** Its newest entries. */
+  /** The replica's newest log entries, each given by its first command. */
   log: list(stringIndex, logTailMax),
-  /** The index of each of them. */
+  /** The log index of each entry in `log`. */
   indexes: list(count, logTailMax),
-  /** The term, view or ballot of each of them. */
+  /** The term, view or ballot of each entry in `log`. */
   terms: list(count, logTailMax),
   /** If it leads: the replicas that have confirmed its newest entry. */
   confirmedBy: players,
-  /** Its disk has the log only up to this index, and says that it has more; `null` if the disk has all. */
+  /** The last index that a lying disk has really stored; `null` if the disk has the whole log. */
   storedIndex: v.nullable(count),
   /** The first command that it had in its log in this epoch. */
   firstEntry: stringIndex,
-  /** For the first place of its log: see held-votes.ts. */
+  /** The votes that the replica holds for its first log slot: see held-votes.ts. */
   heldVotes: list(
     v.strictObject({ round: count, value: stringIndex, from: list(count, lessonRoles.length) }),
     lessonLimits.heldVotesMax,
   ),
   lock: v.nullable(v.strictObject({ round: count, value: stringIndex })),
-  /** To whom it cannot send, and from whom it cannot receive. */
+  /** The peers that the replica cannot send to, and the peers that it cannot receive from. */
   cutTo: players,
   cutFrom: players,
   isDelayed: v.boolean(),
@@ -328,24 +336,24 @@ const replicaSchema = v.strictObject({
   disk: v.nullable(v.picklist(['slow', 'lying'])),
   isLying: v.boolean(),
   isRecovering: v.boolean(),
-  /** It has found that an assumption of its protocol is broken. */
+  /** Whether the replica has stopped because it found an assumption of its protocol violated. */
   hasStoppedVoting: v.boolean(),
   /** The keys of the lesson, with their values. */
   store: list(v.strictTuple([stringIndex, stringIndex]), itemsMax),
-  /** Without consensus: the keys of the lesson, with the times of their writers' clocks, in ms modulo `countMax`. */
+  /** In the store without consensus: the timestamp of each key, by its writer's clock, in ms modulo `countMax`. */
   stamps: list(v.strictTuple([stringIndex, count]), itemsMax),
-  /** Without a log: what it has decided in its newest instances, oldest first. */
+  /** In a protocol without a log: the decisions of the newest instances, oldest first. */
   decisions: list(stringIndex, itemsMax),
   /** The commands of the lesson that its client has sent in this epoch. */
   commands: list(stringIndex, itemsMax),
-  /** To each command of the lesson in this epoch; `null` while it waits. `sends`: how often its client sent the request. */
+  /** The answer to each command in this epoch; `null` while pending. `sends`: how often the client sent the request. */
   answers: list(
     v.nullable(
       v.strictObject({ ok: v.boolean(), value: v.nullable(stringIndex), ms: count, sends: count }),
     ),
     itemsMax,
   ),
-  /** Only in a cluster with a printer. `sessions`: those that its watch shows. */
+  /** The state of the print client, in a cluster with a printer. `sessions` are the sessions that its watch shows. */
   printClient: v.exactOptional(
     v.strictObject({
       phase: v.picklist(['idle', 'waiting', 'printing', 'renewing', 'done', 'lost']),
@@ -356,12 +364,12 @@ const replicaSchema = v.strictObject({
   ),
   /** Only in a cluster with banks. */
   bankClient: v.exactOptional(bankClientReportSchema),
-  /** Empty unless the step runs, and reviews follow it. */
+  /** The replica's recorded messages. Empty except while a step runs that has reviews after it. */
   recording: messageRecordingSchema,
-  /** Of this step. */
+  /** The protocol events of this step. */
   notes: list(noteSchema, lessonLimits.notesMax),
   messages: count,
-  /** The pauses that `stallMs` has caused and ended. */
+  /** How many pauses the action `stallMs` has completed. */
   stalls: count,
 });
 export type ReplicaReport = Of<typeof replicaSchema>;
@@ -370,17 +378,17 @@ export type ReplicaReport = Of<typeof replicaSchema>;
 export const savedParticipantSchema = v.strictObject({
   epoch: integerSchema,
   firstEntry: text,
-  /** Whether its replica leads, or it has acted in this cluster. */
+  /** Whether a reload would lose state: the replica leads, or the participant has acted in this cluster. */
   hasPart: v.boolean(),
 });
 export type SavedParticipant = Of<typeof savedParticipantSchema>;
 
 export const lessonReportSchema = v.strictObject({
   turn: integerSchema,
-  /** `null` without a role, and until its replica runs in the lesson's epoch. */
+  /** The replica's state; `null` without a role, and until the replica runs in the lesson's epoch. */
   replica: v.nullable(replicaSchema),
   actedBy: v.nullable(v.picklist(['person', 'bot'])),
-  /** Only if its tab has reloaded in this cluster. The loss may be the lead, a fault, a command or a count. */
+  /** Set if the tab has reloaded in this cluster. A reload can lose leadership, a fault, a command or a count. */
   reload: v.exactOptional(v.picklist(['without loss', 'with loss'])),
 });
 export type LessonReport = Of<typeof lessonReportSchema>;
@@ -407,13 +415,14 @@ export const lessonMessages = [
     schema: v.strictObject({
       type: v.literal('lessonReport'),
       version: integerSchema,
-      /** A player seals it while roles are secret: in a large room, other tabs forward it. */
+      /** A player encrypts the report while roles are secret: in a large room, other tabs forward it. */
       report: v.union([lessonReportSchema, sealed(lessonLimits.sealedReportBytes)]),
     }),
     rule: { from: all, kB: 64, rate: [15, 200], travels: 'to one' },
   },
-  // These are sealed for their receiver: a `Vote`, `OwnVotes`, and for another facilitator all ballots or the agenda.
-  // A vote and its confirmation go out at most once in a tick, and all ballots once a second.
+  // The next four messages are encrypted for their receiver: a vote, its confirmation, and (for another facilitator)
+  // the ballots and the agenda. A vote and its confirmation are sent at most once a tick, and the ballots once a
+  // second.
   {
     schema: v.strictObject({
       type: v.literal('lessonVote'),

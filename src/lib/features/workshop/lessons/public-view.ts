@@ -1,6 +1,6 @@
 /**
- * What every screen may show of a lesson. The hall gets it finished, with names, so its page needs no lesson and no
- * protocol. Nothing in it grows with the number of people.
+ * The public view of a lesson, which every screen may show. The hall gets it ready to display, with names, so its page
+ * loads no lesson and no protocol. Its size does not grow with the number of people.
  */
 import * as v from 'valibot';
 import { applicationNames } from './applications/applications.ts';
@@ -25,7 +25,7 @@ const list = <S extends v.GenericSchema>(item: S, lengthMax: number) =>
 const text = textSchema(2_000);
 
 const questionSchema = v.strictObject({
-  /** A vote names this turn. It stays when the step begins again, and changes when the question is asked again. */
+  /** The id of this round, which each vote carries. It changes when the question is asked again, not on a restart. */
   turn: integerSchema,
   round: v.picklist([1, 2]),
   /** Whether the lecturer may save who answered what. Every voter's screen must say so. */
@@ -41,9 +41,9 @@ const questionSchema = v.strictObject({
 export const publicLessonViewSchema = v.strictObject({
   id: textSchema(64),
   title: text,
-  /** Empty for an item of an agenda that is no lesson. */
+  /** The lesson's subject; empty for an agenda item that is not a lesson. */
   subject: text,
-  /** Only within an agenda. */
+  /** The position in the agenda; absent for a lesson outside an agenda. */
   place: v.optional(agendaPositionSchema),
   /** Only for an item of an agenda that has no cluster. `route`: where one person can play it. */
   item: v.optional(
@@ -65,20 +65,20 @@ export const publicLessonViewSchema = v.strictObject({
   isSimulated: v.boolean(),
   /** Whether it shows a result from which the lesson cannot go on. */
   isUnexpected: v.boolean(),
-  /** That of the step's cluster. Its words come first in the glossary. */
+  /** The application of the step's cluster, if any. Its terms take priority in the glossary. */
   application: v.nullable(v.picklist(applicationNames)),
   /**
-   * At a question: its situation. While a step runs: the live picture; `null` while its cluster starts, or if `isHidden`.
-   * At a result: the held one.
+   * The picture to draw: the situation at a question, the live picture while a step runs, and the final one at a
+   * result. While a step runs, it is `null` if the cluster is starting or `isHidden`.
    */
   scene: v.nullable(clusterSceneSchema),
-  /** `null` except at a result. */
+  /** The scenes that led to the result; `null` in every other phase. */
   replay: v.nullable(sceneReplaySchema),
   /** At the verdict: pictures of its results. A label may be empty. */
   recap: list(v.strictObject({ label: text, scene: clusterSceneSchema }), lessonLimits.recapMax),
   /** The large line: who must do what (a line for each act), what the step waits for, its result, or the verdict. */
   caption: text,
-  /** While a step runs: what is true before anybody has pressed. */
+  /** While a step runs: a sentence about the situation before anybody has pressed a button. */
   setting: text,
   /** How many people or bots have a button, while the step waits for their presses; else 0. */
   actors: integerSchema,
@@ -89,14 +89,14 @@ export const publicLessonViewSchema = v.strictObject({
   /** Details that a wall leaves out: what bots have done, and what happens if a player stays away. */
   status: text,
   progress: lessonProgressSchema,
-  /** In the phases `ask` and `voted`. */
+  /** The current question; `null` outside the phases `ask` and `voted`. */
   question: v.nullable(questionSchema),
   mayAskAgain: v.boolean(),
   /** The question that the result has just answered; in the phase `voted`, both rounds of one that was asked again. */
   poll: v.nullable(pollSchema),
-  /** `null` before the verdict. */
+  /** The record of the finished lesson; `null` before the verdict. */
   record: v.nullable(lessonRecordSchema),
-  /** Only at the verdict. */
+  /** The lesson's case from real systems; present only at the verdict. */
   realCase: v.optional(realWorldCaseSchema),
   /** `null` unless the room keeps a score. */
   topScores: v.nullable(topScoresSchema),
@@ -125,7 +125,10 @@ export const hallContentSchemas: HallContentSchemas<HallView> = {
   scene: clusterSceneSchema,
 };
 
-/** So that the verdicts of a full agenda, in any script, fit into one frame to the hall. */
+/**
+ * A lecturer's texts are cut to this length, so that a full agenda's verdicts, in any alphabet, fit one frame to the
+ * hall.
+ */
 const ownCharactersMax = 160;
 
 function beginningOf(own: string): string {
@@ -146,7 +149,7 @@ export interface OwnAnswer {
   readonly chosen: number | null;
   /** Whether the presenter has counted and stored `chosen`. */
   readonly isCounted: boolean;
-  /** `null` until the poll has a right answer, and without an answer of this person. */
+  /** Whether `chosen` is right; `null` until the poll has a right answer, or if this person has not answered. */
   readonly isRight: boolean | null;
   /** Right answers so far; `null` unless the room keeps a score. */
   readonly score: number | null;

@@ -1,4 +1,4 @@
-/** What a lesson stands for in the world. The hall gets it from the presenter, so it has a schema. */
+/** The real incident or system that a lesson models. It has a schema, because the presenter sends it to the hall. */
 import * as v from 'valibot';
 import { textSchema, type Frozen } from '#protocols/shared/contract/display/summary.ts';
 
@@ -13,7 +13,7 @@ const realSystemSchema = v.strictObject({
 
 const sourceSchema = v.strictObject({
   title: textSchema(100),
-  /** Screens show its host beside the title. */
+  /** The source's URL. Screens show its host name beside the title. */
   href: v.pipe(textSchema(200), v.startsWith('https://'), v.url()),
 });
 
@@ -22,7 +22,7 @@ export const realWorldCaseSchema = v.strictObject({
   text: textSchema(400),
   /** Each product that the lesson names. */
   systems: v.pipe(v.array(realSystemSchema), v.minLength(1), v.maxLength(3)),
-  /** Where the lesson differs from that. */
+  /** How the lesson's model differs from the real case. */
   model: textSchema(400),
   sources: v.pipe(v.array(sourceSchema), v.minLength(1), v.maxLength(4)),
 });

@@ -1,4 +1,4 @@
-/** Adds signature shares and checks the sum once. Only if that check fails, it searches for the false shares. */
+/** Aggregates signature shares and verifies the sum once. It searches for invalid shares only if that check fails. */
 import {
   bitmapOf,
   type Aggregate,
@@ -9,7 +9,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 
-/** BLS in a tab, sums of a keyed hash in the simulator. A sum with one false share must be false. */
+/** Aggregate signatures: BLS in a tab, sums of keyed hashes in the simulator. One invalid share must spoil the sum. */
 export interface AggregateScheme {
   /** In the order of the roster. */
   readonly voters: readonly MemberId[];
@@ -17,11 +17,14 @@ export interface AggregateScheme {
   isShare(share: string): boolean;
   /** The sum of `shares`. */
   add(shares: readonly string[]): string;
-  /** Whether it is the sum of the shares of exactly these signers. Slow. Never throws. */
+  /** Whether `aggregate` is the sum of the shares of exactly the signers that it names. Slow. Never throws. */
   isGood(aggregate: Aggregate): boolean;
 }
 
-/** @param shares equal bodies of distinct voters, each with a share */
+/**
+ * Returns the aggregate signature, or the signers of invalid shares.
+ * @param shares statements with equal bodies from distinct voters, each with a share
+ */
 export function aggregateShares(
   scheme: AggregateScheme,
   shares: readonly Signed[],
@@ -38,7 +41,7 @@ export function aggregateShares(
   return { type: 'falseShares', body: first.body, signers };
 }
 
-/** Bisection. The sum of `shares` is known to be false; so if one half is good, the other half is false. */
+/** Finds the invalid shares by bisection. Their sum must be invalid, so if one half is valid, the other is not. */
 function falseAmong(scheme: AggregateScheme, shares: readonly Signed[]): readonly Signed[] {
   if (shares.length < 2) return shares;
   const middle = shares.length >> 1;
@@ -54,7 +57,7 @@ function isGood(scheme: AggregateScheme, shares: readonly Signed[]): boolean {
   return combined !== null && scheme.isGood(combined);
 }
 
-/** `null` without shares. */
+/** Adds up `shares` without verifying them. Returns `null` if there are none. */
 function aggregateOf(scheme: AggregateScheme, shares: readonly Signed[]): Aggregate | null {
   const [first] = shares;
   if (!first) return null;
@@ -69,12 +72,12 @@ function aggregateOf(scheme: AggregateScheme, shares: readonly Signed[]): Aggreg
   };
 }
 
-/** The `statements` with a false share. Equal bodies are checked together. Statements without a share are skipped. */
+/** Returns the `statements` with an invalid share. Equal bodies are checked together; those without a share are skipped. */
 export function falseSharesAmong(
   scheme: AggregateScheme,
   statements: readonly Signed[],
 ): readonly Signed[] {
-  /** Of equal bodies, each signer once. */
+  /** Each group has statements with the same body, and at most one from each signer. */
   const groups = new Map<string, Map<MemberId, Signed>>();
   for (const statement of statements) {
     if (statement.share === undefined) continue;

@@ -48,8 +48,8 @@ export interface BlsShareSigner {
 }
 
 /**
- * @param seed the 32-byte seed of the member's Ed25519 key. Both keys share one secret, so they can only be lost
- * together.
+ * Derives a member's BLS key from its Ed25519 seed, so that neither key can be lost without the other.
+ * @param seed the 32-byte seed of the member's Ed25519 key
  */
 export function createBlsShareSigner(seed: Uint8Array): BlsShareSigner {
   const made = hkdf(sha256, seed, undefined, utf8ToBytes('synod/share-key/1'), seedBytes);
@@ -93,19 +93,19 @@ function orFalse(check: () => boolean): boolean {
   }
 }
 
-/** The keys of one epoch. */
+/** Aggregates and verifies BLS signatures with the public keys of one epoch. */
 export class BlsScheme implements AggregateScheme {
   readonly voters: readonly MemberId[];
   readonly #domain: SigningDomain;
-  /** As hex digits, in the order of `voters`. */
+  /** The voters' public keys in hex, in the order of `voters`. */
   readonly #hexKeys: readonly string[];
   #keys: readonly Key[] | null = null;
-  /** By bitmap. */
+  /** Cached aggregate public keys, by the bitmap of their signers. */
   readonly #sums = new BoundedMap<number, Key>(sumsMax);
   readonly #decoded = new BoundedMap<string, Share | null>(decodedMax);
   readonly #good = new SignatureCache(limits.recentAggregates);
 
-  /** @param keys of members who proved that they have the secrets. Without that, an aggregate proves nothing. */
+  /** @param keys public keys with a verified proof of possession. Otherwise a rogue key could forge aggregates. */
   constructor(domain: SigningDomain, voters: readonly MemberId[], keys: readonly string[]) {
     this.#domain = domain;
     this.voters = voters;

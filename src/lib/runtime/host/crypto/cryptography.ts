@@ -1,4 +1,4 @@
-/** The work with keys that does not end at once, because WebCrypto does it, or because it must wait for its turn. */
+/** The asynchronous cryptographic operations: they run in WebCrypto, or wait for a time slice. */
 import { runInTimeSlice, type RunInTimeSlice } from '../time-slices.ts';
 import {
   createEd25519Sign,
@@ -9,18 +9,18 @@ import {
 import { createKeyAgreement, type KeyAgreement } from './key-agreement.ts';
 import type { SodiumSource } from './sodium.ts';
 
-/** Each `secretKey` is the 32-byte seed of RFC 8032. */
+/** Signing, verification and key agreement. Each `secretKey` is the 32-byte seed of RFC 8032. */
 export interface Cryptography {
   createSign(secretKey: Uint8Array): Promise<Ed25519Sign>;
   readonly verify: Ed25519Verify;
   createAgree(secretKey: Uint8Array): KeyAgreement;
-  /** For other slow work, such as pairings. */
+  /** Schedules other slow computations, such as BLS pairings. */
   readonly runInTimeSlice: RunInTimeSlice;
 }
 
 /**
- * @param subtle `null` in an insecure context
- * @param sodium absent: noble does all that `subtle` cannot do
+ * @param subtle WebCrypto; `null` in an insecure context
+ * @param sodium the fallback for `subtle`. If absent, the noble library is the fallback
  */
 export const cryptographyOf = (
   subtle: SubtleCrypto | null,

@@ -18,7 +18,7 @@ export type Ed25519Verify = (
   signature: Uint8Array,
 ) => Promise<boolean>;
 
-/** 64 bytes. Two signatures of one message may differ: compare the signed messages, never the signatures. */
+/** Returns a 64-byte signature. Two signatures of one message may differ, so compare messages, never signatures. */
 export type Ed25519Sign = (message: Uint8Array) => Promise<Uint8Array>;
 
 const keyBytes = 32;
@@ -32,7 +32,7 @@ export function browserSubtleCrypto(): SubtleCrypto | null {
   return ((globalThis.crypto as Crypto | undefined)?.subtle as SubtleCrypto | undefined) ?? null;
 }
 
-/** Older browsers have WebCrypto without Ed25519. Never rejects. */
+/** Whether WebCrypto supports Ed25519, which older browsers lack. Never rejects. */
 export async function hasEd25519(subtle: SubtleCrypto | null): Promise<boolean> {
   return (await importSecretKey('Ed25519', new Uint8Array(keyBytes).fill(1), subtle)) !== null;
 }
@@ -50,7 +50,7 @@ export async function createEd25519Sign(
   if (key && subtle) {
     return async (message) => new Uint8Array(await subtle.sign('Ed25519', key, message.slice()));
   }
-  // Asking now lets the library load before the first message.
+  // This early call starts loading libsodium before the first message must be signed.
   let sodium = sodiumSource?.();
   let sodiumKey: Uint8Array | undefined;
   return async (message) => {

@@ -1,4 +1,4 @@
-/** Gives WebCrypto a secret key of Curve25519. It takes such keys only as PKCS #8. */
+/** Imports a Curve25519 secret key into WebCrypto, which takes such keys only as PKCS #8. */
 
 /** `arc`: the last number of the algorithm's identifier (RFC 8410 §3). */
 const algorithms = {
@@ -17,7 +17,7 @@ export async function importSecretKey(
   subtle: SubtleCrypto | null,
 ): Promise<CryptoKey | null> {
   const { arc, usage } = algorithms[algorithm];
-  // RFC 8410 §7, up to the key itself.
+  // The PKCS #8 header that precedes the key bytes (RFC 8410 §7).
   const head = [48, 46, 2, 1, 0, 48, 5, 6, 3, 43, 101, arc, 4, 34, 4, 32];
   try {
     const pkcs8 = Uint8Array.of(...head, ...secretKey);

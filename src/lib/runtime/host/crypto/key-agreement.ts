@@ -3,10 +3,10 @@ import { ed25519, x25519 } from '@noble/curves/ed25519.js';
 import { runInTimeSlice } from '../time-slices.ts';
 import { importSecretKey } from './import-secret.ts';
 
-/** 32 bytes; `null` if `publicKey` is invalid or of small order. Never rejects. */
+/** Computes the 32-byte shared secret; `null` if `publicKey` is invalid or of small order. Never rejects. */
 export type KeyAgreement = (publicKey: Uint8Array) => Promise<Uint8Array | null>;
 
-/** The same as an {@link KeyAgreement} gives, at once. It takes some ms. */
+/** The synchronous form of {@link KeyAgreement}. It blocks the thread for a few ms. */
 export function sharedSecretOf(secretKey: Uint8Array, publicKey: Uint8Array): Uint8Array | null {
   const other = montgomeryOf(publicKey);
   try {
@@ -17,10 +17,9 @@ export function sharedSecretOf(secretKey: Uint8Array, publicKey: Uint8Array): Ui
 }
 
 /**
- * For a thousand keys: it uses WebCrypto, and lets the thread do its other work in between.
- *
+ * Creates a key agreement that scales to a thousand peers: it uses WebCrypto, and yields to the event loop.
  * @param secretKey the 32-byte seed of RFC 8032
- * @param subtle `null`: noble alone
+ * @param subtle WebCrypto; if `null`, only the noble library is used
  */
 export function createKeyAgreement(
   secretKey: Uint8Array,

@@ -1,4 +1,4 @@
-/** Runs the jobs that a core requests: flips, and work that needs keys. */
+/** Runs the jobs that a core requests: local coin flips, and cryptographic operations. */
 import { clientId } from '#protocols/shared/contract/ids.ts';
 import type { JobResult, Job, KeyAnswer, KeyJob } from '#protocols/shared/contract/replica.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
@@ -25,7 +25,7 @@ export function runCoreJob(
   const result: MaybePromise<JobResult> | undefined =
     job.type === 'signRequests' ? signDrafts(job, options) : options.answer?.(job);
   if (!result) throw new Error('this host cannot run jobs');
-  // Outside the promise, which would swallow the core's exceptions.
+  // Deliver in a separate microtask, because the promise would swallow the core's exceptions.
   if (isPromise(result)) void result.then((later) => queueMicrotask(() => deliver(later)));
   else deliver(result);
 }
@@ -46,8 +46,8 @@ function signDrafts(
 }
 
 /**
- * Runs jobs with the keys of an epoch. `refused` first gets every statement with a false share. The statement's
- * signature covers the share, so it convicts the signer.
+ * Runs jobs with the keys of an epoch. Before a job returns, `refused` gets each statement with an invalid share. The
+ * statement's signature covers the share, so it is evidence against the signer.
  */
 export function createKeyJobRunner(
   verifier: Verifier,
@@ -59,7 +59,7 @@ export function createKeyJobRunner(
       for (const share of job.shares) if (result.signers.includes(share.signer)) refused(share);
     }
     if (result.type !== 'decrypted') return result;
-    // These requests have not passed an `InboundVerifier`.
+    // Verify the clients' signatures now: the `InboundVerifier` could not see these encrypted requests.
     const checks = result.batch.map((request) => verifier.verifyRequest(request));
     const withValidBatch = (good: readonly unknown[]) =>
       good.every(Boolean) ? result : { ...result, batch: [] };

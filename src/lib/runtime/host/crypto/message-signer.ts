@@ -59,7 +59,7 @@ export class MessageSigner {
     if (Array.isArray(value)) return this.#signList(value) as MaybePromise<T>;
     if (isSignedRequest(value)) return value;
     if (!isSigned(value)) return this.#signParts(value);
-    // A signed statement has only signed parts.
+    // If a statement is already signed, so are all statements nested in it.
     if (value.signature !== notYetSigned) return value;
     return this.#signStatement(value) as MaybePromise<T>;
   }
@@ -77,14 +77,14 @@ export class MessageSigner {
     return signed;
   }
 
-  /** A new list if a part was signed, else the same. */
+  /** Signs the statements in `list`. Returns a copy, or `list` itself if nothing needed signing. */
   #signList(list: readonly unknown[]): MaybePromise<readonly unknown[]> {
     const signed = list.map((part) => this.#signIn(part));
     if (signed.every((part, i) => part === list[i])) return list;
     return signed.some(isPromise) ? Promise.all(signed) : signed;
   }
 
-  /** A copy of the plain object if a part was signed, else the same. */
+  /** Signs the statements in the fields of `whole`. Returns a copy, or `whole` itself if nothing needed signing. */
   #signParts<T extends object>(whole: T): MaybePromise<T> {
     let copy: T | null = null;
     let later: Promise<void>[] | null = null;

@@ -8,7 +8,7 @@ import { isPromise, type MaybePromise, type Signer } from './signer.ts';
 
 export class RequestSigner {
   readonly #signer: Signer;
-  /** By the request object, which the client's core keeps until the answer. */
+  /** The cache of signed requests. Its key is the request object, which the client's core keeps until the answer. */
   readonly #signed = new WeakMap<ClientRequest, MaybePromise<ClientMessage>>();
 
   constructor(signer: Signer) {

@@ -30,7 +30,7 @@ export function soleSignedStatementIn(message: unknown, signer: MemberId): Signe
   return isSole && statement?.signer === signer ? statement : null;
 }
 
-/** The statements of `self` in `value`, alone or with others; without those that it only passes on. */
+/** The statements in `value` that `self` signed, alone or in an aggregate. Those of other signers are left out. */
 export function ownStatementsIn(
   value: unknown,
   self: MemberId,

@@ -30,7 +30,7 @@ export interface SigningKey {
   readonly self: MemberId;
   readonly publicKey: Uint8Array;
   readonly sign: Ed25519Sign;
-  /** Only in protocols with signature shares. */
+  /** Creates this member's signature share of `text`. Present only in protocols with signature shares. */
   readonly share?: (text: string, body: Statement) => string;
 }
 
@@ -44,10 +44,7 @@ export async function createSigningKey(
   return { self, publicKey: ed25519.getPublicKey(secretKey), sign };
 }
 
-/**
- * @param verifier the same replica's. It learns the signatures made here, and need not verify them inside other
- * statements.
- */
+/** @param verifier this replica's verifier. It caches the signatures made here, to skip them when they come back nested. */
 export function createEpochSigner(
   holder: SigningKey,
   domain: SigningDomain,
@@ -76,7 +73,7 @@ export function createEpochSigner(
 }
 
 interface Claim {
-  /** 64 hex digits. */
+  /** The signer's public key, as 64 hex digits. */
   readonly key: string;
   readonly signature: string;
   readonly text: string;
@@ -85,11 +82,11 @@ interface Claim {
 /** A client's key. It may be missing from the roster, and may be new when a replica passes on the client's request. */
 interface ClientKey {
   readonly owner: MemberId;
-  /** Whether a member may have this key. */
+  /** Whether the key passes `isAcceptableKey`, as every member's key must. */
   readonly acceptable: MaybePromise<boolean>;
 }
 
-/** Verifies by the roster: all `keys` are acceptable, and each member's id derives from its key. */
+/** Verifies signatures with the roster's keys. It assumes that all `keys` are acceptable and match their members' ids. */
 export class EpochVerifier implements Verifier {
   declare readonly aggregates?: AggregateVerifier;
   declare readonly threshold?: ThresholdJobRunner;
@@ -98,15 +95,15 @@ export class EpochVerifier implements Verifier {
   readonly #crypto: Pick<Cryptography, 'verify' | 'runInTimeSlice'>;
   readonly #statements = new SignatureCache(limits.recentStatements);
   readonly #requests = new SignatureCache(limits.recentRequests);
-  /** Checks that have not ended, by signature. In a burst, many senders pass on the same signature at once. */
+  /** Verifications in progress, by signature, to avoid duplicates: many senders forward the same signature at once. */
   readonly #checking = new Map<
     string,
     { readonly claim: Claim; readonly isGood: Promise<boolean> }
   >();
-  /** By key. */
+  /** The cache of checked client keys, by public key in hex. */
   readonly #clientKeys = new BoundedMap<string, ClientKey>(limits.clientKeysMax);
 
-  /** @param keys 64 hex digits each. */
+  /** @param keys each member's public key, as 64 hex digits. */
   constructor(
     domain: SigningDomain,
     keys: ReadonlyMap<MemberId, string>,
@@ -166,7 +163,7 @@ export class EpochVerifier implements Verifier {
     return good;
   }
 
-  /** `null` if the id of `owner` does not derive from `key`. */
+  /** Checks a client's key, and caches the result. Returns `null` if the id `owner` does not derive from `key`. */
   #clientKeyOf(key: string, owner: MemberId): ClientKey | null {
     const known = this.#clientKeys.get(key);
     if (known) return known.owner === owner ? known : null;

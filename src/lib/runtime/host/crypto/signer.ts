@@ -6,7 +6,7 @@ import type { KeyAnswer } from '#protocols/shared/contract/replica.ts';
 import type { Signed, Statement } from '#protocols/shared/kit/signatures/signed.ts';
 import type { ThresholdJob } from '#protocols/shared/kit/signatures/threshold.ts';
 
-/** A value at once in the simulator, a promise in a tab. */
+/** A result that is synchronous in the simulator, and asynchronous in a tab. */
 export type MaybePromise<T> = T | Promise<T>;
 
 /** Holds the key of one member, for one epoch of one room. */
@@ -21,7 +21,7 @@ export interface Signer {
   signRequest(request: ClientRequest): MaybePromise<SignedRequest>;
 }
 
-/** Knows the keys of the epoch. Neither function throws or rejects, whatever it is given. */
+/** Verifies signatures with the keys of one epoch. Neither function throws or rejects, whatever it is given. */
 export interface Verifier {
   /**
    * Whether the named signer is a member of the epoch and signed this body. Verify each nested statement separately.
@@ -31,16 +31,16 @@ export interface Verifier {
   verifyRequest(request: SignedRequest): MaybePromise<boolean>;
   /** Absent if the protocol has no signature shares: every aggregate is then invalid. */
   readonly aggregates?: AggregateVerifier;
-  /** Absent if no keys were dealt. */
+  /** Runs the jobs of threshold cryptography. Absent if the epoch has no threshold keys. */
   readonly threshold?: ThresholdJobRunner;
 }
 
-/** Knows the public threshold keys. */
+/** Runs the jobs that need the public threshold keys: common coin, encryption and decryption. */
 export interface ThresholdJobRunner {
   answer(job: ThresholdJob): MaybePromise<KeyAnswer>;
 }
 
-/** Knows the keys for signature shares. */
+/** Combines signature shares, and verifies aggregate signatures. */
 export interface AggregateVerifier {
   /** In the order of the roster. */
   readonly voters: readonly MemberId[];

@@ -1,6 +1,6 @@
 /**
- * libsodium, compiled to WebAssembly. It takes the place of WebCrypto's Ed25519 in workers that lack it. Pages do not
- * use it, because their policy forbids WebAssembly.
+ * libsodium, compiled to WebAssembly. It replaces WebCrypto's Ed25519 in workers that lack it. Pages do not use it,
+ * because their Content Security Policy forbids WebAssembly.
  */
 import type libsodium from 'libsodium-wrappers';
 

@@ -57,7 +57,7 @@ const bySecret = <T>(
 /** The polynomial's value at 0 is the secret, so seats count from 1. */
 const xOf = (index: number): bigint => BigInt(index + 1);
 type RandomBytes = (length: number) => Uint8Array;
-/** 48 bytes give a scalar without a bias that matters. */
+/** Reducing 48 random bytes gives a scalar with negligible bias. */
 const randomScalar = (random: RandomBytes): bigint =>
   Fr.fromBytes(utils.randomSecretKey(random(48)));
 const keyDigits = 192;
@@ -68,7 +68,7 @@ function cipherOf(purpose: string, shared: Uint8Array) {
   return chacha20poly1305(key, new Uint8Array(12));
 }
 
-/** Noble throws on bytes that are no point, and on a ciphertext that does not open. */
+/** Turns an exception into `null`. The noble library throws on invalid points and on failed decryption. */
 function orNull<T>(compute: () => T): T | null {
   try {
     return compute();
@@ -106,13 +106,13 @@ export function createThresholdKeyDeal(
 const keyAt = (points: readonly Key[], index: number): Key =>
   points.reduceRight((y, a) => y.multiplyUnsafe(xOf(index)).add(a));
 
-/** A slow replica is asked to repeat its shares. Computing each one again would make it slower still. */
+/** The size of the share cache. A slow replica is asked to resend shares, and recomputing them would slow it more. */
 const sharesCachedMax = 1_024;
 
 /**
- * Makes the shares of the seat at `index`. If its parts do not match the public keys, it throws, and the host halts:
- * otherwise a lying dealer could have the seat convicted of false shares.
- *
+ * Returns the function that computes the shares of the seat at `index`. If the dealt secrets do not match the
+ * commitments, that function throws and the host halts. Otherwise a Byzantine dealer could get an honest seat convicted
+ * of invalid shares.
  * @param seed the 32-byte seed of the seat's Ed25519 key
  */
 export function createThresholdShareSigner(
@@ -149,9 +149,9 @@ export class ThresholdBls implements ThresholdScheme {
   readonly #domain: SigningDomain;
   readonly #voters: readonly MemberId[];
   readonly #commitments: ThresholdKeyDeal['commitments'];
-  /** Has the cluster's key as its only one. */
+  /** Verifies combined signatures. Its only public key is the cluster's. */
   readonly #cluster: Record<ThresholdKeyKind, BlsScheme>;
-  /** Has the seats' keys. Only a false share makes them necessary. */
+  /** Verifies single shares with the seats' public keys. Created lazily, because only an invalid share needs it. */
   readonly #seats: Partial<Record<ThresholdKeyKind, BlsScheme>> = {};
   readonly #random: RandomBytes;
   #encryptionKey: Key | undefined;
@@ -189,12 +189,12 @@ export class ThresholdBls implements ThresholdScheme {
   falseShares(statements: readonly Signed[]): readonly Signed[] {
     return secrets.flatMap((secret) => {
       const own = statements.filter(({ body, share }) => share && secretOf(body) === secret);
-      // With commitments that are no points, no honest seat has made any share.
+      // If the commitments are not valid points, blame nobody: no honest seat has made a share then.
       return orNull(() => (own[0] ? falseSharesAmong(this.#seatsOf(secret), own) : [])) ?? [];
     });
   }
 
-  /** The pairing of the label's signature with r·G equals that of r·H(label) with the cluster's key. */
+  /** Encrypts with the key e(r·H(label), cluster key). The label's signature recovers it as e(signature, r·G). */
   encrypt(label: CiphertextLabel, text: string): string {
     const ciphertext = orNull(() => {
       this.#encryptionKey ??= G2.Point.fromHex(this.#commitments.DECRYPT[0] ?? '');

@@ -1,4 +1,4 @@
-/** Runs the jobs with threshold keys. Combines the shares first and verifies once; only then it looks at single shares. */
+/** Runs the jobs with threshold keys. It verifies the combined signature, and checks single shares only if that fails. */
 import * as v from 'valibot';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import type { KeyAnswer } from '#protocols/shared/contract/replica.ts';
@@ -10,18 +10,18 @@ import type {
   ThresholdJob,
 } from '#protocols/shared/kit/signatures/threshold.ts';
 
-/** BLS in a tab, keyed hashes in the simulator. No function throws, whatever it is given. */
+/** Threshold signatures and encryption: BLS in a tab, keyed hashes in the simulator. No function ever throws. */
 export interface ThresholdScheme {
-  /** The only valid signature of `body`; `null` if these shares do not give it. */
+  /** Combines `shares` into the unique signature of `body`. Returns `null` if the result is invalid. */
   combine(body: Statement, shares: readonly Signed[]): string | null;
-  /** The statements whose share is not that of their signer and body. Slow. */
+  /** Returns the statements whose share is invalid for their signer and body. Slow. */
   falseShares(statements: readonly Signed[]): readonly Signed[];
   encrypt(label: CiphertextLabel, text: string): string;
-  /** `null` if the ciphertext was not made for the label that has this signature. */
+  /** Decrypts with the threshold signature of the label. Returns `null` if the ciphertext was not made for that label. */
   decrypt(signature: string, ciphertext: string): string | null;
 }
 
-/** The clients' signatures in a decrypted batch are not verified yet. */
+/** Runs a coin, encryption or decryption job. The caller must verify the clients' signatures in a decrypted batch. */
 export function runThresholdJob(scheme: ThresholdScheme, job: ThresholdJob): KeyAnswer {
   if (job.type === 'encrypt') {
     const { body, batch } = job;
@@ -32,7 +32,7 @@ export function runThresholdJob(scheme: ThresholdScheme, job: ThresholdJob): Key
   if (!body) throw new Error('no shares to combine');
   const signature = scheme.combine(body, shares);
   if (signature === null) {
-    // One by one: two false shares can cancel out in a plain sum, and still spoil the weighted one.
+    // Check each share alone: two invalid shares can cancel out in a plain sum, and still spoil the interpolation.
     const found = shares.flatMap((share) => scheme.falseShares([share]));
     return { type: 'falseShares', body, signers: found.map(({ signer }) => signer) };
   }

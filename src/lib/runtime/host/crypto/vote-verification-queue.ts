@@ -9,7 +9,7 @@ import type { Relevance, CountedVote } from '#protocols/shared/contract/protocol
 interface Quorum<T> {
   /** Signers whose votes are being verified, or are verified and wait for the replica's next turn. */
   readonly inFlight: Set<MemberId>;
-  /** By signer, oldest first. */
+  /** The votes that are held back unverified, by signer, oldest first. */
   readonly waiting: Map<MemberId, T>;
 }
 
@@ -26,7 +26,7 @@ export interface VoteVerificationContext<T> {
 /** @typeParam T how the caller identifies a vote */
 export class VoteVerificationQueue<T> {
   readonly #context: VoteVerificationContext<T>;
-  /** By the decision that they count for. */
+  /** The open quorums, keyed by the decision that their votes count for. */
   readonly #quorums = new Map<string, Quorum<T>>();
   /** Verified votes that wait for the replica's next turn. */
   #verified: [countsFor: string, signer: MemberId][] = [];
@@ -59,18 +59,18 @@ export class VoteVerificationQueue<T> {
     return 'wait';
   }
 
-  /** The vote is good, and on its way to the replica. */
+  /** Call it when a vote has passed verification, and is being delivered to the replica. */
   verified(signer: MemberId, countsFor: string): void {
     this.#verified.push([countsFor, signer]);
   }
 
-  /** The vote is not good: the next one is needed. */
+  /** Call it when a vote has failed verification. The next waiting vote takes its place. */
   refused(signer: MemberId, countsFor: string): void {
     this.#quorums.get(countsFor)?.inFlight.delete(signer);
     this.#review(countsFor);
   }
 
-  /** The replica's state now includes all verified votes, which may have decided something. */
+  /** Call it after each turn of the replica. Reviews the waiting votes, because a quorum may be complete now. */
   turnEnded(): void {
     const verified = this.#verified;
     if (verified.length > 0) {

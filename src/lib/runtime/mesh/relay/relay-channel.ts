@@ -9,15 +9,15 @@ import { meshLimits } from '../limits.ts';
 import type { RelayCipher } from './relay-cipher.ts';
 import type { LinkPath } from '../transport.ts';
 
-/** First byte of the sealed content. */
+/** The message type, which is the first byte of the decrypted content. */
 const kind = { frame: 0, acked: 1, close: 2 } as const;
 const ackFrameBytes = 5;
-/** Less than this is not acknowledged: an answer to each small frame would double the packets of a room. */
+/** An acknowledgement is sent only after this many bytes. One for each frame would double a room's packets. */
 const ackAfterBytes = meshLimits.relayWindowBytes / 8;
 const noBytes = new Uint8Array();
 
 export interface RelayChannelCallbacks {
-  /** Gives sealed bytes to the relay. */
+  /** Sends encrypted bytes through the relay. */
   send(sealed: Bytes): void;
   /** The channel has ended, whichever side ended it. */
   over(): void;
@@ -91,7 +91,7 @@ export class RelayChannel implements Channel {
     this.#closeWhenEmpty();
   }
 
-  /** Handles sealed bytes from the relay. */
+  /** Decrypts and handles a frame from the relay. */
   receive(sealed: Uint8Array): void {
     if (this.#state === 'closed') return;
     const plain = this.seal.open(sealed);
@@ -119,7 +119,7 @@ export class RelayChannel implements Channel {
   #pump(): void {
     let sent = 0;
     for (const frame of this.#waiting) {
-      // A frame waits only if an acknowledgement will come.
+      // Hold a frame back only if enough is in flight to trigger an acknowledgement. Otherwise it would wait for ever.
       const inFlight = this.#sent - this.#acked;
       if (inFlight >= ackAfterBytes && inFlight + frame.byteLength > meshLimits.relayWindowBytes)
         break;
@@ -162,7 +162,7 @@ export class RelayChannel implements Channel {
     if (plain.byteLength !== ackFrameBytes)
       return this.fail('the other side speaks another version');
     const lastAck = new DataView(plain.buffer, plain.byteOffset).getUint32(1, true);
-    // Counted modulo 2^32. At most one window is ever open.
+    // The counter wraps at 2^32. The difference is still correct, because at most one window is in flight.
     const more = (lastAck - (this.#acked >>> 0)) >>> 0;
     if (more > this.#sent - this.#acked) return this.fail('the other side took more than was sent');
     const before = this.bufferedAmount;

@@ -1,7 +1,7 @@
 /**
- * Makes a channel through the signaling server as private as a direct one: the two ends agree on keys by X25519 and
- * seal each frame. The handshake signs both public keys, so a server cannot put in its own. Frames are counted, so it
- * cannot repeat, reorder or drop one unnoticed.
+ * End-to-end encryption for a channel through the signaling server. The two ends agree on keys by X25519, and encrypt
+ * each frame. The handshake signs both public keys, so the server cannot substitute its own. Frames are numbered, so
+ * the server cannot replay, reorder or drop one unnoticed.
  */
 import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { x25519 } from '@noble/curves/ed25519.js';
@@ -58,7 +58,7 @@ export class RelayCipher {
     return chacha20poly1305(this.#sending, nonceOf(this.#sent++)).encrypt(plain) as Bytes;
   }
 
-  /** `null` if this is not the next frame from the other end. */
+  /** Decrypts a frame. Returns `null` unless it is authentic, and the next in sequence. */
   open(sealed: Uint8Array): Bytes | null {
     try {
       return chacha20poly1305(this.#receiving, nonceOf(this.#received++)).decrypt(sealed) as Bytes;

@@ -30,7 +30,7 @@ type ChannelEntry =
   | { readonly id: string; readonly keys: RelayKeyPair; readonly channel: null }
   | { readonly id: string; readonly channel: RelayChannel };
 
-/** The relay, in words that fit after `through` and before `is gone`. */
+/** The name of each kind of relay, for error messages. */
 const relays = { relayed: 'the server', carried: 'the link to its tab' } as const;
 
 export class RelaySource implements ChannelSource {
@@ -41,7 +41,7 @@ export class RelaySource implements ChannelSource {
   #failed: (peer: MemberId, why: string) => void = () => undefined;
   #dialRequested: (peer: MemberId) => void = () => undefined;
   readonly #stop: readonly (() => void)[];
-  /** Frames without a channel, or not allowed from their sender. */
+  /** The number of frames that matched no channel, or that their sender was not allowed to send. */
   badFrames = 0;
 
   constructor(

@@ -31,7 +31,7 @@ export interface ChannelAttempt extends Channel {
 }
 
 export interface WebRtcDriver {
-  /** Some browsers have it switched off. */
+  /** Whether the browser has WebRTC. Some have it switched off. */
   isAvailable(): boolean;
   start(options: ChannelAttemptOptions, events: ChannelAttemptEvents): ChannelAttempt;
 }

@@ -19,9 +19,9 @@ interface CandidateStats {
 }
 
 /**
- * `null` while no pair is chosen. An address discovered only by a check of the other end (`prflx`) counts as found by
- * STUN if we got an address by STUN too: otherwise the other end could not have reached us, since it cannot resolve our
- * mDNS name.
+ * Classifies the candidate pair that ICE has chosen; `null` while there is none. A peer-reflexive address (`prflx`)
+ * counts as `stun` if we also have a STUN address: the peer cannot resolve our mDNS name, so it must have reached us
+ * through that address.
  */
 export function icePathOf(stats: RTCStatsReport): LinkPath | null {
   const all = entriesOf(stats);
@@ -40,7 +40,7 @@ export function icePathOf(stats: RTCStatsReport): LinkPath | null {
 /** Answers of the other end's network stack so far, even while its page sleeps. `null` while no pair is chosen. */
 export function iceResponseCountOf(stats: RTCStatsReport): number | null {
   const all = entriesOf(stats).map(([, report]) => report);
-  // During a check, a pair is `in-progress` again.
+  // Do not filter by state: a working pair returns to `in-progress` during each check.
   const nominated = all.filter(({ type, nominated }) => type === 'candidate-pair' && nominated);
   return nominated.length === 0
     ? null

@@ -1,6 +1,6 @@
 /** Tests what this browser's WebRTC can do here, without another device. */
 
-/** `host`: an address of its own; `srflx`: one found by a STUN server; `relay`: one at a TURN server. */
+/** The type of an ICE address. `host`: the device's own. `srflx`: found by a STUN server. `relay`: at a TURN server. */
 export type IceCandidateKind = 'host' | 'srflx' | 'relay';
 
 export interface IceAddresses {
@@ -21,7 +21,7 @@ const surveyMs = 4_000;
 
 const kinds: readonly IceCandidateKind[] = ['host', 'srflx', 'relay'];
 
-/** Takes up to {@link surveyMs}; one RTCPeerConnection is made and closed. Never rejects. */
+/** Gathers ICE candidates on one temporary RTCPeerConnection. Takes up to {@link surveyMs}. Never rejects. */
 export async function surveyIceAddresses(
   iceServers: readonly RTCIceServer[],
 ): Promise<IceAddresses> {
@@ -44,7 +44,10 @@ export async function surveyIceAddresses(
   };
 }
 
-/** Also opens a channel within this page: up to twice as long, and two more connections. Never rejects. */
+/**
+ * Like {@link surveyIceAddresses}, and also times the opening of a channel within this page. It takes up to twice as
+ * long, and two more connections. Never rejects.
+ */
 export async function surveyIce(iceServers: readonly RTCIceServer[]): Promise<IceSurvey> {
   const addresses = await surveyIceAddresses(iceServers);
   let openMs: number | null = null;
@@ -56,7 +59,7 @@ export async function surveyIce(iceServers: readonly RTCIceServer[]): Promise<Ic
 
 type Ends<T extends readonly RTCConfiguration[]> = { [Place in keyof T]: RTCPeerConnection };
 
-/** Resolves to whether the connections could be made. Errors of `work` are ignored. */
+/** Runs `work` on temporary connections, and ignores its errors. Resolves to whether they could be created. */
 async function withEnds<const T extends readonly RTCConfiguration[]>(
   configurations: T,
   work: (ends: Ends<T>) => Promise<void>,
@@ -79,7 +82,7 @@ async function add(end: RTCPeerConnection, candidate: RTCIceCandidate | null): P
   await end.addIceCandidate(candidate ?? undefined).catch(() => undefined);
 }
 
-/** Resolves to how long it took, in ms. */
+/** Opens a data channel between the two connections. Resolves to the time that this took, in ms. */
 async function open(here: RTCPeerConnection, there: RTCPeerConnection): Promise<number> {
   const startedAt = performance.now();
   here.onicecandidate = ({ candidate }) => void add(there, candidate);
@@ -94,7 +97,7 @@ async function open(here: RTCPeerConnection, there: RTCPeerConnection): Promise<
   return Math.round(performance.now() - startedAt);
 }
 
-/** `null`: not within `ms`, or not at all. */
+/** Resolves to the result of `what`, or to `null` if it rejects or takes longer than `ms`. */
 function withinMs<T>(what: Promise<T>, ms: number): Promise<T | null> {
   const late = new Promise<null>((resolve) => setTimeout(() => resolve(null), ms));
   return Promise.race([what.catch(() => null), late]);

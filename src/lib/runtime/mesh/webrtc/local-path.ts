@@ -5,9 +5,9 @@ import { repeatOnClock, type Clock } from '#runtime/platform/clock.ts';
 import { meshLimits } from '../limits.ts';
 import type { ChannelAttempt, ChannelAttemptOptions } from './channel-attempt.ts';
 
-/** The wait counts timers of this length, in ms. So a busy page, whose timers are late, waits longer. */
+/** The timeout is counted in ticks of this length, in ms. So a busy page, whose timers are late, waits longer. */
 const tickMs = 100;
-/** Without an interface, Chromium reports neither an address nor a failure. A path is found in about 100 ms. */
+/** The timeout while offline, when Chromium reports neither an address nor a failure. Success takes about 100 ms. */
 const offlineWaitMs = 2_000;
 
 /** Opens a channel between two ends in this page, and closes it. Resolves to whether it opened. */

@@ -1,4 +1,4 @@
-/** Limits the steps of negotiations by sender. They come through a server, before there is a link. */
+/** Rate-limits each sender's negotiation messages, which arrive through a server before any link exists. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import type { Clock } from '#runtime/platform/clock.ts';
@@ -30,7 +30,7 @@ export class OfferRateLimiter {
 
   #allow(what: keyof typeof rates, from: MemberId): boolean {
     const { burst, everyMs } = rates[what];
-    // The last one of a burst begins `burst - 1` pauses ahead of the clock.
+    // Allows exactly `burst` uses at once: before the last one, `burst - 1` intervals are already spent.
     const create = (): RateLimiter => new RateLimiter((burst - 1) * everyMs + 1);
     return this.#limiters[what].ensure(from, create).trySpend(everyMs, this.clock.now());
   }

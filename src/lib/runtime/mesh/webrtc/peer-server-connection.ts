@@ -19,9 +19,9 @@ export interface PeerIdClaimOptions {
   /** `http:` or `https:` address of the PeerServer, with its path. */
   readonly server: URL;
   readonly id: string;
-  /** Kept over reloads: with it, a page takes the id over from its predecessor. */
+  /** A secret that survives reloads, so that the reloaded page can reclaim the same id. */
   readonly token: string;
-  /** Explicit: with PeerJS's own list, a room in a LAN would contact the internet. */
+  /** The STUN and TURN servers. With PeerJS's defaults, a room in a LAN would contact the internet. */
   readonly iceServers: readonly RTCIceServer[];
   readonly clock: Clock;
 }
@@ -81,11 +81,11 @@ export class PeerServerConnection {
   #state: 'claiming' | 'held' | 'lost' = 'claiming';
   #claimed: (outcome: PeerIdOutcome) => void;
   #timers: TimerHandle[] = [];
-  /** Callbacks for the next message that this tab sent to itself. */
+  /** Callbacks that wait for the next echo, a message that this tab sends to itself through the server. */
   readonly #echoed: (() => void)[] = [];
-  /** Our calls that have not opened yet: the server reports ids that nobody holds. */
+  /** Outgoing calls that are still opening, with the id that each dials. A call fails if the server reports it absent. */
   readonly #dialling = new Map<PeerCall, string>();
-  /** By connection: the answers and candidates so far. */
+  /** The number of answers and candidates that each connection has received. */
   readonly #steps = new WeakMap<object, number>();
   #accepts: (from: string, caller: PeerCallMetadata) => boolean = () => false;
   #called: (call: PeerCall<MemberId>, from: string) => void = () => undefined;
@@ -222,8 +222,8 @@ export class PeerServerConnection {
   }
 
   /**
-   * If the server has not yet noticed that the previous page is gone, it hands over the id without an answer. From then
-   * on, a message to our own id comes back.
+   * Detects a silent success of the claim. If the server still has the session of the previous page, it gives us the id
+   * without an answer. So we send messages to our own id until one comes back.
    */
   #pollEcho(): void {
     if (this.#state !== 'claiming') return;
@@ -253,7 +253,7 @@ export class PeerServerConnection {
     else if (type === 'server-error' || type === 'invalid-key') {
       this.#claimed({ ok: false, taken: false, why: refused });
     } else return;
-    // The claim has been answered. Only the end of the connection follows.
+    // The claim has its result. The disconnect that follows must not report a second one.
     this.#claimed = () => undefined;
   }
 

@@ -11,7 +11,7 @@ const unreachable = 'no way through the network between the two devices';
 /** `peer` is the claimed identity of the other end. A call to a member is a {@link Channel}. */
 export class PeerCall<P extends MemberId | null = MemberId | null> {
   readonly #connection: DataConnection;
-  /** Kept here, because PeerJS forgets it and the data channel when it closes. */
+  /** Our own references, because PeerJS clears its connection and its data channel on close. */
   readonly #rtc: RTCPeerConnection;
   #wire: RTCDataChannel | null = null;
   #inbox = new ChannelInbox();

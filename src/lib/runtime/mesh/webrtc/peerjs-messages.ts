@@ -27,7 +27,7 @@ const offerSchema = v.object({
   connectionId: connectionIdSchema,
   metadata: callerSchema,
   label: v.pipe(v.string(), v.maxLength(64)),
-  // With another serialization, PeerJS would decode data from strangers.
+  // With any other serialization, PeerJS would decode untrusted data.
   serialization: v.literal('raw'),
   reliable: v.literal(true),
 });
@@ -61,7 +61,7 @@ const serverMessageSchema = v.variant('type', [
   }),
   /** `src` did not answer an offer in time: it is not there. */
   v.object({ type: v.literal('EXPIRE'), src: idSchema }),
-  /** `src` has left, as itself or the server says. */
+  /** `src` has left. Either `src` or the server sends this message. */
   v.object({ type: v.literal('LEAVE'), src: idSchema }),
   v.object({ type: v.literal('OFFER'), src: idSchema, payload: offerSchema }),
   v.object({ type: v.literal('ANSWER'), src: idSchema, payload: answerSchema }),
@@ -69,7 +69,7 @@ const serverMessageSchema = v.variant('type', [
 ]);
 export type PeerServerMessage = v.InferOutput<typeof serverMessageSchema>;
 
-/** `null` for all other messages. */
+/** Validates a message from the PeerServer. Returns `null` if it is unknown or malformed. */
 export function parsePeerServerMessage(message: unknown): PeerServerMessage | null {
   const result = v.safeParse(serverMessageSchema, message);
   return result.success ? result.output : null;

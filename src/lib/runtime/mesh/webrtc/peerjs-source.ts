@@ -15,7 +15,7 @@ import { parseNegotiationStep, type NegotiationStep, type MeshSignaling } from '
 
 /** What the links need from the holder of this tab's id at a PeerServer. */
 export interface PeerJsDialer {
-  /** Dials a member; `null` if its place is unknown, or signaling is not available now. */
+  /** Dials a member. Returns `null` if its id at the PeerServer is unknown, or signaling is not available now. */
   call(peer: MemberId): PeerCall<MemberId> | null;
   /** `accepts` decides whether to accept an offer. Returns a function that stops listening. */
   onCall(
@@ -60,7 +60,7 @@ export class PeerJsSource implements ChannelSource {
   }
 
   requestDial(peer: MemberId): void {
-    // It is dialling already.
+    // No request is needed if the peer is already dialling.
     if (this.#opening(peer).length > 0 || !this.services.signaling.connected) return;
     const step: NegotiationStep = {
       attempt: bytesToHex(randomBytes(8)),

@@ -201,6 +201,6 @@ function describe(error: unknown): string {
   if (code === 'ERR_ICE_CONNECTION_FAILURE' || code === 'ERR_CONNECTION_FAILURE') {
     return 'no way through the network between the two devices';
   }
-  // The browser's own message may quote what the other side sent.
+  // Use a fixed text, because the browser's own message may quote untrusted data from the peer.
   return 'the connection failed';
 }

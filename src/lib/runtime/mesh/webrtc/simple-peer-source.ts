@@ -14,7 +14,7 @@ import { parseNegotiationStep, type NegotiationStep, type MeshSignaling } from '
 
 export class SimplePeerSource implements ChannelSource {
   readonly kind = 'simple-peer';
-  /** By {@link ChannelAttempt.id}; candidates may still come after the channel is open. */
+  /** All attempts, by {@link ChannelAttempt.id}. Open ones stay here, because candidates may still arrive. */
   #attempts = new Map<string, ChannelAttempt>();
   #connections = new MemberMap<number>();
   readonly #offers: OfferRateLimiter;
@@ -49,7 +49,7 @@ export class SimplePeerSource implements ChannelSource {
 
   requestDial(peer: MemberId): void {
     const attempts = [...this.#attempts.values()];
-    // It is dialling already.
+    // No request is needed if the peer is already dialling.
     if (attempts.some((attempt) => attempt.peer === peer && attempt.isOpening)) return;
     if (this.signaling.connected) this.#sendSignal(peer, newAttemptId(), { type: 'dialRequest' });
   }

@@ -12,7 +12,7 @@ import { storedFormats } from '#runtime/version/formats.ts';
 
 export const genesisLineSchema = v.strictObject({
   type: v.literal('genesis'),
-  /** Of the transcript's format. */
+  /** The version of the transcript format. */
   version: v.literal(storedFormats.transcript.version),
   genesis: genesisSchema,
   /** The facilitator's key. */

@@ -25,7 +25,7 @@ import { formatVersionProblem, storedFormats } from '#runtime/version/formats.ts
 import { genesisLineSchema, genesisProblem, type GenesisLine } from './genesis-line.ts';
 
 export interface TranscriptProblem {
-  /** From 1. */
+  /** The line number, from 1. */
   readonly line: number;
   readonly reason: string;
 }
@@ -47,11 +47,11 @@ export interface TranscriptFindings {
   readonly forks: readonly TranscriptFork[];
 }
 
-/** Called between two pieces of work, with the number of the line that is checked. It may throw to end the check. */
+/** Called regularly during the check, with the current line number. It may throw to abort the check. */
 export type TranscriptProgressCallback = (line: number) => void;
 
 const { problemsMax } = inputBudgets.transcript;
-/** Of a reason, which may quote its line. */
+/** A reason may quote the invalid line, so it is truncated to this length. */
 const reasonCharactersMax = 300;
 
 /** Checks `lines`. Without a valid genesis, no other line can be checked. */
@@ -151,7 +151,7 @@ class TranscriptChecker {
     const verification = verificationContextOf(opening.genesis);
     this.#verification = {
       ...verification,
-      // One line may hold thousands of signatures.
+      // One line may hold thousands of signatures, so the caller may abort before each one.
       isSigned: (statement) => {
         spend();
         return verification.isSigned(statement);
@@ -174,7 +174,7 @@ class TranscriptChecker {
       this.#spend();
       for (const evidence of watch.see(statement)) this.#convict(evidence);
     }
-    // A suspicious share is checked again alone before it counts against its signer.
+    // A signature share that failed in a batch is verified again alone, before it counts against its signer.
     for (const statement of this.#falseShares()) {
       for (const kind of this.#rules.kinds) {
         const evidence = prove(kind, [statement], this.#verification);
@@ -194,7 +194,10 @@ class TranscriptChecker {
     };
   }
 
-  /** The shares of one body are checked together, in batches: nothing can end the check of a batch. */
+  /**
+   * Yields the statements with invalid signature shares. Shares of the same body are verified in batches of limited
+   * size, because the verification of a batch cannot be interrupted.
+   */
   *#falseShares(): Generator<Signed> {
     const batches = new Map<string, Signed[]>();
     for (const statement of this.#statements) {
@@ -239,7 +242,7 @@ class TranscriptChecker {
     if (!isSigned(statement)) return 'a false signature';
     for (const inner of this.#rules.statementsIn(statement)) {
       if (isSigned(inner)) continue;
-      // The outer signature also covers this part, so it can only convict the outer signer.
+      // The inner signature is forged. The outer signature covers it, so only the outer signer can be convicted.
       for (const kind of this.#rules.kinds) {
         const evidence = prove(kind, [statement], this.#verification);
         if (evidence) this.#convict(evidence);
@@ -269,7 +272,7 @@ class TranscriptChecker {
       .flatMap((evidence) => evidence.parts)
       .filter((part) => [...this.#rules.statementsIn(part)].every(this.#verification.isSigned));
     const atHand = [...this.#statements, ...parts];
-    // Every pair is compared. A copy of a certificate costs an attacker nothing, so each decision counts once.
+    // Deduplicate first: all pairs are compared, and an attacker can copy a certificate at no cost.
     const bodies = new Set<string>();
     const distinct = this.#certificates.filter(({ votes }) => {
       const body = JSON.stringify(votes[0]?.body);
@@ -290,7 +293,7 @@ class TranscriptChecker {
   }
 }
 
-/** Names of members, for people. */
+/** The display name of a member, or its id if it is not on the roster. */
 export function rosterNameOf(genesis: Genesis, id: string): string {
   return genesis.roster.find((seat) => seat.id === id)?.name ?? id;
 }

@@ -39,15 +39,15 @@ export async function createShareKey(
   return { ...made, signature };
 }
 
-/** Keys found valid, as text with their proofs: each new room config contains the same genesis again. */
+/** A cache of verified keys with their proofs, because each new room config repeats the same genesis. */
 const validKeys = new Set<string>();
 const validKeysMax = 256;
 
 type IsSigned = (signature: string, text: string, publicKey: Uint8Array) => boolean;
 
 /**
- * Why `shareKey` is not that of the member with this Ed25519 key, in words, or `null`. Runs one check at a time, with
- * other work in between.
+ * Verifies that `shareKey` belongs to the member with this Ed25519 key. Resolves to an error message, or `null` if it
+ * does. Yields to other work between the checks.
  */
 export async function shareKeyProblem(
   publicKey: string,
@@ -60,7 +60,7 @@ export async function shareKeyProblem(
   return runInTimeSlice(() => problemOf(publicKey, shareKey, () => isSigned));
 }
 
-/** The same, synchronously, for code that may block. */
+/** The synchronous version of {@link shareKeyProblem}, for code that may block. */
 export function shareKeyProblemSync(
   publicKey: string,
   shareKey: ShareKey,

@@ -7,7 +7,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ExecutedSlot } from '#protocols/shared/contract/protocol.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 
-/** Slots of this tab's replica that are remembered: a quarter of an hour in a room, seconds in a benchmark; 1 MB. */
+/** How many executed slots to remember (1 MB). That covers 15 minutes in a room, or seconds in a benchmark. */
 export const rememberedOwnSlotsMax = 4_096;
 
 /** Slots in one answer: 10 KB. */
@@ -17,21 +17,21 @@ export const slotsPerAnswerMax = 64;
 export type ProgressClaim = Pick<ExecutedSlot, 'n' | 'history'>;
 
 /**
- * Claims of a replica to ignore after a question before it is asked again. Few at first, since the proof of a fork may
- * still be on its way; then twice as many each time, so that a liar costs little.
+ * Backoff: how many of a replica's claims to ignore before asking it again. It starts low, because the proof of a fork
+ * may still be in flight, and then doubles, so that a Byzantine replica causes little work.
  */
 const claimsMin = 2;
 const claimsMax = 32;
 
 export type DigestQuestion =
-  /** For the newest `count` slots that it knows among the {@link slotsPerAnswerMax} from `first` on. */
+  /** Asks `replica` for the newest `count` slots that it knows among the {@link slotsPerAnswerMax} from `first` on. */
   | {
       readonly about: 'slots';
       readonly replica: ReplicaId;
       readonly first: number;
       readonly count: number;
     }
-  /** It claims another decision of this slot than this tab's replica: both must show their votes. */
+  /** Asks for the votes that decided `slot`, on which `replica` and this tab's replica disagree. Both must answer. */
   | {
       readonly about: 'votes';
       readonly replica: ReplicaId;
@@ -47,9 +47,9 @@ interface SlotSearch {
   claims: number;
   /** The first slot of the open question; `null`: there is none. */
   first: number | null;
-  /** Whether that question asks only for the newest slot. */
+  /** Whether the open question asks only for the newest slot. */
   isProbe: boolean;
-  /** A slot that differs, while this looks for an earlier one. */
+  /** The earliest differing slot found so far. The search may still find an earlier one. */
   suspect: number | null;
 }
 
@@ -64,7 +64,7 @@ const newSlotSearch = (pause: number): SlotSearch => ({
 export class DivergenceDetector {
   /** Slots of this tab's replica, in order. */
   readonly #own = new BoundedMap<number, ExecutedSlot>(rememberedOwnSlotsMax);
-  /** The newest of them. */
+  /** The highest slot number in `#own`. */
   #last = 0;
   /** By other replica: its first claim about slots that this tab's replica has not executed yet. */
   readonly #waiting = new Map<ReplicaId, ProgressClaim>();
@@ -73,7 +73,7 @@ export class DivergenceDetector {
   /** Number of questions for votes, by the replica whose claims led to them. */
   readonly #asked = new Map<ReplicaId, number>();
 
-  /** This tab's replica executed `slots`. */
+  /** Records slots that this tab's replica has executed. Returns the questions to send. */
   executed(slots: readonly ExecutedSlot[]): readonly DigestQuestion[] {
     const questions: DigestQuestion[] = [];
     for (const slot of slots) {
@@ -153,7 +153,7 @@ export class DivergenceDetector {
     return [{ about: 'votes', replica: from, slot, times }];
   }
 
-  /** Compares a claim with what this tab's replica executed. It must have executed these slots. */
+  /** Compares a claim with the local history. This tab's replica must already have executed slot `n`. */
   #checkClaim(from: ReplicaId, { n, history }: ProgressClaim): readonly DigestQuestion[] {
     const own = this.#own.get(n);
     if (!own || own.history === history) return [];
@@ -163,7 +163,10 @@ export class DivergenceDetector {
     return this.#ask(from, n - slotsPerAnswerMax + 1, newSlotSearch(pause));
   }
 
-  /** One slot shows whether the histories differ. This tab has just caught up, so its link may be narrow. */
+  /**
+   * Probes each replica for one slot, which shows whether the histories differ. The probe is small because this tab has
+   * just caught up, and may have little bandwidth.
+   */
   #askAll(): DigestQuestion[] {
     const first = this.#last - slotsPerAnswerMax + 1;
     return [...this.#claimants].flatMap((replica) =>

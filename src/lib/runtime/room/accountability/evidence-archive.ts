@@ -31,7 +31,7 @@ const slotsMax = 64;
 /** Certificates that one replica may show for one slot: each costs signature checks. */
 export const certificatesPerReplicaMax = 16;
 
-/** The most statements that a report of a fork may have, and that are kept. Each may be as large as a message. */
+/** The most supporting statements in one fork report; twice as many are stored. Each may be as large as a message. */
 const groundsMax = limits.votersMax;
 const groundsStoredMax = 2 * groundsMax;
 
@@ -50,7 +50,7 @@ export interface ForkSide {
 }
 
 export interface ProvedFork {
-  /** `slot 3`. */
+  /** Where the ledgers conflict, in words, such as `slot 3`. */
   readonly what: string;
   readonly sides: readonly [ForkSide, ForkSide];
   readonly verdict: ForkVerdict;
@@ -58,7 +58,7 @@ export interface ProvedFork {
 
 export interface EvidenceArchiveOptions {
   readonly genesis: Genesis;
-  /** Of the running epoch. */
+  /** The cluster id of the running epoch. */
   readonly cluster: string;
   readonly rules: Accountability;
   readonly broadcast: (message: RoomMessage) => void;
@@ -73,11 +73,11 @@ export class EvidenceArchive {
   readonly #evidenceSchema: v.GenericSchema<unknown, Evidence>;
   readonly #votesSchema: v.GenericSchema<unknown, DecisionCertificate>;
   readonly #groundsSchema: v.GenericSchema<unknown, readonly Signed[]>;
-  /** By accused and kind. */
+  /** One piece of evidence for each accused replica and kind of misbehaviour. */
   readonly #convictions = new Map<string, Evidence>();
-  /** By conviction: the members that say that their replicas got all its parts. */
+  /** For each conviction, the members that claim that their replicas received all statements of its evidence. */
   readonly #holders = new Map<string, readonly MemberId[]>();
-  /** The convictions of which this tab says so. */
+  /** The convictions for which this tab's own replica received all statements of the evidence. */
   readonly #heldHere = new Set<string>();
   readonly #refused = new MemberMap<number>();
   /** By suspected slot: the certificates that replicas showed for it, each once. */
@@ -86,7 +86,7 @@ export class EvidenceArchive {
   /** Statements that others sent for forensics. */
   #grounds: readonly Signed[] = [];
   #isAnalysing = false;
-  /** Something has come in that forensics have not seen yet. */
+  /** Whether evidence or statements have arrived since the fork was last analysed. */
   #hasNewInput = false;
 
   constructor(options: EvidenceArchiveOptions) {
@@ -132,7 +132,10 @@ export class EvidenceArchive {
     else if (isNews) this.#options.broadcast(this.#evidenceMessage(known));
   }
 
-  /** Whether that is news. A liar that goes on leaves evidence for later slots too, which no screen shows. */
+  /**
+   * Records that `member` holds this evidence, and returns whether it was added. Evidence about other slots than the
+   * stored conviction is ignored, because no screen shows it.
+   */
   #noteHolder(member: MemberId, evidence: Evidence): boolean {
     const id = convictionIdOf(evidence);
     const shown = this.#convictions.get(id) ?? evidence;
@@ -163,7 +166,7 @@ export class EvidenceArchive {
     void this.#analyseFork();
   }
 
-  /** Evidence that `from` passed on. Returns what is wrong with it, `null` if nothing is. */
+  /** Verifies and stores evidence that `from` forwarded. Returns why it was rejected, or `null`. */
   offer(from: MemberId, value: unknown, { isHeld }: { isHeld?: true } = {}): string | null {
     if (this.#isIgnored(from)) return 'too much false evidence';
     const parsed = v.safeParse(this.#evidenceSchema, value, { abortEarly: true });
@@ -212,14 +215,15 @@ export class EvidenceArchive {
     return null;
   }
 
-  /** Two ledgers that `from` found to contradict each other. Returns what is wrong with it, `null` if nothing is. */
+  /** Verifies and stores a fork that `from` reports. Returns why it was rejected, or `null`. */
   offerFork(
     from: MemberId,
     { sides, grounds }: Omit<ForkMessage, 'type' | 'cluster'>,
   ): string | null {
     const knownFork = this.#fork;
     if (knownFork && knownFork.verdict.verdict !== 'cannot tell') return null;
-    // The sides come first: they have few signatures, and without a fork nobody can make this tab check any grounds.
+    // Verify the two certificates first. They have few signatures, so a peer without a real fork cannot make this tab
+    // verify the larger `grounds`.
     const proved = knownFork?.sides ?? this.#readSides(from, sides);
     if (typeof proved === 'string') return proved;
     const offered = this.#readGrounds(from, grounds);

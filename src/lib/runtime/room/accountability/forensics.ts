@@ -1,7 +1,6 @@
 /**
- * Who follows the protocol in the running epoch: what people declare about their own replicas, what evidence proves,
- * and the lies that this tab's replica is set to tell. A declaration convicts nobody, and evidence needs no
- * declaration.
+ * Tracks Byzantine behaviour in the running epoch: what people declare about their own replicas, what evidence proves,
+ * and the lies that this tab's replica is set to tell. Only evidence convicts a replica, whatever was declared.
  */
 import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { declaredLies, ownLieId, type Behaviour } from '#protocols/shared/checking/behaviour.ts';
@@ -40,10 +39,10 @@ import type { SessionEvent } from '../session-events.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 import { storedFormats } from '#runtime/version/formats.ts';
 
-/** Lies that the screen of a lying replica remembers. */
+/** How many of its replica's recent lies a tab keeps for the screen. */
 const liesMax = 60;
 
-/** Questions for votes, some 15 s in all, before people are told that a replica claims a decision without votes. */
+/** After this many requests for votes (about 15 s), the screen warns that a replica claims an unproved decision. */
 const doubtfulAfter = 4;
 
 /** Two replicas with one key. */
@@ -62,15 +61,15 @@ export interface ForensicsOptions {
 }
 
 export class RoomForensics {
-  /** `null` before the first epoch, and in protocols without signed statements. */
+  /** The epoch's evidence; `null` before the first epoch, and in protocols without signed statements. */
   archive: EvidenceArchive | null = null;
   /** Lies of this tab's replica, the newest last. */
   lies: readonly NumberedLie[] = [];
-  /** Of each lie in `lying` that has been told, the first report. */
+  /** The first lie that the replica has told for each behaviour in `lying`. */
   firstLies: readonly NumberedLie[] = [];
   /** How this tab's replica is set to lie. Others may know less: see `declaredLies`. */
   lying: readonly Behaviour[] = [];
-  /** The last lie that this tab's person has written in this epoch, also if it has ended. */
+  /** The last custom lie that this tab's user has written in this epoch, even if it is no longer active. */
   ownLie: OwnLieReport | null = null;
   readonly #options: ForensicsOptions;
   readonly #declared = new Map<MemberId, FaultDeclaration>();
@@ -165,7 +164,7 @@ export class RoomForensics {
     this.#declareLies();
   }
 
-  /** Takes back a written lie that has failed, so that no restart begins it again. Returns whether there was one. */
+  /** Disables a custom lie that has failed, so that a restart does not run it again. Returns whether one was active. */
   endOwnLie(failure: FileFailure): boolean {
     const others = this.lying.filter(({ what }) => what !== ownLieId);
     if (!this.ownLie || others.length === this.lying.length) return false;
@@ -190,14 +189,17 @@ export class RoomForensics {
     this.#options.emit({ type: 'changed' });
   }
 
-  /** A copy of this tab was opened: two replicas with one key and one memory, each heard by half of the others. */
+  /**
+   * Acts as twins after this tab was duplicated: two replicas with the same key and state, each of which reaches half
+   * of the others.
+   */
   beTwins(): void {
     const others = this.lying;
     if (others.some(({ what }) => what === twin.what)) return;
     this.behave([...others, twin]);
   }
 
-  /** This tab's disk is about to be deleted. Resolves when that is sent to everybody who has a link. */
+  /** Announces that this tab's disk is about to be deleted. Resolves once the message is sent on every link. */
   async loseDisk(): Promise<void> {
     const { signer, platform } = this.#options;
     if (!this.#run) return;
@@ -335,7 +337,7 @@ export class RoomForensics {
     if (this.#lostDisks.some(({ publicKey }) => publicKey === lost.publicKey)) return null;
     const from = await verifiedDiskOwner(lost, this.#options.platform.crypto.verify);
     if (from === null) return 'a lost disk with a false signature';
-    // Another epoch may have begun, or somebody else sent it meanwhile.
+    // During verification, another epoch may have begun, or the same message may have come from another peer.
     const isOurs = lost.cluster === this.#run?.setting.cluster;
     const isMember = this.#run?.membership.members.includes(from) ?? false;
     if (!isOurs || !isMember || this.declarationOf(from).lostDisk) return null;

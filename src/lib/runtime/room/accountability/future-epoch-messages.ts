@@ -2,13 +2,16 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ForensicsMessage } from '../messages.ts';
 
-/** All kept messages as JSON. Above this the member with the most loses its oldest, so a flood displaces only itself. */
+/**
+ * The buffer's capacity, as JSON. When it is full, the largest sender loses its oldest message, so a flood evicts only
+ * its own messages.
+ */
 const earlyMessageCharactersMax = 4_194_304;
-/** What a short message counts, so that their number is bounded too. */
+/** Each message counts as at least this long, which also bounds the number of messages. */
 const charactersMin = 4_096;
 
 interface SenderQueue {
-  /** As text: a parsed value may take ten times the memory. */
+  /** The messages as JSON, because a parsed value may take ten times the memory. */
   readonly texts: string[];
   characters: number;
 }

@@ -14,7 +14,7 @@ import type { Platform } from '#runtime/platform/platform.ts';
 
 /** Stop waiting when no key has come for this long, in ms: a slow phone takes one second. */
 const quietMs = 5_000;
-/** For all keys together: members that answer one by one must not hold up the start. */
+/** The timeout for all keys together, so that members cannot delay the start by answering one by one. */
 const gatherMsMax = 20_000;
 
 export interface ShareKeyCollectorOptions {
@@ -29,7 +29,7 @@ export class ShareKeyCollector {
   readonly #options: ShareKeyCollectorOptions;
   readonly #members: MemberDirectory;
   readonly #send: (to: MemberId, message: RoomMessage) => void;
-  /** The answer is the key, once it has been checked. */
+  /** The pending requests for keys. Each resolves once the received key has been checked. */
   readonly #requests: PeerRequests<MemberId, ShareKey>;
   /** Members whose keys are being checked. Further keys from them are ignored. */
   readonly #checking = new Set<MemberId>();
@@ -46,7 +46,7 @@ export class ShareKeyCollector {
     this.#requests = new PeerRequests(options.clock);
   }
 
-  /** Collects the valid keys of `wanted`, as far as they come. */
+  /** Requests the missing keys of `wanted`, and stores the valid ones that arrive in time. */
   async collect(wanted: readonly MemberId[]): Promise<void> {
     const { seat, clock } = this.#options;
     const until = clock.now() + gatherMsMax;
@@ -65,7 +65,7 @@ export class ShareKeyCollector {
     this.#send(from, { type: 'shareKey', shareKey: await this.#ownKey() });
   }
 
-  /** Made at the first call. */
+  /** This member's share key, created at the first call and then cached. */
   #ownKey(): Promise<ShareKey> {
     const { identity, signer } = this.#options.seat;
     return (this.#own ??= createShareKey(
@@ -75,7 +75,7 @@ export class ShareKeyCollector {
     ));
   }
 
-  /** Resolves to what is wrong with it, `null` if nothing is. */
+  /** Verifies and stores a requested key. Resolves to why it was rejected, or `null`. */
   async onShareKey(from: MemberId, shareKey: ShareKey): Promise<string | null> {
     const key = this.#options.keyOf(from);
     if (!key || !this.#requests.isOpen(from) || this.#checking.has(from)) return null;

@@ -47,7 +47,7 @@ export function verificationContextOf(genesis: Genesis): VerificationContext {
   };
 }
 
-/** By genesis: its keys are slow to decode, and results of checks are reused. */
+/** Caches one BLS scheme per genesis: its keys are slow to decode, and it remembers verification results. */
 const schemes = new WeakMap<Genesis, BlsScheme>();
 
 function schemeOf(genesis: Genesis, domain: SigningDomain): BlsScheme {
@@ -68,7 +68,7 @@ export function isValidEd25519Signature(
   try {
     return ed25519.verify(hexToBytes(signature), utf8ToBytes(text), publicKey);
   } catch {
-    // Noble throws on bytes that are no point.
+    // The noble library throws if the bytes do not encode a curve point.
     return false;
   }
 }

@@ -1,6 +1,7 @@
 /**
- * Facilitators who do not hear each other can start different epochs. The config with the higher number holds, so the
- * numbers are chosen in favour of the epoch that people use. A tab whose epoch loses can tell that from the config.
+ * Resolves a split brain between facilitators, who can start different epochs while they are partitioned. The config
+ * with the higher number wins, so numbers are chosen to favour the epoch that more people use. A tab can tell from the
+ * winning config that its epoch was lost.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
@@ -11,7 +12,10 @@ import { hasGenesis } from './next-epoch.ts';
 import { earlierClustersMax, epochSignerOf, type RoomConfig } from './room-config.ts';
 import type { Clock } from '#runtime/platform/clock.ts';
 
-/** An echo outweighs any likely number of plain orders, and a new epoch outweighs all echoes of the one before. */
+/**
+ * How much each kind of change adds to the policy's number. One echo ({@link EchoCounter}) outweighs any likely number
+ * of plain orders, and a new epoch outweighs all echoes of the previous one.
+ */
 const numberSteps = { order: 1, echo: 1_000, epoch: 100_000 } as const;
 const echoesMax = 64;
 
@@ -23,7 +27,7 @@ export function numberStepOf(before: RoomConfig, after: RoomConfig, self: Member
   if (after.genesis === before.genesis) {
     return numberSteps.order + numberSteps.echo * (after.echoes - before.echoes);
   }
-  // So all the epochs that a facilitator starts without a network count as one.
+  // Replacing an epoch that nobody has echoed adds little, so all epochs started offline count as one.
   return awaitsEchoes(before, self) ? numberSteps.order : numberSteps.epoch;
 }
 
@@ -53,7 +57,7 @@ export class EchoCounter {
     const own = configStore.newest?.roomConfig;
     if (!own?.genesis || configStore.facilitators.length === 1 || !awaitsEchoes(own, self)) return;
     if (theirs.genesis?.signature !== own.genesis.signature) return;
-    // A bot hears its tab without a network.
+    // Bots do not count: they get the config from their own tab even when the network is down.
     if (sender === self || own.bots.some(({ id }) => id === sender)) return;
     if (!this.#count || !hasGenesis(own, this.#count.genesis)) {
       const count = { genesis: own.genesis.genesis, senders: new Set<MemberId>() };
@@ -73,8 +77,9 @@ export class EchoCounter {
 }
 
 /**
+ * How a tab can lose its epoch's writes:
  * - `undone`: the new config does not descend from the epoch that ran here
- * - `emptied`: an order for an empty epoch has come late, so people may have written after it
+ * - `emptied`: an order for an empty epoch arrived late, so people may have written after it was given
  */
 export type EpochLoss = 'undone' | 'emptied';
 
@@ -88,14 +93,15 @@ export function epochLossOf(
   presence: Pick<FacilitatorPresence, 'isSteadilyHere'>,
 ): EpochLoss | null {
   const ended = before.genesis?.genesis;
-  // Two facilitators may sign the same genesis, and one that waits again comes back with its disks.
+  // Nothing is lost if the new config has the same genesis, perhaps from another signer. Nor if the epoch is pending
+  // again: it will resume from its disks.
   if (!ended || hasGenesis(after, ended)) return null;
   if (isSame({ ...ended, carried: null }, after.next?.draft)) return null;
   if (!after.genesis) return 'undone';
   const running = after.genesis.genesis;
   const isRecent = running.epoch - ended.epoch <= earlierClustersMax;
   if (isRecent && !after.earlierClusters.includes(clusterIdOf(ended))) return 'undone';
-  // People expect that a lesson starts empty, and ends so.
+  // Do not report a loss during a lesson: people expect an empty store at its start and its end.
   if (before.presenter || running.createdAt === ended.createdAt) return null;
   return presence.isSteadilyHere(epochSignerOf(after.genesis)) ? null : 'emptied';
 }

@@ -1,6 +1,6 @@
 /**
- * To whom a tab passes on a room config that it has adopted. If each of 25 tabs sent it to all others, one order would
- * fill a classroom's Wi-Fi for more than a second.
+ * Chooses the peers to which a tab forwards a new room config. If each of 25 tabs sent it to all others, one order
+ * would saturate a classroom's Wi-Fi for more than a second.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -14,13 +14,14 @@ export interface ConfigLinks {
   readonly facilitators: readonly MemberId[];
   /** The members that this tab has a link with. */
   readonly linked: readonly MemberId[];
-  /** The same for another member, by its own word. A lie changes only how many copies arrive. */
+  /** The links that another member reports. A false report changes only how many copies arrive. */
   readonly linksOf: (member: MemberId) => readonly MemberId[];
 }
 
 /**
- * The signer sends its config over each link, also over a new one. So other tabs leave out the members of a large room
- * who have such a link, except for the next few by id. Facilitators get every copy, because they count the echoes.
+ * The peers to forward a config to. The signer itself sends it over every link, also a new one. So in a large room this
+ * tab skips peers linked to the signer, except the next few by id. Facilitators get every copy, because they count the
+ * echoes.
  */
 export function configRecipientsOf(links: ConfigLinks): readonly MemberId[] {
   const { self, signer, facilitators, linked, linksOf } = links;

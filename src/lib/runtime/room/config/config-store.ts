@@ -46,11 +46,11 @@ export interface RoomConfigStoreOptions {
   readonly platform: Pick<Platform, 'crypto' | 'randomBytes'>;
   readonly seat: Pick<Seat, 'id' | 'signer' | 'get' | 'put'>;
   readonly code: string;
-  /** Who opened the room. */
+  /** The member who opened the room. */
   readonly founder: MemberId;
   readonly clock: Pick<Clock, 'now'>;
   readonly activities: readonly Activity[];
-  /** Only in the room of a group. A config that it does not allow is neither followed nor written. */
+  /** Set only in a breakout group's room. A config that it does not allow is neither adopted nor written. */
   readonly group?: { allows(signed: SignedRoomConfig): boolean } | null;
   /** Called when a room config outranks all earlier ones. The caller passes it on. */
   readonly onNewest: (signed: SignedRoomConfig) => void;
@@ -59,10 +59,10 @@ export interface RoomConfigStoreOptions {
 
 /** The room config that this tab follows from now on, with its signed policy. */
 export interface RoomConfigUpdate extends SignedRoomConfig {
-  /** The config and the policy that it followed until now; both `null` if it did not know the room. */
+  /** The previous config and policy; both are `null` if this is the tab's first config. */
   readonly before: RoomConfig | null;
   readonly policyBefore: SignedPolicy | null;
-  /** Whether it lacks orders of this facilitator that are too old to be given again. */
+  /** Whether the new config lacks orders of this tab's facilitator that are too old to be retried. */
   readonly hasLostOrders: boolean;
 }
 
@@ -127,7 +127,7 @@ export class RoomConfigStore {
     if (problem) return problem;
     if (this.#options.group?.allows(signed) === false)
       return 'an order that this room does not allow';
-    // A newer one may have come while the signatures were checked.
+    // A newer config may have arrived while the signatures were being verified.
     if (!this.#isNewer(signed.policy) || this.#isWithdrawn(signed.policy)) return null;
     await this.#adopt(signed);
     void this.#writing.run(() => this.#repeatLost());
@@ -135,8 +135,8 @@ export class RoomConfigStore {
   }
 
   /**
-   * Takes a delegation that came without its room config, if the founder signed it. From now on no policy of a deputy
-   * whom it has withdrawn is followed, even if that deputy is the only member that this tab hears.
+   * Accepts a delegation that arrived without its room config, if the founder signed it. From then on, policies of the
+   * deputies that it revokes are ignored, even if such a deputy is this tab's only peer.
    */
   async acceptDelegation(delegation: Delegation): Promise<void> {
     if (!(await isDelegationOf(delegation, this.#options))) return;
@@ -168,7 +168,7 @@ export class RoomConfigStore {
     return this.#change(({ door }) => ({ door: change(door) }));
   }
 
-  /** Facilitators only: changes both in one update, so that no tab sees one change without the other. */
+  /** Facilitators only: changes the config and the door atomically, so no tab sees one change without the other. */
   updateWithDoor(change: Change<RoomConfigAndDoor>): Promise<void> {
     return this.#change(change);
   }
@@ -199,7 +199,7 @@ export class RoomConfigStore {
     return this.#writing.run(() => this.#write({ change, at }));
   }
 
-  /** Two facilitators may build on the same config. Only one of their results holds, so the other writes again. */
+  /** Retries this tab's lost changes. If two facilitators change the same config concurrently, only one wins. */
   async #repeatLost(): Promise<void> {
     const { seat } = this.#options;
     const stored = this.#newest ? countOf(this.#newest.roomConfig, seat.id) : 0;
@@ -295,7 +295,7 @@ export class RoomConfigStore {
 const countOf = ({ changes }: RoomConfig, facilitator: MemberId): number =>
   changes.find(({ by }) => by === facilitator)?.count ?? 0;
 
-/** `terms` as every tab accepts them, whatever a change asked for. Of a list that is too long, the newest ids stay. */
+/** Repairs `terms` so that every tab accepts them. A list that is too long keeps its newest ids. */
 function consistent(
   { roomConfig, door, deputies }: Terms,
   { founder, platform }: RoomConfigStoreOptions,

@@ -30,12 +30,12 @@ import type { Platform } from '#runtime/platform/platform.ts';
 /** A code expires after this long, in ms. */
 export const pairingMsMax = 120_000;
 
-/** To the founder: the sender has read this code. */
+/** A device sends the founder the code that it has read from the founder's screen. */
 export const pairRequestSchema = v.strictObject({
   type: v.literal('pairRequest'),
   code: roomCodeSchema,
 });
-/** From the founder. */
+/** The founder's answer to a `pairRequest`. */
 export const pairAnswerSchema = v.strictObject({
   type: v.literal('pairAnswer'),
   ...pairingAnswerSchema.entries,
@@ -48,7 +48,7 @@ export interface PairingDevice {
   readonly number: string;
 }
 
-/** In the founder's tab, the code is on the screen, or its time is over. Any other tab has the state of its request. */
+/** The state of pairing. `offering` and `expired` occur in the founder's tab; other tabs have their request's state. */
 export type PairingState =
   | { readonly step: 'offering'; readonly code: string; readonly devices: readonly PairingDevice[] }
   | { readonly step: 'expired' }
@@ -97,7 +97,7 @@ export class DevicePairing {
     return this.#isFacilitator ? { step: 'idle' } : this.#request.state;
   }
 
-  /** Founder only: draws a new code. An earlier one ends. */
+  /** Founder only: generates a new code, which invalidates the previous one. */
   offer(): void {
     const { self, founder, platform, clock, changed } = this.#options;
     if (self !== founder) return;
@@ -131,7 +131,7 @@ export class DevicePairing {
     if (!this.#isFacilitator) this.#request.ask(code);
   }
 
-  /** Gives up, on either device. */
+  /** Cancels the pairing. Either device may call it. */
   end(): void {
     this.#offer = null;
     this.#hasExpired = false;
@@ -153,7 +153,7 @@ export class DevicePairing {
     }
     const nonce = sha256Hex(`synod/pairing-nonce/1 ${offer.secret} ${from}`).slice(0, 32);
     offer.devices.set(from, { id: from, number: pairingNumber(nonce, from), nonce, heardAt: now });
-    // Two devices look like a thousand on the screen.
+    // The screen shows the same for two devices as for more, so further devices need no update.
     if (offer.devices.size <= 2) changed();
     return { code, nonce };
   }

@@ -1,4 +1,4 @@
-/** How a facilitator's presses change the door (signaling/rules/signed-policy.ts). Pure. */
+/** Pure functions that apply a facilitator's actions to the door (signaling/rules/signed-policy.ts). */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import {
   hasAllowList,
@@ -14,10 +14,10 @@ function without(ids: readonly MemberId[], others: readonly MemberId[]): MemberI
   return ids.filter((id) => !excluded.has(id));
 }
 
-/** Members beside an open hall. The other places are kept for the facilitators. */
+/** How many guests may be members while the hall is open. The other places are reserved for facilitators. */
 export const promotedGuestsMax = policyLimits.hallMembersMax - policyLimits.deputiesMax - 1;
 
-/** An open door that closes admits `listed`: the people on the facilitator's list, absent ones too. */
+/** Sets the entry mode. When an open door closes, `listed` (the guest list, with absent people) stay admitted. */
 export function withEntryMode(door: Door, entry: Door['entry'], listed: readonly MemberId[]): Door {
   if (entry === 'open' && !door.allowListOnly) {
     const { removed, hall } = door;
@@ -42,8 +42,8 @@ export function withMembersAdmitted(
 }
 
 /**
- * A door with a list admits these guests of the hall too. If the list gets too long, it loses its oldest. Under
- * `allowListOnly` that would remove them, so a full list takes nobody more.
+ * Adds hall guests to the door's allow list, if it has one. A full list evicts its oldest entries. Under
+ * `allowListOnly` an eviction would remove a person, so there a full list accepts nobody.
  */
 export function withGuestsAdmitted(door: Door, ids: readonly MemberId[]): Door {
   if (!hasAllowList(door) || ids.length === 0) return door;
@@ -54,13 +54,13 @@ export function withGuestsAdmitted(door: Door, ids: readonly MemberId[]): Door {
 
 const withoutHall = ({ hall: _hall, ...door }: Door): Door => door;
 
-/** Opens the hall, in which everybody is but the facilitators and `members`. `null` closes it. */
+/** Opens the hall for everybody except the facilitators and `members`. `null` closes it. */
 export function withHall(door: Door, members: readonly MemberId[] | null): Door {
   if (members === null) return withoutHall(door);
   return { ...door, hall: { members: [...new Set(members)].slice(0, promotedGuestsMax) } };
 }
 
-/** Removes `ids` by name. If the list of removed keys has no room for them, this is a removal of many. */
+/** Adds `ids` to the list of removed keys. If that list overflows, the door switches to `allowListOnly`. */
 export function withMembersRemoved(
   door: Door,
   ids: readonly MemberId[],
@@ -72,8 +72,9 @@ export function withMembersRemoved(
 }
 
 /**
- * Removes any number of keys: the door names those who stay. Members are also removed by name, so that their tabs
- * leave. Guests of the hall, also former members, wait at the door, and come back by themselves if the removal is undone.
+ * Removes any number of keys by switching the door to an allow list. Members are also listed as removed, so that their
+ * tabs leave. Hall guests, including former members, wait at the door and rejoin automatically if the removal is
+ * undone.
  */
 export function withManyRemoved(
   door: Door,
@@ -104,13 +105,13 @@ export function withOthersRemoved(
   return withManyRemoved({ ...withAllowListOnly(door, listed), ...lists }, others, members);
 }
 
-/** An open door changes to approval, or a script would be back within seconds. */
+/** Sets `allowListOnly`. An open door now requires approval, or an attacker could rejoin within seconds. */
 function withAllowListOnly(door: Door, listed: readonly MemberId[]): Door {
   const closed = door.entry === 'open' ? withEntryMode(door, 'approval', listed) : door;
   return { ...closed, allowListOnly: true };
 }
 
-/** Takes `ids` off the lists of those who are admitted, and of the members beside the hall. */
+/** Deletes `ids` from both allow lists and from `hall.members`. */
 function withoutPlaces(door: Door, ids: readonly MemberId[]): Door {
   const gone = new Set(ids.map(shortIdOf));
   const guests = unpackShortIds(door.admittedGuests).filter((id) => !gone.has(id));

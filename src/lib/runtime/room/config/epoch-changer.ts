@@ -52,7 +52,7 @@ export type EpochChangeOutcome =
   | { readonly ok: true }
   | { readonly ok: false; readonly error: string };
 
-/** Time for a newer room config to reach a tab that has a reason to expect one, in ms. */
+/** How long to wait for a newer room config when one may be in flight. */
 const catchUpMs = 4_000;
 
 export class EpochChanger {
@@ -72,12 +72,12 @@ export class EpochChanger {
     });
   }
 
-  /** For how many ms this tab has seen an epoch wait; 0 if none does. */
+  /** How long the next epoch has been pending, as seen by this tab; 0 if none is pending. */
   get waitedMs(): number {
     return this.#waitsSince === null ? 0 : this.#session.clock.now() - this.#waitsSince;
   }
 
-  /** Where the epoch ended; `null`: it goes on. */
+  /** The agreed index and state at which the epoch ended; `null` if no end is agreed yet. */
   agreedEnd(run: EpochRun): EpochEndReport | null {
     return agreedEpochEndOf(this.#session.ends.reports, run, this.#session.id);
   }
@@ -97,7 +97,7 @@ export class EpochChanger {
     const running = roomConfig.genesis?.genesis ?? null;
     const draft = draftOf(plan, roster, roomConfig, session);
     const toHall = [...(plan.toHall ?? [])];
-    // The copies of an unordered epoch may differ, so none of them is its state (NC10).
+    // Without consensus the replicas' states may differ, so such an epoch has no state to carry over (NC10).
     if (!running || plan.state === 'empty' || protocolNamed(running.protocol).isUnordered) {
       await this.#startNow(running, draft, toHall);
     } else if (protocolNamed(running.protocol).instances) {
@@ -118,7 +118,7 @@ export class EpochChanger {
     const { roomConfig, isFacilitator } = this.#session;
     const newest = roomConfig?.next?.draft ?? roomConfig?.genesis?.genesis;
     if (newest && isSameEpochPlan(newest, draft)) return { ok: true };
-    // The order waits, or it has lost against another config and the config store repeats it.
+    // The order is pending, or it lost to a concurrent config and the config store will retry it.
     if (roomConfig && isFacilitator && hasGenesis(roomConfig, running)) return { ok: true };
     return { ok: false, error: notStarted };
   }
@@ -173,7 +173,7 @@ export class EpochChanger {
     const { id, configStore, seat } = this.#session;
     const genesis = { ...draft, carried: end && carriedFrom(ended, end) };
     const signed = await signGenesis(genesis, seat.signer);
-    // Once the epoch has begun it may have writes, so a repeat of this change no longer yields to another plan.
+    // Once the epoch has begun it may have writes, so a retry of this change overrides any other pending plan.
     let hasBegun = false;
     await configStore.updateWithDoor((now) => {
       const isWanted = hasBegun || isSame(now.roomConfig.next?.draft, draft);
@@ -185,8 +185,8 @@ export class EpochChanger {
   }
 
   /**
-   * The epoch has ended and none waits: its order was lost with a room config, such as that of a deputy who was
-   * withdrawn at that moment. The room goes on as it was, in a new epoch.
+   * Orders a new epoch with the same settings, when an epoch has ended and none is pending. That happens if the config
+   * with the order was lost, for example because its deputy was withdrawn at that moment.
    */
   #restartSameEpoch({ genesis, membership }: EpochRun): void {
     const { roomConfig } = this.#session;
@@ -234,7 +234,7 @@ function draftOf(
   };
 }
 
-/** `null` if this tab does not know the member's key. */
+/** The roster entry for a member; `null` if this tab does not know the member's key. */
 function rosterSeat(session: RoomSession, id: MemberId): RosterSeat | null {
   const { run, roomConfig, seat, members, relays, id: own } = session;
   const member = members.get(id);
@@ -248,7 +248,7 @@ function rosterSeat(session: RoomSession, id: MemberId): RosterSeat | null {
   return { id, name, publicKey: bytesToHex(publicKey), ...shareKey };
 }
 
-/** Why these seats lack BLS keys, in words, or `null`. Seats here have a key only if its proofs are valid. */
+/** An error message that names the seats without a required BLS key, or `null`. Their keys are already verified. */
 function shareKeysProblem(
   { protocol, switches }: EpochPlan,
   seats: readonly RosterSeat[],

@@ -1,6 +1,6 @@
 /**
- * Whether a facilitator is here, as far as this tab can tell. It believes only its own links and the facilitators' own
- * messages, so no guest can report them present. Their silence gives nobody a right.
+ * A failure detector for the facilitators. It trusts only this tab's links and the facilitators' own messages, so no
+ * guest can fake their presence. Their absence gives nobody extra rights.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { MeshTransport } from '#runtime/mesh/transport.ts';
@@ -8,11 +8,11 @@ import type { Clock } from '#runtime/platform/clock.ts';
 
 /** A room counts as abandoned after this long without a facilitator, in ms. A reload takes a slow phone ten seconds. */
 export const roomAbandonedAfterMs = 20_000;
-/** In a room with a relay tree, each facilitator writes to all every five seconds. This allows for one loss, in ms. */
+/** The timeout in a relayed room, where each facilitator broadcasts every 5 s. It tolerates one lost message. */
 const relayedSilenceMs = 12_000;
-/** A facilitator who returns has passed on its orders within this time, in ms. */
+/** A facilitator who reconnects delivers its earlier orders within this time. */
 const returnMs = 5_000;
-/** A longer pause between two ticks, in ms, means that this tab was frozen: it must hear everybody again. */
+/** A longer gap between two ticks means that this tab was suspended, so its presence data is stale. */
 const standstillMs = 5_000;
 
 export interface FacilitatorPresenceOptions {
@@ -28,7 +28,7 @@ export class FacilitatorPresence {
   readonly #options: FacilitatorPresenceOptions;
   /** By facilitator: when its last message came. */
   readonly #receivedAt = new Map<MemberId, number>();
-  /** By facilitator: since when every tick has found it here. */
+  /** Since when each facilitator has been present without interruption. */
   #hereSince = new Map<MemberId, number>();
   #tickedAt: number;
   #goneSince: number | null = null;
@@ -48,7 +48,7 @@ export class FacilitatorPresence {
     return (this.goneMs ?? 0) >= roomAbandonedAfterMs;
   }
 
-  /** Whether this tab hears the facilitator with this id. */
+  /** Whether this tab has a link to the facilitator, or has recently received a relayed message from it. */
   isHere(facilitator: MemberId): boolean {
     const { self, clock, mesh, isRelayed } = this.#options;
     if (facilitator === self) return true;
@@ -57,7 +57,7 @@ export class FacilitatorPresence {
     return isRelayed() && silentMs <= relayedSilenceMs;
   }
 
-  /** Whether this tab has heard the facilitator for a while. If so, an order that comes now was given just now. */
+  /** Whether the facilitator has been reachable for a while. If so, an order that arrives now was not delayed. */
   isSteadilyHere(facilitator: MemberId): boolean {
     const { self, clock } = this.#options;
     const now = clock.now();
@@ -66,13 +66,13 @@ export class FacilitatorPresence {
     return now - since >= returnMs && now - this.#tickedAt <= standstillMs;
   }
 
-  /** A message that `author` wrote has come, over a link or with its signature. */
+  /** Records a message from `author`, authenticated by its link or by its signature. */
   onMessageFrom(author: MemberId): void {
     const { clock, facilitators } = this.#options;
     if (facilitators().includes(author)) this.#receivedAt.set(author, clock.now());
   }
 
-  /** The link to `peer` is silent or gone, perhaps only between two ticks. */
+  /** Records that the link to `peer` is silent or closed. The ticks alone could miss a short outage. */
   onLinkLost(peer: MemberId): void {
     this.#hereSince.delete(peer);
   }

@@ -31,19 +31,19 @@ export type GroupPlan = Pick<NonNullable<RoomConfig['split']>, 'protocol' | 'ins
 const instructionLineOf = (typed: string): string =>
   shorten(typed.trim(), groupLimits.instructionCharactersMax);
 
-/** Relays end when so few people have been present for this long, in ms. A network that fails is often back by then. */
+/** Relaying ends after few people have been present for this long. A failed network has often recovered by then. */
 const fewPresentMs = 40_000;
 
 export class Facilitator {
   readonly epochs: EpochChanger;
   readonly #session: RoomSession;
-  /** Whether a crowd has caused the relays. Those that a measurement has switched on in this tab stay. */
+  /** Whether relaying is on because the room is large. If a measurement in this tab switched it on, it stays on. */
   #relays = false;
   /** Since when few people are present in a room with relays; `null` otherwise. */
   #fewSince: number | null = null;
-  /** Whether the order that ends them is being written. */
+  /** Whether the order that ends relaying is being written. */
   #isEndingRelays = false;
-  /** Whether an order that draws names is being written. */
+  /** Whether an order that assigns random names is being written. */
   #isDrawing = false;
 
   constructor(session: RoomSession) {
@@ -82,7 +82,7 @@ export class Facilitator {
     );
   }
 
-  /** `change` is called again if another facilitator's order came between, so it must have no effects. */
+  /** Changes the door. `change` is retried after a concurrent order, so it must have no side effects. */
   changeDoor(change: (before: Door) => Door): Promise<void> {
     return this.#session.configStore.updateDoor(change);
   }
@@ -91,7 +91,7 @@ export class Facilitator {
     return this.#update(() => ({ profile }));
   }
 
-  /** Resets the switches to the protocol's defaults. */
+  /** Sets the next epoch's protocol, and resets the switches to its defaults. */
   setProtocol(protocol: RoomProtocolName): Promise<void> {
     return this.#update(() => ({ protocol, switches: defaultRoomSwitches(protocol) }));
   }
@@ -149,7 +149,7 @@ export class Facilitator {
     }));
   }
 
-  /** A freeze through which people let single steps of their replicas pass. */
+  /** Freezes the room in manual mode, in which people advance their replicas one step at a time. */
   playByHand(): Promise<void> {
     return this.#update(() => ({ frozen: this.#session.clock.wallClock(), byHand: true }));
   }
@@ -198,7 +198,7 @@ export class Facilitator {
     }));
   }
 
-  /** Calls everybody back to this room. */
+  /** Ends the split: everybody returns from the groups to this room. */
   callBack(): Promise<void> {
     return this.#update(() => ({ split: null }));
   }
@@ -210,8 +210,8 @@ export class Facilitator {
   }
 
   /**
-   * In a room too large for links between all, members without a seat hear by relay. Sockets that make no link do not
-   * count: they would get places in the relay tree, and forward nothing.
+   * Switches relaying on for watchers when the room is too large for a full mesh. Signaling sockets without a link do
+   * not count: they would get places in the relay tree, and forward nothing.
    */
   #relayWhenMany(): void {
     const { roomConfig } = this.#session;
@@ -224,9 +224,9 @@ export class Facilitator {
   }
 
   /**
-   * Undoes that if the crowd is in the hall, was removed, or has left. Absent people count for a while: they may come
-   * back, and links should not be made and dropped for each of them. Only the first facilitator decides, so that
-   * two with different lists do not take turns.
+   * Returns to a full mesh once the crowd is in the hall, was removed, or has left. Absent people count for a while,
+   * because they may come back and links should not flap. Only the first facilitator decides, so that two with
+   * different member lists do not undo each other's orders.
    */
   #linkAllWhenFew(): void {
     const session = this.#session;
@@ -248,7 +248,7 @@ export class Facilitator {
     void this.#update(() => ({ relayed: false })).finally(() => (this.#isEndingRelays = false));
   }
 
-  /** Two newcomers may draw the same name. The room config says who was first, so that all screens agree. */
+  /** Registers newcomers for random names. Names may collide, so the config fixes an order that all screens use. */
   #drawForNewcomers(): void {
     const { roomConfig, members } = this.#session;
     const drawn = new Set(roomConfig?.moderation.drawn);

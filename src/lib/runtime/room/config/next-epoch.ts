@@ -1,7 +1,4 @@
-/**
- * How orders change the epoch that waits in a room config. The config store may repeat a change, so these have no
- * effects.
- */
+/** Changes to the pending epoch of a room config. The config store may retry a change, so these have no side effects. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed } from '#protocols/registry.ts';
@@ -51,8 +48,8 @@ const hasSeat = ({ roster }: Genesis, member: MemberId): boolean =>
   roster.some(({ id }) => id === member);
 
 /**
- * `next` replaces the epoch that waits. An equal plan keeps its draft, which another facilitator may be signing. A
- * freeze ends, because a frozen cluster cannot commit its `stop`.
+ * Makes `next` the pending epoch. If the plan is unchanged, the old draft stays, because another facilitator may be
+ * signing it. Any freeze ends, because a frozen cluster cannot commit its `stop`.
  */
 export function withNextEpoch(roomConfig: RoomConfig, next: NextEpoch): RoomConfig {
   const waiting = roomConfig.next;
@@ -87,8 +84,7 @@ export function withoutRemovedSeats(
 }
 
 /**
- * Starts the epoch of `signed`, and sends `toHall` and those who waited for it to the hall.
- *
+ * Starts the epoch of `signed`. Sends `toHall`, and the pending epoch's `toHall`, to the hall.
  * @param self the facilitator who writes this order; the bots of other tabs stay only if they have a seat
  */
 export function withEpochStarted(

@@ -53,7 +53,7 @@ export const freezeMsMax = 600_000;
 /** Maximum of bots in a room: each costs its tab two workers and a disk, and everybody else a link. */
 export const botsMax = 15;
 
-/** A room config names so many of the epochs before the running one. */
+/** How many earlier epochs a room config lists. */
 export const earlierClustersMax = 16;
 
 const signatureSchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{128}$/));
@@ -71,16 +71,16 @@ export const epochSignerOf = ({ publicKey }: SignedGenesis): MemberId =>
 
 /** An epoch that is ordered, and begins with the state of the running one when that has committed its `stop`. */
 const nextEpochSchema = v.strictObject({
-  /** Its genesis, except for `carried`. So every facilitator who sees the end signs the same one. */
+  /** The new epoch's genesis without `carried`. It is fixed in advance, so all facilitators sign the same genesis. */
   draft: genesisSchema,
   /** The seats that are bots. One that the room config no longer lists was removed. */
   bots: v.pipe(v.array(replicaIdSchema), v.maxLength(botsMax)),
-  /** The members who go to the hall when it begins. */
+  /** The members who move to the hall when this epoch begins. */
   toHall: v.pipe(v.array(replicaIdSchema), v.maxLength(policyLimits.hallMembersMax)),
 });
 export type NextEpoch = v.InferOutput<typeof nextEpochSchema>;
 
-/** A guest may run a group, and must not get a text on its screens this way. */
+/** Bot names have a fixed form, so that a guest who runs a group cannot put arbitrary text on its screens. */
 export const botNameSchema = v.pipe(v.string(), v.regex(/^Bot \d{1,3}$/));
 
 /**
@@ -99,7 +99,7 @@ const roomConfigEntries = {
   genesis: v.nullable(signedGenesisSchema),
   /** The cluster ids of the epochs that have led to the running one, the newest last. */
   earlierClusters: v.pipe(v.array(shortDigestSchema), v.maxLength(earlierClustersMax)),
-  /** How many other tabs have passed the running epoch back to its signer; 0 until it has counted, which needs a deputy. */
+  /** How many other tabs have echoed the running epoch back to its signer; 0 until counted, and without a deputy. */
   echoes: integerSchema,
   /** `null` unless an epoch waits for the end of the running one. */
   next: v.nullable(nextEpochSchema),
@@ -109,7 +109,7 @@ const roomConfigEntries = {
   byHand: v.boolean(),
   /** Changes with each "heal all": everybody then drops the faults of their links. */
   heals: integerSchema,
-  /** Changes with each removal of many, also by a roll call: an epoch without the removed seats then follows. */
+  /** Counts bulk removals, including those by roll call. Each is followed by an epoch without the removed seats. */
   removalsOfMany: integerSchema,
   /** Two sides, whose members cut their links to each other; `null`: there is no partition. */
   partition: v.nullable(v.strictTuple([idsSchema, idsSchema])),
@@ -133,12 +133,12 @@ const roomConfigEntries = {
     v.array(v.strictObject({ id: replicaIdSchema, tab: replicaIdSchema, name: botNameSchema })),
     v.maxLength(botsMax),
   ),
-  /** Whether the room is too large for links between all: then members without a seat hear the others by relay. */
+  /** Whether the room is too large for a full mesh, so that watchers get their messages through relays. */
   relayed: v.boolean(),
-  /** `null` unless the room is split into groups. Only the facilitators know who is in which (lib/runtime/groups). */
+  /** The split into breakout groups, or `null`. Only facilitators know who is in which group (lib/runtime/groups). */
   split: v.nullable(v.strictObject({ ...groupSplitEntries, protocol: protocolNameSchema })),
   moderation: moderationConfigSchema,
-  /** `null` unless the room asks everybody for the code on the wall. */
+  /** The running roll call, which asks everybody for the code on the wall; `null` if there is none. */
   rollCall: v.nullable(rollCallOrderSchema),
   /** How many changes of each facilitator this room config contains. So each can see that one of its own is missing. */
   changes: v.pipe(
@@ -153,7 +153,7 @@ export const nextConfigCounterValue = (count: number): number => (count < 2 ** 3
 
 export type PartitionSides = NonNullable<RoomConfig['partition']>;
 
-/** The members that a partition keeps from `member`. Watchers are on no side, so they hear both. */
+/** The members that the partition cuts off from `member`. Watchers are on neither side, and reach both. */
 export function otherPartitionSide(
   sides: PartitionSides | null,
   member: MemberId,
@@ -231,7 +231,7 @@ export async function signGenesis(genesis: Genesis, signer: HelloSigner): Promis
   return { genesis, publicKey: facilitator.publicKey, signature };
 }
 
-/** A room's code and the id of its founder, and what checks signatures. */
+/** What is needed to verify a room's signatures: its code, its founder's id, and the cryptography. */
 interface RoomChecker {
   readonly platform: Pick<Platform, 'crypto'>;
   readonly code: string;
@@ -245,7 +245,7 @@ export async function isDelegationOf(delegation: Delegation, room: RoomChecker):
   return isSigned({ publicKey, text: delegationText(delegation), signature }, room);
 }
 
-/** Why the policy does not hold in this room, in words, or `null`. Costs at most two signature checks. */
+/** Validates a policy for this room, with at most two signature checks. Resolves to an error message or `null`. */
 export async function signedPolicyProblem(
   policy: SignedPolicy,
   room: RoomChecker,
@@ -259,8 +259,8 @@ export async function signedPolicyProblem(
 }
 
 /**
- * Why `signed` does not hold in this room, in words, or `null`. Only a facilitator can cause the costly checks of a
- * roster. `known`: a room config that has passed them.
+ * Validates a signed config for this room, and resolves to an error message or `null`. Only a facilitator's config
+ * reaches the costly roster checks. `known` is a config that has already passed them.
  */
 export async function roomConfigProblem(
   { roomConfig, policy }: SignedRoomConfig,
@@ -272,7 +272,7 @@ export async function roomConfigProblem(
   if (digestOf(roomConfig) !== policy.roomConfig)
     return 'a room config that its facilitator did not write';
   if (roomConfig.room !== room.code) return 'a room config of another room';
-  // The links to a bot go through its tab, which could then keep that facilitator from everybody.
+  // A bot's traffic goes through its host tab, so that tab could cut such a facilitator off from everybody.
   if (roomConfig.bots.some(({ id }) => facilitatorsOf(policy).includes(id))) {
     return 'a room config that calls a facilitator a bot';
   }

@@ -28,7 +28,7 @@ export interface RoomConnectorOptions {
   readonly platform: MemberPlatform;
   readonly seat: Seat;
   readonly clock: Clock;
-  /** Clock for timeouts of others. */
+  /** The clock that measures timeouts of remote peers. */
   readonly timeoutClock: Clock;
 }
 

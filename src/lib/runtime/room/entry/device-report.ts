@@ -7,7 +7,7 @@ import type { LinkStatus, MeshTransport } from '#runtime/mesh/transport.ts';
 import type { Clock } from '#runtime/platform/clock.ts';
 import type { DeviceCapabilities } from '#runtime/platform/platform.ts';
 
-/** Links of one member; a room holds 64. */
+/** The most links in one report, since a room has at most 64 members. */
 const linksMax = 64;
 
 export const deviceReportSchema = v.strictObject({
@@ -25,9 +25,9 @@ export const deviceReportSchema = v.strictObject({
     ),
     v.maxLength(linksMax),
   ),
-  /** How late messages reach its page, in ms. */
+  /** The delay with which messages reach the sender's page. */
   lagMs: integerSchema,
-  /** `null` until they are known. */
+  /** The device's capabilities; `null` until they have been detected. */
   facts: v.nullable(
     v.strictObject({
       webRtc: v.boolean(),
@@ -41,7 +41,7 @@ export const deviceReportSchema = v.strictObject({
 });
 export type DeviceReport = v.InferOutput<typeof deviceReportSchema>;
 
-/** Round trips of which the slowest is reported. One is measured every four seconds. */
+/** How many recent round trips are kept to find the slowest. One is measured every four seconds. */
 const roundTripSamplesMax = 8;
 
 /** Pause between reports of a device, in ms. Longer with many members, since everybody reports to everybody. */
@@ -51,7 +51,7 @@ export const deviceReportIntervalMs = (members: number): number =>
 /** Less than a millisecond counts as one. */
 const wholeMs = (ms: number): number => Math.max(1, Math.round(ms));
 
-/** Ignores the slowest one if there are enough: a page that was busy once says nothing about the network. */
+/** The slowest round trip. With four or more samples one outlier is dropped: the page may just have been busy. */
 function slowest(trips: readonly number[]): number {
   const sorted = [...trips].sort((a, b) => b - a);
   return sorted[trips.length >= 4 ? 1 : 0] ?? 0;
@@ -62,7 +62,7 @@ export interface DeviceReporterOptions {
   readonly clock: Clock;
   /** How smoothly this tab runs; `null`: unknown. */
   readonly lag: () => { readonly lagMs: number } | null;
-  /** `null`: they are not determined. */
+  /** Detects the device's capabilities; `null` to skip the detection. */
   readonly facts: (() => Promise<DeviceCapabilities>) | null;
   readonly emit: (report: DeviceReport) => void;
   /** Whether reports are no longer needed. */

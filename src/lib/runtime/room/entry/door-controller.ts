@@ -43,7 +43,7 @@ export type DoorSignaling = Pick<
 
 /** How often the list and the server are brought up to date, in ms. */
 const pollMs = 1_000;
-/** Below the server's limit, so that it drops no policy. Of policies that come faster, only the newest is sent. */
+/** The rate limit for sending policies, below the server's so that none is dropped. Above it, only the newest is sent. */
 const policyRate = {
   burst: signalingRates.entriesPerSocket.burst - 4,
   perSecond: signalingRates.entriesPerSocket.perSecond * 0.8,
@@ -53,14 +53,17 @@ const policyRate = {
 const termsOf = ({ delegation, door }: SignedPolicy): string =>
   JSON.stringify([delegation.edition, door]);
 
-/** `listed`: the members whom an open door admits when it closes. */
+/** A change to the door. `listed` are the members who stay admitted when an open door closes. */
 type DoorChange = (door: Door, listed: readonly MemberId[]) => Door;
 type Order = (before: RoomConfigAndDoor) => RoomConfigAndDoor;
 
-/** A facilitator's press, or the number of people. An `overflow` leaves a hall alone that a press has opened. */
+/**
+ * Why the hall opens or closes: a facilitator's button, or the room's size. `overflow` never changes a hall that a
+ * facilitator opened.
+ */
 type HallCause = 'press' | 'overflow';
 
-/** The order counts the removal in the room config. The tab that hosts the hall sees that, and frees the seats. */
+/** Wraps a bulk removal so that it increments `removalsOfMany`. The hall's host sees that, and frees the seats. */
 function removalOfMany(change: (door: Door) => Door): Order {
   return ({ roomConfig, door }) => {
     const removalsOfMany = nextConfigCounterValue(roomConfig.removalsOfMany);
@@ -96,7 +99,7 @@ export class DoorController {
     this.#policyBucket = createTokenBucket(policyRate, session.clock.now());
   }
 
-  /** Before the session begins. Runs until the session's clock is closed. */
+  /** Loads the stored lists and polls until the session's clock is closed. Call it before the session begins. */
   async begin(): Promise<void> {
     this.#signaling.on((event) => this.#onSignaling(event));
     this.#session.listen((event) => {
@@ -127,7 +130,7 @@ export class DoorController {
     return this.guests.filter((guest) => unlinked.has(guest));
   }
 
-  /** As the server says, earliest first, but without removed keys. */
+  /** The people who wait at the door according to the server, earliest first, without removed keys. */
   get waiting(): readonly DoorApplicant[] {
     return [...this.#waiting.values()].filter(({ id }) => !this.#removals.all.has(id as MemberId));
   }
@@ -144,7 +147,7 @@ export class DoorController {
     return [...this.#removals.all].map((id) => ({ id, name: names.get(id) ?? '' }));
   }
 
-  /** Those of the last removal of many who are still removed. */
+  /** The keys of the last bulk removal that are still removed. */
   get lastRemoved(): readonly MemberId[] {
     return this.#removals.last;
   }
@@ -158,7 +161,7 @@ export class DoorController {
     const present = this.#session.members.present().map(({ id }) => id);
     const seated = this.#session.run?.membership.members.filter((id) => ids.includes(id)) ?? [];
     return this.#change((door) => {
-      // The list of members drops people when it is full, and under `allowListOnly` that would remove them.
+      // `admitted` evicts people when it is full. Under `allowListOnly` that would remove them, so it is not used then.
       if (!door.hall && !door.allowListOnly) return withMembersAdmitted(door, ids, present);
       const removed = door.removed.filter((id) => !ids.includes(id));
       const admitted = withGuestsAdmitted({ ...door, removed }, ids);
@@ -184,7 +187,7 @@ export class DoorController {
     return this.#session.configStore.updateWithDoor(removalOfMany(change));
   }
 
-  /** The change that removes everybody but `ids`, for an order that changes more. */
+  /** Returns a change that removes everybody except `ids`, for use as part of a larger order. */
   keepingOnly(ids: readonly MemberId[]): Order {
     const listed = this.#listed();
     const staying = ids.filter((id) => !this.#session.moderation.isRemoved(id));
@@ -220,7 +223,7 @@ export class DoorController {
     return this.#changeMembers((members) => [...members, ...ids]);
   }
 
-  /** Does nothing while the hall is closed. */
+  /** Moves these members to the hall. Does nothing while the hall is closed. */
   sendToHall(ids: readonly MemberId[]): Promise<void> {
     return this.#changeMembers((members) => members.filter((id) => !ids.includes(id)));
   }
@@ -236,7 +239,7 @@ export class DoorController {
   /** Binds `change` to the people who are here now, since the config store may repeat it later. */
   #prepare(change: DoorChange, removing: readonly MemberId[]): (door: Door) => Door {
     const listed = this.#listed();
-    // Keys that came after the list on the screen was made must not stay through a removal that was chosen from it.
+    // A bulk removal keeps only guests that the screen listed, so that keys that joined since then do not survive it.
     const inHall = (removing.length > 1 ? this.#hall.listed : this.#hall.guests).map(
       ({ id }) => id,
     );
@@ -244,13 +247,13 @@ export class DoorController {
     return (door) => {
       const changed = change(door, listed);
       if (hasAllowList(door)) return changed;
-      // An open door that closes admits the hall too.
+      // When an open door closes, the guests who are already in the hall stay admitted.
       const stay = inHall.filter((id) => !removedNow.has(id) && !door.removed.includes(id));
       return withGuestsAdmitted(changed, stay);
     };
   }
 
-  /** Whom a lock admits: the guests, but not the sockets whose dial has failed. */
+  /** The guests who stay admitted when the door is locked: all except sockets to which no link could be made. */
   #listed(): readonly MemberId[] {
     this.#list.update();
     const { members } = this.#session;
@@ -264,8 +267,8 @@ export class DoorController {
   }
 
   /**
-   * Under `allowListOnly`, the founder's tab lists the newcomers at an open door. A deputy who came later would take
-   * removed keys for newcomers.
+   * Under `allowListOnly`, admits the newcomers at an open door. Only the founder does this: a deputy who joined later
+   * would mistake removed keys for newcomers.
    */
   #admitNewcomers(): void {
     const { door, id, founder } = this.#session;

@@ -34,7 +34,7 @@ export class GuestList {
     return this.#guests;
   }
 
-  /** Those at the server who have no seat, and have never made a link. */
+  /** The guests who are connected to the signaling server, have no seat, and have never made a link. */
   get unlinked(): readonly ListedGuest[] {
     const { members, run } = this.#session;
     return this.#guests.filter(
@@ -43,7 +43,7 @@ export class GuestList {
     );
   }
 
-  /** Makes those of an earlier page known to the session, as absent. */
+  /** Loads the list stored before a reload, and adds its guests to the session as absent. */
   async load(): Promise<void> {
     const { seat, code } = this.#session;
     const kept = await seat.get(recordKey(code));
@@ -59,7 +59,7 @@ export class GuestList {
     const roster = session.run?.genesis.roster ?? [];
     const seats = session.run?.membership.members ?? [];
     const { admitted, removed } = session.door;
-    // Another facilitator may have met people who are asleep now.
+    // Add the people whom the room config names: another facilitator may have met them before they went offline.
     if (session.isFacilitator) {
       for (const { id, name } of roster) this.#noteAbsent(id, name);
       for (const id of [...seats, ...admitted, ...removed]) this.#noteAbsent(id, '');
@@ -67,7 +67,7 @@ export class GuestList {
     const named = new Set([...roster.map(({ id }) => id), ...seats, ...admitted, ...removed]);
     const guests = this.#merged();
     const absent = guests.filter(({ id }) => !named.has(id) && !members.get(id)?.present);
-    // If a script brings too many keys, its own go first.
+    // If Sybil identities overfill the list, keep the earliest guests that have made a link.
     const places = policyLimits.admittedMax - (guests.length - absent.length - removed.length);
     const kept = new Set(absent.filter((guest) => guest.hasLinked).slice(0, Math.max(0, places)));
     // A socket whose dial has failed still holds a place at the server, so a facilitator must be able to remove it.

@@ -20,11 +20,11 @@ const pollMs = 2_000;
 export interface HallHandle<View extends HallContent> {
   readonly code: string;
   readonly founder: MemberId;
-  /** Its times are those of the page's clock. */
+  /** The guest's side of the hall. Its timestamps use the page's clock. */
   readonly guest: HallGuest<View>;
 }
 
-/** What a tab reports on either side of a room. */
+/** The events of a tab in a room, as a member or as a guest in the hall. */
 export type RoomSideEvent<View extends HallContent> =
   | MemberEntryEvent
   /** This tab is a guest in the hall. Sent each time it enters the hall. */
@@ -35,7 +35,7 @@ export interface HallEntryOptions<View extends HallContent> extends Omit<
   'platform' | 'activities' | 'code' | 'rendezvous' | 'group'
 > {
   readonly platform: PagePlatform;
-  /** Of the signaling server. */
+  /** The address of the signaling server. */
   readonly url: string;
   readonly hallSchemas: HallContentSchemas<View>;
 }
@@ -46,9 +46,9 @@ export class HallEntry<View extends HallContent> {
   readonly #signaling: SignalingClient;
   readonly #guest: HallGuest<View>;
   readonly #stopPolling: () => void;
-  /** `null` for a screen that only watches. */
+  /** Cancels the prefetch of the modules that members need; `null` for a screen that only watches. */
   readonly #stopPrefetch: (() => void) | null;
-  /** By the wall clock, which goes on while the device sleeps. */
+  /** When the tab was last seen visible, by the wall clock, which keeps running while the device sleeps. */
   #seenAt: number;
   #isShown = false;
   #isClosed = false;
@@ -143,7 +143,7 @@ export class HallEntry<View extends HallContent> {
       case 'joined':
         return this.#emit({ type: 'moved', to: 'members', founder: event.founder as MemberId });
       case 'keptOut': {
-        // A check of the signatures would not help: a server that lies can keep a guest out of the hall anyway.
+        // The policy's signatures are not verified: a malicious server can keep a guest out of the hall anyway.
         const type = admissionOf(event.policy, this.#options.seat.id);
         if (type === 'removed' || type === 'locked') this.#emit({ type });
         return;

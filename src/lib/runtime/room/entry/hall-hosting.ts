@@ -75,7 +75,7 @@ const ranksOf = ({ roomConfig, presenter, facilitators }: ScreenSession) => [
 export const firstFacilitatorOf = (session: ScreenSession): MemberId | null =>
   ranksOf(session).find((one) => one !== null && session.facilitatorPresence.isHere(one)) ?? null;
 
-/** `null`: another tab is the host. */
+/** This tab's position in `ranksOf` if it hosts the hall; `null` if another tab does. */
 const rankOf = (session: RoomSession): number | null =>
   firstFacilitatorOf(session) === session.id ? ranksOf(session).indexOf(session.id) : null;
 

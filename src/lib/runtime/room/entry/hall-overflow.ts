@@ -1,4 +1,4 @@
-/** Opens the hall when the room is full, and closes that hall when the crowd has left. A facilitator's hall stays. */
+/** Opens the hall when the room is full, and closes it when the crowd has left, unless a facilitator opened it. */
 import { signalingLimits } from '#signaling/rules/messages.ts';
 import { fullMeshMembersMax } from '../relays/relay-manager.ts';
 import type { JoinedRoom } from '../joined-room.ts';
@@ -7,10 +7,10 @@ import type { SignalingClient } from './signaling-client.ts';
 
 type Handle = Pick<JoinedRoom, 'session' | 'hall' | 'door'>;
 
-/** A hall that was just closed has guests until the server has the policy. That takes less than this, in ms. */
+/** The delay before the hall opens. A hall that was just closed keeps its guests until the server gets the policy. */
 const overflowMs = 4_000;
 
-/** Everybody must have fitted for this long, in ms. So a crowd that comes and goes moves people only that often. */
+/** The hall closes only after everybody would have fitted into the room for this long. This prevents flapping. */
 export const hallCloseDelayMs = 30_000;
 const pollMs = 1_000;
 
@@ -40,7 +40,7 @@ export function closeHallWhenAllFit(
   const { session, door } = handle;
   const { clock } = session;
   let isPolling = false;
-  // It counts polls, because a tab that has slept has seen nothing meanwhile.
+  // Count polls and not elapsed time, because a tab observes nothing while it sleeps.
   const poll = (fittedMs: number): void => {
     isPolling = session.isFacilitator && session.roomConfig?.isOverflowHall === true;
     if (!isPolling) return;
@@ -61,6 +61,6 @@ function doAllFit({ session, hall, door }: Handle): boolean {
   if (here > places) return false;
   const formerMembers = new Set(door.guests.flatMap(({ id, hasLinked }) => (hasLinked ? id : [])));
   if (guests.every(({ id }) => formerMembers.has(id))) return true;
-  // In a lecture, most phones sleep between two questions.
+  // Use a lower limit during a lecture, where most phones sleep between questions and will come back.
   return here <= (session.presenter ? fullMeshMembersMax : places - sparePlaces);
 }

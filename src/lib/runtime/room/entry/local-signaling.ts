@@ -15,11 +15,11 @@ import { repeatOnClock, type Clock } from '#runtime/platform/clock.ts';
 import { buildVersion } from '#runtime/version/version.ts';
 
 const messageSchema = v.variant('type', [
-  /** From a newcomer, until it is in the room. */
+  /** A newcomer repeats this until it is in the room. */
   v.object({ type: v.literal('join'), member: memberSchema }),
-  /** From each member whose door admits the newcomer. */
+  /** The answer to `join`, from each member whose door admits the newcomer. */
   v.object({ type: v.literal('welcome'), to: replicaIdSchema, founder: replicaIdSchema }),
-  /** From each member. `page` grows with each reload. */
+  /** Each member's heartbeat. `page` grows with each reload. */
   v.object({ type: v.literal('here'), member: memberSchema, page: integerSchema }),
   v.object({ type: v.literal('leave'), from: replicaIdSchema, page: integerSchema }),
   /** A step of a negotiation (mesh/signaling.ts). */
@@ -33,7 +33,7 @@ const messageSchema = v.variant('type', [
 type Message = v.InferOutput<typeof messageSchema>;
 
 const repeatEveryMs = 2_000;
-/** A tab is gone when this one has repeated itself so often without hearing it. A stall of this tab does not count. */
+/** Another tab counts as gone after this many heartbeat rounds of silence. No rounds pass while this tab stalls. */
 const silentRoundsMax = 5;
 
 export type LocalSignalingEvent =
@@ -48,7 +48,7 @@ export interface LocalSignalingOptions {
   readonly member: PresentMember;
   /** The number of this page load of `member`. */
   readonly page: number;
-  /** They may help where a VPN hides the device's own addresses. No link waits for them. */
+  /** ICE servers, which may help where a VPN hides the device's own addresses. No link waits for them. */
   readonly iceServers: readonly RTCIceServer[];
   readonly emit: (event: LocalSignalingEvent) => void;
 }
@@ -56,7 +56,7 @@ export interface LocalSignalingOptions {
 /** What a member knows of its room. */
 interface EnteredRoom {
   readonly founder: MemberId;
-  /** A newcomer that it refuses gets no answer here. It learns the reason from the PeerServer. */
+  /** Whether to welcome `newcomer`. A refused one gets no answer here, and learns the reason through the PeerServer. */
   admits(newcomer: PresentMember): boolean;
 }
 
@@ -118,7 +118,7 @@ export class LocalSignaling implements MeshSignaling {
     return () => (this.#receive = null);
   }
 
-  /** Never called: a channel does not know who listens. */
+  /** The listener is never called, because a BroadcastChannel cannot detect a failed delivery. */
   onUndelivered(): () => void {
     return () => undefined;
   }

@@ -43,7 +43,7 @@ export interface PeerServerConnectorOptions {
   readonly server: URL;
   readonly iceServers: IceServers;
   readonly clock: Clock;
-  /** Clock for timeouts of others. */
+  /** The clock that measures timeouts of remote peers. */
   readonly timeoutClock: Clock;
 }
 
@@ -175,7 +175,7 @@ export class PeerServerConnector implements RoomConnector, PeerJsDialer {
       (from, { member }) => this.#isAt(member, slotOfPeerId(from)) && this.#takes(member),
       (call) => this.#called(call),
     );
-    // Reconnect to signaling from the next slot, so that the others learn of it.
+    // If the slot is lost, reconnect to signaling, so that the others learn this tab's new slot.
     connection.onLost((why) => this.#current?.end(why));
     await this.#options.seat.put(slotRecord(this.#code), slot);
   }

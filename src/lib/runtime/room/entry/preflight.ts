@@ -8,13 +8,13 @@ import { browserPagePlatform, isStoragePersisted } from '#runtime/platform/brows
 import { startWorker } from '#runtime/platform/browser-workers.ts';
 
 export interface PreflightResults {
-  /** Its user agent string. */
+  /** The browser's user agent string. */
   readonly browser: string;
-  /** https or localhost. */
+  /** Whether the page is a secure context: https or localhost. */
   readonly secure: boolean;
   /** Whether the browser can be asked to keep the screen on. */
   readonly screen: boolean;
-  /** The rest is `null` until it is known. */
+  /** This field and the following ones are `null` until their tests have finished. */
   readonly server: ServerCheckResult | null;
   readonly ice: IceSurvey | null;
   readonly clocks: ClockCheckResult | null;
@@ -36,7 +36,7 @@ export interface ClockCheckResult {
 }
 
 export interface DiskCheckResult {
-  /** `null`: writing fails. */
+  /** How long a write takes; `null` if writing fails. */
   readonly writeMs: number | null;
   readonly persisted: boolean;
   /** Bytes that this page may store; `null`: the browser does not say. */
@@ -69,7 +69,7 @@ export async function runPreflight(
   };
   const disk = async (): Promise<void> => add({ disk: await findDisk() });
   await Promise.all([network(), disk()]);
-  // Last, so that the other tests do not disturb it.
+  // The clocks are tested last, so that the other tests do not delay their timers.
   add({ clocks: await findClocks() });
 }
 

@@ -1,6 +1,6 @@
 /**
- * Brings guests of the hall to the seats. A facilitator *calls* a guest: the door makes it a member, and its tab makes
- * links. Keys and raised hands cost nothing, so only a link counts. A guest without one keeps no seat and no place.
+ * Promotes guests of the hall to seats. A facilitator *calls* a guest: the door makes it a member, and its tab makes
+ * links. Sybil identities can raise hands for free, so only a guest that makes a link gets a seat and stays a member.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { fullMeshMembersMax } from '../relays/relay-manager.ts';
@@ -10,7 +10,7 @@ import { chooseSubstitutes, type UncalledGuest } from './substitutes.ts';
 
 type Handle = Pick<JoinedRoom, 'session' | 'door' | 'hall'>;
 
-/** Time for a phone on a busy Wi-Fi to load the code of members and to make a link, in ms. */
+/** How long a called guest may take to load the members' modules and make a link, on a busy Wi-Fi. */
 export const callMsMax = 15_000;
 /** An ordinary phone links within this time, in ms, also if the server must relay the link. */
 const usualLinkMs = 5_000;
@@ -25,7 +25,7 @@ const substituteRounds = [
 ] as const;
 
 export interface SeatCall {
-  /** Who may get a seat, in order. Guests who have missed their last call move to the end. */
+  /** The candidates for the seats, in order. Guests who missed their last call move to the end. */
   readonly line: readonly MemberId[];
   readonly seats: number;
   /** Those of `line` who are members already, and need no call. */
@@ -79,7 +79,7 @@ export async function promoteGuests(handle: Handle, call: SeatCall): Promise<rea
   return chosen;
 }
 
-/** Beyond a full mesh, members hear each other by relay, and a key without links could be the parent of a person. */
+/** How many more members fit into a full mesh. In a relay tree, a Sybil identity could become a person's parent. */
 const freeLinksOf = ({ facilitators, door }: ScreenSession): number =>
   fullMeshMembersMax - new Set([...facilitators, ...(door.hall?.members ?? [])]).size;
 

@@ -7,7 +7,7 @@ import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { RoomSession } from '../session.ts';
 
-/** Six full halls. An older key stays removed, but waits at the door like a new one. */
+/** How many keys are kept: six full halls. An evicted key stays removed, but waits at the door like a new one. */
 const keysMax = 9_000;
 
 const storedSchema = v.strictObject({
@@ -28,7 +28,7 @@ export class RemovalLog {
     return this.#all;
   }
 
-  /** Those of the last removal of many who are still removed. */
+  /** The keys of the last bulk removal that are still removed. */
   get last(): readonly MemberId[] {
     return this.#last;
   }
@@ -55,7 +55,7 @@ export class RemovalLog {
     const all = [...kept, ...added].slice(-keysMax);
     this.#all = new Set(all);
     const last = this.#last.filter((id) => this.#all.has(id));
-    // One refusal at the door must not take the place of a whole wave.
+    // A single refusal at the door must not overwrite the record of the last bulk removal.
     const isWave = door.allowListOnly && added.length > (last.length > 0 ? 1 : 0);
     this.#last = isWave ? added : last;
     void seat.put(this.#key, { all, last: [...this.#last] });

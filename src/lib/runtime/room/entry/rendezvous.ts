@@ -9,7 +9,7 @@ import { roomCodeAlphabet, roomCodeLength, type IceServers } from '#signaling/ru
 export const peerServerConfigSchema = v.strictObject({
   /** A URL, which may be relative to the page. */
   server: v.pipe(v.string(), v.minLength(1), v.maxLength(256)),
-  /** STUN and TURN servers, separated by commas: `stun:host:port`, `turn:user:secret@host:port`. Empty: none. */
+  /** STUN and TURN servers, separated by commas: `stun:host:port`, `turn:user:secret@host:port`. May be empty. */
   ice: v.pipe(v.string(), v.maxLength(512)),
 });
 export type PeerServerConfig = v.InferOutput<typeof peerServerConfigSchema>;
@@ -28,7 +28,7 @@ export type RendezvousOutcome =
   | { readonly ok: true; readonly rendezvous: Extract<Rendezvous, { via: 'peers' }> }
   | { readonly ok: false; readonly error: string };
 
-/** `page`: the address of the page, for relative addresses. */
+/** Validates a PeerServer's config. Relative addresses are resolved against `page`, the page's URL. */
 export function parseRendezvous(place: PeerServerConfig, page: string): RendezvousOutcome {
   const server = urlOf(place.server, page);
   if (!server || !/^https?:$/.test(server.protocol)) {

@@ -29,12 +29,12 @@ export interface RoomConnectionOptions<View extends HallContent> extends Omit<
   'platform' | 'activities' | 'code' | 'group'
 > {
   readonly platform: PagePlatform;
-  /** Whether the link says that the room has a hall. It only decides which side asks the server first. */
+  /** Whether the invitation says that the room has a hall. It only decides whether the tab first tries the hall. */
   readonly expectsHall: boolean;
   readonly hallSchemas: HallContentSchemas<View>;
   /** The number of the group to ask for, if the room is split. */
   readonly wantedGroup: number | null;
-  /** Resolves to `null` if the code did not load. */
+  /** Lazily loads the modules that members need. Resolves to `null` if that fails. */
   readonly loadMembers: () => Promise<{
     readonly RoomEntry: typeof RoomEntry;
     readonly GroupEntry: typeof GroupEntry;
@@ -48,7 +48,7 @@ export class RoomConnection<View extends HallContent = HallContent> {
   readonly groups: GroupFollower;
   readonly #options: RoomConnectionOptions<View>;
   readonly #emit: (event: RoomConnectionEvent<View>) => void;
-  /** `null` while the tab moves. */
+  /** The tab's entry as a member or as a hall guest; `null` while it moves between the two. */
   #side: RoomEntry | HallEntry<View> | null = null;
   #hasLeft = false;
 
@@ -77,7 +77,7 @@ export class RoomConnection<View extends HallContent = HallContent> {
     return [this.groups.entry?.room ?? null, this.#side].filter((entry) => entry !== null);
   }
 
-  /** Enters where this seat was last. */
+  /** Enters the room as a member or as a hall guest, whichever this seat was last. */
   async start(): Promise<void> {
     const { seat, expectsHall } = this.#options;
     const [record] = await Promise.all([loadRoomRecord(seat, seat.room), this.groups.load()]);

@@ -46,7 +46,7 @@ import { SerialQueue } from '#runtime/tab/serial-queue.ts';
 
 /** On an unstable network all links are replaced at most this often, in ms: each is an RTCPeerConnection. */
 const restartEveryMs = 5_000;
-/** Why a link is not kept up. */
+/** The close reason for a link that is not allowed while the room is split. */
 const elsewhere = 'it went to the room of its group';
 
 const isMemberBy = (policy: SignedPolicy | null, id: MemberId): boolean =>
@@ -69,7 +69,7 @@ export interface RoomEntryOptions extends Pick<
   'platform' | 'activities' | 'draft'
 > {
   readonly seat: Seat;
-  /** `null`: opens a new room. */
+  /** The code of the room to join; `null` opens a new room. */
   readonly code: string | null;
   /** The room's founder as its link names it; `null` if the code was typed. */
   readonly founder: MemberId | null;
@@ -87,7 +87,7 @@ type KnownRoom = Pick<RoomRecord, 'facilitator' | 'wantsSeat'>;
 export type MemberEntryEvent =
   /** The session runs. Sent once; the state of signaling may still change later. */
   | { readonly type: 'inside'; readonly handle: JoinedRoom<RoomSession> }
-  /** The room of `founder` has this tab on its other side. Nothing more comes from this one. */
+  /** The tab must move to the hall or to the members of `founder`'s room. This is the entry's last event. */
   | { readonly type: 'moved'; readonly to: 'hall' | 'members'; readonly founder: MemberId }
   | { readonly type: 'signaling'; readonly state: SignalingState }
   /** A signed policy keeps this member out. */
@@ -104,12 +104,12 @@ export class RoomEntry {
   readonly #clock: WorkerClock;
   readonly #timeoutClock: UptimeClock;
   readonly #signaling: SignalingClient;
-  /** `null` in a room at a server of ours, which introduces the tabs of one browser too. */
+  /** Signaling between the tabs of this browser; `null` with our own server, which introduces those tabs too. */
   #local: LocalSignaling | null = null;
   readonly #connector: RoomConnector;
   readonly #meter: LagMeter;
   readonly #bots: Bots;
-  /** The first `joined` waits for the disk. Whoever arrives meanwhile must not be overwritten by its list. */
+  /** Serializes signaling events. The first `joined` waits for the disk, and must not overwrite later arrivals. */
   readonly #arrivals = new SerialQueue();
   #mesh: Mesh | null = null;
   #handle: JoinedRoom<RoomSession> | null = null;
@@ -238,7 +238,7 @@ export class RoomEntry {
     this.#bots.dialAll();
   }
 
-  /** In a group, only with its members and bots. In a room that is split, only with the facilitators. */
+  /** A group's room allows links only to its members and bots. A split room allows only links with facilitators. */
   #isLinkAllowed(id: MemberId): boolean {
     const { group } = this.#options;
     const session = this.#handle?.session;
@@ -314,14 +314,14 @@ export class RoomEntry {
       case 'joined': {
         const { code, founder } = event;
         if (!isMemberId(founder)) return;
-        // The coordinator has named the founder of a group's room, and has drawn its code.
+        // Skip this check for a group's room: the coordinator has chosen its founder and a random code.
         if (!this.#options.group && !this.#connector.mayBeFounder(founder, code))
           return this.#rejectFounder();
         if (!this.#handle) await this.#startSession(code, founder, this.#options.wantsSeat);
         if (event.delegation)
           void this.#handle?.session.configStore.acceptDelegation(event.delegation);
         const members = [...event.members, ...(this.#local?.members ?? [])];
-        // Those who went while this tab had no server.
+        // The members who left while this tab was disconnected from the server.
         const gone = [...this.#present].filter((id) => !members.some((one) => one.id === id));
         for (const id of gone) this.#handle?.session.noteMember(id, { present: false });
         this.#present.clear();
@@ -354,25 +354,25 @@ export class RoomEntry {
     });
   }
 
-  /** The server keeps this member out. That counts only with a signed policy that is no older than this tab's. */
+  /** Handles a refusal by the server. It is believed only with a signed policy that is no older than this tab's. */
   async #keptOut(policy: SignedPolicy): Promise<void> {
     if (!(await this.#handle?.session.configStore.isCurrentPolicy(policy))) return;
     const type = admissionOf(policy, this.#options.seat.id);
     if (type === 'removed' || type === 'locked') this.#emit({ type });
   }
 
-  /** The server's word alone ends no link: a member who has one waits for the signed policy. */
+  /** Moves to the hall when the server says so. The server is untrusted, so a linked member waits for the signed policy. */
   #followIntoHall(): void {
     const founder = this.#hallFounder;
     if (!founder || this.#options.rendezvous.via !== 'server') return;
     const session = this.#handle?.session;
-    // Without any policy it has only met other newcomers, and has nothing to lose.
+    // A tab without a policy has links only to other newcomers, so it loses nothing by moving.
     const isLinked = session?.policy && this.#mesh?.links().some(({ state }) => state === 'up');
     const stays = session && !session.isInHall(session.id) && (isLinked || founder === session.id);
     if (!stays) this.#emit({ type: 'moved', to: 'hall', founder });
   }
 
-  /** The server has shown the policy, which none of this member's links may have brought. */
+  /** Moves to the hall if the policy from the server is valid and says so. It may not have arrived over any link. */
   async #sentToHall(policy: SignedPolicy): Promise<void> {
     if (!isInHall(policy, this.#options.seat.id)) return;
     if (!(await this.#handle?.session.configStore.isCurrentPolicy(policy))) return;
@@ -385,7 +385,7 @@ export class RoomEntry {
     for (const id of this.#present) {
       if (!isMemberBy(policyBefore, id)) this.#dial(id);
     }
-    // A removal that the seat had stored may have been undone since. Only the server's answer tells.
+    // Report only a new removal. One loaded from disk may have been undone since, which the server's answer will show.
     const { id } = this.#options.seat;
     const wasIn = policyBefore !== null && admissionOf(policyBefore, id) !== 'removed';
     if (wasIn && admissionOf(policy, id) === 'removed') this.#emit({ type: 'removed' });
@@ -400,7 +400,7 @@ export class RoomEntry {
   }
 
   #dial(id: MemberId): void {
-    // A call shows this device's addresses, so the server's word is not enough for one.
+    // Dialling reveals this device's IP addresses, so check the signed policy and do not just trust the server.
     const isAdmitted = isMemberBy(this.#handle?.session.policy ?? null, id);
     if (this.#present.has(id) && isAdmitted && this.#isWanted(id)) this.#mesh?.announce(id);
   }
@@ -468,7 +468,7 @@ export class RoomEntry {
     this.#handle = handle;
     session.listen((event) => {
       if (event.type === 'roomConfig') this.#onOrder(event);
-      // Later, because the session is in the middle of a step.
+      // Defer the move, because the session is still handling this event.
       if (this.#hallFounder) this.#clock.setTimeout(() => this.#followIntoHall(), 0);
     });
     watchCalls(handle, () => firstFacilitatorOf(session) === session.id);

@@ -12,7 +12,7 @@ const roomRecordSchema = v.strictObject({
   wantsSeat: v.boolean(),
   /** Whether the seat was in the hall last. */
   isInHall: v.boolean(),
-  /** Absent: the page's own server. */
+  /** The room's PeerServer. Absent if the room uses the page's own server. */
   peers: v.exactOptional(peerServerConfigSchema),
 });
 export type RoomRecord = v.InferOutput<typeof roomRecordSchema>;

@@ -20,7 +20,7 @@ export interface SeatLock {
 
 export type SeatLockOutcome =
   | { readonly ok: true; readonly claim: SeatLock }
-  /** `held`: by another tab. Otherwise this browser cannot tell its tabs apart. */
+  /** `held` is true if another tab has the seat, and false if this browser cannot tell its tabs apart. */
   | { readonly ok: false; readonly held: boolean; readonly error: string };
 
 /** Milliseconds that a tab has to answer. A busy page receives a broadcast within tens of milliseconds. */
@@ -30,10 +30,10 @@ const answerMs = 300;
  * whose original keeps the lock, learns that after this long.
  */
 const lockMs = 500;
-/** For a lock that this page itself gave back: a busy browser may release it late. */
+/** The timeout for a lock that this page itself has released, which a busy browser may do late. */
 const ownLockMs = 5_000;
 const released = new WeakMap<PagePlatform, ReadonlySet<MemberId>>();
-/** For a lock that nobody holds: a browser with thirty busy tabs took seconds to grant one. */
+/** The timeout for a lock that nobody holds. A browser with thirty busy tabs took seconds to grant one. */
 const freeLockMs = 30_000;
 
 const lockName = (id: MemberId): string => `synod-seat-${id}`;
@@ -52,7 +52,7 @@ export async function claimSeat(platform: PagePlatform, id: MemberId): Promise<S
   return outcome ?? claimByChannel(platform, id, answerMs);
 }
 
-/** The same for a seat whose key is new: nobody can hold it, so this waits for nobody. */
+/** Like {@link claimSeat}, for a new key. No other tab can hold that seat, so this waits for no answers. */
 export async function claimNewSeat(platform: PagePlatform, id: MemberId): Promise<SeatLockOutcome> {
   return (await claimByLock(platform, id, freeLockMs)) ?? claimByChannel(platform, id, 0);
 }
@@ -63,7 +63,7 @@ export async function isSeatHeld(platform: PagePlatform, id: MemberId): Promise<
     const state = await platform.locks()?.query();
     if (state) return state.held?.some((lock) => lock.name === lockName(id)) ?? false;
   } catch {
-    // Not allowed here: ask the tabs.
+    // Web Locks are not allowed here, so ask the other tabs over a BroadcastChannel.
   }
   const channel = platform.openChannel(lockName(id));
   if (!channel) return false;
@@ -79,7 +79,7 @@ export async function isSeatHeld(platform: PagePlatform, id: MemberId): Promise<
   }
 }
 
-/** `null`: there are no locks here, or they are not allowed. */
+/** Claims the seat with a Web Lock. Resolves to `null` if Web Locks are missing or not allowed. */
 function claimByLock(
   platform: PagePlatform,
   id: MemberId,

@@ -40,13 +40,13 @@ export interface SignalingClientOptions {
   readonly clock: Clock;
   /** The newest policy that this tab knows. A restarted server makes the room again from it. */
   readonly policy: () => SignedPolicy | null;
-  /** In [0, 1): spreads the return of a whole room to a restarted server. */
+  /** Returns a number in [0, 1) for jitter, so that a room's tabs do not all reconnect at once. */
   readonly random: () => number;
 }
 
 const firstPauseMs = 500;
 const longestPauseMs = 15_000;
-/** The server answers, and its answer changes as soon as the facilitator has reloaded. */
+/** The retry delay after a version mismatch. It is short, because a reload by the facilitator ends the mismatch. */
 const otherVersionPauseMs = 3_000;
 /** Time for an answer after the connection was opened, or after a proof or a ping was sent. */
 const answerMs = 10_000;
@@ -58,10 +58,7 @@ const doubtMs = 3_000;
 const earlySignalsMax = 512;
 /** Errors after which it helps to try again. After all others the answer would be the same. */
 const transientErrors: readonly SignalingError[] = ['too-fast', 'server-full', 'room-busy'];
-/**
- * More of them for a member that was in the room: the server may know less than its tab, or a script may have its
- * place.
- */
+/** More errors that a returning member retries: the server's state may be stale, or an attacker may hold its place. */
 const transientErrorsForMembers: readonly SignalingError[] = [
   'no-such-room',
   'room-full',
@@ -70,7 +67,7 @@ const transientErrorsForMembers: readonly SignalingError[] = [
   'removed',
   'wrong-founder',
 ];
-/** The server's own reason may be false, so a member does not read it. */
+/** Shown to a member in place of the server's own reason, which may be false. */
 const notLetIn = 'The server does not let this tab in.';
 /**
  * After a wipe, the old seat gives its name back on the old connection, and the entry on the new connection can
@@ -90,18 +87,18 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
   /** Whether the last entry led into the hall. */
   #isInHall = false;
   #failures = 0;
-  /** For the next step: a new connection, a ping, or giving up this connection. */
+  /** The timer for the next step: reconnecting, sending a ping, or giving up this connection. */
   #timer: TimerHandle | null = null;
   /** When the last message came; `-Infinity` while a ping has no answer. */
   #receivedAt = 0;
   #iceServers: readonly RTCIceServer[] = [];
-  /** Given only inside a room. The server renews their credentials. */
+  /** The TURN servers, which the server sends only inside a room. It also renews their credentials. */
   #turnServers: readonly RTCIceServer[] = [];
   #listeners = new Set<(event: SignalingEvent) => void>();
   #signals = new Set<(from: MemberId, data: string) => void>();
   /** Signals that came before anybody listened: a peer may dial before this tab has opened its disk. */
   #early: [from: MemberId, data: string][] = [];
-  /** The same for relayed frames: the last of each member. A browser without WebRTC dials with one. */
+  /** Each member's last relayed frame that came before anybody listened. A browser without WebRTC dials with one. */
   readonly #earlyFrames = new Map<MemberId, Uint8Array>();
   #undelivered = new Set<(to: MemberId) => void>();
   #relayed = new Set<(from: MemberId, bytes: Uint8Array) => void>();
@@ -194,7 +191,7 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
   }
 
   onRelayed(receive: (from: MemberId, bytes: Uint8Array) => void): () => void {
-    // Such a frame opens a channel at once, so the caller must first finish building its links.
+    // Deliver early frames later: each opens a channel at once, and the caller must first finish its setup.
     queueMicrotask(() => {
       for (const [from, bytes] of this.#earlyFrames) receive(from, bytes);
       this.#earlyFrames.clear();
@@ -287,7 +284,7 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
   #onWait(): void {
     if (this.#inside) return void this.badMessages++;
     this.#watchConnection();
-    // If others push it off the list of those who wait, it asks again at once.
+    // Reset the backoff, so that this tab retries at once if others push it off the waiting list.
     this.#failures = 0;
     this.#become({ state: 'waiting' });
   }
@@ -351,7 +348,7 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
     if (this.#entry?.type !== 'resume') return this.#refuse('other-version');
     this.#closeConnection();
     this.#become({ state: 'other version' });
-    // A whole hall that asked so often would use up the entries of its address.
+    // Hall guests retry less often, or together they would exceed the server's rate limit for their IP address.
     this.#connectAfter(this.#isInHall ? longestPauseMs : otherVersionPauseMs);
   }
 
@@ -397,7 +394,7 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
     else this.#setTimer(leftMs, () => this.#watchConnection());
   }
 
-  /** Any message counts as an answer. */
+  /** Sends a ping, and reconnects unless some message arrives within `limitMs`. */
   #ping(limitMs: number): void {
     this.#receivedAt = -Infinity;
     this.#connection?.send(JSON.stringify({ type: 'ping' } satisfies MessageToServer));

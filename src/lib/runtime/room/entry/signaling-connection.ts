@@ -6,7 +6,7 @@ import type { SignalingEntryRequest } from './signaling-events.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 
 export interface SignalingConnection {
-  /** Only after the first message has come. Drops the message if the connection has closed. */
+  /** May be called only after the first message has arrived. Drops the message if the connection has closed. */
   send(message: string | Bytes): void;
   /** Closes the connection after what was sent before. No event follows. */
   close(): void;

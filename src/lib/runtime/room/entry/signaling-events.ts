@@ -15,11 +15,11 @@ export type SignalingState =
   /** A facilitator has to approve this member first. */
   | { readonly state: 'waiting' }
   | { readonly state: 'connected' }
-  /** It tries again by itself. `why` is empty if the server cannot be reached. */
+  /** The client retries automatically. `why` is empty if the server cannot be reached. */
   | { readonly state: 'reconnecting'; readonly why: string }
   /** A member whose room runs another version. It tries again, since the facilitator may reload. */
   | { readonly state: 'other version' }
-  /** It does not try again. `why` is a sentence for the person. */
+  /** The client has given up. `why` is a sentence to show to the user. */
   | { readonly state: 'refused'; readonly error: SignalingError; readonly why: string }
   | { readonly state: 'closed' };
 
@@ -30,7 +30,7 @@ export type SignalingEvent =
       { type: 'joined' | 'inHall' | 'arrived' | 'departed' | 'waiting' | 'hall' }
     >
   | { readonly type: 'state'; readonly state: SignalingState }
-  /** The server keeps this member out, and shows this policy for it. Nobody has checked it yet. */
+  /** The server refuses this member, and sends `policy` as proof. The policy is not verified yet. */
   | { readonly type: 'keptOut'; readonly policy: SignedPolicy }
   /** A request failed; `why` is a sentence for the person. */
   | { readonly type: 'failed'; readonly error: SignalingError; readonly why: string };

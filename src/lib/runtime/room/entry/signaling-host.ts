@@ -54,16 +54,16 @@ export interface SignalingHostOptions {
 /** Maximum of calls from one slot at a time: an old one, the one that replaces it, and one more. */
 const callsPerSlotMax = 3;
 /**
- * Calls from one slot: a tab that reloads and retries. Each costs an RTCPeerConnection, of which Chromium refuses the
- * 500th of a page.
+ * The rate limit for calls from one slot, enough for a tab that reloads and retries. Each call costs an
+ * RTCPeerConnection, and Chromium refuses a page's 500th.
  */
 export const callRatePerPeerSlot = { burst: 6, perSecond: 0.2 } as const;
-/** Signals are dropped while more bytes than this wait for their receiver, so that no flood gets it cut off. */
+/** Signals are dropped while their receiver has more bytes than this buffered, so a flood cannot disconnect it. */
 const signalBytesMax = 262_144;
 /** If more bytes than this wait for a tab, it has stopped reading. */
 const bufferedBytesMax = 1_048_576;
 
-/** What belongs to a slot, and not to a call from there: calling again refills nothing. */
+/** The calls and rate limits of one slot. They are kept per slot, so that a new call does not reset the limits. */
 interface Slot {
   readonly calls: Set<PeerCall>;
   readonly newCalls: TokenBucket;
@@ -77,7 +77,7 @@ interface Client {
   /** New for each client, so that a proof cannot be used twice. */
   readonly nonce: string;
   send(text: string): void;
-  /** Bytes that it has not read yet. */
+  /** How many bytes are buffered for this client. */
   waitingBytes(): number;
   end(code: number, why: string): void;
 }
@@ -276,7 +276,7 @@ export class SignalingHost {
     for (const item of stepRoomDirectory(this.#signaling, event, at)) {
       if (!('close' in item)) this.#sendTo(item.to, item.message);
       else {
-        // A call ends without a reason, so send the reason first.
+        // Closing a call cannot carry a reason, so send the reason as a message first.
         if (item.close === 'replaced') this.#refuse(item.to, 'replaced');
         const client = this.#clients.get(item.to);
         this.#clients.delete(item.to);

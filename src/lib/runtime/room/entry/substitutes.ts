@@ -1,8 +1,8 @@
 /**
- * Which guests of the hall are called when the first ones do not connect. Pure.
+ * Chooses which hall guests to call when the first ones do not connect. Pure.
  *
- * Only a link shows that a key can take a seat, and a room can try about thirty links at once. A script may have a
- * thousand keys in line, so the order of the line is not enough. This order is a guess: it decides who is called, and
+ * Only a link shows that a key can take a seat, and a room can try about thirty links at once. An attacker may have a
+ * thousand Sybil identities in line, so the order of the line is not enough. This heuristic decides only who is called,
  * never who gets a seat.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
@@ -26,11 +26,11 @@ export interface SubstituteRequest {
 /** Two moments count as one if they are much closer than this, in ms. */
 const sameMomentMs = 250;
 
-/** About how many of `moments` are at `moment`. */
+/** A soft count of the `moments` that are close to `moment`: nearer ones weigh more. */
 const countNear = (moment: number, moments: readonly number[]): number =>
   moments.reduce((sum, other) => sum + 1 / (1 + ((other - moment) / sameMomentMs) ** 2), 0);
 
-/** The keys of a script come together, and raise their hands together. People do both at moments of their own. */
+/** Sorts likely people first. Sybil identities arrive and raise their hands in bursts, and people do not. */
 function leastCrowdedFirst(guests: readonly UncalledGuest[]): readonly UncalledGuest[] {
   const arrivals = guests.map(({ since }) => since);
   const hands = guests.map(({ since, handSince }) => handSince ?? since);
@@ -42,7 +42,7 @@ function leastCrowdedFirst(guests: readonly UncalledGuest[]): readonly UncalledG
     .map(({ guest }) => guest);
 }
 
-/** For each free seat, the next in line and one who has linked before. Then those who are least like a script. */
+/** Orders the calls: per free seat, the next in line and one who has linked before; then the least Sybil-like. */
 function callingOrderOf(guests: readonly UncalledGuest[], freeSeats: number): readonly MemberId[] {
   const order = [
     ...guests.slice(0, freeSeats),
@@ -52,7 +52,7 @@ function callingOrderOf(guests: readonly UncalledGuest[], freeSeats: number): re
   return [...new Set(order.map(({ id }) => id))];
 }
 
-/** Raised hands come first. */
+/** Chooses up to `count` guests to call. Guests with raised hands come first. */
 export function chooseSubstitutes(request: SubstituteRequest): readonly MemberId[] {
   const { waiting, freeSeats, count, silentShare } = request;
   const raised = waiting.filter(({ handSince }) => handSince !== null);

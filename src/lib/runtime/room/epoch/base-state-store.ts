@@ -34,17 +34,17 @@ export interface BaseStateStoreOptions {
   readonly ends: () => readonly Pick<EpochEndReport, 'from' | 'state'>[];
 }
 
-/** The states with which the running epoch has begun and ended. */
+/** A tab serves two states: the initial and the final state of the running epoch. */
 const servedStatesMax = 2;
 
 const recordKey = (digest: string): string => `state/${digest}`;
 
-/** All its maps are by the digest of the state. */
+/** Stores, serves and downloads base states. All its maps are keyed by the state's digest. */
 export class BaseStateStore {
   readonly #options: BaseStateStoreOptions;
   readonly #requests: PeerRequests<string, StoreSnapshot>;
   readonly #downloads = new Map<string, StateDownload>();
-  /** The first question reads and cuts a state. Others cannot add one, so they cannot cause that work again. */
+  /** Caches each served state's chunks from its first request. Peers cannot add entries, so they cannot evict any. */
   readonly #served = new BoundedMap<string, { pieces?: Promise<ChunkedState | null> }>(
     servedStatesMax,
     'write',
@@ -69,8 +69,8 @@ export class BaseStateStore {
   }
 
   /**
-   * The state with this digest. Asks until somebody supplies it; `null` if `limit` ends that first. Its `waitMs` begins
-   * again with each new piece.
+   * Loads the state with this digest, or asks peers until one supplies it. Resolves to `null` if `limit` ends the wait
+   * first. Each new chunk restarts `limit.waitMs`.
    */
   async obtain(
     digest: string,
@@ -80,7 +80,7 @@ export class BaseStateStore {
     return stored ?? this.#requests.ask(digest, { send: () => this.#download(digest), ...limit });
   }
 
-  /** Resolves to what is wrong with the message, `null` if nothing is. */
+  /** Handles a state transfer message. Resolves to why it was rejected, or `null`. */
   async onMessage(from: MemberId, message: StateMessage): Promise<string | null> {
     if (message.type === 'stateWanted' || message.type === 'pieceWanted') {
       await this.#answer(from, message);

@@ -10,11 +10,11 @@ export interface EpochEndReport {
   readonly index: number;
   /** Digest of the final state. */
   readonly state: string;
-  /** When this tab heard it, in ms of its clock. */
+  /** When this tab received the report, in ms of its clock. */
   readonly receivedAt: number;
 }
 
-/** Reports of ended epochs that are kept, and of one member: a flood of invented epochs displaces only its own. */
+/** How many reports are kept in total and per member, so that a flood evicts only its sender's own reports. */
 const endsMax = 1_024;
 const endsPerMemberMax = 4;
 
@@ -31,15 +31,15 @@ export function withEpochEndReport(
 
 type EndingEpoch = Pick<EpochRun, 'setting' | 'membership'>;
 
-/** Of the members at the end, and those removed earlier: all of them executed the same log. */
+/** The reports of this epoch's seats. Seats that were removed earlier count too: they executed the same log. */
 function reportsOfSeats(ends: readonly EpochEndReport[], { setting, membership }: EndingEpoch) {
   const seats = new Set([...setting.voters, ...membership.members]);
   return ends.filter(({ cluster, from }) => cluster === setting.cluster && seats.has(from));
 }
 
 /**
- * Where the epoch ended, as the replica of `self` or enough seats say (T4); `null`: it goes on. The next epoch starts
- * from that state, so one seat's word is not enough under any protocol.
+ * The end of the epoch, as reported by the replica of `self` or by enough seats (T4); `null` if there is none yet. The
+ * next epoch starts from that state, so one remote report is not enough under any protocol.
  */
 export function agreedEpochEndOf(
   ends: readonly EpochEndReport[],

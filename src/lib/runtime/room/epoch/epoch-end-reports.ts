@@ -1,4 +1,4 @@
-/** Who has reported that the `stop` of an epoch was executed, this tab included. */
+/** Collects the members' reports that they have executed an epoch's `stop`, including this tab's own. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Clock } from '#runtime/platform/clock.ts';
 import type { FromReplicaWorker } from '#runtime/tab/worker-messages.ts';

@@ -40,7 +40,7 @@ import type { MemberPlatform } from '#runtime/platform/platform.ts';
 /** The events of an epoch's workers, unchanged; and that a lying disk has lost writes. */
 export type EpochEvent = ReplicaMachineEvent | ClientMachineEvent | { readonly type: 'lostWrites' };
 
-/** After this long, in ms, the person learns why the replica does not start. It still starts if the state comes. */
+/** If the initial state has not arrived after this long, the user is told. The replica still starts if it arrives. */
 const stateMsMax = 30_000;
 const noState = 'Nobody has sent the store that this cluster starts with. This tab keeps asking.';
 const notLoaded = 'A part of Synod did not load. Check your network, and reload the page.';
@@ -65,7 +65,7 @@ export class EpochRun {
   readonly lostWrites: LostWriteTracker;
   /** `null` in a tab without a replica, and until the initial state of the epoch has arrived. */
   machine: ReplicaMachine | null = null;
-  /** `null` unless the room is frozen and the replica is up. */
+  /** The input that waits for the frozen replica; `null` unless the room is frozen and the replica is up. */
   waiting: WaitingInput | null = null;
   /** Aborted when the epoch is over for this tab. */
   readonly #over = new AbortController();
@@ -112,7 +112,7 @@ export class EpochRun {
     return this.membership.members.includes(this.#seat.id);
   }
 
-  /** The weight of the word of `member` in this tab (T4). */
+  /** How many seats must confirm a claim of `member` before this tab believes it (T4). */
   claimSource(member: ReplicaId): ClaimSource {
     if (member === this.#seat.id) return trustedClaimSource;
     return {
@@ -130,7 +130,7 @@ export class EpochRun {
   async startReplicaIfWanted(): Promise<void> {
     const base = this.#loadBase;
     const isOnRoster = this.setting.voters.includes(this.#seat.id);
-    // Nobody can join a running cluster of files, so a latecomer needs no sandbox.
+    // Nobody can join a running cluster of students' code, so a latecomer needs no sandbox.
     const isReady = this.#presence.wantsSeat && this.setting.protocol !== 'own';
     if (!base || (!isReady && !isOnRoster && !this.seated)) return;
     this.#loadBase = null;
@@ -204,7 +204,7 @@ export class EpochRun {
     this.#client.setDevice(device);
   }
 
-  /** The event `watched` then reports the changes of the keys with these prefixes, if this tab has a replica (WT1). */
+  /** Subscribes to the keys with these prefixes. If this tab has a replica, `watched` events report changes (WT1). */
   watch(prefixes: readonly string[]): void {
     this.#watched = prefixes;
     this.machine?.watch(prefixes);

@@ -46,18 +46,18 @@ export class RoomFreeze {
     this.#become(since === null ? null : this.#clock.wallClock() + freezeMsMax);
   }
 
-  /** Somebody took a step by hand. */
+  /** Restarts the freeze's timeout, after somebody has taken a manual step. */
   prolong(): void {
     if (this.isByHand) this.#become(this.#clock.wallClock() + freezeMsMax);
   }
 
-  /** All facilitators are gone: time runs again. */
+  /** Lifts the freeze while all facilitators are gone. */
   suspend(): void {
     this.#isSuspended = true;
     this.#notifyIfChanged();
   }
 
-  /** A facilitator is here: the order holds again, unless it has lapsed. */
+  /** Restores the freeze when a facilitator is back, unless it has expired. */
   resume(): void {
     this.#isSuspended = false;
     this.#notifyIfChanged();

@@ -50,7 +50,7 @@ export const genesisSchema = v.pipe(
   v.strictObject({
     version: v.literal(1),
     room: roomCodeFieldSchema,
-    /** From 1. */
+    /** The epoch's number, counted from 1. */
     epoch: integerSchema,
     protocol: protocolNameSchema,
     protocolVersion: integerSchema,
@@ -62,7 +62,7 @@ export const genesisSchema = v.pipe(
           id: replicaIdSchema,
           publicKey: publicKeySchema,
           name: nameSchema,
-          /** Present exactly if the protocol makes aggregates. */
+          /** The seat's BLS key. Present if and only if the protocol aggregates signatures. */
           shareKey: v.exactOptional(shareKeySchema),
         }),
       ),
@@ -75,7 +75,7 @@ export const genesisSchema = v.pipe(
     ),
     /** The room's founder, whose orders the cluster follows. */
     founder: replicaIdSchema,
-    /** Who has a grant besides the founder and the voters (`rights.ts`). */
+    /** The members that have a grant, besides the founder and the voters (`rights.ts`). */
     members: initialRightsSchema.entries.members,
     /** Present exactly if the protocol needs threshold keys. */
     deal: v.exactOptional(dealSchema),

@@ -26,7 +26,7 @@ import type { CollectedHistory, ClockSample } from './merge-histories.ts';
 
 /** How long to wait for one page, in ms. */
 const pageMsMax = 5_000;
-/** How long to wait for all pages of one history, in ms: a false one must not keep the question open with tiny pages. */
+/** The timeout for a whole history, so that a malicious peer cannot prolong the request with tiny pages. */
 const wholeMsMax = 30_000;
 /** Maximum of client names in one answer: each load of a tab is a client. */
 const historyClientsMax = 512;
@@ -85,7 +85,7 @@ export interface HistorySource {
   /** This tab's own report, from operation `first` on. */
   own(first: number): Promise<HistoryReport>;
   ask(member: MemberId, first: number): void;
-  /** The weight of the word of `member` on what was executed; `null` if it has no seat. */
+  /** How many seats must confirm what `member` claims to have executed; `null` if it has no seat. */
   claimSource(member: MemberId): ClaimSource | null;
 }
 
@@ -139,7 +139,7 @@ export class HistoryCollector {
     };
   }
 
-  /** `null` if the member does not answer. */
+  /** Fetches all pages of a member's history. Resolves to `null` if the member does not answer. */
   async #whole(member: MemberId, page: (first: number) => Promise<HistoryReport | null>) {
     const operations: RecordedOperation[] = [];
     for (;;) {

@@ -39,7 +39,7 @@ export interface LinearizabilityResult extends Omit<RoomHistory, 'histories'> {
   readonly errorMs: number;
 }
 
-/** How long to wait for the next piece of the epoch's initial state, in ms. */
+/** How long to wait for the next chunk of the epoch's initial state. */
 const pieceMsMax = 10_000;
 const why = 'nobody here has the state that this epoch began with';
 const nobodyKnows = { verdict: { verdict: 'unknown', key: '', why }, keys: 0 } as const;
@@ -107,7 +107,7 @@ export class LinearizabilityCheck {
     return { ...gathered, ...size, verdict, asked: members, errorMs: Math.max(...errors) };
   }
 
-  /** The clock of the client's worker began later than that of the page, which the time bar shows. */
+  /** Converts times from the client worker's clock to the page's, which started earlier and which the time bar shows. */
   async #onPageClock(operations: readonly HistoryOperation[]): Promise<HistoryOperation[]> {
     const { now } = await this.#run.history(historyOperationsMax);
     const laterMs = Math.round(this.#platform.clock.now() - now);

@@ -12,12 +12,12 @@ import type { Served } from '#protocols/shared/contract/service/client.ts';
 import type { HistoryOperation } from '#protocols/shared/checking/linearizability/index.ts';
 import type { RecordedOperation } from '#runtime/tab/client/client-history.ts';
 
-/** Clocks of ordinary devices drift apart by at most 0.0001; this is twice that. */
+/** The assumed bound on relative clock drift: twice the 0.0001 that ordinary devices stay within. */
 export const clockDriftMax = 0.0002;
 
 /** The time of another clock, compared with this tab's own. */
 export interface ClockSample {
-  /** By the other clock, in ms. */
+  /** The time that the other clock showed, in ms. */
   readonly now: number;
   readonly askedAt: number;
   readonly receivedAt: number;
@@ -25,7 +25,7 @@ export interface ClockSample {
 
 export interface CollectedHistory {
   readonly client: string;
-  /** `null` for this tab's history. */
+  /** Relates the client's clock to this tab's; `null` for this tab's own history. */
   readonly clockSample: ClockSample | null;
   /** By the client's own clock: `operations` contains every call before this time. */
   readonly until: number;

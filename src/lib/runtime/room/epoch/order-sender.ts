@@ -15,7 +15,7 @@ import type { SettledCommand } from '#runtime/tab/client/client-machine.ts';
 import type { RoomSession } from '../session.ts';
 import type { EpochRun } from './epoch-run.ts';
 
-/** A seat stands in for a founder who has been away for this long, in ms. Its own links need time after a reload. */
+/** Seats send the grants once the founder has been away this long. The delay lets links recover after a reload. */
 const founderAwayMs = 5_000;
 
 const recordKey = 'grants';
@@ -24,15 +24,15 @@ const recordSchema = v.strictObject({ cluster: v.string(), granted: v.array(repl
 /** What this member has ordered in one epoch. */
 interface EpochOrders {
   readonly run: EpochRun;
-  /** Who has a grant by the genesis and by this member's orders; `null` until the seat has been read. */
+  /** The members with a grant, from the genesis or this member's orders; `null` until loaded from disk. */
   granted: Set<MemberId> | null;
   /** Grants and withdrawals without an answer, by their id in `run`. */
   readonly unanswered: Map<number, Exclude<AdminCommand, { op: 'stop' }>>;
-  /** Members whose grant found no place. They are tried again after a withdrawal. */
+  /** Members whose grant failed with `too-many-clients`. They are retried after a withdrawal. */
   readonly refused: Set<MemberId>;
-  /** Whether this member's replica has had no room for a stranger. Then a latecomer cannot write without its grant. */
+  /** Whether this member's replica has run out of room for clients without a grant. Latecomers then need one to write. */
   isCrowded: boolean;
-  /** The id of its `stop`. */
+  /** The request id of this member's `stop`; `null` if it still has to be sent. */
   stop: number | null;
   isStopWanted: boolean;
 }
@@ -65,13 +65,13 @@ export class OrderSender {
     });
   }
 
-  /** A facilitator's tab has stored the order for the next epoch, and passed it on. The founder's now sends its `stop`. */
+  /** Call it once the order for the next epoch is stored and forwarded. The founder's tab then sends its `stop`. */
   endEpoch(): void {
     if (this.#epoch) this.#epoch.isStopWanted = true;
     this.#sendStop();
   }
 
-  /** This member's replica has had no room for a stranger. */
+  /** Records that this member's replica has run out of room for clients without a grant. */
   onCrowded(): void {
     if (this.#epoch) this.#epoch.isCrowded = true;
   }
@@ -124,14 +124,14 @@ export class OrderSender {
     epoch.stop = epoch.run.submit({ op: 'stop', successor });
   }
 
-  /** Orders wait for the answers to earlier ones, so that they execute in their order. */
+  /** Sends the due grants or withdrawals. It waits until earlier ones are answered, so that they execute in order. */
   #sendGrants(): void {
     const session = this.#session;
     const epoch = this.#epoch;
     if (!epoch?.granted || epoch.unanswered.size > 0) return;
     const isFounderAway = session.clock.now() - this.#founderSeenAt >= founderAwayMs;
     if (!this.#isFounder && !(this.#isVoter && (isFounderAway || epoch.isCrowded))) return;
-    // A lesson or a freeze shows certain entries in the log, and another one could change what happens.
+    // Send nothing during a lesson or a freeze: an extra log entry could change what is being demonstrated.
     if (session.presenter && !epoch.isCrowded) return;
     if (session.isFrozen || session.roomConfig?.next) return;
     const { run, granted, refused, unanswered } = epoch;
@@ -150,7 +150,7 @@ export class OrderSender {
     const epoch = this.#epoch;
     if (!epoch) return;
     const error = result.ok ? null : result.error;
-    // The word of a seat has counted, even if the order still waits for other seats.
+    // With `not-authorized`, this seat's vote was counted, and the order only waits for other seats.
     const isDone = error === null || error === 'not-authorized' || error === 'epoch-ended';
     if (id === epoch.stop && !isDone) epoch.stop = null;
     const { run, granted, unanswered, refused } = epoch;

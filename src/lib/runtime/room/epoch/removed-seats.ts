@@ -1,4 +1,4 @@
-/** What a removal of many does to the cluster. The warning before the press and the order after it both ask here. */
+/** The effect of a bulk removal on the cluster. Both the warning before the removal and the order after it use this. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { ScreenSession } from '../joined-room.ts';
@@ -18,7 +18,8 @@ export function stateAfterRemoval(
   const planned = roomConfig?.next?.draft.roster.map(({ id }) => id) ?? [];
   if ([...members, ...planned].every(stays)) return null;
   const { isUnordered, instances, quorum } = protocolNamed(run.genesis.protocol);
-  // Neither needs a `stop`: one has no single state, and the other cannot change it (config/epoch-changer.ts).
+  // These two kinds need no `stop`, and so no quorum: an unordered protocol has no single state, and one with instances
+  // never changes it (config/epoch-changer.ts).
   if (isUnordered) return 'empty';
   if (instances) return 'carried';
   const hasQuorum = voters.filter(stays).length >= quorum(voters.length, run.genesis.switches);

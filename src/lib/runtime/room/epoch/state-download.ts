@@ -1,10 +1,11 @@
 /**
- * Fetches one state from other members, with the downloads of the protocols (K23). The state's digest covers the
- * digests of its pieces. So this tab first asks for that list, and then asks each member who has answered for
- * different pieces.
+ * Downloads one state from other members, with the protocols' state transfer (K23). The state's digest covers the
+ * digests of its chunks. So this tab first asks for that list, and then asks each member who has answered for different
+ * chunks.
  *
- * Each further source may send one piece in vain, so the download begins with few. A source that drips looks like a
- * narrow link, so their number doubles in each period. After a period in which nothing came, everybody is asked.
+ * Each extra source may send one redundant chunk, so the download starts with few sources. A source that is slow on
+ * purpose looks like a slow link, so the number of sources doubles in each period. After a period in which nothing
+ * arrived, everybody is asked.
  */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
@@ -43,28 +44,31 @@ export const stateMessageSchemas = [
 export type StateMessage = v.InferOutput<(typeof stateMessageSchemas)[number]>;
 type StateAnswer = Extract<StateMessage, { type: 'state' | 'piece' }>;
 
-/** Sends in one frame. */
+/** Sends all `messages` to one member in a single frame. */
 export type SendStateMessages = (to: MemberId, ...messages: StateMessage[]) => void;
 
 /** The time between two calls of {@link StateDownload.tick}, in ms. */
 export const downloadPeriodMs = 1_000;
 const firstSources = 3;
-/** Links lose a question only when they break, so it is repeated only after this many periods; for a piece, also after a quiet one. */
+/**
+ * Requests are retried only after this many periods, because a link loses them only when it breaks. Requests for chunks
+ * are also retried after a period in which nothing arrived.
+ */
 const periodsPerRepeat = 3;
 /** The downloads of a protocol tell several states apart by this number. Here there is one state. */
 const checkpoint = 0;
 
 export class StateDownload {
-  /** `null` until all pieces have come. */
+  /** The complete state; `null` until all chunks have arrived. */
   whole: ChunkedState | null = null;
-  /** The most pieces that it has had from its sources. A liar cannot raise this by starting again. */
+  /** The high-water mark of chunks received. A Byzantine source cannot raise it by starting again. */
   progress = 0;
   readonly #state: string;
   readonly #send: SendStateMessages;
   readonly #downloads = noDownloads<null>();
   /** The linked members that were asked. */
   #asked: readonly MemberId[] = [];
-  /** Those of them that have answered. One that then sends a false piece stays here, and is not asked again. */
+  /** The asked members that have answered. One that then sends a bad chunk stays here, so it is not asked again. */
   #holders: readonly MemberId[] = [];
   #chunkDigests: readonly string[] | null = null;
   #periods = 0;
@@ -112,7 +116,7 @@ export class StateDownload {
   }
 
   #onList(from: MemberId, chunkDigests: readonly string[]): string | null {
-    // An empty list may answer an earlier download, which nobody has waited for to its end.
+    // Ignore an empty list: it may be a late answer to an earlier, abandoned download.
     if (this.#holders.includes(from) || (this.#chunkDigests ?? chunkDigests).length === 0)
       return null;
     if (!this.#chunkDigests && storeDigestOf({ chunkDigests }) !== this.#state) {

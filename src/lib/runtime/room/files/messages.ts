@@ -14,7 +14,7 @@ export const fileSourceSchema = v.pipe(v.string(), v.maxLength(sourceCharactersM
  */
 export const fileOriginSchema = v.picklist(['sample', 'draft', 'opened', 'offered']);
 
-/** More than the course has. */
+/** An upper bound on the stages of the course. */
 const stagesMax = 16;
 export const passedStagesSchema = v.pipe(
   v.array(integerSchema),
@@ -22,13 +22,13 @@ export const passedStagesSchema = v.pipe(
   v.readonly(),
 );
 
-/** What the sender says of itself. It has no text, so that nobody can write on another's screen. Nothing checks it. */
+/** The sender's unverified claim about its own file. It has no free text, so nobody can write on another's screen. */
 export const fileClaimSchema = v.strictObject({
   type: v.literal('fileClaim'),
   runs: fileOriginSchema,
   /** The stages that its draft has passed, from 1, without the given ones; `null`: it has no draft. */
   passed: v.nullable(passedStagesSchema),
-  /** A skeleton or the sample has solved the stages of its draft from 1 to this one; 0: none. */
+  /** Stages 1 to `given` of the draft were solved by a skeleton or the sample; 0 if none were. */
   given: v.pipe(integerSchema, v.minValue(0), v.maxValue(stagesMax)),
 });
 export type FileClaim = v.InferOutput<typeof fileClaimSchema>;

@@ -36,10 +36,10 @@ export interface OfferedFile {
 export interface RoomFilesState {
   /** What this seat runs, or will run. */
   readonly file: ChosenFile;
-  /** `null` unless the sample was given to this seat. */
+  /** This seat's own file while the sample runs in its place; otherwise `null`. */
   readonly setAside: SetAsideFile | null;
   readonly draft: StudentDraft | null;
-  /** The newest of this seat's file, oldest first. They never leave this tab. */
+  /** The latest lines that this seat's file has printed, oldest first. They never leave this tab. */
   readonly prints: readonly string[];
   /** The newest offer of a facilitator. */
   readonly offer: OfferedFile | null;
@@ -50,7 +50,7 @@ export class RoomFiles {
   readonly #options: RoomFilesOptions;
   readonly #own: SeatFile;
   readonly #claims = new MemberMap<FileClaim>();
-  /** By facilitator, the newest last. */
+  /** Each facilitator's current offer, the newest last. */
   readonly #offers = new MemberMap<OfferedFile>();
   #prints: readonly string[] = [];
 
@@ -75,7 +75,7 @@ export class RoomFiles {
     };
   }
 
-  /** The text for a replica that starts now in `cluster`. Rejects if some code does not load. */
+  /** The source code for a replica that starts now in `cluster`. Rejects if a module fails to load. */
   async sourceIn(cluster: string): Promise<string> {
     const sample = await this.#options.platform.load(() => import('#protocols/own/sample.ts'));
     await this.#own.readDraft();
@@ -84,9 +84,9 @@ export class RoomFiles {
     return source ?? sample.sampleSource;
   }
 
-  /** The draft may have changed. The replica keeps its file. */
+  /** Reads the draft again, because it may have changed. A running replica keeps its file. */
   async readDraft(): Promise<void> {
-    // If the code does not load, the page says so, and the last draft stays.
+    // If a module fails to load, the page reports that, and the previous draft stays.
     await this.#own.readDraft().catch(() => undefined);
     this.#claim();
   }
@@ -108,7 +108,7 @@ export class RoomFiles {
     }
   }
 
-  /** For a facilitator. `null` ends its offer. */
+  /** Facilitators only: offers a file to everybody. `null` withdraws the offer. */
   offer(source: string | null): void {
     this.#publish({ type: 'fileOffer', source });
   }
@@ -164,7 +164,7 @@ export class RoomFiles {
     this.onMessage(this.#options.self, message);
   }
 
-  /** `null` unless this tab has a replica that runs a file. */
+  /** The id of the running cluster; `null` unless this tab has a replica that runs a file. */
   get #cluster(): string | null {
     const run = this.#options.run();
     return run?.machine && run.setting.protocol === 'own' ? run.setting.cluster : null;

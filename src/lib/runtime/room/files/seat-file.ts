@@ -8,7 +8,7 @@ import { fileOriginSchema, fileSourceSchema, passedStagesSchema } from './messag
 
 const chosenFileSchema = v.strictObject({
   origin: fileOriginSchema,
-  /** `null` for the sample. */
+  /** The source code; `null` for the sample. */
   source: v.nullable(fileSourceSchema),
   /** The stages that this very text has passed in this browser, from 1. */
   passed: passedStagesSchema,
@@ -20,11 +20,11 @@ export const sampleFileChoice: ChosenFile = { origin: 'sample', source: null, pa
 /** The text of the page *Write code*. */
 export interface StudentDraft {
   readonly source: string;
-  /** The stages in which the judge found nothing in this very text, from 1; also given ones. */
+  /** The stages that exactly this source has passed, counted from 1, including the given ones. */
   readonly passed: readonly number[];
-  /** A skeleton or the sample has solved the stages from 1 to this one; 0: none. */
+  /** Stages 1 to `given` were solved by a skeleton or the sample; 0 if none were. */
   readonly given: number;
-  /** It came by a link or a file, and its person has not let it run yet. */
+  /** Whether the draft is untrusted: it came from a link or a file, and the user has not allowed it to run yet. */
   readonly isForeign: boolean;
 }
 
@@ -45,7 +45,7 @@ const setAsideSchema = v.strictObject({
 export type SetAsideFile = Readonly<v.InferOutput<typeof setAsideSchema>>;
 
 const recordSchema = v.strictObject({
-  /** What new epochs begin with; `null`: the draft of that moment, or without one the sample. */
+  /** The file that new epochs start with. If `null`, they use the current draft, or the sample if there is none. */
   choice: v.nullable(chosenFileSchema),
   /** The file of the last epoch, by its cluster. */
   last: v.nullable(
@@ -68,7 +68,7 @@ export interface SeatFileOptions {
 }
 
 export class SeatFile {
-  /** As of the last {@link readDraft}. */
+  /** This browser's draft, as the last {@link readDraft} found it. */
   draft: StudentDraft | null = null;
   readonly #options: SeatFileOptions;
   #record: FileRecord = { choice: null, last: null };
@@ -128,7 +128,7 @@ export class SeatFile {
     return (last?.cluster === cluster && last.setAside) || null;
   }
 
-  /** A disk that cannot store it halts the replica, which then says why. */
+  /** Stores the record and ignores errors: a failing disk also halts the replica, which reports the reason. */
   #save(record: FileRecord): void {
     this.#record = record;
     void this.#options.seat.put(recordKey(this.#options.code), record);

@@ -1,7 +1,6 @@
 /**
- * Who is muted for flooding (T5): at this tab, and at other tabs by their own word. A flood may aim at one guest only,
- * so tabs report it to each other. Such a report proves nothing and mutes nobody; the facilitator sees it with its
- * reporter.
+ * Tracks the members that are muted for flooding (T5), by this tab or reportedly by others. A flood may target a single
+ * guest, so tabs tell each other. A report proves nothing and mutes nobody; the facilitator sees it with its reporter.
  */
 import * as v from 'valibot';
 import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
@@ -9,11 +8,11 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import type { Clock } from '#runtime/platform/clock.ts';
 
-/** Members in one report: the newest. */
+/** The most members in one report. The newest are kept. */
 const reportedMax = 64;
 /** How long a member is still listed after its mute, in ms: the facilitator may be busy. */
 const flooderListedMs = 300_000;
-/** Changes are collected for this long, in ms, so that a guest with many keys cannot make this tab flood the others. */
+/** Reports are debounced by this time, so that Sybil identities cannot make this tab flood the others. */
 const debounceMs = 500;
 
 /** The members that the sender's tab has muted lately. */
@@ -34,7 +33,7 @@ export class FloodReports {
   readonly #options: FloodReportsOptions;
   /** By member that this tab muted: until when it is listed. */
   readonly #own = new MemberMap<number>();
-  /** By reporter, this tab included. */
+  /** The members that each tab reports as muted, including this tab's own report. */
   readonly #reports = new MemberMap<ReadonlySet<MemberId>>();
   #isDue = false;
 

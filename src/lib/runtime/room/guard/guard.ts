@@ -1,12 +1,10 @@
 /**
- * T3: the one place that checks the table, for messages over links and by relay, before they are unpacked or handled.
- *
- * A message without a row, one that is too large, and an answer without a question are refused. Any other message that
- * may not pass yet waits unopened, in a queue for its sender and row:
- *
- * - Its sender has no right to it. The room config that gives the role may be on its way, so it waits for a while.
- * - It is above the rate. Honest bursts are only delayed. A full queue drops its oldest message, never the newest.
- * - The worker that it is for has not read the earlier ones.
+ * Enforces the table of message rules (T3) on all messages, direct or relayed, before they are unpacked or handled. It
+ * rejects unknown types, oversized messages and unsolicited answers. A message that may not pass yet waits unparsed, in
+ * a queue for its sender and type, if:
+ * - Its sender lacks the required role. The room config that grants the role may be in flight, so it waits for a while.
+ * - It exceeds the rate limit. Honest bursts are only delayed. A full queue drops its oldest message, never the newest.
+ * - Its worker has not read the earlier messages (backpressure).
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { unpackedSizeOf } from '#runtime/host/packing.ts';
@@ -27,9 +25,9 @@ import {
 
 /** A sender may be this far ahead of the rate before its messages wait, in ms. */
 export const guardBurstMs = 2_000;
-/** A queue holds the messages of this many ms at the rate of its row. */
+/** A queue's capacity: as many messages as their rate limit allows in this time. */
 export const guardQueueMs = 4_000;
-/** All queues together. Above this the largest queue loses its oldest message. */
+/** The memory limit for all queues together. Above it, the largest queue loses its oldest message. */
 export const guardQueueBytesMax = 8_388_608;
 /** The memory of a waiting message besides its bytes. */
 const overheadBytes = 256;
@@ -39,13 +37,13 @@ export const senderRoleWaitMs = 15_000;
 const answerMs = 60_000;
 /** How often queues are polled, in ms. */
 const pollMs = 50;
-/** By relay no row is faster than this, since each message costs every tab on its way a signature check. */
+/** Caps every type's rate when it is relayed, because each tab on the path must verify each message's signature. */
 const relayedRate = { messages: 256, kB: 2_000 } as const;
 
 export interface MessageGuardOptions extends MemberBudgetsOptions {
   readonly self: MemberId;
   readonly table: MessageTable;
-  /** Empty for a removed member. */
+  /** The roles that a member has now; none if it was removed. */
   readonly rolesOf: (member: MemberId) => readonly SenderRole[];
   /** Whether the receiver of such a message can take another one of this sender. */
   readonly isReady: (from: MemberId, type: MessageType) => boolean;
@@ -55,7 +53,7 @@ export interface MessageGuardOptions extends MemberBudgetsOptions {
 export interface ForwardedSection {
   readonly author: MemberId;
   readonly forwarder: MemberId;
-  /** `null`: for everybody. */
+  /** The recipient; `null` for a broadcast. */
   readonly to: MemberId | null;
   readonly section: FrameSection;
 }
@@ -67,11 +65,11 @@ interface Arrival {
   readonly message: ClassifiedSection;
   readonly pass: OnMessageAdmitted;
   /**
-   * Whether its sender chose the moment. A forwarder can hold back and replay what others signed, so an author answers
-   * for the content of a forwarded message, but not for its timing.
+   * Whether the message came directly from its author. A forwarder can delay and replay signed messages, so an author
+   * is blamed for the content of a forwarded message, but not for its timing.
    */
   readonly isFirstHand: boolean;
-  /** `false`: this tab only forwards it. */
+  /** Whether this tab is a recipient. If not, it only forwards the message. */
   readonly isForUs: boolean;
 }
 
@@ -79,18 +77,18 @@ interface Waiting extends Arrival {
   readonly at: number;
 }
 
-/** The messages of one sender and row that came one way. */
+/** The queue and rate limiter for one sender, message type and path. */
 interface Lane {
   readonly from: MemberId;
   readonly type: MessageType;
   readonly rule: MessageRule;
   readonly path: 'link' | 'relay';
   readonly limiter: RateLimiter;
-  /** Oldest first. `queuedMs` and `queuedBytes` are their sums. */
+  /** The waiting messages, oldest first. `queuedMs` and `queuedBytes` are their total cost and size. */
   readonly queue: Waiting[];
   queuedMs: number;
   queuedBytes: number;
-  /** Whether its sender ever had the role: then a message without the role is only late. */
+  /** Whether the sender ever had the required role. If so, a message without it counts as late, not as a violation. */
   hadRole: boolean;
 }
 
@@ -160,8 +158,8 @@ export class MessageGuard {
   }
 
   /**
-   * Notes what this tab sends. A question allows its answer. An answer delays the asker's next question by its own
-   * cost, since a question of a hundred bytes may bring a megabyte.
+   * Records an outgoing message. Sending a request permits its answer. Sending an answer charges its cost to the
+   * requester's rate limit, because a request of a hundred bytes may cause a megabyte (amplification).
    */
   sent(to: MemberId, section: FrameSection): void {
     const message = section.kind === 'room' ? classifySection(section, this.table) : null;
@@ -183,7 +181,7 @@ export class MessageGuard {
     }
   }
 
-  /** Lets the waiting messages pass that may now. Senders take turns. */
+  /** Releases the queued messages that may pass now, round-robin between the lanes. */
   tick(): void {
     for (let hasMoved = true; hasMoved;) {
       hasMoved = false;
@@ -191,7 +189,7 @@ export class MessageGuard {
     }
   }
 
-  /** The section's row, unless its sender is not heard or the section is refused. */
+  /** Classifies a section. Returns `null` if its sender is muted or removed, or if it is unknown or too large. */
   #read(from: MemberId, section: FrameSection): ClassifiedSection | null {
     if (this.budgets.isMuted(from) || this.#options.rolesOf(from).length === 0) return null;
     const message = classifySection(section, this.table);
@@ -233,7 +231,7 @@ export class MessageGuard {
   }
 
   #enqueue(lane: Lane, arrival: Arrival): void {
-    // A copy: the bytes are part of a frame, which would stay in memory.
+    // Copy the bytes, because a view would keep the whole frame in memory.
     const message = { ...arrival.message, body: arrival.message.body.slice() };
     while (lane.queue.length > 0 && lane.queuedMs >= guardQueueMs) this.#drop(lane);
     lane.queue.push({ ...arrival, message, at: this.#clock.now() });
@@ -318,7 +316,7 @@ export function isRelayable({ travels }: MessageRule, to: MemberId | null): bool
 export const fitsSizeLimit = (message: ClassifiedSection): boolean =>
   bytesOf(message) <= message.rule.kB * 1_000;
 
-/** The larger of its sizes before and after unpacking. The first byte of the relay's messages is no mark of packing. */
+/** The larger of a message's packed and unpacked sizes. Relay envelopes have no packing flag in their first byte. */
 function bytesOf({ type, body }: ClassifiedSection): number {
   const mayBePacked = type !== 'relayed' && type !== 'relayedTrace';
   return mayBePacked ? Math.max(body.byteLength, unpackedSizeOf(body)) : body.byteLength;
@@ -327,7 +325,7 @@ function bytesOf({ type, body }: ClassifiedSection): number {
 const laneCostMs = ({ rule, path }: Lane, message: ClassifiedSection): number =>
   path === 'link' ? messageCostMsOf(rule, bytesOf(message)) : relayCostMsOf(message);
 
-/** The ms that `message` takes at the rate of its row by relay. */
+/** The cost of a relayed `message` for the rate limiter, in ms. */
 export function relayCostMsOf(message: ClassifiedSection): number {
   const bytes = bytesOf(message);
   const costMs = messageCostMsOf(message.rule, bytes);

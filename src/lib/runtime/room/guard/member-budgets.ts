@@ -1,7 +1,8 @@
 /**
- * T5: the budget of each peer. Messages within the table are free. Everything that this tab drops or refuses costs
- * milliseconds, and a peer earns one per millisecond. A peer that overspends is muted: this tab closes its link, refuses
- * new ones, and ignores what it sends by relay. Budgets belong to the key, so a new link does not refill them.
+ * Each peer's budget for violations (T5). Messages within the table's limits are free. Each message that this tab drops
+ * or rejects costs some milliseconds of budget, which refills in real time. A peer that exhausts it is muted: this tab
+ * closes its link, refuses new ones, and ignores its relayed messages. Budgets belong to the key, so a new link does
+ * not refill them.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { schemaMismatchError } from '#runtime/host/wire.ts';
@@ -17,16 +18,16 @@ export const memberBudgetMs = 30_000;
 export const refusalCostMs = {
   /** No honest tab sends this: unreadable, too large, or a false signature outside the protocol. */
   invalid: 2_000,
-  /** An honest tab may send a few: an answer that came too late. */
+  /** An answer without an open request. An honest tab may send a few, when it answers too late. */
   unasked: 250,
-  /** Its sender never got the role. An honest tab may send some while this one has not heard of a new seat. */
+  /** The sender never had the required role. An honest new seat may cause this before this tab learns of the seat. */
   role: 20,
   /**
-   * It does not match its schema. A liar can cause that in an honest tab's reports: under Raft it can raise the term
-   * beyond every bound.
+   * The message does not match its schema. A Byzantine replica can cause that in an honest tab's reports: under Raft it
+   * can raise the term beyond every bound.
    */
   misfit: 10,
-  /** A worker refused it, but the lies of the menu do that too, as fast as the cluster runs. */
+  /** A worker rejected the message. This is cheap, because the built-in lies cause it as fast as the cluster runs. */
   lie: 0.1,
 } as const;
 export type GuardRefusal = keyof typeof refusalCostMs;
@@ -35,7 +36,7 @@ export type GuardRefusal = keyof typeof refusalCostMs;
 export const refusalForDecodeError = (error: string): GuardRefusal =>
   error === schemaMismatchError ? 'misfit' : 'invalid';
 
-/** The first time; each further time doubles it. */
+/** The length of a peer's first mute. Each further mute lasts twice as long. */
 export const firstMuteMs = 60_000;
 const muteMsMax = 16 * firstMuteMs;
 
@@ -46,8 +47,8 @@ export const mutedCloseReason =
 interface Account {
   readonly budget: RateLimiter;
   /**
-   * After a stall of the link or of this page, everything that waited comes at once. So each row may exceed its rate by
-   * the time for which the peer was silent: `silentMs` in all, of which it has used `excusedMs`.
+   * The total time for which the peer was silent. After a stall of the link or this page, the backlog arrives at once,
+   * so each message type may exceed its rate by this much. `excusedMs` is how much of it each type has used.
    */
   silentMs: number;
   readonly excusedMs: Partial<Record<MessageType, number>>;
@@ -98,7 +99,7 @@ export class MemberBudgets {
   exceed(member: MemberId, type: MessageType, costMs: number): void {
     const account = this.#accountOf(member);
     const { silentMs, excusedMs } = account;
-    // No link survives a longer silence.
+    // The credit is capped at `asleepMsMax`, because no link survives a longer silence.
     const usedMs = Math.max(excusedMs[type] ?? 0, silentMs - meshLimits.asleepMsMax) + costMs;
     if (usedMs <= silentMs) excusedMs[type] = usedMs;
     else this.#charge(member, account, costMs);

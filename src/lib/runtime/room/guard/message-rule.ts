@@ -26,12 +26,12 @@ export interface MessageRule {
   readonly from: readonly SenderRole[];
   /** The largest message in kB (1,000 bytes), as it arrives and after unpacking. Packed, it has at most 16 KiB. */
   readonly kB: number;
-  /** Messages and unpacked kB in a second, from one sender. */
+  /** The rate limit for one sender: messages and unpacked kB per second. */
   readonly rate: readonly [messages: number, kB: number];
   readonly travels: MessageRouting;
-  /** It is allowed only after we sent this question to its sender. */
+  /** The request that this message answers. The message is accepted only if this tab has sent that request. */
   readonly answers?: RoomMessage['type'];
-  /** Answers to one question; 1 if absent. */
+  /** How many answers one request allows; 1 if absent. */
   readonly answersMax?: number;
 }
 

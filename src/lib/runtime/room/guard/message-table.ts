@@ -35,7 +35,7 @@ export const roomMessageRules: Readonly<Record<RoomMessage['type'], MessageRule>
   roomConfig: { from: all, kB: 256, rate: [20, 1_000], travels: 'onward' },
   member: { from: all, kB: 12, rate: [8, 50], travels: 'newest' },
   pairRequest: { from: all, kB: 0.1, rate: [4, 1], travels: 'to one' },
-  // The founder answers each request, so this rate is twice that one.
+  // The founder answers every `pairRequest`, so this limit is twice that of requests.
   pairAnswer: { from: facilitators, kB: 0.1, rate: [8, 1], travels: 'to one' },
   rollCallAnswer: { from: all, kB: 0.3, rate: [4, 2], travels: 'to one' },
   rollCallStatus: { from: facilitators, kB: 0.4, rate: [4, 2], travels: 'to one' },
@@ -55,7 +55,7 @@ export const roomMessageRules: Readonly<Record<RoomMessage['type'], MessageRule>
   declared: { from: seats, kB: 32, rate: [8, 50], travels: 'newest' },
   stepped: { from: all, kB: 0.1, rate: [30, 3], travels: 'to all' },
   lookBack: { from: facilitators, kB: 0.2, rate: [10, 2], travels: 'to all' },
-  // At most six in five seconds, and six over each new link.
+  // An honest tab sends at most six of these in five seconds, and six over each new link.
   active: { from: all, kB: 0.1, rate: [8, 1], travels: 'newest' },
 
   // Traces. The detail changes with a press. A screen asks for a keyframe at most once a second.
@@ -67,7 +67,7 @@ export const roomMessageRules: Readonly<Record<RoomMessage['type'], MessageRule>
   fileOffer: { from: facilitators, kB: 385, rate: [4, 800], travels: 'newest' },
   sampleOrder: { from: facilitators, kB: 0.1, rate: [4, 1], travels: 'to one' },
 
-  // From one epoch to the next. `state` lists the digests of the pieces.
+  // Epoch changes and state transfer. `state` lists the digests of the state's chunks.
   ended: { from: all, kB: 0.3, rate: [16, 5], travels: 'newest' },
   stateWanted: { from: all, kB: 0.2, rate: [2, 1], travels: 'link' },
   state: { from: all, kB: 284, rate: [2, 500], travels: 'link', answers: 'stateWanted' },
@@ -76,7 +76,7 @@ export const roomMessageRules: Readonly<Record<RoomMessage['type'], MessageRule>
   shareKeyWanted: { from: facilitators, kB: 0.1, rate: [2, 1], travels: 'to one' },
   shareKey: { from: all, kB: 1, rate: [2, 2], travels: 'to one', answers: 'shareKeyWanted' },
 
-  // Forensics. A latecomer gets all evidence at once: a few pieces for each liar.
+  // Forensics. A latecomer gets all evidence at once: a few messages for each Byzantine replica.
   diskLost: { from: all, kB: 0.5, rate: [8, 4], travels: 'onward' },
   evidence: { from: all, kB: 2 * messageKB, rate: [25, 1_000], travels: 'onward' },
   fork: { from: all, kB: 2 * messageKB, rate: [4, 1_000], travels: 'onward' },
@@ -92,7 +92,7 @@ export const roomMessageRules: Readonly<Record<RoomMessage['type'], MessageRule>
     answersMax: 16,
   },
 
-  // Collected on request, part by part: the next question follows the last answer.
+  // Histories and recordings are fetched chunk by chunk, with one request in flight.
   historyWanted: { from: all, kB: 0.2, rate: [20, 4], travels: 'to one' },
   history: {
     from: all,
@@ -135,8 +135,8 @@ export const workerMessageRules = {
 } as const satisfies Record<string, MessageRule>;
 
 /**
- * The relay, counted by forwarder, who sends at most half these rates. The message inside has its own row, counted by
- * author. `relayAsk` starts or stops forwarding; a start brings the newest messages of everybody.
+ * Relay envelopes, rate-limited per forwarder; an honest one sends at most half these rates. The inner message has its
+ * own row, limited per author. `relayAsk` starts or stops forwarding; a start also fetches everybody's newest messages.
  */
 const relayRows = {
   relayed: { from: all, kB: messageKB, rate: [1_500, 16_000], travels: 'link' },
@@ -171,7 +171,7 @@ const signalMessageRules = {
   signal: signalRow(meshLimits.signalEveryMs),
 };
 
-/** Those with a schema. */
+/** The types of trace messages that have a schema. */
 export type TraceMessageType = Exclude<keyof typeof traceMessageRules, 'traceDelta'>;
 export type WorkerMessageType = keyof typeof workerMessageRules;
 export type LinkMessageType = keyof typeof linkRows;
@@ -210,7 +210,7 @@ export class MessageTable {
     return this.#roomSchemas;
   }
 
-  /** Throws if there is no such row. A type that another tab has sent must pass `typed` first (sections.ts). */
+  /** The rule for `type`; throws if there is none. An untrusted type must pass `classifySection` first (sections.ts). */
   ruleOf(type: MessageType): MessageRule {
     const rule = this.#rules.get(type);
     if (!rule) throw new Error(`the table has no row ${type}`);
@@ -226,7 +226,7 @@ export function hasRuleIn<T extends string>(
   return Object.hasOwn(rows, type);
 }
 
-/** The ms that a message of `bytes` takes at the rate of its row. */
+/** The cost of a message for the rate limiter: the time in ms that `bytes` take at the rule's rate. */
 export function messageCostMsOf({ rate: [messages, kB] }: MessageRule, bytes: number): number {
   return Math.max(1_000 / messages, bytes / kB);
 }

@@ -42,7 +42,7 @@ export function sectionOfBody(type: MessageType, body: Uint8Array): FrameSection
   return { kind, bytes: concatBytes(new TextEncoder().encode(`{"type":"${type}"`), body) };
 }
 
-/** `null` if the table has no row for it. Reads only the first bytes. */
+/** Finds a section's type and rule from its first bytes alone; `null` if the table has no such type. */
 export function classifySection(
   { kind, bytes }: FrameSection,
   table: MessageTable,

@@ -8,12 +8,12 @@ import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { nameSchema } from '#signaling/rules/names.ts';
 import { truncateText } from './writer-index.ts';
 
-/** Entries of each list. New keys and values cost a guest nothing, and a room config must stay small. */
+/** The most entries in each list. A guest can create keys and values for free, and a room config must stay small. */
 export const moderationEntriesMax = 256;
 
-/** The keys and values that a screen shows of the store. */
+/** The most texts that a proxy vouches for: as many keys and values as a screen shows of the store. */
 export const vouchedTextsMax = 400;
-/** Twice the deputies of a room. */
+/** The most proxies in a room config: twice the maximum number of deputies. */
 const proxiesMax = 8;
 
 const fingerprintDigits = 16;
@@ -30,7 +30,7 @@ export const moderationConfigSchema = v.strictObject({
       was: v.exactOptional(replicaIdSchema),
     }),
   ),
-  /** The order in which people draw their names; `null`: they have the names that they typed. */
+  /** The order in which people get random names; `null` if they keep the names that they typed. */
   drawn: v.nullable(upToMax(replicaIdSchema)),
   /** Keys and values that no screen shows, by {@link textFingerprintOf}, oldest first. */
   hidden: upToMax(fingerprintSchema),
@@ -57,18 +57,18 @@ export const noModeration: ModerationConfig = {
   blank: false,
 };
 
-/** Stands for a key or a value in the room config. 64 bits: a guest cannot find a text that hides somebody else's. */
+/** A hash that identifies a key or value in the room config. With 64 bits, a guest cannot find a second preimage. */
 export const textFingerprintOf = (text: string): string =>
   sha256Hex(`synod/hidden/1 ${truncateText(text)}`).slice(0, fingerprintDigits);
 
-/** Stands for a value that contains a hidden part. Only a screen that does not know its parts hides all of it. */
+/** The fingerprint of a value with a hidden part. A screen that does not know the parts hides the whole value. */
 export const wholeValueFingerprintOf = (value: string): string =>
   sha256Hex(`synod/undivided/1 ${truncateText(value)}`).slice(0, fingerprintDigits);
 
 /** An order: it returns the fields that it changes. */
 export type ModerationChange = (before: ModerationConfig) => Partial<ModerationConfig>;
 
-/** `name`: `null` gives the person's own name back. */
+/** Gives a member a name. `null` restores the person's own name. */
 export const renameMember =
   (id: MemberId, name: string | null): ModerationChange =>
   ({ given }) => {
@@ -78,7 +78,7 @@ export const renameMember =
     };
   };
 
-/** `id` is the person who was `was`, and gets that person's `name`, votes and score. */
+/** Declares `id` to be the same person as the member `was`. It inherits that member's `name`, votes and score. */
 export const transferName =
   (was: MemberId, id: MemberId, name: string): ModerationChange =>
   ({ given }) => {
@@ -99,7 +99,7 @@ export const hideTexts =
     hidden: [...new Set([...hidden, ...fingerprints])].slice(-moderationEntriesMax),
   });
 
-/** `id` writes for the hall. After a removal, screens show only these of its texts. */
+/** Lists `id` as a proxy that writes for the hall. After a removal, screens show only these of its texts. */
 export const vouchForTexts =
   (id: MemberId, fingerprints: readonly string[]): ModerationChange =>
   ({ proxies }) => {

@@ -19,7 +19,7 @@ export interface ModerationSource {
   readonly members: MemberDirectory;
 }
 
-/** The orders of all facilitators above this member. It stays the same object until one of them changes. */
+/** The merged moderation orders of all rooms that this member follows. The object is replaced only when they change. */
 export interface ModerationRules extends ModerationConfig {
   /** The removed people whom this tab knows, or whom a door names. For any other key, ask `Moderation.isRemoved`. */
   readonly removed: ReadonlySet<MemberId>;
@@ -43,7 +43,7 @@ export class Moderation {
   /** People whom a facilitator's messages still mention, and who may have left before this tab came. Replace the list to change it. */
   mentioned: readonly NameRecord[] = [];
   readonly #room: ModerationSource;
-  /** Its own room last. */
+  /** The rooms whose orders apply to this member, its own room last. */
   #rooms: readonly ModerationSource[];
   /** Every bot that a room config named: the past still shows those that are gone. */
   readonly #bots = new Map<MemberId, NameRecord>();
@@ -55,7 +55,7 @@ export class Moderation {
   /** The fingerprints that the proxies of `#rules` vouch for. */
   #vouched: ReadonlySet<string> = new Set();
   #names: ReadonlyMap<MemberId, string> = new Map();
-  /** `null` until somebody asks: with a hall, finding them takes some ms. */
+  /** A lazy cache for {@link returners}, which takes a few ms to compute with a hall. */
   #returners: readonly ReturningMember[] | null = null;
 
   constructor(room: ModerationSource) {
@@ -105,7 +105,7 @@ export class Moderation {
     return isKnown && !this.isRemoved(id);
   }
 
-  /** Whether screens hide `text` for its writers. After a removal, they show only the texts of admitted people. */
+  /** Whether screens hide `text` because no admitted person is known to have written it. Applies only after a removal. */
   lacksWriter(text: string): boolean {
     if (!this.rules.hasRemoved || isSampleText(text)) return false;
     const { removed, proxies } = this.#rules;
@@ -114,7 +114,10 @@ export class Moderation {
     return this.#vouched.size === 0 || !this.#vouched.has(textFingerprintOf(text));
   }
 
-  /** Who seems to have come back on another device, and has not got name and score yet. Never a facilitator's name. */
+  /**
+   * The people who seem to be back on another device, and still lack their name and score. Claims to a facilitator's
+   * name are left out.
+   */
   returners(facilitators: readonly MemberId[]): readonly ReturningMember[] {
     const { given, removed } = this.rules;
     if (!this.#returners) {
@@ -132,7 +135,7 @@ export class Moderation {
   /** Somebody who is not removed and wrote both the key and the value of an entry; `null` if nobody is known. */
   writerOf([key, value]: readonly [string, string]): MemberId | null {
     const { removed } = this.rules;
-    // The room's own words have no writers.
+    // Skip the sample texts that the room writes by itself: no writers are recorded for them.
     const [ofOne = [], ofOther = ofOne] = [value, key]
       .filter((text) => !isSampleText(text))
       .map((text) => this.writers.of(text, removed));
@@ -172,7 +175,7 @@ export class Moderation {
     });
   }
 
-  /** Only people have names from the server. */
+  /** Whether `id` is a person. The signaling server announces names only for people, not for bots. */
   #isPerson(id: MemberId): boolean {
     return this.#rooms.some(({ members }) => {
       const name = members.get(id)?.name ?? '';
@@ -220,7 +223,8 @@ export class Moderation {
   }
 
   /**
-   * Seats first, so that nobody takes the name of a seat. The roster also names seats that left before this tab came.
+   * All known people with their typed names. Seats come first, so that nobody takes a seat's name. The roster also
+   * supplies seats that left before this tab joined.
    */
   #typed(
     roomConfigs: readonly RoomConfig[],

@@ -9,7 +9,7 @@ import { randomNameFor } from './random-names.ts';
 import type { ModerationConfig } from './moderation-config.ts';
 
 export const removedGuestName = 'Removed guest';
-/** For a member whose name this tab has not heard. */
+/** Shown for a member whose name this tab does not know. */
 export const unknownName = 'somebody';
 
 export interface NameRecord {
@@ -24,10 +24,10 @@ export interface NameSources extends Pick<ModerationConfig, 'given' | 'drawn'> {
   readonly typed: readonly (NameRecord & { readonly present: boolean })[];
 }
 
-/** How `Bot 12` looks, with or without its space. */
+/** Matches the look-alike skeleton of a bot's name such as `Bot 12`, with or without the space. */
 const botLook = /^\w+ bot ?\d[\dlo]*$|^\w+ bot [\dlo]+$/i;
 
-/** The table is made again whenever somebody comes, and a hall has a thousand names. */
+/** Caches each name's skeletons, because the table is rebuilt at each arrival and a hall has a thousand names. */
 const knownLooks = new Map<string, readonly string[]>();
 const knownLooksMax = 8_000;
 
@@ -66,7 +66,7 @@ export function buildNameTable(sources: NameSources): ReadonlyMap<MemberId, stri
     taken.add(name);
   };
   for (const { id, name } of [...bots, ...given]) if (!table.has(id)) assign(id, name);
-  // Earlier results name a person by the first device. It gets another name only while it is present too.
+  // A person's old id keeps the name too, because earlier results refer to it, unless that device is also present.
   for (const { was, name } of given) {
     const isPresent = typed.some(({ id, present }) => id === was && present);
     if (was && !isPresent && !table.has(was)) table.set(was, name);
@@ -80,7 +80,7 @@ export function buildNameTable(sources: NameSources): ReadonlyMap<MemberId, stri
     for (const { id, name } of known) if (!table.has(id) && !taken.has(name)) assign(id, name);
   }
   const without = known.map(({ id }) => id).filter((id) => !table.has(id));
-  // Those in `drawn` draw even if they have another name by now. So a removal changes nobody else's name.
+  // Everybody in `drawn` reserves a random name, even if it is unused, so a removal changes nobody else's name.
   for (const [before, id] of [...new Set([...(drawn ?? []), ...without])].entries()) {
     const name = randomNameFor(id, (word) => taken.has(word), before);
     taken.add(name);

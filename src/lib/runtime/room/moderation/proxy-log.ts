@@ -1,7 +1,8 @@
 /**
- * For whom a facilitator's client wrote each text. Replicas name that facilitator as the writer of all that the hall
- * writes. So after a removal, screens show a text of such a *proxy* only if it vouches for it in the room config. It
- * vouches for the newest texts of people who are not removed. A text that it has forgotten stays hidden.
+ * Records on whose behalf a facilitator's client wrote each text. Replicas see that facilitator, the *proxy*, as the
+ * writer of everything that the hall writes. So after a removal, screens show a proxy's text only if the proxy vouches
+ * for it in the room config. It vouches for the newest texts of people who are not removed. A text that it has
+ * forgotten stays hidden.
  */
 import * as v from 'valibot';
 import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
@@ -13,11 +14,11 @@ import type { Facilitator } from '../config/facilitator.ts';
 import type { RoomSession } from '../session.ts';
 import { textFingerprintOf, vouchedTextsMax, vouchForTexts } from './moderation-config.ts';
 
-/** Eight minutes of a hall that writes without pause. */
+/** How many recent writes are kept: eight minutes of a hall that writes without pause. */
 const recentWritesMax = 2_000;
-/** With the last write of each key: the hall's part of the store has room for fewer than 4,000 keys. */
+/** The total limit, including the last write of each key. The hall's quota in the store is below 4,000 keys. */
 const writesMax = 8_000;
-/** A batch of writes causes one order, in ms. */
+/** Writes are batched for this long, so that they cause only one new room config. */
 const flushMs = 20;
 
 /** The fingerprints of one command: its key, and then its values. */
@@ -25,7 +26,7 @@ export type ProxiedCommand = [writer: MemberId, ...fingerprints: string[]];
 
 const storedSchema = v.array(v.tupleWithRest([replicaIdSchema], v.string()));
 
-/** The newest of `writes`, and the last one of each key. So a script cannot push out what the store still has. */
+/** Keeps the newest writes and the last one of each key, so a flood cannot evict values that the store still has. */
 export function trimWrites(writes: readonly ProxiedCommand[]): ProxiedCommand[] {
   const withValue = writes.filter(([, , value]) => value !== undefined);
   const lastOfKey = new Map(withValue.map((write) => [write[1], write]));
@@ -40,7 +41,7 @@ const textsOf = ({ op: _op, ...fields }: ClientCommand): readonly string[] =>
 export class ProxyLog {
   readonly #session: RoomSession;
   readonly #facilitator: Facilitator;
-  /** The oldest first. */
+  /** The recorded writes, the oldest first. */
   #writes: ProxiedCommand[] = [];
   #isFlushDue = false;
 
@@ -49,7 +50,7 @@ export class ProxyLog {
     this.#facilitator = facilitator;
   }
 
-  /** Before the session begins. */
+  /** Loads the stored log and starts listening. Call it before the session begins. */
   async begin(): Promise<void> {
     const session = this.#session;
     const kept = await session.seat.get(this.#key);

@@ -1,7 +1,7 @@
 /** The names that a room draws: short, friendly, and no insult for anybody. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 
-/** More than a full room needs. */
+/** The pool of random names. It has more than a full room needs. */
 const words = `
   Acorn Almond Alpaca Anchor Apricot Atlas Bamboo Banjo Beacon Bison Breeze Bridge Cactus Canoe Canyon Cashew
   Cedar Cello Cloud Clover Cobalt Comet Compass Condor Copper Cosmos Crane Delta Dolphin Dune Eagle Echo

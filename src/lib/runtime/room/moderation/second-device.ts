@@ -17,10 +17,10 @@ export function nextDeviceName(name: string): string {
   return letters.join('').trimEnd() + suffix;
 }
 
-/** By name. *People* asks again whenever somebody comes, and a hall has a thousand names. */
+/** A cache for `familyOf`, because the panel *People* asks again at each arrival and a hall has a thousand names. */
 const knownFamilies = new BoundedMap<string, string>(8_000);
 
-/** The same text for all devices of one name. */
+/** A key that is equal for `Ana`, `Ana (2)` and so on. */
 function familyOf(name: string): string {
   const family =
     knownFamilies.get(name) ??
@@ -37,7 +37,7 @@ export interface NamedPerson {
   readonly present: boolean;
 }
 
-/** `id` may be the person who was `was`. */
+/** The member `id` may be the same person as the earlier member `was`. */
 export interface ReturningMember {
   readonly id: MemberId;
   readonly was: MemberId;

@@ -7,7 +7,7 @@ import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 
 export interface WrittenValuePart {
   readonly text: string;
-  /** `null`: unknown. Then the text may itself consist of parts. */
+  /** The member who wrote the part; `null` if unknown, and then the text may itself consist of several parts. */
   readonly writer: MemberId | null;
 }
 
@@ -20,9 +20,9 @@ interface FoundPart extends WrittenValuePart {
 /** The length of a part in characters, and its writer. */
 type PartClaim = readonly [number, MemberId | null];
 
-/** Parts remembered of one value: each costs the filter work in every picture. */
+/** The most parts remembered of one value. Each adds work for the text filter at every render. */
 const partsMax = 256;
-/** Twice the entries that a screen shows of the store. */
+/** How many values with several parts are remembered: twice the entries that a screen shows of the store. */
 export const multipartValuesMax = 400;
 
 export const joinValueParts = (parts: readonly WrittenValuePart[]): string =>

@@ -11,16 +11,13 @@ import { isSampleText } from '#runtime/controls/sample-commands.ts';
 import { latestWritesMax } from '#runtime/hall/content.ts';
 import type { KeyValueStorage } from '#runtime/platform/platform.ts';
 
-/**
- * Pairs of a text and a writer that a tab remembers. The reporters share them equally, so one seat's flood cannot push
- * out what the others said.
- */
+/** How many (text, writer) pairs a tab remembers. Each reporter has an equal quota, so a flood evicts only its own. */
 export const writerClaimsMax = 20_000;
 /** The quota of one reporter is at least this: its store and its log. */
 const shareMin = 600;
 /** Keys and values that survive a reload: twice the entries that a screen shows of the store. */
 const storedMax = 400;
-/** A text is known by its start, because watchers get no more of a long value. */
+/** Texts are indexed by a prefix of this length, because watchers receive no more of a long value. */
 export const indexedTextCharactersMax = 256;
 
 export const truncateText = (text: string): string =>
@@ -30,7 +27,7 @@ export const truncateText = (text: string): string =>
 export type ModeratedTextKind = 'key' | 'value' | 'words';
 
 export interface WriterClaim {
-  /** `null`: the reporter does not say who it was. */
+  /** The member who wrote the text; `null` if the reporter does not say. */
   readonly writer: MemberId | null;
   /** The member who reported it to this tab. */
   readonly reporter: MemberId;
@@ -47,12 +44,12 @@ export interface ProxiedWrite {
 interface TextClaims {
   readonly kind: ModeratedTextKind;
   readonly writers: Set<MemberId | null>;
-  /** Grows with each new claim. */
+  /** The sequence number of the newest claim about this text. */
   number: number;
 }
 
 interface ReporterClaims {
-  /** In the order of their last mention. */
+  /** The reporter's claims by text, the least recently mentioned first. */
   readonly texts: Map<string, TextClaims>;
   claims: number;
 }

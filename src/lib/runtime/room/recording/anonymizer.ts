@@ -47,13 +47,13 @@ interface Vocabulary {
 }
 
 export class Anonymizer {
-  /** Nobody keeps it, so nobody can test a guess against the file. */
+  /** The key for scrambling ids and digests. It is never stored, so nobody can test a guess against the file. */
   readonly #secret = randomBytes(32);
   readonly #nameOf: (member: MemberId) => string;
   readonly #vocabularies = new Map<RoomProtocolName, Vocabulary>();
-  /** That of the present incarnation. */
+  /** The vocabulary of the current incarnation's protocol. */
   #vocabulary: Vocabulary = { fields: new Map(), lies: [], bugs: [] };
-  /** The same ids and digests occur in many steps. */
+  /** A cache of scrambled values, because the same ids and digests occur in many steps. */
   readonly #recent = new Map<string, string>();
 
   /** @param nameOf another name for a member */
@@ -71,7 +71,7 @@ export class Anonymizer {
       case 'life':
         return this.#head(line);
       case 'step': {
-        // A short value could be guessed from a checksum.
+        // Drop effects that were recorded as checksums, because a short value could be guessed from its checksum.
         const effects = line.effects.filter((effect) => typeof effect !== 'number');
         return { ...line, event: this.#typed(line.event), effects: effects.map(this.#typed) };
       }
@@ -130,7 +130,7 @@ export class Anonymizer {
     };
   }
 
-  /** An event or an effect. Of a disk, only the number of records stays, or whether there were any. */
+  /** Anonymizes an event or an effect. Of disk records, only their number is kept, or whether there were any. */
   readonly #typed = <T extends Readonly<Record<string, unknown>>>(value: T): T => {
     const { type, durable, writes } = value;
     const anonymized = this.#anonymize(value, '') as T;

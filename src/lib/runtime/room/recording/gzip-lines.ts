@@ -1,4 +1,4 @@
-/** The text of recordings: lines of JSON, compressed with gzip. Several gzip files after each other are one, too. */
+/** Reads and writes recordings: lines of JSON, compressed with gzip. Concatenated gzip files are a valid gzip file. */
 import { Gunzip } from 'fflate';
 import { jsonTooLongError } from '#runtime/budget/bounded-json.ts';
 import { inputBudgets, OverBudgetError } from '#runtime/budget/limits.ts';
@@ -17,7 +17,7 @@ export async function concatChunks(chunks: Bytes[]): Promise<Bytes> {
 }
 
 export async function gzip(text: Bytes[]): Promise<Bytes> {
-  // To create a Blob, the page would wait for the browser's main process.
+  // Use a stream and not a Blob: creating a Blob would make the page wait for the browser's main process.
   const plain = new ReadableStream<BufferSource>({
     start(stream) {
       for (const piece of text) stream.enqueue(piece);
@@ -47,7 +47,7 @@ export function* readGzipLines(packed: Bytes, start = 0): Generator<LineBatch> {
   const slices: LineBatch[] = [];
   let read = start;
   let from = start;
-  /** The beginning of a line, and the text that came after the last cut. */
+  /** `open` is an unfinished line, and `fresh` is the text decompressed since the last call of `cut`. */
   let open = '';
   let fresh = '';
   let textAt = start;

@@ -54,7 +54,7 @@ export interface ReceivedRecordings {
 export interface RecordingLimits {
   /** Ends the waiting. */
   readonly signal?: AbortSignal;
-  /** Whether there is space for so many more bytes. */
+  /** Whether there is space for this number of additional bytes. */
   readonly hasSpaceFor?: (bytes: number) => boolean;
 }
 
@@ -92,9 +92,7 @@ export class RecordingExchange {
     return (await readAllChunks((first) => this.incarnations.read(first))).packed;
   }
 
-  /**
-   * Those of another member, which answers only a facilitator. The wait has a total limit, and ends with what has come.
-   */
+  /** Downloads another member's recordings; members answer only facilitators. On timeout, returns what has arrived. */
   of(member: MemberId, { signal, hasSpaceFor }: RecordingLimits = {}): Promise<ReceivedRecordings> {
     const askedAt = this.#clock.now();
     let bytes = 0;
@@ -126,7 +124,7 @@ async function readAllChunks(
   let until = Infinity;
   while (next < until) {
     const chunk = await read(next);
-    // A member that has dropped much begins far from 0, but never has more than this.
+    // Offsets may be large after old recordings were dropped, but no honest member has more than `recordedBytesMax`.
     if (!chunk || chunk.total - chunk.first > recordedBytesMax) break;
     // Ignores steps that are recorded after the first answer.
     until = Math.min(until, chunk.total);
@@ -134,7 +132,7 @@ async function readAllChunks(
     if (chunk.first > next) chunks = [];
     chunks.push(chunk.bytes.subarray(0, Math.max(0, until - chunk.first)));
     next = chunk.first + chunk.bytes.byteLength;
-    // Only the last chunk is short. Otherwise each byte could cost a question.
+    // A short chunk ends the download. Otherwise a malicious peer could force one request per byte.
     if (chunk.bytes.byteLength < recordingChunkBytesMax) break;
   }
   return { packed: await concatChunks(chunks), isWhole: next >= until };

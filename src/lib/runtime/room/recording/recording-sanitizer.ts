@@ -18,7 +18,7 @@ import { gzip, readGzipLines, toJsonLine } from './gzip-lines.ts';
 
 /** Text that is compressed at once, in characters. */
 const pieceCharacters = 262_144;
-/** Lines of one recording that need no packed bytes: its share of what a reader allows the whole file. */
+/** How many lines a recording may have regardless of its compressed size: its quota of the whole file's allowance. */
 const freeLines = inputBudgets.run.lines.count / inputBudgets.run.membersMax;
 
 const encoder = new TextEncoder();
@@ -42,7 +42,7 @@ export interface RecordingSanitizerOptions {
 export interface RecordingSender {
   readonly id: MemberId;
   readonly name: string;
-  /** Whether it is the saver itself. Its recording comes first, and says what the earlier epochs were. */
+  /** Whether the sender is the tab that saves the run. Its recording comes first, and defines the earlier epochs. */
   readonly isSelf: boolean;
 }
 
@@ -56,7 +56,7 @@ export class RecordingSanitizer {
     this.#options = options;
   }
 
-  /** Rejects only if the signal is aborted. */
+  /** Validates and re-encodes the recording that `sender` sent. Rejects only if the signal is aborted. */
   async file(sender: RecordingSender, answer: Bytes): Promise<SanitizedRecording> {
     const { anonymizer, signal } = this.#options;
     const pause = createEventLoopYielder(signal);
@@ -93,7 +93,7 @@ export class RecordingSanitizer {
     return { packed: writer.packed, end };
   }
 
-  /** `line` under the sender's true name. Throws if it speaks for the room or for somebody else. */
+  /** Returns `line` with the sender's real name. Throws if the line is about the whole room or another member. */
   #ownLine(sender: RecordingSender, line: SavedRunLine): Exclude<SavedRunLine, { type: 'run' }> {
     if (line.type === 'run') throw new Error('a line about the room');
     if (line.type !== 'life') return line;
@@ -103,7 +103,7 @@ export class RecordingSanitizer {
     return { ...line, name: sender.name };
   }
 
-  /** An epoch that the saver has not seen cannot be checked here. A replay compares the recordings of it. */
+  /** Whether the genesis belongs to this room. Epochs that the saver has not seen pass; a replay cross-checks those. */
   #isOfRoom({ genesis }: IncarnationHeader): boolean {
     const current = this.#options.current();
     if (!current || genesis.room !== current.room || genesis.epoch < 1) return false;
@@ -121,7 +121,7 @@ function* textsIn(answer: Bytes): Generator<string | null> {
   }
 }
 
-/** Packs the lines of one recording. It throws before it keeps a piece for which a reader would refuse the file. */
+/** Compresses the lines of one recording. Throws instead of keeping a chunk that would exceed a reader's limits. */
 class Writer {
   readonly packed: Bytes[] = [];
   #text = '';
@@ -146,7 +146,7 @@ class Writer {
     this.#bytes += piece.byteLength;
     this.#characters += text.length;
     const { bytesMax, charactersMax } = inputBudgets.recording;
-    // A tab stops recording just after it has passed its limits.
+    // Allow twice the limits, because an honest tab stops recording only after it has passed them.
     const isLarge = this.#bytes > 2 * bytesMax || this.#characters > 2 * charactersMax;
     const isRepeated = this.#lines > freeLines + inputBudgets.run.lines.perByte * this.#bytes;
     if (isLarge || isRepeated) throw new Error('over its budget');

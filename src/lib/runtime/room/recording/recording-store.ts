@@ -15,7 +15,7 @@ import type { Clock } from '#runtime/platform/clock.ts';
 export const recordedBytesMax = inputBudgets.recording.bytesMax;
 /** Text that is compressed at once, in characters. */
 const pieceCharacters = 262_144;
-/** New lines are collected until they have this many characters. Under load, that takes less than so many ms. */
+/** New lines are buffered up to this many characters. If that takes less than `calmMs`, the replica is under load. */
 const freshMax = 65_536;
 const calmMs = 500;
 
@@ -26,7 +26,7 @@ export const recordingChunkBytesMax = 131_072;
 
 /** A chunk of a member's compressed recordings. */
 export interface RecordingChunk {
-  /** The position of its first byte. If it is greater than the requested one, earlier incarnations made room. */
+  /** The offset of the chunk's first byte. It is greater than requested if earlier incarnations were evicted. */
   readonly first: number;
   /** The position after the last byte that there is. */
   readonly total: number;
@@ -35,13 +35,13 @@ export interface RecordingChunk {
 
 interface IncarnationRecording {
   readonly incarnation: number;
-  /** Compressed, in order. */
+  /** The compressed chunks, in order. */
   readonly packed: Bytes[];
   /** Text that is not compressed yet. */
   plain: string[];
   /** The newest lines. They come with every message that the replica sends. */
   fresh: string;
-  /** Of all its text. */
+  /** The total length of the recorded text, before compression. */
   characters: number;
   ended: boolean;
 }
@@ -59,7 +59,7 @@ export class RecordingStore {
   readonly #clock: Pick<Clock, 'now'>;
   readonly #isRecorded: () => boolean;
   #incarnations: IncarnationRecording[] = [];
-  /** Bytes of compressed incarnations that made room: the position of the first one that is still here. */
+  /** The compressed size of all evicted incarnations, which is the offset of the first one that remains. */
   #dropped = 0;
   #packing: Promise<void> = Promise.resolve();
   #collectedAt = -Infinity;
@@ -161,10 +161,7 @@ export class RecordingStore {
     this.#dropped += sizeOf(this.#incarnations.shift()?.packed ?? []);
   }
 
-  /**
-   * Compresses the oldest text of one recording, about `bytesMax` of it. Pieces of all incarnations are compressed in
-   * turn.
-   */
+  /** Compresses about `bytesMax` of a recording's oldest text. Only one compression runs at a time. */
   #pack(recording: IncarnationRecording, bytesMax: number): Promise<void> {
     collect(recording);
     this.#packing = this.#packing.then(async () => {

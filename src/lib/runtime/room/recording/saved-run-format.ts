@@ -57,7 +57,7 @@ const listOf = <T>(item: v.GenericSchema<unknown, T>, lengthMax: number) =>
 const runSchema = v.strictObject({
   type: v.literal('run'),
   version: v.literal(storedFormats.savedRun.version),
-  /** Empty if the file is anonymous. */
+  /** The room's code; empty if the file is anonymous. */
   room: roomCodeFieldSchema,
   /** Milliseconds since 1970 on the machine that saved the run. */
   savedAt: integerSchema,
@@ -68,7 +68,7 @@ const runSchema = v.strictObject({
 });
 export type SavedRunHeader = v.InferOutput<typeof runSchema>;
 
-/** From the start of a replica to its crash, or to the end of its epoch. */
+/** The header of one incarnation, which lasts from a replica's start to its crash or the end of its epoch. */
 const incarnationSchema = v.strictObject({
   /** The stored tag of an incarnation: one run of a replica, from a start to a crash. */
   type: v.literal('life'),
@@ -98,7 +98,7 @@ const endSchema = v.strictObject({
 });
 export type RecordingEndReason = v.InferOutput<typeof endSchema>['why'];
 
-/** Not copied, so that its fields keep their order. */
+/** Any object with a `type`. This schema does not copy the object, so its fields keep their order. */
 const typed = v.custom<{ readonly type: string; readonly [key: string]: unknown }>(
   (value) =>
     typeof value === 'object' &&
@@ -118,7 +118,7 @@ const lineSchema = v.variant('type', [
     type: v.literal('step'),
     at: integerSchema,
     event: typed,
-    /** Of a busy replica: the checksum of each. */
+    /** The step's effects. A busy replica records only a checksum of each. */
     effects: listOf(v.union([typed, v.number()]), inputBudgets.simulation.effectsMax),
     clock: v.optional(listOf(integerSchema, limits.votersMax)),
     sentIn: v.optional(replicaStepIdSchema),

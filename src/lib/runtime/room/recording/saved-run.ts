@@ -12,7 +12,7 @@ import { gzip, concatChunks, encodeJsonLine } from './gzip-lines.ts';
 
 export interface SaveRunProgress {
   readonly step: 'asking' | 'checking';
-  /** Of `all` tabs. */
+  /** How many of the `all` tabs are done. */
   readonly done: number;
   readonly all: number;
 }
@@ -27,7 +27,7 @@ export interface SaveRunOptions {
 
 export interface SavedRun {
   readonly file: Bytes;
-  /** With their true names, also for an anonymous file. */
+  /** The members whose recordings are missing or incomplete, with real names even if the file is anonymous. */
   readonly missing: SavedRunHeader['missing'];
 }
 

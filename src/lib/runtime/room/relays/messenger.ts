@@ -97,7 +97,7 @@ export class RoomMessenger {
     return this.#keys.get(author) ?? null;
   }
 
-  /** The tab that forwards relayed messages to this one; `null`: none. */
+  /** The tab that forwards relayed messages to this one; `null` if there is none. */
   get parent(): MemberId | null {
     return this.#parent;
   }
@@ -148,7 +148,7 @@ export class RoomMessenger {
     if (this.clusterMembers) void this.#write(section, null);
   }
 
-  /** Who gets this tab's trace over a link. In a small room hidden pages do too, so that they can show all of it later. */
+  /** The peers that get this tab's trace over a link. A small room includes hidden pages, which can show it later. */
   screens(): readonly MemberId[] {
     const screens = this.#direct();
     const isSmall = screens.length < limits.smallRoomMax;
@@ -196,7 +196,7 @@ export class RoomMessenger {
     this.#inOrder = this.#inOrder.then(async () => {
       const good = (await isGood) && this.#hasGoodKey(message);
       this.#checking.set(from, (this.#checking.get(from) ?? 1) - 1);
-      // Outside this promise: after an exception of a handler, no later message would be handled.
+      // Run the handler outside this promise chain, or one exception would block all later messages.
       if (good) queueMicrotask(() => this.#admit(message, from));
       else guard.budgets.refuse(from, 'invalid');
     });
@@ -298,9 +298,7 @@ export class RoomMessenger {
     return peer === this.#parent || isFor(peer, message, this.clusterMembers);
   }
 
-  /**
-   * Members that this tab reaches over links: all; with a relay tree only those of the cluster, if it is one of them.
-   */
+  /** The peers that get broadcasts over a direct link: all of them, or with a relay tree only fellow cluster members. */
   #direct(): readonly MemberId[] {
     const { clusterMembers } = this;
     if (!clusterMembers) return this.linked();
@@ -316,7 +314,10 @@ export class RoomMessenger {
     return message;
   }
 
-  /** A liar may make an honest message grow beyond its row. The receiver would refuse it, and blame this tab. */
+  /**
+   * Whether a message fits its size limit. A Byzantine peer may inflate an honest tab's message, and the receiver would
+   * then blame this tab.
+   */
   #isSendable(section: FrameSection): boolean {
     const message = classifySection(section, this.#options.guard.table);
     if (message && fitsSizeLimit(message)) return true;

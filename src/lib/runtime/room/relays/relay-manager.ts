@@ -41,14 +41,14 @@ export interface LinkDialer {
 
 /** How many replicas show their stores to watchers. One would do if it were never behind or cut off. */
 const storeReportersMax = 3;
-/** A replica not heard running for this long, in ms, does not count among them. */
+/** A replica counts as a store reporter only if it has reported that it runs within this time. */
 const unheardMs = 3 * reportIntervalMsFor(limits.votersMax);
 
 /** What the relay tree depends on, as this tab knows it. */
 export interface RoomTopology {
   /** Whether the room uses the relay tree. */
   readonly relayed: boolean;
-  /** Of the running cluster; none in the lobby. */
+  /** The members of the running cluster; none in the lobby. */
   readonly members: readonly MemberId[];
   /** Every person who is present. */
   readonly present: readonly MemberId[];
@@ -69,7 +69,7 @@ export interface RelayManagerOptions extends Pick<
   readonly guard: MessengerOptions['guard'];
 }
 
-/** Before its first room config a tab decides by the number of people present. */
+/** The topology as a session knows it. Before the first room config, the number of people decides on relaying. */
 export function roomTopologyOf({
   roomConfig,
   run,
@@ -93,7 +93,7 @@ export class RelayManager {
   /** By member: the page load that was linked last. */
   readonly #pages = new MemberMap<number>();
   readonly #needlessSince = new Map<MemberId, number>();
-  /** When each replica was last heard running. */
+  /** When each replica last reported that it was running. */
   readonly #ranAt = new Map<MemberId, number>();
   #parent: { readonly id: MemberId; readonly since: number } | null = null;
   #wasRelayed = false;
@@ -163,7 +163,7 @@ export class RelayManager {
     this.messenger.sendToWatchers(members, report);
   }
 
-  /** Somebody has come, perhaps again. */
+  /** Resets the backoff for a peer that has joined or rejoined. */
   arrived(peer: MemberId): void {
     this.#avoided.delete(peer);
     this.#dialledAt.delete(peer);
@@ -199,7 +199,7 @@ export class RelayManager {
     const up = new Set(messenger.linked());
     const tree = this.#tree(room);
     const above = room.tabs.get(self) ?? this.#choose(tree);
-    // After a reload, the children take this page for the old one until it dials them.
+    // Dial the children too: after this page reloads, they think that their old links still work.
     const below = [...tree].flatMap(([id, its]) => (its === self ? id : []));
     const wanted = new Set([...(above ? [above] : []), ...below, ...this.#directPeersOf(room)]);
     for (const id of wanted) if (!up.has(id)) this.#dial(id, room.tabs.get(id) ?? id);

@@ -1,7 +1,7 @@
 /**
- * Keeps what this tab writes by relay to single members within the rate of each row (T5). The next tab counts these
- * messages by author, and most of them are answers. Without this, a guest could ask with several keys at once: the
- * honest author would be muted for its answers, and its answers to everybody else would be dropped.
+ * Rate-limits this tab's relayed messages to single members (T5). The next hop counts them per author, and most are
+ * answers. Without this limit, an attacker could send requests from several Sybil identities: the honest author would
+ * be muted for its answers, and its answers to everybody else would be dropped.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
@@ -12,7 +12,7 @@ import type { ClassifiedSection } from '../guard/sections.ts';
 import type { MessageType } from '../guard/message-table.ts';
 
 interface Limits {
-  /** What the next tab passes or queues. */
+  /** The total limit: as much as the next hop lets pass or queues. */
   readonly whole: RateLimiter;
   /** The part of it for receivers who got more than their quota. The rest is kept for the others. */
   readonly open: RateLimiter;

@@ -11,7 +11,7 @@ const authorsMax = 256;
 
 interface Author {
   readonly numbers: Set<number>;
-  /** Every number up to it counts as read. */
+  /** All message numbers up to this one count as read. */
   floor: number;
 }
 
@@ -37,13 +37,13 @@ export class RelayedMessageLog {
   retain(message: RelayedMessage, type: MessageType): boolean {
     const key = `${message.author} ${type}`;
     if ((this.#last.get(key)?.number ?? -1) > message.number) return false;
-    // The newest stands last, so latecomers get it last.
+    // Delete first, so that the entry moves to the end of the map and latecomers get it last.
     this.#last.delete(key);
     this.#last.set(key, message);
     return true;
   }
 
-  /** For latecomers, the newest last. */
+  /** The retained messages to send to latecomers, the newest last. */
   newest(): readonly RelayedMessage[] {
     return [...this.#last.values()];
   }

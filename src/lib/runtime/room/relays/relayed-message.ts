@@ -25,7 +25,7 @@ export type RelayedKind = (typeof kinds)[number];
 
 /** Hops from one end of the tree to the other: at most 18 with 256 members. */
 const hopsMax = 20;
-/** A part of somebody's history is the largest. */
+/** The size limit of a relayed message. The largest is a page of a client's history. */
 const relayedBytesMax = limits.messageBytesMax;
 
 const keyAt = 2;
@@ -38,7 +38,7 @@ const everybody = '0'.repeat(32);
 export interface RelayedHeader {
   readonly kind: RelayedKind;
   readonly number: number;
-  /** `null`: for everybody. */
+  /** The recipient; `null` for a broadcast. */
   readonly to: MemberId | null;
 }
 
@@ -47,7 +47,7 @@ export interface RelayedMessage extends RelayedHeader {
   readonly publicKey: Uint8Array;
   readonly signature: Uint8Array;
   readonly section: FrameSection;
-  /** As it travels. */
+  /** The whole message in its wire format. */
   readonly bytes: Uint8Array;
 }
 

@@ -5,7 +5,7 @@ import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
 import { rollCallAttemptEntries, rollCallReceiptSchema } from '#runtime/hall/roll-call.ts';
 
 export const rollCallOrderSchema = v.strictObject({
-  /** No other roll call of this room has it. */
+  /** Identifies the roll call within its room. */
   id: integerSchema,
   /** The facilitator whose tab shows the code, and counts the answers. */
   counter: replicaIdSchema,
@@ -14,7 +14,7 @@ export const rollCallOrderSchema = v.strictObject({
 });
 export type RollCallOrder = v.InferOutput<typeof rollCallOrderSchema>;
 
-/** To the counter. `proof`: a digest of the code and of the secret that both share, so that a forwarder learns nothing. */
+/** A member's answer to the counting tab. `proof` hashes the code with their shared secret, so relays learn nothing. */
 export const rollCallAnswerSchema = v.strictObject({
   type: v.literal('rollCallAnswer'),
   ...rollCallAttemptEntries,
@@ -28,7 +28,7 @@ const countSchema = v.strictObject({
   missing: integerSchema,
   /** Whether the cluster would start again empty without those who have not answered. */
   emptiesStore: v.boolean(),
-  /** Until the code expires. */
+  /** The time until the code expires. */
   secondsLeft: integerSchema,
 });
 export type RollCallCount = v.InferOutput<typeof countSchema>;

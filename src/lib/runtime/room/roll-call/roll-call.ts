@@ -35,7 +35,7 @@ export class RollCall {
   readonly #answer = new RollCallAnswer();
   readonly #secrets = new MemberMap<Uint8Array>();
   readonly #listeners = new Set<() => void>();
-  /** Of the last roll call that this tab has counted. */
+  /** The tally of the last roll call that this tab has counted. */
   #tally: RollCallTally | null = null;
   #storedAnswers = 0;
   #count: RollCallCount | null = null;
@@ -48,7 +48,7 @@ export class RollCall {
     this.#hall = hall;
   }
 
-  /** Before the session begins. Runs until the session's clock is closed. */
+  /** Loads the stored tally and listens until the session's clock is closed. Call it before the session begins. */
   async begin(): Promise<void> {
     const kept = await this.#session.seat.get(this.#key);
     const stored = v.safeParse(storedTallySchema, kept.ok ? kept.value : undefined);
@@ -66,27 +66,27 @@ export class RollCall {
     return () => this.#listeners.delete(listener);
   }
 
-  /** `null` unless a roll call runs. */
+  /** The running roll call; `null` if there is none. */
   get order(): RollCallOrder | null {
     return this.#session.roomConfig?.rollCall ?? null;
   }
 
-  /** Eight digits; `null` in every tab but the counter's. */
+  /** The eight-digit code to show on the wall; `null` except in the counting tab. */
   get code(): string | null {
     return this.#ownTally?.code ?? null;
   }
 
-  /** At most a second old while the counter is here; `null` until it has come. */
+  /** The latest count, which the counting tab sends every second; `null` until one has arrived. */
   get count(): RollCallCount | null {
     return this.#count?.call === this.order?.id ? this.#count : null;
   }
 
-  /** Of this tab's person. `null` without a roll call, and for a facilitator, who need not answer. */
+  /** The progress of this user's answer; `null` without a roll call, and for a facilitator, who need not answer. */
   get step(): RollCallStep | null {
     return this.#session.isFacilitator ? null : this.#answer.step;
   }
 
-  /** Facilitators only. Does nothing while a roll call runs. */
+  /** Facilitators only: starts a roll call, unless one is running. */
   start(): Promise<void> {
     const { configStore, clock, id: own } = this.#session;
     const counter = firstFacilitatorOf(this.#session) ?? own;
@@ -99,7 +99,7 @@ export class RollCall {
     return this.#change((order) => ({ ...order, isConfirmed: true }));
   }
 
-  /** Facilitators only. */
+  /** Facilitators only: ends the roll call without removing anybody. */
   cancel(): Promise<void> {
     return this.#change(() => null);
   }
@@ -111,7 +111,7 @@ export class RollCall {
     this.#changed();
   }
 
-  /** A press is meant for the roll call on the screen, also if its order is written again later. */
+  /** Changes only the roll call that is shown now, even if the config store retries the change later. */
   #change(change: (order: RollCallOrder) => RollCallOrder | null): Promise<void> {
     const shown = this.order?.id;
     return this.#session.configStore.update(({ rollCall }) =>
@@ -207,7 +207,7 @@ export class RollCall {
     tally.judge(from, { attempt, isRight: isRight(tally.code) }, now);
   }
 
-  /** `null` while the key of `peer` is unknown. */
+  /** Hashes the code with the secret shared with `peer`; `null` while the key of `peer` is unknown. */
   #proofOf(peer: MemberId, call: number, code: string): string | null {
     const { relays, seat } = this.#session;
     const key = relays.keyOf(peer);
@@ -229,7 +229,7 @@ export class RollCall {
     this.#isFinishing = false;
   }
 
-  /** An answer that a reload loses comes again, because its sender then gets no receipt. */
+  /** Stores the tally. If a reload loses an answer, its sender gets no receipt and sends it again. */
   #store(tally: RollCallTally): void {
     this.#storedAnswers = tally.answered.size;
     void this.#session.seat.put(this.#key, tally.stored);

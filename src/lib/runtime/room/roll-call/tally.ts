@@ -1,4 +1,4 @@
-/** The code of one roll call, and the keys that have answered it. Pure: time and chance are passed in. */
+/** The code of one roll call, and the keys that have answered it. Pure: time and randomness are passed in. */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
@@ -11,17 +11,20 @@ import {
 import type { RandomBelow } from '../random.ts';
 
 export const rollCallLimits = {
-  /** Time for a hall to find its phones. It also bounds the new keys that a script can bring for its guesses. */
+  /**
+   * How long the code is valid: enough for an audience to take out their phones. It also bounds how many Sybil
+   * identities an attacker can bring in to guess the code.
+   */
   openMs: 180_000,
   triesPerKey: 5,
-  /** The door lists no more. */
+  /** The most keys that can answer, because the door's allow list holds no more. */
   answersMax: policyLimits.admittedGuestsMax,
 } as const;
 
 export const storedTallySchema = v.strictObject({
   call: integerSchema,
   code: rollCallCodeSchema,
-  /** In ms since 1970. */
+  /** When the code expires, in ms since 1970. */
   closesAt: integerSchema,
   answered: v.array(replicaIdSchema),
 });
@@ -61,7 +64,7 @@ export class RollCallTally {
     return Math.max(0, Math.ceil((this.#closesAt - now) / 1_000));
   }
 
-  /** `null` for a key that has not tried. */
+  /** The verdict on a key's last attempt; `null` if it has not tried. */
   receiptOf(id: MemberId): RollCallReceipt | null {
     if (this.#answered.has(id)) return { call: this.call, attempt: 0, verdict: 'right' };
     return this.#failed.get(id)?.receipt ?? null;

@@ -36,7 +36,7 @@ type ConfiguredBot = RoomConfig['bots'][number];
 
 export interface BotsOptions {
   readonly platform: MemberPlatform;
-  /** The tab's person. */
+  /** The seat of the person who owns this tab. */
   readonly seat: Seat;
   readonly clock: Clock;
   readonly activities: readonly Activity[];
@@ -48,7 +48,7 @@ export interface BotsOptions {
 interface Bot extends ConnectedMember {
   readonly seat: Seat;
   readonly handle: JoinedRoom;
-  /** It had a seat in the running epoch. */
+  /** Whether the bot has had a seat in the running epoch. */
   seated: boolean;
   /** The instance for which its replica waits for an input. */
   wants: number | null;
@@ -64,7 +64,7 @@ export class Bots {
   #changed: () => void = () => undefined;
   /** Bots are added and removed one after the other. */
   readonly #working = new SerialQueue();
-  /** The bots of the room config that this tab does not hear. `hasDisk`: in this browser; `null` until that is known. */
+  /** The configured bots that this tab cannot reach. `hasDisk`: whether this browser has the disk; `null` if unknown. */
   #missing = new Map<MemberId, { readonly since: number; hasDisk: boolean | null }>();
   #left = false;
   /** The newest instance of this epoch for which somebody has given an input. */
@@ -206,7 +206,7 @@ export class Bots {
     return opened.ok ? opened.seat : null;
   }
 
-  /** The room config names the bots before they make a link. Otherwise a screen would show people without names. */
+  /** Starts bots, and adds them to the room config before they dial. Otherwise screens would show nameless people. */
   async #start(seats: readonly Seat[]): Promise<void> {
     if (seats.length === 0) return;
     for (const seat of seats) await this.#startBot(seat);
@@ -266,9 +266,7 @@ export class Bots {
     this.#dial([...linked, ...this.#configuredBots().map(({ id }) => id)]);
   }
 
-  /**
-   * Links all members of this tab with `others`, as soon as they can be reached. Signaling announces people to people.
-   */
+  /** Dials `others` for all links that have a bot at either end. Signaling takes care of links between people. */
   #dial(others: readonly MemberId[]): void {
     const { isLinkAllowed } = this.#options;
     for (const other of others) {
@@ -302,7 +300,7 @@ export class Bots {
     for (const { id, tab } of roomConfig.bots) {
       const tabBefore = before?.bots.find((bot) => bot.id === id)?.tab;
       if (tab === tabBefore) continue;
-      // A link through the old tab may be dead without a goodbye.
+      // The bot has moved. A link through its old tab may be dead without having been closed.
       if (tabBefore)
         for (const { mesh } of [person, ...this.#bots]) mesh.restartLink(id, 'unless it lives');
       this.#dial([id]);
@@ -340,7 +338,7 @@ export class Bots {
     else if (bot.seated && commitIndex === lastIndex) void this.remove(event.from);
   }
 
-  /** Bots follow a person into an instance, with random inputs. In a lesson they do only what its steps say. */
+  /** Gives the bots random inputs for instances that a person has begun. In a lesson, only its steps give inputs. */
   #proposeInputs(): void {
     if (this.#person?.session.presenter) return;
     for (const bot of this.#bots) {

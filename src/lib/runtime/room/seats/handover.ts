@@ -11,7 +11,7 @@ export type HandoverRequest = 'let go' | 'twin';
 
 const channelName = 'synod-handover';
 
-/** How long a tab usually takes to do so, in ms. */
+/** How long the holding tab usually takes to act on a request. */
 const answerMs = 400;
 /** How long a busy tab may take to let go, in ms. One that the browser has frozen never does. */
 const letGoMsMax = 10_000;

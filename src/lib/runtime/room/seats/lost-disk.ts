@@ -44,7 +44,7 @@ const storageKey = 'synod-lost-disks';
 const storedSchema = v.pipe(v.string(), v.parseJson(), v.array(diskLostSchema));
 const storedMax = 8;
 
-/** The links of the old seat may all be down when it notifies the others. */
+/** Stores the statement to send it again later, because the old seat may have no links when it first sends it. */
 export function saveLostDisk(storage: KeyValueStorage, lost: DiskLostMessage): void {
   storage.set(storageKey, JSON.stringify([...loadLostDisks(storage), lost].slice(-storedMax)));
 }

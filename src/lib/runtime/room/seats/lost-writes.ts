@@ -9,7 +9,7 @@ import type { Seat } from './seats.ts';
 const markKey = 'unstored';
 
 export class LostWriteTracker {
-  /** What the running worker keeps, or what the last one has lost; `null`: nothing. */
+  /** The unstored writes that the running worker holds, or that the last one has lost; `null` if there are none. */
   unstored: UnstoredWrites | null = null;
   /** Whether acknowledged writes were lost in this epoch. The replica then counts as faulty until the epoch ends. */
   hasLost = false;
@@ -25,7 +25,7 @@ export class LostWriteTracker {
     this.#onLost = onLost;
   }
 
-  /** Reads the mark of an earlier page. */
+  /** Checks whether an earlier page load left unstored writes, which are then lost. */
   async load(): Promise<void> {
     const mark = await this.#seat.get(markKey);
     if (mark.ok && mark.value === this.#cluster) this.#lose();

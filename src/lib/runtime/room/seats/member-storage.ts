@@ -17,7 +17,7 @@ export interface TabValue<T> {
   save(value: T): void;
 }
 
-/** A flag that outlasts the tab. Only the member who has set it last in this browser has it. */
+/** A flag that outlasts the tab. It is set only for the member who set it last in this browser. */
 export interface BrowserFlag {
   isSet(): boolean;
   set(isSet: boolean): void;

@@ -26,7 +26,7 @@ export class Seat {
   readonly #claim: SeatLock;
   readonly #records: SeatRecords;
   #facts: SeatMetadata;
-  /** Why it is lost; `null` while it is held. */
+  /** Why the seat was lost; `null` while this tab holds it. */
   #lost: string | null = null;
   #listeners: ((why: string) => void)[] = [];
 

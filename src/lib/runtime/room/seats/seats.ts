@@ -159,7 +159,7 @@ export async function listResumableSeats(
     .sort((a, b) => b.lastSeen - a.lastSeen);
 }
 
-/** {@link listResumableSeats} omits seats of another version. Resolves to the sentence for one; empty if this browser has none. */
+/** An error message if this browser has a seat of another version, which {@link listResumableSeats} omits; else empty. */
 export async function seatVersionProblem(platform: PagePlatform): Promise<string> {
   for (const id of await listAllSeatIds(platform)) {
     const opened = await SeatRecords.open(platform, id);

@@ -24,11 +24,11 @@ export function briefBatchOf(batch: TraceBatch<unknown>, protocol: Outline): Tra
   const kept = events.filter(
     (step) => isNotable(step, protocol) || [forArc, forDots, forCommit].includes(step),
   );
-  // In a large cluster, no screen waits for the causes that `heard` names.
+  // Omit `heard`: in a large cluster, screens do not wait for a step's causes before they show it.
   return { ...batch, heard: {}, events: kept };
 }
 
-/** Starts and what people do are notable too. */
+/** Whether a step has a note that is not routine, or was caused by a start or by a person's action. */
 function isNotable({ cause, effects }: Step, { events }: Outline): boolean {
   if (!['receive', 'timeout', 'answer'].includes(cause.type)) return true;
   return effects.some((effect) => effect.type === 'note' && !events.isRoutine(effect.note));

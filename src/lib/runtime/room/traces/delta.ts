@@ -23,7 +23,7 @@ export type DecodedDelta =
   | { readonly type: 'other base' }
   | { readonly type: 'malformed' };
 
-/** Never throws on foreign bytes, and never creates more than `bytesMax` bytes. */
+/** Decodes a delta or keyframe. Never throws on untrusted bytes, and never produces more than `bytesMax` bytes. */
 export function decodeDelta(
   delta: Uint8Array,
   base: Uint8Array | undefined,

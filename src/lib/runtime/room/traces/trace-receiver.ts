@@ -14,7 +14,7 @@ const newline = 0x0a;
 
 export class TraceReceiver {
   readonly #session: RoomSession;
-  /** By replica: its last text. */
+  /** The last text from each replica, which is the base of its next delta. */
   readonly #bases = new BoundedMap<MemberId, Uint8Array>(2 * limits.votersMax, 'write');
   readonly #askedAt = new MemberMap<number>();
   #detail: TraceDetail = 'brief';
@@ -23,7 +23,7 @@ export class TraceReceiver {
     this.#session = session;
   }
 
-  /** Only the replicas of a large cluster send less than the full trace. */
+  /** Asks the replicas for this level of detail. In a small cluster they always send the full trace. */
   want(detail: TraceDetail): void {
     if (detail === this.#detail) return;
     this.#detail = detail;
@@ -45,12 +45,12 @@ export class TraceReceiver {
     this.#bases.set(from, text);
     const end = text.indexOf(newline);
     this.#receive(from, 'steps', end < 0 ? text : text.subarray(0, end));
-    // A keyframe may come later than a newer report.
+    // Ignore the machine report in a keyframe, because a newer report may already have arrived.
     if (end >= 0 && decoded.type === 'delta')
       this.#receive(from, 'machine', text.subarray(end + 1));
   }
 
-  /** Each line passes the guard under its own row. */
+  /** Passes one line of a delta through the guard, under the limits of its own message type. */
   #receive(from: MemberId, type: 'steps' | 'machine', bytes: Uint8Array): void {
     const { guard, relays } = this.#session;
     const section = { kind: 'trace', bytes } as const;
@@ -59,7 +59,7 @@ export class TraceReceiver {
     else guard.budgets.refuse(from, 'invalid');
   }
 
-  /** A cut, a reload or a new link has lost a delta. */
+  /** Requests a keyframe, after a delta was lost to a cut, a reload or a new link. */
   #askForKeyframe(from: MemberId): void {
     const { clock, router } = this.#session;
     const now = clock.now();

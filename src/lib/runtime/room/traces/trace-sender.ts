@@ -18,11 +18,11 @@ import { encodeDelta } from './delta.ts';
 /** A running replica publishes a batch every 2 s. After this long without one, in ms, its page reports by itself. */
 const overdueMs = 2_500;
 
-/** The newest text of one detail. */
+/** The text that was last sent for one level of detail. */
 interface Sent {
   readonly text: Uint8Array;
   readonly receivers: Set<MemberId>;
-  /** Made when the first screen needs it. */
+  /** The text as a keyframe, encoded when a screen first needs it; `null` if it is too long. */
   keyframe?: Uint8Array | null;
   /** The receivers that were sent the keyframe. */
   readonly withKeyframe: Set<MemberId>;
@@ -40,12 +40,12 @@ export class TraceSender {
     this.#session = session;
   }
 
-  /** It holds from the next batch on. */
+  /** Records the level of detail that `from` wants. It applies from the next batch on. */
   onDetailWanted(from: MemberId, detail: TraceDetail): void {
     this.#wanted.set(from, detail);
   }
 
-  /** A screen gets only what it was sent already, and each keyframe only once. */
+  /** Resends the last text as a keyframe: only to a screen that was among its receivers, and only once. */
   onKeyframeWanted(from: MemberId): void {
     for (const sent of this.#sent.values()) {
       if (sent.receivers.has(from) && !sent.withKeyframe.has(from)) this.#sendKeyframe(from, sent);
@@ -86,7 +86,10 @@ export class TraceSender {
     }
   }
 
-  /** Returns `false` if the text is too long for a keyframe. The report in it may be old, so the current one follows. */
+  /**
+   * Sends a keyframe, and then the current machine report, because the one inside may be old. Returns `false` if the
+   * text is too long.
+   */
   #sendKeyframe(to: MemberId, sent: Sent): boolean {
     const { relays, reporter } = this.#session;
     if (sent.keyframe === undefined) sent.keyframe = encodeDelta(sent.text);

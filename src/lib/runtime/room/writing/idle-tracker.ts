@@ -10,9 +10,9 @@ import type { ReplicaAction } from '#runtime/controls/actions.ts';
 import { sampleKeys } from '#runtime/controls/sample-commands.ts';
 import type { Clock } from '#runtime/platform/clock.ts';
 
-/** The room rests once nobody has done anything for this long, in ms. */
+/** The room's automatic writes pause when nobody has done anything for this long. */
 export const restAfterMs = 120_000;
-/** An action is not announced if the room knows of a like one that is younger than this, in ms. */
+/** An action is not announced if one on the same subject was announced within this time. */
 export const announceEveryMs = 5_000;
 
 /** A person did `anything`, used a key of the menu, or gave a replica an `input` under a protocol without a log. */
@@ -29,7 +29,7 @@ type ActiveMessage = v.InferOutput<typeof activeSchema>;
 export interface IdleTrackerOptions {
   readonly clock: Pick<Clock, 'now'>;
   readonly broadcast: (message: ActiveMessage) => void;
-  /** While it holds, actions do not count: their times could give away a secret card of a lesson. */
+  /** While this is true, actions are ignored, because their timing could reveal a secret role in a lesson. */
   readonly isSecret: () => boolean;
   /** Called after each action that this tab learns of. */
   readonly changed: () => void;
@@ -67,7 +67,7 @@ export class IdleTracker {
     else this.note();
   }
 
-  /** Like {@link note}, whatever the room knows already. */
+  /** Like {@link note}, but without its rate limit. */
   announce(subject: Subject): void {
     if (this.#options.isSecret()) return;
     const message = { type: 'active', subject, agoMs: 0 } as const;

@@ -20,16 +20,16 @@ import { reportIntervalMs } from '../status-reports.ts';
 import { IdleTracker } from './idle-tracker.ts';
 import { commandOfTurn, turnMsOf, writersOfTurn } from './turns.ts';
 
-/** `resting`: it is switched on, but nobody has done anything for a while. `off`: also while something blocks it. */
+/** The state of automatic writing. `resting`: enabled, but everybody is idle. `off`: disabled or blocked. */
 export type WritingState = 'on' | 'resting' | 'off';
-/** What has the cluster to itself, so that the room does not write whatever its switch says. */
+/** A feature that needs the cluster for itself, and so stops automatic writing even if it is enabled. */
 export type WritingBlocker = 'lesson' | 'activity';
 
 /** The first turn comes this long after its cause, in ms. By then the other tabs have cut their links, or begun to lie. */
 const firstTurnMs = 250;
 /** A replica that has not reported for this long, in ms, gets no turn. */
 const silentMs = 7 * reportIntervalMs;
-/** A tab that enters a running cluster lets so many turns pass, so that its replica knows the store. */
+/** A tab that joins a running cluster skips this many turns, so that its replica can catch up. */
 const catchUpTurns = 2;
 
 /** What the writer knows of the running epoch. */
@@ -38,7 +38,7 @@ interface WriterEpoch {
   readonly turnMs: number;
   /** Before this time, this tab does not write. */
   readonly readyAt: number;
-  /** A seat that declares lies without pause restarts the turns each time. This keeps the writes slow. */
+  /** Limits the write rate, because a seat could restart the turns again and again by declaring lies. */
   readonly limiter: RateLimiter;
   /** When each replica last reported that it runs. One that has not reported yet counts from `begunAt`. */
   readonly ranAt: Map<ReplicaId, number>;
@@ -49,7 +49,7 @@ interface WriterEpoch {
   hasStarted: boolean;
   /** The id of this writer's command that has no answer yet. */
   outstanding: number | null;
-  /** Without a log: the instance for which the replica wants an input, now and in the turn before. */
+  /** For protocols without a log: the instance that needs an input now, and the one that did in the previous turn. */
   wanted: number | null;
   wantedBefore: number | null;
 }
@@ -78,7 +78,7 @@ export class RoomWriter {
     session.listen((event) => this.#onEvent(event));
   }
 
-  /** It stays `on` during a freeze and while an epoch ends, although nothing is written then. */
+  /** The state of automatic writing. It stays `on` during a freeze and an epoch change, although nothing is written. */
   get state(): WritingState {
     if (!this.#session.roomConfig?.keepWriting || this.blocker) return 'off';
     return this.idle.isRecent('anything') ? 'on' : 'resting';
@@ -196,7 +196,7 @@ export class RoomWriter {
 
   #scheduleTurn(epoch: WriterEpoch, firstAt: number, turn: number): void {
     const onTimer = (): void => {
-      // After a sleep, the turns in between are over.
+      // Skip the turns that were missed while the tab slept.
       const current = Math.max(turn, Math.floor((this.#now - firstAt) / epoch.turnMs));
       this.#scheduleTurn(epoch, firstAt, current + 1);
       this.#takeTurn(epoch, current);
@@ -215,7 +215,7 @@ export class RoomWriter {
   #write(epoch: WriterEpoch, turn: number): void {
     const { id, forensics } = this.#session;
     const replicas = this.#reachableReplicas(epoch);
-    // A leader cannot invent commands, so it needs two to tell two halves two things.
+    // With a Byzantine replica, two clients write: a leader cannot forge commands, so it needs two to equivocate.
     const hasLiar = replicas.some((one) => forensics.declarationOf(one).behaviours.length > 0);
     const place = writersOfTurn(replicas, turn, hasLiar ? 2 : 1).indexOf(id);
     if (place < 0 || epoch.outstanding !== null) return;
@@ -235,7 +235,7 @@ export class RoomWriter {
     return run.membership.inRosterOrder.filter((one) => one === id || isReachable(one));
   }
 
-  /** Inputs are people's part. So a replica gets one only after it has waited a turn, and only while no person gives any. */
+  /** Proposes a random input, but only after the replica has waited a full turn and while no person gives inputs. */
   #giveInput(epoch: WriterEpoch): void {
     const { run, wanted: instance, wantedBefore } = epoch;
     epoch.wantedBefore = instance;

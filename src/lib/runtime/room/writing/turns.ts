@@ -7,7 +7,7 @@ import { sampleMenu, type SampleItem } from '#runtime/controls/sample-commands.t
 /** The length of a turn in ms: a pause, and time for the messages of one commit if those are slowed down. */
 export const turnMsOf = ({ flightTicks }: Timing): number => 2_500 + 6 * flightTicks;
 
-/** The `count` replicas that write in `turn`; fewer if there are not so many. */
+/** The `count` replicas that write in `turn`, or all of them if there are fewer. */
 export function writersOfTurn(
   replicas: readonly ReplicaId[],
   turn: number,

@@ -1,10 +1,10 @@
-/** I17: once a core is healed, no client waits longer for an answer than the protocol needs. */
+/** Checks client latency after the faults end: no client may wait longer than the protocol's bound (I17). */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { Simulation } from '../simulation.ts';
 
 export class AnswerLatencyCheck {
-  /** The longest wait so far. A request that is older than the healing waits from the healing on. */
+  /** The longest wait so far. For a request sent before the healing, the wait counts from the healing. */
   longest: Ticks = 0;
   readonly #simulation: Simulation;
   readonly #healedAt: Ticks;

@@ -1,4 +1,7 @@
-/** I17: once a core of the cluster is healed for good, it converges within a time limit and stays converged. */
+/**
+ * The liveness check (I17): once a subset of the machines (the core) is permanently healed, it must converge within a
+ * time limit and stay converged.
+ */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
@@ -14,18 +17,21 @@ const boundTimeouts = 60;
  * Time limit to catch up while clients write. The slowest of 3,000 runs took half of it; a liar led every fifth view.
  */
 const catchUpTimeouts = 50;
-/** In a busy run, so many requests without an answer add one timeout: replicas also order those of clients that are gone. */
+/**
+ * In a busy run, the time limit grows by one timeout for this many unanswered requests, because replicas also order the
+ * requests of clients that have left.
+ */
 const backlogPerTimeout = 4;
-/** How long it must stay converged: no leader may lose its place without a reason. */
+/** How long the healed machines must stay converged, with the same leader. */
 const stableTimeouts = 4;
-/** How long a core with tangled links must serve its clients. */
+/** How long the healed machines must serve clients while links to the other machines stay partly cut. */
 const servedTimeouts = 12;
 const pollEvery = 100;
 
 export class ConvergenceCheck {
-  /** `null` under load, where an answer takes as long as the requests before it. */
+  /** The check of client latency. It is `null` under load, where latency depends on the backlog. */
   readonly answers: AnswerLatencyCheck | null;
-  /** With tangled links: from when on it is enough that all requests have their answers; else `null`. */
+  /** If links stay partly cut: the time after which the check passes once all requests are answered. Else `null`. */
   readonly #servedAt: Ticks | null;
   readonly #simulation: Simulation;
   readonly #core: readonly number[];
@@ -77,7 +83,7 @@ export class ConvergenceCheck {
     return timeouts * this.#simulation.timing.electionTicksMax;
   }
 
-  /** A time limit, made up to twice as long by the requests that have no answer yet. */
+  /** Extends a time limit in proportion to the unanswered requests, to at most twice its length. */
   #withBacklog(timeouts: number): number {
     const backlog = this.#simulation.clients.history.filter(({ result }) => !result).length;
     return timeouts + Math.min(timeouts, Math.floor(backlog / backlogPerTimeout));
@@ -91,7 +97,7 @@ export class ConvergenceCheck {
     });
   }
 
-  /** The phase with load. The phase without load comes after it, with its own time limit. */
+  /** Checks that replicas catch up under load. Then it starts the phase without load, which has its own time limit. */
   #checkCatchUp(load: SimulatedLoad): 'waiting' | Violation {
     const { now } = this.#simulation.queue;
     const text = this.#straggler(load);
@@ -112,7 +118,7 @@ export class ConvergenceCheck {
     return load.straggler(members.map(({ commitIndex }) => commitIndex));
   }
 
-  /** The leader, and what is still missing. Replicas outside the leader's configuration do not count. */
+  /** Returns the leader, and what still prevents convergence. Replicas outside its configuration do not count. */
   #check(): { leader: string; missing: string | null } {
     const { machines, options, liars, idOf } = this.#simulation;
     const { convergence, protocol } = options.harness;

@@ -1,4 +1,7 @@
-/** NCI3, for a protocol with clients and no log: a healed core answers everything, and then its stores become equal. */
+/**
+ * Checks eventual consistency in a protocol with clients and no log (NCI3): the healed machines answer all requests,
+ * and then their stores become equal.
+ */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
@@ -6,9 +9,9 @@ import { SimulatedLoad } from '../load.ts';
 import type { Simulation } from '../simulation.ts';
 import { AnswerLatencyCheck } from './answer-latency.ts';
 
-/** The stores must be equal after so many heartbeats for each seat. */
+/** The time limit for the stores to become equal, in heartbeats per seat. */
 const heartbeatsPerSeat = 16;
-/** How long it watches at least, and how long a load lasts, in longest election timeouts. */
+/** The minimum duration of the check, and the duration of the load, in longest election timeouts. */
 const watchedTimeouts = 12;
 const loadTimeouts = 4;
 const pollEvery = 50;
@@ -19,7 +22,7 @@ export class EqualStoresCheck {
   readonly #heal: Extract<ScriptStep, { type: 'heal' }>;
   readonly #load: SimulatedLoad | null;
   #nextPollAt: Ticks = 0;
-  /** The requests at the last check, and since when none has come or waited. */
+  /** The number of requests at the last check, and the last time at which a request was new or unanswered. */
   #requests = 0;
   #quietSince: Ticks;
   /** When the stores were last equal. A delayed write of a machine outside may make them differ again. */
@@ -35,7 +38,7 @@ export class EqualStoresCheck {
     this.#schedulePoll();
   }
 
-  /** `'reached'`, `'waiting'`, or what is late. */
+  /** Returns `'reached'`, `'waiting'`, or a violation if an answer or the convergence is overdue. */
   check(): 'reached' | 'waiting' | Violation {
     const { queue, clients, timing, machines } = this.#simulation;
     const { now } = queue;
@@ -48,7 +51,7 @@ export class EqualStoresCheck {
     if (clients.unanswered() > 0 || clients.history.length > this.#requests) this.#quietSince = now;
     this.#requests = clients.history.length;
     const digests = this.#heal.core.map((i) => machines[i]?.service?.digest());
-    // Over tangled links, a machine outside may bring the core an old write at any time.
+    // With partly cut links, stores may differ: an unhealed machine can deliver an old write at any time.
     if (new Set(digests).size === 1 || this.#heal.isTangled) {
       this.#equalAt = now;
       return timeouts >= watchedTimeouts && now > this.#quietSince ? 'reached' : 'waiting';

@@ -22,7 +22,7 @@ interface Decision {
 }
 
 export interface SimulatedFork {
-  /** `slot 3`. */
+  /** Where the decisions conflict, for example `slot 3`. */
   readonly what: string;
   /** Whether the two decisions were made in different views. */
   readonly isAcross: boolean;
@@ -99,7 +99,7 @@ export class SimulatedForensics {
     this.#watch = rules.createWatch(verification);
   }
 
-  /** `self` signed or verified `statement`. */
+  /** Records that the replica `self` signed or verified `statement`. */
   addVerified(self: ReplicaId, statement: Signed): void {
     if (this.isLiar(self)) return;
     const transcript = this.#transcriptOf(self);
@@ -123,7 +123,7 @@ export class SimulatedForensics {
     this.evidence.push(...proveFalseShare(this.#rules, statement, this.#verification));
   }
 
-  /** The honest replicas that have all parts of `evidence`. It is found as soon as they have them between them. */
+  /** The honest replicas that each hold all parts of `evidence`. There may be none: the search pools their statements. */
   holdersOf({ parts }: Evidence): ReplicaId[] {
     const hasAll = ({ archive }: Transcript): boolean => parts.every((part) => archive.has(part));
     return [...this.#transcripts].flatMap(([id, transcript]) => (hasAll(transcript) ? id : []));
@@ -185,8 +185,8 @@ export class SimulatedForensics {
   }
 
   /**
-   * The verdict of the honest replica with the most evidence (V2). As in a room, each has its own statements, and the
-   * grounds that the others show.
+   * Returns the verdict of the honest replica that finds the most evidence (V2). As in a room, each replica uses its
+   * own statements, plus those that the others publish to support their verdicts.
    */
   #judge(earlier: Decision, later: Decision): ForkVerdict {
     const verdictsWith = (shown: readonly Signed[]): ForkVerdict[] =>

@@ -8,10 +8,13 @@ import type { Simulation } from '../simulation.ts';
 import { PossibleValuesCheck } from './possible-values.ts';
 import type { AppliedEntry } from './invariant-monitor.ts';
 
-/** Search steps for one run: a few hundredths of a second. */
+/** The step limit of the linearizability search in one run. It takes a few hundredths of a second. */
 const searchStepsMax = 500_000;
 
-/** An unordered protocol promises no linearizability. A campaign must reach this, like a deep state. */
+/**
+ * An unordered protocol does not promise linearizability, so a campaign must reach this outcome, as it must reach each
+ * deep state.
+ */
 export const notLinearizableTitle = 'answers that are not linearizable';
 
 /** A violation, or `open`: the linearizability check gave up. */
@@ -47,7 +50,7 @@ export function checkClientAnswers({ options, clients, monitor }: Simulation): H
   return checkClientHistory(clients.history, monitor.applied);
 }
 
-/** An answer that breaks a promise of its protocol. An unordered protocol makes none. */
+/** Finds an answer that violates the protocol's guarantees. Always `null` for an unordered protocol. */
 export function wrongAnswerIn(simulation: Simulation): Violation | null {
   const verdict =
     !simulation.options.harness.protocol.isUnordered && checkClientAnswers(simulation);
@@ -148,7 +151,10 @@ function wentBackForOne(executed: readonly ClientCall[]): Violation | null {
   return null;
 }
 
-/** Calls `visit` with each operation, in call order, and the highest index answered before, until it finds one. */
+/**
+ * Visits the operations in call order, and returns the first violation that `visit` reports. `known` is the highest log
+ * index in any answer received before the operation began.
+ */
 function inOrder(
   executed: readonly ClientCall[],
   visit: (call: ClientCall, known: number) => Violation | null,

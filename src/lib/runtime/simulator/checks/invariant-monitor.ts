@@ -19,14 +19,14 @@ export interface AppliedEntry {
 export class InvariantMonitor {
   /** The first execution at each index, from index 1. */
   readonly applied: AppliedEntry[] = [];
-  /** The first violation. Later ones mean nothing. */
+  /** The first violation. Later ones are ignored, because they may only be its consequences. */
   violation: Violation | null = null;
   /** The decided instances, in a protocol without a log. */
   readonly decided = new Set<number>();
   /** The titles of the deep states reached so far. */
   readonly reached: string[] = [];
   steps = 0;
-  /** How often a replica took a write, in a protocol with clients and no log. */
+  /** The number of writes that replicas accepted (`take` effects), in a protocol with clients and no log. */
   taken = 0;
   leaders = 0;
   snapshotsTaken = 0;

@@ -7,13 +7,16 @@ import {
 } from '#protocols/shared/contract/service/commands.ts';
 import type { AppliedEntry } from './invariant-monitor.ts';
 
-/** `null`: no value. */
+/** The value of a key; `null` if the key is absent. */
 type Value = string | null;
 type Values = ReadonlyMap<string, Value>;
 
 const absent: ReadonlySet<Value> = new Set([null]);
 
-/** Call it with ascending indices. A command that equals an earlier one may be a retried request, which has no effect. */
+/**
+ * Tracks which values each key may have. There can be several, because a repeated command may be a retry, which has no
+ * effect. Call `mayBe` with ascending indices.
+ */
 export class PossibleValuesCheck {
   readonly #applied: readonly AppliedEntry[];
   readonly #possible = new Map<string, ReadonlySet<Value>>();

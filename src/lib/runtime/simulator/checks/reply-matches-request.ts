@@ -1,4 +1,4 @@
-/** Checks that an answer repeats the numbers of a question that its sender has really received. */
+/** Checks that each reply echoes the identifying numbers of a request that the replier has really received. */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { EchoRule } from '#protocols/shared/checking/echo-rules.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -6,7 +6,7 @@ import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
 
 export class ReplyMatchesRequestCheck {
   readonly #repeats: readonly EchoRule<unknown>[];
-  /** By replica and by asker: the numbers of all questions that the replica has received. */
+  /** The identifying numbers of all requests received so far, by receiver and then by sender. */
   readonly #asked = new Map<ReplicaId, Map<ReplicaId, Set<string>>>();
 
   constructor(echoRules: readonly EchoRule<unknown>[]) {

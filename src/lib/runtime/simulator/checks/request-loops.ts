@@ -1,4 +1,4 @@
-/** Checks that a replica does not repeat a question at once after each useless answer. */
+/** Detects request loops: a replica that resends a request immediately after each useless reply. */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
@@ -8,10 +8,10 @@ const repeatsMax = 20;
 
 export class RequestLoopCheck {
   readonly #names: ReadonlySet<string>;
-  /** By replica: how often it has asked the same replicas each question since its last timeout. */
+  /** For each replica: how often it has sent each request to the same receivers since its last timeout. */
   readonly #asked = new Map<ReplicaId, Map<string, number>>();
 
-  /** @param names the names of messages that are questions */
+  /** @param names the message types that are requests */
   constructor(names: readonly string[]) {
     this.#names = new Set(names);
   }

@@ -30,7 +30,7 @@ import { entryBytesOf } from '#protocols/shared/contract/service/quota-bytes.ts'
 
 type Effects = readonly Effect<unknown, unknown>[];
 
-/** What a member may fill if it is alone. While all members together hold less, none of them may be refused. */
+/** The storage quota of a member that writes alone. While all members together use less, none may be refused. */
 const memberBytesMax =
   (limits.stateBytesMax -
     limits.commonQuota.storeBytesMax -
@@ -40,7 +40,7 @@ const memberBytesMax =
 export class RightsCheck {
   readonly #rights: InitialRights;
   readonly #granted: Set<MemberId>;
-  /** By order: the seats that have ever sent it. */
+  /** For each order, such as a grant: the seats that have ever sent it. */
   readonly #senders = new Map<string, Set<MemberId>>();
   /** By key: its value, and the quota of the last writer that made it larger. */
   readonly #store = new Map<string, { readonly value: string; readonly quota: QuotaId }>();
@@ -124,7 +124,7 @@ export class RightsCheck {
   }
 }
 
-/** The indices at which a request only got the outcome of its earlier execution. */
+/** The log indices of duplicate requests, which only got the result of their first execution. */
 function repeatsIn(effects: Effects): ReadonlySet<number> {
   const indices = new Set<number>();
   for (const effect of effects) {

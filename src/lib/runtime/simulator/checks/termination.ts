@@ -1,6 +1,6 @@
 /**
- * I17 without a log: once a core is healed for good, it gets inputs, and all its replicas must decide a new instance.
- * A protocol that flips coins promises this only with probability 1, so no run can prove that it is stuck.
+ * The liveness check for protocols without a log (I17): the healed machines get inputs, and all must decide a new
+ * instance. A randomized protocol terminates only with probability 1, so no finite run can prove that it is stuck.
  */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
@@ -10,7 +10,7 @@ import { injectScriptStep } from '../faults/inject.ts';
 import { SeededRandom } from '../random.ts';
 import type { Simulation } from '../simulation.ts';
 
-/** How long the core may stay in the same phases, in longest election timeouts. */
+/** How long the healed replicas may go without entering a new phase, in longest election timeouts. */
 const boundTimeouts = 60;
 const pollEvery = 20;
 

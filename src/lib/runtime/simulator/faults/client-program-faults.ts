@@ -4,12 +4,12 @@ import { SeededRandom } from '../random.ts';
 import type { SeedRunOptions } from '../run.ts';
 import { drawTactics, type TacticName } from './tactics/strategy.ts';
 
-/** These replace their clients all the time, and a program ends with its client. */
+/** These tactics keep replacing their clients. They are excluded, because a program ends with its client. */
 const withOwnClients: readonly TacticName[] = ['sentry', 'lease', 'visit'];
 
 /**
- * Blind faults that never stop, and the liars that the protocol tolerates. Half of the seeds also draw tactics, a third
- * have bad disks, and in a quarter people set their clocks.
+ * Chooses random faults that are never healed, and as many liars as the protocol tolerates, at most. Half of the seeds
+ * also draw tactics, a third have faulty disks, and a quarter have wrong clocks.
  */
 export function faultsForClientPrograms(
   harness: AnyHarness,

@@ -1,4 +1,4 @@
-/** Ends the faults of a run and heals a core, to test liveness (I17, F26). */
+/** Ends the faults of a run and heals a subset of the machines (the core), to test liveness (I17, F26). */
 import { trueClock } from '#protocols/shared/contract/device-clock.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
@@ -12,7 +12,7 @@ import { SeededRandom } from '../random.ts';
 export interface ScriptStepSource {
   /** Time of the next step; `Infinity` for none. */
   readonly next: Ticks;
-  /** `null`: the step would have no effect. */
+  /** Returns the next step, or `null` if it would have no effect. */
   nextStep(): ScriptStep | null;
   /** Called after the requested number of events. Returns whether the run continues with another phase. */
   endFaultPhase(now: Ticks): boolean;
@@ -29,7 +29,7 @@ export interface ScriptStepSource {
  */
 export type UnhealedMachineMode = 'away' | 'meddling' | 'crashed';
 
-/** Number of possible states: down, cut off, can only send, can only receive. */
+/** How many of these states each mode draws from, in this order: down, cut off, can only send, can only receive. */
 const kindsOfExclusion: Readonly<Record<UnhealedMachineMode, number>> = {
   crashed: 1,
   away: 2,
@@ -42,11 +42,11 @@ export interface HealingOptions {
   readonly faultsMax: number;
   /** Whether all replicas or only a quorum must follow one leader. */
   readonly convergence: AnyHarness['convergence'];
-  /** They are never in the core, and may go on lying. */
+  /** The Byzantine machines. They are never in the healed core, and may go on lying. */
   readonly liars: readonly number[];
   /** Whether clients go on writing after the healing. */
   readonly isBusy: boolean;
-  /** With `tangle`, each link of an outsider is cut or not by itself, whatever `outsiders` says. */
+  /** The run's tactics. With `tangle`, each link of an unhealed machine is cut at random, whatever `outsiders` says. */
   readonly tactics: readonly TacticName[];
 }
 
@@ -55,13 +55,16 @@ export interface HealingOptions {
  * only the next request brings the cluster together.
  */
 const writesAfter = [1, 5_000, 10_000, 15_000, 20_000, 25_000];
-/** With tangled links, only the answers to these writes show whether the core serves. */
+/** Times of writes after the healing if links stay partly cut. Then only their answers show that the cluster is live. */
 const tangledWritesAfter = [1, 1_000, 2_000, 3_000, 4_000, 5_000, 6_000];
 
 /** A busy room writes 25 times a second. */
 const writeEvery = 40;
 
-/** First the faults of a seed, then a healed core. The other machines stay down or cut off, and requests soon end. */
+/**
+ * Yields the random faults of a seed, and then heals a core of machines. The others stay down or cut off, and requests
+ * soon end.
+ */
 export class HealingStepSource implements ScriptStepSource {
   readonly #faults: RandomFaultSource;
   readonly #random: SeededRandom;
@@ -99,7 +102,8 @@ export class HealingStepSource implements ScriptStepSource {
   }
 
   endFaultPhase(now: Ticks): boolean {
-    // Events of this tick have run already. In a script, its steps would come before them.
+    // Heal at the next tick: this tick's events have already run, and a replayed script would put its steps before
+    // them.
     if (!this.#after) this.#healAt = Math.min(this.#healAt, now + 1);
     return true;
   }
@@ -111,7 +115,8 @@ export class HealingStepSource implements ScriptStepSource {
     const all = Array.from({ length: this.#nodes }, (_, i) => i);
     const core = this.#drawCore(all);
     const outside = all.filter((i) => !core.includes(i) && !liars.includes(i));
-    // A client shares the clock of its machine. With a slow one it would hardly ask again, wherever that machine is.
+    // Reset all clocks, also outside the core: a client shares its machine's clock, and would rarely retry with a slow
+    // one.
     const clocks = (tactics.includes('clocks') ? all : []).map((machine): ScriptStep => ({
       type: 'clock',
       at,
@@ -159,7 +164,7 @@ export class HealingStepSource implements ScriptStepSource {
     return core.sort((a, b) => a - b);
   }
 
-  /** The clients take turns to write, so many ticks after the healing. */
+  /** One write for each delay in `after`, counted from the healing. The clients take turns. */
   #writes(after: readonly Ticks[]): ScriptStep[] {
     const command = { op: 'put', key: 'healed', value: 'yes' } as const;
     return after.map((ticks, i) => {
@@ -195,7 +200,7 @@ export class HealingStepSource implements ScriptStepSource {
   }
 }
 
-/** `machines` without `count` of them: the `turn`-th choice, whatever the order of `machines`. */
+/** Removes `count` machines. `turn` selects the combination, independently of the order of `machines`. */
 function without(machines: readonly number[], count: number, turn: number): number[] {
   const choices = subsetsOf(
     [...machines].sort((a, b) => a - b),
@@ -205,7 +210,7 @@ function without(machines: readonly number[], count: number, turn: number): numb
   return machines.filter((i) => !gone.includes(i));
 }
 
-/** Every set of `count` of `machines`. */
+/** All subsets of `machines` of size `count`. */
 export function subsetsOf(machines: readonly number[], count: number): number[][] {
   if (count <= 0) return [[]];
   return machines.flatMap((first, i) =>

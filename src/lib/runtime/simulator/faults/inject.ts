@@ -4,7 +4,7 @@ import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import type { Simulation } from '../simulation.ts';
 
-/** A step for a missing machine or client has no effect. */
+/** Applies `step`. It has no effect if its machine or client does not exist. */
 export function injectScriptStep(simulation: Simulation, step: ScriptStep): void {
   const { network, clients, texts, counts, idOf } = simulation;
   network.isFlowing = false;
@@ -141,7 +141,7 @@ function freeze({ network, machines, clients, queue }: Simulation): void {
   clients.freeze();
 }
 
-/** It also ends every drift. To keep a drift, a script sets it again. */
+/** Ends a freeze. This also resets all clock drift, so a script that needs a drift must set it again. */
 function unfreeze({ network, machines, clients }: Simulation): void {
   network.unfreeze();
   for (const machine of machines) machine.drift(0);

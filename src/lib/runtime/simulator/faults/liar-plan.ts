@@ -13,17 +13,15 @@ export interface LiarPlan {
   readonly turns: readonly ScriptStep[];
 }
 
-/** Of 1,000 behaviours, how many start at once; and how many are directed at only some replicas. */
+/** Probabilities that a lie starts at time 0, and that it targets only some replicas. */
 const atOncePerMille = 600;
 const toSomePerMille = 500;
-/** Of 1,000 liars, how many have two behaviours. */
+/** The probability that a liar has two behaviours. */
 const twoLiesPerMille = 500;
-/**
- * Of 1,000 runs, in how many all liars cooperate. There are more with too many liars, because those runs need forks.
- */
+/** The probability that all liars collude. It is higher with more liars than tolerated, because those runs need forks. */
 const plotPerMille = 400;
 const plotBeyondPerMille = 800;
-/** Of 1,000 such runs with too many liars, in how many the network separates the two groups of victims. */
+/** If more liars collude than tolerated: the probability of a partition between their two groups of victims. */
 const apartPerMille = 700;
 const latestTurn = 2_000;
 

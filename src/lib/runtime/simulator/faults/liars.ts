@@ -34,12 +34,12 @@ export class SimulatedLiars {
     this.#harness = harness;
   }
 
-  /** Whether it has ever lied. If so, its messages and its state prove nothing. */
+  /** Whether the replica was ever made Byzantine. If so, its messages and its state cannot be trusted. */
   has(id: ReplicaId): boolean {
     return this.#behaviours.has(id);
   }
 
-  /** The ways in which it lies now. */
+  /** The replica's current Byzantine behaviours. */
   of(id: ReplicaId): readonly Behaviour[] {
     return [...(this.#behaviours.get(id) ?? [])];
   }

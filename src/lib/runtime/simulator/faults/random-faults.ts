@@ -11,7 +11,7 @@ export interface FaultTargetView {
   /** The leader's machine number; -1 for none. */
   leader(): number;
   mayAsk(client: number): boolean;
-  /** Absent in a protocol with a log: its clients send commands instead. */
+  /** Whether a machine waits for an input value. Absent in a protocol with a log, whose clients send commands. */
   readonly wantsInput?: (machine: number) => boolean;
   /** Whether the protocol's fault model allows this crash. */
   mayCrash?(machine: number): boolean;
@@ -21,13 +21,13 @@ export interface FaultTargetView {
 export interface ProtocolFaultOptions {
   /** Names of the messages that a filter may stop. */
   readonly names: readonly string[];
-  /** Machines that may lose their disks. */
+  /** The maximum number of machines that may lose their disks. */
   readonly faultsMax: number;
   /** The steps that turn machines into liars. */
   readonly turns: readonly ScriptStep[];
 }
 
-/** With more of the longest texts in flight, a client could fill the table of stored results. */
+/** The most maximum-length writes in one flood. With more in flight, a client could fill the table of stored results. */
 const textsAtOnceMax = 64;
 
 export class RandomFaultSource {
@@ -182,14 +182,14 @@ export class RandomFaultSource {
     return { type: 'flood', at, client, texts };
   }
 
-  /** In half of the cases the leader, because its faults matter more. */
+  /** Picks the machine that a fault hits. Half of the time it is the leader, because its faults matter more. */
   #victim(): number {
     const machine = this.#random.between(0, this.#swarm.world.nodes - 1);
     const leader = this.#random.chance(500) ? this.#view.leader() : -1;
     return leader < 0 ? machine : leader;
   }
 
-  /** Any random configuration: some machines vote, some learn, the others are outside. */
+  /** Draws a random membership change: each machine becomes a voter, a learner or a non-member. */
   #membership(at: Ticks, machine: number): ScriptStep | null {
     const random = this.#random;
     const voters: number[] = [];

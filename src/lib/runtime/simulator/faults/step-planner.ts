@@ -4,7 +4,7 @@ import type { Ticks } from '#protocols/shared/contract/replica.ts';
 
 interface PlannedStep {
   readonly at: Ticks;
-  /** `null`: the planned step is skipped. */
+  /** Creates the step when it is due, or returns `null` to skip it. */
   draw(at: Ticks): ScriptStep | null;
 }
 

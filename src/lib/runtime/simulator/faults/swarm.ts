@@ -65,7 +65,7 @@ const bounds: Readonly<
   membership: { every: [1_000, 20_000], lasts: [0, 0], nonePerMille: 500 },
 };
 
-/** The healed core needs a quorum of the voters. If the voters change, it may need any machine: no disk is lost. */
+/** Turns off disk loss in runs with membership changes: the quorum after the healing may then need any machine. */
 export function recoverableSwarm(swarm: SwarmConfig): SwarmConfig {
   return swarm.rates.membership.every === 0 ? swarm : withoutFaultKind(swarm, 'lose');
 }
@@ -110,7 +110,7 @@ export function synchronousSwarm({ world, ...swarm }: SwarmConfig): SwarmConfig 
 /** Draws from the ranges of TigerBeetle's VOPR, scaled to the fast profile. */
 export function drawSwarm(seed: number, nodes: number): SwarmConfig {
   const random = new SeededRandom(seed, 'swarm');
-  /** 0 in `nonePerMille` of 1,000 runs, otherwise uniform over [min, max]. */
+  /** Returns 0 with probability `nonePerMille` / 1,000, and otherwise a uniform integer in [min, max]. */
   const some = (nonePerMille: number, min: number, max: number): number => {
     const drawn = random.between(min, max);
     return random.chance(nonePerMille) ? 0 : drawn;
@@ -147,7 +147,7 @@ export function drawSwarm(seed: number, nodes: number): SwarmConfig {
   return { world: { ...world, newcomers }, rates, requestEvery };
 }
 
-/** Of 1,000 faults drawn for a run, how many a busy run keeps. */
+/** The probability that a busy run keeps each kind of fault. */
 const leftPerMille = 250;
 
 /**

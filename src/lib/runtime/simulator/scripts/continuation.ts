@@ -28,7 +28,7 @@ type AnyEffect = Effect<unknown, unknown>;
 
 const textOf = (value: object): string => canonical({ ...value } as Json);
 
-/** What the host of this replica had verified or signed. */
+/** The signatures that this replica's host verified or made in the recorded room. */
 function acceptedIn({ inputs }: PastIncarnation): SignatureClaims {
   const claims = signatureClaimsIn(
     inputs.filter((one) => 'event' in one && one.event.type !== 'unverified'),
@@ -64,7 +64,7 @@ export class RecordedSignatures {
     return this.#valid.has(textOf(signed));
   }
 
-  /** The same coin or batch as a replica has opened it in the room. A batch that nobody had opened is lost. */
+  /** The recorded result for the same coin or encrypted batch. A batch that no replica decrypted in the room is lost. */
   openedLike(answer: KeyAnswer): KeyAnswer | undefined {
     return isOpening(answer) ? this.#opened.get(textOf(answer.body)) : undefined;
   }
@@ -81,7 +81,7 @@ interface ContinuationContext {
   readonly onStatement: (statement: Signed) => void;
 }
 
-/** `replica`, but its first start is the whole of `past`. Later starts are ordinary ones. */
+/** Wraps `replica` so that its first start replays all of `past`. Later starts are ordinary ones. */
 export function withRecordedPast(
   replica: AnyReplica,
   past: PastIncarnation,
@@ -95,7 +95,7 @@ export function withRecordedPast(
   };
 }
 
-/** Returns the effects that were still open at the end. Running timers begin again. */
+/** Feeds the recorded inputs to `replica`, and returns the effects still pending at the end. Timers restart. */
 function replay(
   replica: AnyReplica,
   past: PastIncarnation,

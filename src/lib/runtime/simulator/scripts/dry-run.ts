@@ -17,7 +17,7 @@ import { playbackOf } from './playback.ts';
 /** The dry run goes on after the script's end, in longest election timeouts, so that every timer expires. */
 const timeoutsAfter = 2;
 
-/** The job of that thread. `onProgress` gets the share that is done, from 0 to 1. */
+/** Plays `script` once, in the thread of the dry run. `onProgress` gets the fraction that is done, from 0 to 1. */
 export async function scriptDryRunJob(
   script: Script,
   onProgress: (share: number) => void,
@@ -37,7 +37,10 @@ export async function scriptDryRunJob(
   }
 }
 
-/** Does nothing for a script that continues no room. @throws OverBudgetError */
+/**
+ * Runs the dry run under supervision, if `script` continues a real room.
+ * @throws OverBudgetError if the dry run hangs or fails
+ */
 export async function checkContinuedScript(
   script: Script,
   start: StartJobThread<typeof scriptDryRunJob>,

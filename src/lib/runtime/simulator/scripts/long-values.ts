@@ -28,14 +28,14 @@ export class LongValueGenerator {
     return withTexts(command, (text, holds) => (holds === 'value' ? this.#textOf(text) : text));
   }
 
-  /** Writes the next long text. */
+  /** Returns the next `put` with a value of maximum length. */
   long(): Command {
     const number = ++this.#long;
     const value = `text ${number}`.padEnd(this.#charactersMax, '.');
     return { op: 'put', key: `text ${number % longKeys}`, value };
   }
 
-  /** Always the same text for the same value, so that a compare-and-swap works. */
+  /** Pads `value` to a random length. Equal values give equal texts, so that a compare-and-swap still works. */
   #textOf(value: string): string {
     const random = new SeededRandom(this.#seed, `text/${value}`);
     return value.padEnd(this.#charactersMax >> random.between(0, halvingsMax), '.');

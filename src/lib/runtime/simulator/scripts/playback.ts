@@ -28,8 +28,7 @@ export function stepSourceOf(steps: readonly ScriptStep[]): ScriptStepSource {
 }
 
 /**
- * `script` with its own planted bug, not yet started.
- *
+ * Prepares a playback of `script`, with the planted bug that it names, but does not start it.
  * @throws if `harness` does not have that bug
  */
 export function playbackOf(
@@ -47,9 +46,9 @@ export class ScriptPlayback {
   readonly simulation: Simulation;
   readonly forensics: SimulatedForensics | null = null;
   readonly source: ScriptStepSource;
-  /** Set from a `heal` until the core has come to rest, or has failed to. */
+  /** The running liveness check: set from a `heal` step until the healed machines converge or the check fails. */
   convergence: ConvergenceCheck | EqualStoresCheck | TerminationCheck | null = null;
-  /** Set from a `heal` on, if the waits of clients are judged. */
+  /** The check of client latency: set from a `heal` step on, in runs that have one. */
   answers: AnswerLatencyCheck | null = null;
 
   constructor(

@@ -1,4 +1,4 @@
-/** Reads a stranger's script, and checks what can be known before it plays (T9). `work-meter.ts` checks the rest. */
+/** Parses an untrusted script, and checks its static limits (T9). `work-meter.ts` checks the rest while it plays. */
 import * as v from 'valibot';
 import {
   scriptSchema,
@@ -14,7 +14,7 @@ import { inputBudgets, formatThousands, formatMebibytes } from '#runtime/budget/
 import { formatVersionProblem, storedFormats } from '#runtime/version/formats.ts';
 
 const budget = inputBudgets.script;
-/** Of an untrusted text in an error. */
+/** The maximum length of untrusted text that an error message quotes. */
 const quotedCharactersMax = 80;
 
 const short = (text: string, charactersMax = quotedCharactersMax): string =>
@@ -39,7 +39,7 @@ export function parseScript(text: string): ScriptParseResult {
   } catch (error) {
     return { ok: false, isScript: false, error: `${(error as Error).message}.` };
   }
-  // The schema would check every step before it counts them.
+  // Check the number of steps first: the schema would validate every step before it counts them.
   const { steps } = Object(value) as { readonly steps?: unknown };
   if (Array.isArray(steps) && steps.length > budget.stepsMax) {
     return { ok: false, isScript: true, error: tooManySteps };
@@ -133,7 +133,7 @@ function machinesIn(step: ScriptStep): readonly number[] {
 const endpointsIn = (step: ScriptStep): readonly number[] =>
   'from' in step ? [step.from ?? [], step.to ?? []].flat() : [];
 
-/** `steps` for a world with fewer clients: without the parts that would have no effect there. */
+/** Adapts `steps` to a world with fewer clients, by removing all references to the missing ones. */
 export function stepsValidIn(world: ScriptWorld, steps: readonly ScriptStep[]): ScriptStep[] {
   const exists = (endpoint: number): boolean => endpoint < world.nodes + world.clients;
   const narrowed = (step: ScriptStep): ScriptStep =>

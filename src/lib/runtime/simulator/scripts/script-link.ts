@@ -1,4 +1,4 @@
-/** Puts a script into an address, so that a page can play it anywhere. */
+/** Encodes a script in a URL, so that it can be shared and played in any browser. */
 import type { Script } from '#protocols/shared/checking/schedule.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { encodeLinkPayload, decodeLinkPayload } from '#runtime/budget/link-payload.ts';
@@ -11,8 +11,8 @@ const versionFor = ({ protocol }: Script): string =>
   `${storedFormats.scriptLink.version}.${protocolNamed(protocol as ProtocolName).version}`;
 
 /**
- * The address of `script` within the page; `null` if it would be over the budget of a link. It names the versions of the simulator and
- * of the protocol.
+ * The URL fragment for `script`, with the versions of the simulator and the protocol. `null` if the script exceeds the
+ * limits of a link.
  */
 export function scriptLinkOf(script: Script): string | null {
   const code = scriptProblem(script) === null ? encodeLinkPayload(JSON.stringify(script)) : null;
@@ -21,7 +21,7 @@ export function scriptLinkOf(script: Script): string | null {
 
 export interface LinkedScript {
   readonly script: Script;
-  /** A sentence if the link needs another version; else empty. */
+  /** A warning for the user if the link was made by another version; otherwise empty. */
   readonly warning: string;
 }
 

@@ -1,4 +1,4 @@
-/** Ends a simulation that a stranger's script has made too busy (T9). It never changes what happens before that. */
+/** Aborts a simulation when an untrusted script causes too much work (T9). Until then it does not affect the run. */
 import type { Replica, Ticks } from '#protocols/shared/contract/replica.ts';
 import { inputBudgets, formatThousands, OverBudgetError } from '#runtime/budget/limits.ts';
 import type { EventQueue } from '../event-queue.ts';
@@ -15,7 +15,7 @@ export const runTooBusyError = (at: Ticks, what: string): OverBudgetError =>
   new OverBudgetError(`The run is too busy: at ${(at / 1_000).toFixed(3)} s, ${what}.`);
 
 export class WorkMeter {
-  /** Off while the machines start: a machine that continues a real room then takes all its recorded steps. */
+  /** Metering is off while the machines start, because one that continues a real room then replays all its steps. */
   isOn = false;
   readonly #queue: EventQueue;
   readonly #spend: WorkBudgetCheck;
@@ -44,7 +44,7 @@ export class WorkMeter {
     this.#spend(now);
   }
 
-  /** `core`, with each of its steps counted. */
+  /** Wraps `core` so that each of its steps is counted. */
   overCore(core: AnyReplica): AnyReplica {
     return {
       state: core.state,
@@ -55,7 +55,7 @@ export class WorkMeter {
     };
   }
 
-  /** `liar`, with a limit on the effects of its steps. */
+  /** Wraps `liar` so that a step with too many effects aborts the run. */
   overLie(liar: AnyReplica): AnyReplica {
     return {
       state: liar.state,

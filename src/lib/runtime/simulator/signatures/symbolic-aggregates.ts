@@ -30,11 +30,11 @@ export function isSignerOfAggregate(
   return signersInBitmap(aggregate.signers, voters).includes(signer) && verify(aggregate);
 }
 
-/** Adds and verifies these shares. */
+/** Aggregates simulated signature shares, and verifies the aggregates. */
 export class SymbolicAggregates implements AggregateVerifier, AggregateScheme {
   readonly voters: readonly MemberId[];
   readonly #shareOf: (signer: MemberId, body: Statement) => string;
-  /** Good aggregates, by object identity. */
+  /** A cache of the aggregates that passed verification, by object identity. */
   readonly #good = new WeakSet<Aggregate>();
   readonly #real: RecordedSignatures | undefined;
 
@@ -68,7 +68,7 @@ export class SymbolicAggregates implements AggregateVerifier, AggregateScheme {
     return true;
   }
 
-  /** As with BLS, a sum with one false share is false. */
+  /** Sums the shares. As with BLS, one invalid share makes the aggregate invalid. */
   add(shares: readonly string[]): string {
     let sum = 0;
     for (const share of shares) sum = (sum + parseInt(share.slice(-numberDigits), 16)) >>> 0;

@@ -1,6 +1,6 @@
 /**
- * Simulated threshold keys. The signature of a body is a keyed hash that no replica can compute: its host gives it the
- * coin or the batch only for f + 1 valid shares, also if the replica lies.
+ * Simulated threshold keys. The signature of a body is a keyed hash that no replica can compute. The host reveals the
+ * coin or decrypts the batch only for f + 1 valid shares, even for a Byzantine replica.
  */
 import { bytesToHex, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
@@ -17,7 +17,7 @@ import type { RecordedSignatures } from '../scripts/continuation.ts';
 
 interface Secrets {
   shareOf(signer: MemberId, body: Statement): string;
-  /** Ends with 8 hex digits that depend on the body and the seed. */
+  /** The threshold signature of `body`. Its last 8 hex digits depend on the body and the seed. */
   signatureOf(body: Statement): string;
 }
 
@@ -57,14 +57,14 @@ export class SymbolicThreshold implements ThresholdJobRunner, ThresholdScheme {
     return bytesToHex(masked(this.#secrets.signatureOf(label), utf8ToBytes(text)));
   }
 
-  /** Under another key the bytes are no batch. */
+  /** A wrong key is not detected here: it yields garbage, which does not parse as a batch. */
   decrypt(signature: string, ciphertext: string): string | null {
     if (!/^[0-9a-f]*$/.test(ciphertext) || ciphertext.length % 2 === 1) return null;
     return decoder.decode(masked(signature, hexToBytes(ciphertext)));
   }
 }
 
-/** Adds a stream of bytes that follows from the signature; a second time, it removes it. */
+/** XORs `bytes` in place with a keystream derived from `signature`. The same call encrypts and decrypts. */
 function masked(signature: string, bytes: Uint8Array): Uint8Array {
   let state = parseInt(signature.slice(-keyDigits), 16);
   for (let i = 0; i < bytes.length; i++) {

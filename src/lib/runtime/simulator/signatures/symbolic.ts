@@ -21,7 +21,7 @@ import { SeededRandom } from '../random.ts';
 import { symbolicShareOf, isSignerOfAggregate, SymbolicAggregates } from './symbolic-aggregates.ts';
 import { SymbolicThreshold } from './symbolic-threshold.ts';
 
-/** A statement as its signer made it, with the keys of its world. */
+/** A signed statement that remembers which keys made it, so that verification can skip the hash. */
 class SymbolicStatement<B extends Statement> implements Signed<B> {
   readonly body: B;
   readonly signer: MemberId;
@@ -64,7 +64,7 @@ class SymbolicRequest implements SignedRequest {
   }
 }
 
-/** Holds the threshold keys. No member has this id. */
+/** The id of the trusted dealer, which holds the threshold keys. No member has this id. */
 const dealer = 'dealer' as MemberId;
 
 /** All keys of one simulated cluster. Each signer has one of them. */
@@ -74,11 +74,11 @@ export class SymbolicKeys implements Verifier {
   readonly #voters: ReadonlySet<MemberId>;
   readonly aggregates: SymbolicAggregates;
   readonly threshold: SymbolicThreshold;
-  /** 32 bits for each member. */
+  /** The 32-bit secret key of each member. */
   readonly #keys = new Map<MemberId, number>();
   readonly #real: RecordedSignatures | undefined;
 
-  /** @param real signatures from before the world began, which stay valid */
+  /** @param real the signatures recorded in a real room that this simulation continues; they stay valid */
   constructor(
     seed: number,
     domain: SigningDomain,
@@ -111,7 +111,7 @@ export class SymbolicKeys implements Verifier {
     };
   }
 
-  /** For lies: signs as a member that is no replica and no client. */
+  /** Returns the signer of a Sybil identity, which is neither a replica nor a client. Only lies use it. */
   readonly madeUpSigner = (key: number): Signer =>
     this.signerOf(`f${key.toString(16).padStart(31, '0')}` as MemberId);
 
@@ -154,7 +154,7 @@ function signedJson(body: Statement, share: string | undefined): Json {
   return share === undefined ? json : [json, share];
 }
 
-/** 64 hex digits that name the key, but are not a key. */
+/** A placeholder for the member's public key, with the right length of 64 hex digits. */
 const keyNamed = (member: MemberId): string => member + member;
 
 /** Encodes a request as text, so that it can never equal a statement's body. */

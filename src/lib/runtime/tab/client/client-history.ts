@@ -5,7 +5,7 @@
 import type { Result, Served } from '#protocols/shared/contract/service/client.ts';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
 
-/** Recorded operations. Later ones are not recorded; the first ones can still be checked without them. */
+/** The limit on recorded operations. Later ones are dropped; the recorded prefix can still be checked. */
 export const historyOperationsMax = 4_096;
 /** Characters of recorded commands and answers: a few long values can be as large as thousands of short ones. */
 const charactersMax = 1_048_576;
@@ -16,10 +16,10 @@ const unevenMs = 250;
 
 export interface RecordedOperation {
   readonly command: Command;
-  /** The requested way of serving it; after the answer, the actual way. */
+  /** How the operation is served (log or read mode): as requested, and after the answer as it really was. */
   readonly served: Served;
   readonly calledAt: number;
-  /** `null`, like `result`, until the answer comes. */
+  /** When the answer came. Until then it is `null`, like `result`. */
   readonly answeredAt: number | null;
   readonly result: Result | null;
 }
@@ -28,7 +28,7 @@ export interface RecordedOperation {
 export interface HistoryPage {
   /** The worker's clock when this page was sent. */
   readonly now: number;
-  /** Whether this clock has always run like the wall clock. */
+  /** Whether the worker's clock has kept pace with the wall clock. If not, the device slept or its clock was set. */
   readonly even: boolean;
   readonly first: number;
   readonly total: number;

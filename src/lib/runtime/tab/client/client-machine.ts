@@ -74,7 +74,10 @@ export class ClientMachine {
     });
   }
 
-  /** Submits a command and returns its id. `settled` brings the result with this id, or never: then it is unknown. */
+  /**
+   * Submits a command and returns its id. A `settled` event with this id brings the result; until then, the outcome is
+   * unknown.
+   */
   submit(command: Command): number {
     const id = this.#nextId++;
     this.#post({ type: 'submit', id, command });
@@ -127,7 +130,7 @@ export class ClientMachine {
     this.#post({ type: 'retry' });
   }
 
-  /** Whether the worker has read enough replies of `from` to get more. */
+  /** Backpressure: whether the worker has read enough replies from this replica to accept more. */
   isReadyFor(from: ReplicaId): boolean {
     return this.#windows.isOpen(from);
   }
@@ -150,7 +153,7 @@ export class ClientMachine {
   }
 }
 
-/** 8 hex digits that grow with time, because the client table drops a member's oldest sessions first. */
+/** A session nonce of 8 hex digits. It grows with time, because the client table evicts a member's oldest sessions. */
 function nonceAt(wallClock: number): string {
   const tenthsOfSecond = Math.floor(wallClock / 100) % 2 ** 32;
   return tenthsOfSecond.toString(16).padStart(8, '0');

@@ -54,7 +54,7 @@ export class ClientProcess {
   /** The direct connection to this tab's replica, while it runs. */
   #replicaPort: MessagePort | null = null;
   #load: ClientLoad | null = null;
-  /** `null` in a protocol whose clients do not sign. */
+  /** Signs the client's requests; `null` in a protocol whose clients do not sign. */
   #signing: Promise<RequestSigner> | null = null;
   /** Resolves when all earlier messages are signed and sent. */
   #forwarded: Promise<void> = Promise.resolve();
@@ -83,7 +83,8 @@ export class ClientProcess {
       case 'replica':
         return this.#connect(message.port);
       case 'submit':
-        // Without a log there are no orders. Other replicas refuse one by their schema, which this tab's own does not ask.
+        // A protocol without a log does not support orders such as `stop`. Drop them here: other replicas reject them
+        // by schema, but the tab's own replica does not validate local requests.
         if (this.#boot?.isStamping && isAdminCommand(message.command)) return;
         return this.#submit(message.id, [message.command]);
       case 'query':
@@ -177,7 +178,7 @@ export class ClientProcess {
       );
       this.#signing = signer.then((one) => new RequestSigner(one));
     }
-    // The tab's own replica comes first. The others start at a different index per client, to spread the observers.
+    // The tab's own replica comes first. Each client rotates the others differently, to spread the load of watchers.
     const others = epoch.voters.filter((voter) => voter !== own);
     const turn = others.length > 0 ? parseInt(self.slice(-8), 16) % others.length : 0;
     const rotated = [...others.slice(turn), ...others.slice(0, turn)];
@@ -199,7 +200,8 @@ export class ClientProcess {
   #onOwnAway(): void {
     if (!this.#boot || !this.#client) return;
     const effects = this.#client.onUnavailable(ownerOf(this.#boot.self));
-    // In a frozen room, commands go out again only at `retry`. Another replica would hand them to the next leader.
+    // In a frozen room, resend only on `retry`. Otherwise another replica would forward the commands to the next
+    // leader.
     if (!this.#frozen) this.#perform(effects);
   }
 
@@ -227,7 +229,7 @@ export class ClientProcess {
     if (cluster === this.#boot?.epoch.cluster) this.#onReplies(from, replies);
   }
 
-  /** A tab also gets the replies to its sessions from before a reload, whose requests had the same numbers. */
+  /** Ignores replies to this tab's sessions from before a reload, whose requests had the same sequence numbers. */
   #onReplies(from: ReplicaId, replies: readonly AddressedReply[]): void {
     const self = this.#boot?.self;
     const own = replies.filter(({ client }) => client === self).map(({ reply }) => reply);

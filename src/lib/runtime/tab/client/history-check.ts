@@ -6,7 +6,7 @@ import {
 } from '#protocols/shared/checking/linearizability/index.ts';
 import type { FromHistoryWorker, ToHistoryWorker } from './history-worker-client.ts';
 
-/** Search steps for one key: about a second. */
+/** The step limit of the linearizability search for one key. It takes about a second. */
 const stepsMax = 10_000_000;
 
 export function checkHistory(

@@ -35,7 +35,7 @@ export class ClientLoad {
     this.#send(options.inFlight);
   }
 
-  /** Latencies of the commands of this load that one turn completed. */
+  /** Records the latencies of commands that just completed, and submits as many new ones until the time is up. */
   settled(latenciesMs: readonly number[]): void {
     this.#latencies.push(...latenciesMs);
     this.#waiting -= latenciesMs.length;

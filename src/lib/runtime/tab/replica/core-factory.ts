@@ -36,7 +36,10 @@ export type CoreFactory = () => { readonly core: AnyReplica; readonly service: S
 /** The protocol's own rule decides when to take snapshots. */
 const asUsual = { every: 0, kept: 0 } as const;
 
-/** The honest core, in a lab the core with the planted bug, or that of a file; `null` if this version has no such bug. */
+/**
+ * Loads the factory of the epoch's core: the honest one, one with a planted bug, or a student's file. Returns `null` if
+ * this version does not know the bug.
+ */
 export async function loadCoreFactory(
   spec: ReplicaCoreSpec,
   environment: StudentFileEnvironment,

@@ -34,7 +34,7 @@ export class EvidencePool {
   readonly #archive = new StatementArchive();
   readonly #watch: EvidenceWatch;
   readonly #options: EvidencePoolOptions;
-  /** Keeps the testimonies in the order of the requests. */
+  /** Serializes the calls of `testify`, so that they are answered in order. */
   #testified: Promise<unknown> = Promise.resolve();
 
   constructor(rules: Accountability, options: EvidencePoolOptions) {
@@ -80,7 +80,7 @@ export class EvidencePool {
     for (const statement of statements) this.#addVerified(statement);
   }
 
-  /** @param slot `null`: all statements */
+  /** Returns the certificates that decide `slot`. With `null`, returns all verified statements and certificates. */
   testify(slot: SlotDigest | null): Promise<WitnessedStatements> {
     const testimony = this.#testified.then(() => this.#testify(slot));
     this.#testified = testimony;

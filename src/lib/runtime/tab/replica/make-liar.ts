@@ -35,7 +35,7 @@ export interface LiarOptions {
   readonly behaviours: readonly Behaviour[];
   readonly tools: LiarTools;
   readonly tell: (lie: LieReport) => void;
-  /** Only for a lie that a person has written. This module also runs in pages, so it loads no sandbox itself. */
+  /** Loads the sandbox for a user-written lie. The caller supplies it, because this module also runs in pages. */
   readonly sandbox: () => Promise<Sandbox>;
   readonly observer?: LieObserver;
   /** Loads other code; a plain `import()` if absent. */

@@ -9,9 +9,8 @@ export class Poller {
   #isResting = true;
 
   /**
-   * It begins with the first {@link wake}.
-   *
-   * @param task returns for how many ms it has nothing to do, unless {@link wake} is called
+   * Polling begins with the first {@link wake}.
+   * @param task returns how many ms it can sleep, unless {@link wake} is called
    */
   constructor(clock: Clock, everyMs: number, task: () => number) {
     this.#clock = clock;

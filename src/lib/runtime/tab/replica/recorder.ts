@@ -37,12 +37,12 @@ export type RecordedLine =
     }
   /** From now on the replica lies in these ways; empty: it is honest again. */
   | { readonly type: 'lies'; readonly at: number; readonly behaviours: readonly Behaviour[] }
-  /** From now on its device works like this. Only screens need it: the events have its effects. */
+  /** The device settings changed. Only screens need this line: the recorded events already reflect the change. */
   | { readonly type: 'device'; readonly device: DeviceSettings }
   /** A lie reads the disk during the next step. */
   | { readonly type: 'disk'; readonly at: number; readonly records: DurableState };
 
-/** A replica is busy once it has recorded this many characters in this second or the last. */
+/** A replica that records this many characters in the current or previous second records only checksums of effects. */
 const calmCharactersMax = 131_072;
 
 export class ReplicaRecorder {
@@ -50,7 +50,7 @@ export class ReplicaRecorder {
   readonly #calmMax: number;
   #lines: RecordedLine[] = [];
   #text = '';
-  /** Characters recorded in a second since 1970, and in the one before it. */
+  /** The characters recorded in the current wall-clock second, and in the second before it. */
   #written = { second: 0, characters: 0, before: 0 };
   #device = faultlessDevice;
   #stopped = false;
@@ -60,7 +60,7 @@ export class ReplicaRecorder {
     this.#calmMax = calmMax;
   }
 
-  /** `replica`, with each of its steps recorded. */
+  /** Wraps `replica` so that each of its steps is recorded. */
   over(replica: AnyReplica): AnyReplica {
     return {
       state: replica.state,
@@ -91,13 +91,13 @@ export class ReplicaRecorder {
     this.#device = device;
   }
 
-  /** A lie reads `records`, the content of the disk. */
+  /** Records that a lie has read the disk, and returns `records` unchanged. */
   read(records: DurableState): DurableState {
     this.#add({ type: 'disk', at: this.#clock.wallClock(), records });
     return records;
   }
 
-  /** One line of JSON for everything since the last call. */
+  /** Returns everything recorded since the last call, with one line of JSON for each entry. */
   flushLine(): string {
     this.#write();
     const text = this.#text;
@@ -113,7 +113,7 @@ export class ReplicaRecorder {
 
   #add(line: RecordedLine): void {
     if (this.#stopped) return;
-    // After its turn, the replica waits for the disk or the network, so writing delays nothing.
+    // Serialize after the current turn, while the replica waits for the disk or the network, so it adds no latency.
     if (this.#lines.push(line) === 1) void Promise.resolve().then(() => this.#write());
   }
 
@@ -157,7 +157,7 @@ export const matchesRecordedEffect = (effect: unknown, recorded: unknown): boole
 export const durableStateFromRecords = (records: unknown): DurableState =>
   new Map(records as readonly (readonly [string, Json])[]);
 
-/** An event as it was before it was written. */
+/** Restores an event from its recorded JSON form. */
 export function eventFromRecording(event: {
   readonly type: string;
   readonly [key: string]: unknown;

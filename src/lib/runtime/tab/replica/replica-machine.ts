@@ -21,7 +21,7 @@ import { repeatOnClock } from '#runtime/platform/clock.ts';
 
 export type ReplicaMachineState =
   | { readonly condition: 'starting' | 'running' | 'paused' | 'crashed' }
-  /** `why` is a sentence. `forGood`: a restart cannot help. `line`: of the file that has failed. */
+  /** `why` is a sentence. `forGood` means that a restart cannot help. `line` is where a student's file failed. */
   | {
       readonly condition: 'halted';
       readonly why: string;
@@ -41,7 +41,7 @@ export interface ReplicaMachineOptions {
 /** The events of a machine for its owner: its condition, and the messages of its worker, unchanged. */
 export type ReplicaMachineEvent =
   | { readonly type: 'condition'; readonly state: ReplicaMachineState }
-  /** Code in its sandbox did not return, so the watchdog has ended its worker, and it is halted. */
+  /** Sandboxed code did not return, so the watchdog has terminated the worker and the replica is halted. */
   | { readonly type: 'hung' }
   | Exclude<FromReplicaWorker, { readonly type: 'booted' | 'halted' | 'testimony' | 'alive' }>;
 
@@ -51,7 +51,7 @@ export class ReplicaMachine {
   readonly #emit: (event: ReplicaMachineEvent) => void;
   #worker: WorkerHandle | null = null;
   #state: ReplicaMachineState = { condition: 'crashed' };
-  /** It watches the worker from its first `alive` on. */
+  /** Detects a hung worker. It is armed by the worker's first `alive` heartbeat. */
   readonly #watchdog: Watchdog;
   #source: string | null = null;
   #windows = new FlowWindows();
@@ -62,7 +62,7 @@ export class ReplicaMachine {
   /** The current or last incarnation; 0 before the first start. */
   #incarnation = 0;
   #behaviours: readonly Behaviour[] = [];
-  /** How many `behave` the worker has yet to answer. */
+  /** The number of `behave` messages that the worker has not acknowledged yet. */
   #pendingLieChanges = 0;
   /** Callbacks that wait for a testimony, in the order of the requests. */
   #testimonyCallbacks: ((testimony: WitnessedStatements | null) => void)[] = [];
@@ -87,7 +87,7 @@ export class ReplicaMachine {
     return this.#incarnation;
   }
 
-  /** The student's file of that incarnation; `null` under a built-in protocol. */
+  /** The student's file that the current or last incarnation runs; `null` under a built-in protocol. */
   get source(): string | null {
     return this.#source;
   }
@@ -108,7 +108,7 @@ export class ReplicaMachine {
     this.#incarnation = incarnation;
     const worker = this.#platform.startWorker('replica');
     worker.onmessage = ({ data }: MessageEvent<FromReplicaWorker>) => {
-      // Of a terminated worker, only messages that it had already sent to others still count, and what it has lost.
+      // From a terminated worker, accept only messages already sent to peers, and the report of its lost writes.
       if (this.#worker === worker) this.#onWorkerMessage(data);
       else if (data.type === 'send') this.#emit({ ...data, recorded: '' });
       else if (data.type === 'unstored') this.#emit(data);
@@ -157,14 +157,17 @@ export class ReplicaMachine {
     this.#post({ type: 'operate', operation });
   }
 
-  /** Sets its lies from now on, also after a restart. An empty list makes it honest. */
+  /** Sets the replica's lies, which persist across restarts. An empty list makes it honest. */
   behave(behaviours: readonly Behaviour[]): void {
     this.#behaviours = behaviours;
     this.#pendingLieChanges++;
     this.#post({ type: 'behave', behaviours });
   }
 
-  /** The statements that it has seen, about one slot, or all with `null`. Resolves to `null` if it does not run. */
+  /**
+   * Fetches the signed statements that the replica has seen about `slot`, or about all slots if it is `null`. Resolves
+   * to `null` if the replica is not running.
+   */
   testify(slot: SlotDigest | null): Promise<WitnessedStatements | null> {
     if (this.#state.condition !== 'running') return Promise.resolve(null);
     return new Promise((resolve) => {
@@ -185,19 +188,19 @@ export class ReplicaMachine {
     this.#post({ type: frozen ? 'freeze' : 'unfreeze' });
   }
 
-  /** Sets how its device works, also if the replica starts later. */
+  /** Applies the device's clock and disk settings, now and at every later start of the replica. */
   setDevice(device: DeviceSettings): void {
     this.#device = device;
     this.#post({ type: 'device', device });
   }
 
-  /** Sets the prefixes of the keys whose changes it reports, also after a restart. It first reports their values. */
+  /** Watches the keys with these prefixes, also across restarts. The replica reports their values, then each change. */
   watch(prefixes: readonly string[]): void {
     this.#watched = prefixes;
     this.#post({ type: 'watch', prefixes });
   }
 
-  /** It reports each of its steps from now on, also after a restart. That is too slow for a busy cluster. */
+  /** Makes the replica report every step, also after a restart. This is too slow for a busy cluster. */
   reportSteps(): void {
     if (!this.#reportsSteps) this.#post({ type: 'reportSteps' });
     this.#reportsSteps = true;
@@ -207,7 +210,7 @@ export class ReplicaMachine {
     this.#post(step);
   }
 
-  /** Whether the worker has read enough of `from` to get more. A crashed replica loses everything at once. */
+  /** Backpressure: whether the worker can accept more from this sender. A crashed replica always can: it drops all. */
   isReadyFor(from: MemberId): boolean {
     return this.#worker === null || this.#windows.isOpen(from);
   }

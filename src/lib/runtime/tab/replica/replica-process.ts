@@ -58,7 +58,7 @@ import {
 import type { Platform } from '#runtime/platform/platform.ts';
 import { createWatchedSandboxLoader } from './watched-sandbox.ts';
 
-/** How often a worker checks for updates for the screens while more happens than heartbeats, in ms. */
+/** How often the worker polls for screen updates, in ms, while the replica does more than exchange heartbeats. */
 const publishMs = { live: 50, lecture: 100 } as const;
 
 type Boot = Extract<ToReplicaWorker, { type: 'boot' }>;
@@ -76,7 +76,7 @@ interface Running {
   readonly environment: TabEnvironment<unknown, unknown>;
   readonly storage: FaultyStorage;
   readonly feed: ScreenUpdateScheduler<unknown, unknown, unknown>;
-  /** `null` in a protocol without signatures. */
+  /** The signed statements that the replica has seen; `null` in a protocol without signatures. */
   readonly pool: EvidencePool | null;
   readonly core: SwitchableReplica;
   readonly service: Service;
@@ -117,15 +117,15 @@ export class ReplicaProcess {
   #liesLoaded: Promise<void> = Promise.resolve();
   #lies: LieReport[] = [];
   #liesTold = 0;
-  /** What the page does not know yet of a written lie. */
+  /** The report on a user-written lie that has not been posted to the page yet. */
   #ownLie: OwnLieReport | null = null;
   #prints: string[] = [];
   /** The newest executed slot, and the slots that the page does not know yet. */
   #executed = 0;
   #unreportedSlots: ExecutedSlot[] = [];
-  /** The waiting messages and timers that the page knows, as text. */
+  /** The waiting messages and timers as last posted to the page, in JSON, to detect changes. */
   #waiting = 'null';
-  /** The number of writes in the memory of a lying disk that the page knows. */
+  /** The number of writes that a lying disk holds only in memory, as last posted to the page. */
   #unstoredWrites = 0;
   #reportsSteps = false;
 
@@ -139,7 +139,7 @@ export class ReplicaProcess {
     this.#sandbox = createWatchedSandboxLoader(platform, () => post({ type: 'alive' }));
   }
 
-  /** The state of its core now, whatever screens have heard of it; `null` until it has read its disk. */
+  /** The core's current state, which may be newer than its trace; `null` until the replica has read its disk. */
   inspect(): InspectedReplica | null {
     if (!this.#boot || !this.#running) return null;
     const { self, epoch } = this.#boot;
@@ -150,9 +150,9 @@ export class ReplicaProcess {
   }
 
   onMessage(message: ToReplicaWorker): void {
-    // A section wakes the poller only through the replica's step on it.
+    // A network message (`section`) does not wake the poller here: the step that it causes does, if needed.
     if (message.type !== 'section') this.#poller?.wake();
-    // As an error of the worker, a failure halts the replica. Otherwise it would be starting for ever.
+    // Report a failed start as an error of the worker, so that the page halts the replica instead of waiting forever.
     if (message.type === 'boot') void this.#start(message).catch(this.#platform.reportError);
     else if (message.type === 'traceWanted') this.#running?.feed.showNow();
     else if (message.type === 'traceTaken') this.#running?.feed.taken();
@@ -256,7 +256,7 @@ export class ReplicaProcess {
     this.#poller?.wake();
   }
 
-  /** The file's last prints may say why it has failed. */
+  /** Halts after a student's file failed. Its printed output is posted first, because it may explain the failure. */
   #stopFor(failure: FileFailure): void {
     this.#publishReports();
     const line = failure.line !== null && { line: failure.line };
@@ -291,7 +291,7 @@ export class ReplicaProcess {
     this.#publishReports();
     this.#publishWaiting(running);
     this.#publishUnstored();
-    // Screens show each step by hand at once, even a routine one.
+    // In a frozen room the user steps by hand, so publish each step at once, even a routine one.
     if (gate.held) feed.follow();
     feed.publishDue();
     const recorded = recorder.flushLine();
@@ -312,7 +312,7 @@ export class ReplicaProcess {
           this.#request(gate, self, data);
         return;
       case 'operate':
-        // An input that follows a lie must not overtake it.
+        // Wait until the requested lies have loaded, so that they apply to this operation.
         return void this.#liesLoaded.finally(() =>
           gate.receive(self, { type: 'operation', operation: message.operation }),
         );

@@ -13,8 +13,9 @@ import { TracePublisher } from './trace-publisher.ts';
 import type { EpochConfig, FromReplicaWorker } from '../worker-messages.ts';
 
 /**
- * Unpacked bytes of trace in a ms, after a burst of {@link burstMs}. That is below the rate of the row `steps`. Without
- * it, long values and a liar's clock could make an honest replica publish so much that the other tabs mute it (T5).
+ * The rate limit for traces, in uncompressed bytes, with bursts of {@link burstMs}. It is below the receivers' limit
+ * for `steps` messages. Without it, long values and a liar's clock could make an honest replica publish so much that
+ * the other tabs mute it (T5).
  */
 const bytesPerMs = 400;
 const burstMs = 1_000;
@@ -38,7 +39,7 @@ export class ScreenUpdateScheduler<M, S, N> {
   /** Whether the page has not sent the last batch yet. */
   #isPending = false;
   #lastAt = 0;
-  /** When the batches so far would be sent at {@link bytesPerMs}. */
+  /** The state of the rate limiter: when all batches so far would have been sent at {@link bytesPerMs}. */
   #sentAt = 0;
 
   constructor(options: ScreenUpdateSchedulerOptions<M, S, N>) {
@@ -60,7 +61,7 @@ export class ScreenUpdateScheduler<M, S, N> {
     this.#isPending = false;
   }
 
-  /** Whether screens lack nothing but heartbeats. Then {@link publishDue} has nothing to do for {@link dueInMs}. */
+  /** Whether everything except heartbeats has been published. Then {@link publishDue} is idle for {@link dueInMs}. */
   get isUpToDate(): boolean {
     return this.#trace.isUpToDate && this.#store.isUpToDate;
   }
@@ -78,7 +79,10 @@ export class ScreenUpdateScheduler<M, S, N> {
     if (store) this.#options.post(store);
   }
 
-  /** Another replica has shown its state. This one shows its own before it processes a message from after that. */
+  /**
+   * Publishes early, because another replica has published its state. For a consistent snapshot, this replica publishes
+   * its own before it processes a message sent after that.
+   */
   follow(): void {
     this.#publishTrace(this.#trace.followsAfterMs);
   }

@@ -14,17 +14,17 @@ import type { FromReplicaWorker, ValuePart } from '../worker-messages.ts';
 
 /** Entries sent to a screen. */
 export const storeEntriesPublishedMax = 200;
-/** Shortest interval between two collections for a live screen, in ms. */
+/** The minimum interval between two reports of the store to a live screen, in ms. */
 const storeMs = 250;
 
-/** Texts remembered for one key. A value's older parts count as one part of an unknown writer. */
+/** How many written texts are tracked per key. Older parts of a value count as one part with an unknown writer. */
 const textsMax = 128;
 
 /** What commands did to one key. */
 interface KeyHistory {
-  /** Of the last command; `null` after a snapshot. */
+  /** The member that wrote the key last; `null` after a snapshot was restored. */
   writer: MemberId | null;
-  /** The texts that commands brought since the last one that wrote the whole value, oldest first. */
+  /** The texts written to the key since its whole value was last replaced, oldest first. */
   readonly texts: { readonly text: string; readonly writer: MemberId | null }[];
 }
 
@@ -33,7 +33,7 @@ type StoreReport = Extract<FromReplicaWorker, { type: 'store' }>;
 export class StorePublisher {
   readonly #service: Service;
   readonly #everyMs: number;
-  /** In the order of the writes. Keys from a snapshot come first. */
+  /** The history of the most recently written keys, in the order of their last writes. */
   readonly #written = new BoundedMap<string, KeyHistory>(storeEntriesPublishedMax, 'write');
   #isNew = true;
   #isCrowded = false;
@@ -73,7 +73,7 @@ export class StorePublisher {
     return !this.#isNew;
   }
 
-  /** `null` if there is nothing new, or if it is too early. */
+  /** Returns a report of the store, or `null` if nothing has changed or the last report is too recent. */
   nextReport(now: number): StoreReport | null {
     if (!this.#isNew || now - this.#takenAt < this.#everyMs) return null;
     this.#takenAt = now;
@@ -109,8 +109,8 @@ export class StorePublisher {
 }
 
 /**
- * Finds the texts of commands in `value`, from its end. So nobody counts as the writer of what others wrote, whatever
- * the command did: a rest that no command brought has no writer. Empty if the last writer wrote the whole value.
+ * Attributes the parts of `value` to their writers, by matching the texts of commands from its end. An unmatched
+ * beginning gets no writer, so nobody is blamed for another's text. Empty if the last writer wrote the whole value.
  */
 function partsOf(value: string, history: KeyHistory | undefined): ValuePart[] {
   const parts: ValuePart[] = [];

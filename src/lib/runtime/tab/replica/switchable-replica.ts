@@ -12,7 +12,7 @@ export class SwitchableReplica implements AnyReplica {
   /** Number of the last request. It cancels an earlier request whose lies are still being loaded. */
   #order = 0;
 
-  /** @param onSwitch called when the next step will be the first with other lies */
+  /** @param onSwitch called when the lies change, before the first step that uses the new ones */
   constructor(honest: AnyReplica, onSwitch: (behaviours: readonly Behaviour[]) => void) {
     this.state = honest.state;
     this.#honest = honest;

@@ -21,7 +21,7 @@ import type { EpochConfig } from '../worker-messages.ts';
 const batchCharactersMax = 15_800;
 /** How fast a screen can read the text of each replica. A slow phone takes 10 ms to parse and check a full batch. */
 const charactersPerMs = 40;
-/** The few ids of writers and the names of a command's fields repeat. They cost little, so they do not delay a batch. */
+/** Matches writer ids and the field names of commands. They repeat and are cheap, so the rate limit ignores them. */
 const repeatedText = /,"writer":"\w+"|"(?:batch|command|op|key|value)":/g;
 /**
  * Batches a second that a screen gets in a large room, from all replicas together. Routine events then wait for the
@@ -30,7 +30,7 @@ const repeatedText = /,"writer":"\w+"|"(?:batch|command|op|key|value)":/g;
 const batchesPerSecond = 16;
 /** Interval of the regular report of an idle replica, in ms, in a small and in a large room. */
 const aliveMs = { few: 1_000, many: 2_000 } as const;
-/** Shortest interval for following other replicas' pages, in ms, because a liar could start one with every message. */
+/** The minimum interval of batches that other replicas trigger, because a liar could trigger one with every message. */
 const followMs = 20;
 /** Notable events kept for the next batch: about as many as one batch can hold. */
 const notableMax = 128;
@@ -42,7 +42,7 @@ export const routineTraceEventsMax = 16;
 export class TracePublisher<M, S, N> {
   readonly #protocol: ProtocolOutline<M, S, N>;
   readonly #cluster: string;
-  /** By the last summary: a cluster may grow. */
+  /** The number of voters in the latest summary. It can change, because a cluster may grow. */
   #voters: number;
   readonly #incarnation: number;
   readonly #tally: MessageTally<M>;
@@ -76,14 +76,14 @@ export class TracePublisher<M, S, N> {
     return this.#hasWork ? this.#characters / charactersPerMs : aliveMs.few;
   }
 
-  /** Whether screens lack nothing but heartbeats. */
+  /** Whether everything except heartbeats has been published. */
   get isUpToDate(): boolean {
     return this.#notable.length === 0 && !this.#hasWork;
   }
 
   /**
-   * Time from the last batch, in ms, until a batch may follow the page of another replica. In a large room this does
-   * not happen, because screens could not read batches of all replicas at the same moment.
+   * How long after the last batch another replica's batch may trigger the next one, in ms. A large room keeps the
+   * regular schedule, because screens could not read the batches of all replicas at once.
    */
   get followsAfterMs(): number {
     const isLarge = this.#voters > limits.smallRoomMax;
@@ -102,12 +102,12 @@ export class TracePublisher<M, S, N> {
     if (events.length > (routine ? routineTraceEventsMax : notableMax)) events.shift();
   }
 
-  /** The notes since the last call, also routine ones, up to a limit. A lesson counts them, so a sample would not do. */
+  /** Takes all notes since the last call, up to a limit. Routine ones are not sampled, because lessons count them. */
   takeNotes(): readonly N[] {
     return this.#notes.splice(0);
   }
 
-  /** The bytes of one batch: as many waiting events as fit, and the replica's current state, which ends a page. */
+  /** Encodes one batch: as many waiting events as fit, and the replica's current state. */
   nextBatch(
     summary: ReplicaSummary,
     { at, lamport, heard }: Pick<LogicalClock, 'lamport' | 'heard'> & { readonly at: number },

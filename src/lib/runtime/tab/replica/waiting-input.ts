@@ -11,7 +11,7 @@ import {
   type MessageDescription,
 } from '../message-description.ts';
 
-/** Messages shown of each sender, so that a flood of one hides nobody else's. */
+/** The limit on messages shown per sender, so that one sender's flood does not hide the messages of others. */
 const perSenderMax = 6;
 
 export interface WaitingMessage {
@@ -23,7 +23,7 @@ export interface WaitingMessage {
 }
 
 export interface WaitingInput {
-  /** The oldest of each sender, oldest first. */
+  /** The oldest few waiting messages of each sender, oldest first. */
   readonly messages: readonly WaitingMessage[];
   readonly total: number;
   readonly timers: readonly RunningTimer[];

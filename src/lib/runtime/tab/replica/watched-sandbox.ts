@@ -1,6 +1,6 @@
 /**
- * The only way to a sandbox in a replica's worker. From then on the worker sends heartbeats to its page, and
- * `ReplicaMachine` ends it if it falls silent.
+ * The only way to load a sandbox in a replica's worker. Once it is loaded, the worker sends heartbeats to its page, and
+ * `ReplicaMachine` terminates the worker if they stop.
  */
 import type { Sandbox } from '#protocols/shared/contract/sandbox.ts';
 import type { Platform } from '#runtime/platform/platform.ts';

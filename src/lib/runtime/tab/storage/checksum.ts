@@ -1,4 +1,4 @@
-/** Checksums: of bytes, CRC-32 (IEEE 802.3, reflected 0xEDB88320), as zlib computes it; and one of values. */
+/** Two checksums: CRC-32 for bytes (IEEE 802.3, reflected 0xEDB88320, as in zlib), and a fast one for JSON values. */
 
 /** `tables[n][byte]`: the effect of `byte` on the sum when n more bytes follow ("slicing by 4"). */
 const [table0, table1, table2, table3] = makeTables();
@@ -9,7 +9,7 @@ export function crc32OfText(text: string): number {
   return crc32(encoder.encode(text));
 }
 
-/** An unsigned 32-bit integer. It detects every single burst of up to 32 damaged bits, but no forgery. */
+/** The CRC-32 as an unsigned integer. It detects any single burst error of up to 32 bits, but not tampering. */
 export function crc32(bytes: Uint8Array): number {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const end = bytes.length;
@@ -41,8 +41,8 @@ function makeTables(): [Int32Array, Int32Array, Int32Array, Int32Array] {
 }
 
 /**
- * 30 bits over a value, the same for values with the same JSON: browsers allocate memory for larger numbers. It detects
- * mistakes, not forgeries.
+ * A checksum that is equal for values with equal JSON. It detects mistakes, not tampering. It has 30 bits, because
+ * browsers allocate larger numbers on the heap.
  */
 export const checksumOfValue = (value: unknown): number => withValue(1, value);
 
@@ -59,7 +59,7 @@ function sumOfText(text: string): number {
   return sum & 0x3fffffff;
 }
 
-/** Field names and ids repeat, so the last text with each length and first letter is kept with its sum. */
+/** A cache of the checksums of short strings, indexed by length and first letter, because field names and ids repeat. */
 const known = Array.from({ length: 2_048 }, () => ({ text: '', sum: sumOfText('') }));
 
 function withText(sum: number, text: string): number {
@@ -73,7 +73,7 @@ function withText(sum: number, text: string): number {
   return mix(sum, last.sum);
 }
 
-/** Negative words tell the kinds of values apart. */
+/** Mixes `value` into `sum`. The negative constants are type tags. */
 function withValue(sum: number, value: unknown): number {
   if (typeof value === 'string') return withText(sum, value);
   if (typeof value === 'number' && Number.isFinite(value)) {

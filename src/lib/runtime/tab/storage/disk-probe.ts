@@ -15,9 +15,7 @@ export async function isStorageRefused(platform: Platform): Promise<boolean> {
   }
 }
 
-/**
- * Time of one strict write of 256 bytes in ms, the best of a few; `null`: cannot write. Deletes its data afterwards.
- */
+/** The latency of a durable 256-byte write in ms, as the best of five; `null` if writing fails. Leaves no data behind. */
 export async function measureDiskWrite(): Promise<number | null> {
   try {
     const db = await openDB(probeName, 1, {

@@ -74,7 +74,7 @@ export class SeatDisk implements Storage {
         this.#cluster,
         read,
       );
-      // Closed or deleted while it was being read.
+      // The disk was closed or deleted while it was being read.
       if (this.#state.name !== 'new') {
         connection.close();
         return this.load();
@@ -127,11 +127,12 @@ export class SeatDisk implements Storage {
         return this.#settle(batch, { ok: true });
       }
       if (firstError !== undefined) {
-        // The first attempt may have committed after all, so a conflict proves no second replica.
+        // The first attempt may have committed after all, so a key conflict does not prove that a second replica
+        // writes.
         return fail(errorNameOf(problem.error) === 'ConstraintError' ? firstError : problem.error);
       }
       if (!isConnectionLostError(problem.error)) return fail(problem.error);
-      // The records keep their numbers, so none is stored twice.
+      // Retry on a new connection. The records keep their numbers, so none is stored twice.
       void state.connection
         .reopen()
         .then((isOpen) =>

@@ -64,8 +64,8 @@ export class SeatConnection {
   }
 
   /**
-   * Runs `work`, and once more on a new connection if this one is lost. The first run may have committed, so a
-   * repetition must do no harm.
+   * Runs `work`, and retries once on a new connection if this one is lost. `work` must be idempotent, because the first
+   * attempt may have committed.
    */
   async use<T>(work: (db: SeatDb) => Promise<T>): Promise<T> {
     try {

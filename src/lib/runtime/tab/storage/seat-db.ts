@@ -28,17 +28,17 @@ export interface OpenDbFailure {
    * it is. `failed`: it may open later.
    */
   readonly why: 'lost' | 'otherVersion' | 'failed';
-  /** The same in a sentence for people. */
+  /** The reason as a sentence for the user. */
   readonly error: string;
 }
 export type OpenDbOutcome = { readonly ok: true; readonly db: SeatDb } | OpenDbFailure;
 
-/** The same in all versions, so that each finds the seats of the others. */
+/** This prefix must never change, so that each version of Synod finds the seats of other versions. */
 const namePrefix = 'synod-seat-';
 
 /**
- * Milliseconds. Safari sometimes never answers an `open`; then a person should read why nothing happens. The limit is
- * high, because a busy machine must not reach it.
+ * The timeout for opening a database: Safari sometimes never answers, and the user should see an error then. It is
+ * long, so that a busy machine does not reach it.
  */
 const openMsMax = 30_000;
 /** Milliseconds that other tabs have to close the database when it is being deleted. */
@@ -65,7 +65,7 @@ export async function openSeatDb(
 ): Promise<OpenDbOutcome> {
   let isLost = false;
   try {
-    // Asking an older database for this version would upgrade it, and close it in the tabs that still use it.
+    // Pass a version only on creation. It would upgrade an older database, and close it in the tabs that still use it.
     const version = purpose === 'create' ? storedFormats.seatDisk.version : undefined;
     const request = platform.indexedDB().open(nameOf(member), version);
     request.onupgradeneeded = () => {

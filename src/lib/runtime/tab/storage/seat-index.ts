@@ -27,7 +27,7 @@ export function dropSeatOfTab({ tabStorage }: PagePlatform, member: MemberId): v
   }
 }
 
-/** Every seat of this browser, by its databases (if the browser lists them) and by this index. */
+/** All seats in this browser: from the browser's list of databases, or from our index if it has no such list. */
 export async function listAllSeatIds(platform: PagePlatform): Promise<MemberId[]> {
   const reported = await listSeatDatabases(platform);
   return reported ?? indexedSeats(platform);

@@ -43,7 +43,7 @@ export type SeatUpdateOutcome =
   | { readonly ok: true; readonly facts: SeatMetadata }
   | { readonly ok: false; readonly error: string };
 export type SeatRecordReadOutcome =
-  /** `undefined`: never written. */
+  /** `value` is `undefined` if the record was never written. */
   | { readonly ok: true; readonly value: Json | undefined }
   | { readonly ok: false; readonly error: string };
 

@@ -11,7 +11,7 @@ import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { SeatConnection } from './seat-connection.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 
-/** Stored records; a new one replaces the oldest. */
+/** The size of the ring buffer of records: a new record replaces the oldest. */
 export const statementRecordsMax = 16;
 /** Statements in one record. All records together hold as many as a replica keeps in memory. */
 export const statementsPerRecordMax = limits.statementsArchivedMax / statementRecordsMax;

@@ -17,11 +17,14 @@ type Page = Pick<PagePlatform, 'href' | 'fetch'>;
 /** The room that a link leads to. */
 export interface RoomLink {
   readonly code: string;
-  /** The founder's id: the tab enters no other founder's room, and the server never slows it. `null`: as if typed. */
+  /**
+   * The founder's id, or `null` if only the code is known. With an id, the tab enters only that founder's room, and the
+   * server does not rate-limit the attempt.
+   */
   readonly founder: MemberId | null;
 }
 
-/** Short, because it makes the QR code denser. */
+/** The query parameter for the founder's id. It is short, because a longer URL makes a denser QR code. */
 const founderParameter = 'f';
 
 /** Query parameters of an invitation to a room with a PeerServer. */
@@ -55,7 +58,7 @@ export function roomHash(
   return `#/${route}/${code}${peerServerQuery(place, founderQuery)}`;
 }
 
-/** The query that names `place` after the parameters `first`, with its `?`; empty if there is nothing to say. */
+/** Builds a query string, with its `?`, from the parameters `first` and the PeerServer `place`. It may be empty. */
 function peerServerQuery(place: PeerServerConfig | null, first: Record<string, string>): string {
   const query = new URLSearchParams(first);
   if (place !== null) query.set(serverParameter, place.server);
@@ -92,7 +95,7 @@ export const parseDeviceCode = (link: string): string | null =>
 export const withoutDeviceCode = (link: string): string =>
   link.replace(new RegExp(`[?&]${deviceParameter}=[^&]*$`), '');
 
-/** The invitation in `pasted`, if it leads to none of the addresses `own` of this page. */
+/** Returns the invitation link in `pasted` if it points to another site. `own` lists this page's addresses. */
 export function findOtherSiteInvitation(own: readonly string[], pasted: string): string | null {
   const [link = null] = /https?:\/\/\S+?#\/r\/\S+/i.exec(pasted) ?? [];
   return link === null || own.some((url) => link.startsWith(`${url}#`)) ? null : link;
@@ -104,7 +107,7 @@ export async function fetchLanAddresses(
 ): Promise<LanAddress[] | 'no answer' | 'static host'> {
   const here = new URL(pageUrl(page));
   const answer = await page.fetch(new URL('addresses', here)).catch(() => null);
-  // A proxy answers like this for a server that is down.
+  // A proxy answers with status 5xx when the server behind it is down.
   if (!answer || answer.status >= 500) return 'no answer';
   const listed: unknown = await answer.json().catch(() => null);
   if (!Array.isArray(listed)) return 'static host';
@@ -113,7 +116,7 @@ export async function fetchLanAddresses(
   return addresses.filter(({ url }) => new URL(url).port === here.port);
 }
 
-/** The address of the page at another address of its server. */
+/** This page's URL, with its origin replaced by one of the server's LAN addresses. */
 export const pageUrlAt = (page: Page, { url }: LanAddress): string =>
   new URL(url).origin + new URL(page.href()).pathname;
 

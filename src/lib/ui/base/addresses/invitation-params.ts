@@ -7,21 +7,21 @@ export const roomDisplayName = (code: string, facilitator: string): string =>
 export const withFacilitatorName = (url: string, by: string): string =>
   by === '' ? url : `${url}${url.includes('?') ? '&' : '?'}${new URLSearchParams({ by })}`;
 
-/** Says in an invitation that the room has a hall, so that a phone does not load the code of members in vain. */
+/** Marks an invitation to a room with a hall, so that a phone does not download code that only members need. */
 export const hallInvitationUrl = (url: string): string =>
   `${url}${url.includes('?') ? '&' : '?'}hall`;
 
-/** Only a hint: the server says where a guest belongs. */
+/** Whether the invitation says that the room has a hall. This is a hint: the server decides where a guest goes. */
 export const isHallInvitation = (invitation: string): boolean =>
   new URLSearchParams(/#.*?\?(.*)/s.exec(invitation)?.[1]).has('hall');
 
-/** An invitation for the lecturer's own phone. It enters without a name, and gets no right by this. */
+/** An invitation for the lecturer's own phone. The phone enters without a name. The link grants no privileges. */
 export const remoteInvitationUrl = (url: string): string =>
   `${url}${url.includes('?') ? '&' : '?'}remote`;
 
 export const isRemoteInvitation = (invitation: string): boolean =>
   new URLSearchParams(invitation.split('?')[1]).has('remote');
 
-/** Empty if the invitation names nobody. Anybody can write a link, so this is only a heading. */
+/** The facilitator's name in an invitation, or `''`. Anybody can forge a link, so use it only for display. */
 export const parseFacilitatorName = (invitation: string): string =>
   parseName(new URLSearchParams(invitation.split('?')[1]).get('by') ?? '') ?? '';

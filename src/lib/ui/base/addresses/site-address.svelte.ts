@@ -6,15 +6,15 @@ import { addressWarning, type LanAddress } from '#signaling/rules/lan-address.ts
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 import { fetchLanAddresses, isLocalhostUrl, pageUrl, pageUrlAt } from './addresses.ts';
 
-/** The name of the chosen interface, for all tabs of this browser. It outlasts a change of that interface's address. */
+/** The storage key of the chosen network interface. We store its name, so the choice survives a new IP address. */
 const choiceKey = 'synod-interface';
-/** Pause between two questions to the server. */
+/** How often the page polls the server for its addresses. */
 const refreshMs = 3_000;
 
 export class SiteAddress {
-  /** Best first. Empty on every machine but the server's. */
+  /** The server's LAN addresses, best first. Empty unless the page was opened as `localhost`. */
   choices = $state.raw<readonly LanAddress[]>([]);
-  /** `null` without choices. */
+  /** The address that links for other devices use; `null` if `choices` is empty. */
   chosen = $state.raw<LanAddress | null>(null);
   /** Called after {@link url} has changed. */
   onChange: () => void = () => undefined;
@@ -27,7 +27,7 @@ export class SiteAddress {
     this.#platform = platform;
   }
 
-  /** Without a query or a hash. */
+  /** The URL at which other devices open this page, without a query or a hash. */
   get url(): string {
     return this.chosen ? pageUrlAt(this.#platform, this.chosen) : pageUrl(this.#platform);
   }
@@ -40,7 +40,7 @@ export class SiteAddress {
     ];
   }
 
-  /** Why other devices may not reach {@link url}; empty if nothing speaks against it. */
+  /** Why other devices may not reach {@link url}; empty if no problem is known. */
   get warning(): string {
     if (this.chosen) return addressWarning(this.chosen);
     if (!isLocalhostUrl(this.url)) return '';
@@ -56,7 +56,7 @@ export class SiteAddress {
     this.#announced = this.chosen;
   }
 
-  /** Choosing the best address leaves the choice to the server again. */
+  /** Selects the network interface `name`. Selecting the first one clears the stored preference. */
   choose(name: string): void {
     const { browserStorage } = this.#platform;
     if (name === this.choices[0]?.name) browserStorage.drop(choiceKey);
@@ -65,8 +65,8 @@ export class SiteAddress {
   }
 
   /**
-   * Asks the server for its addresses; a page at `localhost` then keeps asking. Resolves to whether the server is ours:
-   * a static host does not answer this. `null`: no server answers, so the page came from the browser's copy.
+   * Fetches the server's addresses; a page at `localhost` then keeps polling. Resolves to `true` for a Synod server,
+   * `false` for a static host, and `null` if no server answers (the page came from the offline cache).
    */
   async refresh(): Promise<boolean | null> {
     const addresses = await fetchLanAddresses(this.#platform);

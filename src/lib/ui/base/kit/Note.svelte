@@ -3,7 +3,7 @@
   import Icon from './graphics/Icon.svelte';
   import type { IconName } from './graphics/icons.ts';
 
-  /** A short notice under the sentence of a cluster, with at most one button. */
+  /** A short notice below a cluster's status sentence, with at most one button. */
   interface Props {
     readonly text: string;
     /** Its name for a screen reader. */

@@ -21,7 +21,7 @@
   }
   const { kind, detail = '', offers = [], onChoose, onResume, busy = false }: Props = $props();
   const notice = $derived(noticeTexts[kind]);
-  /** Then the person has nothing to press, and may have to read the detail out. */
+  /** A guest who waits for admission gets no primary button, and a bold detail that they may have to read aloud. */
   const isWaiting = $derived(kind === 'waiting');
   const openedAt = Date.now();
 </script>

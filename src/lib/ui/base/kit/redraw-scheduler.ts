@@ -3,11 +3,11 @@ import type { PagePlatform } from '#runtime/platform/platform.ts';
 import { repeatOnClock, type Clock, type TimerHandle } from '#runtime/platform/clock.ts';
 
 /**
- * A page draws when the clock passes a multiple of this, in ms. Heartbeats come more often than people can see, and
- * what changes by itself, such as the arcs of timers, then needs no frame of its own.
+ * Redraws are aligned to multiples of this interval, in ms. Heartbeats come faster than people can see, and animations
+ * such as the arcs of timers can then share the same frames.
  */
 const stepMs = 250;
-/** Milliseconds from `now` to the first of these moments after `restMs`. */
+/** Milliseconds from `now` to the first multiple of `stepMs` that is more than `restMs` away. */
 export const msUntilNextRedraw = (now: number, restMs = 0): number => {
   const rest = Math.max(0, restMs);
   return rest + stepMs - ((now + rest) % stepMs);
@@ -18,7 +18,7 @@ export const msUntilNextRedraw = (now: number, restMs = 0): number => {
  * and busy devices draw less often, and replicas do not wait.
  */
 const costFactor = 8;
-/** The longest such pause, in ms. */
+/** The upper bound of the pause between two drawings, in ms. */
 const pauseMsMax = 1_000;
 /** A visible screen draws a change after at most this long, in ms. */
 export const redrawDelayMsMax = pauseMsMax + stepMs;
@@ -37,7 +37,7 @@ export class RedrawScheduler {
   /** When the next drawing is due, or the last one was. */
   #dueAt = 0;
   #drawnAt = 0;
-  /** How long the last one took, with its delay, in ms. */
+  /** How long the last drawing took, including the time by which it started late, in ms. */
   #cost = 0;
   #isShown = true;
   #changedAt: number;
@@ -66,7 +66,7 @@ export class RedrawScheduler {
     return this.#isShown && !this.#page.isHidden();
   }
 
-  /** Draws once, not too soon after the last time. */
+  /** Schedules one redraw. Calls are coalesced and throttled. */
   readonly soon = (): void => {
     this.#changedAt = this.#clock.now();
     this.#schedule();

@@ -21,7 +21,7 @@ const actions: Readonly<Record<string, KeyAction>> = {
 
 export type TimeBarAction = 'play' | 'earlier' | 'later' | 'start' | 'live';
 
-/** The keys of a video player. */
+/** The time bar's shortcuts, modelled on a video player. */
 const timeActions: Readonly<Record<string, TimeBarAction>> = {
   ' ': 'play',
   ArrowLeft: 'earlier',
@@ -31,12 +31,12 @@ const timeActions: Readonly<Record<string, TimeBarAction>> = {
   End: 'live',
 };
 
-/** `ignore`: the browser must not act on the key. */
+/** What a key of a presentation clicker does. `ignore` only suppresses the browser's default action. */
 export type ClickerAction = 'next' | 'back' | 'blank' | 'ignore';
 
 const pageActions: Readonly<Record<string, ClickerAction>> = { PageDown: 'next', PageUp: 'back' };
 
-/** The other keys that clickers send. F5 starts a slide show; here it would restart the bots. */
+/** The clicker keys that work only on a wall. Clickers also send F5, which we block: a reload would restart the bots. */
 const wallActions: Readonly<Record<string, ClickerAction>> = {
   ArrowRight: 'next',
   ArrowDown: 'next',
@@ -76,10 +76,10 @@ export function timeBarAction(press: KeyPress, target: object): TimeBarAction | 
   const is = (selector: string): boolean =>
     (target as Partial<Element>).matches?.(selector) ?? false;
   const isTaken =
-    // A slider and a read-only field need the arrow keys, but not these.
+    // A slider and a read-only field need the arrow keys, but not Space and Escape.
     (isTyping(target) &&
       !(is('[type=range], [readonly]') && [' ', 'Escape'].includes(press.key))) ||
-    // The page itself has the focus when a button in a dialog was disabled.
+    // `:has` matches the page behind a dialog, which gets the focus when the focused button is disabled.
     is('dialog, dialog *, :has(dialog[open])') ||
     (press.key === ' ' && is('button, a, [role=button]')) ||
     (press.key !== 'Escape' && is('[role=region], [role=log]'));

@@ -9,7 +9,7 @@
 <a class="button quiet" href={hash}><Icon name="link" /><Text value="Open in Synod" /></a>
 
 <style>
-  /* It looks like the tools beside it, and leaves the width to the title. */
+  /* Styles the link like the compact toolbar buttons beside it, which leaves more width for the title. */
   a {
     flex-direction: column;
     gap: 1px;

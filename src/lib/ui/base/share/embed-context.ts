@@ -5,5 +5,5 @@ const key = Symbol('embedded');
 
 export const setEmbedded = (): void => void setContext(key, true);
 
-/** Then nobody can leave the screen, and its links open new tabs. */
+/** Whether the screen runs in `embed.html`. If so, the user cannot navigate away, and links open new tabs. */
 export const isEmbedded = (): boolean => hasContext(key);

@@ -1,10 +1,13 @@
 /** Embeds a scenario, a lesson or a run. `page`: this page's address; `hash`: the part from `#` on. */
 
-/** The title of a run may come from a stranger's link, and this text goes into somebody's page. */
+/** Escapes an HTML attribute. A run's title may come from an untrusted link, and the HTML goes into another site. */
 const attribute = (text: string): string =>
   text.replaceAll(/[&"<>]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
-/** HTML for another page. The frame has the shape of a slide, and the width of its place. */
+/**
+ * The HTML of an iframe that embeds `hash` in another page. It has the shape of a slide, and shrinks to fit its
+ * container.
+ */
 export function embedIframeHtml(page: string, hash: string, title: string): string {
   const { href } = new URL(`embed.html${hash}`, page);
   const size = 'width="1024" height="576" style="max-width: 100%; border: 0"';

@@ -6,12 +6,12 @@
   interface Props {
     readonly title: string;
     readonly lead: string;
-    /** It loads the protocols. Another promise starts the game again. */
+    /** Resolves to the game once its protocols have loaded. Passing a new promise restarts the game. */
     readonly game: Promise<Game>;
     readonly table: Snippet<[Game]>;
     /** The choice of protocols. */
     readonly choices: Snippet;
-    /** Where the game differs from real systems, and where to go on. */
+    /** A note on how the game differs from real systems, and on what to try next. */
     readonly about: Snippet;
   }
   const { title, lead, game, table, choices, about }: Props = $props();

@@ -8,7 +8,7 @@
   /** The header of all pages. */
   interface Props {
     readonly section: SiteSection | undefined;
-    /** Above a tool that is as wide as the window. */
+    /** Stretches the header to the full width of the window, for a tool that fills the window. */
     readonly isWide?: boolean;
     readonly onSkip: () => void;
   }
@@ -16,7 +16,7 @@
 </script>
 
 <header>
-  <!-- Not a link to an id, because the part after # is the page's address. -->
+  <!-- The skip link is a button, because the router uses the part of the URL after #. -->
   <button class="skip primary" type="button" onclick={onSkip}>Skip to the content</button>
   <div class="page-width" class:wide={isWide}>
     <a class="home" href="#/" translate="no"><Wordmark /></a>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import Page from './Page.svelte';
 
-  /** Stands for a page whose code did not load, or failed. */
+  /** Shown in place of a page whose code did not load, or threw an error. */
 </script>
 
 <Page title="This page did not load" lead="Check your network, and load the page again.">

@@ -4,7 +4,7 @@
   import Page from './Page.svelte';
   import { siteSections } from './sections.ts';
 
-  /** The page for an address that names nothing. It does not repeat the address, because anybody can write a link. */
+  /** The page for an unknown address. It does not echo the address, which is untrusted input. */
   const { what }: { readonly what: 'page' | 'lesson' | 'protocol' | 'scenario' } = $props();
 </script>
 

@@ -1,4 +1,4 @@
-/** “Forget me”. */
+/** Implements the footer's “Forget me” button, which deletes the user's data from this browser. */
 import { forgetAllSeats } from '#runtime/room/seats/seats.ts';
 import { browserStorage, tabStorage } from '#runtime/tab/storage/site-data.ts';
 import { forgetOfflineCopy } from '#runtime/version/offline-copy.ts';
@@ -6,14 +6,13 @@ import { browserPagePlatform } from '#runtime/platform/browser.ts';
 
 /** A static host may serve other pages from the same origin. Their storage items are not ours to delete. */
 const ourPrefix = 'synod';
-/** The editor saves a text in the tab's storage while the browser's storage is full. */
+/** The prefix of the editor's drafts. They go to the tab's storage when the browser's storage is full. */
 const codePrefix = 'synod-code:';
 
 /**
- * Deletes all that this browser keeps about its person: seats with their keys and logs, and all items, such as the
- * name and the progress. A seat that a tab still uses stays, with the items about it and the copy of Synod's files.
- *
- * @returns a sentence that says how it went
+ * Deletes the user's data from this browser: seats with their keys and logs, and stored items such as name and
+ * progress. If a tab still uses a seat, that seat, its items and the offline cache are kept.
+ * @returns a sentence that tells the user the outcome
  */
 export async function forgetMe(): Promise<string> {
   const { left } = await forgetAllSeats(browserPagePlatform);

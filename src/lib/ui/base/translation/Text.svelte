@@ -9,7 +9,7 @@
 
   function follow(span: HTMLElement) {
     const write = createTextWriter(span);
-    // Before other effects, because some of them measure the text.
+    // Write the text before other effects run, because some of them measure it.
     $effect.pre(() => write(text));
   }
 </script>
@@ -17,7 +17,7 @@
 <span {@attach follow}>{firstText}</span>
 
 <style>
-  /* Otherwise it would get a gap in a flex or grid container. */
+  /* An empty span would add a gap in a flex or grid container. */
   span:empty {
     display: none;
   }

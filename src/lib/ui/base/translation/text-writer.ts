@@ -1,9 +1,9 @@
 import { splitVerbatim, splitVerbatimAndNumbers, type TextSegment } from './verbatim.ts';
 
 /**
- * Returns a function that shows a text in `element`, whatever a translator has made of the text before. Names, values
- * and commands stand in *slots* with `translate="no"`. From the second text on, numbers do too. If only slots change,
- * the translation stays, so a countdown does not flicker. Otherwise all children are replaced.
+ * Returns a function that updates the text of `element`, even after the browser's translator has rewritten it. Names,
+ * values and commands go into *slots*: spans with `translate="no"`. From the second update on, numbers do too. If only
+ * slots change, the translation stays, so a countdown does not flicker. Otherwise all children are replaced.
  */
 export function createTextWriter(element: HTMLElement): (text: string) => void {
   let shownWording: string | null = null;
@@ -25,7 +25,10 @@ function nodeOf({ text, isVerbatim }: TextSegment, index: number): Node | string
   return slot;
 }
 
-/** Looks the slots up, because a translator may move or copy them. Returns `false` if it has dropped one. */
+/**
+ * Updates the slots in place. Queries them each time, because a translator may move or copy them. Returns `false` if a
+ * slot is missing.
+ */
 function fillSlots(element: HTMLElement, pieces: readonly TextSegment[]): boolean {
   return pieces.every(({ text, isVerbatim }, index) => {
     if (!isVerbatim) return true;

@@ -6,10 +6,10 @@ export interface TextSegment {
   readonly isVerbatim: boolean;
 }
 
-/** From `start` up to, but without, `end`. */
+/** A half-open range of characters: `start` is included, `end` is not. */
 type Range = readonly [start: number, end: number];
 
-/** Of each kind, the page remembers this many. A guest who writes more only pushes out the oldest. */
+/** The page remembers at most this many names, and as many values. Further ones evict the oldest. */
 const rememberedMax = 500;
 const names = new Set<string>();
 const values = new Set<string>();
@@ -21,17 +21,17 @@ function remember(known: Set<string>, text: string): void {
   evictOldest(known, rememberedMax);
 }
 
-/** From now on, the name of this person or bot stays as it is in every sentence. */
+/** Registers the name of a person or bot, so that the browser does not translate it in any sentence. */
 export const addVerbatimName = (name: string): void => remember(names, name);
 
-/** From now on, this key or value stays as it is wherever a sentence quotes it. */
+/** Registers a key or value, so that the browser does not translate it where a sentence quotes it. */
 export const addVerbatimValue = (text: string): void => remember(values, text);
 
 const operations = 'put|get|cas|delete|append';
-/** Their object is a value. */
+/** Verbs that are followed by a value, as in “decided soup”. */
 const verbs = 'decided|proposes?|locked on|(?:prevotes|proof) for';
 
-/** What our own texts spell out. A test compares this with the lessons, the protocols and the commands. */
+/** The words in our own texts that must not be translated. A test checks them against lessons, protocols and commands. */
 const ownWords = [
   'Ana|Ben|Eva|Ida|Leo|Max|Noa|Uma|Zoe|Kim',
   '[Pp]izza|[Ss]oup|[Tt]ea|[Rr]ice|[Cc]ake|[Cc]offee|[Cc]urry|[Ss]alad',
@@ -47,10 +47,10 @@ const ownPattern = new RegExp(
   'gu',
 );
 
-/** With its unit, which changes with its size. */
+/** Matches a number together with its unit, because the unit changes as the number grows. */
 const numberPattern = /(?<![\p{L}\d])\d+(?:[.,:]\d+)*(?:\s(?:ms|s|min|[kM]?B|%)(?!\p{L}))?/gu;
 
-/** A value such as `a` or `leader` is also a word of our sentences. It is a value only next to these. */
+/** A value such as `a` or `leader` is also an ordinary word. It counts as a value only next to these two patterns. */
 const beforeValue = new RegExp(
   String.raw`(?:\b(?:${operations}) |: | ?[=→] ?|(?<=“|\b(?:${verbs}) ))\u2068?$`,
 );
@@ -76,7 +76,7 @@ function* valueRanges(value: string, text: string): Generator<Range> {
 const matches = (pattern: RegExp, text: string): Range[] =>
   [...text.matchAll(pattern)].map((match) => [match.index, match.index + match[0].length]);
 
-/** Whether `text` has a verbatim word of our own texts. The names and values that the page has met do not count. */
+/** Whether `text` matches the built-in verbatim words. Names and values registered at run time do not count. */
 export const hasOwnVerbatimWord = (text: string): boolean => matches(ownPattern, text).length > 0;
 
 function verbatimRanges(text: string): Range[] {
@@ -98,7 +98,7 @@ function splitAt(ranges: readonly Range[], text: string): TextSegment[] {
   return pieces;
 }
 
-/** `text` in segments that are prose and verbatim in turn. None is empty. */
+/** Splits `text` into non-empty segments that alternate between translatable prose and verbatim text. */
 export const splitVerbatim = (text: string): TextSegment[] => splitAt(verbatimRanges(text), text);
 
 /** Like {@link splitVerbatim}, and numbers are verbatim too. */

@@ -8,8 +8,8 @@
   const { kind, onClose }: { kind: UpgradeNoteKind; onClose: () => void } = $props();
   const { title, text, offersReload } = $derived(upgradeNotes[kind]);
 
-  // As a popover, it also lies over the sheet in which a part was missed. Safari has popovers since
-  // version 17, and Firefox since 125. Before that, the style alone places the note.
+  // A popover also appears above an open sheet whose code failed to load. Browsers without popovers (Safari before 17,
+  // Firefox before 125) position the note by CSS alone.
   const showAsPopover: Attachment<HTMLElement> = (note) => note.showPopover?.();
 </script>
 

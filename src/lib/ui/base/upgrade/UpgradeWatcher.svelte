@@ -5,12 +5,12 @@
   import { upgradeMonitor } from './upgrade-monitor.svelte.ts';
   import UpgradeNote from './UpgradeNote.svelte';
 
-  /** On every page: keeps the copy for use without a network, and says when a reload is needed. */
+  /** Runs on every page: maintains the offline cache, and tells the user when a reload is needed. */
   onMount(scheduleOfflineCopy);
   onMount(() => upgradeMonitor.watch());
 
-  // If the code of the next page is gone after an upgrade, SvelteKit lets the browser open its address. But for the
-  // browser, an address that differs only after the `#` needs no load.
+  // If an upgrade has removed the next page's code, SvelteKit falls back to a full navigation. But browsers do not
+  // reload when only the hash changes, so we reload explicitly.
   $effect(() => {
     if (!updated.current) return;
     if (navigating.to) history.replaceState(history.state, '', navigating.to.url);

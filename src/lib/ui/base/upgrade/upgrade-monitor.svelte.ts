@@ -3,19 +3,19 @@ import { onMissingChunk } from '#runtime/version/missing-chunks.ts';
 import { siteVersion } from '#runtime/version/version.ts';
 import { upgradeNoteOf, type RoomVersionStatus, type UpgradeNoteKind } from './upgrade-notes.ts';
 
-/** A static host is upgraded without any sign. So a facilitator's tab polls this often, in ms. */
+/** How often a facilitator's tab polls the site's version, in ms. A static host does not announce upgrades. */
 const pollMs = 60_000;
 
 class UpgradeMonitor {
-  /** `null` if there is nothing to say. */
+  /** The upgrade note to show; `null` if there is none. */
   note = $state<UpgradeNoteKind | null>(null);
   #dismissed: UpgradeNoteKind | null = null;
   #isPartMissing = false;
   #roomStatus: RoomVersionStatus | null = null;
-  /** Counts the requests to the site: only the answer to the last one counts. */
+  /** Numbers the version requests, so that the responses to all but the latest are ignored. */
   #requestCount = 0;
 
-  /** Returns a function that stops watching. */
+  /** Starts polling the version and watching for chunks that fail to load. Returns a function that stops both. */
   watch(): () => void {
     const timer = setInterval(() => this.#roomStatus && void this.#update(), pollMs);
     const stop = onMissingChunk(() => {
@@ -29,7 +29,7 @@ class UpgradeMonitor {
     };
   }
 
-  /** Call it with each answer of signaling, since a server that comes back may be a new one; `null` after leaving. */
+  /** Call this after each answer from signaling, because a restarted server may be upgraded. Pass `null` on leaving. */
   setRoomStatus(roomStatus: RoomVersionStatus | null): void {
     this.#roomStatus = roomStatus;
     void this.#update();

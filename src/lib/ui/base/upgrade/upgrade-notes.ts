@@ -1,4 +1,4 @@
-/** What a tab says if a part of it does not load, or if it differs from its site or its room in version. */
+/** The notes that a tab shows when a chunk fails to load, or when its version differs from the site's or the room's. */
 import type { SiteVersion } from '#runtime/version/version.ts';
 
 /** The role and the version status of a tab in a room. */
@@ -68,7 +68,10 @@ export const upgradeNotes = {
 
 export type UpgradeNoteKind = keyof typeof upgradeNotes;
 
-/** `null` if there is nothing to say. A tab that works is not asked to reload, unless it keeps others out of its room. */
+/**
+ * Chooses the note to show, or `null`. A working tab is asked to reload only if its version keeps others out of its
+ * room.
+ */
 export function upgradeNoteOf({
   site,
   isPartMissing,

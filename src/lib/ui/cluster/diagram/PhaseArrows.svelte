@@ -17,7 +17,7 @@
   const { lanes, arrows, isAcross }: Props = $props();
   const id = $props.id();
 
-  /** A lost message ends with a cross, after this share of its way. */
+  /** The fraction of its path after which a lost message ends with a cross. */
   const lostAt = 0.88;
 
   function line({ from, to, isLost }: Arrow) {

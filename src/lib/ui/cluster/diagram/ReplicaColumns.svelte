@@ -16,7 +16,7 @@
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import StepDots from './StepDots.svelte';
 
-  /** The columns, messages and steps of the rows in sight. The sentences beside them say the same. */
+  /** Draws the columns, messages and steps of the visible rows. `StepList` gives the same content as text. */
   interface Props {
     readonly steps: SpaceTimeView;
     readonly seats: readonly ReplicaId[];
@@ -46,7 +46,7 @@
     return couldCause(other, point) ? 'after' : 'apart';
   }
 
-  /** A message that caused the chosen step, or that it caused, joins two steps of the same kind. */
+  /** An arrow counts as a cause or an effect of the chosen step only if both of its ends do, or one is that step. */
   function relationOfArrow(from: SpaceTimePoint, to: SpaceTimePoint): string {
     const start = relation(from);
     const end = relation(to);
@@ -54,7 +54,7 @@
     return end === 'chosen' || start === end ? start : 'apart';
   }
 
-  /** From each point in sight to the next point of its replica. */
+  /** The segments of the replicas' timelines. Each runs from a visible point to the next point of its replica. */
   const bands = $derived(
     seats.flatMap((seat) => {
       const all = steps.chart.of(seat);

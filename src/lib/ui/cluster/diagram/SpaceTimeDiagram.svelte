@@ -17,13 +17,13 @@
     readonly steps: SpaceTimeView;
     readonly view: Pick<StagePicture, 'header' | 'seats'>;
     readonly findStep: RecordedStepFinder;
-    /** Closes the sheet that it fills; absent in the inspector. */
+    /** Closes the sheet that contains the diagram. Absent if the diagram is in the inspector. */
     readonly onClose?: () => void;
   }
   const { steps, view, findStep, onClose }: Props = $props();
   const { seats, header } = $derived(view);
 
-  /** Rows drawn above and below those in sight, so that a frame of scrolling draws nothing. */
+  /** Extra rows drawn above and below the visible ones, so that scrolling does not redraw on every frame. */
   const spareRows = 24;
 
   let box: HTMLElement | undefined = $state();
@@ -47,7 +47,7 @@
   const columns = $derived(layoutDiagramColumns(ids, width - beside));
   const start = $derived(steps.chart.points[0]?.row ?? 0);
   const rows = $derived(Math.max(1, steps.end - start));
-  /** Changes only once some rows were scrolled. */
+  /** The first row to draw. It moves in steps of `spareRows`, so a short scroll does not change it. */
   const first = $derived(
     start +
       Math.max(0, Math.floor(scrolled / diagramRowHeight / spareRows) * spareRows - spareRows),

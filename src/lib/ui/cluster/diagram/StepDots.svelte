@@ -8,7 +8,7 @@
   interface Props {
     readonly points: readonly SpaceTimePoint[];
     readonly chosen: SpaceTimePoint | null;
-    /** The one under the pointer. */
+    /** The point under the mouse pointer. */
     pointed: SpaceTimePoint | null;
     readonly width: number;
     readonly x: (seat: ReplicaId) => number;
@@ -19,7 +19,7 @@
   let { points, chosen, pointed = $bindable(), width, x, y, relation, onChoose }: Props = $props();
   const filterText = getTextFilter();
 
-  /** A row has space for the name of one message: its first request. Answers are paler. */
+  /** The points that get a label. A row has space for one message name, so only its first request is labelled. */
   const named = $derived(
     points
       .filter(({ sent }) => sent[0]?.message.shape === 'request')

@@ -6,7 +6,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { describeRoutineRow, describeStep, type StepTextContext } from './step-text.ts';
 
-  /** The times and the words of the rows in sight: the diagram as a list. */
+  /** The diagram as a list: the time and the description of each visible row. */
   interface Props {
     readonly steps: SpaceTimeView;
     readonly context: StepTextContext;
@@ -21,7 +21,7 @@
 
   const points = $derived(itemsInRowRange(steps.chart.points, first, last));
   const folds = $derived(itemsInRowRange(steps.chart.folds, first, last));
-  /** Points of the same row share its line. */
+  /** The points, grouped by row. Each row becomes one line of the list. */
   const rows = $derived(
     points
       .filter(({ row }, i) => row !== points[i - 1]?.row)

@@ -2,14 +2,14 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 
 export const diagramRowHeight = 28;
-/** Left of the first column, for the times. */
+/** The width of the column of timestamps, left of the first replica, in pixels. */
 export const timeColumnWidth = 64;
 const columnWidth = { min: 36, max: 150 } as const;
 
 export interface DiagramColumns {
   /** The centre of each replica's column. */
   readonly x: ReadonlyMap<ReplicaId, number>;
-  /** Between two columns. */
+  /** The distance between the centres of two adjacent columns. */
   readonly step: number;
   readonly width: number;
 }

@@ -1,2 +1,2 @@
-/** `Append` and `Entries` for `AppendEntries`: a line may break between them. */
+/** Splits a message name where a line may break: `AppendEntries` becomes `Append` and `Entries`. */
 export const messageNameParts = (name: string): string[] => name.split(/(?<=[a-z])(?=[A-Z])/);

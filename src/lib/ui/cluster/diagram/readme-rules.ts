@@ -2,7 +2,7 @@
 import type { RuleChoice } from '#protocols/shared/contract/display/guide.ts';
 
 export interface ReadmeRule {
-  /** Such as `R4`. */
+  /** The rule's id, such as `R4`. */
   readonly id: string;
   readonly text: string;
   /** The first function that applies it; empty if the table names none. */

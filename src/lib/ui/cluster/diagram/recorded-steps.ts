@@ -1,4 +1,4 @@
-/** Shows the state of a replica at one of its steps, from its recording. Only a facilitator gets that of another tab. */
+/** Finds a replica's state at one step in its recording. Only a facilitator may read another tab's recording. */
 import { protocolNamed } from '#protocols/registry.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { summarySchema } from '#protocols/shared/contract/display/summary.ts';
@@ -9,7 +9,7 @@ import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import type { SpaceTimePoint } from '#ui/cluster/model/events/space-time-chart.ts';
 import { UntrustedTextTagger } from '#ui/cluster/model/untrusted/text-tagger.ts';
 
-/** This tab may not ask for the recording. */
+/** Thrown if this tab is not allowed to request the recording. */
 export class RecordingAccessError extends Error {}
 
 export type RecordedStepFinder = (point: SpaceTimePoint) => Promise<RecordedStep | null>;

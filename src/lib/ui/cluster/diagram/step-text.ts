@@ -17,12 +17,12 @@ export interface StepSentence {
   readonly rule?: string | null;
 }
 
-/** What sentences need besides the point. */
+/** The context needed to describe a step in words. */
 export interface StepTextContext {
   readonly protocol: RoomProtocolName;
   readonly quorum: number;
   readonly nameOf: (id: ReplicaId) => string;
-  /** Points have not passed the filter for untrusted text. */
+  /** Filters untrusted text. The diagram's points are unfiltered, so their text must go through it. */
   readonly filterText: UntrustedTextFilter;
 }
 
@@ -57,7 +57,7 @@ export function describeStep(
   );
 }
 
-/** `Ben receives RequestVote from Eva`, `Ana sends AppendEntries to Ben and Eva`. */
+/** Describes a step by its messages: `Ben receives RequestVote from Eva`, `Ana sends AppendEntries to Ben`. */
 function messagesOf({ seat, event, sent }: SpaceTimePoint, { nameOf }: StepTextContext): string {
   const name = nameOf(seat);
   const [first] = sent;
@@ -70,6 +70,6 @@ function messagesOf({ seat, event, sent }: SpaceTimePoint, { nameOf }: StepTextC
   return `${name} sends ${first.message.name} to ${formatShortList(to.map(nameOf))}`;
 }
 
-/** `12 s, 40 routine messages`. */
+/** The label of a row of collapsed routine steps: `12 s, 40 routine messages`. */
 export const describeRoutineRow = ({ from, to, messages }: RoutineStepsRow): string =>
   `${formatDuration(to - from)}, ${pluralize(messages, 'routine message')}`;

@@ -15,23 +15,23 @@
   import type { HeadlinePicture } from './situation.ts';
 
   /**
-   * What is happening, and why. It takes the width of its parent, and has a fixed height. What came before the picture
-   * it reads from the screen's time travel.
+   * The headline, which says what is happening in the cluster and why. It is as wide as its parent and has a fixed
+   * height. It reads earlier pictures from the screen's time travel.
    */
   interface Props {
     /** The moment on the stage, past or present. */
     readonly picture: HeadlinePicture;
-    /** Of a live room, as it is now. */
+    /** The current header of the live room, even if the picture shows the past. */
     readonly room?: RoomHeader | null | undefined;
-    /** This screen's replica, as it is now. */
+    /** The current lies of this screen's replica, even if the picture shows the past. */
     readonly liar?: LiarView | null | undefined;
-    /** The picture is only what one simulated replica can know. */
+    /** Whether the picture shows only what one simulated replica can know. */
     readonly isSubjective?: boolean | undefined;
-    /** For the last row: larger, without "you", and with no buttons but remedies. */
+    /** Whether this is the wall's headline: larger, without "you", and with no buttons except remedies. */
     readonly isWall?: boolean | undefined;
-    /** *See the proof*. Without a callback, there is no offer. */
+    /** Handles the button *See the proof*. Without this callback, the button is hidden. */
     readonly onProof?: (() => void) | undefined;
-    /** *Try it under PBFT*. In a room, only a facilitator gets the offer. */
+    /** Handles the button *Try it under PBFT*. In a room, only a facilitator sees the button. */
     readonly onPbft?: (() => void) | undefined;
     /** The buttons for a headline that blames the files of these seats. */
     readonly remediesFor?: (blamed: readonly ReplicaId[]) => readonly HeadlineRemedy[];
@@ -58,8 +58,9 @@
     }),
   );
   /**
-   * It changes with every jump in time. Somebody who steps through a run sets the pace alone.
-   * It also changes with the names, so that none is held after a facilitator has taken it back (T6).
+   * A key for what the screen shows. When it changes, as on a jump in time, the headline is replaced at once. It
+   * includes the names, so that a name which a facilitator has removed disappears at once (T6). It is `null` while the
+   * user steps through a run: then no headline is held.
    */
   const scene = $derived.by(() => {
     const { picture: past, isPlaying, soughtTo } = timeTravel();
@@ -179,7 +180,7 @@
     }
   }
 
-  /* The wall fits its caption itself. */
+  /* The wall scales its headline itself, so the height is not fixed here. */
   .headline.wall {
     height: auto;
     min-height: 4.6em;

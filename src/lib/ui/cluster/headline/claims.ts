@@ -1,6 +1,6 @@
 /**
- * What the headline claims about a cluster. Its words are formed from these claims, and simulated rooms compare them
- * with the true state of the replicas. What a screen cannot know is in none of the lists.
+ * The facts that the headline claims about a cluster. The text is built from these claims, and simulated rooms check
+ * them against the replicas' true state. A screen claims nothing that it cannot know.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { type AnyOutline, protocolNamed } from '#protocols/registry.ts';
@@ -18,15 +18,15 @@ interface ClaimBasis {
   readonly seats: readonly SeatView[];
 }
 
-/** They hold while time runs and the faults stay as they are. Without a log, "commit" means to decide or to store. */
+/** The claims assume that time runs and the faults do not change. Without a log, "commit" means decide or store. */
 export interface ClusterClaims {
-  /** It leads, and a quorum follows it. Always `null` where leaders take turns, or nobody leads. */
+  /** The leader that a quorum follows. Always `null` if the protocol rotates its leader or has none. */
   readonly leader: ReplicaId | null;
-  /** Honest voters that commit a new command, if need be after they have chosen a leader. */
+  /** The honest voters that can commit a new command, possibly after a leader election. */
   readonly canCommit: readonly ReplicaId[];
   /** Voters that cannot reach a quorum. */
   readonly cannotCommit: readonly ReplicaId[];
-  /** This screen has verified a proof against each. */
+  /** The replicas against which this screen has verified a proof of a lie. */
   readonly convicted: readonly ReplicaId[];
 }
 
@@ -39,7 +39,7 @@ export function leadershipOf({ terms, instances }: AnyOutline): 'stable' | 'rota
 export const liarsToleratedIn = ({ header, seats }: ClaimBasis): number =>
   liarsTolerated(header, seats.filter(isVotingSeat).length);
 
-/** Whether it lies, has lied, or has forgotten what it had promised. */
+/** Whether the replica lies, has lied, or has lost writes that it had persisted. */
 export const isUntrusted = ({ liar, hasLostWrites }: SeatView): boolean =>
   liar !== null || hasLostWrites;
 
@@ -56,7 +56,10 @@ export function followersOf(leader: SeatView, { up, sides }: Reach): readonly Se
   return up.filter((seat) => side.includes(seat) && follows(seat, leader));
 }
 
-/** @param keepsRules `false` if the replicas may not do what their protocol says, or their cluster is being changed */
+/**
+ * Derives the claims from a picture and from which replicas can reach each other.
+ * @param keepsRules `false` if the replicas may deviate from their protocol, or the cluster is being changed
+ */
 export function claimsOf(picture: ClaimBasis, reach: Reach, keepsRules: boolean): ClusterClaims {
   const { seats, header } = picture;
   const idsOf = (some: readonly SeatView[]) => some.map(({ id }) => id);
@@ -81,7 +84,7 @@ function leaderOf({ header }: ClaimBasis, reach: Reach): SeatView | undefined {
   );
 }
 
-/** Whether one quorum of the voters is all that a commit needs, and nothing commits without one. */
+/** Whether one quorum of voters is both necessary and sufficient for a commit. */
 function isQuorumDecisive(picture: ClaimBasis, { absences, sides }: Reach): boolean {
   const { seats, header } = picture;
   if (seats.filter(isUntrusted).length > liarsToleratedIn(picture)) return false;
@@ -91,7 +94,7 @@ function isQuorumDecisive(picture: ClaimBasis, { absences, sides }: Reach): bool
   return !isJoint && protocolNamed(header.protocol).timing !== 'synchronous';
 }
 
-/** None if a faulty link, or a leader that lies or is slow, may keep the side from committing. */
+/** The voters of `side` that can commit. Empty if a faulty link or a lying or slow leader may block them. */
 function committersOf(
   side: readonly SeatView[],
   { header }: ClaimBasis,

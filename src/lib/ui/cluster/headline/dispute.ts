@@ -12,14 +12,17 @@ export interface DisputedEntry {
 
 const indices = new WeakMap<HeadlinePicture, readonly number[]>();
 
-/** Cached: every drawing reads all pictures again. */
+/** The log indices on which replicas disagree in `picture`. Cached, because each render reads all pictures. */
 function disputedIndicesIn(picture: HeadlinePicture): readonly number[] {
   const known = indices.get(picture) ?? disagreementsIn(picture).map(({ index }) => index);
   indices.set(picture, known);
   return known;
 }
 
-/** The entry that the headline names, or else the first that differed. `null` unless the headline knows of a harm (T4). */
+/**
+ * The entry that the headline names, or else the first on which the logs differed. `null` unless the headline has found
+ * a safety violation, because any replica can report a false log (T4).
+ */
 export function disputedEntryOf(past: Past): DisputedEntry | null {
   const { picture: shown, history } = past;
   const harm = lastingHarmOf(past);

@@ -1,4 +1,7 @@
-/** Headlines for faults without malice: crashes, cuts, elections, slow links, clocks and disks. `null`: not the case. */
+/**
+ * Headlines for benign faults: crashes, partitions, elections, slow links, clocks and disks. A function returns `null`
+ * if its headline does not apply.
+ */
 import type { Why } from '#protocols/shared/contract/display/events.ts';
 import { bidiIsolate } from '#protocols/shared/contract/display/words.ts';
 import { deviceFaults } from '#ui/cluster/model/seat-text.ts';
@@ -29,7 +32,7 @@ import {
 import { laggardsOf, leftAloneOf, type Situation } from './situation.ts';
 import { whys } from './whys.ts';
 
-/** `usual`, unless the protocol does without quorums. */
+/** Chooses the explanation for the button "Why?": `usual`, unless the protocol does not use quorums. */
 export function quorumWhy({ protocol }: Situation, usual: Why = whys.quorum): Why {
   if (protocol.isUnordered) return whys.unordered;
   return protocol.timing === 'synchronous' ? whys.synchronous : usual;
@@ -64,7 +67,7 @@ function othersOf(situation: Situation, away: readonly SeatView[]) {
   return { outcome: claims.canCommit.length > 0 ? 'The others go on.' : '', reason };
 }
 
-/** This screen's replica is down, paused or cut off. */
+/** The headline if this screen's replica is down, paused or cut off. */
 export function ownFaultLine(situation: Situation): HeadlineLine | null {
   const { you, absences, picture, claims, protocol } = situation;
   const absence = you && absences.get(you.id);
@@ -95,7 +98,7 @@ export function ownFaultLine(situation: Situation): HeadlineLine | null {
   };
 }
 
-/** Single replicas that have cut themselves off from a larger rest are only absent. */
+/** The headline for a partition. Single replicas that have cut themselves off count as absent instead. */
 export function partitionLine(situation: Situation): HeadlineLine | null {
   const { sides, picture, claims, voters } = situation;
   const groups = sides.filter(({ length }) => length > 1);
@@ -116,7 +119,7 @@ export function partitionLine(situation: Situation): HeadlineLine | null {
 
 type Side = readonly SeatView[];
 
-/** `able`: the sides that can commit. `open`: those too of which the screen does not know it. */
+/** Describes the effect of a partition. The `able` sides can commit; the `open` sides are not known to be stuck. */
 function partitionOutcomeOf(situation: Situation, able: readonly Side[], open: readonly Side[]) {
   const { sides, you, leader, up, claims, protocol } = situation;
   const { verb } = goalOf(situation);
@@ -144,7 +147,7 @@ function partitionOutcomeOf(situation: Situation, able: readonly Side[], open: r
   return { consequence, reason: sentences(drift || need, leadersSentence(situation, side)) };
 }
 
-/** Who leads `side`, which can commit, and what has become of a leader on another side. */
+/** Says which replica leads `side` (a side that can commit), and what happened to a leader on another side. */
 function leadersSentence(situation: Situation, side: Side): string {
   const { leader, formerLeader, up, you, protocol } = situation;
   const { stillLeads, roles } = protocol.terms;
@@ -187,7 +190,7 @@ export function noQuorumLine(situation: Situation): HeadlineLine | null {
   return { ...line, title, reason, tone: 'grey', why: whys.silence };
 }
 
-/** A protocol with a stable leader has none that a quorum follows. */
+/** The headline if the protocol needs a stable leader, and no leader has a quorum of followers. */
 export function electionLine(situation: Situation): HeadlineLine | null {
   if (!needsLeader(situation)) return null;
   const { formerLeader: former, protocol, up, faultyLinks, you } = situation;
@@ -248,7 +251,7 @@ export function newLeaderLine(situation: Situation): HeadlineLine | null {
   };
 }
 
-/** Some replicas take no part, and enough are left. */
+/** The headline if some replicas are absent, but enough remain. */
 export function absenceLine(situation: Situation): HeadlineLine | null {
   const away = situation.picture.seats.filter((seat) => whyAway(situation, seat));
   const causes = absenceSentences(situation, away);
@@ -268,7 +271,7 @@ export function absenceLine(situation: Situation): HeadlineLine | null {
   };
 }
 
-/** Links are cut or disturbed, but they divide nobody from the rest. */
+/** The headline if links are cut, slow or lossy, but the network is not partitioned. */
 export function linksLine(situation: Situation): HeadlineLine | null {
   const { faultyLinks, picture, absences } = situation;
   const cut = faultyLinks.filter(({ cutAtoB, cutBtoA }) => cutAtoB || cutBtoA);
@@ -316,7 +319,7 @@ export function behindLine(situation: Situation): HeadlineLine | null {
   };
 }
 
-/** A wrong clock, a slow or lying disk, or a tab that runs late. That of this screen comes first. */
+/** The headline for a wrong clock, a slow or lying disk, or a slow tab. This screen's replica has priority. */
 export function deviceLine(situation: Situation): HeadlineLine | null {
   const { up, you } = situation;
   const faulty = up.filter((seat) => deviceFaults(seat).length > 0 || seat.slow);

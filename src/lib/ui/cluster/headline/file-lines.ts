@@ -1,4 +1,4 @@
-/** Headlines for students' files: one that does not do its part, and one that breaks a rule. `null`: not the case. */
+/** Headlines for a student's file that fails or breaks a rule. A function returns `null` if it does not apply. */
 import { isBuiltIn } from '#protocols/registry.ts';
 import {
   blockingFileOf,
@@ -19,7 +19,7 @@ import {
 import type { Situation } from './situation.ts';
 import { whys } from './whys.ts';
 
-/** Without those behind a cut, whose last report may be out of date. */
+/** The failing files, except those of unreachable replicas, whose last report may be out of date. */
 function failingIn({ picture: { header, seats }, absences }: Situation): readonly FailingFile[] {
   if (isBuiltIn(header.protocol)) return [];
   return failingFilesOf(seats).filter(({ seat }) => absences.get(seat.id) !== 'silent');
@@ -28,7 +28,7 @@ function failingIn({ picture: { header, seats }, absences }: Situation): readonl
 const sentenceOf = (situation: Situation, { seat, predicate }: FailingFile): string =>
   `${possessive(situation, seat, 'Your')} replica ${predicate}.`;
 
-/** It names them all, so that a false report about oneself cannot hide a true one. */
+/** Names the other failing files, so that one member's false report cannot hide another's true report. */
 function othersSentence(situation: Situation, others: readonly FailingFile[]): string {
   const [second] = others;
   if (!second) return '';
@@ -64,7 +64,7 @@ export function failingFileLine(situation: Situation): HeadlineLine | null {
   };
 }
 
-/** A file that has ended explains more than the lines about replicas that take no part. */
+/** The headline for a halted file. It outranks the headlines about absent replicas, because it gives the cause. */
 export function endedFileLine(situation: Situation): HeadlineLine | null {
   const { you, up, picture } = situation;
   const ended = failingIn(situation).filter(({ seat }) => seat.condition === 'halted');
@@ -72,7 +72,7 @@ export function endedFileLine(situation: Situation): HeadlineLine | null {
   return isMissed || ended.some(({ seat }) => seat === you) ? failingFileLine(situation) : null;
 }
 
-/** A student's replica reports that it has broken a rule. */
+/** The headline if a student's replica reports that it has broken a rule. */
 export function breachLine(situation: Situation): HeadlineLine | null {
   const { header, seats } = situation.picture;
   const breaches = isBuiltIn(header.protocol) ? [] : ruleBreachesOf(seats);

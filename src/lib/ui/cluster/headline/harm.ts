@@ -1,4 +1,4 @@
-/** What has gone wrong in a cluster although its protocol rules it out. It always names the replicas that report it. */
+/** Detects harm: a safety violation in a cluster. The result always names the replicas that report it. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { EntrySummary } from '#protocols/shared/contract/display/summary.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
@@ -9,22 +9,28 @@ import { type ClusterPicture, isUntrusted, liarsToleratedIn } from './claims.ts'
 
 export interface Disagreement {
   readonly type: 'disagreement';
-  /** `copies`: results or states differ, and the logs may be equal. */
+  /** The thing that differs. `copies` means results or states; the logs may then be equal. */
   readonly of: 'logs' | 'copies';
-  /** `entry 7`, `the result of entry 7`. */
+  /** Where the replicas disagree, in words: `entry 7`, `the result of entry 7`. */
   readonly place: string;
-  /** The index of that place in the log; `null` if the place counts commands, and an entry may hold several. */
+  /** The log index of `place`; `null` if `place` counts commands and one entry may hold several commands. */
   readonly index: number | null;
-  /** One reporter of each of two versions. It is one replica twice if that has executed both, one after a restart. */
+  /** One replica for each of the two versions. A replica appears twice if it executed both, across a restart. */
   readonly reporters: readonly [ReplicaId, ReplicaId];
 }
 
-/** `stop`: a replica has seen the impossible, such as an order to remove a committed entry, and has stopped voting. */
+/**
+ * A safety violation. `stop` means that a replica saw something that its protocol rules out, such as an order to remove
+ * a committed entry, and stopped voting.
+ */
 export type Harm =
   | Disagreement
   | { readonly type: 'stop'; readonly reporters: readonly [ReplicaId] };
 
-/** Any replica can report a false log (T4). So logs and stops count only if the cluster has too many liars anyway. */
+/**
+ * Finds a safety violation in `picture`. Any replica can report a false log (T4), so differing logs and stopped
+ * replicas count only if the cluster has more liars than it tolerates.
+ */
 export function harmIn(picture: ClusterPicture): Harm | null {
   const { seats, header } = picture;
   const fork = seats.find((seat) => seat.fork)?.fork;
@@ -68,6 +74,9 @@ export function disagreementsIn({ seats, header }: ClusterPicture): readonly Ent
   return found;
 }
 
-/** Terms may differ where a new leader proposes an entry again. A label stands for a batch that is not known. */
+/**
+ * Compares the commands of two entries. Terms are ignored, because a new leader may propose an entry again. A batch
+ * with a label has unknown content, so it never counts as different.
+ */
 const differ = ({ batch: one }: EntrySummary, { batch: other }: EntrySummary): boolean =>
   one.label === undefined && other.label === undefined && !isSame(one.command, other.command);

@@ -45,7 +45,10 @@ export interface Headline extends HeadlineLine {
   readonly claims: ClusterClaims;
 }
 
-/** The most important first. Harm, convictions and the own lie come twice: as news, and below what happens later. */
+/**
+ * The candidate headlines, by falling priority. Harm, convictions and this replica's lie are listed twice: with a high
+ * priority while they are new, and with a lower one afterwards.
+ */
 const lines: readonly ((situation: Situation) => HeadlineLine | null)[] = [
   (situation) => (situation.harm?.isNew ? harmLine(situation) : null),
   endedFileLine,
@@ -80,7 +83,7 @@ export function headlineOf(picture: HeadlinePicture, context: HeadlineContext = 
   return { ...line, reason, offer: offerOf(situation), claims: situation.claims };
 }
 
-/** One line for a small picture, which addresses nobody. */
+/** A one-line caption for a small picture of a cluster. It never says "you". */
 export function captionOf({ header, seats }: ClusterPicture): string {
   const whole = { header, seats, convictions: [], lie: null, isForked: false };
   return titleText(clusterLine(situationOf(whole, { isPublic: true })));
@@ -94,7 +97,7 @@ function clusterLine(situation: Situation): HeadlineLine {
   return calmLine(situation);
 }
 
-/** The facilitator has stopped time, or changes the cluster. People still want to know how the cluster stands. */
+/** The headline while the room is frozen or the cluster is being changed. It also gives the cluster's status. */
 function roomLine(situation: Situation, ofCluster: HeadlineLine): HeadlineLine | null {
   const { picture, isPublic } = situation;
   // A wall speaks to the audience, also on a facilitator's laptop.
@@ -114,7 +117,7 @@ function roomLine(situation: Situation, ofCluster: HeadlineLine): HeadlineLine |
   return { topic: 'frozen', title: [note.title], reason, tone: 'plain', why: whys.frozen };
 }
 
-/** Harm and convictions last, so the line below a newer headline still names them. */
+/** Reminds the reader of harm and convictions, which still hold when the headline moves on to another topic. */
 function reminderOf(situation: Situation, { topic }: HeadlineLine): string {
   const { harm, picture, claims } = situation;
   const differing = picture.isForked ? 'logs' : harm?.type === 'disagreement' && harm.of;

@@ -1,4 +1,4 @@
-/** Headlines for lies: the harm that they do, convictions, and lies without a proof. `null`: not the case. */
+/** Headlines for harm, convictions and unproven lies. A function returns `null` if it does not apply. */
 import { inSentence } from '#protocols/shared/contract/display/words.ts';
 import { shortPlaceOf } from '#protocols/shared/kit/evidence/evidence.ts';
 import { isBuiltIn } from '#protocols/registry.ts';
@@ -27,7 +27,7 @@ import { whys } from './whys.ts';
 /** Whether a liar has harmed a cluster that tolerates none, so that PBFT would have done better. */
 export function isHarmedByLiar({ harm, protocol, room, picture }: Situation): boolean {
   if (!harm || protocol.signed) return false;
-  // A screen that came late has not seen the liar. Without a bug, nothing else can have done it.
+  // A screen that joined late may have missed the liar. Without a bug, only a liar can have caused the harm.
   return harm.hadLiar || (room !== null && !room.bug && isBuiltIn(picture.header.protocol));
 }
 
@@ -79,21 +79,21 @@ export function harmLine(situation: Situation): HeadlineLine | null {
   return { ...line, title, reason, why: explainFaultTolerance(0) };
 }
 
-/** The replicas whose first conviction is news. */
+/** The replicas that were first convicted within the last `newsMs`. */
 export function newlyConvicted(situation: Situation) {
   const known = pictureBefore(situation, newsMs)?.convictions.map(({ accused }) => accused) ?? [];
   const fresh = situation.claims.convicted.filter((id) => !known.includes(id));
   return situation.history ? seatsWithIds(situation, fresh) : [];
 }
 
-/** `Ana is convicted`. */
+/** Names the convicted replicas in a clause: `Ana is convicted`. */
 export const convictedClause = (situation: Situation): string =>
   clause(situation, seatsWithIds(situation, situation.claims.convicted), [
     'is convicted',
     'are convicted',
   ]);
 
-/** `two signed votes for slot 7`; `null` if it proves another kind of lie. */
+/** Describes a proven equivocation: `two signed votes for slot 7`. `null` for any other kind of lie. */
 function equivocationIn({ statements }: ConvictionView): string | null {
   const [first, second] = statements.map(({ subject }) => subject);
   const isTwice = first && first.place === second?.place && first.act === second.act;
@@ -121,7 +121,7 @@ export function convictionLine(situation: Situation): HeadlineLine | null {
   };
 }
 
-/** No protocol here acts on a conviction: a leader that lies is replaced like one that is slow. */
+/** Says how the cluster continues after a conviction. No protocol here acts on one: only timeouts replace leaders. */
 function aftermathSentence(situation: Situation): string {
   const { leader, formerLeader, claims, protocol } = situation;
   const role = protocol.terms.roles.leader;
@@ -138,7 +138,7 @@ function aftermathSentence(situation: Situation): string {
   return sentences('Every screen can check the proof.', progressSentence(situation));
 }
 
-/** Empty while the protocol tolerates the liars. */
+/** Warns that there are more liars than the protocol tolerates. Empty if there are not. */
 function excessSentence({ picture, protocol }: Situation): string {
   const tolerated = liarsToleratedIn(picture);
   if (picture.seats.filter(isUntrusted).length <= tolerated) return '';
@@ -146,7 +146,7 @@ function excessSentence({ picture, protocol }: Situation): string {
   return `${protocol.title} tolerates ${liars}${protocol.signed ? ' here' : ''}: errors are now possible.`;
 }
 
-/** `Ben gets “x = 1”, Cleo and Dan get “x = 2”.` */
+/** Says which replicas get which version of a lie: `Ben gets “x = 1”. Cleo and Dan get “x = 2”.` */
 function versionsSentence(situation: Situation, { versions }: DrawnLie): string {
   const told = versions.filter(({ to }) => to.length > 0).slice(0, 2);
   const parts = told.map(({ text, isVerbatim, to }) => {
@@ -156,7 +156,7 @@ function versionsSentence(situation: Situation, { versions }: DrawnLie): string 
   return sentences(...parts);
 }
 
-/** The lie of this screen's replica, which only this screen knows in detail. */
+/** The headline for a lie of this screen's replica. Only this screen knows the details. */
 export function ownLieLine(situation: Situation): HeadlineLine | null {
   const { you, liar, picture, protocol, room } = situation;
   if (!you || !(liar ? liar.lying.length > 0 : you.liar)) return null;
@@ -180,7 +180,7 @@ export function ownLieLine(situation: Situation): HeadlineLine | null {
   return { ...line, title: [title], reason: sentences(versions || liar?.doing, proof) };
 }
 
-/** Others say that they lie. That convicts nobody. */
+/** The headline if other replicas declare that they are lying. A declaration is not a proof. */
 export function declaredLieLine(situation: Situation): HeadlineLine | null {
   const { picture, protocol, up } = situation;
   const lying = up.filter(({ liar }) => liar === 'declared');

@@ -1,4 +1,4 @@
-/** The words for one situation. headline.ts chooses among them. */
+/** The types of a candidate headline, which describes one situation. headline.ts chooses among the candidates. */
 import type { Why } from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 
@@ -23,20 +23,20 @@ export type HeadlineTopic =
   | 'starting'
   | 'calm';
 
-/** `proof`: open the evidence. `pbft`: start the same room under PBFT. */
+/** The button beside a headline. `proof` opens the evidence; `pbft` restarts the room under PBFT. */
 export type HeadlineOffer = 'proof' | 'pbft';
 
 export interface HeadlineLine {
   readonly topic: HeadlineTopic;
   /** What is happening: a statement, which has the colour of {@link tone}, and maybe its consequence. */
   readonly title: readonly [statement: string, consequence?: string];
-  /** Why, in a sentence or two. */
+  /** The explanation below the title, in one or two sentences. */
   readonly reason: string;
-  /** `grey`: this screen does not know. */
+  /** The colour of the statement. `grey` means that this screen lacks information. */
   readonly tone: 'plain' | 'warning' | 'fail' | 'grey';
   /** The answer to "Why?". */
   readonly why: Why;
-  /** The seats whose files it blames. */
+  /** The seats whose students' files this headline blames. */
   readonly blamed?: readonly ReplicaId[];
 }
 

@@ -24,11 +24,11 @@ function listOf({ you }: Situation, seats: readonly SeatView[], pronoun: string)
   return formatShortList(names, names.length > 3 ? 2 : 3);
 }
 
-/** Inside a sentence: `you and Ben`. */
+/** Lists the names for use inside a sentence: `you and Ben`. */
 export const namesOf = (situation: Situation, seats: readonly SeatView[]): string =>
   listOf(situation, seats, 'you');
 
-/** At the start of a sentence: `Ana leads`, `You lead`, `You, Ben and 3 more lead`. */
+/** Builds the subject and verb that start a sentence: `Ana leads`, `You lead`, `You, Ben and 3 more lead`. */
 export function clause(situation: Situation, seats: readonly SeatView[], [one, many]: Predicate) {
   const isSingular = seats.length === 1 && seats[0] !== situation.you;
   return `${listOf(situation, seats, 'You')} ${isSingular ? one : many}`;
@@ -41,7 +41,7 @@ export const possessive = ({ you }: Situation, seat: SeatView, pronoun = 'your')
 export const leads = (situation: Situation, leader: SeatView): string =>
   clause(situation, [leader], ['leads', 'lead']);
 
-/** What the cluster is there for, as a verb and as a noun. */
+/** The protocol's word for making progress (commit, decide or store), as a verb and as a noun. */
 export function goalOf({ protocol }: Situation): { verb: string; noun: string } {
   if (protocol.instances) return { verb: 'decide', noun: 'decision' };
   return protocol.isUnordered
@@ -52,7 +52,7 @@ export function goalOf({ protocol }: Situation): { verb: string; noun: string } 
 export const isStalled = ({ claims, voters }: Situation): boolean =>
   claims.cannotCommit.length === voters.length;
 
-/** Whether this screen has news from enough voters that take part, wherever they are. */
+/** Whether this screen gets reports from a quorum of active voters, counted across all sides of a partition. */
 export const reachesQuorum = ({ up, picture }: Situation): boolean =>
   up.filter(isVotingSeat).length >= picture.header.quorum;
 
@@ -91,7 +91,7 @@ export function absenceSentences(situation: Situation, seats: readonly SeatView[
   });
 }
 
-/** `A commit needs 3 of 5 replicas.` */
+/** States the quorum: `A commit needs 3 of 5 replicas.` */
 export function needSentence(situation: Situation): string {
   const { protocol, picture, voters } = situation;
   if (protocol.timing === 'synchronous') {
@@ -103,7 +103,10 @@ export function needSentence(situation: Situation): string {
   return `A ${goalOf(situation).noun} needs ${needed}.`;
 }
 
-/** `A commit needs 3 of 4 replicas, so 1 may fail or lie.` Liars count as failed. */
+/**
+ * Says how many more faults are tolerated: `A commit needs 3 of 4 replicas, so 1 may fail or lie.` Liars count as
+ * failed.
+ */
 export function marginSentence(situation: Situation): string {
   const { protocol, picture, voters } = situation;
   const { quorum, switches } = picture.header;
@@ -114,7 +117,7 @@ export function marginSentence(situation: Situation): string {
   return `${needed}, so ${left} may ${protocol.terms.faultVerb}.`;
 }
 
-/** How the cluster stands, in a few words; empty if the screen cannot tell. */
+/** Says briefly whether the cluster makes progress; empty if the screen cannot tell. */
 export function progressSentence(situation: Situation): string {
   const { protocol, picture, leader, claims } = situation;
   const { instances, terms } = protocol;
@@ -125,7 +128,7 @@ export function progressSentence(situation: Situation): string {
   return leads(situation, leader) + (canCommit ? `, and the cluster ${goesOn}` : '.');
 }
 
-/** What must happen until there is a leader. */
+/** Says what must happen before the cluster has a leader. */
 export function electionSentence(situation: Situation): string {
   const { protocol, up, room, picture, voters } = situation;
   const { votedFor, roles } = protocol.terms;

@@ -4,7 +4,7 @@ import { type FaultyLink, faultyLinksOf } from '#ui/cluster/model/link-faults.ts
 import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
 import { isAwaitingFirstReport, isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
 
-/** Why a replica takes no part. Of one that is `silent` or `awaited`, the screen only knows that it has no news. */
+/** The reason why a replica is absent. `silent` and `awaited` only mean that this screen gets no reports from it. */
 export type Absence =
   | 'crashed'
   | 'paused'
@@ -20,9 +20,9 @@ export interface Reach {
   readonly voters: readonly SeatView[];
   /** The replicas that take part, learners too. */
   readonly up: readonly SeatView[];
-  /** All others. */
+  /** The reason for the absence of each replica that is not in `up`. */
   readonly absences: ReadonlyMap<ReplicaId, Absence>;
-  /** The groups between which all links are cut. One, if there is no such cut. */
+  /** The sides of a network partition. Without a partition, there is a single side. */
   readonly sides: readonly (readonly SeatView[])[];
   /** The faulty links inside the sides, between replicas that may take part. */
   readonly faultyLinks: readonly FaultyLink[];
@@ -32,13 +32,14 @@ export interface Reach {
 export const mayTakePart = (absence: Absence | undefined): boolean =>
   absence === undefined || ['starting', 'silent', 'awaited'].includes(absence);
 
-/** Whether it votes, or this screen cannot rule that out. */
+/** Whether the replica may be voting, as far as this screen knows. */
 export const mayVote = (seat: SeatView): boolean =>
   isVotingSeat(seat) && mayTakePart(absenceOf(seat) ?? undefined);
 
 /**
- * @param isBehindCuts whether traces stop at the cut links of this screen's replica. Then what it last knew of the
- * replicas behind them counts no more, although it takes seconds until they are marked as stale.
+ * Computes which replicas are up, and which can reach each other.
+ * @param isBehindCuts whether the cut links of this screen's replica also block traces. If so, the replicas behind them
+ * count as silent at once, although they are marked as stale only seconds later.
  */
 export function reachOf(seats: readonly SeatView[], isBehindCuts: boolean): Reach {
   const links = faultyLinksOf(seats);
@@ -66,7 +67,7 @@ export function reachOf(seats: readonly SeatView[], isBehindCuts: boolean): Reac
   };
 }
 
-/** `null` if it takes part. */
+/** The reason why the replica is absent; `null` if it takes part. */
 function absenceOf(seat: SeatView, isHidden = false): Absence | null {
   const { condition, stale, summary } = seat;
   if (condition === 'wiped' || condition === 'removed') return condition;

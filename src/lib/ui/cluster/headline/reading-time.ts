@@ -7,16 +7,16 @@ import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 import type { Headline } from './headline.ts';
 import { type HeadlineTopic, titleText } from './line.ts';
 
-/** About 250 words a minute. All times are ms. */
+/** The assumed reading speed: about 250 words a minute. All times here are in ms. */
 const msPerCharacter = 40;
 export const readingMs = { min: 2_500, max: 5_000 } as const;
-/** Enough for the title. Even urgent news waits this long, or a flapping fault would make the headline flicker. */
+/** The time to read a title. Even an urgent headline waits this long, so a flapping fault causes no flicker. */
 export const glanceMs = 1_200;
 
-/** A person at this screen may have caused these, and waits for the answer, also when undoing them. */
+/** Topics that the user may have caused with a button. The user expects quick feedback when they start and end. */
 const pressed: readonly HeadlineTopic[] = ['own fault', 'own lie', 'frozen', 'partition'];
 const urgent: readonly HeadlineTopic[] = [...pressed, 'harm', 'conviction', 'no quorum'];
-/** These have no news that anybody could miss. */
+/** Topics that carry no important news, so their headlines may be replaced early. */
 const fleeting: readonly HeadlineTopic[] = ['starting', 'calm'];
 
 const wordsOf = (headline: Headline): string => `${titleText(headline)} ${headline.reason}`;
@@ -28,12 +28,12 @@ export function holdMsOf(shown: Headline, next: Headline): number {
   if (isOtherCase && (urgent.includes(next.topic) || pressed.includes(shown.topic)))
     return glanceMs;
   if (isOtherTopic && fleeting.includes(shown.topic)) return glanceMs;
-  // The ring already shows the crown elsewhere.
+  // The ring already shows that the leader has changed, so the headline must follow soon.
   if (shown.claims.leader !== next.claims.leader) return readingMs.min;
   return Math.min(readingMs.max, Math.max(readingMs.min, msPerCharacter * wordsOf(shown).length));
 }
 
-/** It has a timer only while a newer headline waits. */
+/** Delays a new headline until the shown one has been read. A timer runs only while a headline is waiting. */
 export class HeadlineHolder {
   readonly #clock: Clock;
   readonly #show: (headline: Headline) => void;
@@ -48,8 +48,7 @@ export class HeadlineHolder {
 
   /**
    * Shows `newest` now, or when the shown headline has been read.
-   *
-   * @param scene what the screen looks at. A headline of another scene is not held; `null`: none is held
+   * @param scene a key for what the screen shows. If it has changed or is `null`, `newest` is shown at once
    */
   update(newest: Headline, scene: string | null): void {
     this.close();
@@ -68,7 +67,7 @@ export class HeadlineHolder {
     this.#replace(newest, scene);
   }
 
-  /** Drops the headline that waits. */
+  /** Cancels the pending headline. */
   close(): void {
     if (this.#timer !== null) this.#clock.clear(this.#timer);
     this.#timer = null;

@@ -1,4 +1,4 @@
-/** All that a headline is formed from: one picture, its claims, and what has changed in the pictures before it. */
+/** The input of a headline: one picture, its claims, and the changes since earlier pictures. */
 import { type AnyOutline, isBuiltIn, protocolNamed } from '#protocols/registry.ts';
 import type { LiarView } from '#ui/cluster/lies/forensics.ts';
 import { clusterCommitIndex, isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
@@ -21,11 +21,11 @@ export type HeadlinePicture = Pick<
 export interface HeadlineContext {
   /** The pictures that this screen knew, and the time of the shown one in ms. Without them, nothing counts as new. */
   readonly history?: { readonly run: StageHistory; readonly now: number } | null;
-  /** Only for the present of a live room. */
+  /** The room's header. Set only if the picture shows the present state of a live room. */
   readonly room?: RoomHeader | null;
-  /** This screen's replica, in the present. */
+  /** The lies of this screen's replica. Set only if the picture shows the present. */
   readonly liar?: LiarView | null;
-  /** For a screen that many read, such as a wall: it says "you" to nobody, and keeps its own lie secret. */
+  /** Whether many people read this screen, as on a wall. It then never says "you", and hides its replica's lie. */
   readonly isPublic?: boolean;
 }
 
@@ -35,11 +35,11 @@ export interface Situation extends Reach, Required<HeadlineContext> {
   readonly claims: ClusterClaims;
   /** The replica that is called "you". */
   readonly you: SeatView | undefined;
-  /** That of {@link claims}. */
+  /** The seat of the leader named in {@link claims}. */
   readonly leader: SeatView | undefined;
-  /** The last leader before, while there is none or {@link leader} is new. */
+  /** The previous leader. Set only while there is no leader or {@link leader} is new. */
   readonly formerLeader: SeatView | undefined;
-  /** It stays when its entries have left the logs that replicas report. */
+  /** The safety violation, if any. It stays set after its entries have left the logs that replicas report. */
   readonly harm: (Harm & { readonly isNew: boolean; readonly hadLiar: boolean }) | null;
 }
 
@@ -48,7 +48,7 @@ export const newsMs = 10_000;
 /** A replica is behind if it lacks what the cluster had committed this long ago, in ms. Reports take a second or two. */
 const behindMs = 4_000;
 
-/** A replica has left its view alone if too few have followed within this time, in ms. */
+/** A replica counts as alone in its view change if too few others have joined within this time, in ms. */
 const aloneMs = 2_000;
 
 /** Pictures of the past are sampled: one every `stepMs`, for `spanMs`. */
@@ -96,7 +96,7 @@ export function pictureBefore({ picture, history }: Past, agoMs: number): StageP
     : undefined;
 }
 
-/** The shown picture, and then older ones with their ages. The samples stay the same while time goes on. */
+/** Yields the shown picture, then older ones with their ages. Sample times lie on a fixed grid, for stable results. */
 function* backwardsFrom(past: Past, { stepMs, spanMs }: Record<'stepMs' | 'spanMs', number>) {
   yield { picture: past.picture, agoMs: 0 };
   const offsetMs = (((past.history?.now ?? 0) % stepMs) + stepMs) % stepMs;
@@ -107,7 +107,7 @@ function* backwardsFrom(past: Past, { stepMs, spanMs }: Record<'stepMs' | 'spanM
   }
 }
 
-/** Those that a quorum followed when each last reported. A new leader that is still taking over is not among them. */
+/** The leaders that a quorum follows, by the last reports. Excludes a new leader that is still taking over. */
 function leadersIn({ seats, header }: HeadlinePicture): readonly SeatView[] {
   return seats.filter((seat) => {
     if (!isConfirmedLeader(seats, seat)) return false;
@@ -136,7 +136,7 @@ function cachedHarmIn(picture: HeadlinePicture): Harm | null {
   return harms.get(picture) ?? null;
 }
 
-/** The oldest harm, so that its words stay the same. What a removed person has reported counts no more. */
+/** Finds the oldest safety violation, so that the headline stays stable. Ignores reports of removed members. */
 export function lastingHarmOf(past: Past): Situation['harm'] {
   const removed = past.picture.seats.filter(({ condition }) => condition === 'removed');
   let oldest: Harm | null = null;
@@ -159,13 +159,13 @@ export function laggardsOf(situation: Situation): readonly SeatView[] {
   return situation.up.filter(({ summary }) => (summary?.commitIndex ?? 0) < committed);
 }
 
-/** The replicas that have left the view in which a quorum goes on, and so vote no more (P13). */
+/** The replicas that started a view change while a quorum stays in the old view. They no longer vote (P13). */
 export function leftAloneOf(situation: Situation): readonly SeatView[] {
   const { protocol, picture, leader, up } = situation;
   const view = leader?.summary?.term;
   if (!protocol.leavesViewsForGood || view === undefined) return [];
   const hasLeft = ({ summary }: SeatView) => summary?.role === 'candidate' && summary.term > view;
-  // In every view change, one replica is the first.
+  // Some replica is always the first in a view change, so count only those that had left `aloneMs` ago.
   const before = (pictureBefore(situation, aloneMs) ?? picture).seats.filter(hasLeft);
   return up.filter((seat) => hasLeft(seat) && before.some(({ id }) => id === seat.id));
 }

@@ -14,7 +14,7 @@
   interface Props {
     readonly convictions: readonly ConvictionView[];
     readonly seats: readonly Pick<SeatView, 'id' | 'name' | 'hasLostWrites'>[];
-    /** What the lie did to the cluster. Without it, a sentence tells the lie. */
+    /** Renders the lie's effect on the cluster. If it is absent, a sentence describes the lie instead. */
     readonly effect?: Snippet<[ConvictionView]>;
   }
   const { convictions, seats, effect }: Props = $props();

@@ -5,7 +5,7 @@
   import type { LiarView } from './forensics.ts';
   import { type LieMenu, lyingWith } from './lie-and-bug-menus.ts';
 
-  /** Three lies, of which the first is chosen from the start. *More lies* shows all, with victims and accomplices. */
+  /** Offers three lies, with the first preselected. *More lies* shows all lies, with victims and accomplices. */
   interface Props {
     readonly menu: LieMenu;
     readonly liar: LiarView;
@@ -13,7 +13,7 @@
     /** A sentence that holds for all lies; may be empty. */
     readonly note: string;
     readonly onBehave: (behaviours: readonly Behaviour[]) => void;
-    /** Opens the editor for an own lie; missing where there is none. */
+    /** Opens the editor in which users write their own lie. Absent if this screen has no editor. */
     readonly onWrite: (() => void) | undefined;
   }
   const { menu, liar, isLeader, note, onBehave, onWrite }: Props = $props();
@@ -95,7 +95,7 @@
     grid-template-columns: minmax(0, 1fr);
   }
 
-  /* It stays in sight while the list scrolls, and covers the padding of what scrolls. */
+  /* The buttons stay visible while the list scrolls, and cover the padding of the scrolling container. */
   .start {
     position: sticky;
     bottom: calc(-1 * var(--s3));

@@ -6,7 +6,7 @@
   import { loadLieMenu } from './lie-and-bug-menus.ts';
   import LieCards from './LieCards.svelte';
 
-  /** The choice of a lie. It loads the protocol's menu, and keeps *Start lying* in sight however low the window is. */
+  /** Lets the user choose a lie from the protocol's menu. *Start lying* stays visible even in a short window. */
   interface Props {
     readonly protocol: RoomProtocolName;
     readonly liar: LiarView;
@@ -15,7 +15,7 @@
     readonly onWrite?: (() => void) | undefined;
   }
   const { protocol, liar, isLeader, onBehave, onWrite }: Props = $props();
-  // A plain value: the props are new with each drawing of the room, and the menu must load only once.
+  // Props are new objects on each render. Deriving a plain string makes sure that the menu loads only once.
   const name = $derived(protocol);
   const loading = $derived(loadLieMenu(name));
   const { title, signed } = $derived(protocolNamed(name));

@@ -3,7 +3,7 @@
   import { filteredValueColour } from '#ui/cluster/model/value-labels.ts';
   import type { LieVersion } from './lie-versions.ts';
 
-  /** One version of a lie. A command stands on its colour, as on the ring and in the log. */
+  /** Shows one version of a lie. A command has the same background colour as on the ring and in the log. */
   const { version }: { readonly version: Omit<LieVersion, 'to'> } = $props();
   const { text, isVerbatim, value } = $derived(version);
 </script>

@@ -19,11 +19,11 @@
     readonly picture: Pick<StagePicture, 'header' | 'seats' | 'convictions' | 'isForked'>;
     /** The fork that signed votes prove. It is shown only if `picture` has it. */
     readonly fork: ForkView | null;
-    /** Missing in a saved run. */
+    /** The tolerated and the declared faults. Absent in a saved run. */
     readonly budget?: FaultBudgetView | null | undefined;
-    /** Missing for a watcher, and in a saved run. */
+    /** The lies of this tab's replica. Absent for a watcher, and in a saved run. */
     readonly liar?: LiarView | null | undefined;
-    /** Missing while somebody looks back in a room. */
+    /** Sets the lies of this tab's replica. Absent while the user views the room's past. */
     readonly onBehave?: ((behaviours: readonly Behaviour[]) => void) | undefined;
   }
   const { picture, fork, budget, liar, onBehave }: Props = $props();

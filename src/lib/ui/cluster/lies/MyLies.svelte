@@ -9,12 +9,12 @@
   import LiePicker from './LiePicker.svelte';
   import LieValue from './LieValue.svelte';
 
-  /** How this tab's replica lies now, the lies that it has told, and the choice of one more. */
+  /** Shows the active lies of this tab's replica and the lies that it has told, and lets the user add another. */
   interface Props {
     readonly protocol: RoomProtocolName;
     readonly liar: LiarView;
     readonly isLeader: boolean;
-    /** Missing while somebody looks back. */
+    /** Sets the lies of this tab's replica. Absent while the user views the past. */
     readonly onBehave: ((behaviours: readonly Behaviour[]) => void) | undefined;
   }
   const { protocol, liar, isLeader, onBehave }: Props = $props();

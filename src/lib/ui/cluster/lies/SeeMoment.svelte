@@ -3,9 +3,9 @@
   import type { StageHistory } from '#ui/cluster/time/stage-history.ts';
   import { getMomentShower, getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
 
-  /** Looks back at one moment. */
+  /** A button that shows one past moment on the stage. */
   interface Props {
-    /** `null` if the history no longer has it. */
+    /** Finds the time to show; `null` if the history no longer contains that moment. */
     readonly momentIn: (run: StageHistory) => number | null;
   }
   const { momentIn }: Props = $props();

@@ -7,7 +7,7 @@
   import ReplicaTable from '#ui/cluster/protocols/ReplicaTable.svelte';
   import LieValue from './LieValue.svelte';
 
-  /** Why the slot of a proven lie is not committed, while that is so and the protocol's picture can tell. */
+  /** Explains why the slot of a proven lie is not committed yet, if the protocol's UI can tell. */
   interface Props {
     readonly conviction: ConvictionView;
     readonly seats: readonly SeatView[];

@@ -14,26 +14,29 @@ export interface DrawnLie {
   /** Stays the same while this lie is drawn, also when its proof arrives. */
   readonly id: string;
   readonly liar: ReplicaId;
-  /** `slot 7`; empty if the lie is about no one place. */
+  /** The position that the lie is about, such as `slot 7`; empty if there is no single position. */
   readonly about: string;
   /** What the liar sent, in the plural: `proposals`, `votes`, `messages`. */
   readonly what: string;
-  /** At least one. */
+  /** The versions that the liar sent. There is at least one. */
   readonly versions: readonly LieVersion[];
   /** Whether the liar's signature is on each version. */
   readonly isSigned: boolean;
   /** Whether this screen has verified a proof. Until then, only the liar's own screen knows of the lie. */
   readonly isProven: boolean;
-  /** Who saw both versions, each by its own word: two replicas that exchanged theirs, or one that got both. Empty while this is not known. */
+  /**
+   * The replicas that report having seen both versions: a pair that exchanged theirs, or one replica that received
+   * both. Empty while this is unknown.
+   */
   readonly comparisons: readonly (readonly [ReplicaId] | readonly [ReplicaId, ReplicaId])[];
 }
 
 /** How long a lie is drawn after it was told, and again after its proof, in ms. */
 export const lieDrawnMs = 10_000;
 
-/** A reason to draw a lie. */
+/** A lie that this screen knows of, from a conviction or from the liar's own report. */
 export interface KnownLie {
-  /** The id of its conviction, or a name for its report. */
+  /** Identifies the lie: the conviction's id, or a key derived from the report. */
   readonly key: string;
   readonly liar: ReplicaId;
   /** What the liar's own replica reports; `null` for a conviction. */
@@ -52,10 +55,10 @@ export const provenLie = ({ id, accused }: Pick<ConvictionView, 'id' | 'accused'
   report: null,
 });
 
-/** Which lie has its turn, and which have had theirs. */
+/** Tracks which lie is being drawn, and which lies are done. */
 export interface LieSchedule {
   readonly current: (KnownLie & { readonly id: string; readonly until: number }) | null;
-  /** Keys. */
+  /** The keys of the lies that were already drawn or skipped. */
   readonly seen: readonly string[];
 }
 
@@ -83,7 +86,7 @@ export function nextLieSchedule(
   return { current, seen: known.flatMap((lie) => (waiting.includes(lie) ? [] : lie.key)) };
 }
 
-/** What a screen with these convictions draws at `now`. A proof is drawn anew each time, since traces may come late. */
+/** The lie to draw at `now`. The drawing of a proof is rebuilt on each call, because traces may arrive late. */
 export function drawnLieOf(
   { current }: LieSchedule,
   convictions: readonly ConvictionView[],
@@ -126,8 +129,8 @@ function provenDrawing(conviction: ConvictionView): Drawing {
 }
 
 /**
- * A replica says that it has both versions, but not from whom. That is known only if a single replica was told one of
- * them: then it has exchanged versions with each of the others.
+ * Infers which replicas compared their versions. A replica reports that it has both, but not who sent them. Pairs are
+ * known only if exactly one replica got one of the versions: it must have exchanged with the others.
  */
 function comparisonsOf(
   versions: readonly LieVersion[],

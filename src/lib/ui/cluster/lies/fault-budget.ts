@@ -14,7 +14,7 @@ export interface FaultBudgetUsage {
   readonly text: string;
 }
 
-/** How many liars a cluster of so many `voters` tolerates: one fewer than the equal answers that a client needs. */
+/** The number of liars that a cluster of this size tolerates: the matching replies that a client needs, minus 1. */
 export function liarsTolerated(
   {
     protocol,
@@ -23,7 +23,7 @@ export function liarsTolerated(
   voters: number,
 ): number {
   const { repliesNeeded, instances } = protocolNamed(protocol);
-  // With a log, a switch may ask for more answers, but it never changes f.
+  // In a protocol with a log, a switch may raise the number of replies, but it never changes f.
   return repliesNeeded(voters, instances ? switches : []) - 1;
 }
 

@@ -40,7 +40,7 @@ import { type LieVersion, reportedVersionsOf } from './lie-versions.ts';
 
 /** How many replicas may lie, how many may be away, and which have declared a fault. */
 export interface FaultBudgetView {
-  /** Liars; 0 in a protocol that tolerates crashes only. */
+  /** The number of liars tolerated; 0 if the protocol tolerates only crashes. */
   readonly f: number;
   /** How many may be away, including liars, while the others still decide; at least `f`. */
   readonly crashes: number;
@@ -48,7 +48,7 @@ export interface FaultBudgetView {
   readonly declared: readonly {
     readonly id: MemberId;
     readonly name: string;
-    /** `lies (PB1)`, `lost its disk`. */
+    /** The fault in words: `lies (PB1)`, `lost its disk`. */
     readonly what: string;
   }[];
 }
@@ -66,7 +66,7 @@ export interface LieView {
   /** What the protocol would have sent or answered. */
   readonly instead: readonly LieMessageView[];
   readonly sent: readonly LieMessageView[];
-  /** What arrived, if it was changed or ignored. */
+  /** The incoming messages that the lie changed or ignored. */
   readonly heard: readonly LieMessageView[];
   readonly taken: readonly LieMessageView[];
 }
@@ -79,24 +79,24 @@ export interface LiarView {
   readonly lying: readonly Behaviour[];
   /** Whether others are told that it lies. A written lie is declared only after its first changed message. */
   readonly isDeclared: boolean;
-  /** The last lie that its person has written, also if it has ended. */
+  /** The last custom lie that the replica's owner wrote, even if it has ended. */
   readonly own: OwnLieReport | null;
-  /** The newest of them is not in force yet, because its code is being loaded. */
+  /** Whether the newest lie is not active yet, because its code is still loading. */
   readonly isLoading: boolean;
-  /** Of the lies in `lying`; a title is empty while the menu of lies is being loaded. */
+  /** The titles of the lies in `lying`. A title is empty while the menu of lies is loading. */
   readonly titles: readonly string[];
   /** Its newest lie as a sentence (`You sign two different votes.`), or why that is suspended. Empty if it does not lie. */
   readonly doing: string;
   /**
-   * What its newest lie needs before it can be told, after "It waits for": `the next command`, `your turn to lead`.
-   * `null` once it has been told, and if it does not lie.
+   * Completes "It waits for …" for the newest lie: `the next command`, `your turn to lead`. `null` if the lie has been
+   * told, or the replica is honest.
    */
   readonly waitsFor: string | null;
-  /** Who was sent what in a recent lie. */
+  /** The versions of a recent lie, each with the names of its receivers. */
   readonly receivers: readonly (LieVersion & { readonly names: string })[];
-  /** The newest first. */
+  /** The lies told so far, newest first. */
   readonly lies: readonly LieView[];
-  /** The others on the roster, with their places. */
+  /** The other replicas, each with its index in the roster. */
   readonly others: readonly {
     readonly place: number;
     readonly name: string;
@@ -116,13 +116,13 @@ export interface ForensicsView {
   readonly budget: FaultBudgetView;
   readonly convictions: readonly ConvictionView[];
   readonly fork: ForkView | null;
-  /** `null` for an observer. */
+  /** The lies of this tab's replica; `null` for a watcher. */
   readonly liar: LiarView | null;
   /** Whether there is anything signed to export. */
   readonly exports: boolean;
 }
 
-/** What is declared and what is proved in an epoch. */
+/** The declared faults and the evidence of one epoch. */
 export interface ForensicsInput extends EvidenceContext {
   /** The present voters. */
   readonly voters: readonly MemberId[];
@@ -134,12 +134,12 @@ export interface ForensicsInput extends EvidenceContext {
   readonly reports: ProposalReports;
   /** The lies that this tab's replica told, oldest first; `null` for an observer. */
   readonly lies: readonly NumberedLie[] | null;
-  /** Of each lie that is in force and has been told, the first report. */
+  /** The first report of each active lie that has been told at least once. */
   readonly firstLies: readonly NumberedLie[];
   /** The lies of the protocol; empty while they are being loaded. */
   readonly menu: readonly LieDescription[];
   readonly seats: readonly SeatView[];
-  /** Only in a room, where this tab knows more of its replica than it declares. */
+  /** The details of its own lies that this tab knows but does not declare. Set only in a live room. */
   readonly secrets?: Pick<LiarView, 'lying' | 'own'>;
   readonly isRunning: boolean;
   readonly isLoadingLies: boolean;
@@ -238,7 +238,7 @@ function liarOf(input: ForensicsInput): LiarView | null {
 
 const receiversNamedMax = 4;
 
-/** Of the newest lie that sent a command or a value, or else of the newest that changed what was sent. */
+/** The versions of the newest lie that sent a command or value, or else of the newest that changed any sends. */
 function recentVersionsOf(lies: readonly NumberedLie[], liar: MemberId): readonly LieVersion[] {
   const lie =
     lies.findLast(({ sent }) => sent.some(({ carries }) => carries)) ??

@@ -25,7 +25,7 @@ export async function loadBugChoices(protocol: ProtocolName): Promise<readonly B
 
 /** One line of the menu of lies. */
 export interface LieMenuItem extends Omit<LieDescription, 'targetsHalf'> {
-  /** What it will do in this room, in a sentence. */
+  /** One sentence that predicts the lie's effect in this room. */
   readonly forecast: string;
   /** Whether evidence may convict the liar. */
   readonly isProvable: boolean;
@@ -59,21 +59,21 @@ export async function loadLieDescriptions(
   return isBuiltIn(protocol) ? (await protocolNamed(protocol).harness()).behaviours : [];
 }
 
-/** Places on the roster that a person has marked. */
+/** The victims and accomplices that the user has selected, as indexes into the roster. */
 export interface LieParties {
   readonly victims: readonly number[];
   readonly accomplices: readonly number[];
 }
 
-/** The lies of `liar` once it has begun `lie` too. */
+/** Returns the replica's active lies with the chosen lie added. */
 export function lyingWith(
   { lying, others }: Pick<LiarView, 'lying' | 'others'>,
   { id: what, targetsHalf }: LieMenuItem,
   { victims, accomplices }: LieParties = { victims: [], accomplices: [] },
 ): readonly Behaviour[] {
-  // Both halves need somebody who listens, and a leader would pass the lie on to the other half.
+  // Pick victims among live followers. Each half needs a receiver, and a leader would forward the lie to all.
   const followers = others.filter(({ isAway, leads }) => !isAway && !leads);
-  // Neighbours on the ring get different versions, so their comparisons cross nothing.
+  // Neighbours on the ring get different versions, so the lines that show their comparisons do not cross.
   const half = (followers.length > 0 ? followers : others).filter((_, i) => i % 2 === 0);
   const usual = targetsHalf ? half.map(({ place }) => place) : null;
   const to = victims.length > 0 ? [...victims] : usual;

@@ -10,7 +10,7 @@ export type LieDescription = Pick<
   'id' | 'title' | 'waitsFor' | 'needsOwnVote' | 'targetsHalf' | 'targetsFollowers'
 >;
 
-/** `You invent a command.` for `When you lead, invent a command`. */
+/** Turns a lie's title into a statement: `When you lead, invent a command` becomes `You invent a command.` */
 export function lieInPresentTense(title: string): string {
   const imperative = title.replace(/^(When|As|In|With) [^,]*, /, '');
   return `You ${imperative.charAt(0).toLowerCase()}${imperative.slice(1)}.`;
@@ -27,7 +27,7 @@ export interface LiarSituation {
   readonly quorum: number;
 }
 
-/** Follows "It waits for"; `null` if the lie waits for nothing. */
+/** Completes the sentence "It waits for …"; `null` if the lie waits for nothing. */
 export function lieWaitText(lie: LieDescription, situation: LiarSituation): string | null {
   const occasion = occasionText(lie.waitsFor, situation);
   if (occasion === null) return null;
@@ -55,11 +55,11 @@ export function suspendedLieText(
     : null;
 }
 
-/** The seats that the liar reaches, with its own. */
+/** The seats on the liar's side of any partition, including the liar. */
 const sideOf = ({ seat, seats }: LiarSituation): readonly SeatView[] =>
   partitionSideWith(seat.id, seats) ?? seats;
 
-/** What the liar's replica needs before it can use any occasion; `null` if it takes part. */
+/** Names what must happen before the replica can tell any lie; `null` if nothing blocks it. */
 function obstacleText({ needsOwnVote }: LieDescription, situation: LiarSituation): string | null {
   const { seat, seats, protocol } = situation;
   const { condition, summary } = seat;
@@ -71,7 +71,7 @@ function obstacleText({ needsOwnVote }: LieDescription, situation: LiarSituation
   return needsOwnVote && hasLeftView ? 'the next view' : null;
 }
 
-/** `null` if the lie has a victim. Some lies need none, because they are told to clients. */
+/** Names the victim that the lie still lacks; `null` if it has one, or needs none because it targets clients. */
 function missingVictimText(
   lie: LieDescription,
   { victims, protocol }: LiarSituation,

@@ -9,11 +9,11 @@ import { colouredValueIn } from '#ui/cluster/model/value-labels.ts';
 
 /** One of the things that a liar said about one subject. */
 export interface LieVersion {
-  /** `lunch = rice`, `no command`, `something else`. */
+  /** The version in words: `lunch = rice`, `no command`, `something else`. */
   readonly text: string;
   /** Whether `text` is a command or a value, which is never translated. */
   readonly isVerbatim: boolean;
-  /** For `filteredValueColour`: `rice`. Absent unless `text` is a command. */
+  /** The value from which `filteredValueColour` picks the colour: `rice`. Absent unless `text` is a command. */
   readonly value?: string;
   /** The replicas that got it, as far as this screen knows. One replica may get several versions. */
   readonly to: readonly ReplicaId[];
@@ -32,9 +32,9 @@ export function wordsForBatch(batch: BatchSummary): Words {
 }
 
 /**
- * Those who were left out come last. Empty if the lie changed only what the liar heard.
- *
- * @param liar is not listed, although some protocols send to themselves
+ * Groups a lie's receivers by the version that they got. Replicas that got nothing come last. Empty if the lie changed
+ * only incoming messages.
+ * @param liar is never listed as a receiver, although replicas of some protocols send to themselves
  */
 export function reportedVersionsOf(told: LieReport, liar: ReplicaId): readonly LieVersion[] {
   const report = aboutFirstPlace(told);
@@ -53,7 +53,7 @@ export function reportedVersionsOf(told: LieReport, liar: ReplicaId): readonly L
   return [...versions.values()];
 }
 
-/** A leader may propose for two slots in one step. */
+/** Keeps only the messages about the first slot, because a leader may propose for two slots in one step. */
 function aboutFirstPlace(report: LieReport): LieReport {
   const about = report.sent.find(({ subject }) => subject)?.subject?.about;
   if (about === undefined) return report;
@@ -76,8 +76,8 @@ function wordsForSent(message: LieReportMessage, { sent, instead }: LieReport): 
 }
 
 /**
- * One for each statement. Traces name the receivers of a proposal. Of a vote, a screen only knows who holds the whole
- * evidence.
+ * One version for each signed statement. The receivers of a proposal are known from traces. For a vote, the screen only
+ * knows which replicas hold the whole evidence.
  */
 export function provenVersionsOf({ statements, holders }: ConvictionView): readonly LieVersion[] {
   return statements.map(({ kind, subject, value, colouredValue, receivers }, i) => {

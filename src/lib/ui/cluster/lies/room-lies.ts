@@ -27,10 +27,10 @@ export class RoomLies {
   readonly #onLoaded: () => void;
   readonly #tagger: UntrustedTextTagger;
   #schedule = emptyLieSchedule;
-  /** `null` until this tab's replica lies: only a liar needs to load them. */
+  /** The descriptions of the protocol's lies. They are loaded only once this tab's replica lies; `null` until then. */
   #menu: readonly LieDescription[] | null = null;
 
-  /** @param onLoaded called when the words for this tab's lie have arrived */
+  /** @param onLoaded called when the descriptions of the lies have loaded */
   constructor(
     session: ScreenSession,
     run: EpochRun,
@@ -48,7 +48,7 @@ export class RoomLies {
     const { id, isSecret, forensics: known } = this.#session;
     if (known.isLying && !this.#menu) this.#loadMenu(this.#run.genesis.protocol);
     const forensics = this.#forensics(seats);
-    // A neighbour could see the drawing. It gets its turn when the cards are opened.
+    // While lies are secret, draw none: a neighbour could see the screen. The drawing waits for the reveal.
     if (isSecret) return { forensics, lie: null };
     const { convictions } = forensics;
     const told = known.firstLies.map((lie) => reportedLie(id, this.#tagged(lie)));
@@ -96,7 +96,7 @@ export class RoomLies {
       this.#menu = menu;
       this.#onLoaded();
     };
-    // The page has its own note for a chunk that does not load.
+    // A failed load is ignored here, because the page shows its own notice for it.
     const { load } = this.#session.platform;
     load(() => loadLieDescriptions(protocol)).then(onLoad, () => undefined);
   }

@@ -2,7 +2,7 @@
   import Note from '#ui/base/kit/Note.svelte';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 
-  /** Offers the check of the clients' answers for a while after the last cut link has healed. */
+  /** Offers the linearizability check for a while after the last cut link has healed. */
   const { seats, onCheck }: { readonly seats: readonly SeatView[]; readonly onCheck: () => void } =
     $props();
   const offeredMs = 45_000;
@@ -25,7 +25,7 @@
   }
 </script>
 
-<!-- The check needs the answers that each tab got. -->
+<!-- The check collects the client history of each tab, so all tabs must be reachable. -->
 {#if isOffered && !seats.some(({ stale }) => stale)}
   <Note
     text="No link is cut now. Did anybody get a wrong answer?"

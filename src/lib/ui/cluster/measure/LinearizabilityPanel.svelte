@@ -8,7 +8,7 @@
   /** Checks on request whether one order explains all answers to the room's clients (linearizability). */
   interface Props {
     readonly linearizability: LinearizabilityView;
-    /** Whether the protocol has reads that promise nothing. The check leaves them out, unless a person asks. */
+    /** Whether the protocol has local reads, which may be stale. The check skips them unless the user opts in. */
     readonly hasLocalReads: boolean;
     readonly onCheck: (local: boolean) => void;
     readonly onShow: (moment: number) => void;

@@ -6,7 +6,7 @@
   import { linkTones, describeLink } from '#ui/cluster/model/link-text.ts';
   import { describeTabLag } from '#ui/cluster/model/slowness.ts';
 
-  /** Numbers that help when something is slow or odd. */
+  /** Shows this tab's diagnostics: signaling, storage, links and rejected messages. */
   interface Props {
     readonly vitals: TabHealth;
     readonly seats: readonly SeatView[];

@@ -1,8 +1,7 @@
 /**
- * Recent messages per decision, from the replicas' own counts. These counts arrive at different moments, so a
- * measurement begins when the room was quiet: then the senders had counted every message of all decisions. If the room
- * is never quiet, a measurement begins some seconds ago. Messages in flight at its start and end then cause a small
- * error.
+ * Measures the recent messages per decision from the replicas' own counters. Counters arrive at different times, so a
+ * measurement starts at a quiet moment, when every message had been counted. If the room is never quiet, it starts some
+ * seconds ago, and messages in flight at its start and end cause a small error.
  */
 import type { Counts } from '#protocols/shared/contract/display/counts.ts';
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
@@ -18,23 +17,23 @@ export interface MessageKindCount {
 export interface MessageCountsView {
   /** Members of the cluster. */
   readonly n: number;
-  /** What is counted instead of decisions. */
+  /** The unit that messages are counted per, if it is not the decision. */
   readonly per: 'phase' | 'round' | null;
   /** Log entries in the measurement. The following fields are about their messages. */
   readonly decisions: number;
   readonly all: number;
-  /** Entries that shared a round of messages, on average; 0 before the first. */
+  /** The mean number of entries per round of messages (the batch size); 0 before the first round. */
   readonly perRound: number;
-  /** In the order in which they are sent. */
+  /** The count for each kind of message, in the order in which the protocol sends them. */
   readonly kinds: readonly MessageKindCount[];
-  /** For one entry, by the same kinds; the most expensive first. */
+  /** The formulas that predict the messages for one entry, split like `kinds`. The most expensive comes first. */
   readonly theory: readonly {
     readonly title: string;
     readonly text: string;
     readonly perKind: readonly number[];
     readonly all: number;
   }[];
-  /** Messages per decision of other protocols, in theory, with as many members. */
+  /** The predicted messages per decision of the other protocols, for a cluster of the same size. */
   readonly elsewhere: readonly {
     readonly title: string;
     readonly text: string;
@@ -44,9 +43,9 @@ export interface MessageCountsView {
   readonly apart: readonly MessageKindCount[];
 }
 
-/** The least number of decisions in a measurement, once there are so many. */
+/** The minimum number of decisions in a measurement, unless the cluster has made fewer. */
 export const measuredDecisionsMin = 100;
-/** Its least duration in ms: an error of 0.1 s in a room that is never quiet is then 1 %. */
+/** The minimum duration of a measurement, in ms. In a busy room, an error of 0.1 s is then only 1 %. */
 const spanMs = 10_000;
 const samplesMax = 64;
 /** How late a replica's counts may be, in ms: in a large room they come once a second, and links may be busy. */
@@ -79,7 +78,7 @@ export class MessageMeter {
   /** `decided`: the number of decided log entries. `totals`: all messages that the replicas ever sent. */
   addSample(at: number, decided: number, totals: MessageTotals): void {
     if (this.#now === nothing) {
-      // A latecomer does not know what replicas sent before they restarted.
+      // A screen that joins late starts from the current totals: it missed what replicas sent before a restart.
       const isLate = decided > measuredDecisionsMin;
       this.#samples = [isLate ? { at, decided, totals } : { ...nothing, at }];
     }
@@ -96,7 +95,7 @@ export class MessageMeter {
     if (settled || busy) this.#samples = [...this.#samples, this.#now].slice(-samplesMax);
   }
 
-  /** For `n` replicas. */
+  /** The measured and the predicted counts for a cluster of `n` replicas. */
   view(n: number): Omit<MessageCountsView, 'elsewhere'> {
     const { decided, totals } = this.#now;
     const since = this.#since();
@@ -122,7 +121,7 @@ export class MessageMeter {
     };
   }
 
-  /** The latest sample that is old enough, else the first. */
+  /** The start of the measurement: the latest sample that is old enough, or else the first sample. */
   #since(): Sample {
     const { at, decided } = this.#now;
     const longAgo = this.#samples.findLast((sample) => {
@@ -142,12 +141,12 @@ export type DecisionLabels = Pick<Terms, 'entry' | 'anEntry' | 'entries' | 'deci
 /** The measured counts and what theory predicts. */
 type Measurement = Pick<MessageCountsView, 'n' | 'decisions' | 'all' | 'perRound' | 'theory'>;
 
-/** `8.0`, `0.17`. */
+/** Formats a number of messages per decision: `8.0`, `0.17`. */
 export function formatMessageRate(messages: number): string {
   return messages.toFixed(messages > 0 && messages < 1 ? 2 : 1);
 }
 
-/** `Measured: 8.0 messages for each of the last 12 entries.` */
+/** States the measured rate: `Measured: 8.0 messages for each of the last 12 entries.` */
 export function describeMeasuredCounts(
   { n, decisions, all }: Measurement,
   labels: DecisionLabels,

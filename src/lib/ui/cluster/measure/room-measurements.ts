@@ -29,11 +29,11 @@ export interface ViolationOperationView {
   /** Its place on the time bar: the time of its answer, or of its call if it has no answer. */
   readonly moment: number;
   readonly from: number;
-  /** `null` while it has no answer. */
+  /** The time of the answer; `null` if there is none yet. */
   readonly to: number | null;
   readonly command: string;
   readonly answer: string;
-  /** `the last of 968 that wrote "teal"`; empty for a single operation. */
+  /** Says how many operations this row stands for: `the last of 968 that wrote "teal"`. Empty for a single one. */
   readonly count: string;
   readonly isUnexplained: boolean;
 }
@@ -53,11 +53,11 @@ export type LinearizabilityView =
       readonly witness: readonly ViolationOperationView[];
     };
 
-/** Reads that promise the newest value. */
+/** The read modes that claim to be linearizable. */
 const promised: readonly Served[] = ['log', 'index', 'lease', 'quorum'];
 
 export interface LinearizabilityCheckOptions {
-  /** Puts tags in place of the keys and values. */
+  /** Replaces the verdict's keys and values with tags for the filter of untrusted text. */
   readonly tagged: (verdict: HistoryVerdict) => HistoryVerdict;
   /** Whether reads by `local` are also judged as if they promised the newest value. */
   readonly local: boolean;
@@ -83,7 +83,7 @@ export class RoomMeasurements {
     this.linearizability = { state: 'idle' };
   }
 
-  /** For `n` members; `null` if the protocol counts nothing. */
+  /** Takes a sample, and returns the message counts for `n` replicas; `null` if the protocol defines no counts. */
   counts(
     seats: Pick<SeatTrackers, 'claimSources' | 'sent'>,
     n: number,
@@ -97,7 +97,10 @@ export class RoomMeasurements {
     return { ...this.#meter.view(n), elsewhere: elsewhere(this.#protocol, n) };
   }
 
-  /** @param linearizability gives its operations the times of the time bar */
+  /**
+   * Checks the clients' histories, unless a check is already running.
+   * @param linearizability the checker, which must time its operations by the clock of the time bar
+   */
   async startLinearizabilityCheck(
     linearizability: Pick<LinearizabilityCheck, 'ask'> | null,
     { local, onProgress: operations, name, tagged }: LinearizabilityCheckOptions,
@@ -123,7 +126,7 @@ export class RoomMeasurements {
   }
 }
 
-/** Messages per decision of the other protocols with a log that run with `n` members, by their first formula. */
+/** The predicted messages per decision (first formula) of each other log-based protocol that allows `n` members. */
 function elsewhere(own: RoomProtocolName, n: number): MessageCountsView['elsewhere'] {
   return protocolNames.flatMap((name) => {
     const protocol = protocolNamed(name);
@@ -194,7 +197,7 @@ function witnessOf(
 const listed = (ids: readonly MemberId[], name: (id: MemberId) => string) =>
   [...new Set(ids.map(name))].join(', ');
 
-/** Why a violation might not be one; empty if no data is missing. */
+/** Lists the gaps in the data that could cause a false violation; empty if no data is missing. */
 function describeMissingHistories(
   { lost, silent, uneven }: Pick<LinearizabilityResult, 'lost' | 'silent' | 'uneven'>,
   name: (id: MemberId) => string,
@@ -226,7 +229,7 @@ export function describeTrustedHistories(
   return `${word} A tab that invents or hides operations can cause this too.`;
 }
 
-/** What was checked. */
+/** Describes the scope of the check: how many operations it judged, and under which assumptions. */
 function describeCheckScope(
   { clients, operations, keys, full, errorMs }: Omit<LinearizabilityResult, 'verdict'>,
   local: boolean,

@@ -3,7 +3,7 @@ import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import type { SeatTrackers } from '#ui/cluster/model/seat-tracker.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 
-/** Numbers for when something is slow or odd. */
+/** Diagnostics of this tab, for troubleshooting. */
 export interface TabHealth {
   /** Frames, envelopes or messages refused as malformed, oversized or hostile, by peer. */
   readonly refusedByPeer: readonly { readonly peer: string; readonly count: number }[];

@@ -1,4 +1,4 @@
-/** The commands of an entry or a proposal in words. Their keys and values may be tags, or have passed the filter. */
+/** Formats the commands of an entry or proposal. Keys and values may be tags of untrusted text, or filtered text. */
 import { describeCommand } from '#protocols/shared/contract/service/command-text.ts';
 import { type Command, withTexts } from '#protocols/shared/contract/service/commands.ts';
 import { type BatchSummary, moreText } from '#protocols/shared/contract/display/summary.ts';
@@ -8,14 +8,14 @@ import { markCommandVerbatim } from './untrusted/mark-verbatim.ts';
 /** A no-op in plain words. Only *Details* has each protocol's own term. */
 export const noCommandLabel = 'no command';
 
-/** `put x = 1 and 3 more`; empty for an empty batch. */
+/** Describes a batch by its first command: `put x = 1 and 3 more`. Empty for an empty batch. */
 export function batchText(batch: BatchSummary): string {
   const { command, label = '' } = batch;
   if (command) markCommandVerbatim(command);
   return command ? typedCommandText(command) + moreText(batch) : label;
 }
 
-/** `put x = 1`, as people type it. */
+/** Formats a command as people type it: `put x = 1`. */
 export const typedCommandText = (command: Command): string =>
   describeCommand(withTexts(command, inSentence));
 

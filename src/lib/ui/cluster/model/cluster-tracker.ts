@@ -1,6 +1,6 @@
 /**
- * The state of one epoch's cluster, built from the cuts of its trace. It depends on nothing else, so it can show any
- * moment of a trace.
+ * The state of one epoch's cluster. It is built only from consistent cuts of the traces, so it can show any moment of a
+ * trace.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
@@ -28,7 +28,7 @@ type Setting = Pick<EpochConfig, 'protocol' | 'timing' | 'voters'>;
 interface ClusterTrackerOptions {
   readonly eventLogger: EventLogger;
   readonly requestStatus: LeaderRequestStatus;
-  /** Steps that the diagram keeps; without it, as many as a live screen needs. */
+  /** The maximum number of steps that the diagram keeps. The default suits a live screen. */
   readonly pointsMax?: number;
 }
 
@@ -57,7 +57,7 @@ export class ClusterTracker {
     this.#chart = new SpaceTimeChart(isNotable, pointsMax);
   }
 
-  /** A copy of the state: this tab's replica's, or without one that of a seat. */
+  /** The store to show: that of this tab's replica or, if the tab has no replica, that of another seat. */
   get store(): StoreCopy | null {
     return this.#stores.shown;
   }
@@ -67,7 +67,7 @@ export class ClusterTracker {
     return { chart: this.#chart, end: this.#chart.end };
   }
 
-  /** Whether `update` only confirms the picture: heartbeats, and the report of a machine that has not changed. */
+  /** Whether `update` changes nothing on the screen: it has only heartbeats, or an unchanged machine report. */
   isRepeated(update: SeatUpdate): boolean {
     const { summary, condition, settings, waiting, unstored } = this.seats.of(update.from);
     if (update.type === 'steps') return summary !== null && update.batch.events.every(isHeartbeat);
@@ -109,7 +109,7 @@ export class ClusterTracker {
 
   #applyStore(copy: StoreCopy, now: number): void {
     if (this.#isOwn(copy.from)) return this.#stores.show(copy);
-    // A watcher also gets reports of its own machine, which has no copy.
+    // Skip this tab's own id: a watcher gets reports of its own machine too, but has no copy of the store.
     const others = this.seats.ids().filter((id) => id !== copy.from && !this.#isOwn(id));
     const isAlone = others.every(
       (id) => now - (this.seats.of(id).heardAt ?? -Infinity) > seatStaleMs,
@@ -146,7 +146,7 @@ export class ClusterTracker {
   }
 }
 
-/** Whether a step writes, executes and notes nothing. */
+/** Whether a step only sends light messages, such as heartbeats, and sets or cancels timers. */
 const isHeartbeat = ({ effects }: WireTraceEvent<unknown>): boolean =>
   effects.every((effect) =>
     effect.type === 'send'

@@ -1,10 +1,10 @@
-/** What the seats together say about the cluster, by the rule of `room/corroboration.ts`. */
+/** Facts about the cluster that enough seats confirm. `room/corroboration.ts` defines how many are enough. */
 import { isCorroborated, highestCorroboratedNumber } from '#runtime/room/corroboration.ts';
 import { isSeatAlive, type SeatView } from './seat-view.ts';
 
 type Seat = Pick<SeatView, 'id' | 'summary' | 'confirmationsNeeded'>;
 
-/** The commit index of the cluster; 0 if too few seats are heard. */
+/** The highest commit index that enough seats confirm; 0 if too few have reported. */
 export const clusterCommitIndex = (seats: readonly Omit<Seat, 'id'>[]): number =>
   highestCorroboratedNumber(seats, ({ summary }) => summary?.commitIndex) ?? 0;
 
@@ -27,8 +27,8 @@ export const hasOutdatedTerm = (seats: readonly Seat[], seat: Seat): boolean =>
   (highestCorroboratedNumber(seats, ({ summary }) => summary?.term) ?? 0);
 
 /**
- * The seat whose picture a screen shows if its user chooses none: its own, else one that is not alone ahead. It is
- * honest and up if any is, because in a liar's view the honest ones look guilty.
+ * The seat whose state a screen shows by default: its own, or else one that is not ahead of the cluster. Honest,
+ * running seats are preferred, because in a liar's view the honest replicas look faulty.
  */
 export function representativeSeatOf(seats: readonly SeatView[]): SeatView | undefined {
   const honest = seats.filter(({ liar }) => !liar);

@@ -10,7 +10,7 @@ import type { SeatView, SeatProgress } from './seat-view.ts';
 
 type Seat = Pick<SeatView, 'name' | 'summary' | 'liar' | 'confirmationsNeeded'>;
 
-/** Instances that an honest replica may have begun before the others know of them. */
+/** How many instances an honest replica may be ahead of the others. */
 const instancesAheadMax = 3;
 
 /** The instances in which a replica has done something, oldest first. */
@@ -23,7 +23,7 @@ export function startedInstancesOf(summary: ReplicaSummary | null): readonly Ins
 export const eraOf = (summary: ReplicaSummary): number =>
   summary.term || (startedInstancesOf(summary).at(-1)?.phase ?? 0);
 
-/** Bots begin no instance. Says what to do if only bots can give an input; empty otherwise. */
+/** A hint for when only bots can give an input, since bots never start an instance. Empty otherwise. */
 export function botsOnlyInputHint(seats: readonly SeatView[], { inputs }: Instances): string {
   const asked = inputs === 'first' ? seats.slice(0, 1) : seats;
   const [first] = asked;
@@ -41,13 +41,13 @@ export const lastShownInstance = (seats: readonly Omit<Seat, 'name' | 'liar'>[])
 
 export interface InstanceRow {
   readonly instance: number;
-  /** By seat. */
+  /** Each seat's state in this instance, in the order of the seats. */
   readonly cells: readonly (InstanceSummary | undefined)[];
   /** Whether replicas that are not known to lie have decided differently. */
   readonly isSplit: boolean;
 }
 
-/** The newest first. */
+/** Builds one row for each of the last `rowsMax` instances, newest first. */
 export function instanceRows(seats: readonly Seat[], rowsMax: number): readonly InstanceRow[] {
   const last = lastShownInstance(seats);
   const begun = seats.map(({ summary }) =>
@@ -61,7 +61,7 @@ export function instanceRows(seats: readonly Seat[], rowsMax: number): readonly 
   });
 }
 
-/** `Instance 3: Ana and Ben decided tea.` It leaves out liars. */
+/** Says what the honest replicas decided in the newest instance: `Instance 3: Ana and Ben decided tea.` */
 export function instanceSentence(seats: readonly Seat[], { values }: Instances, entry: string) {
   const [row] = instanceRows(seats, 1);
   if (!row) return `No ${entry} has begun yet.`;

@@ -9,7 +9,7 @@ import { isSame } from '#protocols/shared/kit/same.ts';
 import { commandHashIn, type ExecutedDigest } from '#runtime/host/executed-digests.ts';
 import { isCorroborated, type ClaimSource } from '#runtime/room/corroboration.ts';
 
-/** Places remembered for each seat. A flood of digests displaces only those of its sender. */
+/** The quota of positions remembered for each seat. A flood of digests evicts only those of its sender. */
 export const digestsPerSeatMax = 512;
 
 interface DigestPosition {
@@ -18,18 +18,17 @@ interface DigestPosition {
 }
 
 export interface ReportedFork extends DigestPosition {
-  /** Two or more. A replica that lost writes may stand on two sides: before its crash, and after it. */
+  /** The reporters, grouped by digest into two or more sides. A replica that lost writes in a crash may be in two. */
   readonly sides: readonly { readonly digest: string; readonly seats: readonly ReplicaId[] }[];
 }
 
-/** Whether its sides report different commands. Otherwise the logs may be equal, and a command not deterministic. */
+/** Whether the sides report different commands. If not, a nondeterministic command may explain the fork. */
 export const isForkOfLogs = ({ of, sides }: ReportedFork): boolean =>
   of === 'command' && new Set(sides.map(({ digest }) => commandHashIn(digest))).size > 1;
 
 /**
- * What its sides disagree on: `index 7`, `the result of index 7` or `the state after index 7`.
- *
- * @param position names its index. That is not the number of a slot: in most protocols, one slot holds several commands
+ * Names what the sides disagree on: `index 7`, `the result of index 7` or `the state after index 7`.
+ * @param position the index in words. It is not a slot number: in most protocols, one slot holds several commands
  */
 export function describeForkPosition(fork: ReportedFork, position = `index ${fork.index}`): string {
   if (fork.of === 'state') return `the state after ${position}`;
@@ -42,11 +41,11 @@ export class ForkDetector {
   /** The first fork of the epoch. It stays, even if the replicas agree again later. */
   found: ReportedFork | null = null;
   readonly #claimSource: (id: ReplicaId) => ClaimSource;
-  /** By seat and place: its first digest, and its latest if that is another. */
+  /** For each seat and position, the first digest reported, plus the latest if it differs. */
   readonly #digests = new Map<ReplicaId, Map<string, readonly string[]>>();
   /** The places with more than one digest. */
   readonly #disputed = new Map<string, DigestPosition>();
-  /** Those with new digests since the last check. A guest can dispute hundreds, and a screen checks very often. */
+  /** The disputed positions with new digests since the last check. Checks are frequent, so they skip the others. */
   readonly #changed = new Set<string>();
   /** The argument of the last check; `null`: the next one must judge all disputed places. */
   #wasUnsafe: boolean | null = null;
@@ -73,7 +72,7 @@ export class ForkDetector {
     }
   }
 
-  /** Its person makes it lie: from now on, what it executes says nothing about the cluster. */
+  /** Ignores all further digests of `id`, because its owner has made it lie. */
   distrust(id: ReplicaId): void {
     this.#liars.add(id);
   }
@@ -86,8 +85,7 @@ export class ForkDetector {
   }
 
   /**
-   * Updates {@link found}, and returns whether there was none before.
-   *
+   * Updates {@link found}, and returns whether this call found the first fork.
    * @param isUnsafe more replicas are faulty than the protocol tolerates, or all have a planted bug
    */
   check(isUnsafe: boolean): boolean {
@@ -99,7 +97,7 @@ export class ForkDetector {
     for (const { of, index } of places.sort((a, b) => a.index - b.index)) {
       const sides = this.#sidesAt(keyOf({ of, index }));
       const backed = sides.filter(({ seats }) => isCorroborated(seats.map(this.#claimSource)));
-      // A seat that only contradicts itself can invent any place, and would hide the real fork.
+      // Require two reporters. Otherwise one seat could fake a fork by contradicting itself, and hide a real one.
       const reporters = new Set(sides.flatMap(({ seats }) => seats));
       if (backed.length < 2 && !(isUnsafe && sides.length > 1 && reporters.size > 1)) continue;
       if (!isSame(sides, before?.sides)) this.found = { of, index, sides };

@@ -16,13 +16,13 @@ export interface InFlightMessage {
   readonly lost?: boolean;
 }
 
-/** Dots at once: more are confusing, and slow on a phone. */
+/** The maximum number of dots drawn at once. More would be confusing, and slow on a phone. */
 export const inFlightMessagesMax = 40;
 /** Without a real flight time, heartbeats and their answers are shown for only this part of each period, in ms. */
 const lightShownMs = 1_000;
 const lightPeriodMs = 8_000;
 export const areHeartbeatsShown = (now: number): boolean => now % lightPeriodMs < lightShownMs;
-/** Dots of one batch: a busy replica shows only some of its messages. */
+/** The maximum number of dots for one trace batch. A busy replica shows only some of its messages. */
 const flightsPerBatchMax = 12;
 /** Each dot is visible for at least this long, in ms, however fast the message was. */
 export const flightVisibleMsMin = 320;
@@ -43,7 +43,7 @@ export class InFlightMessages {
     this.#flights = this.#flights.filter(({ from }) => from !== sender);
   }
 
-  /** Whether `sender` gets a dot. If all are taken, it gets one of another replica that has more than half of them. */
+  /** Whether `sender` may add a dot. At the limit, evicts a dot of another replica that holds over half of them. */
   #makeRoom(sender: ReplicaId): boolean {
     if (this.#flights.length < inFlightMessagesMax) return true;
     const senders = this.#flights.map(({ from }) => from).sort();

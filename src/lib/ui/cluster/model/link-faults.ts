@@ -34,7 +34,7 @@ export function faultyLinksOf(seats: readonly SeatView[]): readonly FaultyLink[]
   return marks;
 }
 
-/** `Cut: Ana – Ben, Cleo → Dan`; `null` when no link is cut. */
+/** Lists the cut links: `Cut: Ana – Ben, Cleo → Dan`. `null` if no link is cut. */
 export function describeCutLinks(
   marks: readonly FaultyLink[],
   nameOf: (id: ReplicaId) => string,

@@ -3,7 +3,7 @@ import type { LinkPath, LinkStatus } from '#runtime/mesh/transport.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';
 import { formatLatency } from '#ui/base/kit/text/durations.ts';
 
-/** To follow `connected` or `linked`. */
+/** A phrase for each kind of path, to follow the word `connected` or `linked`. */
 export const linkPathLabels: Readonly<Record<LinkPath, string>> = {
   memory: 'in this tab',
   direct: 'directly',
@@ -44,7 +44,7 @@ export const linkTones: Readonly<Record<LinkStatus['state'], 'ok' | 'unknown' | 
 
 const percent = (perMille: number) => `${Math.round(perMille / 10)} %`;
 
-/** `sends nothing, 200 ms late, loses 5 %`; empty without faults. */
+/** Describes a link's faults: `sends nothing, 200 ms late, loses 5 %`. Empty if it has none. */
 export function describeLinkFault(fault: LinkFault): string {
   const parts: string[] = [];
   if (fault.cut === 'both') parts.push('cut both ways');

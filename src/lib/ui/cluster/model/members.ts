@@ -10,20 +10,20 @@ export interface LobbyMember {
   readonly name: string;
   readonly mine: boolean;
   readonly facilitator: boolean;
-  /** `a bot in Leo’s tab`; empty for a person. */
+  /** Says where a bot runs: `a bot in Leo’s tab`. Empty for a person. */
   readonly bot: string;
-  /** Whether it takes a seat at the start; a screen without a seat does not. */
+  /** Whether the member wants a seat when the cluster starts, rather than only watching. */
   readonly wantsSeat: boolean;
   /** Members it is linked with, by its own report. */
   readonly linkedWith: readonly MemberId[];
-  /** The last report of its device; `null` before the first. */
+  /** The latest report on the member's device; `null` if none has arrived yet. */
   readonly device: DeviceReport | null;
   readonly link: LinkStatus | null;
   /** Whether it has ever proved its key to this page. Until then it gets no seat. */
   readonly hasLinked: boolean;
 }
 
-/** `a bot in Leo’s tab`; empty for people. */
+/** Says in whose tab a bot runs: `a bot in Leo’s tab`. Empty for a person. */
 export function describeBotHost({ roomConfig, id: own }: ScreenSession, id: MemberId): string {
   const tab = roomConfig?.bots.find((bot) => bot.id === id)?.tab;
   if (tab === undefined) return '';

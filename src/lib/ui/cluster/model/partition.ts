@@ -34,8 +34,8 @@ export function sideNameOf(side: readonly SeatView[], { stillLeads }: Terms): st
 }
 
 /**
- * The cut that teaches most: the leader is on the first side, which is as large as it can be while the second keeps
- * a quorum. `null` with fewer than two seats.
+ * Suggests the most instructive partition: the leader is on the first side, which is as large as possible while the
+ * second keeps a quorum. `null` with fewer than two seats.
  */
 export function suggestedPartition(
   seats: readonly SeatView[],
@@ -45,7 +45,7 @@ export function suggestedPartition(
   const termOf = ({ summary }: SeatView): number => summary?.term ?? 0;
   const [leader] = seats.filter(isLeading).sort((a, b) => termOf(b) - termOf(a));
   const voters = seats.filter(isVotingSeat);
-  // Replicas that take no part are of no use to the side that should go on.
+  // Fill the minority with the leader, then with replicas that are down, so that the majority can make progress.
   const rankOf = (seat: SeatView): number => (seat === leader ? 0 : isSeatAlive(seat) ? 2 : 1);
   const size = Math.max(1, Math.min(voters.length - quorum, Math.floor(voters.length / 2)));
   const few = voters.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, size);

@@ -3,13 +3,13 @@ import { getContext, setContext } from 'svelte';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 
 export interface PeopleDirectory {
-  /** As screens may show it. It must read reactive state, because people can be renamed. */
+  /** The member's display name. This function must read reactive state, because people can be renamed. */
   readonly nameOf: (id: MemberId) => string;
   /** Whether this screen belongs to that member, with or without a seat. */
   readonly isSelf: (id: MemberId) => boolean;
 }
 
-/** For screens that know only the seats. */
+/** The fallback for screens that know no members besides the seats. */
 export const emptyPeopleDirectory: PeopleDirectory = {
   nameOf: () => 'somebody',
   isSelf: () => false,

@@ -25,9 +25,9 @@ export const replicaConditionLabels: Readonly<Record<ReplicaCondition, string>> 
 
 export const liarLabels = { declared: 'lying', convicted: 'convicted' } as const;
 
-/** The text at a replica: its problem, or else its role. */
+/** The status label of a replica: its problem if it has one, or else its role. */
 export function seatStatusText(seat: SeatView, { roles }: Terms): string {
-  // A start takes a moment, so an old report of one says nothing.
+  // A replica starts quickly, so a stale report of `starting` is out of date.
   const isStartOld = seat.condition === 'starting' && seat.stale;
   if (seat.condition !== 'running' && seat.condition !== 'frozen' && !isStartOld) {
     return replicaConditionLabels[seat.condition];
@@ -74,18 +74,18 @@ export function deviceFaults({
   ];
 }
 
-/** The same in one text each: `slow clock 1/100×`. */
+/** Formats each fault of a device as one string: `slow clock 1/100×`. */
 export const deviceFaultTexts = (device: Device): readonly string[] =>
   deviceFaults(device).map(({ name, figure }) => (figure ? `${name} ${figure}` : name));
 
-/** `1/100×`, `10×`. */
+/** Formats a clock's speed as a factor: `1/100×`, `10×`. */
 export const formatClockRate = (rate: ClockRate): string => `${rate < 1 ? `1/${1 / rate}` : rate}×`;
 
-/** `10 s ahead`, `10 s behind`. */
+/** Formats a clock's offset from the true time: `10 s ahead`, `10 s behind`. */
 export const formatClockOffset = (offsetMs: number): string =>
   `${Math.abs(offsetMs) / 1_000} s ${offsetMs < 0 ? 'behind' : 'ahead'}`;
 
-/** Follows `Ana’s` in the list of events: `clock runs at 10× speed`. */
+/** Describes a new clock setting. It completes "Ana’s …" in the event log: `clock runs at 10× speed`. */
 export function describeClockChange(clock: ClockSetting): string {
   if (isTrueClock(clock)) return 'clock is correct again';
   const { rate, offsetMs } = clock;
@@ -93,17 +93,17 @@ export function describeClockChange(clock: ClockSetting): string {
   return offsetMs === 0 ? speed : `${speed}, and is set ${formatClockOffset(offsetMs)}`;
 }
 
-/** `0.2 s`, `5 s`. */
+/** Formats a disk's write latency in seconds: `0.2 s`, `5 s`. */
 export const formatDiskWriteTime = (writeMs: number): string => `${writeMs / 1_000} s`;
 
-/** Follows `Ana’s` in the list of events: `disk takes 1 s for each write`. */
+/** Describes a new disk setting. It completes "Ana’s …" in the event log: `disk takes 1 s for each write`. */
 export function describeDiskChange(disk: DiskFault): string {
   if (disk === null) return 'disk is good again';
   if (disk.type === 'slow') return `disk takes ${formatDiskWriteTime(disk.writeMs)} for each write`;
   return 'disk lies: it says “stored”, and keeps the writes in memory';
 }
 
-/** `log to 7, committed to 5`. */
+/** Says how far a replica's log reaches: `log to 7, committed to 5`. */
 export function describeLogProgress(summary: ReplicaSummary, { log, done, entry }: Terms): string {
   const { lastIndex, commitIndex, instances, keys } = summary;
   if (keys !== undefined) return keys === 1 ? '1 key' : `${keys} keys`;

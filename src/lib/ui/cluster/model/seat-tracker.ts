@@ -24,14 +24,14 @@ import type { ReplicaCondition, SeatView } from './seat-view.ts';
 /** After this long without an update, in ms, the picture of a seat is out of date. */
 export const seatStaleMs = 3 * reportIntervalMs + 500;
 
-/** Messages that one honest replica may have sent while the others were down. */
+/** The most messages that one honest replica is assumed to send while the others are down. */
 const sentAloneMax = 10_000;
 
-/** A time in which this screen heard nothing of a replica that ran. */
+/** A period in which a replica was running, but this screen received no trace from it. */
 export interface SilentPeriod {
   readonly from: number;
   readonly to: number;
-  /** The state of the replica when it was heard again, before it learned from the others. */
+  /** The replica's state in its first trace after the silence, before it caught up with the others. */
   readonly summary: ReplicaSummary;
 }
 
@@ -43,18 +43,18 @@ export class SeatTracker {
   timer: SeatView['timer'] = null;
   settings: ReplicaSettings = noReplicaSettings;
   unstored: UnstoredWrites | null = null;
-  /** How well its tab runs, by its last report. */
+  /** The latest lag report of the seat's tab. */
   lag: TabLagReport | null = null;
-  /** Messages that wait for it in a frozen room. */
+  /** The number of messages queued for this replica while the room is frozen. */
   waiting = 0;
-  /** `performance.now()` of the last update; `null` before the first. */
+  /** The `performance.now()` of the last update; `null` if none has arrived. */
   heardAt: number | null = null;
   /** Messages sent before its last restart, as far as this screen knows. */
   #sentBefore: MessageTotals = {};
   #sent: MessageTotals = {};
-  /** When its last batch left, on the clock of this screen. */
+  /** When the replica sent its last trace batch, on this screen's clock. */
   reportedAt = 0;
-  /** When that batch arrived. */
+  /** When the last trace batch arrived. */
   #arrivedAt = 0;
   silence: SilentPeriod | null = null;
   /** The last change of its clock's rate: when it was reported, and the rate before. */
@@ -63,15 +63,15 @@ export class SeatTracker {
   /** The incarnation of `summary`. */
   #summarized = -1;
   #lastNumber = 0;
-  /** Events that this screen never saw. */
+  /** The number of trace events that this screen has missed. */
   gaps = 0;
 
-  /** Takes a batch; `false` if it is from before the last restart. */
+  /** Applies a trace batch. Returns `false`, and ignores the batch, if it is from an earlier incarnation. */
   applySteps(batch: TraceBatch<unknown>, arcTimers: readonly string[], now: number): boolean {
     if (batch.incarnation < this.#incarnation) return false;
     if (batch.incarnation > this.#incarnation) this.#begin(batch.incarnation);
     this.heardAt = now;
-    // Its arrival counts, because the first batch after a healing may have waited for its link during the cut.
+    // Compare arrival times, not send times: the first batch after a partition may have been queued during it.
     if (this.isSummaryCurrent && now - this.#arrivedAt > seatStaleMs) {
       this.silence = { from: this.reportedAt, to: now, summary: batch.summary };
     }
@@ -109,7 +109,7 @@ export class SeatTracker {
     return this.settings.faults;
   }
 
-  /** Takes a report, unless it is from before the last restart. */
+  /** Applies a machine report, unless it is from an earlier incarnation. */
   applyReport(report: MachineReport, now: number): void {
     if (report.incarnation < this.#incarnation) return;
     if (report.incarnation > this.#incarnation) this.#begin(report.incarnation);
@@ -125,7 +125,7 @@ export class SeatTracker {
     this.timer &&= this.#rescaled(this.timer);
   }
 
-  /** Takes the declared faults of its links. This is no sign that the replica is alive. */
+  /** Stores the seat's declared link faults. They do not show that the replica is alive, so `heardAt` stays. */
   applyFaults(faults: readonly LinkFault[]): void {
     this.settings = { ...this.settings, faults };
   }
@@ -139,14 +139,14 @@ export class SeatTracker {
     return this.faults.some((fault) => fault.peer === peer && isLinkCut(fault, 'in'));
   }
 
-  /** A trace has the ticks that the core asked for. It may come after the report of a later change of rate. */
+  /** Converts a timer from the replica's ticks to real time. The clock's rate may have changed since it was set. */
   #timerSet(setAt: number, ownTicks: number): Timer {
     const { at, before } = this.#rateChange;
     if (setAt < at) return this.#rescaled({ setAt, ticks: trueTicks(ownTicks, before) });
     return { setAt, ticks: trueTicks(ownTicks, this.settings.clock.rate) };
   }
 
-  /** CK2: at the change of rate the arc keeps its length, and goes on at the new rate. */
+  /** Adjusts a timer to a new clock rate: its arc keeps its progress, and continues at the new rate (CK2). */
   #rescaled({ setAt, ticks }: Timer): Timer {
     const { at, before } = this.#rateChange;
     const { rate } = this.settings.clock;
@@ -185,7 +185,7 @@ export class SeatTrackers {
     return tracker;
   }
 
-  /** Messages that all replicas have sent. A count far above what a leader sends is false, and left out. */
+  /** The messages sent by all replicas. A seat's count is ignored as false if it is far above all others. */
   get sent(): MessageTotals {
     const counts = this.all().map(({ sent }) => {
       return { sent, all: Object.values(sent).reduce((sum, count) => sum + count, 0) };
@@ -200,7 +200,7 @@ export class SeatTrackers {
     return [...this.#trackers].map(([id, { summary }]) => ({ summary, ...this.claimSource(id) }));
   }
 
-  /** The person of `id` was removed from the room: its tracker shows nothing else any more. */
+  /** Clears the tracker of `id`, and marks the seat as removed from the room. */
   forget(id: ReplicaId): void {
     this.#trackers.delete(id);
     this.of(id).condition = 'removed';
@@ -221,8 +221,8 @@ export class SeatTrackers {
 }
 
 /**
- * The timer's arc. Without artificial delays, heartbeats reset it before anybody sees it move. Then it is drawn only
- * once the replica reports that some are missing.
+ * The timer to draw as an arc. Without simulated latency, heartbeats reset it too often to see it move, so it is drawn
+ * only after the replica has missed some heartbeats.
  */
 export function visibleTimerOf(
   { timer, reportedAt }: SeatTracker,

@@ -48,35 +48,35 @@ export interface SeatView extends ClaimSource, ReplicaSettings {
   readonly index: number;
   readonly membership: SeatMembership;
   readonly mine: boolean;
-  /** `a bot in Leo’s tab`; empty for a person's. */
+  /** Says where a bot runs: `a bot in Leo’s tab`. Empty for a person's seat. */
   readonly bot: string;
   readonly condition: ReplicaCondition;
   /** `declared`: its owner says that it lies. `convicted`: evidence proves that it has lied in this epoch. */
   readonly liar: 'declared' | 'convicted' | null;
-  /** What its lying disk keeps only in memory; while it is down, what its crash has lost. */
+  /** The writes that a lying disk has acknowledged without an fsync. After a crash, the writes that it lost. */
   readonly unstored: UnstoredWrites | null;
   /** Its owner says that its disk has lost acknowledged writes in this epoch. */
   readonly hasLostWrites: boolean;
-  /** The fork of its cluster that digests show, the same in all seats; `null`: there is none. */
+  /** The fork that the replicas' digests reveal, or `null`. All seats of a cluster have the same value. */
   readonly fork: ReportedFork | null;
-  /** It has been silent for too long, so its picture is out of date, or there is none. */
+  /** Whether the seat has been silent for so long that its shown state is out of date or missing. */
   readonly stale: boolean;
-  /** How long ago the last trace came, in ms; `null` before the first. Own seat: 0. */
+  /** The age of the seat's last trace, in ms: 0 for this tab's seat, and `null` if no trace has arrived. */
   readonly heardAgoMs: number | null;
-  /** Its last silence; `null`: none yet. */
+  /** The latest period in which no trace arrived from this seat; `null` if there was none. */
   readonly silence: SilentPeriod | null;
   /** In a picture of the past: how late this seat's data reached this screen, in ms; 0 if it was not late. */
   readonly heardLaterMs: number;
-  /** Why it is slow and not dead, if that was measured; `null`: on time, or unknown. */
+  /** The evidence that the seat is slow rather than dead; `null` if it is on time or nothing was measured. */
   readonly slow: SeatSlowness | null;
-  /** How well its tab runs, by its last report; `null` before the first, and if several replicas share a tab. */
+  /** The latest lag report of the seat's tab; `null` if none has arrived, or several replicas share the tab. */
   readonly lag: TabLagReport | null;
   readonly summary: ReplicaSummary | null;
   /** The running election timer: when it was set here, and how long it runs. `null` for leaders and stopped clocks. */
   readonly timer: { readonly setAt: number; readonly ticks: number } | null;
   /** The tab-to-tab link from this tab; `null` for this tab's seat and outside a room. */
   readonly link: LinkStatus | null;
-  /** Messages that wait for it; only while a room is played by hand. */
+  /** The number of messages queued for this replica. Set only while a room is played by hand. */
   readonly waiting?: number;
 }
 
@@ -84,7 +84,7 @@ export interface SeatView extends ClaimSource, ReplicaSettings {
 export type SeatViewInput = Pick<SeatView, 'id' | 'name' | 'index' | 'condition' | 'summary'> &
   Partial<Omit<SeatView, 'membership'>>;
 
-/** The one builder of a seat. Unless `known` says more, it is another person's, honest, on time and without faults. */
+/** Builds every `SeatView`. By default, the seat is another person's, honest, on time and without faults. */
 export function seatView(known: SeatViewInput, membership: Membership): SeatView {
   return {
     ...trustedClaimSource,
@@ -109,13 +109,13 @@ export function seatView(known: SeatViewInput, membership: Membership): SeatView
 }
 
 export interface SeatProgress {
-  /** Under a node: `prepares 2 of 3`. */
+  /** The short form, shown under the replica's node: `prepares 2 of 3`. */
   readonly brief: string;
-  /** `slot 5: prepares 2 of 3, one more`. */
+  /** The long form: `slot 5: prepares 2 of 3, one more`. */
   readonly text: string;
 }
 
-/** A conviction stays when its replica stops lying. */
+/** Whether a replica is a convicted or a declared liar. A conviction stays after the replica stops lying. */
 export function liarStatusOf(
   id: ReplicaId,
   declared: readonly Behaviour[] = [],
@@ -137,10 +137,10 @@ export const hasNoNews = ({ stale, summary, condition }: SeatView): boolean =>
 export const isAwaitingFirstReport = ({ summary, condition, stale }: SeatView): boolean =>
   !stale && summary === null && (condition === 'unknown' || condition === 'starting');
 
-/** Whether it has a vote. A learner has none, and one that leaves counts only in the old configuration. */
+/** Whether the seat is a voter. Learners are not, and a leaving replica counts only in the old configuration. */
 export const isVotingSeat = ({ membership }: SeatView): boolean => membership === 'voter';
 
-/** Whether this screen knows that it votes now. */
+/** Whether the seat is a voter that is known to be running and able to vote. */
 export const isVotingNow = (seat: SeatView): boolean =>
   isVotingSeat(seat) &&
   isSeatAlive(seat) &&
@@ -162,10 +162,10 @@ export function isLeading(seat: SeatView): boolean {
   return up && seat.summary?.role === 'leader';
 }
 
-/** Whether it is a candidate that reports votes. One without any votes for another, or has not counted its own yet. */
+/** Whether the replica is a candidate with votes. One without backs another, or has not counted its own vote yet. */
 export const isCountingVotes = ({ role, votes }: ReplicaSummary): boolean =>
   role === 'candidate' && votes.length > 0;
 
-/** Whether only the disk of a replica is left, or not even that. */
+/** Whether the replica has no running process: it has crashed or halted, or was wiped or removed. */
 export const isReplicaDown = ({ condition }: SeatView): boolean =>
   ['crashed', 'halted', 'wiped', 'removed'].includes(condition);

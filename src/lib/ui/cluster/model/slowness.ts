@@ -18,7 +18,7 @@ export interface SeatSlowness {
   readonly ms: number;
 }
 
-/** A tab with at least this lag is late: two thirds of the shortest election timeout of phones on Wi-Fi. */
+/** The lag at which a tab counts as slow: two thirds of the shortest election timeout for phones on Wi-Fi. */
 export const slowTabLagMsMin = 1_000;
 
 export function seatSlownessOf(heard: {
@@ -34,7 +34,7 @@ export function seatSlownessOf(heard: {
   return lag && lag.lagMs >= slowTabLagMsMin ? { why: 'late', ms: lag.lagMs } : null;
 }
 
-/** `4.2 s`. */
+/** Formats a duration with one decimal: `4.2 s`. */
 const seconds = (ms: number): string => `${(ms / 1_000).toFixed(1)} s`;
 
 /** The line for the event list when a tab reports its lag; `null` if there is nothing to log. */
@@ -74,7 +74,7 @@ export function describeSlowness({ why, ms }: SeatSlowness): string {
   }
 }
 
-/** `in front, messages 2.0 ms late`: how a tab runs, as it measured itself. */
+/** Describes a tab's own lag measurement: `in front, messages 2.0 ms late`. */
 export function describeTabLag({
   presence,
   lagMs,

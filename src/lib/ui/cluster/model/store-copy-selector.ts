@@ -10,12 +10,12 @@ export type StoreCopy = Extract<SeatUpdate, { type: 'store' }>;
 
 export class StoreCopySelector {
   shown: StoreCopy | null = null;
-  /** By seat, its latest copy, also as text; the newest last. */
+  /** The latest copy from each seat, with its JSON for comparisons. The newest comes last. */
   readonly #latest = new Map<ReplicaId, { readonly copy: StoreCopy; readonly text: string }>();
   /** The seats that have sent another copy since the shown one. */
   readonly #ahead = new Set<ReplicaId>();
 
-  /** Takes the copy of another tab's replica. `isAlone`: this screen hears no other seat now. */
+  /** Adds a remote replica's copy. `isAlone` means that no other seat is reporting to this screen. */
   addCopy(copy: StoreCopy, { isAlone }: { readonly isAlone: boolean }): void {
     const { from, entries, total } = copy;
     const text = JSON.stringify([entries, total]);

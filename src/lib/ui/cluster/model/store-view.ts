@@ -6,13 +6,13 @@ import { memberNameTag } from './untrusted/text-tags.ts';
 export interface StoreView {
   /** The latest entries, newest first. */
   readonly entries: readonly { readonly key: string; readonly value: string }[];
-  /** How many there are. */
+  /** The number of entries in the whole store. */
   readonly total: number;
   /** Whose copy it is: `your replica`, or a name such as `Ana`. */
   readonly holder: string;
 }
 
-/** `shown`: the latest copy; `null` before the first. */
+/** Builds the view of the store from `shown`, which is `null` until a copy has arrived. */
 export function storeViewOf(
   session: ScreenSession,
   shown: Extract<SeatUpdate, { type: 'store' }> | null,

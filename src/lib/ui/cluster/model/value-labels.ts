@@ -10,17 +10,17 @@ import { hiddenTextPlaceholder } from './untrusted/text-filter.ts';
 import { inSentence } from '#protocols/shared/contract/display/words.ts';
 
 export interface ValueLabel {
-  /** `pizza`; or its letter, if no short word tells it from the others. It is never cut off. */
+  /** A short word such as `pizza`, or the value's letter if no short word is unique. It is never truncated. */
   readonly name: string;
-  /** For places that are too narrow for any word. */
+  /** A one-letter name, for places that are too narrow for a word. */
   readonly letter: string;
-  /** Its commands in short. A picture spells them once wherever it shows the letter. */
+  /** A summary of the value's commands, for the legend that explains its letter. */
   readonly text: string;
   readonly colour: string;
 }
 
 export interface ValueLabelOptions {
-  /** The longest word that fits. */
+  /** The length of the longest word that fits. */
   readonly charactersMax: number;
   /** The word for a batch without commands. */
   readonly empty: string;
@@ -33,22 +33,21 @@ export const filteredValueColour = (value: string | null): string =>
 const alphabet = Array.from({ length: 26 }, (_, i) => String.fromCharCode(65 + i));
 
 /**
- * One for each batch, in their order.
- *
- * @param batches different values, after the filter of untrusted text; `null`: its commands are not known here
+ * Returns one label for each batch, in the same order.
+ * @param batches distinct values that have passed the text filter; `null` for a batch with unknown commands
  */
 export function valueLabelsOf(
   batches: readonly (BatchSummary | null)[],
   { charactersMax, empty }: ValueLabelOptions,
 ): ValueLabel[] {
   const words = batches.map((batch) => (batch ? wordFor(batch, empty) : ''));
-  // The value “B” must not stand beside another value with the letter B.
+  // Skip letters that are also values, so that the value “B” is not confused with another value labelled B.
   const letters = alphabet.filter((letter) => !words.includes(letter));
   return batches.map((batch, i) => {
     const word = words[i] ?? '';
     const letter = letters[i] ?? `#${i + 1}`;
     const isUnique = words.indexOf(word) === words.lastIndexOf(word);
-    // A vote for nothing is called nil.
+    // The value "nil" gets a letter, because it would look like a nil vote.
     const isPlain =
       isUnique && word.trim() !== '' && word.length <= charactersMax && word !== 'nil';
     return {

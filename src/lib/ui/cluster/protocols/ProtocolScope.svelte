@@ -3,7 +3,7 @@
   import type { RoomProtocolName } from '#protocols/registry.ts';
   import { setRoomProtocol } from './protocol-context.ts';
 
-  /** Its children draw a moment of `protocol`. In the past, that may be another one than the room runs now. */
+  /** Sets the protocol for its children. A past moment may use another protocol than the room runs now. */
   const { protocol, children }: { protocol: RoomProtocolName; children: Snippet } = $props();
   setRoomProtocol(() => protocol);
 </script>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ValueLabel } from '#ui/cluster/model/value-labels.ts';
 
-  /** Below a picture: spells the values that it shows as letters. */
+  /** A legend below a picture, which explains the values that are shown as letters. */
   const { values }: { readonly values: readonly ValueLabel[] } = $props();
   const lettered = $derived(values.filter(({ name, letter }) => name === letter));
 </script>

@@ -14,19 +14,19 @@ import type { SeatView, SeatProgress } from '#ui/cluster/model/seat-view.ts';
 import type { ProtocolWallModule } from './wall-table.ts';
 
 export interface ProtocolUiParts {
-  /** Loads a picture of what its replicas work on, above the table of their logs. */
+  /** Loads the protocol's detailed picture, which is shown above the table of logs. */
   readonly closeUp: () => Promise<{ readonly default: Component<ProtocolDetailProps> }>;
-  /** With clients and no log: loads the table that takes the place of the logs. */
+  /** Loads the table that replaces the logs. Only for a protocol with clients but no log. */
   readonly copies: () => Promise<{ readonly default: Component<StoreCopiesProps> }>;
-  /** With clients and no log: loads what finds the lost writes, so that their writers can be notified. */
+  /** Loads the finder of lost writes, whose writers are notified. Only for a protocol with clients but no log. */
   readonly losses: () => Promise<{ readonly lostWrites: LostWritesFinder }>;
-  /** With clients and no log: the writes with the highest stamps that a replica holds. `null` is a delete. */
+  /** A replica's newest writes; a `null` value is a delete. Only for a protocol with clients but no log. */
   readonly newestWrites: (
     summary: ReplicaSummary,
   ) => readonly { readonly key: string; readonly value: string | null; readonly time: number }[];
   /** Loads the picture for a wall: fewer facts, in whole words. */
   readonly wall: () => Promise<ProtocolWallModule>;
-  /** Without clients: loads what a person sees of the own replica, and does with it, below the input. */
+  /** Loads the status and controls of this tab's replica, shown below the input. Only for a protocol without clients. */
   readonly mine: () => Promise<{ readonly default: Component<OwnReplicaProps> }>;
   /** The progress of the replica's current work: `prepares 2 of 3`; `null` if there is none. */
   readonly progress: (summary: ReplicaSummary) => SeatProgress | null;
@@ -35,9 +35,9 @@ export interface ProtocolUiParts {
 
 export interface ProtocolUi extends Pick<ProtocolUiParts, 'progress'> {
   readonly terms: Terms;
-  /** `null` for a protocol with clients. */
+  /** Describes the protocol's single-decision instances; `null` for a protocol with clients. */
   readonly instances: Instances | null;
-  /** It has clients, but neither a log nor terms. */
+  /** Whether the protocol has clients, but neither a log nor terms. */
   readonly isUnordered: boolean;
   readonly timing: AnyOutline['timing'];
   readonly closeUp: ProtocolUiParts['closeUp'] | null;
@@ -54,14 +54,14 @@ export type WaitingSlotFinder = (
   conviction: ConvictionView,
   seats: readonly SeatView[],
 ) => {
-  /** `slot 7`. */
+  /** The slot's label, such as `slot 7`. */
   readonly name: string;
   readonly quorum: number;
   /** The kinds of votes, in the plural. */
   readonly phases: readonly string[];
   readonly rows: readonly (Pick<SeatView, 'id' | 'name'> & {
     readonly accepted: Omit<LieVersion, 'to'>;
-    /** By phase: how many match what it accepted. */
+    /** For each phase, the number of votes that match the value which this replica accepted. */
     readonly votes: readonly number[];
   })[];
   readonly note: string;
@@ -72,21 +72,21 @@ export interface OwnReplicaProps extends Pick<ProtocolDetailProps, 'seats' | 'sw
   readonly operate: (operation: OperatorRequest) => void;
 }
 
-/** A write that was answered, and then overwritten unseen. */
+/** A write that was acknowledged, and then overwritten by a writer who had not seen it. */
 export interface LostWrite {
-  /** `lunch: Your “soup” lost to Ana’s “pizza”.` */
+  /** The loss in a sentence: `lunch: Your “soup” lost to Ana’s “pizza”.` */
   readonly text: string;
   readonly isMine: boolean;
-  /** Long texts end with `…`. A `value` of `null` is a delete. */
+  /** The key and the value of the lost write, truncated with `…` if long. A `null` value is a delete. */
   readonly key: string;
   readonly value: string | null;
-  /** No other write of its client has it. At most 40 characters. */
+  /** Unique among the writes of one client. At most 40 characters. */
   readonly id: string;
-  /** What it lost to, for any reader: `Ana’s “pizza”`. */
+  /** The write that won, always named by its writer and never as "your": `Ana’s “pizza”`. */
   readonly winner: string;
 }
 
-/** The newest first. */
+/** Finds the lost writes that the seats report, newest first. */
 export type LostWritesFinder = (
   seats: readonly SeatView[],
   people: PeopleDirectory,
@@ -95,7 +95,7 @@ export type LostWritesFinder = (
 export interface StoreCopiesProps {
   readonly seats: readonly SeatView[];
   readonly rowsMax: number;
-  /** For screen readers, if a page has several such tables. */
+  /** The table's name for screen readers, needed if a page has several such tables. */
   readonly label: string | undefined;
 }
 

@@ -8,7 +8,7 @@ import { pbftWaitingSlotOf } from './pbft/waiting-slot.ts';
 import { tendermintProgressOf } from './tendermint/progress.ts';
 import type { ProtocolUiParts, ProtocolUi } from './protocol-ui.ts';
 
-/** By the protocol's name. The others have only the table of their logs. */
+/** The UI parts of each protocol, by its name. A protocol that is not listed shows only the table of logs. */
 const pictures: Readonly<Record<string, Partial<ProtocolUiParts>>> = {
   paxos: { closeUp: () => import('./paxos/Ballots.svelte'), wall: () => import('./paxos/wall.ts') },
   multipaxos: {

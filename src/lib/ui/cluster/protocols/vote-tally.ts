@@ -3,7 +3,7 @@
 export interface VoteTally {
   readonly have: number;
   readonly needed: number;
-  /** `2 of 3, one more`. */
+  /** The tally in words: `2 of 3, one more`. */
   readonly text: string;
 }
 
@@ -22,7 +22,7 @@ const small = [
 
 const inWords = (count: number): string => small[count] ?? `${count}`;
 
-/** `2 of 3, one more` or `4, 3 needed`. If the vote is over, nothing is missing: `0 of 3`. */
+/** Builds a tally: `2 of 3, one more` or `4, 3 needed`. If the vote `isOver`, missing votes are not mentioned. */
 export function voteTallyOf(have: number, needed: number, isOver = false): VoteTally {
   const missing = needed - have;
   if (missing < 0) return { have, needed, text: `${have}, ${needed} needed` };

@@ -10,13 +10,13 @@ export interface WallCell {
   readonly text: string;
   /** `open`: not final yet. `done`: final. `fault`: a lie or a loss. */
   readonly state: 'plain' | 'open' | 'done' | 'fault';
-  /** If the text is a value: its colour. */
+  /** The value's colour, if the text is a value. */
   readonly colour?: string;
 }
 
 export interface WallRow {
   readonly head: string;
-  /** By seat; `null`: there is nothing to say. */
+  /** One cell for each seat; `null` leaves the cell empty. */
   readonly cells: readonly (WallCell | null)[];
 }
 
@@ -27,9 +27,9 @@ export interface WallReceivedValue {
 
 export interface WallTable {
   readonly title: string;
-  /** Oldest first. If they do not fit, the oldest are left out. */
+  /** The rows, oldest first. If they do not all fit, the oldest are omitted. */
   readonly facts: readonly WallRow[];
-  /** Sentences below the table. They are left out first. */
+  /** The text below the table. It is the first thing to be omitted when space is short. */
   readonly note: string;
   /** What liars have told honest seats, if neither evidence nor logs would show it. */
   readonly lies?: readonly {
@@ -45,7 +45,7 @@ export interface WallTableInput {
   readonly switches: readonly string[];
 }
 
-/** `null`: there is nothing to see now, and the wall shows the logs. */
+/** Builds a protocol's table. If it returns `null`, the wall shows the logs instead. */
 export type WallTableBuilder = (facts: WallTableInput) => WallTable | null;
 
 /** Sentences for the top of the wall, in the place of those about lies and forks; empty if there is nothing to say. */
@@ -62,7 +62,7 @@ export const wallTextCell = (text: string, state: WallCell['state'] = 'plain'): 
   state,
 });
 
-/** `soup` for `put lunch = soup`. */
+/** A short label for a batch: `soup` for `put lunch = soup`. */
 export const batchLabel = (batch: BatchSummary): string =>
   putValueOf(batch) ?? (batch.command ? batchText(batch) : noCommandLabel);
 
@@ -74,7 +74,7 @@ export const wallBatchCell = (batch: BatchSummary, state: WallCell['state']): Wa
   ),
 });
 
-/** A wall has no key for letters, so it spells the value. */
+/** The cell for a value. A wall has no legend, so the cell shows the full text instead of a letter. */
 export const wallValueCell = (
   { name, letter, text, colour }: ValueLabel,
   state: WallCell['state'],

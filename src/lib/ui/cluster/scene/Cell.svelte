@@ -5,12 +5,12 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { cellIcons } from './sizes.ts';
 
-  /** An entry, a vote or an answer. sizes.ts knows its measures. */
+  /** One cell of a scene: an entry, a vote or an answer. sizes.ts computes its size. */
   interface Props {
     readonly cell: SceneCell;
-    /** Somebody says it: it gets the tip of a speech bubble. */
+    /** Whether to draw the cell as a speech bubble. */
     readonly isSaid?: boolean;
-    /** Its replica has stopped since: it is grey. */
+    /** Whether to draw the cell in grey, because its replica has stopped. */
     readonly isOld?: boolean;
   }
   const { cell, isSaid = false, isOld = false }: Props = $props();
@@ -160,7 +160,7 @@
     filter: grayscale(1);
   }
 
-  /* The mark leaves the border as it is: a dashed entry must not look final. */
+  /* Highlight with an outline and keep the border, so that a dashed (uncommitted) entry does not look final. */
   .marked {
     outline: 0.17em solid var(--term-5);
   }

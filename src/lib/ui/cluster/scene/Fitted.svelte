@@ -2,9 +2,9 @@
   import type { Snippet } from 'svelte';
   import type { FittedSize } from './sizes.ts';
 
-  /** A part of a scene. It takes its share of a flex box, and gets the largest type in which its `size` fits there. */
+  /** A part of a scene in a flex box. It gets the largest font size at which its `size` fits the available space. */
   interface Props {
-    /** In em. */
+    /** The size of the content, in em. */
     readonly size: FittedSize;
     readonly children: Snippet;
   }
@@ -23,7 +23,7 @@
 </div>
 
 <style>
-  /* On a page that can grow, it is as high as its width allows, up to the usual type. */
+  /* The minimum height fits the content at the font size that the width allows, capped at `--type-min`. */
   .part {
     position: relative;
     flex: var(--height) 1 0;

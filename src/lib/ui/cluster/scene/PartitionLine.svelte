@@ -4,7 +4,7 @@
   const { isPlanned }: { readonly isPlanned: boolean } = $props();
 </script>
 
-<!-- The line between two sides of a partition. Its words stand on `--ground`. -->
+<!-- The line between two sides of a partition. Its label has the background colour `--ground`. -->
 <div class="line">
   {#if isPlanned}
     <div class="dots"></div>

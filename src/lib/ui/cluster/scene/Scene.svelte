@@ -12,22 +12,22 @@
   import { describeScene } from './scene-text.ts';
   import { largest } from './sizes.ts';
 
-  /** Draws a scene in the largest type that fits its box: the ring, and beside or below it the panels. It needs no script. */
+  /** Draws a scene (the ring and its panels) at the largest font size that fits. It works without JavaScript. */
   interface Props {
-    /** With names. */
+    /** The scene, with the names of its seats filled in. */
     readonly scene: ClusterScene;
     /** They draw the panels of `scene` that are not built in. */
     readonly featureUis?: FeaturePanelUis;
-    /** For half of a wall: a scene with panels leaves out its ring. */
+    /** Whether the scene has only half of a wall. If it has panels, it then omits its ring. */
     readonly isBrief?: boolean;
     /** Drawn over the ring, in the box of its seats. */
     readonly overlay?: Snippet<[seats: readonly PlacedSeat[]]> | undefined;
   }
   const { scene, featureUis = {}, isBrief = false, overlay }: Props = $props();
-  /** Beside a ring, the panels get larger type: they have the result. */
+  /** Panels get this much more space than the ring, and so a larger font, because they show the result. */
   const panelWeight = 1.3;
   const { seats, panels, headline } = $derived(scene);
-  /** The bubbles stand under the first table, or else on the ring. */
+  /** The index of the first table, which shows the seats' speech bubbles. Without a table (-1), the ring does. */
   const factsAt = $derived(panels.findIndex(({ type }) => type === 'table'));
   const hasRing = $derived(scene.hasRing && seats.length > 0 && !(isBrief && panels.length > 0));
   const ring = $derived(hasRing ? layoutRing(scene, factsAt < 0) : null);
@@ -40,7 +40,7 @@
   const hasFlow = $derived(messageFlowIn(scene) !== undefined);
   const isStacked = $derived(hasRing || hasFlow || arePanelsStacked(sized.map(({ size }) => size)));
   const columns = $derived(isStacked && sized.length > 0 ? [sized] : sized.map((one) => [one]));
-  /** A diagram, or a panel that has the whole scene, may have another form for a phone. Both are drawn, and the styles show one. */
+  /** The panels in their phone layout; `null` if there is no separate one. Both are rendered, and CSS shows one. */
   const upright = $derived.by(() => {
     if (hasRing || (panels.length > 1 && !hasFlow)) return null;
     const all = sizedFor('phone');
@@ -115,7 +115,7 @@
     flex: var(--down) 1 auto;
   }
 
-  /* A diagram has small labels. It rather makes the page longer. */
+  /* A diagram has small labels, so on a phone it makes the page longer instead of shrinking further. */
   .detailed .only-phone {
     --type-min: calc(1.15 * var(--scene-type-min, 0.8em));
   }

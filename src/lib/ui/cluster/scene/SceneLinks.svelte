@@ -5,7 +5,7 @@
   import Cell from './Cell.svelte';
   import type { PlacedSeat, SceneRingLayout } from './layout.ts';
 
-  /** The links between the seats of a ring, and what went from one seat to another. It fills the box of the seats. */
+  /** Draws the links and the message arrows between the seats of a ring. It fills the box of the seats. */
   const { scene, layout }: { readonly scene: ClusterScene; readonly layout: SceneRingLayout } =
     $props();
   const { seats, arrows, cuts } = $derived(layout);

@@ -3,7 +3,7 @@
   import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import ReplicaSign from '#ui/cluster/signs/ReplicaSign.svelte';
 
-  /** One replica of a scene, with the sign of the live ring. It is as wide as `--disc`. */
+  /** One replica of a scene, drawn as in the live ring. Its width is `--disc`. */
   interface Props {
     readonly seat: Pick<SceneSeat, 'condition' | 'lead' | 'liar' | 'era'>;
   }

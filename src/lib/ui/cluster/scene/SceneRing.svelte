@@ -16,18 +16,18 @@
   import { sceneSeatStatusText } from './scene-text.ts';
   import { cellSizeOf, discDiameter } from './sizes.ts';
 
-  /** The seats, side by side as they can reach each other, with their links. */
+  /** Draws the seats and their links, grouped by the sides of any partition. */
   interface Props {
     readonly scene: ClusterScene;
     readonly layout: SceneRingLayout;
-    /** Whether the bubbles of the seats stand here. */
+    /** Whether the ring shows the seats' speech bubbles. */
     readonly hasFacts: boolean;
     readonly overlay?: Snippet<[seats: readonly PlacedSeat[]]> | undefined;
   }
   const { scene, layout, hasFacts, overlay }: Props = $props();
   const { distance, eraLabel, areSidesPlanned = false } = $derived(scene);
   const { seats, sides } = $derived(layout);
-  /** Stretching would move the arrows under the labels that were placed around them. */
+  /** A ring with arrows must not stretch, or the arrows would move under the labels placed around them. */
   const hasArrows = $derived(scene.arrows.length > 0);
 </script>
 
@@ -135,7 +135,7 @@
 
   .seat {
     position: absolute;
-    /* Above the overlay: no message covers a name. */
+    /* Seats lie above the overlay, so that no message covers a name. */
     z-index: 1;
     display: flex;
     translate: -50% -50%;

@@ -2,7 +2,7 @@
   import type { SceneSeat } from '#runtime/hall/cluster-scene.ts';
   import { nameTypeOf, nameWidthMax } from './sizes.ts';
 
-  /** The name of a seat. If the sentence names it, it is marked like a cell. */
+  /** The name of a seat. If the scene marks the seat, the name is highlighted like a marked cell. */
   const { seat }: { readonly seat: SceneSeat } = $props();
   const type = $derived(nameTypeOf(seat.name));
 </script>

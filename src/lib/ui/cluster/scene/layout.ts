@@ -22,18 +22,18 @@ export interface PlacedSeat {
   readonly place: number;
   readonly x: number;
   readonly y: number;
-  /** Its name, status and bubbles, in em from the centre of its circle. */
+  /** The box for the seat's name, status and speech bubbles, in em from the centre of its circle. */
   readonly label: Box;
 }
 
 export interface SceneRingLayout extends Size {
   readonly seats: readonly PlacedSeat[];
-  /** Their points are in percent, like those of the seats. */
+  /** The message arrows. Their points are in percent, like the seats' positions. */
   readonly arrows: readonly RoutedArrow[];
   readonly cuts: readonly Point[];
-  /** From left to right, in percent of the width. */
+  /** The horizontal extent of each side, from left to right, in percent of the width. */
   readonly sides: readonly { readonly left: number; readonly width: number }[];
-  /** The room above and below the box of the seats. */
+  /** The margins above and below the box of the seats, in em. */
   readonly top: number;
   readonly bottom: number;
 }
@@ -41,11 +41,11 @@ export interface SceneRingLayout extends Size {
 /** The bubbles under a seat, and its status, wrap at these widths. */
 export const labelWidthMax = 8.5;
 export const statusWidthMax = 4.4;
-/** A larger ring is flat, with two rows: a round one would have no room for the names. */
+/** With more seats, the ring is drawn as two rows, because a circle would leave no space for the names. */
 const roundRingSeatsMax = 6;
-/** A bubble of two words, such as `reads 100`. */
+/** The size of a typical speech bubble with two words, such as `reads 100`. */
 const usualFactSize: Size = { width: 7.5, height: 1.6 };
-/** Between two sides. */
+/** The gap between two sides, in em: for a partition, and for distant sites. */
 const gaps = { partition: 1.7, distance: 8 } as const;
 
 /** How many names stand side by side in a ring of `count` seats. */
@@ -54,19 +54,19 @@ function columnCountOf(count: number): number {
   return count <= 2 ? 1 : Math.min(count, 4) - 1;
 }
 
-/** A ring grows by these factors until its labels and arrows have room. A wall is wide, so height costs more. */
+/** The scale factors to try until labels and arrows fit. A wall is wide, so the ring grows in width first. */
 const growths: readonly Size[] = [1, 1.25, 1.5, 1.8, 2.2, 2.8]
   .flatMap((width) => [1, 1.25, 1.5, 2].map((height) => ({ width, height })))
   .sort((a, b) => a.width - b.width + 2 * (a.height - b.height));
 
-/** `values`, stretched to reach from 0 to 1. */
+/** Normalises `values` to the range from 0 to 1. */
 function stretched(values: readonly number[]): readonly number[] {
   const low = Math.min(...values);
   const size = Math.max(...values) - low;
   return values.map((value) => (size < 0.01 ? 0.5 : (value - low) / size));
 }
 
-/** From 0 to 1. As in the room's ring, the first seat is on top, and the others follow clockwise. */
+/** The positions of `count` seats in the unit square. As in the live ring, they run clockwise from the top. */
 export function unitRingPositions(count: number): readonly (readonly [number, number])[] {
   const places = Array.from({ length: count }, (_, i) => i);
   if (count <= roundRingSeatsMax) {
@@ -83,7 +83,7 @@ export function unitRingPositions(count: number): readonly (readonly [number, nu
   });
 }
 
-/** A small ring without panels keeps room for a bubble at each seat, so that it does not move when they come. */
+/** The sizes of a seat's bubbles. A small ring without panels reserves space for one, to avoid a layout shift. */
 function factSizesOf({ facts }: SceneSeat, { seats, panels }: ClusterScene): readonly Size[] {
   const [first, ...others] = facts.map((fact) => cellSizeOf(fact, labelWidthMax));
   const isSplit = seats.some(({ side }) => side > 0);
@@ -93,7 +93,7 @@ function factSizesOf({ facts }: SceneSeat, { seats, panels }: ClusterScene): rea
   return [{ width: Math.max(width, usualFactSize.width), height }, ...others];
 }
 
-/** The name, status and bubbles of a seat. */
+/** The size of a seat's label: its name, status and speech bubbles. */
 function labelSizeOf(seat: SceneSeat, facts: readonly Size[]): Size {
   const status = textSizeOf(sceneSeatStatusText(seat), statusWidthMax / smallType);
   return {
@@ -117,7 +117,7 @@ export function seatsBySide({ seats }: ClusterScene) {
   return sides.map((side) => all.filter(({ seat }) => seat.side === side));
 }
 
-/** Each side is a ring of its own. `x` is in em, and `y` from 0 to 1. */
+/** Lays out each side as a separate ring. `x` is in em, and `y` runs from 0 to 1. */
 function sidesOf(scene: ClusterScene, hasFacts: boolean, growth: number) {
   const gap = scene.distance ? gaps.distance : gaps.partition;
   let left = 0;
@@ -143,7 +143,7 @@ function sidesOf(scene: ClusterScene, hasFacts: boolean, growth: number) {
   });
 }
 
-/** In em, from the left edge of the first side and the centre of the highest circle. */
+/** Lays out the ring at one scale. Positions are in em, from the first side's left edge and the top seat's centre. */
 function grownRing(scene: ClusterScene, hasFacts: boolean, growth: Size) {
   const sides = sidesOf(scene, hasFacts, growth.width);
   const all = sides.flatMap(({ seats }) => seats);
@@ -172,7 +172,10 @@ function grownRing(scene: ClusterScene, hasFacts: boolean, growth: Size) {
   return { ...labelRing(scene, seats, between), sides, inner };
 }
 
-/** @param hasFacts whether the bubbles of the seats stand on the ring */
+/**
+ * Lays out the ring at the smallest scale without overlaps, or else with the fewest.
+ * @param hasFacts whether the ring shows the seats' speech bubbles
+ */
 export function layoutRing(scene: ClusterScene, hasFacts: boolean): SceneRingLayout {
   const { seats, arrows, cuts, boxes, sides, inner } = leastColliding(growths, (growth) =>
     grownRing(scene, hasFacts, growth),

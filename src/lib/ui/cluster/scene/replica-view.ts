@@ -12,7 +12,7 @@ import { describeOwnMessages } from './panels/flow-text.ts';
 export const messageFlowIn = ({ panels }: ClusterScene): SceneFlow | undefined =>
   panels.find((panel) => panel.type === 'flow');
 
-/** A sentence names its own messages. If it has any in the new phases, those of the others fade. */
+/** Describes one replica's messages in the headline. If it has any in the new phases, fades all other messages. */
 function withOwnMessages(scene: ClusterScene, flow: SceneFlow, place: number): ClusterScene {
   const takesPart = flow.phases.some(
     ({ isNew, arrows }) =>
@@ -34,7 +34,7 @@ function withOwnMessages(scene: ClusterScene, flow: SceneFlow, place: number): C
   };
 }
 
-/** A replica knows its own state, and whom it takes for the leader. It cannot see who has crashed, is cut off, or lies. */
+/** Reduces a scene to what one replica knows: its own state and its presumed leader, but no faults of others. */
 export function sceneAsSeenBy(scene: ClusterScene, own: SceneSeat): ClusterScene {
   const flow = messageFlowIn(scene);
   if (flow) return withOwnMessages(scene, flow, scene.seats.indexOf(own));

@@ -14,44 +14,44 @@ import {
 } from '#ui/cluster/stage/ring/geometry.ts';
 import { cellSizeOf, crownHeight, discDiameter, smallType, sum } from './sizes.ts';
 
-/** Its point is the centre of its circle. */
+/** A seat to label. Its `x` and `y` are the centre of its circle. */
 export interface SeatToLabel extends Point {
   readonly seat: SceneSeat;
   readonly place: number;
-  /** Of its name, status and bubbles. */
+  /** The size of the seat's label: its name, status and speech bubbles. */
   readonly label: Size;
 }
 
 export interface RoutedArrow {
   readonly cell: SceneCell;
   readonly isLie: boolean;
-  /** Close together, from its tail to its tip. */
+  /** Closely spaced points along the arrow, from its tail to its tip. */
   readonly points: readonly Point[];
-  /** The centre of its cell; `null` if that has no words. */
+  /** The centre of the arrow's label; `null` if the label is empty. */
   readonly card: Point | null;
 }
 
 export interface LabelledRing {
   readonly seats: readonly (SeatToLabel & { readonly label: Box })[];
   readonly arrows: readonly RoutedArrow[];
-  /** Where the signs of the cut links stand. */
+  /** The positions of the badges on cut links. */
   readonly cuts: readonly Point[];
-  /** All that is drawn. */
+  /** The bounding boxes of everything that is drawn. */
   readonly boxes: readonly Box[];
-  /** 0 if everything has found a free place. */
+  /** The number of overlaps; 0 if everything has found a free position. */
   readonly collisions: number;
 }
 
 const radius = discDiameter / 2;
-/** Between two points of an arrow, and the room that it keeps around each. */
+/** The distance between two points of an arrow, and the clearance around each point. */
 const pointGap = 0.25;
 const lineReach = 0.15;
-/** No card comes this near to the ends of an arrow. */
+/** The minimum distance between a label and the ends of an arrow. */
 const endReach = { tail: 0.3, tip: 0.9 } as const;
 const cutSignReach = 0.55;
-/** How far the middle of an arrow may leave the straight line, as a share of its length. */
+/** The curvatures to try: the offset of an arrow's middle from the straight line, as a fraction of its length. */
 const bends = [0, 0.12, 0.16, 0.22, 0.3, 0.45];
-/** Places along a line, the best first. */
+/** The positions to try along a line, as fractions of its length, best first. */
 const shares = [0.5, 0.45, 0.55, 0.4, 0.6, 0.35, 0.65, 0.3, 0.7, 0.25, 0.75, 0.2, 0.8, 0.15, 0.85];
 
 const hitsOf = (box: Box, taken: readonly Box[]): number =>
@@ -59,7 +59,7 @@ const hitsOf = (box: Box, taken: readonly Box[]): number =>
 const boxesAlong = (points: readonly Point[]): readonly Box[] =>
   points.map((point) => squareAround(point, lineReach));
 
-/** The first of `choices` without a collision, or else the one with the fewest. There must be a choice. */
+/** The result for the first choice without collisions, or else with the fewest. `choices` must not be empty. */
 export function leastColliding<Choice, Result extends { readonly collisions: number }>(
   choices: readonly Choice[],
   attempt: (choice: Choice) => Result,
@@ -138,7 +138,7 @@ function routesOf({ arrows }: ClusterScene, seats: readonly SeatToLabel[]) {
   });
 }
 
-/** Below its circle, above it, the same a little outwards, and beside it. `outward` is −1 or 1. */
+/** Candidate positions for a seat's label: below, above, both shifted outwards, and beside. `outward` is −1 or 1. */
 function labelCentresOf({ x, y, seat, label }: SeatToLabel, outward: number): readonly Point[] {
   const below = y + radius + label.height / 2;
   const above = y - (seat.lead ? crownHeight : radius + 0.2) - label.height / 2;
@@ -154,7 +154,7 @@ function labelCentresOf({ x, y, seat, label }: SeatToLabel, outward: number): re
   ];
 }
 
-/** A card stands on its own arrow: with its middle, or else with one of its ends. */
+/** Candidate positions for an arrow's label: centred on the arrow, or else shifted sideways but still on it. */
 const cardCentresOf = (points: readonly Point[], { width }: Size): readonly Point[] =>
   [0, 0.3, -0.3].flatMap((aside) =>
     shares
@@ -162,7 +162,10 @@ const cardCentresOf = (points: readonly Point[], { width }: Size): readonly Poin
       .map(({ x, y }) => ({ x: x + aside * width, y })),
   );
 
-/** @param gaps between the sides: the label of a seat stays out of them */
+/**
+ * Routes the arrows, and places all labels with as few overlaps as possible.
+ * @param gaps the areas between the sides, which the seats' labels must avoid
+ */
 export function labelRing(
   scene: ClusterScene,
   seats: readonly SeatToLabel[],
@@ -184,7 +187,7 @@ export function labelRing(
     const centres = labelCentresOf(one, one.x < middleX ? -1 : 1);
     return { ...one, label: take(centres, one.label, [...lines, ...gaps]).box };
   });
-  // A short arrow has the fewest places for its card, so it chooses first.
+  // Place the labels of short arrows first, because they have the fewest possible positions.
   const arrows = routes
     .toSorted((a, b) => a.points.length - b.points.length)
     .map(({ cell, isLie, points, line }) => {
@@ -197,7 +200,7 @@ export function labelRing(
       ]);
       return { cell, isLie, points, card: take(cardCentresOf(points, size), size, avoided).centre };
     });
-  // A cut link is also dashed, so its sign is no reason for a larger ring.
+  // A cut link is also dashed, so an overlap of its badge does not count as a collision.
   const cuts = scene.cuts.flatMap((ends) => {
     const [a, b] = ends.map((end) => seats.find(({ place }) => place === end));
     if (!a || !b) return [];

@@ -42,7 +42,7 @@ export const joinParts = (
   separator = ', ',
 ): string => parts.filter(Boolean).join(separator);
 
-/** `leads, cannot send`. Empty for a seat that simply runs. */
+/** The status under a seat, such as `leads, cannot send`. Empty for a seat that runs normally. */
 export const sceneSeatStatusText = ({ condition, lead, liar, links, remarks }: SceneSeat): string =>
   joinParts([
     conditionLabels[condition],
@@ -52,7 +52,10 @@ export const sceneSeatStatusText = ({ condition, lead, liar, links, remarks }: S
     ...remarks,
   ]);
 
-/** @param key gives some states their words */
+/**
+ * Describes a cell for screen readers.
+ * @param key the panel's legend, which overrides the default words for some states
+ */
 export function sceneCellText(
   { text, state, isWrong, was, note }: SceneCell,
   key: readonly SceneCell[] = [],
@@ -152,7 +155,7 @@ function sidesSentence({ seats, distance, areSidesPlanned }: ClusterScene): stri
   return `These sides ${areSidesPlanned ? plan : relation}: ${sides.join('; ')}.`;
 }
 
-/** All that the picture shows. The seats that the result names come first. */
+/** Describes the whole scene in sentences. Highlighted seats come before the others. */
 export function describeScene(
   scene: ClusterScene,
   featureUis: FeaturePanelUis = {},

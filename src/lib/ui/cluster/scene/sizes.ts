@@ -1,23 +1,23 @@
 /**
- * How much room the parts of a scene need, in em of their own type. Fitted.svelte turns that into the largest type that
- * fits. The sizes are estimates from the data, so a scene needs no script: it also goes into a saved file.
+ * Estimates the size of each part of a scene, in em. Fitted.svelte derives the largest font size that fits. Nothing is
+ * measured in the browser, so a scene also works without JavaScript, as in a saved file.
  */
 import type { SceneCell, SceneCellState } from '#runtime/hall/cluster-scene.ts';
 import type { IconName } from '#ui/base/kit/graphics/icons.ts';
 import { textWidthOf } from '#ui/base/kit/text/text-width.ts';
 import type { Size } from '#ui/cluster/stage/ring/geometry.ts';
 
-/** A part that can also break into several lines has that size too. */
+/** The size of a part, plus its size when wrapped if it can wrap into several rows. */
 export interface FittedSize extends Size {
   readonly wrapped?: Size;
 }
 
 export const lineHeight = 1.15;
-/** A longer name gets smaller type, and at last an ellipsis. */
+/** The maximum width of a name. A longer name gets a smaller font, and finally an ellipsis. */
 export const nameWidthMax = 5;
 
 export const discDiameter = 2.1;
-/** From the centre of a circle to the top of its crown. */
+/** The distance from the centre of a leader's circle to the top of its crown. */
 export const crownHeight = 2.1;
 
 export const cellIcons: Partial<Record<SceneCellState, IconName>> = {
@@ -29,17 +29,17 @@ export const cellIcons: Partial<Record<SceneCellState, IconName>> = {
   fault: 'close',
 };
 
-/** The border and padding of a cell, on both sides together; and its icon. */
+/** The total border and padding of a cell, and the width of its icon. */
 const cellFrame: Size = { width: 0.7, height: 0.45 };
 const iconWidth = 0.95;
-/** The type of a cell's `note`, and of other small words. */
+/** The relative font size of a cell's `note` and of other small text. */
 export const smallType = 0.8;
 
 export const sum = (amounts: readonly number[]): number =>
   amounts.reduce((all, amount) => all + amount, 0);
 export const largest = (amounts: readonly number[]): number => Math.max(0, ...amounts);
 
-/** `text`, wrapped at its spaces to about `widthMax`. A longer word makes it wider. */
+/** The size of `text` when it wraps at spaces to `widthMax`. A single long word can exceed that width. */
 export function textSizeOf(text: string, widthMax = Infinity): Size {
   const lines: string[] = [];
   for (const word of text.split(' ').filter(Boolean)) {
@@ -69,12 +69,12 @@ export function cellSizeOf(
   };
 }
 
-/** The type of a name, so that a long one does not make the whole picture small. */
+/** The relative font size of a name. A long name shrinks, so that the rest of the picture need not. */
 export const nameTypeOf = (name: string): number =>
   Math.max(0.75, Math.min(1, nameWidthMax / (textWidthOf(name) + 0.6)));
 
 export const nameWidthOf = (name: string): number =>
   Math.min(nameWidthMax, textWidthOf(name) + 0.6);
 
-/** With the gap below it; 0 without a title. */
+/** The height of a title, including the gap below it; 0 without a title. */
 export const titleHeightOf = (title: string): number => (title === '' ? 0 : lineHeight + 0.35);

@@ -1,7 +1,7 @@
 <script lang="ts">
-  /** The mark on a cut link, inside an `svg`: around the origin, for a link along the x axis. */
+  /** The SVG mark on a cut link. It is centred on the origin, for a link that runs along the x axis. */
   interface Props {
-    /** Only the direction of the x axis is cut. */
+    /** Whether the link is cut only in the direction of the positive x axis. */
     readonly isOneWay?: boolean;
   }
   const { isOneWay = false }: Props = $props();

@@ -1,7 +1,7 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** The name of a replica, on one line. One's own stands in a dark pill. */
+  /** The name of a replica, on one line. The user's own replica gets a dark, rounded background. */
   const { text, isMine = false }: { readonly text: string; readonly isMine?: boolean } = $props();
 </script>
 

@@ -9,15 +9,15 @@
   import { symbolPaths } from './symbols.ts';
 
   /**
-   * A replica, in every picture. Its box is its circle; crown, halo and badges stand outside (proportions.ts). No text
-   * in it is smaller than `--text-min`. It says nothing to screen readers.
+   * Draws a replica, for all pictures. Its box covers only the circle: crown, halo and badges overflow it
+   * (proportions.ts). No text is smaller than `--text-min`. It is hidden from screen readers.
    */
   interface Props extends ReplicaLook {
     /** A CSS length. Children can read it as `--r`. */
     readonly radius: string;
     /** The middle of the crown, in px from the centre, if there is no room for it on top. */
     readonly crownAt?: { readonly x: number; readonly y: number } | undefined;
-    /** Stands in the circle, below `text`. */
+    /** Content for the inside of the circle, below `text`. */
     readonly children?: Snippet | undefined;
   }
   const { radius, crownAt, children, ...look }: Props = $props();

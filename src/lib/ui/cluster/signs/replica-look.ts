@@ -2,24 +2,24 @@
 import type { SignSymbol } from './symbols.ts';
 
 export interface ReplicaLook {
-  /** The colour of its era. */
+  /** The fill colour, which shows the replica's term or view. */
   readonly fill: string;
   /** A leader has a crown and a thick edge, a candidate a dashed one. */
   readonly role?: 'leader' | 'candidate' | undefined;
-  /** Both are grey. `down` is known; `unknown` has no recent news. */
+  /** Makes the replica grey. `down` means that it is known to be down; `unknown`, that it has no recent reports. */
   readonly state?: 'down' | 'unknown' | undefined;
   /** A dashed halo if it says that it lies, a solid one if that is proven. */
   readonly liar?: 'declared' | 'convicted' | null | undefined;
   /** A small word above `text`: `term`. */
   readonly caption?: string | undefined;
-  /** Its era, or its initials. Never translated. */
+  /** The text in the circle: the replica's term or view, or its initials. It is never translated. */
   readonly text?: string | undefined;
-  /** Puts `text` into the dark pill of one's own replica. */
+  /** Whether this is the user's own replica, whose `text` gets a dark background. */
   readonly isMine?: boolean | undefined;
-  /** Stands in place of `text`. */
+  /** A symbol to show instead of `text`. */
   readonly symbol?: SignSymbol | undefined;
-  /** At the lower right. */
+  /** The symbol of the badge at the lower right. */
   readonly badge?: SignSymbol | undefined;
-  /** At the lower left, in the colour of a failure. */
+  /** The symbol of the badge at the lower left, which has the failure colour. */
   readonly alarm?: SignSymbol | undefined;
 }

@@ -1,4 +1,4 @@
-/** The symbols in and on a replica: strokes around the origin, within 8 units. */
+/** The SVG paths of a replica's symbols and badges. Each lies within 8 units of the origin. */
 export const symbolPaths = {
   crashed: 'M-5-5 5 5M5-5-5 5',
   halted: 'M-5-6H3L6-3V6H-5ZM-2-6V-2H2V-6',

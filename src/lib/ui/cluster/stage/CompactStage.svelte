@@ -9,7 +9,7 @@
   import ErrorBoundary from '#ui/base/kit/layout/ErrorBoundary.svelte';
   import { watchWidth } from '#ui/base/kit/layout/watch-width.ts';
 
-  /** The ring, and beside it what decides. A phone shows only the ring. */
+  /** The ring, with the protocol's detailed picture or the logs beside it. A phone shows only the ring. */
   interface Props {
     readonly picture: Pick<StagePicture, 'header' | 'seats' | 'flights' | 'lie'>;
   }

@@ -7,8 +7,8 @@
   import EventRow from './EventRow.svelte';
 
   /**
-   * The events in plain words, newest at the bottom, each a link to its moment. It does not scroll while somebody reads
-   * older ones. In the past, it ends soon after the moment shown. A filter shows each single step.
+   * Lists the events, newest at the bottom, each linked to its moment. It stops scrolling while the user reads older
+   * ones. In the past, it ends just after the shown moment. With a filter, events are not collapsed.
    */
   interface Props {
     readonly events: readonly EventLogLine[];
@@ -36,9 +36,9 @@
   ]);
   const timeTravel = getTimeTravel();
   const position = $derived(timeTravel().picture ? timeTravel().position : Infinity);
-  /** How many later events are shown in the past. */
+  /** While the user views the past, this many events after the shown moment are listed. */
   const laterMax = 1;
-  /** The past has fewer, because each jump draws all of them again. */
+  /** The list is shorter in the past, because each jump in time redraws all of its lines. */
   const linesMax = $derived(position < Infinity ? 20 : 120);
 
   let only = $state<Tone | 'all'>('all');

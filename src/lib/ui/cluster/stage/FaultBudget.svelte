@@ -74,7 +74,7 @@
     border-radius: 3px;
   }
 
-  /* Otherwise it would look like a checkbox. */
+  /* The border is dashed, so that an empty box does not look like a checkbox. */
   .free {
     border-style: dashed;
   }

@@ -4,7 +4,7 @@
   import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
   import Ring from './ring/Ring.svelte';
 
-  /** The ring where no large sentence stands above it, as in a scenario of an agenda. A line below it says what is happening. */
+  /** The ring with a one-line caption below it, for screens without a headline, such as an agenda's scenario. */
   interface Props {
     readonly picture: Pick<StagePicture, 'header' | 'seats' | 'flights' | 'lie'>;
   }

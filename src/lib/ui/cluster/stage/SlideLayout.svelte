@@ -4,13 +4,13 @@
 
   /** A screen with one picture and one caption: a lesson, or a wall. */
   interface Props {
-    /** Readable from the last row of a classroom. */
+    /** Whether this is a wall, which must be readable from the last row of a classroom. */
     readonly isWall: boolean;
     readonly head?: Snippet;
     readonly notes?: Snippet | undefined;
     readonly children: Snippet;
     readonly caption?: Snippet;
-    /** Except on a wall, the caption stands above the picture: a long text would push it out of sight. */
+    /** Puts the caption above the picture, so that a long text cannot push it out of view. Ignored on a wall. */
     readonly isCaptionFirst?: boolean;
     readonly foot: Snippet;
   }
@@ -44,7 +44,7 @@
     background: var(--surface);
   }
 
-  /* At 1920 × 1080, the smallest type has 24.6 px. */
+  /* At 1920 × 1080, the smallest font size is 24.6 px. */
   .wall {
     --type: max(1rem, min(1.6vw, 2.9dvh));
     --t-s: calc(0.8 * var(--type));
@@ -96,7 +96,7 @@
     border-bottom: 1px solid var(--line);
   }
 
-  /* A lesson's picture keeps its size when the caption changes. On a wall, only a very long caption takes from it. */
+  /* A lesson's picture keeps its size when the caption changes. On a wall, only a very long caption shrinks it. */
   .slide:not(.wall):has(:global(.lesson-picture)) {
     .picture {
       flex: none;
@@ -115,7 +115,7 @@
   footer {
     position: sticky;
     bottom: 0;
-    /* Its menu opens over the picture. */
+    /* The footer's menu must open on top of the picture. */
     z-index: 5;
     padding-block: var(--s1) max(var(--s1), env(safe-area-inset-bottom));
     font-size: max(1rem, 0.6em);
@@ -157,13 +157,13 @@
       }
     }
 
-    /* Without a cluster, the caption may take more. */
+    /* If the slide shows no cluster, the caption may be taller. */
     .wall:not(:has(:global(:is(.stage, .scene)))) {
       --caption-max: 50dvh;
     }
   }
 
-  /* Here is room for the menu to look like the buttons beside it. */
+  /* These screens have enough space to style the menu button like the buttons beside it. */
   footer > :global(.menu > .tool) {
     flex-direction: row;
     gap: var(--s2);

@@ -9,7 +9,7 @@
   /** The replicated state as one replica holds it. New values flash in their colour. */
   interface Props {
     readonly store: StoreView;
-    /** In the past: the state of today, for comparison. */
+    /** The current store, for comparison. Set only while the user views the past. */
     readonly now?: StoreView | undefined;
   }
   const { store, now }: Props = $props();
@@ -20,7 +20,7 @@
     (now?.entries ?? []).filter(({ key }) => store.entries.every((entry) => entry.key !== key)),
   );
 
-  /** All hidden keys look the same, and a liar may report a key twice. */
+  /** Each row needs a unique id. Keys can repeat: hidden keys all look the same, and a liar may report one twice. */
   const rows = $derived.by(() => {
     const counts: Record<string, number> = Object.create(null);
     return store.entries.map(({ key, value }) => {
@@ -29,13 +29,13 @@
     });
   });
 
-  // The first values are no change, so they do not flash.
+  // Set after the first frame, so that the initial values do not flash.
   let settled = false;
   const settle: Attachment = () => {
     const frame = requestAnimationFrame(() => (settled = true));
     return () => cancelAnimationFrame(frame);
   };
-  // Under load everything changes all the time, and constant flashing says nothing.
+  // A change flashes only if no other came within this time. Under load, constant flashing would say nothing.
   const flashEveryMs = 60;
   let flashedAt = 0;
   const flash: Attachment<HTMLElement> = (cell) => {
@@ -122,7 +122,7 @@
     font-weight: var(--regular);
   }
 
-  /* Below the logs, the state has few lines. Its pairs follow each other like words. */
+  /* The store has little height below the logs, so its key-value pairs wrap like words in a paragraph. */
   @media (min-width: 1161px) {
     .pairs tbody {
       display: flex;

@@ -14,7 +14,7 @@ import {
   describeLogProgress,
 } from '#ui/cluster/model/seat-text.ts';
 
-/** `committed to entry 5`. If too few seats are heard to confirm anything, it names the one that says the least. */
+/** States the commit index: `committed to entry 5`. If too few seats confirm it, names the seat that reports it. */
 export function committedSentence(seats: readonly SeatView[], { done, entry }: Terms): string {
   const indexOf = ({ summary }: SeatView): number | undefined => summary?.commitIndex;
   const index = highestPlausibleNumber(seats, indexOf, 0);
@@ -43,7 +43,7 @@ export function seatSentence(seat: SeatView, quorum: number, screen: ProtocolUi)
   return parts.join(', ');
 }
 
-/** `173 keys, the newest first, 48 shown, as Ana holds them`. */
+/** The caption of the store: `173 keys, the newest first, 48 shown, as Ana holds them`. */
 export function storeSentence({ entries, total, holder }: StoreView): string {
   const order = total > 1 ? ', the newest first' : '';
   const shown = entries.length < total ? `, ${entries.length} shown` : '';

@@ -66,7 +66,7 @@
 {/if}
 
 <style>
-  /* The sheet is inside a note, whose type it must not inherit. */
+  /* The sheet is nested in a note, and must not inherit the note's font. */
   .choices {
     font-size: var(--t-m);
     font-weight: var(--regular);

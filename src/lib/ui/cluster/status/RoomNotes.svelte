@@ -20,7 +20,7 @@
     readonly actions: RoomMoveActions & {
       changeCluster(change: Pick<GoneBotsView, 'state'>): unknown;
     };
-    /** The screen has a headline, which tells of a freeze and of a change of the cluster. */
+    /** Whether the screen has a headline, which already reports freezes and cluster changes. */
     readonly hasHeadline?: boolean;
     /** A wall says that the room is frozen or changes, and leaves the reason to the other screens. */
     readonly isWall?: boolean;
@@ -36,7 +36,7 @@
   </p>{/if}
 <AddressChangeNote />
 {#if absence}
-  <!-- Not read aloud at each change: it counts the seconds. -->
+  <!-- This note counts seconds, so `aria-live` is off to keep screen readers from announcing each change. -->
   <div class="note gone row wrap">
     <Icon name="warning" size={18} />
     <span class="number" role="status" aria-live="off">

@@ -14,19 +14,19 @@ export interface FacilitatorAbsenceView {
   readonly goneMs: number;
   /** Whether they have been gone for so long that a freeze has ended. */
   readonly isAbandoned: boolean;
-  /** Whether they have left bots or a freeze behind. */
+  /** Whether the absent facilitators hosted bots, and whether they left the room frozen. */
   readonly hadBots: boolean;
   readonly hadFrozen: boolean;
 }
 
-/** Bots with seats are gone with their tab, while a facilitator is still here. */
+/** Voting bots that disappeared with their host's tab, while a facilitator is still present. */
 export interface GoneBotsView {
   readonly names: readonly string[];
-  /** The people in whose tabs they ran. */
+  /** The names of the people whose tabs hosted the bots. */
   readonly hosts: readonly string[];
-  /** This device reaches no other person, so it may be the one that is gone. */
+  /** Whether this device reaches no other person. If so, this device may be the disconnected one. */
   readonly isAlone: boolean;
-  /** How a cluster without them can begin. */
+  /** Whether a new cluster without these bots can keep the data, or must start empty. */
   readonly state: 'carried' | 'empty';
 }
 
@@ -38,17 +38,17 @@ export interface FacilitatorView {
   readonly isHere: boolean;
 }
 
-/** The code on the founder's screen, and who has sent it. */
+/** The pairing code on the founder's screen, and the device that has entered it. */
 export interface PairingOfferView {
   readonly step: 'offering';
   readonly code: string;
-  /** `null` unless exactly one device has sent it. */
+  /** The device that has sent the code; `null` unless exactly one has. */
   readonly only: { readonly name: string; readonly number: string } | null;
-  /** Whether several have. */
+  /** Whether several devices have sent the code. */
   readonly isContested: boolean;
 }
 
-/** How far a second device has come, on either device. */
+/** The progress of pairing a second device, as either of the two devices shows it. */
 export type PairingView = PairingOfferView | Exclude<PairingState, { step: 'offering' }>;
 
 export interface InvitationView extends Invitation {
@@ -60,15 +60,15 @@ export interface InvitationView extends Invitation {
 export interface FacilitationView {
   /** The founder, then the deputies. */
   readonly facilitators: readonly FacilitatorView[];
-  /** Whether this screen's person opened the room, and whether there is space for one more deputy of theirs. */
+  /** Whether this screen's user opened the room, and whether that user may add another deputy. */
   readonly isFounder: boolean;
   readonly mayAddDeputy: boolean;
   readonly pairing: PairingView;
   readonly absence: FacilitatorAbsenceView | null;
   readonly goneBots: GoneBotsView | null;
-  /** Whether people may move to a new room. Not from a group whose big room can still call it back. */
+  /** Whether people may move to a new room. A group may not while its parent room can still call it back. */
   readonly mayMove: boolean;
-  /** To other rooms; none while a facilitator is here. */
+  /** Invitations to other rooms. Empty while a facilitator is present. */
   readonly invitations: readonly InvitationView[];
   /** Whether the epoch has ended and no other has begun. */
   readonly isBetweenEpochs: boolean;
@@ -78,7 +78,7 @@ export interface FacilitationView {
   readonly isByHand: boolean;
 }
 
-/** For a room whose facilitators are all gone. */
+/** The actions for moving to a new room, once all facilitators of this one are gone. */
 export interface RoomMoveActions {
   /** Leaves this room for a new one, and invites its people. */
   openNewRoom(): void;
@@ -86,7 +86,7 @@ export interface RoomMoveActions {
   declineInvitation(from: MemberId): void;
 }
 
-/** Shorter absences and gaps between epochs are not shown, in ms: a reload and a new epoch take a moment. */
+/** An absence or a gap between epochs is shown only after this many ms, so that a reload raises no alarm. */
 const shownAfterMs = 5_000;
 
 export function facilitationOf({
@@ -97,7 +97,7 @@ export function facilitationOf({
 }: Pick<JoinedRoom, 'session' | 'group' | 'facilitator' | 'bots'>): FacilitationView {
   const { facilitatorPresence, invitations, freeze, run, clock } = session;
   const end = run && facilitator.epochs.agreedEnd(run);
-  // The coordinator replaces the first member of a group.
+  // A group does not count as lacking a facilitator while its coordinator is present.
   const own = group?.isCoordinatorHere() ? null : absenceOf(session);
   const isFounder = session.id === session.founder && !group;
   const mayMove = own?.isAbandoned === true;
@@ -137,7 +137,7 @@ function pairingOf(session: ScreenSession): PairingView {
   return { step, code, only, isContested };
 }
 
-/** `null` in a lesson, which chooses its own seats. */
+/** The voting bots whose tabs are gone. `null` if there are none, or in a lesson, which chooses its own seats. */
 function goneBotsOf({ session, bots }: Pick<JoinedRoom, 'session' | 'bots'>): GoneBotsView | null {
   const { run, members, presenter } = session;
   const gone = bots.gone.filter(({ id }) => run?.membership.voters.includes(id));
@@ -161,7 +161,7 @@ function absenceOf(session: ScreenSession): FacilitatorAbsenceView | null {
   return { names, goneMs, isAbandoned, hadBots, hadFrozen: Boolean(roomConfig?.frozen) };
 }
 
-/** The facilitator whom a screen names: the presenter of the lessons, unless only another one is here. */
+/** The facilitator to name on screen: the presenter or founder or, if that one is absent, another who is present. */
 export function displayedFacilitatorOf({
   facilitatorPresence,
   presenter,

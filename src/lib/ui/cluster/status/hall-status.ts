@@ -5,18 +5,18 @@ import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 
 export interface HallGuestView {
   readonly id: MemberId;
-  /** As all screens show it. It is no tag, because a thousand tags would be filtered for each picture. */
+  /** The display name, as plain text. With tags, a thousand names would have to be filtered for each picture. */
   readonly name: string;
-  /** When it came, in ms since 1970. */
+  /** When the guest arrived, in ms since 1970. */
   readonly since: number;
   readonly isPresent: boolean;
-  /** A screen that only watches. */
+  /** Whether the guest is a screen that only watches, rather than a person. */
   readonly isWatching: boolean;
   readonly isHandRaised: boolean;
-  /** Whether it made no link when it was last called to a seat. */
+  /** Whether the guest failed to connect when last offered a seat. */
   readonly hasMissedCall: boolean;
   readonly isRenamed: boolean;
-  /** Whether it sends more than it may. */
+  /** Whether the guest has exceeded its rate limit in the last minutes. */
   readonly isFlooding: boolean;
 }
 
@@ -28,17 +28,17 @@ export interface HallStatus {
   readonly isInLesson: boolean;
   /** Whether the facilitators let the hall write to the cluster. */
   readonly mayWrite: boolean;
-  /** The people who are in the hall now, without screens. */
+  /** The number of people in the hall now. Screens that only watch are not counted. */
   readonly count: number;
   /** Those who have raised a hand, the earliest first. */
   readonly hands: readonly MemberId[];
-  /** In the order in which they came, also absent ones. Nobody here is a member or removed. */
+  /** All guests in order of arrival, including absent ones. Members and removed guests are not listed. */
   readonly guests: readonly HallGuestView[];
 }
 
 type Listed = Pick<HallStatus, 'count' | 'hands' | 'guests'>;
 
-/** By session: the last list, and what it was made from. A screen asks with every frame. */
+/** Caches each session's guest list with its inputs, because a screen requests the list in every frame. */
 const lists = new WeakMap<object, { sources: readonly unknown[]; listed: Listed }>();
 
 function listOf({ session, hall }: JoinedRoom): Listed {

@@ -18,16 +18,16 @@ import { quorumCountsOf } from './status-text.ts';
 
 /** What the room of a group shows about itself. */
 export interface GroupRoomView {
-  /** From 1. */
+  /** The group's number, counted from 1. */
   readonly number: number;
 }
 
 /** An epoch that is requested and has not begun. */
 export interface NextEpochView {
   readonly epoch: number;
-  /** `quorum`: the running cluster has to commit its end. `facilitator`: it has, and one has to sign the genesis. */
+  /** `quorum`: the running cluster must commit its end. `facilitator`: a facilitator must then sign the genesis. */
   readonly waitsFor: 'quorum' | 'facilitator';
-  /** Whether it has waited for longer than usual. Only then do screens say so. */
+  /** Whether the change takes longer than usual. Screens mention the wait only then. */
   readonly isLate: boolean;
 }
 
@@ -38,17 +38,17 @@ export interface RoomHeader {
   readonly code: string;
   /** The link in the QR code. */
   readonly inviteUrl: string;
-  /** What another tab of this browser opens. */
+  /** The URL for opening this room in another tab of this browser. */
   readonly tabUrl: string;
   readonly phase: 'joining' | 'lobby' | 'running' | 'ended' | 'removed' | 'failed';
-  /** Why it failed or ended, in words. */
+  /** Why the room failed or ended, in words. */
   readonly problem: string;
   readonly epoch: number;
-  /** `null` when no epoch waits. */
+  /** The epoch that was requested and has not begun; `null` if there is none. */
   readonly nextEpoch: NextEpochView | null;
   readonly protocol: RoomProtocolName;
   readonly protocolTitle: string;
-  /** How its replicas can serve a read, by cost. */
+  /** The read modes that the replicas support, ordered by cost. */
   readonly readModes: readonly Served[];
   /** The bug that all replicas of this epoch have on purpose; `null` if none. */
   readonly bug: string | null;
@@ -70,18 +70,18 @@ export interface RoomHeader {
   readonly recorded: boolean;
   /** Whether there are too many members to link each pair. */
   readonly relayed: boolean;
-  /** Voters. `alive` of them are reachable, as far as this screen knows, and `quorum` are needed. */
+  /** The number of voters. `alive` of them are reachable, as far as this screen knows, and `quorum` are needed. */
   readonly voters: number;
   /** Members that get the log but have no vote yet. */
   readonly learners: number;
   readonly alive: number;
   readonly quorum: number;
-  /** Voters of which this screen knows nothing yet. */
+  /** The number of voters that have not reported to this screen yet. */
   readonly unheard: number;
   readonly signaling: SignalingView;
   /** Whether this tab has a seat in the epoch. Otherwise it is an observer and client. */
   readonly seated: boolean;
-  /** Why it has none, in words: it came late, lost its disk, or is only a screen. */
+  /** Why this tab has no seat, in words: it joined late, lost its disk, or only watches. */
   readonly unseatedBecause: string;
   /** The group that uses this room; `null` if this room was not made by a split into groups. */
   readonly group: GroupRoomView | null;

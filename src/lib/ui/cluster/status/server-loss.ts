@@ -1,6 +1,6 @@
 /**
- * What the loss of its server means for one member. Direct links survive it; relayed links and the hall do not. A tab
- * knows only its own links, and the others may still reach the server. So nothing here speaks of the whole room.
+ * Explains to one member the effects of losing the signaling server. Direct links survive; relayed links and the hall
+ * do not. The texts cover only this tab, because other tabs may still reach the server.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
@@ -8,7 +8,7 @@ import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 import type { SignalingView } from './signaling-view.ts';
 
-/** Adds those sentences to `signaling`, while the server does not answer. */
+/** While the server is unreachable, appends the consequences for this tab to the text of `signaling`. */
 export function withServerLoss(
   signaling: SignalingView,
   { session, via }: Pick<JoinedRoom, 'session' | 'via'>,
@@ -43,7 +43,7 @@ function withPeerServerLoss(
   return { ...signaling, text: signaling.text + more, isOnlyForInvitation };
 }
 
-/** Among those whom the server had last. */
+/** The members to which this tab has no direct link, among those last known to be connected to the server. */
 function membersWithoutDirectLink(session: ScreenSession): MemberId[] {
   return [...session.links.needed().values()]
     .filter(({ state, path }) => state !== 'up' || path === 'relayed')

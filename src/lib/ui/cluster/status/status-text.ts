@@ -27,13 +27,13 @@ export function quorumCountsOf(seats: readonly SeatView[], quorum: number): Quor
   };
 }
 
-/** `5 replicas, 4 reachable, 3 needed`. */
+/** Summarises the counts: `5 replicas, 4 reachable, 3 needed`. */
 export function describeQuorumCounts({ voters, learners, alive, quorum }: QuorumCounts): string {
   const more = learners === 0 ? '' : ` and ${pluralize(learners, 'learner')}`;
   return `${pluralize(voters, 'replica')}${more}, ${alive} reachable, ${quorum} needed`;
 }
 
-/** `Leo, who runs this room, has been gone for 40 s. The cluster runs on while it has a quorum.` */
+/** Says how long the facilitators have been gone and, once the room is abandoned, what that means for it. */
 export function describeFacilitatorAbsence(
   { names, goneMs, isAbandoned, hadBots, hadFrozen }: FacilitatorAbsenceView,
   { phase, group, alive, quorum }: Pick<RoomHeader, 'phase' | 'group' | 'alive' | 'quorum'>,
@@ -54,7 +54,7 @@ export function describeFacilitatorAbsence(
   ].join(' ');
 }
 
-/** `Bot 1 and Bot 2 are gone with the tab of Ana, and come back with it.` */
+/** Says which bots are gone with whose tab, and that a facilitator can start a new cluster instead of waiting. */
 export function describeGoneBots(
   { names, hosts, isAlone, state }: GoneBotsView,
   { facilitator, facilitatorName }: Pick<RoomHeader, 'facilitator' | 'facilitatorName'>,
@@ -69,7 +69,7 @@ export function describeGoneBots(
   return `This tab reaches no other. If its network works, ${gone} Or ${offer}`;
 }
 
-/** `Ana and Ben`: the founder first. */
+/** Lists the facilitators' names, the founder first: `Ana and Ben`. */
 export function facilitatorNames({ facilitators }: FacilitationView): string {
   const names = facilitators.map(({ name }) => name);
   return formatShortList(names, names.length);
@@ -81,7 +81,7 @@ export interface RoomHoldup {
   readonly reason: string;
 }
 
-/** `null` unless a change of the cluster takes longer than usual. */
+/** Says what a change of the cluster waits for; `null` unless the change takes longer than usual. */
 export function describeClusterChange(header: RoomHeader): RoomHoldup | null {
   const { nextEpoch, facilitation, facilitator } = header;
   const title = 'The cluster has ended, so nobody can write.';
@@ -112,7 +112,7 @@ export function describeClusterChange(header: RoomHeader): RoomHoldup | null {
 export function describeFreeze(header: RoomHeader): RoomHoldup {
   const { facilitator, facilitatorName, facilitation } = header;
   const { absence, frozenUntil, isByHand } = facilitation;
-  // Each step moves the end, so a time of day would change all the time.
+  // Each manual step extends the freeze, so give a duration instead of an end time that keeps changing.
   if (isByHand) {
     const reason = `It runs again if nobody takes a step for ${formatDuration(freezeMsMax)}.`;
     return { title: 'Time is in your hands.', reason };
@@ -126,7 +126,7 @@ export function describeFreeze(header: RoomHeader): RoomHoldup {
   return { title, reason: `Clocks and messages wait until ${who}, or until ${end}.` };
 }
 
-/** What the numbers of `describeQuorumCounts` mean for the room. `lying`: how many reachable replicas declare that they lie. */
+/** Says how many more faults the cluster tolerates. `lying` counts the reachable replicas that declare a lie. */
 export function describeFaultMargin(
   { alive, quorum, voters, unheard, switches }: QuorumCounts & Pick<RoomHeader, 'switches'>,
   { faultsLeft, faultVerb, decision }: Terms,

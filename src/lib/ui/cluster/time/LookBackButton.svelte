@@ -3,7 +3,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { getTimeTravel } from './time-travel-context.ts';
 
-  /** Opens the time bar, and becomes the way back in its place. Nothing in a saved run, whose bar is always open. */
+  /** Opens the time bar, and then turns into the button that closes it. Hidden in a saved run, whose bar stays open. */
   const current = getTimeTravel();
   const timeTravel = $derived(current());
   const { isBarOpen } = $derived(timeTravel);

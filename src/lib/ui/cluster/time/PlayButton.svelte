@@ -25,7 +25,7 @@
 </button>
 
 <style>
-  /* Both words fit, so that its neighbours keep their places. */
+  /* Wide enough for both "Play" and "Pause", so that the neighbouring buttons do not shift. */
   .tool {
     min-width: 4.4em;
     border-color: var(--line-strong);

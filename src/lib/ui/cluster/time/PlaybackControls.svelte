@@ -4,7 +4,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import PlayButton from './PlayButton.svelte';
 
-  /** The buttons of a video player. */
+  /** The time bar's controls, as in a video player: play, step, jump and speed. */
   const { timeTravel }: { readonly timeTravel: TimeTravel } = $props();
   const past = $derived(timeTravel.picture !== null);
   const speed = $derived(timeTravel.rate < 1 ? `1/${1 / timeTravel.rate}` : `${timeTravel.rate}×`);

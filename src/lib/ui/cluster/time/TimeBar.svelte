@@ -20,12 +20,12 @@
   import TimeSlider from './TimeSlider.svelte';
   import TimelineOverview from './TimelineOverview.svelte';
 
-  /** Looks back like a video player, while the room goes on. `header`: `null` outside a room. */
+  /** Lets the user view the past, as in a video player, while the room runs on. `header` is `null` outside a room. */
   interface Props {
     readonly header: TimeBarHeader | null;
-    /** Says where a simulated cluster stands. */
+    /** Renders the status of a simulated cluster. */
     readonly status?: Snippet | undefined;
-    /** The screen has got only some of the messages of a large cluster. */
+    /** Whether the screen has received only a sample of the messages, as in a large cluster. */
     readonly isCoarse?: boolean | undefined;
   }
   const { header, status, isCoarse = false }: Props = $props();
@@ -33,13 +33,13 @@
   const timeTravel = $derived(current());
 
   const past = $derived(timeTravel.picture !== null);
-  // Read anew with every drawing of the room.
+  // The time of the newest moment. It is updated whenever the room is drawn.
   const now = $derived(timeTravel.run.end ?? timeTravel.run.moments.at(-1)?.at ?? 0);
   const first = $derived(timeTravel.run.moments[0]?.at ?? 0);
   /** The live slider moves on only this often, in ms: a picture that always moves would cost a phone its battery. */
   const turnMs = $derived(header || now > 5_000 ? 5_000 : 500);
   const end = $derived(header || status ? Math.ceil((now + 1) / turnMs) * turnMs : now);
-  /** The slider shows all of a young room, and the newest part of an old one. */
+  /** The time span of the slider: the whole run, but at most 90 seconds. */
   const spanMs = $derived(Math.min(90_000, Math.max(header ? 15_000 : 1, end - first)));
   let shownTo = Infinity;
   const to = $derived.by(
@@ -134,7 +134,7 @@
     min-width: 0;
   }
 
-  /* Three rows: the moment, the slider, and the buttons next to the thumb. */
+  /* On a phone in portrait mode, use three rows: the time, the slider, and the buttons nearest to the thumb. */
   @media (--phone-upright) {
     section > :global(.controls) {
       flex: 1 0 100%;
@@ -146,7 +146,7 @@
     }
   }
 
-  /* One row. The keys and the slider reach every moment. */
+  /* On a phone in landscape mode, use a single row. The keys and the slider still reach every moment. */
   @media (--phone-sideways) {
     section {
       --touch: 34px;

@@ -46,7 +46,7 @@
     border-end-end-radius: inherit;
   }
 
-  /* Nobody may take the past of a room for its present. */
+  /* The past gets a different background, so that nobody mistakes it for the live room. */
   .away {
     background: var(--surface);
   }
@@ -82,7 +82,7 @@
       line-height: 1.15;
     }
 
-    /* There is no height for both. The inspector has the log. */
+    /* The screen is too short for both the strip and the time bar. The inspector still shows the log. */
     .saved .strip {
       display: none;
     }

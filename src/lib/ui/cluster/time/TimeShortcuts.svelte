@@ -2,7 +2,7 @@
   import { timeBarAction } from '#ui/base/kit/shortcuts.ts';
   import type { TimeTravel } from './time-travel.svelte.ts';
 
-  /** The keys of a video player. They also work while the time bar is closed. */
+  /** Keyboard shortcuts for time travel, as in a video player. They also work while the time bar is closed. */
   const { timeTravel }: { readonly timeTravel: TimeTravel } = $props();
 
   function onkeydown(event: KeyboardEvent) {

@@ -15,9 +15,9 @@
   }
   const { timeTravel, from, to, now }: Props = $props();
 
-  /** Nearer events attract the pointer, in px. */
+  /** The pointer snaps to an event within this distance, in px. */
   const reach = 5;
-  /** Moments younger than this are live, in ms. */
+  /** A moment less than this many ms ago counts as live. */
   const freshMs = 500;
 
   let width = $state(0);
@@ -42,7 +42,7 @@
 
   const isLive = (moment: number) => timeTravel.isOpen && moment >= now - freshMs;
 
-  /** Not earlier: the time bar closes when the screen is live, and must not vanish under the finger. */
+  /** Go live only on release. Going live closes the time bar, which must not vanish during a drag. */
   function release() {
     if (past && isLive(timeTravel.position)) timeTravel.live();
   }

@@ -20,7 +20,7 @@
   const { run, frame }: Props = $props();
   const hatch = $props.id();
 
-  /** The lower ends of the names, the messages and the terms, in px. */
+  /** The bottom edges of the chart's three rows, in px: the labels, the message rate, and the terms. */
   const top = 14;
   const middle = 34;
   const bottom = 48;
@@ -65,7 +65,7 @@
     <path class="head {tone}" d={xs.map((x) => `M${x} 6h0`).join('')} />
   {/each}
 </svg>
-<!-- Not in the picture, where translators may not see them. Their keys stay while they move. -->
+<!-- The labels are outside the SVG, where browser translators could miss them. They keep their keys as they move. -->
 <div aria-hidden="true">
   {#each bands as band, i (i)}
     {#if band.to - band.from > 56 && (band.isMany || band.eras.length === 1)}

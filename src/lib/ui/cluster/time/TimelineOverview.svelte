@@ -28,7 +28,7 @@
   }
 </script>
 
-<!-- The slider and the keys reach every moment too. -->
+<!-- The overview needs no keyboard access, because the slider and the shortcuts also reach every moment. -->
 <div
   class="whole"
   role="presentation"

@@ -3,7 +3,7 @@
  * replicas hold the same entries, so a long history costs little memory.
  */
 
-/** Objects of each generation. The older generation is forgotten when the newer one is full. */
+/** The size of each of the cache's two generations. The older one is dropped when the newer one is full. */
 const generationMax = 4_096;
 
 interface Shared {
@@ -12,14 +12,14 @@ interface Shared {
 }
 
 export class ObjectInterner {
-  /** By a text of their fields. */
+  /** The interned objects of both generations, keyed by a serialisation of their fields. */
   #newer = new Map<string, Shared>();
   #older = new Map<string, Shared>();
   /** Objects that were seen before, so that unchanged parts need no work. */
   readonly #cache = new WeakMap<object, Shared>();
   #nextId = 1;
 
-  /** An equal value. Its parts may be those of earlier values. `value` must be plain data that nobody changes. */
+  /** Returns an equal value that reuses the parts of earlier values. `value` must be immutable plain data. */
   share<T extends object>(value: T): T {
     return this.#of(value).value as T;
   }

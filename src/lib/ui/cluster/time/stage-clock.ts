@@ -1,11 +1,11 @@
 /** The clock by which a picture moves: that of the page, or one in the past, which may be slower, faster or still. */
 
 export interface StageClock {
-  /** The time that it showed at `since`, in ms. */
+  /** The time that this clock showed at `since`, in ms. */
   readonly at: number;
-  /** By `performance.now()`. */
+  /** The `performance.now()` at which this clock was set. */
   readonly since: number;
-  /** 1: as fast as real time; 0: it stands still. */
+  /** The clock's speed: 1 is real time, and 0 is stopped. */
   readonly rate: number;
 }
 

@@ -1,8 +1,8 @@
 /**
- * A room's history: its pictures and events, by time. A stage draws any moment. In a live room they come from the
- * traces that the screen received; a saved run (`ui/screens/saved-run`) and a simulated cluster (`ui/screens/alone`) are played for
- * them. Times are ms of `performance.now()`, so times before the page was loaded are negative; in a simulated cluster
- * they are its ticks.
+ * A room's history: its pictures and events over time, so that a stage can draw any moment. A live room builds it from
+ * received traces; a saved run (`ui/screens/saved-run`) and a simulated cluster (`ui/screens/alone`) build it by
+ * running the replicas. Times are ms of `performance.now()`, negative before the page was loaded. In a simulated
+ * cluster, they are its ticks.
  */
 import type { EntrySummary } from '#protocols/shared/contract/display/summary.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -48,15 +48,15 @@ export interface HistoryMoment {
 }
 
 export interface StageHistory {
-  /** Oldest first. Older ones are further apart. */
+  /** The recorded moments, oldest first. Older ones are further apart. */
   readonly moments: readonly HistoryMoment[];
   /** What happened, in words, oldest first. */
   readonly events: readonly EventLogLine[];
   /** Whether there is a picture of each change. A live screen draws only from time to time. */
   readonly isExact?: boolean;
-  /** Outside a live room: time 0 in ms since 1970. */
+  /** The wall-clock time of time 0, in ms since 1970. Set only outside a live room. */
   readonly zeroAt?: number;
-  /** How far a simulated cluster is played. */
+  /** The time up to which a simulated cluster has run. */
   readonly end?: number;
 }
 
@@ -94,7 +94,7 @@ export function stagePictureAt(run: StageHistory, time: number): PastStagePictur
   return { ...picture, seats, removed, flights: flightsAround(run, index) };
 }
 
-/** During a silence, a seat shows the log of its next report. Everything else is from its last report before. */
+/** If `seat` was silent at `time`, fills in the log from its next report. The rest is from its previous report. */
 function heardLater(
   { moments }: StageHistory,
   from: number,
@@ -114,14 +114,14 @@ function heardLater(
   return seat;
 }
 
-/** Each picture has only the messages that were in flight when it was drawn. */
+/** Merges the messages of neighbouring pictures, because each has only those in flight when it was drawn. */
 function flightsAround({ moments }: StageHistory, index: number): readonly InFlightMessage[] {
   const near = moments.slice(Math.max(0, index - 1), index + 2);
   const flights = near.flatMap(({ picture }) => picture.flights);
   return [...new Map(flights.map((flight) => [flight.id, flight])).values()];
 }
 
-/** When the screen first showed a picture with this; `null` if that is no longer known. */
+/** The time of the first picture that satisfies `has`; `null` if the history has none. */
 export const firstTimeMatching = (
   { moments }: StageHistory,
   has: (picture: StagePicture) => boolean,
@@ -135,7 +135,7 @@ export const holdsLogEntry =
       summary?.log.some((entry) => entry.index === index && entry.term === term),
     );
 
-/** An entry is removed when another takes its place. */
+/** Finds each seat's uncommitted entries that were overwritten after `time`, and how much later. */
 function removedLater(
   { moments }: StageHistory,
   seats: readonly SeatView[],
@@ -177,18 +177,18 @@ export const protocolTermsAt = (run: StageHistory, time: number): Terms =>
 export interface TimelineMilestone {
   readonly moment: number;
   readonly tone: EventLogLine['tone'];
-  /** The replica that it is about; `null`: none. */
+  /** The replica that the event is about, if any. */
   readonly about: ReplicaId | null;
-  /** The term or view that it began to lead; `null` for other milestones. */
+  /** For a new leader, its term or view; `null` for other milestones. */
   readonly era: number | null;
-  /** The sentence of a fault. */
+  /** The event's description. Set only for a fault. */
   readonly faultText?: string;
 }
 
 /** Events of one kind that follow each other this closely, in ms, are one milestone: four links cut at once, say. */
 const burstMs = 1_000;
 
-/** Oldest first. A new leader is one milestone, however many vote; none if every decision may have a new leader. */
+/** The run's milestones, oldest first. Each new leader is one, unless the protocol rotates its leader anyway. */
 export function milestonesOf(run: StageHistory): readonly TimelineMilestone[] {
   const last = new Map<EventLogLine['tone'], number>();
   const marked = run.events.flatMap(

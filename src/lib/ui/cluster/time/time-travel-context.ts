@@ -9,12 +9,12 @@ export function setTimeTravel(current: () => TimeTravel): void {
   setContext(key, current);
 }
 
-/** Shows the past. Read it anew each time. */
+/** Returns a getter for the screen's time travel. Call the getter on each use, because its result can change. */
 export const getTimeTravel = (): (() => TimeTravel) => getContext<() => TimeTravel>(key);
 
 const coverKey = Symbol('cover');
 
-/** For a part that may cover the stage. `uncover` is called when something in it leads to a moment. */
+/** Registers a component that may cover the stage. `uncover` is called when a link in it jumps to a moment. */
 export function setStageCover(uncover: () => void): void {
   setContext(coverKey, uncover);
 }

@@ -28,13 +28,13 @@ const stepMs = 100;
 /** The facilitator's screen broadcasts its position at most this often, in ms: dragging changes it all the time. */
 const broadcastMs = 250;
 
-/** The time of a simulated cluster, which goes on only as far as somebody looks. */
+/** Controls the time of a simulated cluster, which is simulated only as far as the user has watched. */
 export interface SimulatedTimeControl {
-  /** Moments at which it stops playing, in the order of time. */
+  /** The moments at which playback pauses, in ascending order. */
   stops(): readonly number[];
   /** Simulates towards `to`. Returns `false` if its time cannot go on by itself. */
   goOn(to: number): boolean;
-  /** Lets its time go on, if a person has stopped it. */
+  /** Resumes the simulated time, if the user has stopped it. */
   resume(): void;
   /** The moment of the next or the previous event. */
   eventFrom(position: number, by: 1 | -1): number;
@@ -48,14 +48,14 @@ export interface TimeTravelOptions {
   /** Sends this screen's position to all screens of the room; `null` for a saved run, which has an end. */
   readonly broadcast: ((order: LookBackMessage) => void) | null;
   readonly simulated?: SimulatedTimeControl;
-  /** A room gives that of its platform. By default, the ordinary timers. */
+  /** The clock for timers. A room passes its platform's clock; the default uses the browser's timers. */
   readonly pageClock?: Clock;
 }
 
 export class TimeTravel {
-  /** The run until the room was last drawn. */
+  /** The history of the run, up to the last time that the room was drawn. */
   run = $state.raw<StageHistory>({ moments: [], events: [] });
-  /** What the stage shows; `null`: the room as it is now. A saved run is always past. */
+  /** The past picture that the stage shows; `null` while it shows the live room. A saved run always has one. */
   picture = $state.raw<PastStagePicture | null>(null);
   /** The moment in the past, in ms. */
   position = $state(0);
@@ -68,7 +68,7 @@ export class TimeTravel {
   isShared = $state(false);
   /** Whether this screen follows the facilitator's. */
   isFollowing = $state(false);
-  /** Only for a simulated cluster, which has no live picture to tell by. */
+  /** Whether the user has opened the time bar. Only a simulated cluster needs this, because it has no live mode. */
   #isBarWanted = $state(false);
   readonly #options: TimeTravelOptions;
   readonly #pageClock: Clock;
@@ -76,7 +76,7 @@ export class TimeTravel {
   #moment: HistoryMoment | undefined;
   #stopPlaying: (() => void) | undefined;
   #broadcastTimer: TimerHandle | undefined;
-  /** The number of the tour that the person at this screen has left. */
+  /** The id of the tour (a facilitator's shared view of the past) that this screen's user has left. */
   #left = 0;
   #tour = 0;
 
@@ -87,7 +87,7 @@ export class TimeTravel {
     if (!this.isOpen) this.#jumpTo(-Infinity);
   }
 
-  /** Whether the run goes on. */
+  /** Whether the run is a live room, rather than a saved run or a simulation. */
   get isOpen(): boolean {
     return this.#options.broadcast !== null;
   }
@@ -97,12 +97,12 @@ export class TimeTravel {
     return !this.isOpen && !this.#options.simulated;
   }
 
-  /** Whether the screen shows the time bar: in the past of a room, always in a saved run, and alone on request. */
+  /** Whether the time bar is shown: in a room's past, always in a saved run, and on request in a simulation. */
   get isBarOpen(): boolean {
     return this.isOpen ? this.picture !== null : this.isSaved || this.#isBarWanted;
   }
 
-  /** In a room, the view stands still from now on. A simulated cluster goes on as before. */
+  /** Opens the time bar. In a room, this pauses the view. A simulated cluster keeps playing. */
   openBar(): void {
     if (this.isOpen) this.show(this.#end);
     else this.#isBarWanted = true;
@@ -137,7 +137,7 @@ export class TimeTravel {
     return readStageClock(this.clock, this.#pageClock.now());
   }
 
-  /** Shows the moment `to`; the newest one is live. */
+  /** Jumps to the moment `to`, clamped to the run, and stops following a facilitator. */
   seek(to: number): void {
     this.soughtTo = to;
     if (!this.isOpen && to < this.position) this.#isBarWanted = true;
@@ -145,13 +145,13 @@ export class TimeTravel {
     this.#jumpTo(to);
   }
 
-  /** Shows `moment` standing still, so that people can read it. */
+  /** Jumps to `moment` and pauses, so that people can read the picture. */
   show(moment: number): void {
     this.isPlaying = false;
     this.seek(moment);
   }
 
-  /** To the next event (`by`: 1), which may be the present, or to the one before (`by`: -1). */
+  /** Jumps to the next event (`by` is 1) or the previous one (-1). After a room's last event, it goes live. */
   stepEvent(by: 1 | -1): void {
     const { simulated } = this.#options;
     if (simulated) this.show(simulated.eventFrom(this.position, by));
@@ -162,7 +162,7 @@ export class TimeTravel {
       );
   }
 
-  /** The same for milestones. Where captions are left, they are the milestones. */
+  /** Jumps to the next or the previous milestone. Within a scenario, its captions serve as the milestones. */
   stepMilestone(by: 1 | -1): void {
     const milestones = milestonesOf(this.run).map(({ moment }) => moment);
     const stops = this.#options.simulated?.stops() ?? [];
@@ -200,7 +200,7 @@ export class TimeTravel {
     this.#jumpTo(this.#shownTime);
   }
 
-  /** Back to the room as it is now, or to the end of a saved run. */
+  /** Returns to the live room, or jumps to the end of a saved run. */
   live(): void {
     if (!this.isOpen) return this.show(Infinity);
     this.#stopFollowing();
@@ -216,7 +216,7 @@ export class TimeTravel {
     this.#broadcastSoon();
   }
 
-  /** Follows a facilitator's screen, unless the person here has left this tour. It ends a tour of this screen's own. */
+  /** Follows a facilitator's shared view, unless the user has left that tour. This screen stops sharing its own. */
   follow({ tour, agoMs, percent }: LookBackMessage): void {
     if (tour === this.#left) return;
     if (agoMs === null) {
@@ -279,7 +279,7 @@ export class TimeTravel {
     else this.live();
   }
 
-  /** Does not touch the picture while it stays the same. */
+  /** Moves the position to `at`, and rebuilds the picture only if the moment has changed. */
   #draw(at: number): void {
     const run = this.#options.run();
     const moment = run.moments[momentIndexAt(run, at)];

@@ -26,8 +26,8 @@ export const xToTime = ({ from, to, width }: TimelineWindow, x: number): number 
   from + (x / width) * (to - from);
 
 /**
- * Where the part of a run that is drawn ends. It stays at `before` while `position` is in sight, so that nothing moves
- * under the pointer. It shows no time outside the run, unless the run is shorter than `spanMs`.
+ * The end time of the slider's window. It stays at `before` while `position` is visible, so that nothing moves under
+ * the pointer. The window stays inside the run, unless the run is shorter than `spanMs`.
  */
 export function timelineWindowEnd(
   before: number,
@@ -38,9 +38,9 @@ export function timelineWindowEnd(
   return Math.min(end, Math.max(first + spanMs, isInSight ? before : position + spanMs / 2));
 }
 
-/** Pictures further apart than this, in ms, leave out something. An idle screen draws every two seconds. */
+/** Pictures this far apart, in ms, count as a gap in the history. Even an idle screen draws every two seconds. */
 const sparseMs = 3_000;
-/** Narrower columns and bands cannot be seen, in px. */
+/** The minimum width of a column, in px. A narrower one would be invisible. */
 const columnMin = 3;
 
 /** The moments of a frame, and one on either side. */
@@ -95,12 +95,12 @@ export interface LeaderBand {
   readonly to: number;
   /** The terms or views whose leaders were up, newest first: two if an old leader did not know of the new one. */
   readonly eras: readonly number[];
-  /** So many, and so short, that they cannot be told apart: `eras` are the newest and the oldest. */
+  /** Whether the band merges several that are too narrow to see. `eras` then has only the newest and the oldest. */
   readonly isMany: boolean;
   readonly terms: Terms;
 }
 
-/** Which terms or views had a leader, in px. */
+/** The periods in which a term or view had a leader, as bands in px. */
 export function leaderBandsOf(run: StageHistory, frame: TimelineWindow): readonly LeaderBand[] {
   const bands: LeaderBand[] = [];
   const moments = within(run, frame);
@@ -141,7 +141,7 @@ function joined(bands: readonly LeaderBand[], next: LeaderBand): readonly Leader
   return [...bands.slice(0, -1), { ...next, ...both, isMany: true }];
 }
 
-/** `term 3`, `views 12–80`. */
+/** The label of a band: `term 3`, `views 12–80`. */
 export function leaderBandLabel({ eras, isMany, terms: { era, eras: many } }: LeaderBand): string {
   const [newest = 0, oldest = newest] = eras;
   return isMany ? `${many} ${oldest}–${newest}` : `${era} ${newest}`;

@@ -4,12 +4,12 @@
   import type { WallTable } from '#ui/cluster/protocols/wall-table.ts';
   import { wallGridOf } from './tables.ts';
 
-  /** A table for the last row. What does not fit is left out: first its note, then its oldest lines. */
+  /** A table that is readable from the back of a room. If it does not fit, it drops its note, then its oldest rows. */
   const { table, names }: { readonly table: WallTable; readonly names: readonly string[] } =
     $props();
   const { heads, lines, isBySeat } = $derived(wallGridOf(table, names));
   const headLength = $derived(Math.max(0, ...lines.map(({ head }) => head.length)));
-  /** In em. Few columns have room for larger words. */
+  /** The font size, in em. Fewer columns allow a larger font. */
   const size = $derived(Math.min(1.35, 6 / (heads.length + (headLength > 3 ? 1.2 : 0))));
 </script>
 

@@ -26,7 +26,7 @@
     /** When the last lesson ended, in ms of `performance.now()`. The time line begins no earlier. */
     readonly since?: number;
     readonly isFacilitator: boolean;
-    /** A scenario says so, in the place of the time line. */
+    /** Whether this is a simulated scenario. The wall then shows a notice instead of the timeline. */
     readonly isSimulated?: boolean;
   }
   const { picture, epoch, since = -Infinity, isFacilitator, isSimulated }: Props = $props();
@@ -41,13 +41,13 @@
     hasEras: !room.screen.isUnordered,
     statusOf: (seat) => wallSeatStatusOf(seat, seats, room.screen),
   });
-  /** Before its proof, a lie is the secret of the liar's screen, also if that screen is the wall. */
+  /** The wall draws only proven lies, so that it does not reveal an unproven lie of its own tab. */
   const drawnLie = $derived(picture.lie?.isProven ? picture.lie : null);
   const moments = $derived(
     timeTravel().run.moments.filter((one) => one.picture.header.epoch === epoch && one.at >= since),
   );
 
-  /** The protocol's own table. */
+  /** Loads the module that builds the protocol's own table. */
   const load = $derived(room.screen.wall);
   let loaded = $state.raw<{ by: typeof load; part: ProtocolWallModule } | null>(null);
   $effect(() => {

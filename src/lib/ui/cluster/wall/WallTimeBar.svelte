@@ -27,7 +27,7 @@
   const spanMs = $derived(Math.max(spanMsMin, now - from));
   let width = $state(0);
   let height = $state(0);
-  /** Newest first. A mark has words only if they end before the next words begin. */
+  /** The marks on the line, newest first. A mark gets a label only if that does not overlap the next label. */
   const marks = $derived.by(() => {
     const lineWidth = (2 * width) / height;
     let free = 1;

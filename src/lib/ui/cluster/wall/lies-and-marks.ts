@@ -10,7 +10,7 @@ import type { HistoryMoment, StagePicture } from '#ui/cluster/time/stage-history
 import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
 import { wallSeatStatusOf } from './wall-text.ts';
 
-/** `Ana told Ben and Cleo “soup”, and told Dan “tea”.` Empty unless `heard` has two different texts. */
+/** Describes an equivocation: `Ana told Ben “soup”, and told Dan “tea”.` Empty unless `heard` has two versions. */
 export function describeEquivocation(liar: SeatView, heard: readonly WallReceivedValue[]): string {
   const texts = [...new Set(heard.map(({ text }) => text))].slice(0, 2);
   if (texts.length < 2) return '';
@@ -43,7 +43,7 @@ function lieInLogs(seats: readonly SeatView[]): string {
   return sentences.findLast(Boolean) ?? '';
 }
 
-/** A cache: every drawing reads all pictures again. */
+/** Caches a function's result for each picture, because every render reads all pictures again. */
 function memoized<T>(read: (picture: StagePicture) => T): (picture: StagePicture) => T {
   const known = new WeakMap<StagePicture, T>();
   return (picture) => {
@@ -56,9 +56,8 @@ function memoized<T>(read: (picture: StagePicture) => T): (picture: StagePicture
 const lieIn = memoized(({ seats }) => lieInLogs(seats));
 
 /**
- * Who told what to whom; empty if nobody is known to lie. It stays as long as the liar is marked.
- *
- * @param earlier the moments of this epoch up to `picture`
+ * Says what a liar told to whom, for as long as it is marked as a liar. Empty if no lie is known.
+ * @param earlier the moments of this epoch up to the given picture
  */
 export function describeKnownLie(
   { seats, convictions }: Pick<StagePicture, 'seats' | 'convictions'>,
@@ -71,7 +70,7 @@ export function describeKnownLie(
   return lieInLogs(seats) || (seen ? lieIn(seen.picture) : '');
 }
 
-/** What is worth a mark on the time line when it begins. */
+/** The notable conditions in a picture. Each gets a mark on the timeline when it first appears. */
 const markTextsIn = memoized(({ seats, header }): readonly string[] => {
   const screen = protocolUiOf(header.protocol);
   const texts = seats.flatMap((seat) => {
@@ -90,7 +89,7 @@ export interface WallTimelineMark {
   readonly text: string;
 }
 
-/** Oldest first. */
+/** One mark for each moment at which a new notable condition appears, oldest first. */
 export const wallTimelineMarksOf = (
   moments: readonly HistoryMoment[],
 ): readonly WallTimelineMark[] =>

@@ -21,7 +21,7 @@ import {
 import { logTailMax } from '#protocols/shared/contract/display/summary.ts';
 
 const factsMax = 7;
-/** So many rows stay in sight on any wall, also in a crowd. */
+/** The number of rows that every wall can show, even with many seats. */
 const factsMin = 4;
 
 function decisionsTable({ seats }: WallTableInput, { values }: Instances): WallTable {
@@ -40,7 +40,7 @@ function decisionsTable({ seats }: WallTableInput, { values }: Instances): WallT
   return { title: 'What each has decided', facts, note };
 }
 
-/** `null` only if the log of `seat` does not reach `index`. */
+/** Converts a log cell to a wall cell; `null` only if the log of `seat` does not reach `index`. */
 function logCellOf(cell: LogCell, seat: SeatView | undefined, index: number): WallCell | null {
   if (cell.kind === 'none' || !seat) return null;
   const state = cell.committed ? 'done' : 'open';
@@ -54,7 +54,7 @@ function logCellOf(cell: LogCell, seat: SeatView | undefined, index: number): Wa
   return kind === 'config' ? wallTextCell('new members', state) : wallBatchCell(batch, state);
 }
 
-/** The newest of `rows` that have a command. `conflict` stays among them. */
+/** The newest of `rows` that have a command. The `conflict` row is always included. */
 function rowsToShow(rows: readonly LogRow[], conflict: LogRow | undefined): readonly LogRow[] {
   const known = rows.filter(({ versions }) => versions.some(({ kind }) => kind !== 'noop'));
   if (conflict) {
@@ -63,7 +63,7 @@ function rowsToShow(rows: readonly LogRow[], conflict: LogRow | undefined): read
       .map((row) => (row.index === conflict.index ? conflict : row));
     return newest.includes(conflict) ? newest : [conflict, ...newest.slice(1)];
   }
-  // Just after a checkpoint, no log has an entry left. One row still shows how far each has come.
+  // Just after a checkpoint, all entries are compacted. Keep one such row to show each replica's progress.
   const forgotten = rows.findLast(({ versions }) => versions.length === 0);
   return known.length === 0 && forgotten ? [forgotten] : known.slice(-factsMax);
 }
@@ -107,18 +107,18 @@ export interface WallGridRow {
   readonly cells: readonly (WallCell | null)[];
 }
 
-/** What is drawn: heads of columns, and lines below them. */
+/** A wall table as it is drawn: the column headers, and the rows below them. */
 export interface WallGrid {
   readonly heads: readonly string[];
   readonly lines: readonly WallGridRow[];
   readonly isBySeat: boolean;
 }
 
-/** So many columns of words fit beside the ring. */
+/** The most columns and rows that fit beside the ring. */
 const columnsMax = 5;
 const linesMax = 9;
 
-/** Few seats get a column each. More get a line each, and in a crowd those with equal cells share one. */
+/** Gives each seat a column or, with more seats, a row. In a large cluster, seats with equal cells share a row. */
 export function wallGridOf({ facts }: WallTable, names: readonly string[]): WallGrid {
   if (names.length <= columnsMax) return { heads: names, lines: facts, isBySeat: false };
   const shown = facts.slice(1 - columnsMax);

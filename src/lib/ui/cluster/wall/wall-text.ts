@@ -45,7 +45,7 @@ function roleOf(seat: SeatView, seats: readonly SeatView[], screen: ProtocolUi):
   return membership === 'learner' ? 'has no vote' : 'leaving';
 }
 
-/** A leader's clock and disk matter most of all. The other roles pass soon, and their words fill the line. */
+/** Names a clock or disk fault of a leader or plain follower. Other roles are brief, and their text fills the line. */
 function deviceTroubleOf(seat: SeatView, role: string): string | undefined {
   const fault = deviceFaults(seat)[0]?.name;
   if (fault && role === 'leads') return `leads, ${fault}`;
@@ -69,7 +69,7 @@ export function wallSeatStatusOf(
   return { text: role, tone: isLeading(seat) ? 'strong' : 'plain' };
 }
 
-/** For a ring without room for names: `Ana: leads. Ben, Cleo and 3 more: crashed.` */
+/** Lists the statuses for a ring that is too large for labels: `Ana: leads. Ben, Cleo and 3 more: crashed.` */
 export function describeSeatStatuses(seats: readonly SeatView[], screen: ProtocolUi): string {
   const states = seats.map((seat) => wallSeatStatusOf(seat, seats, screen).text);
   const sentenceOf = (state: string): string => {

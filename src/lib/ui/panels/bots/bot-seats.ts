@@ -18,7 +18,7 @@ export interface NamedMember {
 
 /** The bots of a room, and how many more there can be. */
 export interface BotsView {
-  /** In the order in which they came. */
+  /** The room's bots, in the order in which they were added. */
   readonly bots: readonly NamedMember[];
   /** Why no bot can be added; `null` if one can. */
   readonly fullBecause: string | null;
@@ -28,13 +28,19 @@ export interface BotsView {
 export interface SeatTransfer {
   readonly person: NamedMember;
   readonly bot: NamedMember;
-  /** What it will do to the room. */
+  /** A sentence that predicts the effect of the transfer on the room. */
   readonly forecast: string;
-  /** The leader, if it is in this tab and can do it while the cluster runs; `null`: it takes a new epoch. */
+  /**
+   * The leader that makes the membership change, if it runs in this tab and supports one. `null`: a new epoch is
+   * needed.
+   */
   readonly by: MemberId | null;
 }
 
-/** `own`: the bots of this tab, if its owner may control them. */
+/**
+ * Lists the room's bots and the possible seat transfers.
+ * @param own this tab's bots; `null` if the user may not control them
+ */
 export function botSeatsOf(
   session: ScreenSession,
   seats: readonly SeatView[],
@@ -61,7 +67,7 @@ function botsView({ roomConfig, members }: ScreenSession): BotsView {
   };
 }
 
-/** Offers latecomers who want a seat that of a bot, preferably not of the leader. */
+/** Offers a bot's seat to each latecomer who wants a seat. It prefers a bot that is not the leader. */
 function seatTransfersOf(
   { run, roomConfig, members }: ScreenSession,
   seats: readonly SeatView[],
@@ -86,7 +92,10 @@ function seatTransfersOf(
   }));
 }
 
-/** The members that get no vote in the next epoch by default: screens, and one bot for each newcomer whom no screen leaves a seat. */
+/**
+ * The members that get no vote in the next epoch by default: all who want no seat (`screens`), and as many bots as must
+ * make room for newcomers.
+ */
 export function defaultNonVoters(
   members: readonly LobbyMember[],
   votes: (id: MemberId) => boolean,
@@ -115,7 +124,7 @@ export function seatOrder(
 const leads = ({ summary, stale, condition }: SeatView): boolean =>
   !stale && condition === 'running' && summary?.role === 'leader';
 
-/** The last bot that votes. One that leads is chosen only if there is no other. */
+/** The bot that gives up its seat: the last voting bot, but the leader only if there is no other. */
 export function botToReplace(seats: readonly SeatView[]): NamedMember | null {
   const bots = seats.filter(({ bot, membership }) => bot !== '' && membership === 'voter');
   const found = bots.findLast((seat) => !leads(seat)) ?? bots.at(-1);

@@ -12,19 +12,19 @@
   import MyReplica from './MyReplica.svelte';
 
   /**
-   * The controls that never move: *My replica*, and *Write* or *My part*. The size of the window alone decides its
-   * height. Its popovers stand above it, so no ancestor may clip it.
+   * The dock holds the fixed controls: *My replica*, and *Write* or *My part*. Its height depends only on the window's
+   * size. Its popovers open above it, so no ancestor may clip it.
    */
   interface Props {
     readonly view: ControlsView;
     readonly controls: ReplicaControls;
-    /** The moment at which somebody looks back in a room; the controls are closed meanwhile. */
+    /** The past moment that the user is viewing in a room, or `null` when live. The controls are disabled in the past. */
     readonly past: StagePicture | null;
-    /** The name in the title, where one person has several replicas. A bot's name stands there anyway. */
+    /** The replica's name for the title, if one person controls several replicas. A bot's name is shown by default. */
     readonly owner?: string | undefined;
     /** Shows the switch *Keep writing*, in a wide window. `view.header.writing` is its state. */
     readonly onKeepWriting?: ((isOn: boolean) => void) | undefined;
-    /** Without a log: a sentence that follows “Choose your input”. */
+    /** A hint shown after “Choose your input”, for protocols without a log. */
     readonly inputHint?: string | undefined;
   }
   const { view, controls, past, owner, onKeepWriting, inputHint = '' }: Props = $props();
@@ -86,7 +86,7 @@
   .dock {
     --dock-head: 32px;
     --dock-controls: 40px;
-    /* What a popover leaves free: the dock, what is below it, and the bar at the top. */
+    /* The height that a popover must leave free for the dock, anything below it, and the top bar. */
     --popover-floor: 168px;
 
     position: relative;
@@ -141,7 +141,7 @@
     }
   }
 
-  /* All controls stand together, and the line about a command below them. */
+  /* Reverses the lower card, so that all controls are adjacent and the command's status line comes last. */
   @media (--phone-upright) {
     .write {
       flex-direction: column-reverse;

@@ -33,7 +33,7 @@
 <style>
   .head {
     --lines: 2;
-    /* For the buttons of this row. */
+    /* The buttons in this row are smaller than usual. */
     --touch: 28px;
 
     position: relative;

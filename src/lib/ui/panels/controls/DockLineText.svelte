@@ -2,7 +2,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { dockLineText, type DockLine } from './dock-line.ts';
 
-  /** A line of the dock. Its parent may limit it to `--lines` lines; the tooltip has all of it. */
+  /** A status line of the dock. The parent may clamp it to `--lines` lines; the tooltip has the full text. */
   const { line }: { readonly line: DockLine } = $props();
 </script>
 

@@ -11,11 +11,11 @@
    */
   interface Props {
     readonly title: string;
-    /** While it is closed, its content keeps its state. */
+    /** A closed popover is only hidden, so its content keeps its state. */
     readonly isOpen: boolean;
-    /** The edge of the dock at which it stands. */
+    /** The edge of the dock to which the popover is aligned. */
     readonly side: 'left' | 'right';
-    /** Whether the keyboard goes on in it when it opens. */
+    /** Whether the popover takes the keyboard focus when it opens. */
     readonly takesFocus?: boolean;
     readonly onClose: (focus: PopoverFocus) => void;
     readonly children: Snippet;
@@ -66,7 +66,7 @@
     right: 0;
   }
 
-  /* Above the field, which begins in the middle. */
+  /* Aligns the popover with the command field, which starts in the middle of the dock. */
   @media (--wide) {
     .right {
       right: auto;

@@ -2,10 +2,10 @@
   import type { WritingBlocker } from '#runtime/room/writing/room-writer.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** Whether the cluster's clients write by themselves. */
+  /** The switch that makes the cluster's clients send commands automatically. */
   interface Props {
     readonly isOn: boolean;
-    /** While there is one, the switch names it, and cannot be pressed. */
+    /** The reason why automatic writing is unavailable, if any. The switch then shows it and is disabled. */
     readonly blocker?: WritingBlocker | null;
     readonly onChange: (isOn: boolean) => void;
   }
@@ -44,7 +44,7 @@
     text-align: left;
   }
 
-  /* It adds no width, so the field beside the switch stays as it is. */
+  /* The reason takes no width, so the field beside the switch keeps its size. */
   small {
     display: block;
     width: 0;

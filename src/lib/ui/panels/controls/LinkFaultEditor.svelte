@@ -11,7 +11,7 @@
     readonly fault: LinkFault;
     /** The name of the peer. */
     readonly name: string;
-    /** Gets only what changes, because `fault` may not show the last change yet. */
+    /** Receives only the changed fields, because `fault` may not include the previous change yet. */
     readonly onChange: (change: LinkFaultChange) => void;
   }
   const { fault, name, onChange }: Props = $props();
@@ -38,7 +38,7 @@
     { field: 'duplicate', label: 'Sent twice', max: 1, step: 0.05, unit: '%' },
     { field: 'reorder', label: 'Out of order', max: 1, step: 0.05, unit: '%' },
   ];
-  /** A slider shows a share from 0 to 1, and a fault has it per mille. */
+  /** Converts a slider's value to the fault's unit: a slider has a probability from 0 to 1, a fault has it per mille. */
   const scales = { ms: 1, '%': 1_000 } as const;
   const formatValue = (value: number, unit: 'ms' | '%') =>
     unit === 'ms' ? `${value} ms` : `${Math.round(value * 100)} %`;

@@ -8,10 +8,10 @@
   import ReplicaButton from './ReplicaButton.svelte';
   import type { ReplicaButtonView, ReplicaControl, ReplicaPanelView } from './replica-buttons.ts';
 
-  /** Pause, Clock, Disk and My links, with the choice that one of them has opened. */
+  /** The *More faults* popover: the buttons Pause, Clock, Disk and My links, and the picker that one of them opened. */
   interface Props extends DeviceFaultPickerProps {
     readonly replica: ReplicaPanelView;
-    /** For the links: people change several, so the popover stays open. */
+    /** Link faults use this in place of `perform`, so that the popover stays open for further changes. */
     readonly controls: ReplicaControls;
   }
   const { view, seat, replica, controls, perform }: Props = $props();
@@ -46,7 +46,7 @@
 {/if}
 
 <style>
-  /* The popover grows upwards. At its lower end, these buttons stay under the finger. */
+  /* The popover grows upwards, so these buttons stick to its bottom, where they do not move. */
   .buttons {
     position: sticky;
     z-index: 1;

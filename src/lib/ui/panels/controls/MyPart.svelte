@@ -16,12 +16,12 @@
   import { givesInputs, inputLineOf } from './input-line.ts';
   import MyReplicaDetail from './MyReplicaDetail.svelte';
 
-  /** A person's part in a protocol without a log: the own input, and what the own replica makes of it. */
+  /** The card *My part*, for protocols without a log: the user's input, and the state of the user's replica. */
   interface Props {
     readonly view: ControlsView;
     readonly instances: Instances;
     readonly controls: ReplicaControls;
-    /** Its person looks back. */
+    /** Whether the controls are disabled because the user is viewing the past. */
     readonly isClosed: boolean;
     readonly inputHint: string;
     readonly keepWriting: Snippet;
@@ -108,7 +108,7 @@
     text-transform: capitalize;
   }
 
-  /* A small window shows what a person can do now: give an input, or see what becomes of it. */
+  /* A phone shows either the input buttons or the details button, whichever is useful now. */
   @media (--phone) {
     .values.idle:has(+ .detail),
     .detail.idle {

@@ -13,13 +13,13 @@
   import ReplicaButton from './ReplicaButton.svelte';
   import type { ReplicaButtonView, ReplicaControl, ReplicaPanelView } from './replica-buttons.ts';
 
-  /** The four buttons of this tab's replica, their line, and the popover that one of them has opened. */
+  /** The card *My replica*: four fault buttons, a status line, and the popover that a button has opened. */
   interface Props {
     readonly view: ControlsView;
     readonly seat: SeatView;
     readonly replica: ReplicaPanelView;
     readonly controls: ReplicaControls;
-    /** Its person looks back. */
+    /** Whether the controls are disabled because the user is viewing the past. */
     readonly isClosed: boolean;
     /** The name in the title; `null`: it is the person's own replica. */
     readonly owner: string | null;
@@ -28,7 +28,7 @@
   const openLieEditor = getLieEditorOpener();
 
   let card: HTMLElement;
-  /** A press is forgotten with its replica, and when its person looks back. */
+  /** When this key changes (another epoch or seat, or a switch between live and past), the popover and refusal reset. */
   const occasion = $derived(`${view.header.epoch} ${seat.id} ${isClosed}`);
   let opened = $state<ReplicaControl | null>(null);
   let refused = $state<ReplicaControl | null>(null);
@@ -38,7 +38,7 @@
     refused = null;
   });
 
-  /** It goes away with its reason. */
+  /** Why the last press was refused. It becomes `null` as soon as the reason no longer applies. */
   const refusal = $derived.by(() => {
     const press = replica.buttons.find(({ control }) => control === refused)?.press;
     return press?.type === 'refuse' ? press.why : null;
@@ -49,7 +49,7 @@
     }
     return refusal === null ? replica.line : { main: refusal, tone: 'unknown' };
   });
-  /** *More faults* has the same button. */
+  /** The undo button is hidden while *More faults* is open, because that popover has the same button. */
   const undo = $derived(isClosed || opened === 'More' ? null : replica.undo);
 
   function onPress({ control, press }: ReplicaButtonView) {
@@ -62,7 +62,7 @@
     card.querySelector<HTMLElement>(`[data-control='${control}']`)?.focus({ preventScroll: true });
   }
 
-  /** The keyboard goes on from the button that opened the popover. */
+  /** Closes the popover, and by default returns the focus to the button that opened it. */
   function close(focus: PopoverFocus = 'inside') {
     if (focus === 'inside') focusButton(opened);
     opened = null;

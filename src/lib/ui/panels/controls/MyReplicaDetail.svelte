@@ -3,7 +3,7 @@
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import type { ControlsView } from './controls-view.ts';
 
-  /** What a protocol without clients shows a person of the own replica. */
+  /** The protocol-specific view of the user's own replica, for protocols without clients. */
   interface Props {
     readonly view: ControlsView;
     readonly operate: (operation: OperatorRequest) => void;

@@ -10,7 +10,7 @@
     readonly seats: readonly SeatView[];
     readonly quorum: number;
     readonly partition: PartitionSides | null;
-    /** `null` heals. */
+    /** Called with the two sides, or with `null` to heal the partition. */
     readonly onPartition: (sides: PartitionSides | null) => void;
   }
   const { seats, quorum, partition, onPartition }: Props = $props();

@@ -3,10 +3,10 @@
   import Text from '#ui/base/translation/Text.svelte';
   import type { ReplicaButtonView } from './replica-buttons.ts';
 
-  /** A button of a replica. All in a row have the same width, whatever they say. */
+  /** A fault button of a replica. All buttons in a row have the same width, regardless of their labels. */
   interface Props {
     readonly button: ReplicaButtonView;
-    /** Whether its choice is open. */
+    /** Whether the popover or picker that this button opens is open. */
     readonly isOpen: boolean;
     readonly disabled?: boolean;
     readonly onPress: () => void;

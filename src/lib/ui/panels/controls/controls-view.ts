@@ -29,9 +29,9 @@ export interface ControlsView {
   readonly commands: readonly CommandHistoryEntry[];
   /** The buttons of this tab's replica; `null` without a seat. */
   readonly replica: ReplicaPanelView | null;
-  /** What the leader's person can do with the members; `null` on other screens. */
+  /** The leader's actions for each member; `null` unless this tab's replica leads. */
   readonly leadership: readonly LeaderActionRow[] | null;
-  /** A sentence on the last request of this tab to its leading replica; empty if there was none. */
+  /** The status of the last operator request to this tab's leader, as a sentence; empty if there was none. */
   readonly requestStatus: string;
   /** The faults of this tab's own links. */
   readonly faults: readonly LinkFault[];
@@ -39,11 +39,11 @@ export interface ControlsView {
   readonly forensics: ForensicsView | null;
 }
 
-/** What the choice behind Clock or Disk gets. */
+/** The props of the pickers for clock faults and disk faults. */
 export interface DeviceFaultPickerProps {
   readonly view: ControlsView;
   /** This tab's seat, with its settings. */
   readonly seat: SeatView;
-  /** Performs the action, and closes the choice. */
+  /** Performs the action, and closes the picker. */
   readonly perform: (action: ReplicaAction) => void;
 }

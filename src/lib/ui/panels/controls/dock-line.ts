@@ -1,6 +1,6 @@
 /** The one line of state or forecast that each card of the dock has. */
 
-/** Its parts are read in this order, with a space between them: `Your` `drink = tea` `waits:` `there is no leader.` */
+/** A status line. Its parts are joined in this order with spaces: `Your` `drink = tea` `waits:` `there is no leader.` */
 export interface DockLine {
   readonly before?: string;
   /** A command, which is not translated. */
@@ -15,5 +15,5 @@ export function dockLineText({ before, command, main, after }: DockLine): string
   return [before, command, main, after].filter(Boolean).join(' ');
 }
 
-/** Why *Write* and *My part* do nothing while their person looks back. */
+/** The status line of *Write* and *My part* while the user is viewing the past. */
 export const closedLine: DockLine = { main: 'Closed while you look back.', tone: 'unknown' };

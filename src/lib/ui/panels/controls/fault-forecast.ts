@@ -19,17 +19,17 @@ import { partitionSidesOf, partitionSideWith, sideNameOf } from '#ui/cluster/mod
 
 /** What is left of the cluster if one replica goes away. */
 export interface OutageRemainder {
-  /** The voters that take part on its side while it runs, itself included. */
+  /** The number of active voters on this replica's side of any partition while it runs, including itself. */
   readonly withSelf: number;
-  /** The other voters that take part and reach each other without it, on its side of a partition. */
+  /** The number of other active voters on that side that stay connected to each other without this replica. */
   readonly others: number;
   /** How many of `others` are known to lie. */
   readonly liars: number;
-  /** Further voters on its side, which may take part or not: they are silent, or start. */
+  /** The number of further voters on this replica's side whose state is unknown: they are silent or still starting. */
   readonly unknown: number;
   /** How many of `unknown` have had no time for their first report. */
   readonly awaited: number;
-  /** Whether a headline would claim that some replicas can commit without it. */
+  /** Whether some replicas can commit without this one, by the same rules as the headline uses. */
   readonly canCommit: boolean;
   /** Whether rounds end by the clock, with or without a quorum. */
   readonly isSynchronous: boolean;
@@ -37,7 +37,7 @@ export interface OutageRemainder {
   readonly lacksCommander: boolean;
   /** The other side with the most voters that take part; `null` without a partition. */
   readonly farSide: { readonly name: string; readonly present: number } | null;
-  /** How long commands wait, in ms; 0 if they do not. */
+  /** How long commands are delayed by the outage, in ms; 0 if they are not. */
   readonly waitMs: number;
 }
 
@@ -53,14 +53,14 @@ export function outageOf(
     partitionSidesOf(seats).filter((side) => side.every(({ id }) => id !== self)),
   );
   const voters = seats.filter(isVotingSeat).map(({ id }) => id);
-  // Its side falls apart if it alone connects the others.
+  // The side splits if this replica is the only link between the others, so take the largest remaining part.
   const [peers = []] = largestFirst(partitionSidesOf(own.filter(({ id }) => id !== self)));
   const others = peers.filter(isVotingNow);
   const unknown = own.filter((seat) => seat.id !== self && !isVotingNow(seat) && mayVote(seat));
   const { terms, timing, instances, quorum: quorumOf } = protocolNamed(genesis.protocol);
   const quorum = quorumOf(voters.length, genesis.switches);
   const commander = instances?.inputs === 'first' ? seats[0] : undefined;
-  // If the quorum needs a replica that has left the leader, commands wait as if the leader were gone.
+  // If the quorum needs a replica that no longer follows the leader, commands wait as if the leader had failed.
   const keepsLeader = others.filter((seat) => !hasLeftLeader(seat, own)).length >= quorum;
   const present = others.map(({ id }) => id).filter((id) => keepsLeader || id !== summary?.leader);
   const isVoter = voters.includes(self) && !summary?.isRecovering;
@@ -97,7 +97,7 @@ function canCommitWithout(
   return claimsOf({ header, seats }, reachOf(seats, false), !isBroken).canCommit.length > 0;
 }
 
-/** A replica that may go away; the voters in the order of the roster; and those of them that take part now. */
+/** The input of an outage forecast: the replica that may fail, all voters in roster order, and the active voters. */
 export interface OutageContext {
   readonly self: ReplicaId;
   readonly summary: ReplicaSummary | null;
@@ -118,7 +118,8 @@ export function outageWaitMs(
   const leader = leads ? self : (summary?.leader ?? null);
   const ticks = protocol.waitTicks({ voters, absent, leader, timing, switches });
   if (ticks === 0 || !protocol.signed) return ticks;
-  // These protocols run no timer before a replica has the request, and the client may have asked the absent one.
+  // Add the client's retry time: in BFT protocols no timer starts until a replica has the request, and the client may
+  // have sent it to the failed replica.
   return (
     ticks + suspicionTicks({ retryTicks: timing.clientRetryTicks, flightTicks: timing.flightTicks })
   );

@@ -1,4 +1,4 @@
-/** What *My part* says about the own replica, in a protocol without a log. */
+/** The status line of *My part*, which describes the user's replica in a protocol without a log. */
 import type { Instances } from '#protocols/shared/contract/instances.ts';
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
@@ -10,7 +10,7 @@ import type { DockLine } from './dock-line.ts';
 export const givesInputs = (seat: SeatView, { inputs }: Instances): boolean =>
   inputs === 'all' || seat.index === 0;
 
-/** The last decision of the own replica, and then what it needs. */
+/** Builds the line from the last decision of the user's replica, followed by what the replica waits for. */
 export function inputLineOf(
   seats: readonly SeatView[],
   instances: Instances,

@@ -1,4 +1,4 @@
-/** What the person of the leading replica can do with the cluster's members, with forecasts. */
+/** The membership actions for the user whose replica leads, each with a forecast of its effect. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import { protocolNamed, type AnyOutline } from '#protocols/registry.ts';
@@ -12,7 +12,7 @@ import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 /** A button for the person of the leading replica. If it is disabled, it stays visible and says why. */
 export interface LeaderAction {
   readonly label: string;
-  /** What it will do to the room. */
+  /** A sentence that predicts the effect of the action on the room. */
   readonly forecast: string;
   readonly operation: OperatorRequest;
   readonly disabledBecause: string | null;
@@ -64,7 +64,7 @@ export function leaderActionsInRoom(
   });
 }
 
-/** `null` if this tab's replica does not lead, or if the protocol has no operations for a leader. */
+/** The leader's actions for each member; `null` if this tab's replica does not lead, or the protocol has none. */
 export function leaderActionsOf(options: LeadershipOptions): readonly LeaderActionRow[] | null {
   const { seats, newcomers, membership, protocol } = options;
   if (protocol.operations.length === 0 || protocol.instances) return null;

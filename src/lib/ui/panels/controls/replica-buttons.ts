@@ -1,6 +1,7 @@
 /**
- * The buttons of a replica: Crash, Cut off, Lie and More faults, and behind the last Pause, Clock, Disk and My links.
- * Each keeps its place, and becomes its opposite while its fault lasts. One that cannot act says why when it is pressed.
+ * The fault buttons of a replica: Crash, Cut off, Lie and More faults, which opens Pause, Clock, Disk and My links.
+ * While a fault is active, its button undoes it (Crash becomes Restart). An unavailable button explains why when
+ * pressed.
  */
 import { isTrueClock, trueClock } from '#protocols/shared/contract/device-clock.ts';
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
@@ -17,7 +18,7 @@ import type { IconName } from '#ui/base/kit/graphics/icons.ts';
 import type { DockLine } from './dock-line.ts';
 import { outageOf, type OutageRemainder } from './fault-forecast.ts';
 
-/** The place of a button, which it keeps when it becomes its opposite. */
+/** Identifies a button. The id stays the same when the label flips, as from Crash to Restart. */
 export type ReplicaControl =
   | 'Crash'
   | 'Cut'
@@ -30,28 +31,28 @@ export type ReplicaControl =
 
 export type ReplicaButtonAction =
   | { readonly type: 'perform'; readonly action: ReplicaAction }
-  /** Opens the choice of its control. */
+  /** Opens the button's popover or picker. */
   | { readonly type: 'open' }
-  /** `why` is a sentence. */
+  /** Refuses the press, and shows the sentence `why`. */
   | { readonly type: 'refuse'; readonly why: string };
 
 export interface ReplicaButtonView {
   readonly control: ReplicaControl;
   readonly label: string;
   readonly icon: IconName;
-  /** Its fault lasts, and a press ends it. */
+  /** Whether the button's fault is active, so that a press ends it. */
   readonly isOpposite: boolean;
   readonly press: ReplicaButtonAction;
 }
 
 export interface ReplicaPanelView {
-  /** The four of the dock, in their order. */
+  /** The four buttons of the dock, in display order. */
   readonly buttons: readonly ReplicaButtonView[];
-  /** The four behind *More faults*. */
+  /** The four buttons in the *More faults* popover. */
   readonly moreButtons: readonly ReplicaButtonView[];
-  /** Ends the first of their faults that lasts; `null` if none does. */
+  /** A shortcut that ends the first active fault of `moreButtons`; `null` if none is active. */
   readonly undo: { readonly label: string; readonly action: ReplicaAction } | null;
-  /** What is wrong with the replica; else what the cluster does without it. */
+  /** The status line: the replica's current fault, or else a forecast of how the cluster would do without it. */
   readonly line: DockLine;
   /** Why this replica's disk cannot be wiped; `null` if it can. */
   readonly wipeDisabledBecause: string | null;
@@ -63,7 +64,7 @@ export interface ReplicaPanelState extends OutageRemainder {
   /** The other members of the cluster, with or without a vote. */
   readonly peers: number;
   readonly machine: ReplicaMachineState;
-  /** Why it has stopped voting; `null` if it has not. */
+  /** Why the replica has stopped voting; `null` if it has not. */
   readonly assumptionBroken: string | null;
   readonly settings: ReplicaSettings;
   /** How many writes its lying disk keeps in memory; while it is down, how many the crash has lost. */
@@ -114,7 +115,7 @@ function opposite(...parts: Parameters<typeof button>): ReplicaButtonView {
   return { ...button(...parts), isOpposite: true };
 }
 
-/** `why`: `null` if nothing speaks against the press. */
+/** Makes the button refuse presses with the reason `why`. Returns it unchanged if `why` is `null`. */
 function unless(why: string | null, view: ReplicaButtonView): ReplicaButtonView {
   return why === null ? view : { ...view, press: { type: 'refuse', why } };
 }
@@ -138,7 +139,7 @@ function lieButton({ liar, machine }: ReplicaPanelState): ReplicaButtonView {
   if (liar.lying.length > 0) {
     return opposite('Lie', 'Stop lying', 'mask', { type: 'behave', behaviours: [] });
   }
-  // It will run before anybody has read the menu.
+  // Do not refuse while the replica starts: it will be running by the time the user has read the menu.
   const why = machine.condition === 'starting' ? null : liar.refusedBecause;
   return unless(why, opener('Lie', 'Lie…', 'mask'));
 }
@@ -173,14 +174,14 @@ function undoOf(
   for (const { isOpposite, label, press } of buttons) {
     if (isOpposite && press.type === 'perform') return { label, action: press.action };
   }
-  // *Reconnect* does the same.
+  // A replica that is cut off needs no undo button, because *Reconnect* already heals its links.
   if (state.settings.faults.length === 0 || isCutOff(state)) return null;
   return { label: 'Heal my links', action: { type: 'healLinks' } };
 }
 
-// The line
+// The status line
 
-/** `null` if the replica runs, is connected, and is honest. */
+/** Describes the replica's current fault; `null` if the replica is running, connected and honest. */
 function stateLineOf(state: ReplicaPanelState): DockLine | null {
   const { machine, assumptionBroken, liar } = state;
   if (machine.condition === 'halted') return { main: machine.why, tone: 'fail' };
@@ -220,7 +221,7 @@ function withoutYou(main: string, after = ''): DockLine {
 const subjectOf = ({ farSide }: ReplicaPanelState): string =>
   farSide ? 'your side' : 'the cluster';
 
-/** It counts on a replica only if this screen knows that it votes. */
+/** Predicts how the cluster would do without this replica. Only replicas that are known to vote are counted. */
 function forecastOf(state: ReplicaPanelState): DockLine {
   const { others, liars, quorum, canCommit, waitMs, farSide, terms } = state;
   const leaderless: DockLine = {
@@ -240,7 +241,7 @@ function forecastOf(state: ReplicaPanelState): DockLine {
   return shortageLineOf(state);
 }
 
-/** Too few others are known to vote. A silent replica may still work, so the line does not count it as failed either. */
+/** The forecast when fewer than a quorum of others are known to vote. Silent replicas are not assumed to have failed. */
 function shortageLineOf(state: ReplicaPanelState): DockLine {
   const { others, unknown, awaited, withSelf, isSynchronous, quorum } = state;
   if (others + awaited >= quorum) {
@@ -274,7 +275,7 @@ interface RoomContext {
   readonly liar: LiarView | null;
 }
 
-/** This tab's replica, whose picture is `own`; `null` without a seat. */
+/** Builds the panel for this tab's replica, whose state `own` tracks; `null` if the tab has no seat. */
 export function replicaPanelViewInRoom(
   session: ScreenSession,
   own: SeatTracker,

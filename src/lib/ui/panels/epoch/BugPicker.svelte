@@ -8,7 +8,7 @@
   interface Props {
     readonly protocol: ProtocolName;
     readonly chosen: string | null;
-    /** `needs`: the switches that the bug needs to show itself. */
+    /** Called with the chosen bug, and the switches that must be on for the bug to appear. */
     readonly onChoose: (bug: string | null, needs: readonly string[]) => void;
   }
   const { protocol, chosen, onChoose }: Props = $props();
@@ -23,7 +23,7 @@
     onChoose(name || null, needs);
   }
 
-  // The row of options was folded since a bug was chosen.
+  // If a bug is already chosen (the options row was closed and reopened), load the list at once.
   onMount(() => void (chosen !== null && open()));
 
   async function open() {

@@ -3,7 +3,7 @@
   import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** Protocols in groups by what they are for. A press chooses the first form of one. */
+  /** A sheet that lists protocols, grouped by purpose. A press selects the protocol's first variant. */
   interface Props {
     readonly families: readonly Family<Name>[];
     readonly onChoose: (name: Name) => void;

@@ -6,7 +6,7 @@
   import { optionTitles } from './epoch-text.ts';
   import ProtocolSwitchPicker from './ProtocolSwitchPicker.svelte';
 
-  /** The forms and switches of the chosen protocol, after the screen's own options. */
+  /** The *Options* row: the screen's own options, then the variants and switches of the chosen protocol. */
   interface Props {
     readonly families: readonly Family<Name>[];
     readonly chosen: Name;

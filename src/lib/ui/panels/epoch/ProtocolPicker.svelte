@@ -5,12 +5,12 @@
   import { taglines } from './epoch-text.ts';
   import MoreProtocolsSheet from './MoreProtocolsSheet.svelte';
 
-  /** Chooses the protocol. Three are in sight, and so is the chosen one; a sheet has the others. */
+  /** Chooses the protocol. It shows three common protocols and the selected one; a sheet lists the others. */
   interface Props {
-    /** What can be chosen here. */
+    /** The protocol families on offer. */
     readonly families: readonly Family<Name>[];
     readonly chosen: Name;
-    /** Gets the first form of a family. */
+    /** Called with the first variant of the selected family. */
     readonly onChoose: (protocol: Name) => void;
   }
   const { families, chosen, onChoose }: Props = $props();

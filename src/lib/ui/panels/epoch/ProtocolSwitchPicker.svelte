@@ -5,7 +5,7 @@
   /** The optional features of a protocol. Each says what it gives and what it costs. */
   interface Props {
     readonly protocol: RoomProtocolName;
-    /** The names of those that are on. */
+    /** The names of the switches that are on. */
     readonly chosen: readonly string[];
     readonly onToggle: (name: string, on: boolean) => void;
     /** For guests: shows only what was chosen. */

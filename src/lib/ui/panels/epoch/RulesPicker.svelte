@@ -21,7 +21,7 @@
   import TimeoutsRow from './TimeoutsRow.svelte';
   import ProtocolPicker from './ProtocolPicker.svelte';
 
-  /** Chooses the protocol, the timing profile and the planted bug of a next epoch with so many `seats`. */
+  /** Chooses the protocol, the timing profile and the planted bug for the next epoch. `seats` is the cluster's size. */
   interface Props {
     rules: EpochRules<Name>;
     readonly families: readonly Family<Name>[];
@@ -46,7 +46,7 @@
     rules.switches = defaultSwitches(protocol);
   }
 
-  /** A bug breaks a rule of the paper. A default switch may replace that rule, and would then hide the bug. */
+  /** Planting a bug turns the default switches off, because one may replace the rule that the bug breaks, and hide it. */
   function plant(bug: string | null, needs: readonly string[]) {
     const defaults = defaultSwitches(rules.protocol);
     const chosen = rules.switches.filter((name) => !defaults.includes(name));

@@ -20,7 +20,7 @@
   }
   const { protocol, seats, chosen, onChoose, measured = null, fixed = false }: Props = $props();
 
-  // A chosen measurement does not change afterwards, because the room agreed on it.
+  // Once a measured profile is chosen, newer measurements do not replace it, because the room has agreed on it.
   const trip = $derived(typeof chosen === 'string' ? measured : chosen);
   const choices = $derived(
     trip === null || typeof trip === 'string'

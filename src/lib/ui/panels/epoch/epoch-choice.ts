@@ -21,8 +21,8 @@ export interface EpochChoice {
 }
 
 /**
- * Who gets a seat in the first epoch. Nobody without a link does, or one silent socket could block the start. If there
- * are too many, people come before bots, then the earliest first.
+ * The members that get a seat in the first epoch. Each needs a link, or one silent socket could block the start. If
+ * there are too many, people come before bots, and earlier members before later ones.
  */
 export function firstEpochSeats(session: ScreenSession): readonly MemberInfo[] {
   const { members, roomConfig } = session;
@@ -39,7 +39,7 @@ export function firstEpochSeats(session: ScreenSession): readonly MemberInfo[] {
   return first.slice(0, votersMax);
 }
 
-/** The guests of the hall whom *Start* may call, in order. After a missed call, a guest must raise a hand. */
+/** The queue of hall guests that *Start* may seat, raised hands first. A guest who missed a call must raise a hand. */
 export function hallLineOf({ hands, guests }: HallStatus): readonly MemberId[] {
   const others = guests.filter((one) => one.isPresent && !one.isWatching && !one.hasMissedCall);
   return [...new Set([...hands, ...others.map(({ id }) => id)])];

@@ -1,4 +1,4 @@
-/** The words for the choices of a cluster, in the lobby and in *Change the cluster*. */
+/** The labels for a cluster's settings, in the lobby and in *Change the cluster*. */
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
 import {
   profileTitles,
@@ -25,7 +25,7 @@ export const timeoutProfiles: readonly { name: ProfileName; title: string; why: 
 export const timeoutsTitle = (profile: PaceChoice): string =>
   typeof profile === 'string' ? profileTitles[profile] : 'Measured';
 
-/** The titles of the protocol's form, if it has several, and of the switches that are on. */
+/** The titles of the protocol's variant, if it has several, and of the switches that are on. */
 export function optionTitles(protocol: RoomProtocolName, switches: readonly string[]): string[] {
   const { forms } = familyOf(protocol);
   const form = forms.length > 1 ? forms.filter(({ name }) => name === protocol) : [];
@@ -33,14 +33,14 @@ export function optionTitles(protocol: RoomProtocolName, switches: readonly stri
   return [...form, ...on].map(({ title }) => title);
 }
 
-/** `3 of 4 must agree: 1 may fail or lie.` */
+/** Describes the fault tolerance of a cluster: `3 of 4 must agree: 1 may fail or lie.` */
 export function describeTolerance(
   protocol: RoomProtocolName,
   size: number,
   switches: readonly string[],
 ): string {
   const outline = protocolNamed(protocol);
-  // The first figure is the size.
+  // Skip the first figure, which is the cluster's size. The second is the number of tolerated faults.
   const [, faults] = protocolUiOf(protocol).terms.size(size, switches).figures;
   if (!faults) return '';
   if (!hasLog(outline)) return `${faults.value || 'None'} of ${size} ${faults.meaning}.`;
@@ -48,7 +48,7 @@ export function describeTolerance(
   return `${quorum} of ${size} must agree: ${faults.value || 'none'} ${faults.meaning}.`;
 }
 
-/** `Start PBFT with 2 bots`. */
+/** The label of the start button: `Start PBFT with 2 bots`. */
 export function startLabel(protocol: RoomProtocolName, missingBots: number): string {
   const bots = missingBots === 0 ? '' : ` with ${pluralize(missingBots, 'bot')}`;
   return `Start ${protocolNamed(protocol).title}${bots}`;

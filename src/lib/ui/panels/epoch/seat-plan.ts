@@ -4,7 +4,7 @@ import { votersMinOf } from '#protocols/shared/contract/switches.ts';
 import { protocolNamed, seatsForOneFault, type RoomProtocolName } from '#protocols/registry.ts';
 import { botsMax } from '#runtime/room/config/room-config.ts';
 
-/** Unless the facilitator says otherwise, a hall fills this many seats. */
+/** By default, guests from the hall fill the cluster up to this many seats. */
 const seatsBesideHall = 5;
 
 export interface SeatRequest {
@@ -12,11 +12,11 @@ export interface SeatRequest {
   readonly switches: readonly string[];
   /** The number of seats that the facilitator has asked for; `null`: the fewest that tolerate a fault. */
   readonly wanted: number | null;
-  /** These get a seat, as long as the protocol has one. */
+  /** The people who get a seat, up to the protocol's maximum. */
   readonly people: readonly MemberId[];
-  /** The same for bots that run already. */
+  /** The bots that already run. They are seated after the people, up to the protocol's maximum. */
   readonly bots: readonly MemberId[];
-  /** These get only free seats, in this order. */
+  /** The guests of the hall, who take the remaining seats in this order. */
   readonly inHall: readonly MemberId[];
 }
 

@@ -8,7 +8,7 @@
   import type { FacilitatorActions } from './facilitator-actions.ts';
   import FreezeButton from './FreezeButton.svelte';
 
-  /** What a facilitator needs most. They stand in a wide bar, and else in its menu. */
+  /** The facilitator's most used buttons. They appear in the top bar if it is wide, and otherwise in its menu. */
   interface Props {
     readonly header: RoomHeader;
     readonly seats: readonly SeatView[];
@@ -33,7 +33,7 @@
 <PeopleButton isTool />
 
 <style>
-  /* Disables the orders while their person looks back, and changes nothing else. */
+  /* The fieldset only disables the buttons while the user views the past. It must not affect the layout. */
   fieldset {
     display: contents;
   }

@@ -22,7 +22,7 @@
 </button>
 
 <style>
-  /* Both words fit, so that its neighbours keep their places. */
+  /* Wide enough for both “Freeze” and “Unfreeze”, so that the neighbouring buttons do not move. */
   button {
     min-width: 5.4em;
   }

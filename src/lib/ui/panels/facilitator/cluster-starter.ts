@@ -17,15 +17,15 @@ import {
 import { plannedRules, plannedVoters } from './seating-actions.ts';
 
 /**
- * What differs in the next cluster. By default it keeps the state, the timeouts and the protocol, whose switches and bug
- * go with it. Its replicas stay if they still want a seat, and members who wait take the free ones.
+ * The settings to change in the next cluster. By default it keeps the state, the timeouts and the protocol with its
+ * switches and bug. Current replicas stay if they still want a seat, and waiting members take the free seats.
  */
 export interface ClusterChange extends Partial<EpochChoice> {
-  /** Bots fill it up to this many seats. By default it does not shrink, and tolerates a fault. */
+  /** The number of seats; bots fill the free ones. The default is the current size, but enough to tolerate a fault. */
   readonly size?: number;
 }
 
-/** A new bot links within its tab, so only a very busy machine needs this long, in ms. */
+/** The timeout for a new bot to connect, in ms. The link is within this tab, so only a very busy machine gets near it. */
 const botLinkMsMax = 120_000;
 
 export class ClusterStarter {
@@ -40,12 +40,12 @@ export class ClusterStarter {
     this.#onProblem = onProblem;
   }
 
-  /** Starts the first cluster. A screen may still show *Start* when another facilitator has done so. */
+  /** Starts the first cluster. Does nothing if another facilitator has already started it. */
   async start(choices: Promise<unknown>): Promise<void> {
     if (this.#epoch === 0) await this.startAnew(choices);
   }
 
-  /** Starts an empty cluster as the room config describes it, once `choices` are written there. */
+  /** Starts an empty cluster from the room config, after the pending config writes (`choices`) have finished. */
   startAnew(choices: Promise<unknown>): Promise<void> {
     return this.#once(async () => {
       const { session } = this.#handle;
@@ -101,13 +101,13 @@ export class ClusterStarter {
     });
   }
 
-  /** Starts empty. A screen may still show this offer when another facilitator has taken it. */
+  /** Restarts the cluster under PBFT with an empty store. Does nothing if another facilitator has already switched. */
   async switchToPbft(): Promise<void> {
     const running = this.#handle.session.roomConfig?.genesis?.genesis;
     if (running?.protocol !== 'pbft') await this.change({ protocol: 'pbft', state: 'empty' });
   }
 
-  /** Bots fill the cluster up only until it tolerates a fault. */
+  /** Starts an epoch without the removed members. Adds only as many bots as are needed to tolerate a fault. */
   async dropRemovedSeats(): Promise<void> {
     const { session } = this.#handle;
     // A change that is under way may have chosen its seats before the removal.
@@ -120,14 +120,17 @@ export class ClusterStarter {
     await this.change({ seats, size, state });
   }
 
-  /** Orders exactly this epoch. */
+  /** Requests an epoch exactly as in `choice`, without adding bots, and shows any error. */
   async order(choice: EpochChoice): Promise<void> {
     this.#onProblem('');
     const outcome = await this.#handle.facilitator.epochs.order(choice);
     if (!outcome.ok) this.#onProblem(outcome.error);
   }
 
-  /** Orders nothing if another facilitator has started a cluster since `epoch`. */
+  /**
+   * Adds `missing` bots, waits for their links, and requests the epoch. Gives up if a cluster has started since
+   * `epoch`.
+   */
   async #orderWithBots(
     epoch: number,
     missing: number,
@@ -137,7 +140,7 @@ export class ClusterStarter {
     const isObsolete = (): boolean => this.#epoch !== epoch;
     const { added, problem } = missing > 0 ? await bots.add(missing) : { added: [], problem: '' };
     if (problem !== '') return this.#onProblem(problem);
-    // The tab's person signs the roster, also if a bot's screen is shown.
+    // Use the session of the tab's user, who signs the roster even while a bot's screen is shown.
     const person = bots.sessions[0] ?? session;
     const isLinked = (id: MemberId): boolean => person.links.isReachable(id);
     await waitUntil(person, botLinkMsMax, () => added.every(isLinked) || isObsolete());
@@ -146,7 +149,7 @@ export class ClusterStarter {
     for (const id of added) if (!seated.includes(id)) await bots.remove(id);
   }
 
-  /** Who wants a seat: those who have one, in their order, and then the others. */
+  /** The members that want a seat: first the current voters in their order, then the others. */
   #candidates(): readonly MemberId[] {
     const { session } = this.#handle;
     const staying = plannedVoters(session).filter((id) => {
@@ -156,7 +159,7 @@ export class ClusterStarter {
     return [...new Set([...staying, ...firstEpochSeats(session).map(({ id }) => id)])];
   }
 
-  /** 0 in the lobby. */
+  /** The number of the current epoch; 0 in the lobby. */
   get #epoch(): number {
     return this.#handle.session.roomConfig?.genesis?.genesis.epoch ?? 0;
   }

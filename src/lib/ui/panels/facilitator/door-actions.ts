@@ -1,4 +1,4 @@
-/** The facilitator's actions for the door: who may enter, the removal of many, and the roll call. */
+/** The facilitator's actions for admission control: who may enter, bulk removal, and the roll call. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Door } from '#signaling/rules/signed-policy.ts';
 import { stateAfterRemoval } from '#runtime/room/epoch/removed-seats.ts';
@@ -19,7 +19,7 @@ export interface DoorActions {
   startRollCall(): Promise<void>;
   /** Removes all who have not answered. Newcomers then need approval. */
   finishRollCall(): Promise<void>;
-  /** Removes nobody. */
+  /** Ends the roll call without removing anybody. */
   cancelRollCall(): Promise<void>;
 }
 

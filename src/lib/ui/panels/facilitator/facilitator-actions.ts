@@ -25,41 +25,53 @@ import { type ClusterChange, ClusterStarter } from './cluster-starter.ts';
 export interface FacilitatorActions
   extends DoorActions, ModerationActions, SeatingActions, GroupActions {
   chooseProtocol(protocol: RoomProtocolName): Promise<void>;
-  /** One of the protocol's switches, by its name. */
+  /** Turns the protocol's switch `name` on or off. */
   turnSwitch(name: string, on: boolean): Promise<void>;
   chooseProfile(profile: PaceChoice): Promise<void>;
-  /** How many seats the first epoch has, from 1. Everybody who wants one still gets one. */
+  /** Sets the number of seats of the first epoch (at least 1). Every person who wants a seat still gets one. */
   chooseSeats(size: number): Promise<void>;
-  /** Starts the first epoch with everybody who wants a seat, up to the protocol's maximum. A hall and bots fill it up. */
+  /**
+   * Starts the first epoch with all who want a seat, up to the protocol's maximum. Hall guests and bots fill free
+   * seats.
+   */
   start(): Promise<void>;
-  /** The same for an empty epoch in place of the running one. */
+  /** Like {@link start}, but replaces the running epoch with an empty one. */
   startAnew(): Promise<void>;
   /** Starts the first epoch with exactly these people, and with bots up to `size` seats. */
   startWith(people: readonly MemberId[], size: number): Promise<void>;
-  /** Orders the next epoch, and adds the bots that it needs. Resolves as {@link newEpoch} does. */
+  /** Requests the next epoch, and adds the bots that it needs. Resolves as {@link newEpoch} does. */
   changeCluster(change: ClusterChange): Promise<void>;
-  /** The same people under PBFT, with the bots that it needs. It starts empty: logs that differ have no one state. */
+  /**
+   * Restarts under PBFT with the same people, adding bots as needed. The store starts empty, as the logs may have
+   * diverged.
+   */
   switchToPbft(): Promise<void>;
-  /** Orders exactly this epoch. One that carries the state may still wait when this resolves: see `RoomHeader.nextEpoch`. */
+  /**
+   * Requests exactly this epoch. If it carries the state over, it may still be pending when this resolves: see
+   * `RoomHeader.nextEpoch`.
+   */
   newEpoch(plan: EpochChoice): Promise<void>;
   freeze(frozen: boolean): Promise<void>;
-  /** Everybody takes the steps of their own replica, until the next `freeze`. */
+  /** Lets every user step their own replica by hand, until the next call of `freeze`. */
   playByHand(): Promise<void>;
   /** Cuts all links between the two sides. `null` joins them again; the faults that people have set stay. */
   partition(sides: PartitionSides | null): Promise<void>;
   healAll(): Promise<void>;
-  /** If removed people have seats, the next epoch goes without them. It starts empty if the others are no quorum. */
+  /**
+   * Starts an epoch without the seats of removed people, if any. It starts empty if the remaining voters are not a
+   * quorum.
+   */
   dropRemovedSeats(): Promise<void>;
   /** Whether people may have their own replicas lie. */
   allowLies(allowed: boolean): Promise<void>;
-  /** Whether the room writes by itself. */
+  /** Turns the room's automatic writes on or off. */
   keepWriting(isOn: boolean): Promise<void>;
   /** Whether the guests of the hall may write to the cluster. */
   allowHallWrites(allowed: boolean): Promise<void>;
   /** Whether the room is recorded. */
   record(recorded: boolean): Promise<void>;
   remove(member: MemberId): Promise<void>;
-  /** So many more bots live in this tab. */
+  /** Starts `more` additional bots in this tab. */
   addBots(more: number): Promise<void>;
   /** A person gets the seat of a bot, which leaves. */
   giveSeat(
@@ -73,9 +85,9 @@ export interface FacilitatorActions
   offerPairing(): void;
   /** Founder only: makes the device that shows `number` a deputy. Resolves to whether there is exactly one. */
   confirmPairing(number: string): Promise<boolean>;
-  /** On the second device: sends that code. */
+  /** On the second device: sends the code that {@link offerPairing} showed. */
   askPairing(code: string): void;
-  /** Gives up, on either device. */
+  /** Cancels the pairing, on either device. */
   endPairing(): void;
 }
 
@@ -87,7 +99,7 @@ export function facilitatorActionsOf(
   const { facilitator, door, session } = handle;
   const { pairing } = session;
 
-  /** The choices of the lobby that are still being written. A start must not overtake them. */
+  /** The pending writes of lobby settings to the room config. A start waits for them. */
   let choices: Promise<unknown> = Promise.resolve();
   const beforeStart = <T>(choice: Promise<T>): Promise<T> => {
     choices = Promise.allSettled([choices, choice]);
@@ -145,7 +157,7 @@ export function facilitatorActionsOf(
       if (!run) return;
       const change = { person: person.id, bot: bot.id };
       const leader = handle.bots.sessions.find(({ id }) => id === by);
-      // An epoch that waits has its own roster, and would undo a change of this one.
+      // Change the membership in place only if no epoch is pending, because that epoch's roster would undo the change.
       if (leader && !session.roomConfig?.next) {
         const operation = seatTransferRequest(run.membership, change);
         return leader.controls.perform({ type: 'operate', operation });

@@ -15,7 +15,7 @@ import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import { hideableTextsOf, type HideableText } from '#ui/cluster/model/untrusted/hideable-texts.ts';
 
 export interface ReturningMemberView extends ReturningMember {
-  /** As screens show `id`, and as they show `was`. */
+  /** The display name of `id`. `nameBefore` is the display name of `was`. */
   readonly name: string;
   readonly nameBefore: string;
   /** Whether the first device is connected. */
@@ -23,17 +23,17 @@ export interface ReturningMemberView extends ReturningMember {
 }
 
 export interface ModerationActions {
-  /** Gives `member` a drawn name that nobody has. */
+  /** Gives `member` a random name that is not taken. */
   drawName(member: MemberId): Promise<void>;
   /** Gives `member` a name that the facilitator typed. Resolves to what is wrong with it; empty if nothing is. */
   rename(member: MemberId, typed: string): Promise<string>;
-  /** `member` has the name again that they typed. */
+  /** Restores the name that `member` originally typed. */
   restoreName(member: MemberId): Promise<void>;
-  /** `member` is the person who was `was` on another device, and gets that name and score. */
+  /** Transfers the name and score of `was` to `member`, who is the same person on another device. */
   passOn(was: MemberId, member: MemberId): Promise<void>;
-  /** The members that seem to be such a person. */
+  /** The members that seem to be an earlier member returning on another device. */
   returners(): readonly ReturningMemberView[];
-  /** Whether the room draws all names. */
+  /** Sets whether the room assigns random names to everybody. */
   drawNames(drawn: boolean): Promise<void>;
   /** The keys and values that can be hidden now. */
   written(): readonly HideableText[];

@@ -17,15 +17,15 @@ export interface SeatingActions {
    * @param substitutes they get the seats of guests who do not connect, in this order
    */
   giveSeats(guests: readonly MemberId[], substitutes?: readonly MemberId[]): Promise<string>;
-  /** A member who votes goes when an epoch without it begins. Resolves as {@link giveSeats} does. */
+  /** Moves a member to the hall. A voter moves only when an epoch without it begins. Resolves as {@link giveSeats} does. */
   sendToHall(member: MemberId): Promise<string>;
 }
 
-/** The voters of the epoch that waits, or else of the running one. So a change of seats keeps those that still wait. */
+/** The voters of the pending epoch, or else of the running one. A seat change thus builds on the pending changes. */
 export const plannedVoters = ({ roomConfig, run }: ScreenSession): readonly MemberId[] =>
   roomConfig?.next?.draft.roster.map(({ id }) => id) ?? run?.membership.voters ?? [];
 
-/** The same for the protocol, the timeouts, the switches and the bug. */
+/** The protocol, timeouts, switches and bug of the pending epoch, or else of the running one. */
 export const plannedRules = ({ roomConfig, run }: ScreenSession) =>
   roomConfig?.next?.draft ?? run?.genesis;
 
@@ -48,7 +48,7 @@ export function seatingActionsOf(handle: JoinedRoom): SeatingActions {
   const { session, door } = handle;
   const voters = (): readonly MemberId[] => plannedVoters(session);
 
-  /** The voters after `people` have come. Bots go first, and the last of them first. */
+  /** The voters after `people` have joined. Each person replaces a bot if one is left, starting with the last bot. */
   function votersWith(people: readonly MemberId[]): readonly MemberId[] {
     const bots = voters().filter((id) => session.roomConfig?.bots.some((bot) => bot.id === id));
     const replaced = bots.toReversed().slice(0, people.length);
@@ -75,7 +75,7 @@ export function seatingActionsOf(handle: JoinedRoom): SeatingActions {
     return problem || (late > 0 ? `${pluralize(late, 'guest')} did not connect in time.` : '');
   }
 
-  // For a guest who is still in the hall, the request has had no effect.
+  // Resume a request that a reload interrupted, but only for the guests who have already left the hall.
   const awaited = storedGuests.load() ?? [];
   storedGuests.save([]);
   const brought = session.door.hall?.members.filter((id) => awaited.includes(id)) ?? [];

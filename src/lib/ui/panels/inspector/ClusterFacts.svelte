@@ -12,9 +12,9 @@
   /** How the cluster is set up. */
   interface Props {
     readonly picture: Pick<StagePicture, 'header' | 'seats'>;
-    /** Absent in a saved run. */
+    /** The timing profile; absent in a saved run. */
     readonly profile?: PaceChoice;
-    /** More `dt` and `dd`. */
+    /** Extra rows for the list, as pairs of `dt` and `dd`. */
     readonly children?: Snippet;
   }
   const { picture, profile, children }: Props = $props();

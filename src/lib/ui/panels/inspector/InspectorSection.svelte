@@ -39,7 +39,7 @@
     font-size: var(--t-l);
   }
 
-  /* A long log scrolls by itself, so that what follows stays near. */
+  /* A long log gets its own scrollbar, so that it does not push the next sections far down. */
   section :global(.framed) {
     flex: none;
     max-height: max(180px, 42dvh);

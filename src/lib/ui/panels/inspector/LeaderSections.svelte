@@ -10,7 +10,7 @@
   interface Props {
     readonly view: ControlsView;
     readonly controls: ReplicaControls;
-    /** While a room looks back. */
+    /** Whether the controls are disabled because the user is viewing the past. */
     readonly isClosed: boolean;
   }
   const { view, controls, isClosed }: Props = $props();

@@ -10,10 +10,10 @@
   import type { PastStagePicture, StagePicture } from '#ui/cluster/time/stage-history.ts';
   import InspectorSection from './InspectorSection.svelte';
 
-  /** The protocol's own picture, all logs, and the state. */
+  /** The inspector's *Log* tab: the protocol-specific diagram, the logs of all replicas, and the store. */
   interface Props {
     readonly picture: StagePicture & Partial<PastStagePicture>;
-    /** While a room looks back: its state as it is now. */
+    /** The current store, passed while the user is viewing the past of a room. */
     readonly storeNow?: StoreView | undefined;
   }
   const { picture, storeNow }: Props = $props();

@@ -11,7 +11,7 @@
     readonly quorum: number;
     /** The screen's own buttons for a replica, as on the ring. */
     readonly seatActions?: Snippet<[SeatView]>;
-    /** Shown with the person's own replica, and to a person without one. */
+    /** Extra content, shown if the selected replica is the user's own, or if the user has no replica. */
     readonly own?: Snippet;
   }
   const { inspector, seats, quorum, seatActions, own }: Props = $props();

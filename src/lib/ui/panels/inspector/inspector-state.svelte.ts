@@ -6,7 +6,7 @@ import { media } from '#ui/base/kit/styles/media.ts';
 export const inspectorTabs = ['Log', 'Events', 'Steps', 'Replica', 'Lies', 'Measured'] as const;
 export type InspectorTab = (typeof inspectorTabs)[number];
 
-/** Its value is `open Events` or `closed Events`. */
+/** Stores whether the inspector is open, and its tab: for example `open Events` or `closed Events`. */
 const storageKey = 'synod.details';
 
 export class InspectorState {
@@ -33,8 +33,8 @@ export class InspectorState {
   }
 
   /**
-   * For a screen that needs `tab` to make sense. It is not remembered. An inspector that a person has closed stays closed,
-   * and so does one that would cover the stage.
+   * Opens `tab` for a screen that needs it, without saving that as a preference. Does nothing if the user has closed
+   * the inspector, or on a phone, where it would cover the stage.
    */
   suggest(tab: InspectorTab): void {
     if (matchMedia(media.phone).matches) return;

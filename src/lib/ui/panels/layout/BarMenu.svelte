@@ -7,17 +7,17 @@
   import { isEmbedded } from '#ui/base/share/embed-context.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** The one menu of a `TopBar`. It ends with what concerns only this screen. */
+  /** The menu of a `TopBar`. Its last group holds the items that affect only this screen. */
   interface Props {
     /** `Room` in a live room, else `Menu`. */
     readonly label: 'Room' | 'Menu';
-    /** How many things in it wait for a decision. */
+    /** The number of items that wait for the user's decision, shown as a badge. */
     readonly waiting?: number;
-    /** `MenuGroup`s. */
+    /** The `MenuGroup`s that come before the last group. */
     readonly children?: Snippet;
     /** More buttons for the last group. */
     readonly screenItems?: Snippet;
-    /** Absent where no cluster is drawn. */
+    /** Opens the legend. Omit it on screens that draw no cluster. */
     readonly onLegend?: () => void;
     readonly onLeave: () => void;
   }

@@ -15,7 +15,7 @@
   interface Props {
     readonly picture: Pick<StagePicture, 'header' | 'seats'>;
     readonly budget: FaultBudgetView | null;
-    /** More `li`. */
+    /** Extra status items, as `li` elements. */
     readonly children?: Snippet;
   }
   const { picture, budget, children }: Props = $props();
@@ -29,7 +29,7 @@
       countActiveLiars(budget, seats),
     ),
   );
-  // This screen may reach replicas that cannot reach each other, so then it promises nothing.
+  // With a cut link, replicas that this screen reaches may not reach each other. Only a failing margin is shown then.
   const isCut = $derived(seats.some(({ faults }) => faults.some(({ cut }) => cut)));
 </script>
 

@@ -23,7 +23,7 @@
    * that the rest leaves. The inspector stands beside the stage, and on a phone covers it.
    */
   interface Props extends StageParts {
-    /** The moment on the stage. */
+    /** The cluster's state at the moment that the stage shows. */
     readonly picture: StagePicture;
     readonly inspector: InspectorState;
     readonly timeBar: Omit<ComponentProps<typeof TimeRow>, 'picture'>;
@@ -39,7 +39,7 @@
   let panel = $state<Inspector>();
   let detailsButton = $state<HTMLElement>();
 
-  // The page before may have been scrolled.
+  // Reset the scroll position that the previous page may have left.
   onMount(() => scrollTo(0, 0));
 
   /** Opens the inspector, and moves the focus into it. */
@@ -176,7 +176,7 @@
     }
   }
 
-  /* Above the dock, there would be room for three lines. */
+  /* The inspector also covers the dock, because only three lines would fit above it. */
   @media (--phone-sideways) {
     .details {
       position: absolute;

@@ -4,12 +4,18 @@
   /** What a screen puts on the stage. */
   export interface StageParts {
     readonly headline: Snippet;
-    /** Under the headline, the most urgent first. Of those with a button, only the first is shown, except `.choices`. */
+    /**
+     * Notices below the headline, most urgent first. Of those with a button only the first is shown, except for the
+     * classes `.choices` and `.always`.
+     */
     readonly notices?: Snippet;
     readonly ring: Snippet;
-    /** While people deliver the messages: their steps, beside the ring. On a phone they take its place. */
+    /**
+     * The list of manual steps, shown beside the ring while users deliver messages by hand. On a phone it replaces the
+     * ring.
+     */
     readonly steps?: Snippet | undefined;
-    /** The steps of all replicas need more width than those of one. */
+    /** Set this if `steps` lists all replicas, which needs more width than one replica. */
     readonly areStepsWide?: boolean;
   }
 </script>
@@ -21,14 +27,14 @@
     showsUnstoredWrites,
   } from '#ui/panels/controls/device/UnstoredWrites.svelte';
 
-  /** The card with the sentence, the ring, and below it the row of the log and the time. */
+  /** The stage's card: the headline, the ring, and below them the row with the log and the time bar. */
   interface Props extends StageParts {
     /** The person's own replica, whose lying disk is drawn beside the ring. */
     readonly mine: SeatView | undefined;
     /** A button beside the headline. */
     readonly corner: Snippet | undefined;
     readonly isTimeBarOpen: boolean;
-    /** It shows the past of a live room. */
+    /** Whether the stage shows a past moment of a live room. */
     readonly isPast: boolean;
     /** The row below the ring. */
     readonly children: Snippet;
@@ -99,7 +105,7 @@
     gap: var(--s1);
   }
 
-  /* One offer at a time, the most urgent first. */
+  /* Of the notices with a button, show only the first, which is the most urgent. */
   .notices > :global(:not(.choices):has(button) ~ :not(.choices, .always):has(button)) {
     display: none;
   }
@@ -151,7 +157,7 @@
     border-radius: inherit;
   }
 
-  /* The table shows each replica too. */
+  /* Hide the ring when space is short, because the table of steps also shows each replica. */
   @container (max-width: 1080px) {
     .drawing:has(.wide) section {
       display: none;
@@ -200,7 +206,7 @@
     }
   }
 
-  /* The steps show the logs too, and need the height. */
+  /* Hide the row of the log, because the manual steps also show the logs and need the height. */
   @media (--phone-upright) {
     .by-hand:not(.timed) .below {
       display: none;

@@ -4,7 +4,7 @@
 
   /** The bar above a lobby, a room, a simulated cluster and a saved run. It is always one row. */
   interface Props {
-    /** What this screen shows. It gets the width that the tools leave. */
+    /** A description of the current screen. It takes the width that the tools leave free. */
     readonly children: Snippet;
     /** Buttons with an icon and a word. The last is a `BarMenu`. */
     readonly tools: Snippet;
@@ -44,7 +44,7 @@
     align-items: center;
   }
 
-  /* The same buttons also stand on walls and in menus, and look different there. */
+  /* The bar styles its own buttons, because the same components look different on walls and in menus. */
   nav :global(button:not(dialog *, [role='group'] *)) {
     flex-direction: row;
     gap: var(--s2);

@@ -4,7 +4,7 @@
 
   /** What a big screen shows while the wall is blank: nothing that a guest wrote. */
   interface Props {
-    /** `null` on the screens of guests. */
+    /** Shows the wall again. It is `null` on guests' screens, which get no such button. */
     readonly onShow: (() => void) | null;
   }
   const { onShow }: Props = $props();

@@ -9,7 +9,7 @@
   import { maskText } from './people-view.ts';
   import WaitingGuests from './WaitingGuests.svelte';
 
-  /** Who may enter, who waits, and the removal of many at once. */
+  /** Admission controls: the entry policy, the waiting guests, and bulk removal. */
   interface Props {
     readonly door: DoorView;
     readonly inHall: readonly DoorGuest[];
@@ -17,12 +17,12 @@
       FacilitatorActions,
       'setEntry' | 'admit' | 'remove' | 'removeAll' | 'removalEmptiesStore'
     >;
-    /** Whether the hall must not read names. */
+    /** Whether names are masked, so that the audience cannot read them. */
     readonly isMasked: boolean;
   }
   const { door, inHall, actions, isMasked }: Props = $props();
 
-  /** Earliest first. Somebody who was on both sides counts with the first arrival. */
+  /** All guests in order of arrival. A guest listed in both the room and the hall appears once, with the earlier time. */
   const guests = $derived.by(() => {
     const all = [...door.guests, ...inHall].sort((a, b) => a.since - b.since);
     const firsts = new Map(all.toReversed().map((guest) => [guest.id, guest]));

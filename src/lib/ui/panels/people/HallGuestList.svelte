@@ -11,13 +11,13 @@
   interface Props {
     readonly hall: HallStatus;
     readonly actions: FacilitatorActions;
-    /** Whether the hall must not read names. */
+    /** Whether names are masked, so that the audience cannot read them. */
     readonly isMasked: boolean;
   }
   const { hall, actions, isMasked }: Props = $props();
 
   const shownMax = 20;
-  /** Hands that one press serves. */
+  /** One press gives seats to at most this many guests with a raised hand. */
   const servedMax = 5;
   let query = $state('');
   const found = $derived(findHallGuests(hall, query));

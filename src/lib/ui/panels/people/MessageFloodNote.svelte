@@ -3,10 +3,10 @@
   import { formatShortList } from '#ui/base/kit/text/names.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** Says that a member has sent too much, and who says so. */
+  /** Reports that a member has exceeded its rate limit, and which tabs observed that. */
   interface Props {
     readonly flood: MessageFloodView;
-    /** Whether the hall must not read names. */
+    /** Whether names are masked, so that the audience cannot read them. */
     readonly isMasked: boolean;
   }
   const { flood, isMasked }: Props = $props();

@@ -21,7 +21,7 @@
     isWrong = !(await onConfirm(typed));
   }
 
-  /** The question may begin below the edge of a phone. */
+  /** Scrolls the question into view, because on a phone it may be below the visible area. */
   const reveal = (question: HTMLElement) => question.scrollIntoView({ block: 'nearest' });
 </script>
 

@@ -6,7 +6,7 @@
 
   /** Opens the sheet *People*. Only facilitators see it. */
   interface Props {
-    /** Smaller, for a bar of tools. */
+    /** Draws the button in the compact style of a toolbar. */
     readonly isTool?: boolean;
   }
   const { isTool = false }: Props = $props();

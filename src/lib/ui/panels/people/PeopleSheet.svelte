@@ -13,11 +13,11 @@
   import ReturningMembers from './ReturningMembers.svelte';
   import RecentWrites from './RecentWrites.svelte';
 
-  /** Everything about people, for a facilitator. One press opens it from every screen, and the second press acts. */
+  /** The sheet *People*, with the facilitator's moderation tools. From any screen, an action takes only two presses. */
   interface Props {
     readonly view: PeopleSheetView;
     readonly actions: FacilitatorActions;
-    /** Whether this screen is a blank wall: then the hall may look at it. */
+    /** Whether this screen is a blanked wall, which the audience may see. Names are then masked by default. */
     readonly isOnWall: boolean;
     readonly onClose: () => void;
   }
@@ -25,7 +25,7 @@
   const { isBlank, isDrawn, hidden } = $derived(view.people);
   const { hall } = $derived(view);
   const hasHall = $derived(hall.isOpen || hall.count > 0);
-  /** A member who has gone to the hall is listed there. */
+  /** Omits members who have moved to the hall, because the hall's list shows them. */
   const all = $derived.by(() => {
     const inHall = new Set(hasHall ? hall.guests.map(({ id }) => id) : []);
     return view.people.all.filter(({ id, state }) => state !== 'absent' || !inHall.has(id));
@@ -38,15 +38,15 @@
     return { label: 'To the hall', press: async () => (problem = await actions.sendToHall(id)) };
   }
 
-  /** People who had sent too much when the sheet opened come first. Later no row moves, since a finger may be on it. */
+  /** Members who were flooding when the sheet opened come first. The order is then fixed, so no row moves during a tap. */
   const first = untrack(() => new Set(all.flatMap(({ id, flood }) => (flood ? id : []))));
   const rows = $derived(all.toSorted((a, b) => Number(first.has(b.id)) - Number(first.has(a.id))));
 
-  /** On a phone, guests who wait come before all else. */
+  /** If newcomers need approval, a phone shows the admission controls first. */
   const isApproving = untrack(() => view.door?.entry === 'approval');
-  /** The long list of the hall must not hide them either. */
+  /** If guests wait for approval, the hall's long list goes last, so that it does not push them out of view. */
   const isHallLast = untrack(() => (view.door?.waiting.length ?? 0) > 0);
-  /** Removed people come to the lecturer after a roll call, so their way back is at the top. */
+  /** After a bulk removal, people ask to be let back in, so that section goes to the top. */
   const hadRemoved = untrack(() => (view.door?.lastRemoved.length ?? 0) > 0);
 
   function callRoll() {
@@ -58,7 +58,7 @@
   const isMasked = $derived(isOnWall && !isInFull);
 
   const displayName = (name: string): string => (isMasked && !isDrawn ? maskText(name) : name);
-  /** Looked for only while the sheet is open, whenever its view changes. */
+  /** Computed only while the sheet is open. Reading `view` makes it run again whenever the view changes. */
   const returners = $derived(view && actions.returners());
 
   const counts = $derived(
@@ -203,7 +203,7 @@
       order: -1;
     }
 
-    /* A full room must not push the values and the door out of reach. */
+    /* Limits the list's height, so that a full room does not push the other sections far down. */
     ul {
       max-height: 36dvh;
       overflow-y: auto;

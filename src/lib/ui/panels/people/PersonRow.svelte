@@ -8,7 +8,7 @@
   interface Props {
     readonly person: PersonView;
     readonly actions: FacilitatorActions;
-    /** Whether the hall must not read the name. */
+    /** Whether the name is masked, so that the audience cannot read it. */
     readonly isMasked: boolean;
     /** More tags for this person. */
     readonly remarks?: readonly string[];

@@ -7,12 +7,12 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { maskText } from './people-view.ts';
 
-  /** The latest keys and values with their writers. The list stands still, so that no row moves under a finger. */
+  /** The latest keys and values with their writers. The list refreshes only on request, so no row moves during a tap. */
   interface Props {
     /** The fingerprints of all that the facilitator has hidden. */
     readonly hidden: readonly string[];
     readonly actions: Pick<ModerationActions, 'written' | 'hide'>;
-    /** Whether the hall must not read them. */
+    /** Whether keys and values are masked, so that the audience cannot read them. */
     readonly isMasked: boolean;
   }
   const { hidden, actions, isMasked }: Props = $props();

@@ -5,7 +5,10 @@
   import Text from '#ui/base/translation/Text.svelte';
   import type { DoorView } from './door-view.ts';
 
-  /** The way back for removed people. The hall may see this screen, so it lists nobody: a facilitator has to search. */
+  /**
+   * Lets a facilitator readmit removed people. The audience may see this screen, so names appear only in search
+   * results.
+   */
   interface Props {
     readonly door: Pick<DoorView, 'lastRemoved' | 'removedCount'>;
     readonly actions: Pick<FacilitatorActions, 'admit' | 'findRemoved'>;
@@ -13,7 +16,7 @@
   const { door, actions }: Props = $props();
 
   let query = $state('');
-  /** Looked for again whenever the view changes. */
+  /** Reading `door` makes the search run again whenever the view changes. */
   const found = $derived(door && actions.findRemoved(query));
 
   function letBackIn(id: MemberId): void {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** Stays above the page while a roll call runs and its sheet is closed. */
+  /** A floating button that reopens the sheet of a running roll call. */
   const { label, onOpen }: { readonly label: string; readonly onOpen: () => void } = $props();
 </script>
 

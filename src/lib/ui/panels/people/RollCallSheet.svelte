@@ -6,7 +6,7 @@
   import type { RollCallView } from './roll-call-view.ts';
   import RollCallReminder from './RollCallReminder.svelte';
 
-  /** A roll call on a facilitator's screen: the code, if this tab counts, and the count that she confirms. */
+  /** A roll call on a facilitator's screen: the number of answers to confirm, and the code if this tab collects them. */
   interface Props {
     readonly rollCall: RollCallView;
     readonly actions: Pick<FacilitatorActions, 'finishRollCall' | 'cancelRollCall'>;

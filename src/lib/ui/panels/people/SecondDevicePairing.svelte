@@ -20,10 +20,10 @@
   }
   const { pairing, inviteUrl, isRunning, actions, displayName }: Props = $props();
 
-  // A code that nobody can see must not stay valid.
+  // Cancel the pairing on unmount: a code that is no longer shown must not stay valid.
   $effect(() => () => actions.endPairing());
 
-  /** The button that was pressed is gone, and the step may begin below the edge of a phone. */
+  /** Focuses the new step and scrolls to it: the pressed button is gone, and on a phone the step may be off screen. */
   const reached: Attachment<HTMLElement> = (step) => {
     step.focus({ preventScroll: true });
     step.scrollIntoView({ block: 'nearest' });

@@ -8,7 +8,7 @@
   interface Props {
     readonly guests: readonly WaitingGuest[];
     readonly actions: Pick<FacilitatorActions, 'admit' | 'remove'>;
-    /** Whether the hall must not read names. */
+    /** Whether names are masked, so that the audience cannot read them. */
     readonly isMasked: boolean;
   }
   const { guests, actions, isMasked }: Props = $props();

@@ -1,4 +1,4 @@
-/** What a facilitator sees of the door. */
+/** The facilitator's view of admission control (the *door*): waiting, admitted and removed guests. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Door } from '#signaling/rules/signed-policy.ts';
 import type { JoinedRoom } from '#runtime/room/joined-room.ts';
@@ -8,18 +8,18 @@ import { foldName, maskText } from './people-view.ts';
 
 export interface WaitingGuest {
   readonly id: MemberId;
-  /** As the guest typed it, unless the room draws the names. */
+  /** The name that the guest typed, or “A guest” if the room assigns random names. */
   readonly name: string;
   /** Four digits that the guest's screen shows too. */
   readonly number: string;
-  /** By its own word: it was here, and has wiped its disk. */
+  /** Whether the guest claims to be a former member that wiped its disk. The claim is not verified. */
   readonly wiped: boolean;
 }
 
 export interface DoorGuest {
   readonly id: MemberId;
   readonly name: string;
-  /** When it came, in ms since 1970. */
+  /** When the guest arrived, in ms since 1970. */
   readonly since: number;
 }
 
@@ -28,25 +28,25 @@ export interface DoorView {
   readonly waiting: readonly WaitingGuest[];
   /** The guests on the list, earliest first. */
   readonly guests: readonly DoorGuest[];
-  /** Guests who are at the server and have made no link, though they had time for it. */
+  /** Guests who are connected to the server, but have opened no link within `linkedWithinMs`. */
   readonly unlinked: readonly MemberId[];
-  /** Those of the last removal of many. */
+  /** The guests that the last bulk removal removed. */
   readonly lastRemoved: readonly MemberId[];
-  /** The removed keys that this tab has met. */
+  /** The number of removed members that this tab knows of. */
   readonly removedCount: number;
   /** Whether everybody who is not on the door's list counts as removed. */
   readonly isAllowListOnly: boolean;
-  /** The room of a group has no roll call of its own. */
+  /** Whether a roll call can be started. It is `false` in the room of a group. */
   readonly mayCallRoll: boolean;
 }
 
-/** `name`: only its first letters. */
+/** A removed guest in a search result. `name` is masked to its first letters. */
 export type RemovedGuest = Pick<WaitingGuest, 'id' | 'name' | 'number'>;
 
-/** A link falls back to the server's relay after four seconds, so an honest guest has one by now. In ms. */
+/** The time in which an honest guest gets a link, in ms. A link falls back to the server's relay after four seconds. */
 const linkedWithinMs = 6_000;
 
-/** `null` on the screens of guests. */
+/** Builds the view of admission control; `null` unless this tab is a facilitator's. */
 export function doorViewOf({
   session,
   door,

@@ -5,19 +5,19 @@ interface PeopleOpener {
   readonly open: () => void;
   /** How many guests wait for approval. */
   readonly waiting: number;
-  /** How many members have sent too much. */
+  /** How many members have exceeded their rate limit. */
   readonly flooding: number;
   /** Raised hands in the hall, while no lesson gives out the seats. */
   readonly hands: number;
 }
 
-/** `null` on the screens of guests. */
+/** Returns the handle that opens the sheet; `null` on the screens of guests. */
 type Opener = () => PeopleOpener | null;
 
 const key = Symbol('people');
 
 export const setPeopleSheetOpener = (opener: Opener): void => void setContext(key, opener);
 
-/** Outside a live room there is no sheet. */
+/** Gets the opener from the context. Outside a live room there is no sheet, and the opener returns `null`. */
 export const getPeopleSheetOpener = (): Opener =>
   getContext<Opener | undefined>(key) ?? (() => null);

@@ -13,34 +13,34 @@ import type { BotsView } from '#ui/panels/bots/bot-seats.ts';
 import type { DoorView } from './door-view.ts';
 import type { RollCallView } from './roll-call-view.ts';
 
-/** A member has sent more than its budget allows. */
+/** A report that a member has exceeded its rate limit. */
 export interface MessageFloodView {
-  /** Whether this tab has seen it, and whether it still does not listen. */
+  /** Whether this tab observed the flood itself. `isMuted`: whether it still drops that member's messages. */
   readonly isSeenHere: boolean;
   readonly isMuted: boolean;
-  /** The names of others whose tabs say so. That proves nothing. */
+  /** The names of the other members who report the flood. Their reports are not verified. */
   readonly reporters: readonly string[];
 }
 
 export interface PersonView {
   readonly id: MemberId;
-  /** As all screens show it. */
+  /** The display name, which is the same on all screens. */
   readonly name: string;
   readonly state: 'here' | 'absent' | 'removed';
   readonly mine: boolean;
   readonly facilitator: boolean;
-  /** `a bot in Leo’s tab`; empty for a person. */
+  /** Where a bot runs, such as `a bot in Leo’s tab`; empty for a person. */
   readonly bot: string;
   /** Whether a facilitator gave the name. */
   readonly isRenamed: boolean;
-  /** `null` unless it has sent too much in the last minutes. */
+  /** Set if the member has exceeded its rate limit in the last few minutes. */
   readonly flood: MessageFloodView | null;
 }
 
 export interface PeopleView {
-  /** In the order in which this tab learned of them, so that no row moves under a finger. */
+  /** All members, in the order in which this tab learned of them, so that no row moves during a tap. */
   readonly all: readonly PersonView[];
-  /** Whether the room draws the names. */
+  /** Whether the room assigns random names. */
   readonly isDrawn: boolean;
   /** Whether big screens show an empty page. */
   readonly isBlank: boolean;
@@ -53,9 +53,9 @@ export interface PeopleSheetView {
   readonly header: RoomHeader;
   readonly members: readonly LobbyMember[];
   readonly people: PeopleView;
-  /** `null` on the screens of guests. */
+  /** The state of admission control; `null` on the screens of guests. */
   readonly door: DoorView | null;
-  /** `null` unless one runs. */
+  /** The running roll call, or `null`. */
   readonly rollCall: RollCallView | null;
   readonly bots: BotsView;
   readonly hall: HallStatus;
@@ -102,7 +102,7 @@ export function personViewOfGuest({ id, name, isPresent, isRenamed }: HallGuestV
   return { id, name, state, isRenamed, mine: false, facilitator: false, bot: '', flood: null };
 }
 
-/** Without case and accents, which a facilitator may not be able to type. */
+/** Normalizes a name for searching: lower case, and without accents, which a facilitator may be unable to type. */
 export const foldName = (text: string): string =>
   text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
 
@@ -120,7 +120,7 @@ export function findHallGuests(
     .sort((a, b) => rankOf(a) - rankOf(b));
 }
 
-/** `Ev…`: enough for a facilitator to find a name or a value while the hall looks at the same screen. */
+/** Masks a text to two letters (`Ev…`). A facilitator can still find it, but the audience cannot read it. */
 export function maskText(text: string): string {
   const letters = graphemesOf(text.slice(0, 64));
   return letters.length <= 2 ? text : `${letters.slice(0, 2).join('')}…`;

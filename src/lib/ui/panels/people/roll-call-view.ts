@@ -6,18 +6,18 @@ import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 
 export interface RollCallView {
   readonly id: number;
-  /** Of this person's answer; `null` for a facilitator, who need not answer. */
+  /** The progress of this user's answer; `null` for a facilitator, who need not answer. */
   readonly step: RollCallStep | null;
-  /** Eight digits; `null` on every screen but the counter's. */
+  /** The eight-digit code; `null` except in the tab that counts the answers. */
   readonly code: string | null;
   /** The facilitator whose screen has the code. */
   readonly counterName: string;
-  /** `null` while that tab is not heard. */
+  /** The tally of answers; `null` while the tab that counts them is unreachable. */
   readonly count: RollCallCount | null;
   readonly isConfirmed: boolean;
 }
 
-/** `null` unless one runs. */
+/** Builds the view of the running roll call; `null` if none is running. */
 export function rollCallViewOf({ rollCall, session }: JoinedRoom): RollCallView | null {
   const { order, step, code, count } = rollCall;
   if (!order) return null;

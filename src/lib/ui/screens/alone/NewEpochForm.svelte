@@ -8,7 +8,7 @@
   import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
   import RulesPicker, { type EpochRules } from '#ui/panels/epoch/RulesPicker.svelte';
 
-  /** Plans another simulated cluster. The present one stays among the branches. */
+  /** The form that starts another simulated cluster. The current one stays available in the list of branches. */
   const { cluster, onClose }: { cluster: SimulatedCluster; onClose: () => void } = $props();
   const { protocol, profile, switches, roster } = untrack(() => cluster.timeline.genesis);
   let rules = $state<EpochRules<ProtocolName>>({ protocol, profile, switches, bug: null });
@@ -18,7 +18,7 @@
   const votersMin = $derived(votersMinOf(next, rules.switches));
   const nodes = $derived(Math.max(votersMin, wanted));
   const { instances, isUnordered } = protocolNamed(protocol);
-  // Without an order the copies may differ, so none of them is carried over.
+  // The store to carry over. There is none if the protocol does not order writes, because its replicas may diverge.
   const store = $derived(
     isUnordered ? null : instances ? cluster.carriedStore : cluster.picture.store,
   );

@@ -15,7 +15,10 @@
     scriptLinkOf({ ...script, until: Math.floor(cluster.timeTravel.position) }),
   );
 
-  /** The address of a scenario or of *Try alone*, until a person changes the run. Only a scenario's own has its stops. */
+  /**
+   * The URL hash of the unchanged scenario or *Try alone* run, else `null`. Only a scenario's own URL includes its
+   * stops.
+   */
   const start = /^#\/(scenarios|alone)\//.test(location.hash) ? location.hash : null;
   let isFromStart = $state(location.hash.startsWith('#/scenarios/'));
 

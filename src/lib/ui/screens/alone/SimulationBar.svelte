@@ -122,7 +122,7 @@
     height: 6px;
   }
 
-  /* It appears only if the work lasts, and moves nothing else. */
+  /* The Cancel button appears only after a second of work, and does not shift the layout. */
   .cancel {
     position: fixed;
     top: var(--s3);

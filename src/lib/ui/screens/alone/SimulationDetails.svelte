@@ -35,7 +35,7 @@
   const showMoment = getMomentShower();
   const { timeline, frame, picture, machines, timeTravel } = $derived(cluster);
   const { harness, genesis } = $derived(timeline);
-  // The observer is not reactive, but its chart grows only with a frame.
+  // The observer is not reactive, so depend on `frame`: its chart grows only when a frame is added.
   const steps = $derived((void frame, timeline.observer.tracker.steps));
 
   /** The result of a check belongs to the branch that was checked. */

@@ -7,7 +7,7 @@
   import { scenarioCaptionOf } from './scenario-caption.ts';
   import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
 
-  /** The sentence of a simulated cluster. Where a scenario has a caption, that takes its place. */
+  /** The headline of a simulated cluster. A scenario's caption, if there is one, replaces it. */
   interface Props {
     readonly cluster: SimulatedCluster;
     readonly liar: LiarView | null | undefined;
@@ -36,7 +36,7 @@
 </section>
 
 <style>
-  /* As high as the computed sentence, unless the text needs more. */
+  /* A caption is at least as high as the headline that it replaces. */
   .caption {
     min-height: 4.75rem;
     padding-bottom: var(--s1);

@@ -11,7 +11,7 @@
   import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
   import { machineViewsOf } from './simulated-picture.ts';
 
-  /** Under the sentence of a simulated cluster: what the checkers found, what to do next, and the stops of a scenario. */
+  /** The notices below a simulated cluster's headline: violations, a hint on what to do next, and a scenario's stops. */
   interface Props {
     readonly cluster: SimulatedCluster;
     readonly onWhy: () => void;
@@ -22,7 +22,7 @@
 
   const stop = $derived(stopOnStage(cluster));
   const task = $derived(scenarioTaskAt(scenario, timeTravel.run, frame.at));
-  // Read anew whenever the position changes.
+  // The violation, once the time bar has reached it. It is read again whenever the position changes.
   const violation = $derived(
     timeTravel.position >= (timeline.observer.violation?.at ?? Infinity)
       ? timeline.observer.violation

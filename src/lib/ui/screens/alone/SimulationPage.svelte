@@ -16,7 +16,7 @@
   const { setup, onClose }: Props = $props();
 
   let cluster = $state.raw<SimulatedCluster>();
-  // A lie runs only in a worker, so it has a page of its own.
+  // A user's own lie can run only in a worker, so the lie editor opens as a separate page.
   setLieEditorOpener(() => (location.hash = `#/code/lie/${cluster?.timeline.genesis.protocol}`));
   $effect(() => {
     const opened = (cluster = new SimulatedCluster());
@@ -32,7 +32,7 @@
     const isChanged =
       branch.number > 1 || branch.script.steps.length > scenario.script.steps.length;
     const link = isChanged && scriptLinkOf({ ...branch.script, title: scenario.title });
-    // Browsers limit how often a page may change its address.
+    // Debounce the update, because browsers rate-limit `replaceState`.
     const timer = setTimeout(() => link && replaceState(link, {}), 400);
     return () => clearTimeout(timer);
   });

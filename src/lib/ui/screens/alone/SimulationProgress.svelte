@@ -4,9 +4,9 @@
 
   /** A full page while a run is simulated. If the run is long, it asks whether to go on. */
   interface Props {
-    /** The share that is done, from 0 to 1. */
+    /** The fraction of the work that is done, from 0 to 1. */
     readonly share: number;
-    /** Set while the simulation waits for the answer. */
+    /** Resumes the simulation. It is set only while the simulation waits for the user to confirm. */
     readonly onContinue: (() => void) | null;
     readonly onCancel: () => void;
   }

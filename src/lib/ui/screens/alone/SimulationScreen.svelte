@@ -29,12 +29,12 @@
   const { protocol, behaviours } = $derived(cluster.timeline.harness);
   const view = $derived(simulatedControlsView(frame, cluster.viewContext, behaviours));
   setRoomProtocol(() => view.header.protocol);
-  // The person always has a seat here.
+  // `isSelf` is always false: in a simulation the user is identified by the seat that they control.
   setPeopleDirectory(() => ({ nameOf: (id) => cluster.viewContext.name(id), isSelf: () => false }));
   setTimeTravel(() => timeTravel);
 
   const inspector = new InspectorState();
-  // The captions of a scenario speak of logs and of earlier moments.
+  // Open the log and the time bar for a scenario, because its captions refer to logs and to earlier moments.
   onMount(() => {
     if (cluster.version.stops.length === 0 || cluster.isByHand) return;
     inspector.suggest('Log');
@@ -53,7 +53,7 @@
   const controls: ReplicaControls = {
     perform(action) {
       if (action.type === 'operate' && action.operation.type === 'propose') {
-        // Nobody else is here to give the other inputs.
+        // There are no other users, so the other replicas get random inputs.
         void cluster.act(...inputScriptActions(frame, machine, action.operation.value));
       } else {
         void cluster.perform(action, machine);
@@ -61,7 +61,7 @@
     },
   };
 
-  /** Absent in a run without a client that keeps writing. */
+  /** Turns automatic writes on or off; `undefined` if the run has no client that writes automatically. */
   const onKeepWriting = $derived.by(() => {
     const { writer } = frame;
     if (!writer) return undefined;

@@ -17,7 +17,10 @@ const wiped = {
   forGood: true,
 } as const;
 
-/** Of `context.self`. Without the `menu` of its protocol, its lies have no words. */
+/**
+ * Builds the view of the controls for the replica `context.self`.
+ * @param menu the protocol's lies; without it, active lies have no descriptions
+ */
 export function simulatedControlsView(
   frame: TimelineFrame,
   context: SimulationViewContext,

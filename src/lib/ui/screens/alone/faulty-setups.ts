@@ -13,7 +13,7 @@ import {
 } from './scenarios.ts';
 import type { SimulationSetup } from './simulated-cluster.svelte.ts';
 
-/** Long enough for an election and a few commands. */
+/** The length of the trial run for a lie: enough for an election and a few commands. */
 const trialTicks = 8_000;
 
 const scriptWithAutoWriter = (
@@ -30,9 +30,8 @@ function lieTakesEffect(script: Script, harness: AnyHarness): boolean {
 }
 
 /**
- * Many lies need a role, such as that of the leader. So the liar is the first replica that gets to tell the lie. If none
- * does, it is the last, which does not lead.
- *
+ * Sets up a cluster in which one replica tells the lie `id`. Many lies need a role, such as leader, so we pick the
+ * first replica for which the lie takes effect in a trial run. Otherwise we pick the last, which does not lead.
  * @returns `null` if the protocol has no lie with this id
  */
 export async function setupWithLie(
@@ -67,9 +66,8 @@ export async function setupWithLie(
 }
 
 /**
- * For a mistake without a script: the person has to find the faults that show it.
- *
- * @returns `null` if the protocol has no mistake with this name
+ * Sets up a cluster with a planted bug that has no script. The user must find the faults that expose it.
+ * @returns `null` if the protocol has no bug with this name
  */
 export async function setupWithBug(
   protocol: ProtocolName,

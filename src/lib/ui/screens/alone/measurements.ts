@@ -1,4 +1,4 @@
-/** What a room measures about itself, for one moment of a simulated cluster. */
+/** Computes a room's measurements (message counts, linearizability) for a simulated cluster. */
 import type { Served } from '#protocols/shared/contract/service/client.ts';
 import { sumMessageTotals } from '#runtime/host/message-tally.ts';
 import type { LinearizabilityResult } from '#runtime/room/epoch/linearizability-check.ts';
@@ -35,7 +35,7 @@ export function messageCountsAt(
   return sample(frame);
 }
 
-/** Checks whether one order explains all answers of the branch. `local`: includes reads by `local`. */
+/** Checks whether the branch's history is linearizable. `local`: whether to include local reads. */
 export function checkTimelineLinearizability(
   timeline: SimulationTimeline,
   local: boolean,
@@ -60,7 +60,7 @@ export function checkTimelineLinearizability(
   const measured = new RoomMeasurements();
   const { name } = timeline.observer;
   const notify = (): void => onUpdate(measured.linearizability);
-  // A simulated cluster has no guests, so its text needs no tags.
+  // A simulated cluster has no guests, so no text needs to be tagged as untrusted.
   void measured.startLinearizabilityCheck(
     { ask },
     { local, name, onProgress: notify, tagged: (verdict) => verdict },

@@ -1,9 +1,9 @@
-/** The simulated cluster that follows the one on the stage. */
+/** Builds the setup of the next simulated cluster, which replaces the one on the stage. */
 import { seatsForOneFault, type ProtocolName } from '#protocols/registry.ts';
 import { clusterSetup, withAutoWriter, type ClusterSetupOptions } from './scenarios.ts';
 import type { SimulatedCluster, SimulationSetup } from './simulated-cluster.svelte.ts';
 
-/** Its client keeps writing if the present one does. */
+/** The setup of the next cluster. It inherits the *Keep writing* setting of the current one. */
 export const nextClusterSetup = (
   { frame }: SimulatedCluster,
   protocol: ProtocolName,

@@ -6,7 +6,7 @@ import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
 export const stopOnStage = ({ stops, timeline, frame }: SimulatedCluster) =>
   stops.findLast(({ at }) => timeline.frameAt(at) === frame);
 
-/** The text of a stop, of a task, or for the beginning; `null` between them. */
+/** The scenario's caption for this moment: that of a stop, a task or the introduction; `null` if there is none. */
 export function scenarioCaptionOf(
   cluster: SimulatedCluster,
 ): { readonly title: string; readonly text: string } | null {

@@ -49,7 +49,7 @@ export const scenarioLinks = (harness: AnyHarness): ScenarioLink[] =>
     .map((one) => scenarioLink(harness, one))
     .concat(comparisons[harness.protocol.name as ProtocolName] ?? []);
 
-/** Of the protocols that have scenarios. */
+/** Loads a gallery for each protocol that has scenarios. */
 export async function loadScenarioGalleries(): Promise<readonly Gallery[]> {
   const all = await Promise.all(
     protocolNames.map(async (protocol): Promise<Gallery> => {
@@ -63,7 +63,10 @@ export async function loadScenarioGalleries(): Promise<readonly Gallery[]> {
 
 export class UnknownScenarioError extends Error {}
 
-/** @throws UnknownScenarioError if there is none with this address */
+/**
+ * Loads the setup of the scenario `name` of `protocol`.
+ * @throws UnknownScenarioError if there is no such scenario
+ */
 export async function loadScenario(protocol: string, name: string): Promise<SimulationSetup> {
   const known = protocolNames.find((one) => one === protocol);
   const harness = known && (await protocolNamed(known).harness());
@@ -73,7 +76,10 @@ export async function loadScenario(protocol: string, name: string): Promise<Simu
   return { scenario, at: 'start' };
 }
 
-/** @throws an error that says why the link cannot be played */
+/**
+ * Builds a setup from the untrusted script in a shared link.
+ * @throws an error that says why the link cannot be played
+ */
 export async function setupFromLink(version: string, code: string): Promise<SimulationSetup> {
   const { script, warning } = parseScriptLink(version, code);
   const { scenarios } = await protocolOfScript(script).harness();
@@ -118,9 +124,12 @@ export interface ClusterSetupOptions extends Pick<
   EpochChoice,
   'protocol' | 'profile' | 'bug' | 'switches'
 > {
-  /** At most as many as there are {@link simulatedMemberNames}. */
+  /** The number of replicas, at most the length of {@link simulatedMemberNames}. */
   readonly nodes: number;
-  /** A client writes these first. Without a log, replicas get inputs instead, unless this is empty. */
+  /**
+   * The keys and values that a client writes at the start. Protocols without a log get inputs instead, unless this is
+   * empty.
+   */
   readonly entries: StoreView['entries'];
 }
 
@@ -161,7 +170,7 @@ export function clusterSetup(
   return { scenario: scenarioOf({ title, protocol, bug, world, steps, until: 0 }), at: 'running' };
 }
 
-/** By then, every protocol has its leader and its first decisions, with the timing profile `lecture`. */
+/** How far *Try alone* runs before it is shown: enough for a leader and first decisions under the profile `lecture`. */
 const headStartTicks = 15_000;
 
 /** What *Try alone* opens with: a cluster that runs already, so slow that people see each message. */
@@ -173,7 +182,7 @@ export function runningClusterSetup(protocol: ProtocolName): SimulationSetup {
   return { scenario: scenarioOf({ ...script, until: headStartTicks }), at: 'running' };
 }
 
-/** Adds the client that keeps writing. It belongs to no replica, so it goes on whichever one fails. */
+/** Adds the client that writes automatically. It belongs to no replica, so it survives the failure of any of them. */
 export function withAutoWriter(setup: SimulationSetup, state: 'on' | 'off'): SimulationSetup {
   const { script } = setup.scenario;
   const { clients } = script.world;
@@ -182,7 +191,7 @@ export function withAutoWriter(setup: SimulationSetup, state: 'on' | 'off'): Sim
   return { ...setup, scenario: scenarioOf({ ...script, world, steps }) };
 }
 
-/** A script without captions. If it has a planted bug, it can be played without it too. */
+/** Wraps a script as a scenario without captions. A script with a planted bug also gets a version without the bug. */
 export function scenarioOf(script: Script): Scenario {
   const { title, bug } = script;
   const honest: Version = { title: 'Without it', bug: null, stops: [] };
@@ -191,7 +200,7 @@ export function scenarioOf(script: Script): Scenario {
   return { name: '', title, script, versions };
 }
 
-/** The first task that is not done at tick `now`, and the tick at which the one before it was. */
+/** The first unfinished task at tick `now`. Its `since` is the tick at which the previous task was finished. */
 export function scenarioTaskAt({ tasks = [] }: Scenario, { moments }: StageHistory, now: number) {
   let done = 0;
   let since = 0;

@@ -21,7 +21,7 @@ import {
 } from '#runtime/controls/link-fault.ts';
 import type { TimelineFrame } from './timeline-frame.ts';
 
-// One replica
+// Actions on one replica
 
 /** The steps that perform `action` on `machine` at the moment of `frame`. */
 export function scriptActionsOf(
@@ -67,7 +67,7 @@ export function scriptActionsOf(
 const machineIndexOf = ({ replicas }: TimelineFrame, id: ReplicaId): number =>
   replicas.findIndex((one) => one.id === id);
 
-/** Also ends the other faults of these links. */
+/** Cuts or restores the links to `peers`, and clears their other faults. */
 function setCut(machine: number, peers: number[], cut: 'both' | null): readonly ScriptAction[] {
   return peers.length > 0 ? [{ type: 'link', machine, peers, cut, faults: null }] : [];
 }
@@ -117,7 +117,10 @@ function healLinks(frame: TimelineFrame, machine: number): readonly ScriptAction
   return setCut(machine, peers, null);
 }
 
-/** Scripts are stored, and have their own names for a link's faults. `timeline-frame.ts` converts them back. */
+/**
+ * Converts a link fault to a script step. The stored script format has other field names; `timeline-frame.ts` converts
+ * back.
+ */
 function setLink(frame: TimelineFrame, machine: number, change: LinkFaultChange): ScriptAction {
   const fault = linkFaultAfter(frame.replicas[machine]?.faults ?? [], change);
   const { peer, cut, delayMs, jitterMs, loss, duplicate, reorder } = fault;
@@ -131,7 +134,7 @@ function setLink(frame: TimelineFrame, machine: number, change: LinkFaultChange)
   };
 }
 
-/** A step adds one lie, or ends all. So the current lies end first, unless `wanted` only adds to them. */
+/** A `turn` step adds one lie or ends all lies. So end the current lies first, unless `wanted` only extends them. */
 function behave(
   frame: TimelineFrame,
   machine: number,
@@ -168,14 +171,14 @@ function send(client: number, command: ClientCommand): ScriptAction {
     : { type: 'request', client, command: toLogCommand(command) };
 }
 
-// The whole cluster
+// Actions on the whole cluster
 
 /** Starts or stops the client that keeps writing. Its pause is long enough to read a command. */
 export function autoWriterAction(client: number, state: 'on' | 'off'): ScriptAction {
   return { type: 'writer', client, pauseTicks: state === 'on' ? 2_500 : null };
 }
 
-/** Lets time run again. The step `unfreeze` ends every drift, so each clock then gets its own back. */
+/** Lets time run again. The step `unfreeze` resets all clock drift, so further steps restore each clock's drift. */
 export function unfreezeActions({ replicas }: TimelineFrame): readonly ScriptAction[] {
   const drifts = replicas.flatMap(({ driftMillionths: millionths }, machine): ScriptAction | [] =>
     millionths === 0 ? [] : { type: 'drift', machine, millionths },
@@ -206,7 +209,7 @@ export function partitionActions(
   return [...restored, ...cut];
 }
 
-/** An input for `machine`, and random ones for all others that wait for one in the same instance. */
+/** Proposes `value` at `machine`, and a random value at each other replica that waits for an input in that instance. */
 export function inputScriptActions(
   { replicas }: TimelineFrame,
   machine: number,

@@ -1,4 +1,4 @@
-/** A worker that tries a stranger's script before the page plays it. */
+/** A worker that dry-runs an untrusted script before the page plays it. */
 import { serveJobInWorker } from '#runtime/budget/supervisor.ts';
 import { scriptDryRunJob } from '#runtime/simulator/scripts/dry-run.ts';
 

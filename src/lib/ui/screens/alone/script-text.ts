@@ -21,7 +21,10 @@ export function endpointNameIn({ world }: Script, endpoint: number): string {
   return client < nodes ? `${machine(client)}’s client` : `Client ${client + 1}`;
 }
 
-/** `{field}` stands for that field of the step. A step without a tone gets no line: replicas report its effects. */
+/**
+ * The tone and sentence template of each step; `{field}` is replaced by that field. A step with the tone `null` is not
+ * logged, because the replicas report its effects.
+ */
 const sentences: Readonly<Record<ScriptAction['type'], readonly [Tone | null, string]>> = {
   request: ['plain', '{client} sends {command}'],
   flood: ['plain', '{client} writes {texts} long values'],

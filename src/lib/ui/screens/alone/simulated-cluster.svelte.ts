@@ -40,13 +40,13 @@ export interface SimulationSetup {
   readonly at: 'running' | 'start' | 'end';
   /** The machine whose controls are shown first; 0 by default. */
   readonly machine?: number;
-  /** A sentence that people must read first. */
+  /** A warning to show when the cluster opens. */
   readonly warning?: string;
-  /** Set for a stranger's script: it rejects with the reason if the page must not play it. */
+  /** Vets an untrusted script, and rejects with the reason if the page must not play it. Absent for our own scripts. */
   readonly check?: (supervision: SuperviseOptions<number>) => Promise<void>;
 }
 
-/** Events before the progress says anything about the rest: the first ones run in code that is not compiled yet. */
+/** The total time is extrapolated only after this many events, because the first ones run before the JIT has warmed up. */
 const sampleEvents = 2_000;
 
 export class SimulatedCluster {
@@ -59,19 +59,19 @@ export class SimulatedCluster {
   timeTravel = $state.raw() as TimeTravel;
   /** The machine whose controls are shown. */
   machine = $state(0);
-  /** Whether the stage shows only what that machine can know. */
+  /** Whether the stage shows only what the selected `machine` can know. */
   isSubjective = $state(false);
   isByHand = $state(false);
   /** The state that an epoch without a log passes on to the next. */
   carriedStore = $state.raw<StoreView | null>(null);
-  /** The share of long work that is done, from 0 to 1; `null`: there is none. */
+  /** The progress of the running long computation, from 0 to 1; `null` if none is running. */
   progress = $state<number | null>(null);
   problem = $state('');
-  /** Set while a stranger's script has used up its time, and waits: this function lets it go on. */
+  /** Resumes an untrusted script that was paused for exceeding its time budget; `null` if none is paused. */
   resumeWork = $state.raw<(() => void) | null>(null);
-  /** Those that the person has made, oldest first. */
+  /** The partitions that the user has made, oldest first. */
   #partitions = $state.raw<readonly PartitionSides[]>([]);
-  /** Changes take place in the order in which they were asked for. */
+  /** A promise chain that runs changes one at a time, in the order of the requests. */
   #changes: Promise<void> = Promise.resolve();
   /** Aborted to end the long work that is going on. */
   #work = new AbortController();
@@ -80,7 +80,7 @@ export class SimulatedCluster {
   readonly version = $derived(
     this.scenario.versions.find(({ bug }) => bug === this.branch.script.bug) as Version,
   );
-  /** The stops that this branch passes. */
+  /** The scenario's stops that lie on the current branch. */
   readonly stops = $derived(this.version.stops.filter((stop) => this.#passes(this.branch, stop)));
   /** The number of the event on the stage. */
   readonly event = $derived(this.timeline.indexAt(this.timeTravel.position));
@@ -150,12 +150,12 @@ export class SimulatedCluster {
     return scriptActionsOf(action, machine, this.frame, this.branch.script);
   }
 
-  /** Does this at the moment on the stage. By hand, time stands still from then on. */
+  /** Adds the steps `wanted` at the moment on the stage. In the mode *By hand*, it also freezes time. */
   act(...wanted: readonly ScriptAction[]): Promise<void> {
     return this.#change(() => this.#act(wanted));
   }
 
-  /** The same for a person's `action`. Its steps build on those of the action before, which may still be played. */
+  /** Like {@link act}, for a replica's `action`. Its steps are computed only after earlier changes have finished. */
   perform(action: ReplicaAction, machine: number): Promise<void> {
     return this.#change(() => this.#act(this.stepsFor(action, machine)));
   }
@@ -212,9 +212,8 @@ export class SimulatedCluster {
   }
 
   /**
-   * Does `work` piece by piece, and shows its progress. Time stands still meanwhile.
-   *
-   * @param budgetMs after so much work, it waits for {@link resumeWork}
+   * Runs `work` in chunks, and shows its progress. Simulated time stands still meanwhile.
+   * @param budgetMs if the work needs longer than this, it pauses until {@link resumeWork} is called
    */
   async runWithProgress<T>(work: Generator<number, T>, budgetMs = Infinity): Promise<T> {
     const pause = createEventLoopYielder(this.#work.signal);
@@ -268,7 +267,7 @@ export class SimulatedCluster {
     const actions: readonly ScriptAction[] =
       this.isByHand && !frame.isFrozen ? [{ type: 'freeze' }, ...wanted] : wanted;
     const until = frame.isFrozen ? frame.at : Math.floor(timeTravel.position);
-    // Steps by hand keep a distance, so that the time bar can show and play them one by one.
+    // Manual steps are spaced apart in time, so that the time bar can show and play them one by one.
     const isAtRest = frame.isFrozen && !frame.isFlowing;
     const at = until + (isAtRest ? 2 * timeline.simulation.timing.heartbeatTicks : 1);
     if (frame !== timeline.last) return this.#branchOff(until, at, actions);
@@ -316,7 +315,7 @@ export class SimulatedCluster {
     return branch;
   }
 
-  /** Puts `branch` on the stage. The branch that leaves it keeps all that was played. */
+  /** Shows a branch on the stage. The previous branch saves its script as far as it was played. */
   #show({ number }: SimulationBranch, timeline: SimulationTimeline): void {
     this.branches = this.branches.map((one) => {
       if (one.number === number) return { ...one, script: timeline.script };

@@ -1,4 +1,4 @@
-/** Frames of a simulated cluster as a stage draws them: as they are, or as far as one replica can know them. */
+/** Converts simulation frames to pictures for the stage: the true state, or only what one replica can know. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { protocolNamed } from '#protocols/registry.ts';
@@ -68,8 +68,9 @@ export function machineViewsOf(
 }
 
 /**
- * The partition at `frame`. A script has only cuts of links, which do not tell a side of one replica from a replica
- * that is cut off. So this is the newest of `asked` that still holds, or else two sides of several replicas each.
+ * Infers the partition at `frame`. A script records only link cuts, so a side with one replica looks like a replica
+ * that is cut off. Returns the newest partition in `asked` that still holds, or else two sides of at least two replicas
+ * each.
  */
 export function simulatedPartition(
   frame: TimelineFrame,
@@ -90,8 +91,9 @@ export function simulatedPartition(
 }
 
 /**
- * Without flights and {@link simulatedPartition}, and with a lie only once it is proven: a lesson may keep its liar
- * secret. The store is that of `viewContext.self`, or of the first machine.
+ * The stage's picture of `frame`, without messages in flight or the {@link simulatedPartition}. A lie is included only
+ * once it is proven, because a lesson may keep its liar secret. The store is that of `viewContext.self`, or of the
+ * first machine.
  */
 export function simulatedPicture(
   frame: TimelineFrame,
@@ -152,7 +154,7 @@ export function subjectiveMachineViews(
     const heardAgoMs = summary && present.at - (heardAt[machine] ?? 0);
     const stale = (heardAgoMs ?? 0) > electionTicksMin;
     const condition = summary ? 'running' : 'unknown';
-    // No message declares a lie, and the simulated evidence is that of all replicas together.
+    // Hide who lies: no message reveals that, and the simulator pools the evidence of all replicas.
     return {
       ...seat,
       summary,
@@ -172,7 +174,7 @@ export function subjectiveMachineViews(
 export const messagesInPacket = ({ packet }: PacketInTransit): readonly unknown[] =>
   packet.type === 'envelope' ? packet.envelope.messages : [];
 
-/** A flight so long that its dot stands still, near its receiver. */
+/** The animation of a waiting packet: so long that its dot appears to stand still near the receiver. */
 const waits = { startedAt: -8e9, durationMs: 1e10 } as const;
 
 /**

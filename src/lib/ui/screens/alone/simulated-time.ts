@@ -6,9 +6,9 @@ import type { SimulatedTimeControl } from '#ui/cluster/time/time-travel.svelte.t
 import { unfreezeActions } from './script-actions.ts';
 import type { SimulationTimeline } from './simulation-timeline.ts';
 
-/** The page simulates for this long at once, in ms. On a slow device, time then runs slower than asked for. */
+/** The longest time slice for simulating, in ms. On a slow device, playback then runs slower than requested. */
 const busyMsMax = 50;
-/** How far to look for the next event or milestone, in longest election timeouts. */
+/** How far to look ahead for the next event or milestone, in multiples of the maximum election timeout. */
 const timeoutsMax = 4;
 
 interface TimelineSource {
@@ -17,7 +17,10 @@ interface TimelineSource {
   readonly progress: number | null;
 }
 
-/** @param onExtended called when a step was added to the script */
+/**
+ * Creates the control through which the time bar advances the simulation.
+ * @param onExtended called when a step was added to the script
+ */
 export function createSimulatedTimeControl(
   cluster: TimelineSource,
   onExtended: () => void,
@@ -48,7 +51,7 @@ export function createSimulatedTimeControl(
     resume,
     stops() {
       const { violation } = cluster.timeline.observer;
-      // Captions describe the violation themselves.
+      // Also stop at the violation, unless the scenario has a stop there or later, whose caption describes it.
       const all =
         violation && cluster.stops.every(({ at }) => at < violation.at) ? [violation] : [];
       return [...cluster.stops, ...all].map(({ at }) => at);

@@ -51,7 +51,7 @@ export class SimulationObserver {
   readonly #names = new Map<string, string>();
   readonly #writer: EventLogger;
   readonly #commands = new CommandHistory();
-  /** Those of the client that keeps writing: they would push a person's own commands out of sight. */
+  /** The automatic writer's commands. They are kept apart, or they would push the user's commands out of the list. */
   readonly #autoWrites = new CommandHistory();
   /** Commands without an answer, by their place in the history. */
   readonly #open = new Map<number, Call>();
@@ -95,7 +95,7 @@ export class SimulationObserver {
     this.#cause ||= this.name(from) + this.#describeCause(traced);
   }
 
-  /** Names the event, unless a replica or a step has done so. */
+  /** Sets the cause of the current frame, unless a replica's event or a script step has already set it. */
   addCause(text: string): void {
     this.#cause ||= text;
   }
@@ -106,7 +106,7 @@ export class SimulationObserver {
     if (tone) this.eventLog.add(text, tone, 'machine' in step ? [idOf(step.machine)] : []);
     if (step.type === 'turn') this.tracker.forks.distrust(idOf(step.machine));
     if (step.type === 'crash') this.#reportLostWrites(step.machine);
-    // The replica's own event names the message.
+    // These steps leave the cause to the replica's own event, which names the message.
     if (!['deliver', 'deliverAll', 'freeze'].includes(step.type)) this.#cause = text;
     this.#flush();
     for (const one of machines)
@@ -122,7 +122,7 @@ export class SimulationObserver {
     this.#reportHolders();
     this.tracker.checkForFork();
     this.#reportViolation();
-    // A step by hand may have many effects; the last important one says what came of it.
+    // A manual step may have many effects. Report the last election or commit as its result.
     const newLines = this.eventLog.lines
       .slice(-30)
       .filter(({ moment }) => moment > this.#reportedAt);
@@ -204,7 +204,7 @@ export class SimulationObserver {
     if (this.#open.size < before && history.length <= judgedMax) this.judge();
   }
 
-  /** One conviction for each replica and kind of evidence. */
+  /** Turns new evidence into convictions: at most one per replica and kind of evidence. */
   #reportEvidence(): void {
     const { evidence: all = [], fork } = this.#playback.forensics ?? {};
     const fresh = all.slice(this.#evidenceSeen);
@@ -222,7 +222,10 @@ export class SimulationObserver {
     }
   }
 
-  /** A replica stays a holder when its archive has dropped the statements. */
+  /**
+   * Records which replicas hold each conviction's evidence. A replica stays listed after its archive drops the
+   * statements.
+   */
   #reportHolders(): void {
     for (const conviction of this.#convictions) {
       const known = this.#holders.get(conviction) ?? [];

@@ -1,7 +1,7 @@
 /**
- * One script, played as far as somebody wants. It keeps a frame of every tick at which something happened, so going
- * back needs no simulation. During a freeze, one step of a person and all its effects are one frame;
- * “Deliver all” has one for each round of messages.
+ * Plays one script on demand. It keeps a frame for every tick at which something happened, so going back needs no
+ * simulation. During a freeze, one manual step and all its effects are one frame; “Deliver all” has one frame per round
+ * of messages.
  */
 import { isObservable } from '#protocols/shared/byzantine/liar.ts';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
@@ -37,7 +37,7 @@ import { memberOfClient } from '#runtime/simulator/client-members.ts';
 const framesMax = 150_000;
 const ticksMax = 86_400_000;
 const unattendedTicksMax = 600_000;
-/** A frozen cluster gets this long to settle after a step. Some lies never let it. */
+/** The most ticks that a frozen cluster gets to settle after a step. With some lies it would never settle. */
 const settleTicksMax = 500;
 const { packetsMax } = inputBudgets.simulation;
 
@@ -46,35 +46,34 @@ export class SimulationTimeline {
   readonly simulation: Simulation;
   readonly genesis: BuiltInGenesis;
   readonly observer: SimulationObserver;
-  /** Oldest first; never empty. */
+  /** The frames captured so far, oldest first. There is always at least one. */
   readonly frames: TimelineFrame[];
   /** Everything up to this tick has happened. */
   now: Ticks = 0;
   /** Called with every step of a replica from now on. */
   onEvent?: (event: TraceEvent<unknown, unknown>) => void;
-  /** Why the run has ended before its time, in a sentence; empty if it has not. */
+  /** Why the run ended early, as a sentence; empty if it did not. */
   problem = '';
-  /** One piece of work may take so long, in ms, because the page waits for it. A worker may allow more. */
+  /** How long one chunk of work may block the page, in ms. A worker may raise this limit. */
   stallMsMax: number = inputBudgets.stallMsMax;
-  /** Times the work since the page could last do something else. */
+  /** Measures how long the current chunk of work has blocked the page. */
   readonly #stall = new Stopwatch();
   readonly #script: Script;
   readonly #playback: ScriptPlayback;
   readonly #replicas: ReadonlyMap<ReplicaId, ReplicaFrameBuilder>;
-  /** Fewer pictures than there are frames, for the time bar. */
+  /** The pictures for the time bar, sampled from the frames. */
   readonly #moments: HistoryMoment[];
   #arrived: PacketInTransit[] = [];
   #change: 'a step' | 'events' | null = 'a step';
   #steppedAt: Ticks = 0;
   #attendedAt: Ticks = 0;
-  /** The last arrival of this tick, as a sentence. */
+  /** A sentence that describes the last message to arrive in this tick. */
   #reached = '';
   #lastLine = 0;
 
   /**
    * Starts the machines. The steps of tick 0 are played like all later ones.
-   *
-   * @param same another timeline with the same past up to `until`. Its frames need not be made again
+   * @param same another timeline that is identical up to `until`, whose frames are reused
    * @throws if this version does not have the script's bug
    */
   constructor(
@@ -122,11 +121,12 @@ export class SimulationTimeline {
       this.#reports(replicas, this.frames[i - 1], report),
     );
     simulation.start();
-    // A replica that the script crashes at once still shows its state, and its start is logged before the first step.
+    // Capture a frame before the first step, so that a replica that crashes at once still has a state and a logged
+    // start.
     this.#capture();
   }
 
-  /** With all steps so far; it ends now. */
+  /** A copy of the script with all steps so far, ending at the current tick. */
   get script(): Script {
     return { ...this.#script, steps: [...this.#script.steps], until: this.now };
   }
@@ -146,12 +146,12 @@ export class SimulationTimeline {
     return this.frames.at(-1) as TimelineFrame;
   }
 
-  /** Whether it has played for so long without a person that it waits for one. Each minute costs megabytes. */
+  /** Whether playback should pause because the user has been idle for too long. Each simulated minute costs megabytes. */
   get isUnattended(): boolean {
     return this.now - Math.max(this.#steppedAt, this.#attendedAt) >= unattendedTicksMax;
   }
 
-  /** A person wants it to go on. */
+  /** Records user activity, which resets {@link isUnattended}. */
   attend(): void {
     this.#attendedAt = this.now;
   }
@@ -181,8 +181,7 @@ export class SimulationTimeline {
   }
 
   /**
-   * Plays the whole script. After each event, it yields the share that is done, so that a page can draw.
-   *
+   * Plays the whole script. After each event it yields its progress, from 0 to 1, so that the page can draw.
    * @throws OverBudgetError
    */
   *play(): Generator<number> {
@@ -209,7 +208,7 @@ export class SimulationTimeline {
     this.#settle();
   }
 
-  /** Plays the script again up to one step of one replica. */
+  /** Replays the script up to a given step of a replica, to get that step's input and the state before and after it. */
   readonly findStep: RecordedStepFinder = async ({ seat, incarnation, event }) => {
     const machine = this.simulation.machines.findIndex(({ self }) => self === seat);
     let before: ReplicaSummary | null = null;
@@ -260,7 +259,7 @@ export class SimulationTimeline {
     while (!this.isFull && this.#isSettling) this.#tick();
   }
 
-  /** Plays the next tick at once. */
+  /** Plays the next tick without yielding. */
   #tick(): void {
     this.#stall.reset();
     try {
@@ -322,7 +321,7 @@ export class SimulationTimeline {
     this.#change = null;
     const before = this.frames.at(-1);
     if (before && before.at > at) return;
-    // The last frame that was taken over is made again, so that each replica continues from there.
+    // For the last frame reused from another timeline, run the frame builders anyway, so that they continue from it.
     const isKnown = before?.at === at && at > 0;
     const replicas = [...this.#replicas.values()].map((one, i) =>
       one.next(before?.replicas[i], change ?? 'events'),

@@ -38,23 +38,23 @@ import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-histo
 
 export interface ReplicaFrame extends ReplicaSettings {
   readonly id: ReplicaId;
-  /** When it last changed. `timers` are as they were then. */
+  /** The tick of the replica's last change. `timers` are as of that tick. */
   readonly at: Ticks;
   readonly condition: 'running' | 'paused' | 'crashed' | 'wiped';
-  /** While it is down: its last one. */
+  /** The replica's state. While the replica is down, this is its last state before the crash. */
   readonly summary: ReplicaSummary | null;
   readonly timers: readonly RunningTimer[];
   readonly store: Omit<StoreView, 'holder'>;
-  /** The drift of its clock; during a freeze, the one that it had before. */
+  /** The clock's drift in parts per million. During a freeze, it keeps the value from before the freeze. */
   readonly driftMillionths: number;
   readonly unstored: UnstoredWrites | null;
   readonly hasLostWrites: boolean;
   readonly lying: readonly Behaviour[];
   /** Its latest lies, oldest first. */
   readonly lies: readonly NumberedLie[];
-  /** Of each lie in `lying` that has been told, the first report. */
+  /** The first report of each lie in `lying` that the replica has actually told. */
   readonly firstLies: readonly NumberedLie[];
-  /** Its messages in all its incarnations. */
+  /** Counts the messages that the replica has sent, over all its incarnations. */
   readonly sent: MessageTotals;
 }
 
@@ -62,16 +62,16 @@ export interface TimelineFrame {
   readonly at: Ticks;
   /** Its cause, as a sentence: `S2 gets RequestVote from S1`. */
   readonly cause: string;
-  /** By machine. */
+  /** The state of each replica, indexed by machine number. */
   readonly replicas: readonly ReplicaFrame[];
-  /** Packets between machines: in flight, and received by a running replica since the last frame. */
+  /** The packets in flight between machines. `arrived` has those that a running replica received since the last frame. */
   readonly transit: readonly PacketInTransit[];
   readonly arrived: readonly PacketInTransit[];
   /** Whether clocks stand still and packets wait. */
   readonly isFrozen: boolean;
-  /** In the middle of “Deliver all”: the packets arrive in the next tick, unless a step comes first. */
+  /** Whether “Deliver all” is in progress: the packets arrive in the next tick, unless a step comes first. */
   readonly isFlowing: boolean;
-  /** Of all clients but the `writer`. */
+  /** The commands of all clients except the automatic `writer`. */
   readonly commands: readonly CommandHistoryEntry[];
   /** The client that keeps writing, and its last command; `null` in a run without one. */
   readonly writer: {
@@ -82,13 +82,13 @@ export interface TimelineFrame {
   /** The clients that wait for an answer. */
   readonly waiting: readonly number[];
   readonly convictions: readonly Evidence[];
-  /** By conviction: the replicas that have got all its parts. */
+  /** For each conviction, the replicas that have received all parts of its evidence. */
   readonly holders: ReadonlyMap<Evidence, readonly ReplicaId[]>;
   readonly lieSchedule: LieSchedule;
-  /** By signed votes, and by digests. */
+  /** The fork that signed votes prove, if any. `reportedFork` is a fork found by comparing the replicas' digests. */
   readonly fork: SimulatedFork | null;
   readonly reportedFork: ReportedFork | null;
-  /** On the proposals that the convictions and the fork name. */
+  /** What the replicas reported about the proposals that the convictions and the fork refer to. */
   readonly reports: ProposalReports;
   /** A sentence on the last request to a leader; empty if there was none. */
   readonly requestStatus: string;
@@ -168,11 +168,15 @@ export class ReplicaFrameBuilder {
     this.#firstLies = firstLiesOf(lying, this.#firstLies, [numbered]);
   }
 
-  /** @param after `a step` of the script may have changed anything, `events` only a replica that took them */
+  /**
+   * Builds the replica's next frame, or returns `before` if nothing changed.
+   * @param after what happened since: `a step` of the script may change anything; `events` change only the replicas
+   * that handled them
+   */
   next(before: ReplicaFrame | undefined, after: 'a step' | 'events'): ReplicaFrame {
     const same = after === 'events' ? before : undefined;
     const { unstored, hasLostWrites } = this.#machine;
-    // A repaired disk stores what it has kept, and its replica takes no step for that.
+    // Compare the unstored writes too, because a repaired disk flushes them without a step of the replica.
     if (same && !this.#hasStepped && same.unstored?.writes === unstored?.writes) return same;
     this.#hasStepped = false;
     const { queue, liars } = this.#simulation;
@@ -199,7 +203,7 @@ export class ReplicaFrameBuilder {
     };
   }
 
-  /** `null` if it is as before, or if the machine is down. */
+  /** The replica's summary if it has changed; `null` if it is unchanged or the machine is down. */
   #newSummary(): ReplicaSummary | null {
     const summary = this.#simulation.summary(this.#index);
     const text = JSON.stringify(summary);

@@ -37,7 +37,7 @@
     font-size: var(--t-l);
   }
 
-  /* The buttons of cards side by side stand on one line. */
+  /* Pushes the button to the bottom, so that the buttons of neighbouring cards line up. */
   p {
     margin-bottom: auto;
     padding-bottom: var(--s1);

@@ -3,7 +3,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import NameForm from './NameForm.svelte';
 
-  /** All that a guest needs to enter a room. It stays above the keyboard of a phone. */
+  /** The page on which a guest types a name to join a room. It fits above the keyboard of a phone. */
   interface Props {
     readonly room: string;
     readonly problem: string;

@@ -5,11 +5,11 @@
 
   /** The one form that asks for a person's name. */
   interface Props {
-    /** Of the field. */
+    /** The HTML id of the input field. */
     readonly id: string;
     readonly button: string;
     readonly busy: boolean;
-    /** The form is all of its page, and takes the focus. Otherwise it is one line of a card. */
+    /** Whether the form is the page's only content and takes the focus. Otherwise it is one row of a card. */
     readonly isPage?: boolean;
     readonly onName: (name: string) => void;
   }
@@ -29,7 +29,7 @@
 
 <form class={isPage ? 'stack' : 'with-button'} {onsubmit}>
   <label class:unseen={!isPage} for={id}>Your name</label>
-  <!-- The focus selects the last name, so that typing replaces it. -->
+  <!-- Focusing the field selects the remembered name, so that typing replaces it. -->
   <!-- svelte-ignore a11y_autofocus (see the prop) -->
   <input
     {id}

@@ -7,11 +7,11 @@
   import type { RendezvousView } from './entry-actions.ts';
   import RendezvousPicker from './RendezvousPicker.svelte';
 
-  /** What fewer people need on the page *Rooms*: three links, each of which opens a card. */
+  /** The less used features of the page *Rooms*: three links, each of which opens a card. */
   interface Props {
     /** The id of the card that the address names. */
     readonly anchor: string;
-    /** `null` until the code of rooms is loaded. */
+    /** The signaling settings; `null` until the JavaScript for rooms has loaded. */
     readonly rendezvous: RendezvousView | null;
     readonly onShowRun: (room: SavedRoom) => void;
   }
@@ -26,9 +26,15 @@
   const links = $derived(
     Object.entries(titles).filter(([id]) => id !== 'rendezvous' || hasOwnServer !== null),
   );
-  /** By the address or by a press; empty if the person has closed it. It stays when the code of rooms arrives. */
+  /**
+   * The card opened by the URL or a press; empty if the user closed it. Loading the JavaScript for rooms does not reset
+   * it.
+   */
   let chosen = $derived(anchor in titles ? anchor : null);
-  /** Without a server of ours, a room uses somebody else's. People see that before they open one. */
+  /**
+   * Without a Synod server, rooms use a third-party PeerServer. Show that card by default, so that users know
+   * beforehand.
+   */
   const shown = $derived(chosen ?? (hasOwnServer === false ? 'rendezvous' : ''));
 
   async function show(id: string) {
@@ -71,7 +77,7 @@
     <RendezvousPicker {rendezvous} />
   </ActionCard>
 {/if}
-<!-- It is always there, because a file may be dropped anywhere on the page. -->
+<!-- This card stays mounted while hidden, because a file may be dropped anywhere on the page. -->
 <div hidden={shown !== 'saved-run'} onchangecapture={() => show('saved-run')}>
   <ActionCard id="saved-run" icon="record" title="Saved runs">
     <RunFileLoader onShow={onShowRun} />

@@ -18,15 +18,15 @@
   interface Props {
     readonly actions: RoomsScreenActions;
     readonly offers: readonly SeatOfferView[];
-    /** The sentence for a seat of another version, which is not among `offers`; empty if there is none. */
+    /** Explains why a seat from another version of Synod is missing from `offers`; empty if there is no such seat. */
     readonly seatVersionProblem: string;
-    /** `null` until the code of rooms is loaded. */
+    /** The signaling settings; `null` until the JavaScript for rooms has loaded. */
     readonly rendezvous: RendezvousView | null;
-    /** Why the last try did not work; empty if it did. */
+    /** Why the last attempt to start or join a room failed; empty if it did not. */
     readonly problem: string;
-    /** Whether a try is under way. */
+    /** Whether an attempt to start or join a room is in progress. */
     readonly busy: boolean;
-    /** What the person brings from another page, for the new room. */
+    /** What the user has already chosen for the new room on another page. */
     readonly brings: 'nothing' | 'protocol' | 'agenda';
     /** The part of this page that the address names; empty if none. */
     readonly anchor: string;
@@ -41,10 +41,13 @@
       'Your agenda will be ready in the room. Guests scan a code, and then you press “Your agenda”.',
   } as const;
 
-  /** Somebody who brings something wants a room for it, and somebody with a phone mostly wants to join. */
+  /**
+   * The demos come first, unless the user has chosen something for a new room, or is on a phone and probably wants to
+   * join.
+   */
   const areDemosFirst = $derived(brings === 'nothing' && !hiddenTabsSleep.current);
 
-  /** The saved run that is shown instead. */
+  /** The saved run whose player replaces this page, or `null`. */
   let saved = $state.raw<SavedRoom | null>(null);
 </script>
 

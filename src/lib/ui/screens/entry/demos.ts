@@ -8,7 +8,7 @@ export interface Demo {
   readonly title: string;
   /** How it works, and what to try. */
   readonly sentences: readonly [string, string];
-  /** Its `seats` are the smallest cluster that tolerates a fault. */
+  /** The demo's picture. Its `seats` is the size of the smallest cluster that tolerates a fault. */
   readonly sketch: ClusterSketchData;
   /** Whether the replicas talk only with the leader. */
   readonly isStar: boolean;
@@ -39,9 +39,9 @@ export const demos: readonly Demo[] = [
 ];
 
 export interface DemoActions {
-  /** Must open its tabs at once: browsers allow that only during a press. */
+  /** Starts the demo. It must open its tabs synchronously, because browsers allow that only during a user gesture. */
   run(demo: Demo): void;
-  /** A press is likely: loads the code of rooms. */
+  /** Preloads the JavaScript for rooms. Call it when a press on a demo is likely. */
   prefetch(): void;
 }
 

@@ -5,23 +5,23 @@ import type { DemoActions } from './demos.ts';
 
 export interface RoomsScreenActions {
   start(name: string): void;
-  /** Goes to the room of a code or a link, as typed. Resolves to whether it was one. */
+  /** Opens the room for a typed code or link. Resolves to `false` if the text is neither. */
   follow(typed: string): Promise<boolean>;
   readonly demos: DemoActions;
-  /** `offer` is the id of a `SeatOfferView`. */
+  /** Rejoins a room with a stored seat. `offer` is the id of a `SeatOfferView`. */
   resume(offer: MemberId): void;
   /** Looks again for the seats of this browser. */
   refresh(): void;
 }
 
-/** Chooses where the next room meets. */
+/** Chooses the signaling server for the next room. */
 export interface RendezvousActions {
   useOwnServer(): void;
   usePeerServer(): void;
   choose(place: PeerServerConfig): void;
 }
 
-/** Where the next room meets. */
+/** The signaling server through which the tabs of the next room will find each other. */
 export interface RendezvousView {
   /** A PeerServer, or `null` for the server of this page. */
   readonly place: PeerServerConfig | null;

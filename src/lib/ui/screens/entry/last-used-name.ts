@@ -1,4 +1,4 @@
-/** The name of this browser's person. The first screen reads it before the code of rooms has loaded. */
+/** Stores the name that the user typed last. The first screen reads it before the JavaScript for rooms has loaded. */
 import { browserStorage } from '#runtime/tab/storage/site-data.ts';
 import type { KeyValueStorage } from '#runtime/platform/platform.ts';
 
@@ -8,7 +8,7 @@ const nameKey = 'synod-name';
 export const lastUsedName = (storage: KeyValueStorage = browserStorage): string =>
   storage.get(nameKey) ?? '';
 
-/** Only for a name that the person has typed: the tabs of a demo have names that are nobody's. */
+/** Remembers `name` for the next visit. Call it only for a name that the user typed, not for the names of demo tabs. */
 export function saveLastUsedName(name: string): void {
   browserStorage.set(nameKey, name);
 }

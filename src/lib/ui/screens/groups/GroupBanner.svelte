@@ -5,7 +5,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { describeGroupRequest } from './place-text.ts';
 
-  /** On the phone of a person in a group: its number, the instruction, and the way to another group. */
+  /** The banner on a group member's phone: the group's number, the instruction, and a button to change groups. */
   interface Props {
     readonly groups: GroupState;
     readonly onChoose: (number: number) => void;

@@ -16,7 +16,7 @@
     readonly quiet?: boolean;
   }
   const { plan, allowsLies, actions, quiet = false }: Props = $props();
-  /** Both are `null` while their sheet is closed. */
+  /** The drafts in the instruction sheet and the protocol sheet. Each is `null` while its sheet is closed. */
   let instruction = $state<string | null>(null);
   let protocol = $state<RoomProtocolName | null>(null);
 

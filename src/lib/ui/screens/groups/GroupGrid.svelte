@@ -8,12 +8,12 @@
   import { describeGroupPicture } from './board-text.ts';
   import GroupRing from './GroupRing.svelte';
 
-  /** All clusters. A press enlarges one. */
+  /** A grid with the cluster of each group. A press on one enlarges it. */
   interface Props {
     readonly board: GroupBoard;
-    /** The rings share the height of the parent. Otherwise they take what they need. */
+    /** Whether the rings are scaled to fill the parent's height. Otherwise they have their natural size. */
     readonly fillsParent?: boolean;
-    /** A facilitator's orders to the enlarged group. */
+    /** The facilitator's buttons for the enlarged group. */
     readonly orders?: Snippet<[number: number]> | undefined;
   }
   const { board, fillsParent = false, orders }: Props = $props();
@@ -23,7 +23,7 @@
   let chosen = $state<number | null>(null);
   const enlarged = $derived(groups.find(({ number }) => number === chosen));
   $effect.pre(() => {
-    // A group that has lost all its members must not open again with the next one.
+    // Deselect a group that has lost all members, or its sheet would reopen when somebody joins it.
     if (!enlarged) chosen = null;
     for (const { name } of enlarged?.seats ?? []) if (name) addVerbatimName(name);
   });

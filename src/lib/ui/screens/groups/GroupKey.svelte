@@ -5,7 +5,7 @@
   import GroupSeatSign from './GroupSeatSign.svelte';
   import GroupStateSign from './GroupStateSign.svelte';
 
-  /** The words for the signs on the small rings. */
+  /** The legend for the symbols on the groups' small rings. */
   const { verb }: { readonly verb: GroupBoard['verb'] } = $props();
   const seats: Readonly<Record<string, Partial<GroupSeatPicture>>> = {
     leads: {},
@@ -49,7 +49,7 @@
     line-height: 1.65;
   }
 
-  /* Room for the crown. */
+  /* Leaves space for the crown above the leader's symbol. */
   li:not(.seat) + .seat {
     margin-top: 0.6em;
   }

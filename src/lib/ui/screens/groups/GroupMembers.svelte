@@ -5,7 +5,7 @@
   import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
   import type { RoomSplitView } from './room-split-view.ts';
 
-  /** A facilitator's orders to one group. The list is folded, because the hall may look at this screen. */
+  /** The facilitator's controls for one group. The list of members starts collapsed, because the audience may see it. */
   interface Props {
     readonly number: number;
     readonly split: RoomSplitView;

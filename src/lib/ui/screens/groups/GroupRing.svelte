@@ -6,7 +6,10 @@
   import GroupSeatSign from './GroupSeatSign.svelte';
   import GroupStateSign from './GroupStateSign.svelte';
 
-  /** One cluster around its number. It fills its parent, and shows words and names if they fit. It says nothing to screen readers. */
+  /**
+   * Draws a group's replicas in a ring around its number. It fills its parent, and shows labels if they fit. Screen
+   * readers skip it.
+   */
   interface Props {
     readonly group: GroupPicture;
     readonly verb: GroupBoard['verb'];

@@ -3,7 +3,10 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import ReplicaSign from '#ui/cluster/signs/ReplicaSign.svelte';
 
-  /** A reported replica in the room's signs. Its radius is 1em. A bot has an icon, because small rings have no names. */
+  /**
+   * One replica of a group, drawn with the room's symbols at a radius of 1em. A bot gets an icon, because small rings
+   * have no names.
+   */
   interface Props {
     readonly seat: GroupSeatPicture;
     readonly isLeader: boolean;

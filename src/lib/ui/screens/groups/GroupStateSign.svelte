@@ -13,7 +13,7 @@
 <script lang="ts">
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
 
-  /** Says without colour whether a cluster commits. */
+  /** An icon for the state of a group's cluster, so that colour is not the only cue. */
   const { state }: { readonly state: GroupPicture['state'] } = $props();
 </script>
 

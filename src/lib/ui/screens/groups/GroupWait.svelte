@@ -8,7 +8,7 @@
   /** A person's screen from the split until the cluster of their group runs. */
   interface Props {
     readonly groups: GroupState;
-    /** Whether this tab has loaded the code of members. */
+    /** Whether this tab has loaded the JavaScript that runs a replica. */
     readonly hasCode: boolean;
     readonly onChoose: (number: number) => void;
     readonly onLeave: () => void;

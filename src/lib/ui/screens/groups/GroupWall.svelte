@@ -14,12 +14,12 @@
   /** The wall of a split room. A screen in the hall loads it, so it imports no protocol. */
   interface Props {
     readonly groups: GroupState;
-    /** The invitation to the big room. */
+    /** The code of the main room. With `url`, it makes up the invitation. */
     readonly code: string;
     readonly url: string;
     readonly notes: Snippet;
     readonly foot: Snippet;
-    /** A facilitator's orders to one group. */
+    /** The facilitator's controls for one group. */
     readonly orders?: Snippet<[number: number]> | undefined;
   }
   const { groups, code, url, notes, foot, orders }: Props = $props();
@@ -65,7 +65,7 @@
     overflow: auto;
   }
 
-  /* It has room for two lines, so that the rings stay in place when the sentence grows. */
+  /* Reserves two lines, so that the rings do not move when the heading gets longer. */
   h1 {
     align-content: center;
     min-height: 2.4em;

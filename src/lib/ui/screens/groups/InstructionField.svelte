@@ -3,7 +3,7 @@
   import { groupLimits } from '#runtime/groups/messages.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** The line for all phones, with suggestions that the protocol can follow. */
+  /** The field for the instruction that all phones show, with suggestions that suit the protocol. */
   interface Props {
     value: string;
     readonly protocol: RoomProtocolName;

@@ -10,7 +10,10 @@
   import type { RoomSplitView } from './room-split-view.ts';
   import { describeGroupSizes } from './split-text.ts';
 
-  /** Everything is chosen already, and the button has the focus: one more press splits the room. */
+  /**
+   * The sheet *Split into groups*. All fields have defaults and the button has the focus, so one more press splits the
+   * room.
+   */
   interface Props {
     readonly header: RoomHeader;
     readonly split: RoomSplitView;

@@ -1,6 +1,6 @@
-/** Where the rings of a wall stand, and the seats of a ring. */
+/** The geometry of the groups' wall: the grid of rings, and the positions of the seats in a ring. */
 
-/** The number of columns with which `count` squares are largest in a box. */
+/** The number of columns that makes `count` equal squares as large as possible in a `width` by `height` box. */
 export function boardColumnsFor(count: number, width: number, height: number): number {
   const sideWith = (columns: number) =>
     Math.min(width / columns, height / Math.ceil(count / columns));
@@ -10,7 +10,7 @@ export function boardColumnsFor(count: number, width: number, height: number): n
   return best;
 }
 
-/** On the unit circle, clockwise from the top, as in the room's ring. */
+/** The position of a seat on the unit circle, clockwise from the top, as in the room's ring. */
 export function groupSeatPoint(seat: number, seats: number): { x: number; y: number } {
   const angle = (2 * Math.PI * seat) / seats;
   return { x: Math.sin(angle), y: -Math.cos(angle) };

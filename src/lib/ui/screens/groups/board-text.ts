@@ -23,7 +23,7 @@ const predicatesOf = (verb: Verb): Record<ClusterState, Forms> => ({
   silent: ['sends no news', 'send no news'],
 });
 
-/** Nothing for a count of 0. */
+/** A sentence such as `2 are stalled.`, or no sentence if `count` is 0. */
 const counted = (count: number, forms: Forms): string[] =>
   count === 0 ? [] : [`${count} ${formFor(count, forms)}.`];
 
@@ -55,7 +55,7 @@ export function describeGroupBoard({
 
 export const boardScreensText = `Only the facilitators and the first ${groupLimits.screensMax} other screens get the picture of the groups.`;
 
-/** In the order of the seats. */
+/** The names of a group's seats, in order. Bots are called `Bot 1`, `Bot 2` and so on. */
 export function groupSeatNames(seats: readonly GroupSeatPicture[]): string[] {
   let bots = 0;
   return seats.map(({ name }) => name ?? `Bot ${++bots}`);

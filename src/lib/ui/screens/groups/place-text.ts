@@ -21,7 +21,7 @@ export function describeGroupWait(
   return 'All groups are full. Follow on a neighbour’s device: you get a place when one is free.';
 }
 
-/** The answer to *Change group*; empty if nothing is asked. */
+/** The status of the user's *Change group* request; empty if there is no request. */
 export function describeGroupRequest({
   request,
   isCoordinatorHere,

@@ -5,11 +5,11 @@ import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import type { SignalingView } from '#ui/cluster/status/signaling-view.ts';
 
 export interface RoomSplitView {
-  /** How many people a split would draw now. */
+  /** How many people would be assigned to groups if the room were split now. */
   readonly people: number;
   /** Why the room cannot be split now; `null` if it can. */
   readonly disabledBecause: string | null;
-  /** `null`: the room is whole. */
+  /** The plan of the current split; `null` if the room is not split. */
   readonly plan: GroupPlan | null;
   /** The members of each group, by its number − 1. */
   readonly groups: readonly (readonly MemberId[])[];

@@ -1,4 +1,4 @@
-/** What a split would do, before the press. */
+/** The text that previews a split before the facilitator confirms it. */
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import { groupLimits } from '#runtime/groups/messages.ts';
 import { groupSeatsMin, groupSizeOf, groupSizes } from '#runtime/groups/rules.ts';

@@ -2,7 +2,7 @@
   import { describeInterface } from '#signaling/rules/lan-address.ts';
   import type { SiteAddress } from '#ui/base/addresses/site-address.svelte.ts';
 
-  /** Chooses the address in all invitations. It may stand on a projector, so the others show only while it is open. */
+  /** Chooses the network address for all invitations. It is a dropdown, so that a projector shows only the chosen one. */
   const { site }: { readonly site: SiteAddress } = $props();
   const id = $props.id();
 </script>

@@ -6,10 +6,10 @@
   import JoinHelp from './JoinHelp.svelte';
   import type { LobbyView } from './lobby-view.ts';
 
-  /** Shows the help by itself when nobody has arrived for a while. */
+  /** Shows the help on joining automatically when nobody has arrived for a while. */
   const { view }: { readonly view: LobbyView } = $props();
 
-  /** Time to scan the code and type a name. */
+  /** The delay before the help appears: enough time to scan the code and type a name. */
   const helpAfterMs = 30_000;
   const large = new MediaQuery(media['not-phone']);
   const door = getPeopleSheetOpener();

@@ -14,7 +14,7 @@
     readonly url: string;
     /** The link for another tab of this browser. Default: the invite link. */
     readonly tabUrl?: string;
-    /** It takes the height that a card of the lobby has, instead of the height that it needs. */
+    /** Whether the invitation stretches to the height of its card in the lobby. */
     readonly fillsCard?: boolean;
   }
   const { code, url, tabUrl = url, fillsCard = false }: Props = $props();
@@ -73,7 +73,7 @@
     text-align: center;
   }
 
-  /* The code is the largest square that fits into it. */
+  /* The QR code is the largest square that fits into this frame. */
   .frame {
     display: grid;
     place-items: center;
@@ -110,7 +110,7 @@
     margin-top: auto;
   }
 
-  /* A low card has the QR code beside the rest. */
+  /* In a smaller window the card is short, so the QR code goes beside the other content. */
   @media (--not-wide) {
     .card {
       display: grid;

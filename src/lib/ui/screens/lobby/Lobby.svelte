@@ -64,7 +64,7 @@
     height: 100dvh;
   }
 
-  /* It scrolls only in a window that is too low for the smallest cards. */
+  /* The lobby scrolls only if the window is too short for the cards at their minimum height. */
   main {
     flex: 1;
     overflow: auto;

@@ -27,7 +27,7 @@
   const { header, hall } = $derived(view);
   const large = new MediaQuery(media['not-phone']);
   const wide = new MediaQuery(media.wide);
-  /** A wall shows this lobby only while its person looks at the settings. */
+  /** Whether this tab is a wall, that is, wants no seat. A wall shows this lobby only while its user views the settings. */
   const isWall = $derived(view.members.some(({ mine, wantsSeat }) => mine && !wantsSeat));
   let isPairing = $state(false);
   const close = () => (isPairing = false);

@@ -27,7 +27,7 @@
   }
   const { header, members, seats, onAdopt }: Props = $props();
 
-  /** A larger table does not fit a phone. The worst pairs are shown instead. */
+  /** The most members for which the full table fits a phone. With more, the worst pairs are listed instead. */
   const tableMax = 7;
   const worstShown = 5;
 

@@ -20,7 +20,7 @@
 
   const names = $derived(places.map(({ name }) => name));
   const initials = $derived(distinctInitialsOf(names));
-  // The places are new objects in every picture. The layout depends only on numbers, so it rests.
+  // `places` is rebuilt on every update. Deriving plain numbers first avoids recomputing the layout each time.
   const count = $derived(places.length);
   const nameWidth = $derived(Math.max(...names.map(textWidthOf)));
   const layout = $derived(

@@ -13,7 +13,7 @@
   } from './link-quality.ts';
   import type { LobbyActions, LobbyView } from './lobby-view.ts';
 
-  /** What will run, and whether this tab takes a seat. A guest chooses only that, and reads the rest. */
+  /** The lobby's settings. A guest can only choose whether this tab takes a seat; the other settings are read-only. */
   interface Props {
     readonly view: LobbyView;
     readonly actions: LobbyActions;

@@ -8,11 +8,11 @@
   interface Props {
     readonly view: LobbyView;
     readonly onStart: () => Promise<void>;
-    /** For the menu of a wall. */
+    /** Draws the button in the quiet style, for the menu of a wall. */
     readonly quiet?: boolean;
   }
   const { view, onStart, quiet = false }: Props = $props();
-  /** Guests from the hall may take seconds to connect. */
+  /** Whether a start is in progress. It can take seconds, because guests from the hall must connect. */
   let isStarting = $state(false);
 
   async function start() {

@@ -11,20 +11,20 @@
   interface Props extends Record<'notes' | 'foot', Snippet> {
     readonly code: string;
     readonly url: string;
-    /** In the order of their arrival. */
+    /** The names of the people who have joined, in order of arrival. */
     readonly names: readonly string[];
     /** How many have come, for a screen that does not know their names. */
     readonly people?: number;
-    /** Below the names. */
+    /** Content shown below the names. */
     readonly children?: Snippet;
   }
   const { code, url, names, people = names.length, notes, foot, children }: Props = $props();
   const site = getSiteAddress();
   const warning = $derived(site()?.warning);
 
-  /** More never fit. */
+  /** The most names that are rendered. More would never fit on the wall. */
   const namesMax = 40;
-  /** Without its parameters, which get a line of their own. */
+  /** The invitation's URL without its query parameters, which are shown on a separate line. */
   const address = $derived(url.replace(/#.*/, (hash) => hash.replace(/\?.*/, '')));
   const newest = $derived(names.slice(-namesMax).toReversed());
   const count = $derived(people === 1 ? '1 person has' : `${people} people have`);

@@ -8,10 +8,10 @@ export function awaitsFirstGuest(view: Pick<LobbyView, 'header' | 'members' | 'h
   return facilitator && !locked && !group && presentGuestNames(view).length === 0;
 }
 
-/** Names and addresses that exist only in one network. Plain http is a sign of that too. */
+/** Matches hosts that are probably reachable only in the local network. Plain http is treated as local too. */
 const localHost = /^[\d.]+$|^\[|^localhost$|\.local$/;
 
-/** The most common cause comes first. */
+/** Hints on why phones cannot open `inviteUrl`, with the most common cause first. */
 export function joinHintsFor(inviteUrl: string): readonly string[] {
   const { protocol, hostname, port } = new URL(inviteUrl);
   if (protocol === 'https:' && !localHost.test(hostname)) {

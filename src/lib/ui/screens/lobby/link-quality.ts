@@ -7,7 +7,7 @@ import type { LobbyMember } from '#ui/cluster/model/members.ts';
 
 export type LinkTone = 'ok' | 'unknown' | 'fail';
 
-/** Two members; `a` stands before `b`. */
+/** The quality of the link between two members. `a` comes before `b` in the list of members. */
 export interface PairLinkQuality {
   readonly a: LobbyMember;
   readonly b: LobbyMember;
@@ -20,14 +20,14 @@ export interface PairLinkQuality {
   readonly tone: LinkTone;
 }
 
-/** People do not notice shorter round trips. */
+/** A round trip up to this long counts as fast: people do not notice it. */
 const quickMs = 100;
-/** Slower than this, an election timeout of phones on Wi-Fi (1.5 s) is no longer ten round trips and a disk. */
+/** A longer round trip counts as slow: the Wi-Fi election timeout (1.5 s) must cover ten round trips and a disk write. */
 const slowMs = 130;
-/** From here on a room is hardly usable. */
+/** With round trips this long or longer, a room is hardly usable. */
 const badMs = 500;
 
-/** A proposal is rounded up to this step, so that it does not change while somebody presses it. */
+/** The proposed round trip is rounded up to a multiple of this, so that jitter does not change it during a press. */
 const stepMs = 5;
 
 type LinkReport = DeviceReport['links'][number];
@@ -83,7 +83,7 @@ export interface LinkVerdict {
 const hotspot =
   'For a better link, put everybody on one phone’s hotspot, or start the server with a TURN server (ICE_SERVERS)';
 
-/** The room in a sentence, by its worst pair. */
+/** Rates the room's network in one sentence, based on its worst pair, and suggests a remedy. */
 export function linkVerdictOf(pairs: readonly PairLinkQuality[]): LinkVerdict {
   const [worst] = worstPairsFirst(pairs);
   if (!worst) return { tone: 'unknown', text: 'Nobody else is here yet.', remedy: '' };
@@ -114,7 +114,7 @@ export function linkVerdictOf(pairs: readonly PairLinkQuality[]): LinkVerdict {
   return { tone: 'ok', text: `${quick}: at worst ${names}${trip}.`, remedy: '' };
 }
 
-/** The same in a few words; `null` if there is no pair. */
+/** A short form of {@link linkVerdictOf}, without the remedy; `null` if there is no pair. */
 export function linkSummaryOf(
   pairs: readonly PairLinkQuality[],
 ): Omit<LinkVerdict, 'remedy'> | null {
@@ -181,7 +181,7 @@ export function describePairLinkQuality({ linked, tripMs, path }: PairLinkQualit
   return path === null ? trip : `${trip}, ${linkPathLabels[path]}`;
 }
 
-/** What one device can do, cell by cell. */
+/** The cells of one device's row in the table of capabilities. */
 export function deviceTableCells({ device }: LobbyMember): {
   readonly webRtc: string;
   readonly addresses: string;

@@ -4,9 +4,9 @@ import type { LobbyMember } from '#ui/cluster/model/members.ts';
 import type { LobbyView } from './lobby-view.ts';
 
 export interface LobbyPlace {
-  /** Stays the same while its member is here. */
+  /** The key for Svelte's `#each`. It is stable while the seat's member stays in the room. */
   readonly key: string;
-  /** `null` for a free seat, and for one that goes to the hall. */
+  /** The member in this seat; `null` if the seat is free or reserved for a guest of the hall. */
   readonly member: LobbyMember | null;
   /** `waiting`: a person whose link is not there yet. */
   readonly kind: 'person' | 'bot' | 'waiting' | 'hall' | 'free';

@@ -7,10 +7,10 @@ import type { HallStatus } from '#ui/cluster/status/hall-status.ts';
 import type { LobbyMember } from '#ui/cluster/model/members.ts';
 import type { LobbyView } from './lobby-view.ts';
 
-/** More people are counted, not named. */
+/** The most people that a sentence names. Beyond that it gives a count. */
 const namedMax = 3;
 
-/** Without bots, walls and remotes. */
+/** The people who want a seat. This excludes bots, walls and remotes. */
 const peopleOf = (members: readonly LobbyMember[]): readonly LobbyMember[] =>
   members.filter(({ bot, wantsSeat }) => bot === '' && wantsSeat);
 
@@ -63,7 +63,7 @@ function describeFreeSeats({ members, header, seatPlan }: LobbyView): string {
   return size < protocol.votersMax ? 'Everybody who comes gets a seat.' : 'All seats are taken.';
 }
 
-/** What the start means for a guest. */
+/** Tells a guest whether their device will run a replica or only watch. */
 export function describeOwnPart({ members, header, seatPlan }: LobbyView): string {
   const isSeated = members.some(({ id, mine }) => mine && seatPlan.people.includes(id));
   const task = protocolNamed(header.protocol).isUnordered ? 'each keep a copy' : 'must agree';

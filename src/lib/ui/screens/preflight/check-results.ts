@@ -12,7 +12,7 @@ export interface PreflightCheckView {
   readonly title: string;
   readonly tone: LinkTone | 'waiting';
   readonly text: string;
-  /** Empty if none is needed. */
+  /** What the user can do about the result; empty if nothing is needed. */
   readonly remedy: string;
 }
 
@@ -23,7 +23,7 @@ const fair = (text: string, remedy: string): CheckResult => ({ tone: 'unknown', 
 const bad = (text: string, remedy: string): CheckResult => ({ tone: 'fail', text, remedy });
 const waiting: CheckResult = { tone: 'waiting', text: 'Looking…', remedy: '' };
 
-/** In ms. A timer that is later than this causes elections with the timing profile `fast`. */
+/** The most that a timer may fire late, in ms. A longer delay causes elections under the timing profile `fast`. */
 const lateMs = 150;
 
 export function preflightChecksOf(found: PreflightResults): readonly PreflightCheckView[] {
@@ -126,7 +126,7 @@ function clockResult(workerMs: number, pageMs: number): CheckResult {
   return fair(text, 'Close other tabs and programs, or choose the Wi-Fi timeouts.');
 }
 
-/** Every browser on an iPhone is Safari inside. */
+/** Detects Safari's engine, WebKit, which every browser on an iPhone uses. */
 const isSafari = (agent: string): boolean =>
   /AppleWebKit/.test(agent) && !/Chrom(e|ium)/.test(agent);
 

@@ -4,7 +4,7 @@
 
   /** A phone vibrates when its replica becomes the leader, so that its person looks at it. */
   interface Props {
-    /** As they are now, not in the past. */
+    /** The live seats, even while the user is viewing the past. */
     readonly seats: readonly SeatView[];
   }
   const { seats }: Props = $props();
@@ -12,14 +12,17 @@
 
   const mine = $derived(seats.find((seat) => seat.mine));
   const self = $derived(mine?.id);
-  /** The term or view that it leads; `null` also if the leader changes with every decision. */
+  /**
+   * The term or view in which this tab's replica leads. `null` if it does not, or if leaders rotate with every
+   * decision.
+   */
   const era = $derived(
     mine?.summary?.role === 'leader' && room.screen.terms.stillLeads ? mine.summary.term : null,
   );
 
   let watched: typeof self;
   $effect(() => {
-    // A screen that opens on a leader has not seen it become one.
+    // Do not vibrate if the replica was already the leader when this screen first showed it.
     const hasJustWon = era !== null && watched === self;
     watched = self;
     // Not all browsers can vibrate, and none before the first press.

@@ -27,17 +27,17 @@
     readonly view: RoomView;
     readonly actions: RoomActions;
     readonly back: BackButton | null;
-    /** During a lesson: the ring has no eras and no roles, which its people may not know yet. *Details* has them. */
+    /** Hides terms and roles on the ring during a lesson, as students may not know them yet. *Details* still shows them. */
     readonly isPlain: boolean;
     /** For facilitators: the button *Lessons*, and more buttons for the menu *Room*. */
     readonly lessons: Snippet;
     readonly menuItems: Snippet;
-    /** Below the bar. */
+    /** Content shown below the top bar. */
     readonly banner: Snippet;
     readonly moreNotices: Snippet;
-    /** More buttons at a pressed replica. */
+    /** Extra buttons for the replica that the user has selected. */
     readonly seatActions: Snippet<[SeatView]>;
-    /** The choice of a screen, if this tab has several members. */
+    /** Lets the user switch between the screens of this tab's members, if it has several. */
     readonly memberChoice: Snippet;
     /** The panels for students' files. */
     readonly files: Snippet;
@@ -66,7 +66,7 @@
   const timeTravel = getTimeTravel();
   const past = $derived(timeTravel().picture);
   const picture = $derived(past ?? view);
-  /** In the past, nothing acts on the room. */
+  /** The facilitator's actions are disabled while the user views the past. */
   const mayOrder = $derived(header.facilitator && !past);
   const pendingSteps = $derived(past ? null : view.pendingSteps);
   const plainWording: RingWording = {

@@ -5,7 +5,7 @@
 
   /** Items for `ClusterStatus`: everything unusual in the room. A narrow bar cuts off the last ones. */
   const { header }: { readonly header: RoomHeader } = $props();
-  /** A switch that every room has is no news. The inspector lists it. */
+  /** The enabled switches, except those that are on by default in rooms. The inspector lists all of them. */
   const on = $derived(
     protocolNamed(header.protocol).switches.filter(
       ({ name, isOnInRooms }) => !isOnInRooms && header.switches.includes(name),

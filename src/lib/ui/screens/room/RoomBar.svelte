@@ -99,7 +99,7 @@
   }
 
   @media (--phone) {
-    /* In a group, no button stands before the status. */
+    /* Adds a margin if no button precedes the status, as in a group's room. */
     h1 + :global(:not(button)) {
       margin-left: var(--s3);
     }

@@ -17,9 +17,9 @@
   interface Props {
     readonly view: RoomView;
     readonly actions: RoomActions;
-    /** The facilitator's tools, if the bar has no room for them. Then the dock has none for *Keep writing*. */
+    /** The facilitator's tools, if the bar is too narrow for them. The menu then also shows *Keep writing*. */
     readonly tools: Snippet | undefined;
-    /** The same for the room's code. */
+    /** Whether the menu shows *Invite*, because the bar does not show the room's code. */
     readonly offersInvite: boolean;
     /** A facilitator's buttons for activities, the wall and the remote. */
     readonly menuItems: Snippet;
@@ -106,7 +106,7 @@
 </BarMenu>
 
 <style>
-  /* Disables the orders while their person looks back, and changes nothing else. */
+  /* The fieldset only disables the buttons while the user views the past. It must not affect the layout. */
   fieldset {
     display: contents;
   }

@@ -6,12 +6,12 @@
   import type { InspectorState } from '#ui/panels/inspector/inspector-state.svelte.ts';
   import type { RoomActions, RoomView } from './room-view.ts';
 
-  /** The notices under the sentence of a live room, the most urgent first. */
+  /** The notices below the headline of a live room, the most urgent first. */
   interface Props {
     readonly view: RoomView;
     readonly actions: RoomActions;
     readonly inspector: InspectorState;
-    /** Notices of the page. */
+    /** Further notices from the page, which are shown last. */
     readonly children: Snippet;
   }
   const { view, actions, inspector, children }: Props = $props();

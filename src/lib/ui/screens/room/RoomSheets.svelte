@@ -25,7 +25,7 @@
   }
   const { sheet, view, actions, onClose }: Props = $props();
   const { header, members, seats } = $derived(view);
-  /** A group invites to the big room. */
+  /** In a group, the invitation uses the code of the main room. */
   const code = $derived(parseRoomCode(header.tabUrl) ?? header.code);
 </script>
 

@@ -1,4 +1,4 @@
-/** The screens' half of an activity (runtime/room/activity.ts), and what runs it for one member. */
+/** The UI side of an activity (see runtime/room/activity.ts), and the controller that runs it for one member. */
 import type { Component, Snippet } from 'svelte';
 import type { ClusterScene } from '#runtime/hall/cluster-scene.ts';
 import {
@@ -9,14 +9,14 @@ import {
 import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import type { RoomHandle } from '#runtime/room/handle.ts';
 
-/** Every member loads this at once, so it must import the rest only in `load` and `loadScreen`. */
+/** The UI of an activity. Every member loads it eagerly, so import all other code lazily, in `load` and `loadScreen`. */
 export interface ActivityUi<Config, Instance extends ActivityInstance> {
   readonly activity: Activity<Config>;
-  /** Its name inside a sentence, with the article: `the game`. */
+  /** The activity's name for use inside a sentence, with its article: `the game`. */
   readonly noun: string;
-  /** A config with another key closes the instance, and opens a new one. */
+  /** Identifies one run of the activity. When the key changes, the instance is closed and a new one is opened. */
   keyOf(config: Config): string;
-  /** It stands wherever a facilitator of a running room starts things. */
+  /** The button that starts the activity, shown to the facilitator of a running room. */
   readonly StartButton: Component<StartButtonProps<Config, Instance>>;
   /** Resolves to the function that opens an instance. Every member calls it while the activity runs, bots too. */
   load(): Promise<(controller: ActivityController<Config, Instance>, config: Config) => Instance>;
@@ -26,23 +26,23 @@ export interface ActivityUi<Config, Instance extends ActivityInstance> {
 /** One member's part in an activity that runs. */
 export interface ActivityInstance {
   close(): void;
-  /** What the hall sees in the place of the seats. */
+  /** The scene that the hall's guests see instead of the cluster's seats. */
   hallScene?(): ClusterScene;
 }
 
 export interface StartButtonProps<Config, Instance extends ActivityInstance> {
   readonly controller: ActivityController<Config, Instance>;
-  /** To be called when the person starts it. This tab then leaves the controls. */
+  /** The button calls this when the user starts the activity. The tab then leaves the screen with the controls. */
   readonly onStart?: (() => void) | undefined;
 }
 
 export interface ActivityScreenProps<Config, Instance extends ActivityInstance> {
-  /** Its `instance` is `null` until that has loaded. */
+  /** The activity's controller. Its `instance` is `null` until the activity's code has loaded. */
   readonly controller: ActivityController<Config, Instance>;
-  /** The room's own parts of a slide. */
+  /** The parts of the slide that the room supplies. */
   readonly frame: Record<'corner' | 'notes', Snippet> & {
     readonly isWall: boolean;
-    /** The foot. `items`: the activity's buttons for the menu of a facilitator. */
+    /** Renders the slide's footer. `items` are the activity's buttons for the facilitator's menu. */
     readonly tools: Snippet<[items?: Snippet]>;
   };
 }
@@ -52,11 +52,11 @@ export class ActivityController<
   Config = unknown,
   Instance extends ActivityInstance = ActivityInstance,
 > {
-  /** `null` while the activity does not run. */
+  /** The activity's settings from the room config; `null` while the activity is not running. */
   config = $state.raw<Config | null>(null);
-  /** `null` also while its code loads. */
+  /** This member's instance; `null` while the activity is not running, or its code is still loading. */
   instance = $state.raw<Instance | null>(null);
-  /** Whether its code did not load. */
+  /** Whether the activity's code failed to load. */
   hasFailed = $state(false);
   readonly ui: ActivityUi<Config, Instance>;
   /** The room that this member's screen shows. */

@@ -4,7 +4,10 @@ import { bidiIsolate } from '#protocols/shared/contract/display/words.ts';
 import type { HeadlineRemedy } from '#ui/cluster/headline/line.ts';
 import type { RoomActions, RoomView } from './room-view.ts';
 
-/** @param onEdit opens the editor; `null` on a wall, which has no replica of its own to its audience */
+/**
+ * The buttons that fix the files of the `blamed` replicas: switch to the sample, or edit your own.
+ * @param onEdit opens the editor; `null` on a wall, which offers no editing
+ */
 export function fileRemediesOf(
   { seats, header, files }: Pick<RoomView, 'seats' | 'header' | 'files'>,
   blamed: readonly ReplicaId[],

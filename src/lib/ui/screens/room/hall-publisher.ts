@@ -1,4 +1,4 @@
-/** What the hall sees of the running cluster outside lessons: the host's own view, after its filter. */
+/** Publishes the running cluster to the hall outside lessons. The hall gets the host tab's view, after moderation. */
 import { shorten } from '#protocols/shared/contract/display/words.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { hallLimits, type HallCluster, type HallLostWrite } from '#runtime/hall/messages.ts';
@@ -21,7 +21,7 @@ const everyMs = 1_000;
 const ignore = (): void => undefined;
 
 type HostView = Pick<RoomView, 'header' | 'seats' | 'store'> & {
-  /** That of an activity. It takes the place of the seats. */
+  /** The scene of the running activity, if any. The hall sees it instead of the seats. */
   readonly activityScene: ClusterScene | null;
   readonly people: PeopleDirectory;
 };
@@ -36,11 +36,11 @@ export function publishClusterToHall(
   let lostWrites: LostWritesFinder | null = null;
   const show = (): void => {
     timer = null;
-    // A bot's screen has the hall of its tab.
+    // Also check `isFacilitator`: a bot's screen shares its tab's `hall`, and must not publish.
     if (!hall.isHost || !session.isFacilitator) return;
     const now = hostView();
     const { losses } = protocolUiOf(now.header.protocol);
-    // The page has its own note for a chunk that does not load.
+    // A failed load is ignored here, because the page already reports chunks that do not load.
     if (losses && !lostWrites) losses().then((part) => (lostWrites = part.lostWrites), ignore);
     const lost = losses && lostWrites ? lostWrites(now.seats, now.people) : [];
     hall.showCluster(hallClusterOf(now, lost));
@@ -54,7 +54,7 @@ export function publishClusterToHall(
   };
 }
 
-/** `null` before the first epoch. */
+/** Reduces the host's view to the summary that the hall gets; `null` before the first epoch. */
 function hallClusterOf(hostView: HostView, lost: readonly LostWrite[]): HallCluster | null {
   const { header, seats, store, activityScene } = hostView;
   if (seats.length === 0) return null;
@@ -69,7 +69,7 @@ function hallClusterOf(hostView: HostView, lost: readonly LostWrite[]): HallClus
   };
 }
 
-/** The hall only puts, and only through this tab's client. */
+/** Keeps a lost write only if it could be the hall's: the hall sends only `put`, and only through this tab's client. */
 function hallLossOf({ isMine, key, value, id, winner }: LostWrite): HallLostWrite[] {
   if (!isMine || value === null) return [];
   const winnerText = shorten(winner, hallLimits.winnerCharactersMax);
@@ -78,7 +78,10 @@ function hallLossOf({ isMine, key, value, id, winner }: LostWrite): HallLostWrit
 
 const shortened = (text: string): string => shorten(text, hallLimits.shownCharactersMax);
 
-/** A seat leads only if a quorum says so (T4). Of more seats than a scene can draw, it has only the sentence. */
+/**
+ * The scene for the hall. Reports are untrusted, so a seat is shown as leader only if a quorum names it (T4). With too
+ * many seats to draw, the scene has only its headline.
+ */
 function sceneOf(seats: readonly SeatView[], quorum: number): ClusterScene {
   const alive = seats.filter(isSeatAlive);
   const followersOf = (id: string): number =>

@@ -18,7 +18,7 @@ interface Screen {
   readonly self: MemberId;
   readonly eventLogger: EventLogger;
   readonly requestStatus: LeaderRequestStatus;
-  /** Whether `id` is on the other side of a partition, and this screen sees it all the same. */
+  /** Whether this screen still gets the updates of `id`, although it is on the other side of a partition. */
   readonly seesAcross?: (id: MemberId) => boolean;
 }
 
@@ -37,16 +37,16 @@ export class LiveCluster {
     this.tracker = new ClusterTracker(epoch.setting, { eventLogger, requestStatus });
   }
 
-  /** How long updates wait for their causes, in ms. */
+  /** How long an update is buffered while its causal predecessors are missing, in ms. */
   get patienceMs(): number {
     return this.#order.patienceMs;
   }
 
-  /** Takes an update that arrived at `now`. Returns whether anything waits that changes the picture. */
+  /** Buffers an update that arrived at `now`. Returns whether any buffered update would change the picture. */
   receive(update: SeatUpdate, now: number): boolean {
     const { setting, membership } = this.#epoch;
     const { members } = membership;
-    // A watcher has links, and may declare faults of them.
+    // Accept `faults` from members without a seat too, because a watcher can inject faults on its own links.
     const maySend =
       update.type === 'faults' || update.from === this.#self || members.includes(update.from);
     if (!maySend || this.#removed.has(update.from)) return false;
@@ -57,7 +57,7 @@ export class LiveCluster {
     return !this.#order.waiting.every((one) => this.tracker.isRepeated(one));
   }
 
-  /** Applies everything that can be shown at `now`. With `Infinity`, nothing waits any longer. */
+  /** Applies the buffered updates that can be shown at `now`. Pass `Infinity` to flush the buffer. */
   advance(now: number, shownAt = now): void {
     this.#order.patienceMs = causalWaitMsOf(this.#epoch.membership.voters.length);
     this.tracker.addCut(this.#order.next(now), shownAt);

@@ -5,13 +5,13 @@ import type { StoreView } from '#ui/cluster/model/store-view.ts';
 import type { HistoryMoment, StageHistory, StagePicture } from '#ui/cluster/time/stage-history.ts';
 import { ObjectInterner } from '#ui/cluster/time/object-interner.ts';
 
-/** How far apart pictures are at least, up to each age, in ms. Idle screens draw every two seconds. */
+/** The thinning schedule: pictures younger than `ageMs` are kept at least `apartMs` apart. Idle screens draw every 2 s. */
 const steps = [
   { ageMs: 90_000, apartMs: 0 },
   { ageMs: 660_000, apartMs: 900 },
   { ageMs: Infinity, apartMs: 9_500 },
 ] as const;
-/** Seats in all pictures together. A picture of a large room has many, so fewer pictures are kept. */
+/** Bounds memory by the total number of seats in all kept pictures, so a large room keeps fewer pictures. */
 export const seatPicturesMax = 10_000;
 
 /** The parts of a view that the history keeps. */
@@ -47,7 +47,7 @@ export class PictureHistory {
 
   /** Takes what `member` reported about its replica out of all pictures. */
   forget(member: MemberId): void {
-    /** The latest copy of another holder stands in for the copies of `member`. */
+    /** Where a picture shows the store of `member`, use the most recent store from another replica instead. */
     let store: StoreView = { entries: [], total: 0, holder: 'nobody' };
     const moments = this.#run.moments.map((moment) => {
       const { picture } = moment;

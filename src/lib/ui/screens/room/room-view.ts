@@ -30,12 +30,12 @@ export interface RoomView extends StagePicture, ControlsView, LobbyView, PeopleS
   readonly steps: SpaceTimeView | null;
   /** Whether this screen gets only some of the other replicas' messages while its inspector is closed. */
   readonly isPastCoarse: boolean;
-  /** `null` unless the room is played by hand. */
+  /** The messages and timers that wait for a manual step; `null` unless the room is played by hand. */
   readonly pendingSteps: PendingStepsView<ManualStep> | null;
   readonly split: RoomSplitView;
   readonly files: RoomFilesState;
   readonly vitals: TabHealth;
-  /** `null` if the protocol counts nothing. */
+  /** The message counts for the tab *Measured*; `null` if the protocol defines none. */
   readonly counts: MessageCountsView | null;
   readonly linearizability: LinearizabilityView;
   /** Bots' seats for latecomers; empty on the screens of guests. */
@@ -43,19 +43,19 @@ export interface RoomView extends StagePicture, ControlsView, LobbyView, PeopleS
 }
 
 export interface RoomActions extends FacilitatorActions, RoomMoveActions, ReplicaControls {
-  /** While the room is played by hand: lets messages in, or a timer expire. */
+  /** While the room is played by hand: delivers pending messages, or lets a timer expire. */
   stepByHand(step: ManualStep): void;
-  /** Checks whether one order explains what clients saw; `local`: checks local reads too. */
+  /** Checks whether the clients' history is linearizable. `local`: whether to include local reads. */
   startLinearizabilityCheck(local: boolean): void;
   /** Saves everything that was signed in this epoch as a file. */
   saveTranscript(): void;
-  /** What the replica of a point in the diagram knew at that step, from its recording. */
+  /** Looks up a step of the space–time diagram in its replica's recording, to show the replica's state at that step. */
   readonly findStep: RecordedStepFinder;
   /** Saves recordings as a file, and resolves to those that are missing. */
   saveRun(options: SaveRunOptions): Promise<SavedRunHeader['missing']>;
-  /** These seats run the sample in place of their files. For other seats than its own, the tab must be a facilitator's. */
+  /** Makes these seats run the sample code instead of their files. Only a facilitator may name other people's seats. */
   readonly giveSample: (seats: readonly ReplicaId[]) => void;
-  /** An open inspector gets the full trace of each replica. */
+  /** Tells the room whether the inspector is open. While it is, this tab gets the full trace of each replica. */
   readonly setInspecting: (isInspecting: boolean) => void;
   leave(): void;
 }

@@ -44,7 +44,7 @@ export function liveSeatViewsOf(
     const running = tracker.condition === 'running' || tracker.condition === 'paused';
     const condition = conditionOf(session, id, tracker);
     const isOverdue = condition === 'unknown' && now - run.enteredAt > firstReportMsMax;
-    // A screen that came after the removal cannot know what the seat had declared.
+    // Ignore a removed seat's declared lies, because a tab that joined after the removal cannot know them.
     const declared = condition === 'removed' ? [] : forensics.declarationOf(id).behaviours;
     const known: SeatViewInput = {
       id,
@@ -75,8 +75,8 @@ export function liveSeatViewsOf(
 }
 
 /**
- * The faults that a seat has declared, and the cuts of the partition. The room config tells those also of a tab that is
- * away, and whose last declaration may be of an earlier partition.
+ * A seat's declared link faults, plus the partition's cuts. The cuts come from the room config, because an absent tab's
+ * last declaration may describe an earlier partition.
  */
 function faultsOf(
   { roomConfig, run }: ScreenSession,
@@ -93,7 +93,10 @@ function faultsOf(
   ];
 }
 
-/** The state of its machine. Every screen knows by itself whether the room is frozen, even if it is cut off. */
+/**
+ * The condition of the replica `id`. `frozen` comes from this tab's own state, so it is right even if the tab is cut
+ * off.
+ */
 function conditionOf(
   session: ScreenSession,
   id: ReplicaId,
@@ -103,7 +106,7 @@ function conditionOf(
   const mine = id === session.id;
   const reported = (mine ? session.machine?.condition : tracker.condition) ?? 'unknown';
   if (reported !== 'running') return reported;
-  // It runs, but its first steps have not arrived here yet.
+  // The replica runs, but this tab has not received its first steps yet.
   if (!tracker.isSummaryCurrent) return mine || tracker.summary ? 'starting' : 'unknown';
   return session.isFrozen ? 'frozen' : 'running';
 }

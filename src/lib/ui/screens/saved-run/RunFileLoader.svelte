@@ -11,7 +11,7 @@
 
   let section: HTMLElement | null;
   let name = $state('');
-  /** What is being done with the file, and the share that is done. */
+  /** The current phase of processing the file. `share` is its progress, from 0 to 1. */
   let work = $state<'Playing' | 'Drawing' | null>(null);
   let share = $state(0);
   let played = $state.raw<ReplayedRunFile | null>(null);

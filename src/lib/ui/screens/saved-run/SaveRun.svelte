@@ -5,7 +5,7 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** Says whether the room is recorded, and saves recordings: all for a facilitator, else the own one. */
+  /** Says whether the room is recorded, and saves the run. A facilitator saves all recordings, others only their own. */
   interface Props {
     readonly recorded: boolean;
     readonly isFacilitator: boolean;

@@ -53,7 +53,7 @@
   const phone = new MediaQuery(media.phone);
   let showsLegend = $state(false);
 
-  /** The simulated cluster that is shown instead. */
+  /** The simulated cluster that replaces the player after *Carry on from here*, or `null`. */
   let setup = $state.raw<Promise<SimulationSetup> | null>(null);
 
   function continueFrom() {

@@ -8,7 +8,10 @@
   import { runRequestMessage } from './workshop-file.ts';
   import type { SavedRoom } from './replay-file.ts';
 
-  /** A moment of a workshop. The run comes from the workshop's file, whose link has opened this page. */
+  /**
+   * Shows one moment of a recorded workshop. The workshop's HTML file opens this page, and sends the run by
+   * `postMessage`.
+   */
   let saved = $state.raw<SavedRoom | null>(null);
   let replay = $state<RunFileLoader>();
   onMount(() => (window.opener as Window | null)?.postMessage(runRequestMessage, '*'));

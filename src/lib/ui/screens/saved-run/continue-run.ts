@@ -19,10 +19,10 @@ import type { SimulationSetup } from '#ui/screens/alone/simulated-cluster.svelte
 import { storedFormats } from '#runtime/version/formats.ts';
 import { readRecordingLines } from './play-saved-run.ts';
 
-/** A message that arrives later than this, in ms, is not looked for. */
+/** How far past the chosen moment we search for the arrival of messages in flight, in ms. */
 const flightMsMax = 5_000;
 
-/** How many steps an incarnation had taken at the moment, and how many when the messages of that moment had arrived. */
+/** An incarnation's step counts: `taken` at the chosen moment, and `soon` once the messages then in flight had arrived. */
 interface Progress {
   readonly incarnation: ReplayedIncarnation;
   taken: number;
@@ -30,6 +30,7 @@ interface Progress {
 }
 
 /**
+ * Builds a simulated cluster whose replicas have their recorded state at `moment`.
  * @param moment in ms since 1970, on the clock of {@link inCausalOrder}
  * @throws an error that says why the replicas cannot be brought to that moment
  */
@@ -65,7 +66,7 @@ export async function setupFromSavedRun(
       ({ head }) => head.member === id && head.genesis.epoch === epoch,
     );
     const known = newest.get(id);
-    // Without its recording, nobody knows what a replica has promised.
+    // A replica whose past is not recorded counts as lost, because we cannot know what it has promised.
     if (!known) return first && !first.isLater ? [] : { type: 'lose', machine };
     const end = known.taken === known.incarnation.steps ? known.incarnation.end : null;
     if (end === 'full') return { type: 'lose', machine };
@@ -135,7 +136,7 @@ async function pastsOf(
     let step = 0;
     for await (const line of readRecordingLines(file, incarnation.position, pause)) {
       if (step === soon) break;
-      // The page runs no stranger's code, so a written lie ends here.
+      // Drop a user-written lie, because the page never runs untrusted code.
       if (line.type === 'lies' && step < taken)
         inputs.push({ lies: line.behaviours.filter(({ what }) => what !== ownLieId) });
       if (line.type !== 'step') continue;

@@ -16,8 +16,9 @@ import type { ReplayedRun } from '#runtime/replay/replay.ts';
 import { PlaybackBuilder, type RunPlayback } from './playback-builder.ts';
 
 /**
- * @param file a saved run that was replayed to `replayed`
- * @param done called many times a second with the share of the steps that is done, from 0 to 1
+ * Steps all recorded replicas in causal order, and builds the pictures for the player.
+ * @param file the saved run; the second argument is the result of its replay
+ * @param done called many times a second with the progress, from 0 to 1
  * @throws if no recording can be shown
  */
 export async function playSavedRun(
@@ -62,7 +63,7 @@ export async function playSavedRun(
   return { ...played, zeroAt: origin };
 }
 
-/** The lines of one incarnation after its header. It calls `pause` often, also while it passes the lines before them. */
+/** Yields the lines of one incarnation, without its header. Calls `pause` often, even while it skips earlier lines. */
 export async function* readRecordingLines(
   file: Bytes,
   { start, incarnations }: IncarnationPosition,

@@ -32,22 +32,22 @@ import { playbackPicture } from './playback-picture.ts';
 export interface RunPlayback extends StageHistory {
   /** The space–time diagram of each epoch. */
   readonly steps: ReadonlyMap<number, SpaceTimeView>;
-  /** By epoch. */
+  /** The proven fork of each epoch, or `null` if the epoch has none. */
   readonly forks: ReadonlyMap<number, ForkView | null>;
 }
 
-/** Pictures kept. If there are more, they are further apart. */
+/** The most pictures that are kept. At this limit, every second one is dropped. */
 const momentsMax = 12_000;
-/** Routine steps get a picture this often, in ms, and times without steps this often. */
+/** The interval between pictures during routine steps, in ms. `idleMs` is the interval while there are no steps. */
 const quietMs = 100;
 const idleMs = 2_000;
-/** Pictures of one time without steps: a false time may lie centuries ahead. */
+/** The most pictures for one idle period, because a false timestamp may lie centuries ahead. */
 const idlePicturesMax = 300;
 /** The shortest time between two pictures, in ms. */
 const instantMs = 0.001;
-/** Dots in one picture: more are confusing. */
+/** The most messages in flight that one picture shows. More would be confusing. */
 const flightsMax = 40;
-/** Steps that a diagram keeps. */
+/** The most steps that a space–time diagram keeps. */
 const pointsMax = 100_000;
 
 export class PlaybackBuilder {
@@ -62,17 +62,17 @@ export class PlaybackBuilder {
   #cluster = '';
   #tracker: ClusterTracker | null = null;
   #flights = new PlaybackInFlightMessages();
-  /** The newest incarnation of each replica of this epoch, and since when its state is not known any more. */
+  /** The newest incarnation of each replica in this epoch. `endedAt` is the time from which its state is unknown. */
   #tracers = new Map<ReplicaId, { readonly tracer: ReplayTracer; endedAt: number | null }>();
   readonly #lying = new Map<ReplayTracer, readonly Behaviour[]>();
   #lieSchedule = emptyLieSchedule;
-  /** What the next picture will show for the first time. */
+  /** The steps since the last picture. */
   #pendingSteps: TracedStep[] = [];
   #moments: HistoryMoment[] = [];
   #apartMs = 0;
   #sent = 0;
 
-  /** `tracer` takes a step. All times are ms of `performance.now()`. */
+  /** Records a step of the replica that `tracer` replays. All times are ms of `performance.now()`. */
   addStep(
     tracer: ReplayTracer,
     { event, isNotable }: { event: WireTraceEvent<unknown>; isNotable: boolean },
@@ -91,7 +91,7 @@ export class PlaybackBuilder {
     if (sinceMs >= Math.max(this.#apartMs, isNotable ? 0 : quietMs)) this.#draw();
   }
 
-  /** From now on `tracer` has these lies. */
+  /** Records that the replica of `tracer` has the Byzantine `behaviours` from now on. */
   lie(tracer: ReplayTracer, behaviours: readonly Behaviour[]): void {
     if (!this.#hasSeat(tracer)) return;
     const before = emptyFaultDeclaration;
@@ -103,7 +103,7 @@ export class PlaybackBuilder {
     this.#draw([], true);
   }
 
-  /** The page of `tracer` claims evidence or a fork. It is shown only if it is valid. */
+  /** Verifies evidence or a fork that a replica's tab recorded, and shows it only if it is valid. */
   async prove({ member, genesis }: ReplayTracer, message: unknown): Promise<void> {
     for (const update of (await this.#proofs.get(genesis.epoch)?.offer(member, message)) ?? []) {
       this.#now = this.#after(this.#now);
@@ -129,7 +129,7 @@ export class PlaybackBuilder {
     this.#draw([{ update, heardAt: this.#now }]);
   }
 
-  /** Nothing more is known of `tracer`. */
+  /** Marks the end of the recording of `tracer`. The replica's later state is unknown. */
   end(tracer: ReplayTracer): void {
     const known = this.#tracers.get(tracer.member);
     if (known?.tracer === tracer) known.endedAt = this.#now;
@@ -170,7 +170,7 @@ export class PlaybackBuilder {
     this.#writer.newEpoch(genesis);
   }
 
-  /** Only now it is known which messages of the epoch arrived. */
+  /** Adds the messages in flight to the epoch's pictures. Only at the epoch's end do we know which of them arrived. */
   #endEpoch(): void {
     const epoch = this.#genesis?.epoch;
     const flights = this.#flights.end();
@@ -189,7 +189,7 @@ export class PlaybackBuilder {
     });
   }
 
-  /** A stage shows only the reports of seats (T4). */
+  /** Whether the recording's member has a seat. Recordings are untrusted, so those of other members are ignored (T4). */
   #hasSeat({ member, genesis }: ReplayTracer): boolean {
     const seats = [...genesis.roster, ...(this.#moments.at(-1)?.picture.seats ?? [])];
     return seats.some(({ id }) => id === member);
@@ -205,7 +205,7 @@ export class PlaybackBuilder {
     this.#writer.forensics({ type: 'declared', from, before: emptyFaultDeclaration, declaration });
   }
 
-  /** Time goes on to `at`. Long times without steps have pictures, too. */
+  /** Advances time to `at`, and fills a long idle period with pictures. */
   #pass(at: number): void {
     const last = this.#moments.at(-1);
     if (last) {
@@ -220,12 +220,12 @@ export class PlaybackBuilder {
     this.#now = this.#after(at);
   }
 
-  /** `at`, or if there is a picture of that time already, a bit later. */
+  /** Returns `at`, or a time just after the last picture if that is later, so that times strictly increase. */
   #after(at: number): number {
     return Math.max(at, (this.#moments.at(-1)?.at ?? -Infinity) + instantMs);
   }
 
-  /** Adds a picture with everything until now, and with these updates of machines. */
+  /** Adds a picture that includes the pending steps and the machine reports `updates`. */
   #draw(updates: readonly ReceivedUpdate[] = [], isWarned = false): void {
     const genesis = this.#genesis;
     const tracker = this.#tracker;
@@ -264,7 +264,10 @@ export class PlaybackBuilder {
     this.#apartMs = Math.max(20, 2 * this.#apartMs);
   }
 
-  /** The state of a replica after its part of `steps`; nothing if it took none, or if its state is not known. */
+  /**
+   * The updates that a live replica would publish for its part of `steps`; none if it took no step, or its state is
+   * unknown.
+   */
   #batch(tracer: ReplayTracer, steps: readonly TracedStep[]): readonly ReceivedUpdate[] {
     const { member: from, incarnation, store } = tracer;
     const events = steps.filter((step) => step.from === from).map(({ event }) => event);
@@ -302,5 +305,5 @@ export class PlaybackBuilder {
   }
 }
 
-/** Messages that travel longer are not looked for, in ms. */
+/** A picture shows only messages that were sent at most this long before it, in ms. */
 const longestMs = 10_000;

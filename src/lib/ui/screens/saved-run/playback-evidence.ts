@@ -19,7 +19,7 @@ type EvidenceEvent = Extract<SessionEvent, { type: 'convicted' | 'forked' }>;
 export class PlaybackEvidence {
   readonly #context: EvidenceContext;
   readonly #proposals: ProposalIndex;
-  /** `null` in a protocol without signatures. */
+  /** Verifies and stores the evidence; `null` in a protocol without signatures. */
   readonly #archive: EvidenceArchive | null;
   readonly #events: EvidenceEvent[] = [];
 
@@ -60,10 +60,10 @@ export class PlaybackEvidence {
       if (output.type === 'evidence') this.#archive?.offer(from, output.evidence, output);
       if (output.type === 'fork') this.#archive?.offerFork(from, output);
     } catch {
-      // Nobody has checked the keys in the genesis of a file.
+      // Verification may throw, because the keys in a file's genesis have not been validated.
       return [];
     }
-    // Forensics on a fork wait for no replica here, so they have ended before the next task.
+    // Let the analysis of the fork finish. It waits for no replica here, so one turn of the event loop is enough.
     if (this.#archive?.fork) await new Promise((resolve) => setTimeout(resolve));
     return this.#events.splice(0);
   }

@@ -8,7 +8,10 @@ import {
   type SentMessage,
 } from '#ui/cluster/model/events/message-matcher.ts';
 
-/** Slow messages have arrived after this many times the shortest time that one is shown. */
+/**
+ * A message counts as lost only if its receiver's recording goes on for this many times `flightVisibleMsMin` after the
+ * send.
+ */
 const settled = 6;
 
 type Flight = { -readonly [Field in keyof InFlightMessage]: InFlightMessage[Field] };
@@ -19,10 +22,10 @@ export class PlaybackInFlightMessages {
   readonly #open = new Map<SentMessage, Flight>();
   /** When each replica took its last step. */
   readonly #lastAt = new Map<ReplicaId, number>();
-  /** By `sender receiver`: when the last message arrived whose sending step is not known. */
+  /** For each key `sender receiver`: the arrival time of the last message that could not be matched to a send. */
   readonly #unmatchedAt = new Map<string, number>();
 
-  /** Takes the next step of `seat`. */
+  /** Records the next step of `seat`: the message that it received, and those that it sent. */
   add(seat: ReplicaId, incarnation: number, event: WireTraceEvent<unknown>): void {
     const { at, cause } = event;
     this.#lastAt.set(seat, at);

@@ -40,7 +40,7 @@ export function playbackPicture(genesis: Genesis, state: PlaybackState): StagePi
       protocol,
       switches,
       quorum: protocolNamed(protocol).quorum(membership.voters.length, switches),
-      // Recordings have only the cuts of links.
+      // Recordings contain link cuts, but not the partition that caused them.
       partition: null,
     },
     seats,
@@ -57,7 +57,7 @@ export function playbackPicture(genesis: Genesis, state: PlaybackState): StagePi
   };
 }
 
-/** The configuration that most replicas have (T4). */
+/** The membership that most replicas report. No single recording is trusted (T4). */
 function majorityMembership({ roster }: Genesis, { seats }: ClusterTracker): Membership {
   const membership = new Membership(roster.map(({ id }) => id));
   const known = seats.all().flatMap(({ summary }) => summary?.configuration ?? []);

@@ -16,9 +16,9 @@ import { setupFromSavedRun } from './continue-run.ts';
 import { playSavedRun } from './play-saved-run.ts';
 import type { RunPlayback } from './playback-builder.ts';
 
-/** Long work. */
+/** Progress reporting and cancellation for a long task. */
 export interface LoadingProgress {
-  /** Gets the share that is done, from 0 to 1. */
+  /** Called with the fraction of the work that is done, from 0 to 1. */
   readonly onProgress: (share: number) => void;
   /** Cancels the work, which then rejects. */
   readonly signal: AbortSignal;
@@ -26,7 +26,7 @@ export interface LoadingProgress {
 
 /** A saved room, ready to be shown on a stage. */
 export interface SavedRoom {
-  /** Empty if the file is anonymous. */
+  /** The room's code; empty if the file is anonymous. */
   readonly code: string;
   readonly run: RunPlayback;
   readonly findStep: RecordedStepFinder;
@@ -36,15 +36,21 @@ export interface SavedRoom {
 
 export interface ReplayedRunFile {
   readonly report: ReplayReport;
-  /** Plays the file again with the foreign code in it; `null` if it has none, or if that has run. Only a press may call it. */
+  /**
+   * Replays the file and runs the untrusted code in it. Call it only on a user's click. `null` if there is no such
+   * code, or it has already run.
+   */
   readonly runCode: ((progress: LoadingProgress) => Promise<ReplayedRunFile>) | null;
   readonly show: (progress: LoadingProgress) => Promise<SavedRoom>;
 }
 
-/** The share of showing a run that comes before the first picture. */
+/** The fraction of the progress bar for reading the run, before any picture is built. */
 const readingShare = 0.25;
 
-/** Throws an error that says why `file` is no saved run, or is too much to play. */
+/**
+ * Reads a saved run and replays it in a worker, skipping untrusted code.
+ * @throws an error that says why `file` is not a saved run, or is too large to play
+ */
 export async function replayRunFile(
   file: Blob,
   progress: LoadingProgress,
@@ -73,7 +79,7 @@ async function replayBytes(
   );
   const sandboxFor = (incarnation: number) =>
     Promise.resolve(replayingSandbox(sandboxLogs.get(incarnation) ?? []));
-  // A step runs code only if the person has allowed that.
+  // Inspecting a step runs the file's untrusted code only if the user has allowed that.
   const codeOfSteps = foreignCode === 'skip' ? 'skip' : 'run';
   async function show({ onProgress, signal }: LoadingProgress): Promise<SavedRoom> {
     const pause = createEventLoopYielder(signal);

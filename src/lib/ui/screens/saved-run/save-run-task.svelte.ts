@@ -15,12 +15,12 @@ const describeProgress = ({ step, done, all }: SaveRunProgress): string =>
     : `Checking recording ${done + 1} of ${all}.`;
 
 export class SaveRunTask {
-  /** What the last press did, or does now. */
+  /** The status message: the progress of the running save, or the result of the last one. */
   text = $state('');
   #work = $state.raw<AbortController | null>(null);
   readonly #saved: string;
 
-  /** @param saved the sentence for a success */
+  /** @param saved the message to show after a successful save */
   constructor(saved: string) {
     this.#saved = saved;
   }

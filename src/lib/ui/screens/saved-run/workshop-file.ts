@@ -6,10 +6,13 @@ import { strFromU8, strToU8 } from 'fflate';
 
 const runTag = '<script id="run" type="application/gzip">';
 
-/** What Synod sends to the page that has opened it. */
+/** The message with which Synod asks the workshop's file, which opened it, for the run. */
 export const runRequestMessage = 'synod: run wanted';
 
-/** The end of the file: the run, if there is one, and the script that gives it to the Synod of the file's links. */
+/**
+ * The HTML that ends a workshop's file: the run, if any, and a script that sends it to the Synod site that the file
+ * links to.
+ */
 export function embeddedRunHtml(run: Uint8Array | null): string {
   return `${runTag}${run ? btoa(strFromU8(run, true)) : ''}</script>
 <script>onmessage = ({ data, origin, source }) => {
@@ -19,12 +22,11 @@ export function embeddedRunHtml(run: Uint8Array | null): string {
 
 /** Bytes of a page that are decoded at once; a multiple of 4, as base64 needs. */
 const chunkBytes = 262_144;
-/** The run begins within so many bytes of the page. */
+/** The run's tag must be within this many bytes of the start of the page. */
 const textBytesMax = 4_194_304;
 
 /**
- * The saved run in `bytes`, which are such a page or the run itself.
- *
+ * Extracts the saved run from a workshop's HTML page. If `bytes` are not HTML, returns them unchanged.
  * @param pause called between the chunks
  * @throws if the page has no run
  */

@@ -5,7 +5,7 @@ import { encodeTransferRecord } from '../account-encoding.ts';
 
 export interface BankBug {
   readonly name: string;
-  /** The invariant that finds it. */
+  /** The id of the invariant that this bug violates. */
   readonly breaks: string;
   readonly rules: BankRules;
   /** Set if the rules are sound, but the clocks are off by this many ε. */
@@ -20,7 +20,7 @@ const bug = (name: string, breaks: string, wrong: Partial<BankRules>): BankBug =
 
 export const bankBugs: readonly BankBug[] = [
   bug('decide-by-put', 'SHI2', {
-    // The interface of programs offers no `put`.
+    // The cast is needed because `ProgramCommand` has no `put`.
     decisionCommand: (key, wanted) =>
       wanted.state === 'commit'
         ? ({ op: 'put', key, value: encodeTransferRecord(wanted) } as unknown as ProgramCommand)

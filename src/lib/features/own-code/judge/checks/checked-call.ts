@@ -1,11 +1,14 @@
-/** One call of a file, as the checks see it. They read nothing but this: a file may name its variables as it likes. */
+/**
+ * The record of one call into a student's file. The checks read only this record, and never the file's variables, so
+ * the student may choose any names.
+ */
 import type { FileCall, FileStatus } from '#protocols/own/calls.ts';
 import type { OwnEntry, OwnMessage } from '#protocols/own/messages.ts';
 import type { JudgeRuleId } from '../rules.ts';
 
 export type RaftMessageOf<Type> = Extract<OwnMessage, { type: Type }>;
 
-/** What a replica shows between two calls. */
+/** The state of a replica that the checks can observe between two calls. */
 export interface ReplicaObservation extends FileStatus {
   readonly log: readonly OwnEntry[];
   /** The last index that it has committed since its start. */
@@ -15,24 +18,27 @@ export interface ReplicaObservation extends FileStatus {
 export type FileCallInput = FileCall | { readonly type: 'restart' };
 
 export interface CheckedFileCall {
-  /** The replica, from 1. */
+  /** The id of the called replica, from 1. */
   readonly id: number;
-  /** By its own clock, in ms. */
+  /** The time of the call on the replica's own clock, in ms. */
   readonly now: number;
   readonly input: FileCallInput;
   readonly before: ReplicaObservation;
   readonly after: ReplicaObservation;
   readonly sent: readonly { readonly to: number; readonly message: OwnMessage }[];
   readonly commits: readonly { readonly index: number; readonly command: string | null }[];
-  /** The call has set a long timer again that was still running. */
+  /** Whether the call restarted a running long timer, which the judge treats as an election timer. */
   readonly hasRestartedTimer: boolean;
-  /** Before the call, the replica had a long timer. Without one, it must be counting ticks. */
+  /** Whether the replica had a long (election) timer before the call. If not, the file must be counting ticks. */
   readonly hadLongTimer: boolean;
-  /** Shortly before the call, by its own clock, it has led or heard from its leader, perhaps in an earlier term. */
+  /**
+   * Whether the replica was the leader, or got an Append from one, shortly before the call by its own clock. That may
+   * have been in an earlier term.
+   */
   readonly hadRecentLeader: boolean;
 }
 
-/** A check reports a broken rule. `sentence` goes on after the replica's name. */
+/** A check calls this to report a broken rule. The replica's name is put before `sentence` as its subject. */
 export type ReportViolation = (rule: JudgeRuleId, sentence: string) => void;
 
 /** The message of this type that the call handles, unless it is of an older term. */
@@ -66,7 +72,7 @@ export const hasBecomeLeader = ({ input, before, after }: CheckedFileCall): bool
 export const hasGrantedVote = (call: CheckedFileCall): boolean =>
   call.sent.some(({ message }) => message.type === 'Vote' && message.granted);
 
-/** 0 for the index 0, and for an index past the end. */
+/** The term of the entry at `index` (from 1). Returns 0 for the index 0, and for an index past the end. */
 export const termAt = (log: readonly OwnEntry[], index: number): number =>
   log[index - 1]?.term ?? 0;
 
@@ -82,10 +88,10 @@ export function commonLogPrefixLength(a: readonly OwnEntry[], b: readonly OwnEnt
   return shared;
 }
 
-/** `an Append`, `a Vote`. */
+/** The message's type for use in a sentence, such as `an Append` or `a Vote`. */
 export const messageTypeWithArticle = ({ type }: OwnMessage): string =>
   `${type.startsWith('A') ? 'an' : 'a'} ${type}`;
 
-/** `entry 3 of term 2`, for the end of a log. */
+/** Completes the sentence "The log …" with `is empty`, or with words such as `ends with entry 3 of term 2`. */
 export const describeLogEnd = (index: number, term: number): string =>
   index === 0 ? 'is empty' : `ends with entry ${index} of term ${term}`;

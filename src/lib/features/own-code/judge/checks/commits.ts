@@ -1,6 +1,6 @@
 /**
- * The rules of commits (§5.3, §5.4.2). A replica may commit only what the messages that it has received prove. So a wrong
- * commit is found when it happens, and not only in the rare run that later loses the entry.
+ * Checks the commit rules (§5.3, §5.4.2). A replica may commit an entry only if its received messages prove that this
+ * is safe. So a wrong commit is found when it happens, and not only in the rare run that later loses the entry.
  */
 import { majority, majorityIndex } from '#protocols/shared/contract/quorum.ts';
 import {
@@ -17,7 +17,7 @@ export class CommitChecks {
   readonly #ids: readonly number[];
   readonly #logs: LogChecks;
   #known = new PerReplica(() => ({
-    /** It may commit up to this index, now or later, also after a crash. */
+    /** The highest index that the replica has proof for. It may commit up to here at any time, even after a crash. */
     proven: 0,
     /** The highest `leaderCommit` that it has received. */
     leaderCommitMax: 0,
@@ -30,7 +30,10 @@ export class CommitChecks {
     this.#logs = logs;
   }
 
-  /** @param logs the fork of its log checks */
+  /**
+   * Returns an independent copy of these checks.
+   * @param logs the forked `LogChecks` that the copy uses
+   */
   fork(logs: LogChecks): CommitChecks {
     const copy = new CommitChecks(this.#ids, logs);
     copy.#known = this.#known.fork();
@@ -52,7 +55,8 @@ export class CommitChecks {
         );
       }
     }
-    // The last entry shows the cause. An older one before it would make a wrong count look like Figure 8.
+    // Report the last committed entry. An earlier one may be of an older term, and then a miscounted majority would be
+    // reported as the bug of Figure 8.
     const last = call.commits.at(-1)?.index ?? 0;
     if (last > proven) this.#reportCause(call, last, `committed entry ${last}`, report);
     for (const { to, leaderCommit } of sentMessagesOf(call, 'Append')) {
@@ -85,7 +89,7 @@ export class CommitChecks {
     const onMajority = majorityIndex(indices);
     if (termAt(after.log, onMajority) === after.term)
       known.proven = Math.max(known.proven, onMajority);
-    // §5.4.2 also allows an older entry that every replica has.
+    // §5.4.2 also allows a leader to commit an entry of an older term if every replica has it.
     known.proven = Math.max(known.proven, Math.min(...indices));
   }
 

@@ -1,6 +1,6 @@
 /**
- * The rules of elections (§5.2, §5.4.1). One vote in a term and a real majority give one leader in a term, so that harm
- * needs no check of its own.
+ * Checks the election rules (§5.2, §5.4.1). Two leaders in one term need no separate check: that cannot happen if each
+ * replica votes once in a term and each leader has a majority.
  */
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import type { StageNumber } from '../run-schema.ts';
@@ -24,7 +24,7 @@ const emptyBallot = (term: number) => ({
   votedFor: null as number | null,
   /** The other replicas whose vote has reached it. */
   voters: new Set<number>(),
-  /** It has stood, and has not yet won, crashed, given up, or heard from a leader. */
+  /** The replica has started an election, and has not yet won, crashed, given up, or got a leader's Append. */
   isStanding: false,
   hasSeenLeader: false,
   hasCrashed: false,
@@ -36,7 +36,7 @@ export class ElectionChecks {
   readonly #ids: readonly number[];
   readonly #stage: StageNumber;
   #ballots = new PerReplica(() => emptyBallot(0));
-  /** By term. */
+  /** The id of the leader of each term. */
   #leaders = new Map<number, number>();
 
   constructor(ids: readonly number[], stage: StageNumber) {
@@ -136,7 +136,8 @@ export class ElectionChecks {
       return;
     }
     const isLogEmpty = before.log.length === 0;
-    // A leader's no-op fills a log before stage 4 teaches how to compare logs.
+    // Before stage 4 the student has not learned to compare logs, but a leader's no-op can already be in the log. A
+    // refusal is then tolerated.
     if (!isFree || isBehind || (!isLogEmpty && this.#stage < 4)) return;
     const refusal = `has not voted in term ${term}, but did not vote for S${from}.`;
     report('grants-vote', isLogEmpty && lastLogIndex === 0 ? refusal : `${refusal} ${logs()}`);
@@ -148,7 +149,8 @@ export class ElectionChecks {
     const replicas = this.#ids.length;
     const votes = ballot.voters.size + ((ballot.votedFor ?? call.id) === call.id ? 1 : 0);
     const tally = `${votes} of ${replicas} votes`;
-    // In stage 1 all votes come at once, so nothing shows yet why it takes exactly a majority.
+    // In stage 1 all votes arrive together, so the student cannot yet see why the threshold is a majority. That stage
+    // accepts any threshold from 2 votes to all.
     const isFirstStage = this.#stage === 1;
     if (hasBecomeLeader(call)) {
       ballot.isStanding = false;

@@ -1,6 +1,6 @@
 /**
- * The rules of the log (§5.3). A follower is compared with the log of its leader, and not with one way to merge entries,
- * so a file may remove a conflict early or late, and store as much of a batch as it likes.
+ * Checks the log replication rules (§5.3). The checks compare a follower's log with its leader's log, and prescribe no
+ * merge algorithm. A file may remove conflicting entries early or late, and may store only part of a batch.
  */
 import type { OwnEntry } from '#protocols/own/messages.ts';
 import {
@@ -16,7 +16,7 @@ import {
 } from './checked-call.ts';
 
 export class LogChecks {
-  /** By term. A leader only appends, so its last log contains all its earlier ones. */
+  /** The latest log of each term's leader. A leader only appends, so this log contains all its earlier versions. */
   #leaderLogs = new Map<number, readonly OwnEntry[]>();
   /** The commands that clients have sent. */
   #commands = new Set<string>();
@@ -63,7 +63,7 @@ export class LogChecks {
     if (append && fits(append, before.log)) this.#checkAccepted(call, append, report);
   }
 
-  /** A leader may append entries of its own, such as a no-op, and may leave out a command that its log has. */
+  /** Checks the entries that a leader appended. It may add its own, such as a no-op, and may skip a duplicate command. */
   #checkNewEntries({ input, before, after }: CheckedFileCall, report: ReportViolation): void {
     const added = after.log.slice(before.log.length);
     const foreign = added.find(({ term }) => term !== after.term);
@@ -135,7 +135,7 @@ export class LogChecks {
       );
     }
     if (entries.length === 0) {
-      // A leader that hears from no majority may step down.
+      // Heartbeats need an answer too, because a leader may step down if no majority answers.
       if (answers.length === 0) report('accepts-append', 'got a heartbeat, but did not answer.');
       return;
     }

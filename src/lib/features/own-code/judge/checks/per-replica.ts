@@ -2,7 +2,7 @@
 export class PerReplica<Value> {
   readonly #first: () => Value;
   #values: Value[] = [];
-  /** These values belong to a fork too, so each is copied when it is next needed. */
+  /** Values that are shared with a fork. `of` copies each one on its next access. */
   #shared: readonly Value[] = [];
 
   /** @param first makes the value of a replica when it is first needed */
@@ -15,7 +15,7 @@ export class PerReplica<Value> {
     return (this.#values[id] ??= shared ? structuredClone(shared) : this.#first());
   }
 
-  /** A copy. Neither sees what the other changes from now on. */
+  /** Returns an independent copy: later changes to one object do not affect the other. */
   fork(): PerReplica<Value> {
     this.#shared = Object.assign([...this.#shared], this.#values);
     this.#values = [];

@@ -1,4 +1,4 @@
-/** All checks of one run. */
+/** Runs all rule checks on each call of one run. */
 import { judgeRules, type BrokenRule, type JudgeRuleId } from '../rules.ts';
 import type { StageNumber } from '../run-schema.ts';
 import type { RunTiming } from '../run-timing.ts';
@@ -9,7 +9,7 @@ import { LogChecks } from './log.ts';
 import { checkTermRules } from './terms.ts';
 import { TimerChecks } from './timers.ts';
 
-/** Ends a run. */
+/** Thrown when a file breaks a rule, to end the run. */
 export class BrokenRuleError extends Error {
   readonly broken: BrokenRule;
 
@@ -19,7 +19,7 @@ export class BrokenRuleError extends Error {
   }
 }
 
-/** @param sentence goes on after the name of `replica`, if there is one */
+/** @param sentence says what happened. Unless `replica` is `null`, its name is put in front as the subject. */
 export const brokenRuleError = (
   rule: JudgeRuleId,
   replica: number | null,
@@ -58,7 +58,7 @@ export class RuleMonitor {
     });
   }
 
-  /** A copy that goes on by itself. */
+  /** Returns an independent copy, with the state of all checks. */
   fork(): RuleMonitor {
     const { timers, elections, commits } = this.#checks;
     const log = this.#checks.log.fork();

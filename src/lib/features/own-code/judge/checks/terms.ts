@@ -9,7 +9,7 @@ import {
   type ReportViolation,
 } from './checked-call.ts';
 
-/** The replica knows a leader or has just had one, and behaves as if a RequestVote had not come. §6 of the paper allows that. */
+/** Whether the replica ignored a RequestVote while it has, or recently had, a leader. §6 of the paper allows that. */
 export function hasIgnoredVoteRequest(call: CheckedFileCall): boolean {
   const { before, after } = call;
   const knowsLeader = before.role === 'leader' || before.leader !== null || call.hadRecentLeader;

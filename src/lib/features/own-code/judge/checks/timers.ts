@@ -1,6 +1,6 @@
 /**
- * The rules about time (§5.2). They measure by each replica's own clock when it stands and when it sends, so they fit a
- * file with one timer for each purpose as well as one that counts ticks.
+ * Checks the timing rules (§5.2). The checks measure, on each replica's own clock, when it starts elections and sends
+ * messages. So they work both for a file with separate timers and for a file that counts ticks.
  */
 import type { JudgeRuleId } from '../rules.ts';
 import type { RunTiming } from '../run-timing.ts';
@@ -17,25 +17,34 @@ import {
 import { PerReplica } from './per-replica.ts';
 import { hasIgnoredVoteRequest } from './terms.ts';
 
-/** In ms. */
+/** The time limits that the checks enforce for a given timing, in ms. */
 const boundsOf = ({ heartbeat, electionMin, electionMax }: RunTiming) => ({
-  /** A timer may be half as long as `timing` says. A count of ticks may be short by one heartbeat. */
+  /**
+   * The shortest allowed election timeout. A timer may be half as long as `timing` says, and a count of ticks may be
+   * short by one heartbeat.
+   */
   waitMin: { timer: 0.4 * electionMin, ticks: electionMin - heartbeat },
-  /** A file that checks a flag whenever its timer expires needs up to two timeouts. */
+  /**
+   * The longest allowed wait for an election. A file that checks a flag whenever its timer expires needs up to two
+   * timeouts.
+   */
   waitMax: 3 * electionMax,
-  /** A replica that is silent for so long will never stand, even if its timeouts grow. */
+  /** If a replica starts no election within this time, we assume that it never will. This leaves room for backoff. */
   silenceMax: 20 * electionMax,
-  /** Between two Appends. The rest of an election timeout is for the delays of a network. */
+  /** The longest allowed gap between two Appends to a follower. The rest of the timeout is for network latency. */
   gapMax: Math.round(0.8 * electionMin),
-  /** Timeouts that all lie closer together let candidates stand before they can hear of each other. */
+  /**
+   * The least difference between the longest and the shortest timeout. With less, candidates start elections before
+   * they receive each other's requests.
+   */
   spreadMin: (electionMax - electionMin) / 10,
 });
-/** So many timeouts show how far apart they can be. */
+/** The number of election timeouts that the judge samples before it checks their spread. */
 export const timeoutsForSpread = 24;
-/** So many equal timeouts are no accident, even for a file that counts in whole heartbeats. */
+/** The number of equal timeouts that shows that a file does not randomize them, even if it counts in whole heartbeats. */
 const equalTimeouts = { first: 5, later: 8 } as const;
 
-/** Why a replica last had a reason to restart its election timer. */
+/** An event after which a replica should restart its election timer. */
 type Reason = 'started' | 'stood' | 'heard from its leader' | 'granted its vote' | 'stepped down';
 
 /** The time at which a replica breaks a rule, unless it acts before. */
@@ -52,22 +61,22 @@ export class TimerChecks {
   #clocks = new PerReplica(() => ({
     reason: 'started' as Reason,
     since: 0,
-    /** Its term at that time. */
+    /** The replica's term at the time `since`. */
     term: 0,
-    /** When it last had a choice: a new term and a repeated vote may restart the timer, and need not. */
+    /** The time of the last event at which a restart of the timer is optional: a new term or a repeated vote. */
     choiceAt: 0,
-    /** When it last led, or heard from its leader. */
+    /** The last time at which the replica was the leader, or got an Append from its leader. */
     leaderAt: -Infinity,
     /** The last term in which it granted its vote. */
     votedIn: 0,
     /** How long it waited between two of its elections. */
     timeouts: [] as number[],
-    /** It has handled a RequestVote just after it heard from a leader, so it does not follow §6. */
+    /** The replica has handled a RequestVote right after an Append, so it does not ignore candidates as §6 allows. */
     answersCandidates: false,
-    /** While it leads: when it began, and by follower when it last sent an Append. */
+    /** While the replica leads: the time at which it won, and the time of its last Append to each follower. */
     lead: null as { readonly since: number; readonly sentAt: number[] } | null,
   }));
-  /** How long the replicas waited from their start until they stood. */
+  /** The time from each replica's start to its first election, in ms. */
   #firstTimeouts: number[] = [];
 
   constructor(ids: readonly number[], timing: RunTiming) {
@@ -108,7 +117,7 @@ export class TimerChecks {
     return { at, rule: 'heartbeats', sentence };
   }
 
-  /** @param now by the replica's clock */
+  /** @param now the current time on the replica's own clock, in ms */
   hasRecentLeader(id: number, now: number): boolean {
     return now - this.#clocks.of(id).leaderAt <= this.#bounds.waitMax;
   }
@@ -137,7 +146,10 @@ export class TimerChecks {
     else if (!reason && after.role !== 'leader') this.#checkDelay(call, report);
   }
 
-  /** §6 lets replicas ignore candidates while a leader is alive. That is no excuse for a file in which only leaders do. */
+  /**
+   * §6 lets replicas ignore a RequestVote while a leader is alive. Report a file that does so as a leader but not as a
+   * follower: it has forgotten to step down.
+   */
   #checkIgnoredRequest(call: CheckedFileCall, report: ReportViolation): void {
     const request = receivedMessageOf(call, 'RequestVote');
     if (!request || request.term === call.before.term) return;
@@ -188,7 +200,7 @@ export class TimerChecks {
     }
   }
 
-  /** The call gave the replica no reason to wait any longer. */
+  /** Checks that the replica does not postpone its next election in a call that gave it no reason to. */
   #checkDelay(call: CheckedFileCall, report: ReportViolation): void {
     const { id, now, input, after, hasRestartedTimer } = call;
     const { since, choiceAt } = this.#clocks.of(id);

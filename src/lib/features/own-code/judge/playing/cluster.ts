@@ -1,6 +1,6 @@
 /**
- * Replicas that run students' files, and nothing that happens by itself: the caller decides each timer, message and crash.
- * Each replica has its own clock, and its timers expire in their order and on time by that clock.
+ * A cluster of replicas that run students' files. Nothing happens by itself: the caller triggers each timer, message
+ * and crash. Each replica has its own clock, and its timers expire in order and on time by that clock.
  */
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
@@ -19,9 +19,12 @@ import { judgedRunLimits, type JudgedRun } from '../run-schema.ts';
 import { runTimingOf, type RunTiming } from '../run-timing.ts';
 
 const largeCommandCharacters = 2 * limits.valueCharactersMax;
-/** Logs and messages share their entries. In the budget of a run, each place in their lists counts as so many characters. */
+/**
+ * The characters that one reference to an entry costs in a run's budget. Logs and messages share the entries
+ * themselves.
+ */
 const referenceSize = 2;
-/** A run with more replicas or commands, or with a slower pace, is a large one. */
+/** The limits of a small run. A run with more replicas or commands, or with a slower pace, counts as large. */
 const smallRun = { replicasMax: 5, commandsMax: 500 } as const;
 /** The calls that a large run may take. */
 const largeRunCalls = { base: 3_000, perReplica: 250, perCommand: 3 } as const;
@@ -29,12 +32,15 @@ const largeRunCalls = { base: 3_000, perReplica: 250, perCommand: 3 } as const;
 /** The messages that a large run may send. One call can send to 30 replicas, so the calls alone do not bound its time. */
 const largeRunMessagesMax = 40_000;
 
-/** Ends a large run without a failure: a right file may need any number of calls for it, with a short tick or small batches. */
+/**
+ * Ends a large run that has used up its budget. This is no failure: a correct file with a short tick or small batches
+ * may need any number of calls.
+ */
 export class RunBudgetError extends Error {}
 
-/** What a run plays with. */
+/** The files that the replicas of a run execute. */
 export interface JudgedFiles {
-  /** One file for all replicas, or several, which then take turns. */
+  /** One file for all replicas, or several files, which are assigned to the replicas round-robin. */
   readonly files: readonly OpenFile[];
   readonly neighbour: OpenFile;
   /** Called after each call of a file, with its replica. */
@@ -43,7 +49,7 @@ export interface JudgedFiles {
 
 /** A message that a replica has sent. */
 export interface PostedMessage {
-  /** Its place among all messages of the run. */
+  /** The message's index among all messages of the run. */
   readonly id: number;
   readonly from: number;
   readonly to: number;
@@ -66,9 +72,9 @@ export interface ExecutedFileCall {
 
 export interface JudgedTimer {
   readonly name: string;
-  /** By the replica's clock. */
+  /** The time at which the timer expires, in ms on the replica's own clock. */
   readonly due: number;
-  /** It counts as an election timer. A shorter one is a heartbeat or a tick. */
+  /** Whether the timer is long enough to count as an election timer. A shorter one is a heartbeat or a tick. */
   readonly isLong: boolean;
 }
 
@@ -77,9 +83,9 @@ export class JudgedReplica {
   readonly random: SeededRandom;
   records = new Map<string, Json>();
   timers = new Map<string, JudgedTimer>();
-  /** In ms. */
+  /** The replica's local time, in ms. */
   clock = 0;
-  /** Replaced only when something in it changes. So is its `log`. */
+  /** The state after the last call. This object and its `log` are replaced only on a change, so `!==` detects one. */
   observed: ReplicaObservation = { role: 'follower', term: 0, leader: null, log: [], committed: 0 };
   runningFile: RunningFile | null = null;
 
@@ -127,13 +133,13 @@ export class JudgedCluster {
   readonly replicas: readonly JudgedReplica[];
   readonly timing: RunTiming;
   readonly posted: PostedMessage[];
-  /** The time that has passed at any replica, in ms. */
+  /** The run's global time, in ms. It advances whenever time passes at any replica. */
   now = 0;
   /** The index of the run's current step. */
   step = -1;
   /** The calls of all files so far. */
   calls = 0;
-  /** The last one: its replica, the role that this had before, and what ran. */
+  /** The latest call: the replica's id, its role before the call, and the coverage probes that the call hit. */
   lastCall: {
     readonly id: number;
     readonly role: ReplicaObservation['role'];
@@ -183,7 +189,7 @@ export class JudgedCluster {
     return this.replicas[id - 1] as JudgedReplica;
   }
 
-  /** Starts the file from its disk. If it is running, it crashes first. */
+  /** Starts the replica from the state on its disk. If the replica is running, it crashes first. */
   start(id: number): void {
     const replica = this.replica(id);
     const { files, neighbour } = this.#judged;
@@ -217,7 +223,10 @@ export class JudgedCluster {
     return due - replica.clock;
   }
 
-  /** @param ms at most {@link idleMs} of each of `ids` */
+  /**
+   * Advances the clocks of the replicas `ids`.
+   * @param ms must not exceed {@link idleMs} of any of them
+   */
   pass(ids: readonly number[], ms: number): void {
     this.now += ms;
     for (const id of ids) this.replica(id).clock += ms;
@@ -314,7 +323,7 @@ export class JudgedCluster {
     if (writes.length === 0) return log;
     applyWrites(replica.records, writes);
     for (const { kept, added } of logChanges) log = log.slice(0, kept).concat(added);
-    // A trace has a copy of the log after each change.
+    // Charge the budget for the whole log, because a trace keeps a copy of it after each change.
     if (logChanges.length > 0) this.#characters += referenceSize * log.length;
     return log;
   }

@@ -1,4 +1,7 @@
-/** The step `heal`: time runs at a majority, nothing is lost between them, and they must get their work done. */
+/**
+ * Plays the step `heal`, which checks liveness: a majority gets running clocks and a reliable network, and must make
+ * progress.
+ */
 import type { CommandCost } from '../command-cost.ts';
 import type { StageNumber, JudgedRunStepOf } from '../run-schema.ts';
 import type { JudgedCluster } from './cluster.ts';
@@ -14,7 +17,8 @@ export function playHealStep(
   const healed = new HealedCluster(cluster, step, stage);
   let leader = healed.reachGoal();
   if (stage >= 3) {
-    // Only now, because a new command would hide that the leader never sends a lost one again.
+    // Submit a command only after the cluster has caught up. An earlier one would hide that the leader never resends
+    // lost entries.
     cluster.request(leader.id);
     leader = healed.reachGoal();
   }

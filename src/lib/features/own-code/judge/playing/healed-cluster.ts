@@ -4,18 +4,21 @@ import { brokenRuleError, type BrokenRuleError } from '../checks/rule-monitor.ts
 import type { StageNumber, JudgedRunStepOf } from '../run-schema.ts';
 import type { JudgedCluster, JudgedReplica, PostedMessage } from './cluster.ts';
 
-/** In election timeouts. Split votes are bad luck, so the limit is generous. Only a wrong file uses it up. */
+/** The time limit for a goal, in election timeouts. It is generous, so that split votes do not fail a correct file. */
 const goalTimeoutsMax = 50;
 /** In election timeouts: how long a cluster with a leader may make no progress. */
 const stuckTimeoutsMax = 5;
-/** In election timeouts. A file may send an entry, commit it and announce that in three of its heartbeats. */
+/**
+ * The time limit for a commit under load, in election timeouts. A file may need three heartbeats to send an entry,
+ * commit it and announce the commit.
+ */
 const busyTimeoutsMax = 3;
 const writesPerHeartbeat = 3;
-/** Messages for each follower within {@link floodMs} that bring no progress. A heartbeat every 10 ms stays below this. */
+/** The most messages without progress, per follower, within {@link floodMs}. A heartbeat every 10 ms stays below it. */
 const floodMessages = { base: 400, perEntry: 20, entriesMax: 100 } as const;
 const floodMs = 1_300;
 
-/** A goal that the cluster has not met, for a sentence that names how long the judge has waited. */
+/** Builds the error for a goal that the cluster has not met. `waited` says how long the judge has waited. */
 type UnmetGoal = (waited: string) => BrokenRuleError;
 
 export class HealedCluster {
@@ -25,15 +28,15 @@ export class HealedCluster {
   readonly #stage: StageNumber;
   readonly #flights: { readonly at: number; readonly posted: PostedMessage }[] = [];
   #flightMs: number;
-  /** The number of the cluster's messages that have left, or are lost. */
+  /** The number of messages in `cluster.posted` that have already been scheduled for delivery or dropped. */
   #launched: number;
   /** By replica: the term of the last Append that it got since the healing. */
   readonly #lastAppendTerm: number[] = [];
-  /** Each place in a log at which a leader has tried to go on with a follower. */
+  /** Each combination of follower, term and `prevLogIndex` that a leader has tried. A new one counts as progress. */
   readonly #probes = new Set<string>();
-  /** When a status, a log or a commit index last changed, or a leader tried a new place. */
+  /** The time of the last progress: a status, a log or a commit index changed, or a leader tried a new `prevLogIndex`. */
   #progressAt: number;
-  /** The messages that have brought no progress since a time. */
+  /** The number of messages that were delivered without any progress after the time `since`. */
   #idle: { readonly since: number; messages: number };
 
   constructor(
@@ -51,11 +54,14 @@ export class HealedCluster {
     this.#idle = { since: cluster.now, messages: 0 };
   }
 
-  /** Plays until all follow one leader, and have committed all that it can commit. @returns that leader */
+  /**
+   * Plays until all replicas follow one leader, and have committed every entry that this leader can commit.
+   * @returns that leader
+   */
   reachGoal(): JudgedReplica {
     const { heartbeat, electionMax, flight } = this.#cluster.timing;
     const began = (this.#progressAt = this.#cluster.now);
-    // A leader may back up by one entry in each round, and then send one entry in each.
+    // Allow time for the slowest log repair: the leader steps back one entry per round, then sends one entry per round.
     const repairMs = 4 * (heartbeat + 2 * flight) * this.#longestLog();
     for (;;) {
       const leader = this.#agreedLeader();
@@ -71,7 +77,7 @@ export class HealedCluster {
     }
   }
 
-  /** @param end in the cluster's time */
+  /** Plays timers and messages until `cluster.now` reaches `end`. */
   playUntil(end: number): void {
     while (this.#cluster.now < end) this.#playNext();
   }
@@ -103,10 +109,11 @@ export class HealedCluster {
   }
 
   /**
-   * Clients write faster than followers answer, and all must commit the first of these commands meanwhile. A file that
-   * commits only when it has nothing more to send passes every run with a pause, and starves in a busy room.
+   * Checks that all replicas commit a command while clients keep writing faster than followers answer. This catches a
+   * file that commits only when it has nothing more to send, and so would starve in a busy room.
    *
-   * The network stays slower from here on. So a few writes in each heartbeat are enough, and short timers still expire.
+   * The latency stays raised from here on, so that a few writes per heartbeat are enough load and short timers still
+   * expire.
    */
   commitUnderLoad(leader: JudgedReplica): void {
     const cluster = this.#cluster;
@@ -156,7 +163,7 @@ export class HealedCluster {
     return this.#unmetCommitOf(leader, index);
   }
 
-  /** What is missing until all have committed the leader's entry at `index`. */
+  /** Returns `null` if all replicas have committed the leader's entry at `index`, and otherwise the first unmet goal. */
   #unmetCommitOf(
     { id: leader, observed: { log, committed } }: JudgedReplica,
     index: number,

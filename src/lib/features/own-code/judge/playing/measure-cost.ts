@@ -4,17 +4,23 @@ import type { CommandCost } from '../command-cost.ts';
 import type { JudgedCluster } from './cluster.ts';
 import type { HealedCluster } from './healed-cluster.ts';
 
-/** The log grows to this length, and then to twice that. So a leader passes that always repeats its last 256 entries. */
+/**
+ * The log's length at the first measurement; the second is at twice this length. These lengths let a leader pass that
+ * always resends its last 256 entries.
+ */
 const firstLength = 160;
-/** Commands that clients send at once while the log grows, and commands whose mean is one measurement. */
+/** The size of a batch of commands while the log grows, and the number of commands that one measurement averages. */
 const commandsPerRound = 8;
-/** Messages and entries together have grown with the log if they have almost doubled, and by more than a few heartbeats. */
+/**
+ * The cost (messages plus entries) counts as growing if it rises by both `factor` and `itemsMin`. The minimum excludes
+ * the noise of a few heartbeats.
+ */
 const growth = { factor: 1.8, itemsMin: 20 } as const;
 
 interface Measurement extends CommandCost {
-  /** In all messages. */
+  /** The mean number of log entries that the messages for one command carry. */
   readonly entries: number;
-  /** Of the leader's log, before the measured commands. */
+  /** The length of the leader's log before the measured commands. */
   readonly logLength: number;
 }
 
@@ -44,7 +50,7 @@ function measureAt(cluster: JudgedCluster, healed: HealedCluster, length: number
   const logLength = leader.observed.log.length;
   const first = cluster.posted.length;
   for (let i = 0; i < commandsPerRound; i++) {
-    // A leader may repeat entries only in its heartbeats, so each command waits for one.
+    // Wait one heartbeat interval after each command, because some leaders resend entries only in heartbeats.
     const end = cluster.now + cluster.timing.heartbeat;
     cluster.request(healed.reachGoal().id);
     healed.playUntil(end);

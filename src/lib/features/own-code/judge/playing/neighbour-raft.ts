@@ -1,6 +1,6 @@
 /**
- * The file of a neighbour. Some mistakes do no harm among copies of one file, and break a room: a leader that writes no no-op
- * hides that its followers cannot commit one. So a few runs seat this file beside the student's.
+ * A second Raft implementation, the *neighbour*, which a few runs mix with the student's file. Some bugs appear only
+ * between different files, as in a room: for example, a file that writes no no-op may be unable to commit one.
  */
 import { sampleSource } from '#protocols/own/sample.ts';
 

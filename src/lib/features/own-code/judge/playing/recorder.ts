@@ -10,9 +10,9 @@ import type { JudgedRun, JudgedRunStep } from '../run-schema.ts';
 import type { JudgedCluster, JudgedFiles, ExecutedFileCall, PostedMessage } from './cluster.ts';
 import { playRunSteps, type JudgedRunObserver } from './run-player.ts';
 
-/** A healing shows so many of its first calls that change something. */
+/** The trace of a `heal` step shows at most this number of its first calls that change a replica's state. */
 const changesShownMax = 8;
-/** And at most so many of its last calls, since a large cluster has many replicas that do the same. */
+/** The most calls that a trace shows from the end of a `heal` step. In a large cluster, many replicas do the same. */
 const loopShownMax = 12;
 
 /** The cluster at one time. */
@@ -23,13 +23,13 @@ interface ClusterSnapshot {
 
 interface RecordedCall extends ExecutedFileCall, ClusterSnapshot {
   readonly isRepeat: boolean;
-  /** The time that has passed at the replica since its call before. */
+  /** The time that has passed at the replica since its previous call. */
   readonly waitedMs: number;
 }
 
 /** The calls that become one step of the trace. */
 interface CallGroup extends ClusterSnapshot {
-  /** `null`: the cause of its first call. */
+  /** The cause of the step. If it is `null`, the cause is derived from the group's first call. */
   readonly cause: RunTraceStepCause | null;
   readonly replica: number | null;
   readonly recordedCalls: readonly RecordedCall[];
@@ -41,7 +41,7 @@ export function recordRunTrace(judged: JudgedFiles, run: JudgedRun): RunTrace {
   const { failure, skipped } = playRunSteps(judged, run, recorder);
   const groups = withFewHeartbeats([...recorder.start, ...recorder.groups]);
   const last = recorder.groups.at(-1);
-  // A replica that has been silent for too long breaks a rule between two calls.
+  // A missed deadline breaks a rule between two calls. Add a step for the wait, so that the trace shows it.
   if (
     failure?.replica &&
     last &&
@@ -71,10 +71,10 @@ export function recordRunTrace(judged: JudgedFiles, run: JudgedRun): RunTrace {
 class RunRecorder implements JudgedRunObserver {
   readonly start: CallGroup[] = [];
   readonly groups: CallGroup[] = [];
-  /** After the last step. */
+  /** The state of the cluster after the latest step. */
   snapshot: ClusterSnapshot = { at: 0, replicas: [] };
   #recordedCalls: RecordedCall[] = [];
-  /** By replica. */
+  /** For each replica, the time of its latest call on its own clock. */
   readonly #calledAt: number[] = [];
 
   onCall(call: ExecutedFileCall, cluster: JudgedCluster): void {
@@ -138,8 +138,9 @@ function groupOf(recorded: RecordedCall, cutOff: readonly number[]): CallGroup {
 }
 
 /**
- * A healing can have thousands of calls. Its trace shows the first ones that change something, and the last one of each kind
- * at each replica, which is the loop in which a stuck cluster turns. The calls between them become stretches.
+ * Shortens the trace of a `heal` step, which can have thousands of calls. It keeps the first calls that change
+ * something, and each replica's last call of each kind, which shows the loop of a stuck cluster. The other calls are
+ * merged into `stretch` steps.
  */
 function foldHealing(
   recordedCalls: readonly RecordedCall[],
@@ -180,7 +181,7 @@ function withFewHeartbeats(groups: readonly CallGroup[]): CallGroup[] {
   });
 }
 
-/** Two or more groups in a row that are not shown become one stretch. The last group must be shown. */
+/** Merges each sequence of two or more hidden groups into one `stretch` step. The last group must be shown. */
 function withStretches(
   all: readonly CallGroup[],
   start: ClusterSnapshot,
@@ -217,9 +218,9 @@ function hasChanged(before: ClusterSnapshot, { id, replicas }: RecordedCall): bo
   return role !== old.role || term !== old.term || log !== old.log || committed !== old.committed;
 }
 
-/** Follows the messages through the groups of a trace, in their order. Thousands can be on their way at once. */
+/** Tracks which messages are in flight after each group of a trace, group by group. There can be thousands at once. */
 class MessagesInFlight {
-  /** By direction of a link, the newest last. `until` is the last group that delivers it. */
+  /** The messages on each directed link, the newest last. `until` is the last group that delivers the message. */
   readonly #links = new Map<string, { message: TracedMessage; until: number }[]>();
 
   add(message: TracedMessage, until: number): void {
@@ -229,7 +230,7 @@ class MessagesInFlight {
     this.#links.set(link, flights);
   }
 
-  /** At most one for each direction of a link, the oldest first. */
+  /** Returns the newest message of each directed link that is still in flight after `group`, in the order of sending. */
   newestAfter(group: number): TracedMessage[] {
     const newest: TracedMessage[] = [];
     for (const flights of this.#links.values()) {

@@ -14,30 +14,30 @@ import {
 } from './cluster.ts';
 import { playHealStep } from './heal-step.ts';
 
-/** The part of the shortest timeout that a file that counts ticks waits when it is to wait almost a timeout. */
+/** In a `wait` step with `isAlmost`, a file that counts ticks waits this fraction of the shortest election timeout. */
 const almost = 0.8;
 
 export interface JudgedRunOutcome {
-  /** Its steps up to the failure. */
+  /** The run as it was played. If it failed, its steps end at the failure. */
   readonly run: JudgedRun;
   /** The indices of the steps that did not apply. */
   readonly skipped: readonly number[];
   readonly failure: BrokenRule | null;
-  /** It is a large run, and has used up its budget. */
+  /** Whether the run ended early because it used up its budget. This happens only to large runs. */
   readonly isCutShort: boolean;
-  /** `null` unless a step has measured it. */
+  /** The cost of one command, or `null` if no step has measured it. */
   readonly cost: CommandCost | null;
 }
 
-/** Sees a run while it plays. */
+/** Callbacks for each call and each step of a run, from which a trace can be recorded. */
 export interface JudgedRunObserver {
   onCall(call: ExecutedFileCall, cluster: JudgedCluster): void;
-  /** After each step that applied, also if it failed. `null` is the start. */
+  /** Called after each step that was not skipped, even if it broke a rule. `step` is `null` for the replicas' start. */
   onStep(step: JudgedRunStep | null, cluster: JudgedCluster): void;
 }
 
 export interface PlayedFiles extends JudgedFiles {
-  /** Called after each step that has applied and broken no rule. Unlike an observer, it makes no trace. */
+  /** Called after each step that was played and broke no rule. Unlike an observer, it does not turn tracing on. */
   readonly onStep?: (player: JudgedRunPlayer) => void;
 }
 
@@ -50,7 +50,7 @@ export class JudgedRunPlayer {
   readonly #skipped: number[];
   #cost: CommandCost | null = null;
 
-  /** @param origin see {@link fork} */
+  /** @param origin the player whose state the new one copies; see {@link fork} */
   constructor(
     judged: PlayedFiles,
     setting: Omit<JudgedRun, 'steps'>,
@@ -70,12 +70,12 @@ export class JudgedRunPlayer {
     );
   }
 
-  /** A player that goes on from the end of this one's {@link play}. The files must come from a `CallCache`. */
+  /** Returns a copy that continues from where {@link play} ended. The files must come from a `CallCache`. */
   fork(): JudgedRunPlayer {
     return new JudgedRunPlayer(this.#judged, this.setting, null, this);
   }
 
-  /** With its steps so far. */
+  /** The run's setting, with the steps that have been played so far. */
   get run(): JudgedRun {
     return { ...this.setting, steps: [...this.#steps] };
   }
@@ -84,7 +84,10 @@ export class JudgedRunPlayer {
     return this.#steps.length;
   }
 
-  /** Starts all replicas, unless it is a fork, and calls `script`, which calls {@link apply} for each step. A broken rule ends it. */
+  /**
+   * Starts all replicas (except in a fork) and runs `script`, which calls {@link apply} for each step. The first broken
+   * rule ends the run.
+   */
   play(script: () => void): JudgedRunOutcome {
     const { cluster } = this;
     let failure: BrokenRule | null = null;
@@ -129,7 +132,7 @@ export class JudgedRunPlayer {
     }
   }
 
-  /** `null` if the step does not apply. */
+  /** Returns the function that plays `step`, or `null` if the step is impossible in the current state. */
   #actionOf(step: JudgedRunStep): (() => void) | null {
     const { cluster } = this;
     if ('replica' in step && !cluster.ids.includes(step.replica)) return null;
@@ -162,7 +165,7 @@ export class JudgedRunPlayer {
   #request(step: JudgedRunStepOf<'request'>): void {
     const kind = step.isLarge ? 'large' : 'new';
     for (let count = 1; count <= step.count && this.#leads(step.replica); count++) {
-      // If this command breaks a rule, the run needs no later one.
+      // Record only the commands sent so far. If this one breaks a rule, a replay does not need the rest.
       this.#steps[this.cluster.step] = { ...step, count };
       this.cluster.request(step.replica, step.isRetry && count === 1 ? 'last' : kind);
     }
@@ -202,7 +205,7 @@ export class JudgedRunPlayer {
       const long = [...replica.timers.values()].filter(({ isLong }) => isLong);
       return Math.min(...long.map(({ due }) => due - replica.clock));
     };
-    // An earlier step has already waited for this timer.
+    // If an earlier step has left the timer about to expire, let it expire first.
     if (untilLongTimer() <= 1 && !this.#wait(id, 1)) return;
     const ms = untilLongTimer();
     this.#wait(id, ms === Infinity ? almost * this.cluster.timing.electionMin : ms - 1);
@@ -214,7 +217,7 @@ const canMean = (
   one: PostedMessage,
 ): boolean => one.from === from && one.to === to && one.step <= sentBy && one.message.type === kind;
 
-/** The rules that a fixed time can break. The sentence of `heartbeats` names the pace by itself. */
+/** The rules that a hard-coded timeout can break. `heartbeats` is left out, since its message already names the pace. */
 const rulesOfTimes: readonly JudgeRuleId[] = [
   'stands',
   'random-timeouts',

@@ -5,7 +5,7 @@
 import type { FileCall, FileStep, OpenFile, RunningFile } from '#protocols/own/calls.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 
-/** Each takes about 300 KB, and at most 1.2 MB. */
+/** The most sandbox snapshots that the cache keeps. Each takes about 300 KB, and at most 1.2 MB. */
 const snapshotsMax = 64;
 /** An incarnation that ends after so many calls in the sandbox leaves a snapshot, since to repeat them would cost more. */
 const callsWorthSaving = 4;
@@ -16,12 +16,12 @@ interface IncarnationNode {
   readonly origin:
     | { readonly node: IncarnationNode; readonly call: FileCall }
     | (() => RunningFile);
-  /** By the call as JSON. */
+  /** The result and the next node of each cached call from this state. The key is the call as JSON. */
   readonly next: Map<string, { readonly step: FileStep; readonly node: IncarnationNode }>;
 }
 
 export class CallCache {
-  /** In the order of their last use. */
+  /** An LRU cache of sandbox snapshots. */
   readonly #snapshots = new BoundedMap<IncarnationNode, () => RunningFile>(snapshotsMax, 'write');
   readonly #onSandboxCall: (step: FileStep) => void;
 

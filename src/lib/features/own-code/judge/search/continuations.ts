@@ -1,6 +1,6 @@
 /**
- * Tries all short continuations of each start state, as DSLabs does from prepared states (Michael et al., EuroSys 2019).
- * Here the file's own branches choose the states, so nobody has to foresee a mistake.
+ * Tries all short continuations of each start state, as DSLabs does from prepared states (Michael et al., EuroSys
+ * 2019). Here the start states come from the file's branch coverage, so nobody has to foresee a mistake.
  */
 import type { FileStep } from '#protocols/own/calls.ts';
 import type { ReplicaObservation } from '../checks/checked-call.ts';
@@ -18,16 +18,16 @@ import { movesFor, type Move } from './moves.ts';
 import { ScheduleBuilder } from './schedule-builder.ts';
 import type { StartState, StartStates } from './start-states.ts';
 
-/** Until this part of the budget is used, a continuation has up to two moves, and afterwards one. */
+/** The search goes two moves deep until it has used this fraction of its budget, and one move deep afterwards. */
 const partForTwoMoves = 0.55;
-/** Of the budget, a call costs this if the cache answers it, and 1 more if the sandbox must. */
+/** The budget that every call costs, even on a cache hit. A cache miss costs at least 1 more. */
 const callCost = 0.1;
-/** The cache keeps all that a call gets and does. So a call with more text than this counts as several. */
+/** A call with more input and output than this is charged as several calls, because the cache stores all of it. */
 const charactersPerCall = 2_000;
 
 export interface SearchOptions {
   readonly stage: StageNumber;
-  /** In calls of the sandbox. */
+  /** The work that the search may do, counted in calls to the sandbox. */
   readonly budget: number;
   /** Called after each state, with the part of the budget that is used, from 0 to 1. */
   readonly onProgress: (used: number) => void;
@@ -40,9 +40,8 @@ export interface SearchResult {
 }
 
 /**
- * It takes the rarest states first, until none is left or the budget ends.
- *
- * @param states also gets the states that the search itself reaches, and the search then starts from those too
+ * Searches from each start state, the rarest first, until no state or no budget is left.
+ * @param states the start states. The search adds the new states that it reaches, and starts from those too.
  */
 export function searchContinuations(
   judged: JudgedFiles,
@@ -50,7 +49,7 @@ export function searchContinuations(
   options: SearchOptions,
 ): SearchResult {
   const search = new ContinuationSearch(judged, states, options);
-  // Each stage adds something to the states of the earlier ones. But the moves of stage 4 need a log.
+  // Search the states of earlier stages again, since each stage adds rules and moves. Stage 4 skips empty logs.
   states.reset();
   const takeNew = () => states.takeNew().filter(({ state }) => state.hasLog || options.stage !== 4);
   const waiting = takeNew();
@@ -72,7 +71,7 @@ const canHaveWritten = ({ probes, actions }: FileStep): boolean =>
   probes.some(({ isWriting }) => isWriting) ||
   actions.some(({ type }) => type === 'setTimer' || type === 'cancelTimer');
 
-/** The same for two moves that have run the same code, and leave the replica the same from outside. */
+/** A key for deduplicating moves. It is equal if they ran the same lines and left the same observable state. */
 const effectOf = (steps: readonly FileStep[], observed: ReplicaObservation): string =>
   JSON.stringify([
     steps.map(({ probes }) => probes.map(({ line }) => line)),
@@ -96,7 +95,7 @@ class ContinuationSearch {
     this.#options = options;
   }
 
-  /** Of the budget, from 0 to 1. */
+  /** The fraction of the budget that has been used, from 0 to 1. */
   get usedPart(): number {
     return Math.min(1, this.#used / this.#options.budget);
   }
@@ -109,7 +108,7 @@ class ContinuationSearch {
     const player = new JudgedRunPlayer(this.#cached, { ...setting, stage });
     const outcome = player.play(() => {
       for (const step of steps) player.apply(step);
-      // Without a crash, the run would belong to an earlier stage.
+      // Stage 5 tests crashes, so crash the replica if the run has not done so yet.
       const hasCrashed = steps.some((step) => step.type === 'restart' && step.replica === replica);
       if (stage === 5 && !hasCrashed) player.apply({ type: 'restart', replica });
     });
@@ -165,7 +164,7 @@ class ContinuationSearch {
     return this.failed ? null : next;
   }
 
-  /** A failure counts only if its run fails again from the start, without snapshots. */
+  /** Confirms a failure: it counts only if its run also fails when replayed from the start, without the cache. */
   #check({ failure, run }: JudgedRunOutcome): void {
     const again = failure && playRunSteps(this.#judged, run);
     if (again?.failure) this.failed = again;

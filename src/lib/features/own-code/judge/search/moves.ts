@@ -1,15 +1,15 @@
 /**
- * All that the search lets happen to one replica next. A check sees one call of one replica, so a mistake shows in what that
- * replica does later. The other replicas act only to make a real message for it.
+ * The moves of the search: the events that can happen next to one replica. A check sees one call of one replica, so a
+ * bug shows in that replica's later calls. The other replicas act only to produce real messages for it.
  */
 import type { OwnMessage } from '#protocols/own/messages.ts';
 import type { PostedMessage } from '../playing/cluster.ts';
 import type { ScheduleBuilder } from './schedule-builder.ts';
 
-/** It plays one or several steps. */
+/** One event that the search tries, such as a rival's RequestVote. It plays one or several steps. */
 export type Move = (run: ScheduleBuilder) => void;
 
-/** A rival that is further behind would have to stand too often. */
+/** The most terms that a rival may be behind. It needs one election for each term to catch up. */
 const termsBehindMax = 6;
 
 /** The moves that can follow in `run` for the replica `id`. */
@@ -29,7 +29,10 @@ export function movesFor(run: ScheduleBuilder, id: number): Move[] {
   ];
 }
 
-/** Of the other replicas that look the same from outside, only the last, since the runs prefer the first. */
+/**
+ * Symmetry reduction: of the other replicas that have the same observable state, keeps only one. It keeps the last,
+ * because the runs mostly use the first.
+ */
 function differentOthers(run: ScheduleBuilder, id: number): number[] {
   const lookOf = (other: number): string => {
     const { role, term, log } = run.at(other);
@@ -39,11 +42,14 @@ function differentOthers(run: ScheduleBuilder, id: number): number[] {
   return [...new Map(run.othersThan(id).map((other) => [lookOf(other), other])).values()];
 }
 
-/** Another replica stands in the term of `id`, or in the next one. It asks for its vote, or wins without it. */
+/**
+ * Moves in which `rival` starts an election in the term of `id`, or in the next term. The rival asks `id` for its vote,
+ * or wins without that vote.
+ */
 function rivalMoves(run: ScheduleBuilder, id: number, rival: number): Move[] {
   const { term } = run.at(id);
   const behind = term - run.at(rival).term;
-  // An old leader stands only after a crash.
+  // A stale leader starts an election only after a crash, and only stage 5 has crashes.
   const canStand = !run.leads(rival) || (run.stage === 5 && behind > 0);
   if (!canStand || behind < 0 || behind > termsBehindMax) return [];
   const standIn = (next: ScheduleBuilder, wanted: number): void => {
@@ -69,7 +75,7 @@ function rivalMoves(run: ScheduleBuilder, id: number, rival: number): Move[] {
   return [asksIn(term), asksIn(term + 1), ...(canWin ? [wins] : [])];
 }
 
-/** A client writes, or a follower gets all that it lacks and answers. */
+/** The moves for a leader: a client writes, or a follower receives its missing entries and answers. */
 function leaderMoves(run: ScheduleBuilder, id: number, others: readonly number[]): Move[] {
   const moves: Move[] = [];
   for (const follower of others) moves.push((next) => next.replicate(id, follower));
@@ -77,7 +83,10 @@ function leaderMoves(run: ScheduleBuilder, id: number, others: readonly number[]
   return moves;
 }
 
-/** The replica wins an election, gets one vote, or hears from a leader. That may be a new one, elected with or without it. */
+/**
+ * The moves for a follower or candidate: it wins an election, gets one vote, or gets an Append. The Append may come
+ * from a new leader, elected with or without this replica's vote.
+ */
 function followerMoves(run: ScheduleBuilder, id: number, others: readonly number[]): Move[] {
   const moves: Move[] = [(next) => next.elect(id)];
   for (const other of others) {
@@ -101,8 +110,9 @@ const isPositive = (message: OwnMessage): boolean =>
   message.type === 'Vote' ? message.granted : message.type !== 'Appended' || message.success;
 
 /**
- * Of the messages that were ever sent to the replica, the first and the last of each kind, whether or not they have arrived.
- * Among those of older terms, neither the sender nor the term makes a kind.
+ * Selects earlier messages to deliver to the replica, perhaps as duplicates. It groups them by sender, term, type and
+ * outcome, and takes the first and last of each group. Messages of older terms are grouped only by type and outcome,
+ * and only the last is taken.
  */
 function oldMessagesFor(run: ScheduleBuilder, id: number): PostedMessage[] {
   const { term } = run.at(id);

@@ -7,16 +7,16 @@ import {
   type ScheduleTemplate,
 } from './schedule-builder.ts';
 
-/** The fastest measured pace has the times of Fast. */
+/** The slowest pace that a room can measure. The fastest needs no runs of its own: it equals the default, Fast. */
 export const slowestPace = { tripMs: tripMsMax } as const;
 
-/** One replica stands first, and nothing is lost. */
+/** One random replica starts an election before the others, and no message is lost. */
 export function buildFirstElection(run: ScheduleBuilder): void {
   run.stand(run.random.pick(run.ids));
   run.heal({ keepsMessages: true, lasts: true });
 }
 
-/** All wait for their first timeout. */
+/** Every replica waits for its first election timeout, and becomes a candidate. */
 function allStand(run: ScheduleBuilder): void {
   for (const id of run.ids) run.stand(id);
 }
@@ -85,7 +85,8 @@ function lateRival(run: ScheduleBuilder): void {
   run.stand(1);
   for (const id of run.enoughOf(run.othersThan(1))) run.deliver(run.ask(1, id));
   for (const id of run.othersThan(1)) {
-    // A no-op in the log would hide a second vote.
+    // Deliver the Append without entries. With the leader's no-op in its log, the voter would refuse the rival anyway,
+    // which would hide a double vote.
     run.exchange(1, id, 0);
     if (id !== last) run.deliver(run.ask(last, id));
   }
@@ -103,7 +104,7 @@ function lateVotes(run: ScheduleBuilder): void {
   run.stand(1);
 }
 
-/** A leader learns of a higher term in this way. It must then be silent, and later stand again. */
+/** `depose` shows the leader S1 a higher term. S1 must then stop its heartbeats, and later start a new election. */
 const deposed = (depose: (run: ScheduleBuilder) => void) => (run: ScheduleBuilder) => {
   run.elect(1);
   run.elect(2, [3]);
@@ -112,7 +113,7 @@ const deposed = (depose: (run: ScheduleBuilder) => void) => (run: ScheduleBuilde
   run.heal({ lasts: true });
 };
 
-/** The same after a time in which the timer of its own election has expired. */
+/** Like {@link deposed}, but S1 first leads until the timer that it set as a candidate has expired. */
 const deposedLate = (depose: (run: ScheduleBuilder) => void) => (run: ScheduleBuilder) => {
   run.elect(1);
   waitOutElectionTimeout(run, 1);
@@ -171,7 +172,7 @@ function disturbed(run: ScheduleBuilder): void {
   run.ask(3, 2);
 }
 
-/** A candidate stands again and again, and nobody hears it. */
+/** A candidate starts one election after another, and all its requests are lost. */
 function unheard(run: ScheduleBuilder): void {
   for (let i = 0; i < 9; i++) run.stand(1);
 }

@@ -19,17 +19,17 @@ import {
 } from './schedule-builder.ts';
 
 const { replicasMax } = judgedRunLimits;
-/** More than one Append holds, also after a leader's first batch. */
+/** A log length at which the entries do not fit into one Append, even after the leader has sent a first batch. */
 const longLog = limits.entriesPerAppendMax + 16;
 
-/** The last, the first, the second last … So even a bare majority has numbers of one digit and of two. */
+/** Orders ids as last, first, second last, and so on. Then even a bare majority has both one-digit and two-digit ids. */
 const fromBothEnds = (ids: readonly number[]): number[] =>
   ids.map((_, i) => ids.at(i % 2 === 0 ? -1 - i / 2 : (i - 1) / 2) as number);
 
 const bareMajorityWith = (run: ScheduleBuilder, id: number): number[] =>
   [id, ...run.enoughOf(fromBothEnds(run.othersThan(id)))].sort((a, b) => a - b);
 
-/** A candidate stands until its timeouts show how far apart they can be. */
+/** A candidate starts enough elections for the judge to check the spread of its timeouts. */
 function standsOften(run: ScheduleBuilder): void {
   for (let i = 0; i <= timeoutsForSpread; i++) run.stand(1);
 }
@@ -77,14 +77,17 @@ function changingMajority(run: ScheduleBuilder): void {
   run.heal();
 }
 
-/** Too much for one message of a room, so the followers get only the first entries of each Append. */
+/** The commands exceed a room's message size limit, so the followers get only the first entries of each Append. */
 function largeCommands(run: ScheduleBuilder): void {
   run.elect(1);
   run.writeLarge(1, 10);
   run.heal();
 }
 
-/** Two long logs conflict from their first entry on. The leader begins at the end, and then commits all entries at once. */
+/**
+ * Two long logs conflict from their first entry on. The leader must step back from the end, and then commits all
+ * entries at once.
+ */
 function longConflict(run: ScheduleBuilder): void {
   run.elect(1);
   run.write(1, longLog);

@@ -10,7 +10,10 @@ import { electUnanimously } from './prepared-elections.ts';
 /** More entries than most files send at once. */
 const manyEntries = 70;
 
-/** Stage 3 loses nothing and keeps the order of each link. @returns the messages that it has delivered */
+/**
+ * Delivers all pending messages of one link in order, because stage 3 has no loss and no reordering.
+ * @returns the delivered messages
+ */
 function flush(run: ScheduleBuilder, from: number, to: number): PostedMessage[] {
   const waiting = run.posted.filter(
     (one) => one.from === from && one.to === to && one.arrivals === 0,
@@ -97,11 +100,11 @@ function figureEight(run: ScheduleBuilder): void {
   run.elect(last, voters);
   run.write(last);
   run.elect(1, voters);
-  // The leader's no-op, if it has one, must not hide the old entry.
+  // Deliver one entry at a time, so that the old entry reaches a majority before the leader's no-op, if there is one.
   for (const id of voters) for (let i = 0; i < 4; i++) run.exchange(1, id, 1);
 }
 
-/** The same, but the leader already has an entry of its own term, which no follower has yet. */
+/** Like {@link figureEight}, but the leader already has an entry of its own term, which no follower has yet. */
 function oldBeforeNew(run: ScheduleBuilder): void {
   run.elect(1);
   run.write(1);
@@ -111,7 +114,7 @@ function oldBeforeNew(run: ScheduleBuilder): void {
   run.replicateInPieces(1, 2);
 }
 
-/** S1 keeps entries that nobody else has, while S2 commits others. `shared` entries come before them. */
+/** Makes the logs diverge: after `shared` common entries, S1 appends `own` entries alone, while S2 commits others. */
 function diverge(run: ScheduleBuilder, shared: number, own: number): void {
   run.elect(1);
   if (shared > 0) run.write(1, shared);
@@ -150,8 +153,8 @@ function oldLeaderWrites(run: ScheduleBuilder): void {
 }
 
 /**
- * The only Append that a follower gets does not fit, and arrives again and again, each time just before its timeout. Then
- * the leader gets all the refusals, more than it has entries to back up over.
+ * A follower gets the same Append repeatedly, each time just before its timeout, and must refuse it because the logs do
+ * not match. Then the leader gets all the refusals, which are more than it has entries to step back over.
  */
 function onlyMisfits(run: ScheduleBuilder): void {
   run.elect(1);
@@ -251,12 +254,15 @@ export const faultyLogSchedules: readonly ScheduleTemplate[] = [
   { replicas: 3, neighbours: [1], build: backsUp(3) },
   { replicas: 3, neighbours: [2, 3], build: backsUp(3) },
   { replicas: 3, neighbours: [1], build: farBehind },
-  // As texts, 9 comes after 10.
+  // Logs of 9 and 10 entries catch a file that compares numbers as strings, where "9" comes after "10".
   ...templatesForClusterSizes([3], shorterOfOneTerm(9)),
   ...templatesForClusterSizes([4], figureEight),
 ];
 
-/** A voter, and then a candidate, crashes between two requests of one term. A start can spoil the disk for the next. */
+/**
+ * A voter, and then a candidate, crashes between two RequestVotes of one term. Repeated crashes catch a file that
+ * damages its disk at startup.
+ */
 const crashAfterVote = (crashes: number) => (run: ScheduleBuilder) => {
   run.stand(1);
   run.stand(2);
@@ -267,7 +273,7 @@ const crashAfterVote = (crashes: number) => (run: ScheduleBuilder) => {
   run.ask(2, 1);
 };
 
-/** The same for a voter that knew the term before it voted. */
+/** Like {@link crashAfterVote}, but the voter is already in the term before it votes. */
 function crashAfterLateVote(run: ScheduleBuilder): void {
   for (const id of [1, 2, 2, 3, 3]) run.stand(id);
   run.deliver(run.ask(1, 2));

@@ -1,6 +1,6 @@
 /**
- * Random runs. As in the simulator's swarm, each run draws its tactics, and leaves some out. Most of them are those of
- * `simulator/faults/tactics`, turned into single steps.
+ * Builds random runs by swarm testing, like the simulator: each run uses a random subset of the tactics. Most tactics
+ * are those of `simulator/faults/tactics`, expressed as single steps.
  */
 import type { PostedMessage } from '../playing/cluster.ts';
 import type { ScheduleBuilder } from './schedule-builder.ts';
@@ -9,7 +9,7 @@ import { electWithoutFaults } from './prepared-logs.ts';
 
 type StepTactic = (run: ScheduleBuilder) => void;
 
-/** The receiver's answer often arrives next, and so on. */
+/** Delivers `first`, and then up to four answers back and forth, each with a probability of 60%. */
 function deliverChain(run: ScheduleBuilder, first: PostedMessage | undefined): void {
   let answer = run.deliver(first);
   for (let i = 0; i < 4 && answer && run.random.chance(600); i++) answer = run.deliver(answer);
@@ -19,7 +19,7 @@ function anyOf<Item>(run: ScheduleBuilder, items: readonly Item[]): Item | undef
   return items.length > 0 ? run.random.pick(items) : undefined;
 }
 
-/** Mostly the leader of the highest term, and sometimes one that does not know yet that it is deposed. */
+/** Picks a leader: usually that of the highest term, and sometimes a stale one. */
 function someLeader(run: ScheduleBuilder): number | undefined {
   const leaders = run.ids
     .filter((id) => run.leads(id))
@@ -69,7 +69,7 @@ const deliverStaleAnswer: StepTactic = (run) => {
   run.deliver(anyOf(run, answers));
 };
 
-/** A message of the receiver's own term arrives: it may ask for a second vote, or be overtaken by a later one. */
+/** Delivers a message of the receiver's current term, such as a second RequestVote or a reordered Append. */
 const deliverSameTerm: StepTactic = (run) => {
   const current = run.posted.filter(({ to, message }) => message.term === run.at(to).term);
   deliverChain(run, anyOf(run, current));
@@ -137,11 +137,14 @@ export function crashAfterDeliveries(
 
 function useSome(run: ScheduleBuilder, tactics: readonly StepTactic[], steps: number): void {
   const chosen = [churn, ...tactics.filter(() => run.random.chance(700))];
-  // A tactic can find nothing to do, so its turns are counted too.
+  // Limit the turns as well as the steps, because a tactic may add no step.
   for (let turn = 0; turn < steps && run.stepCount < steps; turn++) run.random.pick(chosen)(run);
 }
 
-/** Half of the runs end with a healing, of all or of a bare majority. In the others, each replica must still have a timer. */
+/**
+ * Ends half of the runs with a `heal` of all replicas or of a bare majority. The other half check that each replica
+ * still has a running timer.
+ */
 function finish(run: ScheduleBuilder): void {
   if (run.random.chance(500)) return run.ids.forEach((id) => run.wait(id));
   const [first, ...others] = run.random.shuffle(run.ids) as [number, ...number[]];

@@ -1,7 +1,7 @@
 /**
- * Builds the schedule of a run step by step, by what the replicas show, with moves such as "S1 wins an election".
- * A move takes as many steps as the file needs for it, and gives up if the file cannot get there. So the same template
- * fits every file.
+ * Builds the schedule of a run while it plays, from moves such as "S1 wins an election". A move observes the replicas,
+ * adds as many steps as the file needs, and gives up if the file cannot reach the goal. So one template fits every
+ * file.
  */
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import type { OwnMessage } from '#protocols/own/messages.ts';
@@ -12,7 +12,7 @@ import type { JudgedRunPlayer } from '../playing/run-player.ts';
 import type { JudgedRun, StageNumber, JudgedRunStepOf } from '../run-schema.ts';
 import type { RunTiming } from '../run-timing.ts';
 
-/** A candidate may send its requests again several times before it stands again. */
+/** The most waits for a new election. A candidate may first resend its RequestVotes several times. */
 const waitsMax = 40;
 const electionsMax = 4;
 const roundsMax = 12;
@@ -63,7 +63,7 @@ export class ScheduleBuilder {
     return this.ids.filter((other) => other !== id);
   }
 
-  /** The fewest of `others` that make a majority with one more replica. */
+  /** Returns just enough of `others` to form a majority together with one more replica. */
   enoughOf(others: readonly number[]): number[] {
     return others.slice(0, majority(this.ids.length) - 1);
   }
@@ -110,7 +110,10 @@ export class ScheduleBuilder {
     this.#player.apply({ type: 'heal', among: [...this.ids], ...options });
   }
 
-  /** Does nothing without a message. @returns the receiver's answer, which has not arrived yet */
+  /**
+   * Delivers `posted`, or does nothing if it is `undefined`.
+   * @returns the receiver's answer, which has not been delivered yet
+   */
   deliver(posted: PostedMessage | undefined, entriesMax?: number): PostedMessage | undefined {
     if (!posted || this.#isTooEarlyFor(posted)) return undefined;
     const { message } = posted;
@@ -126,7 +129,7 @@ export class ScheduleBuilder {
 
   // Moves
 
-  /** The message arrives just before the receiver's timeout. If it must restart the timer and does not, that shows at once. */
+  /** Delivers the message just before the receiver's election timeout, which exposes a missing timer restart at once. */
   deliverLate(posted: PostedMessage | undefined): PostedMessage | undefined {
     if (!posted) return undefined;
     this.waitAlmost(posted.to);
@@ -156,7 +159,7 @@ export class ScheduleBuilder {
     }
   }
 
-  /** The replica stands until `voters` have elected it. Its other messages stay on their way. */
+  /** The replica starts elections until `voters` have elected it. Its messages to other replicas stay in flight. */
   elect(id: number, voters = this.enoughOf(this.othersThan(id))): void {
     for (let i = 0; i < electionsMax; i++) {
       this.learnTerm(id);
@@ -168,7 +171,7 @@ export class ScheduleBuilder {
         return vote;
       });
       if (this.leads(id)) return;
-      // A voter that follows §6 listens to candidates only once it has given up on its leader.
+      // A voter that follows §6 ignores RequestVote while it has a leader. Make such voters time out or step down.
       const deaf = voters.filter((voter) => this.at(voter).term < this.at(id).term);
       for (const voter of deaf) {
         if (this.leads(voter)) this.exchange(voter, id, 0);
@@ -179,7 +182,7 @@ export class ScheduleBuilder {
     }
   }
 
-  /** The leader's last Append for the follower. If that one has arrived, the leader sends a new one. */
+  /** Returns the leader's latest Append to the follower. If that was already delivered, waits for a new one. */
   nextAppend(leader: number, follower: number): PostedMessage | undefined {
     for (let i = 0; i < this.ids.length && this.leads(leader); i++) {
       const append = this.newest(leader, follower, 'Append');
@@ -189,12 +192,15 @@ export class ScheduleBuilder {
     return undefined;
   }
 
-  /** One Append and its answer. */
+  /** Delivers one Append to the follower, and its answer to the leader. */
   exchange(leader: number, follower: number, entriesMax?: number): void {
     this.deliver(this.deliver(this.nextAppend(leader, follower), entriesMax));
   }
 
-  /** Exchanges until the follower has the leader's log. @returns its last answer, which has not arrived yet */
+  /**
+   * Delivers Appends and answers until the follower has the leader's log.
+   * @returns the follower's last answer, which has not been delivered yet
+   */
   copy(leader: number, follower: number): PostedMessage | undefined {
     for (let i = 0; i < roundsMax && this.leads(leader); i++) {
       const answer = this.deliver(this.nextAppend(leader, follower));
@@ -204,7 +210,7 @@ export class ScheduleBuilder {
     return undefined;
   }
 
-  /** Like {@link copy}, and the leader hears of it. */
+  /** Like {@link copy}, but also delivers each follower's last answer to the leader. */
   replicate(leader: number, ...followers: number[]): void {
     for (const follower of followers) this.deliver(this.copy(leader, follower));
   }
@@ -219,7 +225,10 @@ export class ScheduleBuilder {
     }
   }
 
-  /** A refusal makes a leader back up, which only stage 4 teaches. */
+  /**
+   * Whether to withhold a message. In stage 2, a leader gets no refusal of its own term, since only stage 4 teaches log
+   * repair.
+   */
   #isTooEarlyFor({ to, message }: PostedMessage): boolean {
     const isRefusal = message.type === 'Appended' && !message.success;
     return this.stage === 2 && isRefusal && this.leads(to) && message.term === this.at(to).term;

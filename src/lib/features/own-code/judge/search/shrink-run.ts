@@ -6,10 +6,10 @@ import type { JudgedFiles } from '../playing/cluster.ts';
 import { playRunSteps, type JudgedRunOutcome } from '../playing/run-player.ts';
 import type { JudgedRun, JudgedRunStep } from '../run-schema.ts';
 
-/** Above this, commands are not removed one by one: each attempt would take long, and show nothing new. */
+/** Above this count, a step's commands are not removed one by one: each attempt would be slow and show nothing new. */
 const singleCommandsMax = 100;
 
-/** @param mayContinue asked before each attempt */
+/** @param mayContinue called before each attempt, which is skipped if it returns `false` */
 export function shrinkRun(
   judged: JudgedFiles,
   failed: JudgedRunOutcome,
@@ -43,14 +43,15 @@ export function shrinkRun(
   const { neighbours, ...alone } = best;
   if (neighbours) attempt(alone);
   atPlainerPaces(best).some(attempt);
-  // Whether a majority is exact depends on the size, so one replica less often hides what a much smaller cluster shows.
+  // Try all smaller sizes. A quorum bug depends on the size: it may vanish with one replica less, and return with
+  // fewer.
   withFewerReplicas(best).some(attempt);
   for (let size = best.steps.length >> 1; size > 3; size >>= 1) removeParts(size, size);
   for (let before = ''; before !== JSON.stringify(best);) {
     before = JSON.stringify(best);
     for (let id = best.replicas; id > 0 && best.replicas > 3; id--)
       attempt(withoutReplica(best, id));
-    // A question with its answer has two steps, and a whole election three.
+    // Remove up to three adjacent steps: a request with its answer has two, and a whole election has three.
     for (const size of [1, 2, 3]) removeParts(size, 1);
     for (let i = 0; i < best.steps.length; i++) {
       for (const step of simplerThan(best.steps[i] as JudgedRunStep, i)) {
@@ -64,7 +65,10 @@ export function shrinkRun(
   return best;
 }
 
-/** A delivery whose sender's step is gone then means the last such message before it. */
+/**
+ * Removes the steps at the indices `removed`. If a delivery's message was sent in one, it takes the last matching
+ * message before that step.
+ */
 function withoutSteps(run: JudgedRun, removed: readonly number[]): JudgedRun {
   const moved = (index: number): number => index - removed.filter((one) => one <= index).length;
   const steps = run.steps
@@ -73,7 +77,7 @@ function withoutSteps(run: JudgedRun, removed: readonly number[]): JudgedRun {
   return { ...run, steps };
 }
 
-/** The default pace first. A profile has a name that students know from the lobby. */
+/** Variants of the run with a simpler pace: first the default, then a profile that students know from the lobby. */
 function atPlainerPaces({ pace, ...run }: JudgedRun): JudgedRun[] {
   if (pace === undefined) return [];
   return typeof pace === 'string' ? [run] : [run, { ...run, pace: 'lecture' }];
@@ -123,7 +127,10 @@ function simplerThan(step: JudgedRunStep, i: number): JudgedRunStep[] {
   ];
 }
 
-/** Runs without the wait at `i` and a later one: a term that is left out at one replica must be left out at another. */
+/**
+ * Variants of the run without both the wait at `i` and one later wait. If one replica skips an election, another must
+ * skip one too, so that their terms still match.
+ */
 function withoutTwoWaits(run: JudgedRun, i: number): JudgedRun[] {
   if (run.steps[i]?.type !== 'wait') return [];
   return run.steps.flatMap((step, later) =>

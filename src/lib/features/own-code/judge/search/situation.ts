@@ -1,12 +1,15 @@
 /**
- * What the judge can tell of a replica from outside, in a few words. The same line of a file can be harmless in one situation
- * and fatal in another: a lost vote does harm only while a rival can ask for it.
+ * Classifies the observable state of a replica with a few labels, its *situation*. The same line of a file can be
+ * harmless in one situation and fatal in another: a forgotten vote does harm only while a rival can ask for it.
  */
 import { commonLogPrefixLength, termAt, type ReplicaObservation } from '../checks/checked-call.ts';
 import type { JudgedCluster } from '../playing/cluster.ts';
 import type { JudgedRunPlayer } from '../playing/run-player.ts';
 
-/** The situation of the replica after a call, such as `follower, log, rival`. @param role the one before that call */
+/**
+ * The situation of the replica after a call, such as `follower, log, rival`.
+ * @param role the replica's role before the call
+ */
 export function callSituationOf(
   { cluster, setting }: JudgedRunPlayer,
   id: number,
@@ -23,7 +26,7 @@ export function callSituationOf(
   return facts.filter(Boolean).join(', ');
 }
 
-/** Its log has entries that a leader of its term, or of a later one, will replace. */
+/** Whether the replica has entries that a leader of the same or a later term will replace. */
 const hasStrayEntries = ({ replicas }: JudgedCluster, { term, log }: ReplicaObservation): boolean =>
   replicas.some(
     ({ observed: other }) =>
@@ -47,7 +50,7 @@ function hasGotVote(cluster: JudgedCluster, id: number): boolean {
 const isBehind = ({ log }: ReplicaObservation, { log: other }: ReplicaObservation): boolean =>
   (termAt(log, log.length) - termAt(other, other.length) || log.length - other.length) < 0;
 
-/** The replica has used its vote, and another one whose log is new enough can still ask for that vote. */
+/** Whether the replica has voted in its term, while another replica with an up-to-date log can still ask for that vote. */
 function hasRival(cluster: JudgedCluster, id: number, hasCrashes: boolean): boolean {
   const voter = cluster.replica(id).observed;
   const vote = cluster.posted.findLast(
@@ -59,7 +62,7 @@ function hasRival(cluster: JudgedCluster, id: number, hasCrashes: boolean): bool
   return cluster.replicas.some(({ id: other, observed }) => {
     if (other === id || other === chosen || isBehind(observed, voter)) return false;
     if (observed.term === voter.term) return observed.role === 'candidate';
-    // An old leader stands only after a crash.
+    // A stale leader starts an election only after a crash.
     return observed.term < voter.term && (observed.role !== 'leader' || hasCrashes);
   });
 }

@@ -7,7 +7,7 @@ import { extremeSchedules } from './prepared-extremes.ts';
 import { faultFreeLogSchedules, crashSchedules, faultyLogSchedules } from './prepared-logs.ts';
 import { crashAfterDeliveries, buildRandomSchedule } from './random-tactics.ts';
 
-/** The same template, and every follower crashes after each message. So whatever it has just learnt must be on its disk. */
+/** A variant of `template` in which a follower crashes after each message that it gets. This exposes unpersisted state. */
 const withCrashes = (template: ScheduleTemplate): ScheduleTemplate => ({
   ...template,
   build(run) {
@@ -30,15 +30,23 @@ export const preparedSchedules: Readonly<Record<StageNumber, readonly ScheduleTe
   ],
 };
 
-/** Small clusters give short runs. Some mistakes need an even size, or two followers that are not yet a majority. */
+/**
+ * The cluster sizes of the random runs. Small clusters give short runs, but some bugs need an even size, or two
+ * followers that are not yet a majority.
+ */
 const randomSizes = [3, 5, 3, 4, 3, 5, 3, 4, 3, 5, 3, 6, 3, 5, 3, 4, 3, 7, 3, 4] as const;
 
-/** Two seeds of the judge are so far apart that their runs do not overlap. It is odd, so no two seeds begin alike. */
+/**
+ * Spaces out the run seeds of different judge seeds, so that they do not overlap. It is odd, so every judge seed has a
+ * different first run seed.
+ */
 const seedStride = 1_000_003;
 
 /**
- * @param index from 0. The first runs of a stage are its prepared ones, and all later ones are random.
- * @param judgeSeed from 0, which is the page's, to 2³¹ − 1. It decides the timers of all runs, and the steps of the random ones.
+ * Plays one run of a stage.
+ * @param index from 0. The prepared runs come first, and all later runs are random.
+ * @param judgeSeed from 0 (which the page uses) to 2³¹ − 1. It decides the timers of all runs, and the steps of the
+ * random ones.
  */
 export function playStageRun(
   judged: PlayedFiles,

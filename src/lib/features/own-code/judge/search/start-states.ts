@@ -1,51 +1,51 @@
-/** The states from which the search starts: one for each probe of the file, in each situation in which that probe has run. */
+/** Collects the start states of the search: one for each coverage probe of the file, in each situation that has hit it. */
 import type { FileProbe } from '#protocols/shared/contract/sandbox.ts';
 import type { JudgedRunPlayer } from '../playing/run-player.ts';
 import type { JudgedRun } from '../run-schema.ts';
 import { callSituationOf } from './situation.ts';
 
 /**
- * The best first. Three give the shortest runs, and five have room for two candidates with a voter each. Larger states have
- * too many continuations, and take too long to reach.
+ * The cluster sizes of start states, the preferred first. Three replicas give the shortest runs, and five allow two
+ * candidates with a voter each. Larger clusters have too many continuations, and take too long to set up.
  */
 const clusterSizes = [3, 5, 4];
 const callsMax = 400;
 
 export interface StartState {
-  /** The run that leads to it. */
+  /** The run that leads to this state. */
   readonly run: JudgedRun;
   /** The replica that has just run `probes`. */
   readonly replica: number;
   readonly probes: readonly FileProbe[];
   readonly situation: string;
   readonly hasLog: boolean;
-  /** The smaller of two states is kept. */
+  /** Ranks the state by cluster size, then by the calls to reach it. For each probe and situation, the lowest is kept. */
   readonly size: number;
 }
 
 export interface RatedState {
   readonly state: StartState;
-  /** It grows with the steps that have run its rarest probe, and with those that did so in its situation. */
+  /** How common the state is: all hits of its rarest probe, multiplied by that probe's hits in this situation. */
   readonly frequency: number;
 }
 
-/** A probe in a situation. */
+/** The record of one coverage probe in one situation. */
 interface Reached {
   readonly probe: FileProbe;
   state: StartState;
-  /** The steps that have reached it. */
+  /** The number of steps that have hit the probe in this situation. */
   count: number;
-  /** {@link StartStates.takeNew} has given out a state that has it. */
+  /** Whether {@link StartStates.takeNew} has returned a state that covers this probe in this situation. */
   isTaken: boolean;
 }
 
 export class StartStates {
-  /** By situation, and then by probe. */
+  /** All probe hits so far, by situation and then by probe. */
   readonly #reached = new Map<string, Map<FileProbe, Reached>>();
-  /** The steps that have run each probe. */
+  /** The number of steps that have hit each probe, in any situation. */
   readonly #counts = new Map<FileProbe, number>();
 
-  /** Looks at the step that `player` has just played. */
+  /** Records the probes that the last step of `player` hit, and keeps its state if that is the smallest for one of them. */
   note(player: JudgedRunPlayer): void {
     const { cluster, setting } = player;
     const { lastCall, calls, ids } = cluster;
@@ -69,12 +69,12 @@ export class StartStates {
     }
   }
 
-  /** States for all that was first reached since the last call. */
+  /** Returns states that cover each pair of probe and situation that is new since the last call. */
   takeNew(): RatedState[] {
     const frequencyOf = ({ probe, count }: Reached): number => count * this.#countOf(probe);
     const fresh = this.#all().filter(({ isTaken }) => !isTaken);
     const states: RatedState[] = [];
-    // The state of a rare probe has many common ones too, which then need no state of their own.
+    // Take the rarest probes first. Their states also cover many common probes, which then need no state of their own.
     for (const reached of fresh.sort((a, b) => frequencyOf(a) - frequencyOf(b))) {
       if (reached.isTaken) continue;
       const { state } = reached;
@@ -85,7 +85,7 @@ export class StartStates {
     return states;
   }
 
-  /** The next {@link takeNew} gives out states for everything again. */
+  /** Marks all probes as new, so that the next {@link takeNew} covers all of them again. */
   reset(): void {
     for (const reached of this.#all()) reached.isTaken = false;
   }

@@ -10,32 +10,32 @@ import { type Binding, bindingsOf, isFunctionNode, namesInPattern, nodesWithin }
 
 /** The globals that the rewritten file calls. `inspecting-runtime.ts` has them. */
 export const loggingGlobals = {
-  /** `(site, value) => value` */
+  /** Logs a value at a site, and returns the value: `(site, value) => value`. */
   log: '$synodLog',
   /** Takes the top-level variables, as pairs of a name and a function that reads it. */
   declare: '$synodDeclare',
-  /** Takes a function from an instance of a class to its private fields, as pairs. */
+  /** Registers a function that returns the private fields of a class instance, as pairs of name and value. */
   declarePrivate: '$synodDeclarePrivate',
 } as const;
 
 /** A whole expression, such as the test of an `if`, or the value of one field of an object. */
 export interface ExpressionSite {
   readonly type: 'expression';
-  /** A `result` is what a function returns. */
+  /** The syntactic role of the expression. A `result` is the return value of a function. */
   readonly kind: 'statement' | 'condition' | 'loop' | 'result' | 'field';
   readonly line: number;
   /** The key of a `field`. */
   readonly key: string | null;
-  /** It is only a name, so it passes on a value that was made elsewhere. */
+  /** Whether the expression is a single identifier, which only passes on a value that was computed elsewhere. */
   readonly isName: boolean;
   /** All names of variables, functions and fields in its text. */
   readonly words: ReadonlySet<string>;
   /** The nearest condition or loop of its function that decides whether it runs. */
   readonly guard: ExpressionSite | null;
-  /** The function that it stands in, or the program. */
+  /** The function that contains the expression, or the program if it is at the top level. */
   readonly owner: AnyNode;
   readonly declares: readonly Binding[];
-  /** The names that the branches of a condition assign. Their values depend on it, also if no branch runs. */
+  /** The variables that the branches of this condition assign. They depend on the condition even if no branch runs. */
   readonly controls: readonly Binding[];
 }
 
@@ -43,15 +43,15 @@ export interface ExpressionSite {
 export type LoggingSite =
   | ExpressionSite
   | { readonly type: 'end'; readonly of: ExpressionSite }
-  /** A read logs the value. */
+  /** An access to a variable. A read logs the variable's value. */
   | { readonly type: 'name'; readonly binding: Binding; readonly isWrite: boolean }
-  /** It logs the object. */
+  /** An access to a field. It logs the object that has the field. */
   | {
       readonly type: 'member';
-      /** `null` for `object[key]`. */
+      /** The names of the accessed fields, or `null` for a computed access such as `object[key]`. */
       readonly keys: readonly string[] | null;
       readonly isWrite: boolean;
-      /** Set if the object is a plain name. */
+      /** The variable that holds the object, if the object is a plain identifier. */
       readonly binding: Binding | null;
     };
 
@@ -63,7 +63,7 @@ export interface LoggingFile {
 }
 
 interface Context {
-  /** From the inside to the outside. */
+  /** The enclosing scopes, the innermost first. */
   readonly scopes: readonly ReadonlyMap<string, Binding>[];
   readonly guard: ExpressionSite | null;
   readonly owner: AnyNode;
@@ -71,7 +71,7 @@ interface Context {
   readonly role: 'value' | 'target' | 'callee';
 }
 
-/** By the type of a node and one of its fields. */
+/** The kind of an expression, by its position in the syntax tree. The key is `ParentType.field`. */
 const expressionKinds: Readonly<Record<string, ExpressionSite['kind']>> = {
   'ExpressionStatement.expression': 'statement',
   'VariableDeclarator.init': 'statement',
@@ -90,7 +90,7 @@ const expressionKinds: Readonly<Record<string, ExpressionSite['kind']>> = {
   'Property.value': 'field',
 };
 
-/** The fields of nodes that hold a name, but no variable. */
+/** The fields of syntax nodes whose identifier does not refer to a variable. */
 const nameFields = /^(key|property|label|meta|specifiers)$/;
 const targetFields =
   /\.(id|params|param)$|^(Assignment|ForOf|ForIn)\w+\.left$|^UpdateExpression\.argument$/;
@@ -136,7 +136,10 @@ class Rewriter {
     this.editor = new ScriptEditor(script);
   }
 
-  /** @returns the guard of the statement after `node` */
+  /**
+   * Instruments the children of `node`.
+   * @returns the condition that decides whether the statement after `node` runs
+   */
   visit(node: AnyNode, outer: Context): ExpressionSite | null {
     const bindings = new Map(bindingsOf(node).map((binding) => [binding.name, binding]));
     const scopes = bindings.size > 0 ? [bindings, ...outer.scopes] : outer.scopes;
@@ -146,7 +149,7 @@ class Rewriter {
     const isComputed = 'computed' in node && node.computed;
     let { guard } = context;
     for (const { field, child } of childrenOf(node)) {
-      // In `new log(A)()`, the constructor would be `log`.
+      // Do not wrap a constructor: `new A()` would become `new log(A)()`, which constructs `log`.
       const isConstructor = node.type === 'NewExpression' && field === 'callee';
       if (isConstructor || (nameFields.test(field) && !isComputed)) continue;
       const role = roleOf(node, field, context);
@@ -184,7 +187,7 @@ class Rewriter {
     const { object, property, computed } = node;
     const key = computed ? null : nameOf(property);
     const isChanging = context.role === 'callee' && isChangingMethod(key ?? '');
-    // Brackets would end an optional chain.
+    // Do not wrap an object inside an optional chain, because the parentheses would end the chain.
     const isLogged = object.type !== 'Super' && !isInChain(object);
     const site: LoggingSite = {
       type: 'member',
@@ -200,7 +203,7 @@ class Rewriter {
     return context.guard;
   }
 
-  /** Only code inside a class can read its private fields. */
+  /** Adds a static block that exposes the private fields of a class, since only code inside the class can read them. */
   #declarePrivateFields({ body, end }: ClassBody): void {
     const names = body.flatMap((part) =>
       part.type === 'PropertyDefinition' && part.key.type === 'PrivateIdentifier' && !part.static
@@ -242,7 +245,7 @@ function expressionSiteOf(
   };
 }
 
-/** `const { a, b } = object` reads two fields. */
+/** The logging site for a destructuring such as `const { a, b } = object`, which reads the fields `a` and `b`. */
 function destructuringSitesOf(parent: AnyNode, field: string): LoggingSite[] {
   const pattern = field === 'init' ? patternOf(parent) : undefined;
   if (pattern?.type !== 'ObjectPattern') return [];
@@ -258,7 +261,7 @@ function nameSitesOf(node: AnyNode, context: Context): LoggingSite[] {
   return sitesOf(namesAssignedBy(node), { isWrite: true });
 }
 
-/** @param file one that the sandbox has accepted, so its depth is limited */
+/** @param file must have been accepted by the sandbox, which limits its depth and so bounds the recursion here */
 export function addAccessLogging({ script, tree }: ParsedSourceFile): LoggingFile {
   const rewriter = new Rewriter(script);
   rewriter.visit(tree, { scopes: [], guard: null, owner: tree, role: 'value' });

@@ -1,6 +1,7 @@
 /**
- * Finds the line at which a broken rule was decided, and the variables that this line used. It begins at what the rule is
- * about, such as a commit, and follows the dependences backwards (a dynamic slice). It knows only the names of `api.d.ts`.
+ * Finds the line that caused a rule to be broken, and the variables that this line used. It starts at the effect that
+ * the rule is about, such as a commit, and follows dependences backwards (a dynamic slice). It relies only on the names
+ * in `api.d.ts`.
  */
 import type { OwnMessage } from '#protocols/own/messages.ts';
 import type { BrokenRule, JudgeRuleId } from '../rules.ts';
@@ -12,26 +13,29 @@ import type { EvaluatedCall, Evaluation } from './evaluations.ts';
 type Effect =
   | { readonly status: 'role' | 'term' | 'leader' }
   | { readonly calls: 'send' | 'commit' | 'setTimer' }
-  /** The call of the file's own function that does so. */
+  /** The place that calls the student's function which in turn calls this API function. */
   | { readonly callerOf: 'send' | 'commit' | 'setTimer' }
   | { readonly field: string }
   | 'log'
   | 'variable';
 
-/** Where to begin for a rule. Without an effect, the rule is about something that did not happen. */
+/** Says where the backward search starts for a rule. If it names no effect, the rule is about a missing action. */
 interface Symptom {
-  /** The file should not have done this. So a condition is wanted. */
+  /** An effect that should not have happened. The search looks for the condition that allowed it. */
   readonly did?: Effect;
-  /** The file made the first of these that happened wrongly. So its own line is wanted. */
+  /** Effects that may have a wrong value. The search takes the first that happened, and reports its line. */
   readonly made?: readonly Effect[];
-  /** If the made value uses no variable, the last condition that read the log is wanted instead. */
+  /** If the value in `made` uses no variable, the search reports the last condition that read the log instead. */
   readonly isAboutLog?: true;
-  /** Fields of the arrived message that the rule compares. A line that has one comes before all others. */
+  /** The fields of the received message that the rule compares. The search prefers a line that mentions one. */
   readonly compares?: readonly string[];
-  /** The rule breaks only after a time. The step to look at is the last one that got, or sent, such a message. */
+  /**
+   * For a rule that breaks only after a delay: the search looks at the last step that received (`got`) or sent (`sent`)
+   * a message of this type.
+   */
   readonly got?: OwnMessage['type'];
   readonly sent?: OwnMessage['type'];
-  /** A fixed time can break the rule. So in a run with a pace of its own, the line that sets the timer is wanted. */
+  /** A hard-coded timeout can break the rule. In a run that sets a pace, the search reports the `setTimer` line. */
   readonly dependsOnPace?: true;
 }
 
@@ -94,10 +98,10 @@ const symptoms: Partial<Record<JudgeRuleId, Symptom>> = {
 };
 
 const variablesMax = 3;
-/** The search looks at so many evaluations, which bounds its work for a file with long loops. */
+/** The most evaluations that the search examines. This bounds its work for a file with long loops. */
 const candidatesMax = 200;
 
-/** The index of the step in which to look; -1 if the replica has not run. */
+/** Returns the index of the step in which to search for the failure's cause, or -1 if the replica has not run. */
 export function decidingStepOf({ rule, replica }: BrokenRule, steps: readonly RunTraceStep[]) {
   const hasRun = (step: RunTraceStep): boolean =>
     step.calls > 0 && step.replica !== null && step.replica === (replica ?? step.replica);
@@ -118,7 +122,7 @@ export interface VariableFacts {
   readonly changedIn: ReadonlyMap<string, number>;
 }
 
-/** All that can be reached from `start`, the nearest first. */
+/** A breadth-first search from `start` along `next`. It returns at most {@link candidatesMax} evaluations. */
 function reachable(
   start: Evaluation,
   next: (evaluation: Evaluation) => Iterable<Evaluation | null>,
@@ -130,7 +134,7 @@ function reachable(
   return [...found];
 }
 
-/** A result also depends on the conditions that chose its `return`. */
+/** The parts of an evaluation. A result or a condition also includes its guard, which decided that it ran. */
 function partsOf({ parts, site, guard }: Evaluation): (Evaluation | null)[] {
   return site.kind === 'result' || site.kind === 'condition' ? [...parts, guard] : parts;
 }
@@ -141,7 +145,7 @@ const readBy = (start: Evaluation): string[] =>
     ...reads,
   ]);
 
-/** The same, and those that reached it through local names. */
+/** Like {@link readBy}, but also includes variables whose values reached `start` through local variables. */
 const usedBy = (start: Evaluation): string[] =>
   reachable(start, ({ inputs, parts }) => [...parts, ...inputs]).flatMap(readBy);
 
@@ -157,7 +161,7 @@ const sliceOf = (start: Evaluation): Evaluation[] =>
 class DecisionSearch {
   readonly #call: EvaluatedCall;
   readonly #facts: VariableFacts;
-  /** The picture of a run has these already, so the others explain more. */
+  /** The variables that the picture of a run already shows. The search prefers other variables, which explain more. */
   readonly #drawn: Set<string | undefined>;
 
   constructor(call: EvaluatedCall, facts: VariableFacts) {
@@ -166,7 +170,7 @@ class DecisionSearch {
     this.#drawn = new Set([facts.log, ...call.status.flatMap(({ reads }) => [...reads])]);
   }
 
-  /** The evaluation that an error ended. */
+  /** Returns the last evaluation on `line`. For the line of an error, this is the evaluation that threw. */
   atLine(line: number): Evaluation | undefined {
     const all = [...this.#call.handler, ...this.#call.status];
     return all.findLast(({ site }) => site.line === line && site.kind !== 'field');
@@ -201,7 +205,10 @@ class DecisionSearch {
     );
   }
 
-  /** Those that the picture lacks come first, and constants last. Among equals, the latest change comes first. */
+  /**
+   * The most relevant variables of `evaluation`: first those that the run's picture does not show, and constants last.
+   * Ties go to the most recently changed.
+   */
   variablesOf(evaluation: Evaluation): string[] {
     const { constants, changedIn } = this.#facts;
     const rankOf = (name: string) => (constants.has(name) ? 2 : Number(this.#drawn.has(name)));
@@ -222,7 +229,8 @@ class DecisionSearch {
     const { handler, status } = this.#call;
     if (effect === 'variable') return handler.find(({ writes }) => writes.size > 0);
     if (effect === 'log') {
-      // A removal comes before the entries that replace the removed ones, but after a start's declaration.
+      // Take the first write that is not a declaration: a truncation comes before the appends, but at startup the log's
+      // declaration comes before both.
       const writing = handler.filter(({ writes }) => writes.has(this.#facts.log ?? ''));
       return writing.find(({ site }) => site.declares.length === 0) ?? writing[0];
     }
@@ -244,7 +252,7 @@ function originOf(value: Evaluation): Evaluation {
   return reachable(value, passedOn).at(-1) ?? value;
 }
 
-/** `null` if the call evaluated nothing. */
+/** Returns the line in `call` that the failure depends on most, with its variables, or `null` if there is none. */
 export function findDecision(
   { rule, line }: BrokenRule,
   call: EvaluatedCall,

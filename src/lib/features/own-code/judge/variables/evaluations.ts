@@ -9,25 +9,25 @@ export interface Evaluation {
   /** The evaluation that contains it, or that called its function. */
   readonly parent: Evaluation | null;
   readonly guard: Evaluation | null;
-  /** Variables, by the names that a trace has for them. */
+  /** The variables that the evaluation read, under their names in a trace. */
   readonly reads: Set<string>;
   readonly writes: Set<string>;
-  /** Its fields, and the results of the functions that it called. */
+  /** The evaluations of its object fields, and of the return values of the functions that it called. */
   readonly parts: Evaluation[];
-  /** The evaluations that gave their values to the local names that it read. */
+  /** The evaluations that assigned the local variables which this one read. */
   readonly inputs: Set<Evaluation>;
   /** The evaluations of the same call that last wrote its `reads`. */
   readonly writers: Set<Evaluation>;
 }
 
-/** Both lists are in the order in which their evaluations began. */
+/** The evaluations of one call into the file. Both lists are in the order in which the evaluations began. */
 export interface EvaluatedCall {
   readonly handler: readonly Evaluation[];
-  /** Those of `status()`, after the handler. */
+  /** The evaluations of `status()`, which runs after the handler. */
   readonly status: readonly Evaluation[];
 }
 
-/** A loop can assign a local name very often. Only so many of the last assignments count. */
+/** The number of recent assignments that are kept for each local variable. A loop can produce very many. */
 const assignmentsMax = 8;
 
 type SiteOf<Type> = Extract<LoggingSite, { type: Type }>;
@@ -83,7 +83,7 @@ class GraphBuilder {
     this.#current = evaluation;
   }
 
-  /** An exception, or a gap in the log, leaves evaluations without an end. */
+  /** Closes the open evaluation of `site`. Inner ones can still be open after an exception or a gap in the log. */
   #end(site: ExpressionSite): void {
     const evaluation = this.#enclosing((open) => open === site);
     if (!evaluation) return;
@@ -147,7 +147,7 @@ class GraphBuilder {
   readonly #within = (name: string): string[] =>
     this.#variables.filter((variable) => variable === name || variable.startsWith(`${name}.`));
 
-  /** The nearest evaluation that has not ended and matches; or the outermost of those that match in a row. */
+  /** Finds the innermost open evaluation that matches. With `outermost`, it goes on outwards while the parents match. */
   #enclosing(
     matches: (site: ExpressionSite) => boolean,
     which: 'nearest' | 'outermost' = 'nearest',

@@ -1,4 +1,4 @@
-/** Adds the variables to a trace. It plays the run a second time for that, so reading cannot change the first. */
+/** Adds the file's variables to a trace. It reads them in a replay, so that reading cannot affect the original run. */
 import { compileRaft } from '#protocols/own/file.ts';
 import { FileError, type Sandbox } from '#protocols/shared/contract/sandbox.ts';
 import type { ExecutedFileCall, JudgedCluster, JudgedFiles } from '../playing/cluster.ts';
@@ -12,21 +12,21 @@ import {
   type Reading,
 } from './inspecting-sandbox.ts';
 
-/** All changes of a trace, as JSON. Later steps have no variables. */
+/** The size limit for all variable changes of a trace, as JSON. Steps beyond the limit show no variables. */
 const charactersMax = 2 ** 20;
 
-/** Ends the second playing: it differs from the first, or a reading has failed. */
+/** Thrown to end the replay, if it diverges from the original run or the variables cannot be read. */
 class InspectionEnded extends Error {}
 
 /** What is known about the variables of one replica. */
 interface KnownVariables {
-  /** By name, as JSON. */
+  /** The value of each variable as JSON, by its name. */
   values: ReadonlyMap<string, string>;
   readonly changedIn: Map<string, number>;
 }
 
 class RunInspector implements JudgedRunObserver {
-  /** For each step from the start on, as far as they are known. */
+  /** The variable changes of each step that has been replayed so far, including the start. */
   readonly changes: VariableChange[][] = [];
   decision: TracedDecision | null = null;
   /** The incarnation that the current call has gone to. A neighbour has none. */
@@ -117,7 +117,7 @@ function hasReplicasOf(cluster: JudgedCluster, { replicas }: RunTraceStep): bool
   });
 }
 
-/** @param sources those of `judged.files` */
+/** @param sources the source texts of `judged.files` */
 export function withVariables(
   trace: RunTrace,
   sandbox: Sandbox,

@@ -7,28 +7,31 @@ export const readingLimits = {
   nameCharactersMax: 80,
   /** Items of one list, set or map: one for each replica of the largest cluster. */
   itemsMax: 32,
-  /** A longer list, and a list of entries, shows only so many items of its end. */
+  /** A list longer than `itemsMax`, or a list of log entries, shows only this number of its last items. */
   endItems: 8,
   itemCharactersMax: 80,
-  /** Levels of objects in a variable's name, and again in its value. */
+  /** The deepest nesting of objects. It applies separately to a variable's dotted name and to its value. */
   depthMax: 3,
-  /** All values that one reading looks at. */
+  /** The most values that one reading of the variables visits. */
   valuesMax: 2_000,
-  /** A longer log loses a part of its middle. */
+  /** The most events in the access log. When it is full, some events in the middle are dropped. */
   eventsMax: 4_000,
 } as const;
 
-/** Texts between this runtime and its host. All other texts pass through. */
+/** The control messages between this runtime and its host. All other messages pass through unchanged. */
 export const inspectionTexts = {
-  /** As a call: it returns a reading. */
+  /** The host sends this as a call, to get a reading of the variables. */
   read: '?read',
   /** As the host's answer: the incarnation ends here, so the runtime must send its last reading. */
   ending: '?ending',
-  /** To the host: the last reading follows. */
+  /** The prefix of the runtime's last reading, in a message to the host. */
   last: '?last',
 } as const;
 
-/** It reads descriptors, and the target of a Proxy, so it calls no getter, no trap and no `toJSON` of the file. */
+/**
+ * The sandbox code that formats variables. It reads property descriptors and Proxy targets, so it never runs a getter,
+ * a trap or a `toJSON` of the student's file.
+ */
 const describingSource = `
   const { getOwnPropertyDescriptor, keys } = Object;
   const { entries: mapEntries } = Map.prototype;
@@ -201,10 +204,10 @@ const sourceAround = (inner: string): string => `({ load, host, show }) => {
   };
 }`;
 
-/** Logging makes the code of a usual file about five times as long. */
+/** The factor by which instrumented code may exceed the size limit. Logging makes a typical file five times as long. */
 const growthMax = 10;
 
-/** `runtime`, for a file from `addAccessLogging`. */
+/** Extends `runtime`, so that it can run a file that `addAccessLogging` has instrumented. */
 export const inspectingRuntime = (runtime: FileRuntime): FileRuntime => ({
   ...runtime,
   globals: [...runtime.globals, ...Object.values(loggingGlobals)],

@@ -34,7 +34,10 @@ const variableSchema = v.object({
   }),
 });
 
-/** The index of a site, or the start of a function of the API; and the variable that holds the logged object. */
+/**
+ * One event of the access log. Its first item is a site's index, or marks the start of a handler or of `status()`. Its
+ * second names the variable that holds the logged object.
+ */
 const eventSchema = v.tuple([
   v.union([v.number(), v.picklist(['call', 'status'])]),
   v.nullable(v.pipe(v.string(), v.maxLength(readingLimits.nameCharactersMax))),
@@ -69,7 +72,7 @@ export class InspectedIncarnation implements FileIncarnation {
     this.#onCall = onCall;
   }
 
-  /** `null` if the file does not answer properly. No call may follow then. */
+  /** Reads the file's variables. Returns `null` if the answer is invalid; the file must then not be called again. */
   read(): Reading | null {
     try {
       const text = this.#lastReading ?? this.#incarnation.call(inspectionTexts.read);
@@ -81,7 +84,7 @@ export class InspectedIncarnation implements FileIncarnation {
     }
   }
 
-  /** A refusal of `host` waits for the last reading, because the variables at an error matter most. */
+  /** Calls the file. If `host` throws, this first fetches a last reading, because the variables at an error matter most. */
   call(text: string, host?: FileHost): string {
     this.#onCall(this);
     let refusal: FileError | null = null;

@@ -35,7 +35,7 @@ function declaredBy(node: AnyNode, scope: AnyNode): Binding[] {
     return names.map((name) => ({ name, kind, scope }));
   }
   if (node.type === 'FunctionDeclaration' || node.type === 'ClassDeclaration') {
-    // A class can have static fields.
+    // Treat a class as a constant and not as a function, because its static fields can hold state.
     const kind = node.type === 'ClassDeclaration' ? 'constant' : 'function';
     return namesInPattern(node.id).map((name) => ({ name, kind, scope }));
   }

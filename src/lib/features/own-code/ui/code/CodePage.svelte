@@ -26,7 +26,7 @@
   interface Props {
     /** All that follows `#/code/` in the address. */
     readonly payload: string;
-    /** The text is no longer the link's, so a reload must not open the link again. */
+    /** Called when the text differs from the link's, so that the caller can keep a reload from opening the link again. */
     readonly onLeaveLink: () => void;
     readonly rooms: FileRooms;
   }
@@ -48,7 +48,10 @@
   let task: StageTask;
 
   const isStale = $derived(judge.source !== draft.source);
-  /** Marks follow their lines in the editor. So a key does not draw them anew, and those of an older text are not drawn. */
+  /**
+   * The editor's line marks. The editor moves them with their lines, so a keystroke does not recompute them
+   * (`untrack`). Marks for an older text are left out.
+   */
   const marks = $derived.by((): LineMark[] => {
     const source = untrack(() => draft.source);
     const ofError = judge.source === source ? errorLineMarks(judge.failure) : [];
@@ -92,13 +95,13 @@
     judge.reset();
   }
 
-  /** A check goes on, and a failure stays: somebody may only want to read another task. */
+  /** Selects a stage. It keeps a running check or a failure, because the user may only want to read another task. */
   function choose(chosen: StageNumber) {
     stage = chosen;
     if (judge.outcome.type === 'checked' && !judge.failure) judge.reset();
   }
 
-  /** The file does not have the steps of the next stage yet. */
+  /** Moves on to the next stage and shows its steps, which the student's file does not contain yet. */
   function advanceStage(next: StageNumber) {
     choose(next);
     task.showSteps();
@@ -106,7 +109,7 @@
 
   function check() {
     void judge.check(stage);
-    // In one column, the result may be out of sight.
+    // In the one-column layout, the result may be outside the viewport.
     result.firstElementChild?.scrollIntoView({ block: 'nearest' });
   }
 
@@ -241,7 +244,7 @@
     gap: var(--s2);
   }
 
-  /* A check also brings the top of its run into sight. */
+  /* When a check scrolls to the status bar, this margin also brings the top of the run into view. */
   .result > :global(:first-child) {
     scroll-margin-bottom: 12rem;
   }

@@ -12,7 +12,7 @@
   import ApiGuide from './course/ApiGuide.svelte';
   import ShareLinkSheet from './ShareLinkSheet.svelte';
 
-  /** The student's file, or in its place the list of what it can call. `children` are the buttons below. */
+  /** Shows the editor with the student's file, or the API guide. `children` are the buttons below. */
   interface Props {
     readonly draft: CodeDraft;
     readonly stage: StageNumber;
@@ -53,7 +53,7 @@
   </div>
   <DraftNotices {draft} {fileName} />
   <div class="body">
-    <!-- Not removed, so that the editor keeps its place and what it can undo. -->
+    <!-- The editor stays mounted under the guide, so that it keeps its position and its undo history. -->
     <div class:covered={isGuide}>
       <CodeEditor
         source={draft.source}

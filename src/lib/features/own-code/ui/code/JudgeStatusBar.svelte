@@ -12,10 +12,10 @@
   import type { JudgeController } from './judge-controller.svelte.ts';
   import { describeJudgeState } from './judge-text.ts';
 
-  /** What the judge does or has found, and the next thing to do. */
+  /** Shows the judge's progress or result, with a button for the next action. */
   interface Props {
     readonly judge: JudgeController;
-    /** The text has changed since. */
+    /** Whether the text has been edited since the judge checked it. */
     readonly isStale: boolean;
     readonly onStage: (stage: StageNumber) => void;
     readonly stage: StageNumber;

@@ -1,9 +1,12 @@
 <script lang="ts" module>
   /** The rooms that a file can be taken to. */
   export interface FileRooms {
-    /** Gives the text to this browser's seat in a room of files. Resolves to that room's code; `null`: there is none. */
+    /**
+     * Sends `source` to this browser's seat in a room that runs students' files. Resolves to the room's code, or to
+     * `null` if no such room is open.
+     */
     readonly handOver: (source: string) => Promise<string | null>;
-    /** Leaves the page for a running room, in which the stored draft has a seat beside bots. */
+    /** Leaves the page and starts a new room, in which the stored draft runs beside bots. */
     readonly start: () => void;
   }
 </script>
@@ -16,13 +19,13 @@
   import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** *Take it to a room*: the room that is open in another tab, or else a new one. */
+  /** The button *Take it to a room*. It sends the file to a room that is open in another tab, or else starts a new room. */
   interface Props {
     readonly draft: CodeDraft;
     readonly rooms: FileRooms;
   }
   const { draft, rooms }: Props = $props();
-  /** Why the page stays. */
+  /** The message to show if the button does not leave the page: the file is too long, or went to another tab. */
   let notice = $state.raw<{ title: string; text: string; offersRoom: boolean } | null>(null);
   let isAsking = false;
 

@@ -1,4 +1,4 @@
-<!-- Stands in the place of a run, and says how one gets there. -->
+<!-- Shown while there is no run to display. It explains how to get one. -->
 <ol>
   <li>
     <strong>Write</strong>

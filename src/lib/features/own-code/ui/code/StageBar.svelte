@@ -8,7 +8,7 @@
   import type { JudgeState } from './judge-controller.svelte.ts';
   import { describeStageStatus } from './judge-text.ts';
 
-  /** The five stages, and how the text stands in each. Any of them can be chosen. */
+  /** The five stages, each with the file's status in it. The user can choose any stage. */
   interface Props {
     readonly chosen: StageNumber;
     readonly draft: CodeDraft;
@@ -87,7 +87,7 @@
     font-weight: var(--regular);
   }
 
-  /* The task below has the title, and a screen reader still gets all words. */
+  /* A narrow bar hides the labels, except from screen readers. The task below still shows the title. */
   @container (max-width: 700px) {
     button {
       justify-content: center;

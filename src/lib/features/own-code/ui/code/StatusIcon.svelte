@@ -2,7 +2,7 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import type { StageStatusTone } from './judge-text.ts';
 
-  /** A tick, a cross, a book or an empty circle. Words beside it say the same. */
+  /** A status as an icon: a tick, a cross, a book or an empty circle. The text beside it gives the status too. */
   const { tone }: { readonly tone: StageStatusTone } = $props();
   const icons = { ok: 'check', earlier: 'check', fail: 'close', given: 'book' } as const;
 </script>

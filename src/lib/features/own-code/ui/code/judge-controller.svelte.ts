@@ -1,4 +1,4 @@
-/** What the judge does with the student's file: a check of the stages, or one run again. All of it runs in a worker. */
+/** Drives the judge for the page: it checks the stages of the student's file, or replays one run. Both run in a worker. */
 import { JobStalledError } from '#runtime/budget/supervisor.ts';
 import type { RunTrace } from '#features/own-code/judge/run-trace.ts';
 import type { BrokenRule } from '#features/own-code/judge/rules.ts';
@@ -20,7 +20,7 @@ export type JudgeState =
   | { readonly type: 'hung' }
   | { readonly type: 'broken'; readonly why: string };
 
-/** A trace, and the text whose lines it names. */
+/** A trace, with the source text that its line numbers refer to. */
 export interface TraceWithSource {
   readonly trace: RunTrace;
   readonly source: string;
@@ -50,22 +50,25 @@ export class JudgeController {
     return this.outcome.type === 'played' ? this.outcome.trace.failure : null;
   }
 
-  /** Those of `source`, after a check that has found nothing. */
+  /** The lines of `source` that the last check never ran. Empty unless that check passed. */
   get linesNeverRun(): readonly number[] {
     return this.outcome.type === 'checked' ? this.outcome.verdict.linesNeverRun : [];
   }
 
-  /** Plays the stages from 1 to `upTo`. A file that passes gets a run to watch. Call it only for a press. */
+  /**
+   * Checks the stages from 1 to `upTo`. If the file passes, it shows an example run. Call it only on a user's action,
+   * because it allows untrusted code to run.
+   */
   async check(upTo: StageNumber): Promise<void> {
     this.#draft.allowRun();
-    // A check takes long, and the failure of an older text must not stand beside it.
+    // Hide the run of an older text, so that its failure does not stay on screen during the long check.
     if (this.displayed?.source !== this.#draft.source) this.displayed = null;
     await this.#attempt({ type: 'checking', progress: null }, async (source, signal) => {
       const given = givenStagesOf(source);
       const pass = (stage: number): void => this.#pass(stagePassId(stage, given), source);
       const onProgress = (progress: JudgeProgress): void => {
         this.outcome = { type: 'checking', progress };
-        // These stay passed, also if the rest is cancelled.
+        // Record the finished stages now, so that they stay passed if the user cancels the check.
         for (let stage = 1; stage < progress.stage; stage++) pass(stage);
       };
       const verdict = await judgeInWorker(source, { upTo }, { onProgress, signal });
@@ -80,13 +83,13 @@ export class JudgeController {
     if (this.outcome.type === 'checked' && this.source !== this.#draft.source) this.onEdited();
   }
 
-  /** Call it only for a press. */
+  /** Replays the run with the current text. Call it only on a user's action: it allows untrusted code to run. */
   playAgain(): Promise<void> {
     this.#draft.allowRun();
     return this.#play();
   }
 
-  /** Plays the run again when the typing pauses. It never starts a stranger's text, and never disturbs a check. */
+  /** Replays the run when the typing pauses (debounced). It never runs untrusted code, and never interrupts a check. */
   onEdited(): void {
     clearTimeout(this.#pause);
     this.#pause = setTimeout(() => {
@@ -112,7 +115,7 @@ export class JudgeController {
     if (!run) return;
     await this.#attempt({ type: 'playing' }, async (source, signal) => {
       const trace = await traceRunInWorker(source, run, { signal });
-      // A half-written line must not take away the run that its writer looks at.
+      // Keep the displayed run if the file cannot start, as often happens in the middle of an edit.
       if (hasStarted(trace)) this.displayed = { trace, source };
       this.outcome = { type: 'played', trace };
     });

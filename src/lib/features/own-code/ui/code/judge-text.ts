@@ -13,9 +13,9 @@ import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import { formatStageRange } from './course/given-stages.ts';
 import type { JudgeState } from './judge-controller.svelte.ts';
 
-/** `given`: a skeleton or the sample has solved the stages. */
+/** The style of a status. `given` means that a skeleton or the sample has solved the stages. */
 export type JudgeStatusTone = 'plain' | 'ok' | 'fail' | 'given';
-/** `earlier`: another text has passed the stage. */
+/** The style of a stage's status. `earlier` means that an earlier version of the text passed the stage. */
 export type StageStatusTone = JudgeStatusTone | 'earlier';
 
 export interface JudgeStatusText {
@@ -28,7 +28,7 @@ const plain = (title: string, text: string): JudgeStatusText => ({ tone: 'plain'
 
 /**
  * @param hasRun whether there is a run to play again
- * @param given the given stages of the text that `outcome` is about, from 0 to 5
+ * @param given the number of stages that a skeleton or the sample has solved in the judged text, from 0 to 5
  */
 export function describeJudgeState(
   outcome: JudgeState,
@@ -122,8 +122,8 @@ export interface StageStatusText {
 
 /**
  * @param passStatus whether the student's own code has passed the stage
- * @param outcome about the text as it is now
- * @param given the given stages of that text, from 0 to 5
+ * @param outcome the judge's state for the current text
+ * @param given the number of stages that a skeleton or the sample has solved in that text, from 0 to 5
  */
 export function describeStageStatus(
   stage: StageNumber,

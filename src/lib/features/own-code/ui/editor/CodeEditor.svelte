@@ -14,7 +14,10 @@
 
   /** An editor for one TypeScript file. It fills the height of its parent. */
   interface Props {
-    /** A text that the editor did not report itself replaces its text, and ends what *undo* remembers. Its first changed line comes into sight. */
+    /**
+     * The text to show. Setting it from outside replaces the editor's text, clears the undo history, and scrolls to the
+     * first changed line.
+     */
     readonly source: string;
     readonly onChange: (source: string) => void;
     /** Its name for screen readers. */
@@ -38,7 +41,7 @@
   const wantsTypes = $derived(declarations !== null);
   /** Counts the presses of *Try again*. */
   let attempts = $state(0);
-  /** From Ctrl Enter until the cursor moves. At other times, marks must not move the text under a writer's cursor. */
+  /** True from Ctrl Enter until the cursor moves. Only then may new marks scroll the editor while it has the focus. */
   let awaitsRun = false;
 
   const help = $derived<Extension>(

@@ -7,7 +7,7 @@
   import type { CodeDraft } from './draft.svelte.ts';
   import type { DraftHistoryEntry } from './draft-storage.ts';
 
-  /** The texts that another one has replaced. */
+  /** Lists the earlier texts of a draft, which the user can restore or delete. */
   interface Props {
     readonly draft: CodeDraft;
     readonly onClose: () => void;

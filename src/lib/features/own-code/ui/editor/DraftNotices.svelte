@@ -3,7 +3,7 @@
   import type { CodeDraft } from './draft.svelte.ts';
   import { downloadText } from './file-io.ts';
 
-  /** Says if the text is a stranger's or is not saved. It also keeps `draft` in step with the browser's other tabs. */
+  /** Warns if the text is untrusted or is not saved. It also keeps `draft` in sync with the browser's other tabs. */
   interface Props {
     readonly draft: CodeDraft;
     readonly fileName: string;

@@ -5,11 +5,11 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Menu from '#ui/base/kit/overlays/Menu.svelte';
 
-  /** The ways in which a text leaves the page, and comes into it. */
+  /** The menu *File*: share, download or open a file, or restore an earlier text. */
   interface Props {
     readonly draft: CodeDraft;
     readonly fileName: string;
-    /** The `.d.ts` for an editor of one's own. */
+    /** The `.d.ts` file that users can download for an external editor. */
     readonly types: { readonly name: string; readonly text: string };
     readonly onLink: () => void;
     readonly onFile: (file: File) => void;

@@ -6,7 +6,7 @@ import { browserStorage, tabStorage } from '#runtime/tab/storage/site-data.ts';
 
 const textEntries = {
   source: v.string(),
-  /** It came from a link or a file, and nobody has pressed a button to run it yet. */
+  /** Whether the text is untrusted: it came from a link or a file, and the user has not yet chosen to run it. */
   isForeign: v.boolean(),
 };
 
@@ -17,10 +17,13 @@ const earlierTextSchema = v.object({
 });
 export type DraftHistoryEntry = v.InferOutput<typeof earlierTextSchema>;
 
-/** One record, so that a browser never takes a new text and refuses the one that it replaces. */
+/**
+ * The text and its history form one record, so they are written atomically. A full storage cannot accept the new text
+ * and lose the old one.
+ */
 const draftRecordSchema = v.object({
   ...textEntries,
-  /** Newest first. */
+  /** The texts that were replaced, the newest first. */
   earlier: v.fallback(v.array(earlierTextSchema), []),
   /** For each stage or challenge, the digest of the last text that passed it. */
   passed: v.fallback(v.record(v.string(), v.string()), {}),
@@ -37,7 +40,10 @@ export function readDraftRecord(name: string): DraftRecord | null {
   return read.success ? read.output : null;
 }
 
-/** Returns whether the browser has taken it. If not, the tab's storage keeps it over a reload: it has its own quota. */
+/**
+ * Stores the record, and returns whether the browser's storage accepted it. If not, it falls back to the tab's storage,
+ * which has its own quota and survives a reload.
+ */
 export function writeDraftRecord(name: string, record: DraftRecord): boolean {
   const text = JSON.stringify(record);
   const isTaken = browserStorage.set(draftStorageKey(name), text);
@@ -48,13 +54,13 @@ export function writeDraftRecord(name: string, record: DraftRecord): boolean {
 
 export interface StoredDraft {
   readonly source: string;
-  /** Then it may run only after a press. */
+  /** Whether the text is untrusted. Such a text may run only after the user presses a button. */
   readonly isForeign: boolean;
   /** The stages or challenges that this very text has passed. */
   readonly passed: readonly string[];
 }
 
-/** `null` if nobody has written the file `name` in this browser. */
+/** Reads the draft `name`, or returns `null` if this browser has not stored one. */
 export function readStoredDraft(name: string): StoredDraft | null {
   const record = readDraftRecord(name);
   if (!record) return null;

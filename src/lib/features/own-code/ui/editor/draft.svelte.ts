@@ -9,32 +9,32 @@ import {
 
 type DraftText = Pick<DraftRecord, 'source' | 'isForeign'>;
 
-/** `passedEarlier`: another text has passed. */
+/** Whether the current text has passed a stage. `passedEarlier` means that only an earlier text has. */
 export type StagePassStatus = 'passed' | 'passedEarlier' | 'open';
 
-/** An edit that removes more characters than this at once, such as pasting over everything, keeps the old text. */
+/** If one edit removes more characters than this, such as a paste over everything, the old text goes into the history. */
 const removedMax = 400;
 
 export class CodeDraft {
   readonly #name: string;
   readonly #blank: DraftRecord;
-  /** As this tab last read or wrote it. */
+  /** The stored record, as this tab last read or wrote it. */
   #record: DraftRecord;
   /** The text of a link. It is shown in place of the stored one, until it is edited or saved. */
   #previewText = $state.raw<DraftText | null>(null);
   #previewPassed = $state.raw<DraftRecord['passed']>({});
-  /** The text of the last link. A check of it may end after the preview. */
+  /** The text of the last opened link. It outlasts the preview, because a check of that text may finish later. */
   #previewedSource: string | null = null;
   #isSaved = $state(true);
   readonly #digest = $derived(sourceDigest(this.source));
 
-  /** @param firstText stands in the editor until somebody changes it */
+  /** @param firstText the initial text, which is used if the browser has no stored draft */
   constructor(name: string, firstText: string) {
     this.#name = name;
     this.#blank = { source: firstText, isForeign: false, earlier: [], passed: {} };
     const stored = readDraftRecord(name);
     this.#record = $state.raw(stored ?? this.#blank);
-    // The browser may have refused it before.
+    // Write the record again, because the browser's storage may have refused the last write.
     if (stored) this.#isSaved = writeDraftRecord(name, stored);
   }
 
@@ -42,7 +42,7 @@ export class CodeDraft {
     return (this.#previewText ?? this.#record).source;
   }
 
-  /** While this is true, nothing may run the text by itself. A press that runs it calls {@link allowRun}. */
+  /** Whether the text is untrusted, and so must not run automatically. A button that runs it calls {@link allowRun}. */
   get isForeign(): boolean {
     return (this.#previewText ?? this.#record).isForeign;
   }
@@ -56,7 +56,7 @@ export class CodeDraft {
     return this.#isSaved;
   }
 
-  /** Newest first. */
+  /** The texts that were replaced, the newest first. */
   get earlier(): readonly DraftHistoryEntry[] {
     return this.#record.earlier;
   }
@@ -102,7 +102,7 @@ export class CodeDraft {
     this.#store((record) => ({ ...record, earlier: without(record.earlier, source) }));
   }
 
-  /** Records that `source` has passed the stage or challenge `id`. A link's text earns nothing for this browser. */
+  /** Records that `source` has passed the stage or challenge `id`. For a previewed link, the pass stays only in memory. */
   pass(id: string, source = this.source): void {
     const digest = sourceDigest(source);
     const isPreviewed = source === this.#previewedSource && source !== this.#record.source;
@@ -134,7 +134,7 @@ export class CodeDraft {
 
   #store(change: (record: DraftRecord) => DraftRecord): void {
     const latest = readDraftRecord(this.#name) ?? this.#blank;
-    // Another tab may have written while this one slept.
+    // Another tab may have stored a different text meanwhile. Keep that text in the history.
     const isOurs = latest.source === this.#record.source;
     const earlier = isOurs ? latest.earlier : this.#archive(latest, latest.earlier);
     this.#record = change({ ...this.#record, earlier, passed: latest.passed });
@@ -150,7 +150,7 @@ export class CodeDraft {
 const without = (texts: readonly DraftHistoryEntry[], source: string): DraftHistoryEntry[] =>
   texts.filter((text) => text.source !== source);
 
-/** The characters of `before` between the beginning and the end that it shares with `after`. */
+/** The number of characters that an edit removed: the length of `before` without the common prefix and suffix. */
 function removedBetween(before: string, after: string): number {
   const sharedMax = Math.min(before.length, after.length);
   let start = 0;

@@ -25,7 +25,7 @@ import {
   lineNumbers,
 } from '@codemirror/view';
 
-/** Tab indents only after a click or a change, and until Esc. So somebody who tabs through the page is never held. */
+/** Tab indents only after a click or an edit, and until Esc. So the editor never traps a user who tabs through the page. */
 function tabKey(): Extension {
   let isWriting = false;
   return [
@@ -50,7 +50,7 @@ export function editingExtensions(onRun: () => void): Extension {
   return [
     keymap.of([
       { key: 'Mod-Enter', run: () => (onRun(), true) },
-      // The text is saved already. The browser would offer to save the page.
+      // Suppress the browser's "Save page" dialog. The text is already saved at every change.
       { key: 'Mod-s', run: () => true },
       { key: 'F8', run: nextDiagnostic },
       ...closeBracketsKeymap,
@@ -64,7 +64,7 @@ export function editingExtensions(onRun: () => void): Extension {
     bracketMatching(),
     closeBrackets(),
     drawSelection(),
-    // A stranger's file must not hide code behind characters that turn the text around.
+    // Show control characters, so that an untrusted file cannot hide code with bidirectional overrides.
     highlightSpecialChars(),
     history(),
     indentOnInput(),

@@ -1,4 +1,4 @@
-/** A text as a file on the person's device. */
+/** Downloads a text as a file, and reads a source file from the user's device. */
 import { inputBudgets, formatThousands, OverBudgetError } from '#runtime/budget/limits.ts';
 import { downloadFile } from '#ui/base/kit/download.ts';
 

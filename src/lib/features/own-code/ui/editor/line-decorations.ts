@@ -10,7 +10,7 @@ import {
 } from '@codemirror/view';
 import type { LineMark } from './line-mark.ts';
 
-/** A line with several marks shows the last of these. */
+/** The priority of each kind of mark. A line with several marks shows the highest. */
 const weights = { ran: 0, changed: 1, untested: 2, deciding: 3, error: 4 } as const;
 
 class LineNote extends WidgetType {
@@ -71,7 +71,7 @@ function draw(marks: readonly LineMark[], doc: Text): Decorations {
   return { lines: Decoration.set(lines, true), numbers: RangeSet.of(numbers, true) };
 }
 
-/** Shows `marks`. If it may, it scrolls to the weightiest, and of those to the last. */
+/** Shows `marks`. With `mayScroll`, it also scrolls to the last mark of the highest priority. */
 export function showLineMarks(
   view: EditorView,
   marks: readonly LineMark[],
@@ -87,7 +87,7 @@ export function showLineMarks(
   if (weightiest && mayScroll) scrollToLine(view, weightiest.line);
 }
 
-/** Moves only the editor. CodeMirror's own way also moves the page, away from the run that a phone shows. */
+/** Scrolls only the editor. CodeMirror's `scrollIntoView` would also scroll the page, away from the run on a phone. */
 export function scrollToLine(view: EditorView, line: number): void {
   const { from } = view.state.doc.line(line);
   const { top, bottom } = view.lineBlockAt(from);

@@ -1,8 +1,11 @@
 /** What a run says about a line of the file. */
 export interface LineMark {
-  /** From 1. A line that the text does not have is not marked. */
+  /** The line number, from 1. A mark beyond the end of the text is ignored. */
   readonly line: number;
-  /** `changed`: it ran, and changed a variable. `deciding`: a failure depends on it most closely. `untested`: a whole check has not run all of it. */
+  /**
+   * `changed`: the line changed a variable. `deciding`: the failure depends most on this line. `untested`: some of its
+   * code never ran during a whole check.
+   */
   readonly kind: 'untested' | 'ran' | 'changed' | 'deciding' | 'error';
   /** A few words at the end of the line. */
   readonly note?: string | undefined;

@@ -1,4 +1,4 @@
-/** The editor's colours and type. They are the page's tokens, so light and dark need nothing more. */
+/** The editor's colours and fonts. They use the page's CSS variables, so they follow the light and dark themes. */
 import { HighlightStyle, syntaxHighlighting } from '@codemirror/language';
 import { EditorView } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
@@ -10,7 +10,7 @@ const syntax = HighlightStyle.define([
   { tag: tags.typeName, color: 'var(--ink-soft)' },
 ]);
 
-/** The ground is translucent, because the selection is drawn behind the lines. */
+/** The style of a marked line. Its background is translucent, because the selection is drawn behind the lines. */
 const marked = (kind: string, colour: string) => ({
   [`.cm-${kind}`]: { backgroundColor: `color-mix(in srgb, ${colour} 13%, transparent)` },
   [`.cm-gutterElement.cm-${kind}`]: { color: 'var(--ink)', boxShadow: `inset 3px 0 ${colour}` },
@@ -94,7 +94,7 @@ const theme = EditorView.theme({
 
   '.cm-panels': { color: 'var(--ink)', backgroundColor: 'var(--surface)' },
   '.cm-panels-top': { borderBottom: '1px solid var(--line)' },
-  // The search needs no options, and the editor has one selection.
+  // Hide the search options, and the button that selects all matches, since the editor has only one selection.
   '.cm-search label, .cm-search [name=select]': { display: 'none' },
   '.cm-panel.cm-search [name=close]': { width: '24px', minHeight: '24px', fontSize: '18px' },
   '.cm-textfield, .cm-button': {

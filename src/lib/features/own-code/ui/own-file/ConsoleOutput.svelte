@@ -3,7 +3,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 
-  /** What the file has printed, the newest line last. It follows new lines unless somebody reads older ones. */
+  /** Shows the file's console output. It scrolls to new lines, unless the user has scrolled up. */
   interface Props {
     readonly prints: readonly string[];
     readonly seats: readonly SeatView[];

@@ -4,7 +4,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { formatLineCount } from './file-text.ts';
 
-  /** A facilitator's file. It runs only after a press, and a person can read it first. */
+  /** Shows a file that a facilitator offers. The user can read it first, and it runs only after they accept it. */
   interface Props {
     readonly source: string;
     readonly offeredBy: string;

@@ -15,7 +15,10 @@
   import { raftDraftName, studentDraft } from './student-draft.ts';
   import { fileOriginLabels } from './file-text.ts';
 
-  /** The editor over a room, whose replica runs on meanwhile. It edits the same draft as the page *Write code*. */
+  /**
+   * The editor in a sheet over a room, while the replica keeps running. It edits the same draft as the page *Write
+   * code*.
+   */
   interface Props {
     readonly files: RoomFiles;
     /** What the seat runs. */
@@ -28,13 +31,13 @@
 
   const draft = new CodeDraft(raftDraftName, '');
   const running = $derived(file.source ?? sampleSource);
-  /** The seat's file, if that is not the draft. The first edit makes it the draft. */
+  /** The text of the seat's file, while the editor shows it instead of the draft. The first edit makes it the draft. */
   let other = $state(untrack(() => (beginsWithDraft() ? null : running)));
   const source = $derived(other ?? draft.source);
   const isLong = $derived(source.length > sourceCharactersMax);
   const isForeign = $derived(other === null && draft.isForeign);
 
-  // Plain values: the props are new with each drawing of the room, and the editor scrolls to new marks.
+  // Derive the marks from primitive values. The props are new objects at each render, and new marks scroll the editor.
   const line = $derived(source === running ? halt?.line : undefined);
   const note = $derived(halt?.why.replace(/^Line \d+: /, '') ?? '');
   const marks = $derived<LineMark[]>(line ? [{ line, kind: 'error', note }] : []);

@@ -6,7 +6,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { fileAsChecked, fileOriginLabels, unpassedStagesWarning } from './file-text.ts';
 
-  /** One line for the lobby, which must fit the window. Its button opens the panels in a sheet. */
+  /** A one-line summary of the member's file, short so that the lobby fits the window. Its button opens the full panels. */
   interface Props {
     readonly filesState: RoomFilesState;
     readonly wantsSeat: boolean;

@@ -12,7 +12,7 @@
     hasPassedAll,
   } from './file-text.ts';
 
-  /** For a facilitator: who has passed which stage, who runs what, and the offer of a file to all. */
+  /** The facilitator's panel: it lists each member's passed stages and running file, and can offer a file to all. */
   interface Props {
     readonly files: RoomFiles;
     readonly filesState: RoomFilesState;

@@ -29,7 +29,7 @@
     /** Why the replica has stopped; `null` if it has not. */
     readonly halt: { readonly why: string; readonly line?: number } | null;
     readonly seats: readonly SeatView[];
-    /** Whether it has a replica now. Otherwise the choice is for a later epoch. */
+    /** Whether this member has a replica now. If not, the chosen file applies to a later epoch. */
     readonly isSeated: boolean;
     readonly isBot: boolean;
     readonly offeredBy: string;

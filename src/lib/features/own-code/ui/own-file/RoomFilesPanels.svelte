@@ -22,7 +22,7 @@
   const isLobby = $derived(header.phase !== 'running');
   const me = $derived(members.find(({ mine }) => mine));
   const offeredBy = $derived(members.find(({ id }) => id === view.files.offer?.from));
-  // The machine's state has changed whenever the view has.
+  // Reading `view` makes this recompute with each new view, which is how it sees changes of the machine's state.
   const halt = $derived(view && room.machine?.condition === 'halted' ? room.machine : null);
 
   onMount(() => void files.readDraft());

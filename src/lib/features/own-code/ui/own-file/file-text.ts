@@ -7,7 +7,7 @@ import { pluralize } from '#ui/base/kit/text/amounts.ts';
 
 const stageNumbers: readonly number[] = judgeStageSchema.options;
 
-/** By the origin of a file: its name for its own person, and for the facilitator. */
+/** The label for each origin of a file: `mine` is shown to its owner, and `theirs` to the facilitator. */
 export const fileOriginLabels: Readonly<
   Record<FileClaim['runs'], { mine: string; theirs: string }>
 > = {
@@ -17,7 +17,7 @@ export const fileOriginLabels: Readonly<
   offered: { mine: 'the offered file', theirs: 'offered file' },
 };
 
-/** `146 lines`. */
+/** Formats the number of lines in `source`, for example `146 lines`. */
 export const formatLineCount = (source: string): string =>
   pluralize(source.trimEnd().split('\n').length, 'line');
 

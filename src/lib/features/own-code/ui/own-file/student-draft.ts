@@ -1,4 +1,7 @@
-/** The draft of the page *Write code*, as a room reads it. It brings the sample and the skeletons, so only a room of files loads it. */
+/**
+ * Reads the draft of the page *Write code* for a room. This module imports the sample and the skeletons, so only rooms
+ * that run students' files load it.
+ */
 import type { StudentDraft } from '#runtime/room/files/seat-file.ts';
 import { givenStagesOf, stageOfPassId } from '#features/own-code/ui/code/course/given-stages.ts';
 import { readStoredDraft } from '#features/own-code/ui/editor/draft-storage.ts';

@@ -12,7 +12,7 @@
   /** The task of a challenge, its goals with the verdict on each, and hints on request. */
   interface Props {
     readonly challenge: LieChallenge;
-    /** Of the present text; `null` if that was not tried. */
+    /** The outcome of the current text's trial, or `null` if that text has not been tried. */
     readonly outcome: LieOutcome | null;
   }
   const { challenge, outcome }: Props = $props();

@@ -14,7 +14,7 @@
   import LieRules from './LieRules.svelte';
   import { liveMessageSamples } from './live-samples.ts';
 
-  /** Writes a lie for this tab's replica, over the running room. It belongs to one epoch. */
+  /** The editor for a lie of this tab's replica, in a sheet over the running room. It is valid for one epoch. */
   interface Props {
     readonly protocol: ProtocolName;
     readonly switches: readonly string[];
@@ -24,7 +24,7 @@
   }
   const { protocol, switches, liar, onBehave, onClose }: Props = $props();
 
-  // The props are new with each drawing of the room, but the roster of an epoch stays.
+  // Compute this once: the props change at each render of the room, but the roster is fixed within an epoch.
   const { me, cluster } = untrack(() => {
     const nameAt = (place: number) => liar.others.find((one) => one.place === place)?.name;
     const places = Array.from({ length: liar.n }, (_, place) => place);
@@ -43,7 +43,7 @@
   const isOn = $derived(others.length < liar.lying.length);
   let workbench: LieWorkbench;
 
-  /** A lie that fails in the trial does not reach the replica. */
+  /** Tries the lie in the simulator, and gives it to the live replica only if it ran without an error. */
   async function start() {
     const trialResult = await workbench.runTrial();
     if (!trialResult || trialResult.failure || liar.refusedBecause !== null) return;
@@ -52,7 +52,7 @@
     onClose();
   }
 
-  /** In the editor, Esc frees the Tab key. It must not also close the sheet. */
+  /** In the editor, Esc makes the Tab key move the focus again. It must not also close the sheet. */
   function onkeydown(event: KeyboardEvent) {
     const isTyping = (event.target as HTMLElement).isContentEditable;
     if (event.key === 'Escape' && isTyping) event.preventDefault();

@@ -33,7 +33,7 @@
       readonly messages: readonly MessageTypeSamples[];
       readonly failure: FileFailure | null;
     } | null;
-    /** What to say about a trial of the present text. It stands at the button, which a phone shows then. */
+    /** Returns the feedback on a trial of the current text. It appears at the button, where a phone's user can see it. */
     readonly feedbackOn?: (outcome: LieOutcome) => string;
     readonly onTrialEnd?: (trialResult: LieTrialResult) => void;
     /** The main buttons, if *Try it* is not the main one. */
@@ -71,14 +71,17 @@
   const messages = $derived(showsRoom ? sent : trace?.messages);
   let sample = $state.raw<LieMessageSample | null>(null);
   const isCurrent = $derived(showsRoom ? isLive : trialResult !== null);
-  // A room makes its samples anew with each drawing, and the editor scrolls whenever it gets other marks.
+  // Compare the marks as JSON. A room creates new samples at each render, and new marks would scroll the editor.
   const marksText = $derived(
     JSON.stringify(lieLineMarks(failure, isCurrent ? sample : null, cluster.names)),
   );
   const marks = $derived(JSON.parse(marksText) as LineMark[]);
   let run = $state<LieTrialView>();
 
-  /** Call it only for a press, or for a text that is not foreign. Resolves to `null` if no trial has ended. */
+  /**
+   * Runs the lie in the simulator. For untrusted text, call it only on a user's action. Resolves to `null` if the text
+   * is too long or the trial is cancelled.
+   */
   export async function runTrial(): Promise<LieTrialResult | null> {
     if (isTooLong) return null;
     draft.allowRun();

@@ -9,9 +9,9 @@
   /** The honest messages beside the sent ones: one step of a liar at a time, by the type of message. */
   interface Props {
     readonly messages: readonly MessageTypeSamples[];
-    /** In the order of the roster. */
+    /** The replicas' names, in the order of the roster. */
     readonly names: readonly string[];
-    /** Gets the sample that is shown, and whether a person has chosen it. */
+    /** Called with the displayed sample. `by` says whether the user or the page selected it. */
     readonly onShow: (sample: LieMessageSample | null, by: 'person' | 'page') => void;
   }
   const { messages, names, onShow }: Props = $props();

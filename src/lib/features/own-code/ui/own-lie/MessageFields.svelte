@@ -4,7 +4,7 @@
   /** One message, with the fields marked in which it differs from the one beside it. */
   const { card }: { readonly card: ComparedMessage } = $props();
 
-  /** A changed field has its whole path, as a lie writes it. A line may break after each part. */
+  /** Splits a field's path where a line may break. A changed field shows its full path, as the code of a lie needs it. */
   const partsOf = (path: string, { isChanged }: { readonly isChanged: boolean }): string[] =>
     (isChanged ? path : path.replace(/^statement\.(body\.)?/, '')).split(/(?<=\.)/);
 </script>

@@ -11,7 +11,7 @@
   import type { LieTrialResult } from './trial-runner.svelte.ts';
   import type { LieOutcome } from './trial-types.ts';
 
-  /** One challenge, or a lie without a task in any protocol. Each has its own text. */
+  /** The lie editor for one challenge, or for free experiments with one protocol. Each of these has its own draft. */
   interface Props {
     readonly params: LiePageParams;
     readonly onSolved: () => void;
@@ -61,7 +61,7 @@
             <strong>Who lies</strong>
             {#each first.names as name, i (name)}
               {@const lies = liars.includes(i + 1)}
-              <!-- Somebody must lie, and somebody must not. -->
+              <!-- At least one replica must lie, and at least one must stay honest. -->
               <label class="checkable" translate="no">
                 <input
                   type="checkbox"

@@ -9,23 +9,23 @@ import type { AcceptedProposal, LieTrialCluster, LieOutcome } from './trial-type
 export interface LieGoal {
   readonly text: string;
   isMet(outcome: LieOutcome): boolean;
-  /** What a try lacks that has not met it, in one or two sentences. */
+  /** Explains in one or two sentences why `outcome` does not meet this goal. */
   missing(outcome: LieOutcome): string;
 }
 
 export interface LieChallenge {
-  /** In addresses, and for the mark *solved* in the browser's storage. Other goals need another id. */
+  /** Identifies the challenge in URLs and in the stored mark *solved*. If you change the goals, change the id too. */
   readonly id: string;
-  /** An earlier challenge in its place. Its address leads here, and its stored text is this one's. */
+  /** A retired challenge that this one replaces. Its URL opens this challenge, and its stored draft is reused. */
   readonly replaces?: { readonly id: string; readonly title: string };
   readonly title: string;
   readonly task: string;
   readonly cluster: LieTrialCluster;
-  /** A solution meets all of them. */
+  /** The goals that a solution must all meet. */
   readonly goals: readonly LieGoal[];
-  /** For people who have solved it. */
+  /** An optional, harder goal, which is shown once the challenge is solved. */
   readonly extra: LieGoal;
-  /** From a question to nearly the answer. */
+  /** The hints in order: the first only asks a question, and the last nearly gives the answer. */
   readonly hints: readonly string[];
   /** What the solution shows, with the section of the paper. */
   readonly lesson: string;
@@ -35,7 +35,7 @@ export interface LieChallenge {
 const rivalsOf = ({ place }: AcceptedProposal, { accepted }: LieOutcome): AcceptedProposal[] =>
   accepted.filter((other) => other.place === place);
 
-/** The most proposals for one place that honest replicas have voted for. */
+/** The largest number of conflicting proposals that honest replicas have voted for in one slot or view. */
 const widestSplit = (outcome: LieOutcome): number =>
   Math.max(0, ...outcome.accepted.map((one) => rivalsOf(one, outcome).length));
 
@@ -147,17 +147,17 @@ const forkPbft: LieChallenge = {
     'Two quorums share f + 1 replicas, and PBFT needs one of them to be honest (§4.2). If all of these lie, both quorums can decide. But each liar has signed both sides, so the evidence names them.',
 };
 
-/** The easiest first. */
+/** All challenges, the easiest first. */
 export const lieChallenges: readonly LieChallenge[] = [replayPbft, splitHotStuff, forkPbft];
 
-/** A lie that fails, or a run that ends early, solves nothing. */
+/** Whether the trial ran to its end without an error in the lie. Only such a trial can solve a challenge. */
 export const isCompleteLieTrial = ({ failure, problem }: LieOutcome): boolean =>
   failure === null && problem === '';
 
 export const isChallengeSolved = ({ goals }: LieChallenge, outcome: LieOutcome): boolean =>
   isCompleteLieTrial(outcome) && goals.every((goal) => goal.isMet(outcome));
 
-/** What a try has achieved, or the first thing that it lacks. Empty if the lie has changed nothing. */
+/** Tells the user what a trial has achieved, or explains its first unmet goal. Empty if the lie changed no message. */
 export function challengeFeedback({ goals, extra }: LieChallenge, outcome: LieOutcome): string {
   if (outcome.failure) return 'A lie that fails solves nothing.';
   if (outcome.problem !== '') return 'A run that ends early solves nothing. Send fewer messages.';
@@ -168,7 +168,7 @@ export function challengeFeedback({ goals, extra }: LieChallenge, outcome: LieOu
   return `The harder goal is left. ${extra.missing(outcome)}`;
 }
 
-/** Every challenge begins with a false proposal that an honest replica votes for. `null` if there is one. */
+/** Returns advice if no honest replica has voted for a false proposal, which every challenge needs. Otherwise `null`. */
 function missingLie({ falseStatements, refused, accepted }: LieOutcome): string | null {
   if (accepted.some(({ isFalse }) => isFalse)) return null;
   const advice = 'Change a proposal, and sign the digest that fits it.';

@@ -11,7 +11,7 @@ export interface LieFinding {
   readonly at?: number;
 }
 
-/** The gravest first. */
+/** Describes the outcome of a trial as a list of findings, the most serious first. */
 export function lieFindings(outcome: LieOutcome, cluster: LieTrialCluster): LieFinding[] {
   const { protocol, names, liars } = cluster;
   const { problem, changed, seen, fork, violation, refused, leader } = outcome;

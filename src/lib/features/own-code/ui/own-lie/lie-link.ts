@@ -22,9 +22,9 @@ export interface LiePageParams {
   readonly subject: string;
   readonly cluster: LieTrialCluster;
   readonly challenge: LieChallenge | null;
-  /** A stranger's text; `null`: the browser's own. */
+  /** The untrusted text from a link, or `null` to use the draft that this browser has stored. */
   readonly source: string | null;
-  /** What has become of the challenge that the address names; empty unless that was replaced. */
+  /** A message for the user if the URL names a challenge that has been replaced. Otherwise empty. */
   readonly notice: string;
 }
 
@@ -38,7 +38,7 @@ export function lieDraftName(subject: string): string {
 
 export const lieAddress = (subject: string): string => `#/code/lie/${subject}`;
 
-/** `null` if the lie is too long. */
+/** Returns an address that contains the whole lie, or `null` if the lie is too long. */
 export function lieLink(lie: LieLinkPayload): string | null {
   const payload = v.is(linkSchema, lie) ? encodeLinkPayload(JSON.stringify(lie)) : null;
   return payload && lieAddress(payload);
@@ -70,7 +70,7 @@ function noticeOf(subject: string): string {
   return `A crash was enough for the challenge “${successor.replaces.title}”, so “${successor.title}” has replaced it.`;
 }
 
-/** Without fitting `wanted` liars, the first replica lies. */
+/** The cluster for a challenge or a protocol. For a protocol, if `wanted` names no replica or all, only S1 lies. */
 function paramsOf(
   subject: string,
   wanted: readonly number[],

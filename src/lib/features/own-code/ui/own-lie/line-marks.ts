@@ -4,7 +4,10 @@ import { formatShortList } from '#ui/base/kit/text/names.ts';
 import type { LineMark } from '#features/own-code/ui/editor/line-mark.ts';
 import type { LieMessageSample } from './trial-types.ts';
 
-/** The line that failed. Without one: the lines that ran for `sample`, with the receivers beside each last line. */
+/**
+ * Marks the line that failed. Without a failure, marks the lines that ran for `sample`, and names the receivers at the
+ * last line that ran for them.
+ */
 export function lieLineMarks(
   failure: FileFailure | null,
   sample: LieMessageSample | null,

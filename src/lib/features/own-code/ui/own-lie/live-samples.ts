@@ -1,8 +1,11 @@
-/** What a live replica's lie has sent, in the form that a trial's trace has. */
+/** Converts the messages that a live replica's lie has sent into the format of a trial's trace. */
 import type { LieComparison } from '#runtime/lie/comparison.ts';
 import type { MessageTypeSamples } from './trial-types.ts';
 
-/** @param sent oldest first @param from the liar, from 1 */
+/**
+ * @param sent the honest messages with the lie's versions, the oldest first
+ * @param from the liar's number, from 1
+ */
 export function liveMessageSamples(
   sent: readonly LieComparison[],
   from: number,

@@ -27,19 +27,18 @@ import type {
   MessageTypeSamples,
 } from './trial-types.ts';
 
-/** A run ends early after so many events, because two liars can multiply each other's messages. */
+/** The most events in a trial. The limit is needed because two liars can amplify each other's messages. */
 const eventsMax = 60_000;
-/** And after so many characters of changed messages, because the frames keep all packets. */
+/** The most characters of changed messages in a trial. It bounds memory, because the frames keep all packets. */
 const charactersMax = 32_000_000;
-/** Samples of one type of message, if the lie has changed some, and if it has not. */
+/** The most samples that are kept for one message type, depending on whether the lie changed any of that type. */
 const samplesMax = { changed: 30, unchanged: 3 } as const;
 /** The client waits this long after each answer. */
 const pauseTicks = 500;
 
 /**
- * The same input gives the same trace on every device.
- *
- * @param onProgress gets the share that is done, after every tick
+ * Simulates the lie. The same input gives the same trace on every device.
+ * @param onProgress called after every tick, with the fraction that is done
  */
 export async function runLieTrial(
   trial: LieTrialInput,
@@ -97,14 +96,14 @@ export async function runLieTrial(
   };
 }
 
-/** No clock may decide the outcome. The watchdog ends a worker that hangs. */
+/** A timeline without a wall-clock limit, so that the outcome is deterministic. The watchdog ends a worker that hangs. */
 function timelineOf(script: Script, harness: AnyHarness): SimulationTimeline {
   const timeline = new SimulationTimeline(script, harness);
   timeline.stallMsMax = Infinity;
   return timeline;
 }
 
-/** With the timing profile of a lecture, with a client that keeps writing. It belongs to no replica. */
+/** The script of a trial. It has the timing profile Lecture, and one separate client that keeps writing. */
 function scriptOf({ protocol, switches, names }: LieTrialInput, harness: AnyHarness): Script {
   const nodes = names.length;
   const world = {
@@ -117,7 +116,7 @@ function scriptOf({ protocol, switches, names }: LieTrialInput, harness: AnyHarn
   };
   const steps = stepsAt(0, { type: 'writer', client: nodes, pauseTicks });
   const script = { title: 'Your own lie', protocol, bug: null, world, steps, until: 0 };
-  // Where a timeout decides who leads first, the first replica gets it.
+  // If a timeout decides who leads first, fire the first replica's timer early, so that this replica leads.
   const probe = timelineOf(script, harness);
   probe.advance(1);
   const { leaderTimers } = harness.protocol.terms;
@@ -149,7 +148,7 @@ function play(
     for (const effect of effects) {
       const milestone = effect.type === 'note' ? timeline.harness.milestoneOf(effect.note) : null;
       if (milestone?.type === 'decision') decisions.get(replica)?.add(String(milestone.index));
-      // The client writes no command twice, but a leader may propose one twice.
+      // Count distinct commands: the client never repeats one, but a leader may propose one twice.
       if (effect.type === 'take' || (effect.type === 'apply' && effect.command))
         decisions.get(replica)?.add(JSON.stringify(effect.command));
     }
@@ -187,7 +186,8 @@ function eventsOf(timeline: SimulationTimeline, moments: readonly HistoryMoment[
   const forked = frames.find(({ fork }) => fork);
   const names = forked?.fork?.sides.map(({ replica }) => observer.name(replica)) ?? [];
   const text = `${names.join(' and ')} have decided ${forked?.fork?.what} differently.`;
-  // With more liars than a signed log tolerates, the checkers' rules do not apply. Only a proved fork counts then.
+  // If a BFT log protocol has more liars than it tolerates, its invariants do not apply. Only a proved fork counts
+  // then.
   const { accountability, instances } = harness.protocol;
   const { nodes, switches } = simulation.options.world;
   const isBeyond = simulation.liars.size > harness.liarsTolerated(nodes, switches);
@@ -206,7 +206,7 @@ class SampleLog {
   characters = 0;
   readonly #types = new Map<string, { changed: number; samples: LieMessageSample[] }>();
 
-  /** In the order of their first message. */
+  /** The samples of each message type, in the order in which the types first appeared. */
   get types(): MessageTypeSamples[] {
     return [...this.#types].map(([type, entry]) => ({ type, ...entry }));
   }

@@ -1,6 +1,7 @@
 /**
- * Finds what a lie has signed falsely, and what honest replicas made of it. A statement is false if the liar's key
- * signs it, and its honest replica never does. So silence, repetition and another's name give no false statement.
+ * Finds the false statements that a lie has signed, and how honest replicas reacted. A statement is false if the liar's
+ * key signs it, but the liar's honest core never produced it. So dropping, repeating or impersonating makes no false
+ * statement.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
@@ -14,12 +15,12 @@ import type { TraceEvent } from '#runtime/host/trace.ts';
 import type { LieCall } from '#runtime/lie/comparison.ts';
 import type { LieOutcome } from './trial-types.ts';
 
-/** What is known of one proposal. Commands stand as their JSON: the trial's client writes none twice. */
+/** The record of one proposal. Commands are identified by their JSON, since the trial's client never repeats one. */
 interface ProposalRecord {
   readonly place: string;
   /** The replicas whose votes an honest replica has sent or passed on. It passes on only what it has verified. */
   readonly voters: Set<ReplicaId>;
-  /** Whether a liar's honest replica has proposed it, and whether a lie has. */
+  /** `isSaid`: a liar's honest core has made this proposal. `isSent`: the code of a lie has sent it. */
   isSaid: boolean;
   isSent: boolean;
   /** Its commands that an honest replica had already executed when a lie proposed it. */
@@ -38,7 +39,10 @@ export class StatementLog {
   /** The commands that an honest replica has found in its log a second time. */
   readonly #committedAgain = new Set<string>();
 
-  /** @param rules `null` for a protocol that signs nothing @param liars from 1 */
+  /**
+   * @param rules the protocol's accountability rules, or `null` if it signs nothing
+   * @param liars the numbers of the lying replicas, from 1
+   */
   constructor(
     rules: Accountability | null,
     voters: readonly ReplicaId[],
@@ -67,7 +71,7 @@ export class StatementLog {
     };
   }
 
-  /** The calls of the lie in one step of the liar `self`. */
+  /** Records the statements in the lie's calls during one step of the liar `self`. */
   addCalls(self: ReplicaId, calls: readonly LieCall[]): void {
     if (!this.#rules) return;
     for (const message of new Set(calls.map(({ honest }) => honest))) {
@@ -82,7 +86,7 @@ export class StatementLog {
     }
   }
 
-  /** One step of any replica. */
+  /** Records the votes and the executed commands in one step of a replica. It ignores the steps of liars. */
   addEvent({ replica, effects }: TraceEvent<unknown, unknown>): void {
     if (!this.#rules || this.#liars.includes(replica)) return;
     for (const effect of effects) {
@@ -138,7 +142,7 @@ const emptyRecord = ({ place }: ProposalName): ProposalRecord => ({
 
 const isFalse = ({ isSent, isSaid }: ProposalRecord): boolean => isSent && !isSaid;
 
-/** Equal for equal values, whatever the order of their fields. */
+/** Canonical JSON, so that equal values have the same key whatever the order of their fields. */
 const keyOf = (value: object): string => canonical(value as Json);
 
 const textOf = ({ signer, body }: Signed): string => `${signer} ${keyOf(body)}`;

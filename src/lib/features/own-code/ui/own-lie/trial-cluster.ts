@@ -3,7 +3,10 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { familyOf, type ProtocolName } from '#protocols/registry.ts';
 import type { LieTrialCluster } from './trial-types.ts';
 
-/** A minute has time for some ten decisions. A large cluster has many more messages, so it plays only the first few. */
+/**
+ * The duration of a trial. A minute allows about ten decisions. A large cluster sends far more messages, so it gets
+ * less.
+ */
 export const lieTrialTicks = (replicas: number): number =>
   replicas <= limits.smallRoomMax ? 60_000 : 8_000;
 

@@ -13,7 +13,7 @@ const trialWorker = (): Worker =>
 
 export interface LieTrialResult {
   readonly trial: LieTrialInput;
-  /** `null` if the worker gave no answer. */
+  /** The trial's trace, or `null` if the worker failed or hung. */
   readonly trace: LieTrialTrace | null;
   readonly failure: FileFailure | null;
 }
@@ -24,7 +24,7 @@ export class LieTrialRunner {
   progress = $state<number | null>(null);
   #running: AbortController | null = null;
 
-  /** Ends a trial that still runs. Resolves to `null` if this one is cancelled. */
+  /** Runs `trial`, after cancelling any running one. Resolves to `null` if this trial is cancelled in turn. */
   async run(trial: LieTrialInput): Promise<LieTrialResult | null> {
     this.cancel();
     this.#running = new AbortController();

@@ -9,7 +9,7 @@ import type { StageHistory } from '#ui/cluster/time/stage-history.ts';
 export interface LieTrialCluster {
   readonly protocol: ProtocolName;
   readonly switches: readonly string[];
-  /** One for each replica, in the order of the roster. In most protocols, the first one leads at first. */
+  /** The replicas' names, in the order of the roster. In most protocols, the first replica is the initial leader. */
   readonly names: readonly string[];
   /** The replicas that run the lie, from 1. */
   readonly liars: readonly number[];
@@ -21,9 +21,9 @@ export interface LieTrialInput extends LieTrialCluster {
   readonly source: string;
 }
 
-/** What the lie made of the messages of one type in one step. */
+/** The honest messages of one type in one step, with the messages that the lie sent instead. */
 export interface LieMessageSample extends LieComparison {
-  /** The liar, from 1. */
+  /** The number of the lying replica, from 1. */
   readonly from: number;
   /** The time in the trace; `null` in a room. */
   readonly at: Ticks | null;
@@ -31,9 +31,9 @@ export interface LieMessageSample extends LieComparison {
 
 export interface MessageTypeSamples {
   readonly type: string;
-  /** Counted once for each receiver. */
+  /** The number of messages of this type that the lie changed, counted once for each receiver. */
   readonly changed: number;
-  /** The first changed ones. If there are none, the first others. */
+  /** The first messages that the lie changed or, if it changed none, the first unchanged ones. */
   readonly samples: readonly LieMessageSample[];
 }
 
@@ -45,9 +45,9 @@ export interface LieEvent {
 
 /** A proposal that at least one honest replica has voted for. */
 export interface AcceptedProposal {
-  /** `slot 3 in view 0`. An honest leader makes one proposal for each place. */
+  /** The position that the proposal is for, such as `slot 3 in view 0`. An honest leader proposes once for each. */
   readonly place: string;
-  /** A lie has made it, and the liar's honest replica has not. */
+  /** Whether only the lie made this proposal, and the liar's honest core did not. */
   readonly isFalse: boolean;
   /** Honest replicas have sent or passed on the votes of a quorum for it. */
   readonly isCertified: boolean;
@@ -59,27 +59,30 @@ export interface LieOutcome {
   readonly failure: FileFailure | null;
   /** Why the run has ended early; empty if it has not. */
   readonly problem: string;
-  /** The honest messages that the lie saw, and those that it changed, left out or added to. Once for each receiver. */
+  /**
+   * The number of honest messages that the lie saw. `changed` counts those that it altered, dropped or added to. Both
+   * count once for each receiver.
+   */
   readonly seen: number;
   readonly changed: number;
-  /** Different statements that a liar has signed for its lie, and that its honest replica never signed. */
+  /** The number of distinct statements that a liar signed for its lie, and that its honest core never produced. */
   readonly falseStatements: number;
-  /** Empty for a protocol that signs no votes. */
+  /** The proposals that an honest replica has voted for. Empty if the protocol signs no votes. */
   readonly accepted: readonly AcceptedProposal[];
-  /** Different commands that had executed, and that honest replicas committed again from a false proposal. */
+  /** The number of already executed commands that honest replicas committed again from a false proposal. */
   readonly replayed: number;
   /** Envelopes that receivers have refused. */
   readonly refused: number;
-  /** Commands that an honest replica has executed, or instances that one has decided. */
+  /** The most commands that one honest replica has executed, or instances that it has decided. */
   readonly decided: number;
-  /** The same in a run without the lie. */
+  /** The value of `decided` in the same run without the lie. */
   readonly decidedHonestly: number;
   /** The replica that leads at the end, from 1; `null` if none does. */
   readonly leader: number | null;
   readonly convictions: readonly LieEvent[];
   /** Two honest replicas hold certificates of different decisions. */
   readonly fork: LieEvent | null;
-  /** What a checker has found. */
+  /** A violation that one of the simulator's checkers has found, or `null`. */
   readonly violation: LieEvent | null;
 }
 

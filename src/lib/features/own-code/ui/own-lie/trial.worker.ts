@@ -4,7 +4,7 @@ import { loadSandbox } from '#runtime/sandbox/sandbox.ts';
 import type { LieTrialTrace, LieTrialInput } from './trial-types.ts';
 import { runLieTrial } from './run-trial.ts';
 
-/** The page gets progress this often, in ms. Its watchdog waits for that. */
+/** The least time between two progress reports, in ms. The page's watchdog takes them as heartbeats. */
 const progressMs = 100;
 
 serveJobInWorker<LieTrialInput, number, LieTrialTrace>(async (trial, onProgress) => {

@@ -5,7 +5,7 @@ import { encodeFreeLock, encodeHeldLock } from '../lock-encoding.ts';
 
 export interface LockBug {
   readonly name: string;
-  /** The invariant that finds it. */
+  /** The id of the invariant that this bug violates. */
   readonly breaks: string;
   readonly rules: LockRules;
 }
@@ -16,7 +16,7 @@ const bug = (name: string, breaks: string, wrong: Partial<LockRules>): LockBug =
   rules: { ...lockRules, ...wrong },
 });
 
-/** The interface of programs offers neither `put` nor `delete`, for the reasons that two of these bugs show. */
+/** Casts a `put` or a `delete` to a `ProgramCommand`. Programs may use neither, and two of these bugs show why. */
 const forbidden = (command: object): ProgramCommand => command as ProgramCommand;
 
 export const lockBugs: readonly LockBug[] = [

@@ -44,7 +44,7 @@
     play(comparison).catch(() => (hasFailed = true));
   });
 
-  /** Ends early if something else is chosen meanwhile. */
+  /** Measures each protocol in turn. It stops early if the user chooses another comparison meanwhile. */
   async function play(played: ComparisonConfig) {
     const pause = createEventLoopYielder();
     for (const name of played.protocols) {

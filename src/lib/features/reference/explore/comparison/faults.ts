@@ -2,22 +2,25 @@
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 
 export interface ComparisonFault {
-  /** Part of the address. */
+  /** Identifies the fault in the page's URL. */
   readonly name: string;
   readonly title: string;
-  /** What happens, after “A client writes ten commands a second.” */
+  /** Describes the fault. The page shows it after the sentence “A client writes ten commands a second.” */
   readonly text: string;
   readonly kind: 'crash' | 'cut' | 'slow';
   readonly ticks: Ticks;
   /** When the cut begins, a client on each side tries to buy the same car with compare-and-swap. */
   readonly hasBuyers?: true;
-  /** The machines that it hits, of all machines in the order of their seats, from the leader on. */
+  /** Selects the machines that the fault affects. `machines` lists all in seat order, starting with the leader. */
   hits(machines: readonly number[]): number[];
 }
 
 const smallerSide: ComparisonFault['hits'] = (all) => all.slice(0, (all.length - 1) >> 1);
 
-/** The only script in which two clients want the same key. It shows what an answer on both sides costs. */
+/**
+ * The only script in which two clients write the same key. It shows the price of staying available on both sides of a
+ * partition.
+ */
 export const lastCarFault: ComparisonFault = {
   name: 'last-car',
   title: 'Two buy one car',

@@ -1,6 +1,6 @@
 /**
- * One script of requests and faults, played under any protocol. The script names roles ("the leader"), so each run
- * turns it into steps of its own. Every figure is measured in such a run, and comes with the moment that shows it.
+ * Measures a protocol under one script of requests and faults. The script names roles ("the leader"), which each run
+ * resolves to machines. Every measurement comes with the time at which the run shows it.
  */
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import {
@@ -23,21 +23,21 @@ import { simulatedMemberNames } from '#ui/screens/alone/scenarios.ts';
 
 /** Every message takes this long, and during the fault the client writes once in this time. */
 export const messageDelayTicks = 100;
-/** A command that follows another by this time arrives just after a round trip, so it can announce a commit. */
+/** Just over one round trip. With commands at this interval, the messages for each can announce the previous commit. */
 const roundTicks = 2 * messageDelayTicks + 1;
-/** A run waits this long for something that should happen, and then goes on without it. */
+/** How long a run waits for an expected condition before it continues anyway. */
 const patienceTicks = 60_000;
 /** Where nobody leads, the attacker slows down each replica for this long. */
 const turnTicks = 2_000;
 /** After this long, no message of an earlier command is on its way. */
 const quietTicks = 2_000;
-/** A shorter time without a commit is no stop: one slot of HoneyBadger can take 11 delays. */
+/** Only a longer gap between commits counts as a stop, because one normal slot of HoneyBadger can take 11 delays. */
 const stopTicks = 1_500;
 
 export interface ComparisonPlan {
   readonly fault: ComparisonFault;
   readonly nodes: number;
-  /** The random timeouts are drawn from it. */
+  /** The seed for the random timeouts. */
   readonly seed: number;
 }
 
@@ -50,24 +50,27 @@ export interface MessageCountsByName {
 /** A client that tried to buy the car. */
 export interface CarBuyerResult {
   readonly hasCar: boolean;
-  /** From its request to its answer; `null` without an answer. */
+  /** The time from the buyer's request to the answer, or `null` if no answer came. */
   readonly waitedTicks: Ticks | null;
 }
 
 export interface ProtocolMeasurements {
-  /** The run: it plays the same anywhere. */
+  /** The script that replays this run, with the same result on every device. */
   readonly script: Script;
-  /** One command, sent to the leader of a quiet cluster: how long until one replica, and until all, executed it. */
+  /** The cost of a single command to an idle leader: its messages, and the latency until one and until all execute it. */
   readonly alone: MessageCountsByName & { readonly firstTicks: Ticks; readonly allTicks: Ticks };
-  /** For each command of a stream that is sent to the leader, before the fault. */
+  /** The mean messages per command while a client streams commands to the leader, before the fault. */
   readonly streamed: MessageCountsByName;
   /** The longest time in which no replica executed a new command, from the fault on. */
   readonly stop: { readonly at: Ticks; readonly ticks: Ticks };
-  /** The commands that were executed while the fault lasted, and when it ended. */
+  /** The number of commands that were executed during the fault. `at` is the time at which the fault ended. */
   readonly meanwhile: { readonly at: Ticks; readonly commands: number };
-  /** All such times of more than `stopTicks`. Where leaders take turns, a dead one stops the cluster again and again. */
+  /** All gaps between new commands that exceed `stopTicks`. With rotating leaders, one crashed replica causes many. */
   readonly stops: readonly ProtocolMeasurements['stop'][];
-  /** From the fault to the end of the longest stop: the messages of all kinds that the stream did not need before. */
+  /**
+   * The recovery messages, from the fault to the end of the longest stop. Kinds that the stream used before are left
+   * out.
+   */
   readonly extra: MessageCountsByName;
   /** The machines that led at the fault and at the end of the stop; -1: none. */
   readonly leaders: readonly [number, number];
@@ -75,7 +78,7 @@ export interface ProtocolMeasurements {
   readonly takesTurns: boolean;
   /** The buyer on the smaller side, then the one on the larger; empty in a script without buyers. */
   readonly buyers: readonly CarBuyerResult[];
-  /** `linearizable`: the checker found no violation. `judged`: it came to an end. */
+  /** Which properties held. `linearizable` means that the checker found no violation, and `judged` that it finished. */
   readonly held: Readonly<
     Record<'invariants' | 'linearizable' | 'judged' | 'answered' | 'equal', boolean>
   >;
@@ -107,7 +110,7 @@ export function* measureProtocol(
 
   const streamAt = queue.now;
   yield* run.stream(run.fromLeader()[0] as number, 30 * roundTicks, roundTicks);
-  // Some protocols decide 2, 3 or 4 commands at once.
+  // Average over 24 commands, which gives whole batches for protocols that decide 2, 3 or 4 commands at once.
   const lastArrival = queue.now - roundTicks + messageDelayTicks;
   const streamed = count(lastArrival - 24 * roundTicks, lastArrival, decides, 24);
   yield* run.stream(run.fromLeader().at(-1) as number, quietTicks);
@@ -187,7 +190,7 @@ function gapsIn(times: readonly Ticks[], from: Ticks): ProtocolMeasurements['sto
 interface SentMessage {
   readonly at: Ticks;
   readonly name: string;
-  /** Its name and its shape: a refusal or a vote for nothing is a kind of its own. */
+  /** The message's name plus its shape, so that a refusal or a nil vote counts as a separate kind. */
   readonly kind: string;
   /** Whether its protocol counts it towards a decision. Heartbeats and forwarded requests are not. */
   readonly isForDecision: boolean;
@@ -206,7 +209,7 @@ class ComparisonRun {
   readonly #sorters = new Map<string, MessageClassifier<unknown> | undefined>();
   #written = 0;
   #reached = 0;
-  /** Without a log: the keys that some replica has taken. */
+  /** For a protocol without a log: the keys whose write some replica has applied. */
   readonly #taken = new Set<string>();
 
   constructor(harness: AnyHarness, { fault, nodes, seed }: ComparisonPlan) {
@@ -232,7 +235,7 @@ class ComparisonRun {
     return { ...this.#script, until: this.simulation.queue.now };
   }
 
-  /** All machines in the order of their seats, from the leader on; from the first on if none leads. */
+  /** All machines in seat order, starting with the leader, or with the first machine if there is no leader. */
   fromLeader(): number[] {
     const { machines } = this.simulation;
     const leader = Math.max(0, this.simulation.leader());
@@ -273,7 +276,10 @@ class ComparisonRun {
     else this.#act(from.map((machine) => ({ type: 'restart', machine })));
   }
 
-  /** The first of the smaller side and `client` buy the car. Unlike `cut`, a `link` also keeps clients on their sides. */
+  /**
+   * Partitions the network while one client on each side buys the car. It uses `link` steps, which unlike `cut` also
+   * keep clients on their sides.
+   */
   *#streamSelling(
     client: number,
     sides: Record<'from' | 'to', number[]>,
@@ -302,7 +308,10 @@ class ComparisonRun {
     }
   }
 
-  /** Plays everything before the tick that is `ticks` from now. Steps come first at one tick, also in a replay. */
+  /**
+   * Advances the clock by `ticks`, but leaves the last tick's events unplayed. Script steps that are added next then
+   * run before those events, as in a replay.
+   */
   *wait(ticks: Ticks): Generator<void> {
     const { queue } = this.simulation;
     const until = queue.now + ticks;

@@ -1,4 +1,4 @@
-/** What is compared, as an address, and the table that comes of it. */
+/** Converts a comparison to and from a URL, and builds the table of its results. */
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { seconds } from '#protocols/shared/contract/display/words.ts';
 import {
@@ -19,7 +19,7 @@ import {
 import { comparisonFaults, lastCarFault, type ComparisonFault } from './faults.ts';
 import { endpointNameIn } from '#ui/screens/alone/script-text.ts';
 
-/** The script writes commands, so it needs clients. */
+/** The protocols that have clients. Only these can run the comparison's script, which writes commands. */
 export const comparableProtocols = protocolNames.filter((name) => !protocolNamed(name).instances);
 
 /** Timeouts are random, so each protocol plays the script with each of these. */
@@ -31,7 +31,7 @@ export interface ComparisonConfig {
   readonly protocols: readonly ProtocolName[];
 }
 
-/** The usual choices, each by the faults that its protocols tolerate. */
+/** Predefined sets of protocols to compare, grouped by the faults that they tolerate. */
 export const comparisonPresets = [
   { title: 'Against crashes', nodes: 5, protocols: defaultComparison },
   { title: 'Against liars', nodes: 4, protocols: bftComparison },
@@ -70,9 +70,9 @@ export interface LinkedMeasurement {
 }
 
 export interface ComparisonCell extends LinkedMeasurement {
-  /** For its bar. */
+  /** The numeric value, which sets the length of the cell's bar. */
   readonly amount?: number;
-  /** What the figure consists of. */
+  /** Lines of detail below the value, such as the count of each message type. */
   readonly parts?: readonly string[];
   /** The same figure in each of the runs. */
   readonly all?: readonly LinkedMeasurement[];
@@ -82,7 +82,10 @@ export interface ComparisonCell extends LinkedMeasurement {
 interface Row {
   readonly title: string;
   readonly about: string;
-  /** @param runs all runs, by the length of their longest stop */
+  /**
+   * Computes this row's cell for one protocol.
+   * @param runs all runs, sorted by the length of their longest stop
+   */
   cell(median: ProtocolMeasurements, runs: readonly ProtocolMeasurements[]): ComparisonCell;
 }
 

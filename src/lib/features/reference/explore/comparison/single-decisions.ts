@@ -1,4 +1,4 @@
-/** The protocols without a log, side by side: each decides one instance, with all replicas or without the last. */
+/** Compares the single-decision protocols. Each decides one instance with all replicas, and again with the last crashed. */
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import { stepsAt, type Script } from '#protocols/shared/checking/schedule.ts';
 import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';

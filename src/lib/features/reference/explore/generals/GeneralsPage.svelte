@@ -7,7 +7,10 @@
   import LieutenantRules from './LieutenantRules.svelte';
   import IndistinguishableWorlds from './IndistinguishableWorlds.svelte';
 
-  /** Why three generals fail, and the two ways out. The visitor chooses the generals, and the rule for three. */
+  /**
+   * Shows why three generals cannot tolerate a liar, and two solutions: a fourth general, or signatures. The visitor
+   * chooses the setup and, with three generals, what to do.
+   */
   const answers: readonly AttackOrRetreat[] = ['attack', 'retreat'];
   const setups: readonly (readonly [GeneralsSetup, string, string])[] = [
     [

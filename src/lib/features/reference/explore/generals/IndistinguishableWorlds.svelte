@@ -5,7 +5,7 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** Two worlds side by side, and one wall through both: the visitor sees only what is below it. */
+  /** Shows two executions side by side. A line crosses both: the visitor's general can observe only the part below it. */
   const { worlds, isSigned }: { worlds: readonly GeneralsCase[]; isSigned: boolean } = $props();
   const lookAlike = $derived(isSame(worlds[0]?.seen ?? [], worlds[1]?.seen ?? []));
 </script>

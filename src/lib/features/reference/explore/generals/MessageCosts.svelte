@@ -4,7 +4,7 @@
   import { oralMessagesCostOf, generalNames } from './simulations.ts';
   import RelayPaths from '#ui/cluster/protocols/generals/RelayPaths.svelte';
 
-  /** What oral orders cost with one, two and three liars, and everything that the visitor hears. */
+  /** Shows how many oral messages are needed for one, two and three liars, and all that the visitor receives. */
   const costs = [1, 2, 3].map(oralMessagesCostOf);
   const rounds = ['From Ana', 'Reports', 'Reports of reports', 'And reports of those'];
   let chosen = $state.raw(costs[0]);

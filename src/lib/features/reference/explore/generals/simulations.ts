@@ -1,4 +1,4 @@
-/** The page "Three generals". Real cores play every world in it. */
+/** The simulations for the page "Three generals". They all run the protocol's real cores. */
 import { list } from '#protocols/shared/contract/display/words.ts';
 import { wordFor } from '#protocols/generals/events.ts';
 import {
@@ -27,7 +27,7 @@ const following = (rule: Rule): Partial<Rules> => ({
   majority: (own, [reported = retreat]) => rule(own, reported),
 });
 
-/** The visitor attacks or retreats. The second is the rule of the paper. */
+/** The visitor's decision when the orders conflict. The paper's rule is to retreat. */
 export type AttackOrRetreat = 'attack' | 'retreat';
 export type GeneralsSetup = 'three' | 'four' | 'signed';
 
@@ -109,15 +109,15 @@ const cases = [
 export const orderCaseLabels = cases.map((orders) => orders.map(wordFor));
 
 export interface LieutenantRuleResult {
-  /** By case. */
+  /** The rule's decision in each of the four `cases`. */
   readonly does: readonly string[];
-  /** In how many of the `worlds` it fails, and how in the first of them. */
+  /** The number of executions, out of `worlds`, in which the rule fails. `how` describes the first failure. */
   readonly failures: number;
   readonly worlds: number;
   readonly how: string;
 }
 
-/** BGS2: every rule of a lieutenant, against everything that one liar of three can say. */
+/** Tries all 16 decision rules of a lieutenant against everything that one liar among three generals can say (BGS2). */
 export function tryAllLieutenantRules(): readonly LieutenantRuleResult[] {
   return Array.from({ length: 16 }, (_, number) => {
     const rule: Rule = (own, reported) => (((15 - number) >> (2 * own + reported)) & 1) as Order;
@@ -140,7 +140,7 @@ export interface OralMessagesCost {
   readonly n: number;
   readonly liars: readonly string[];
   readonly messages: number;
-  /** By the visitor. */
+  /** The messages that the visitor's general has received. */
   readonly heard: readonly ReceivedOrder[];
   readonly decision: string;
 }

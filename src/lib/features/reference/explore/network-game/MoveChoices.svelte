@@ -21,7 +21,7 @@
 </script>
 
 <div class="choices">
-  <!-- By position, so that the keyboard's focus stays. -->
+  <!-- The buttons are keyed by position, so that they keep the keyboard focus from one move to the next. -->
   {#each possibleGameMoves(game) as move, i (i)}
     <button type="button" onclick={() => onChoose(move)}>
       <span class="who row">

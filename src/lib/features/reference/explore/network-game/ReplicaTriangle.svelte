@@ -24,7 +24,7 @@
     { x: 298, y: 76 },
   ] as const;
 
-  /** The point at `distance` from one replica towards another; negative: counted from the other. */
+  /** The point at `distance` from one replica towards another. A negative distance counts from `to`; 0 is about halfway. */
   function along(from: number, to: number, distance: number) {
     const a = centres[from] ?? centres[0];
     const b = centres[to] ?? centres[0];

@@ -6,7 +6,10 @@
   import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** The phases of this game. With the coin on, also the player's scores beside what chance allows. */
+  /**
+   * Shows the phases of this game. With the coin on, it also compares the player's scores with the expected
+   * distribution.
+   */
   interface Props {
     readonly game: NetworkGameState;
     /** The phase of the decision in each finished game with the coin. */

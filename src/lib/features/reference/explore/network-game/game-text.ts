@@ -72,7 +72,7 @@ export function describeGameStatus(game: NetworkGameState): {
   return { title: 'Keep both lamps on.', text: `A replica that hears no proposal ${rule}.` };
 }
 
-/** Against the splitter: the chance that nobody has decided after `phase`, and the mean phase of the decision. */
+/** The probability that no replica has decided after `phase`, if the network always keeps the votes split. */
 export const chanceUndecidedAfter = (phase: number): number =>
   splitterSurvives(networkGameReplicaCount) ** (phase - 1);
 export const meanDecisionPhase = splitterMean(networkGameReplicaCount);

@@ -24,14 +24,17 @@ export interface NetworkGameMove {
   readonly from: number;
   readonly own: Bit | null;
   readonly received: Bit | null;
-  /** `take`: it has no coin, and takes the report that it received. */
+  /**
+   * What the receiver does next. `take` means that the coin is off, so it takes the value of the report that it
+   * received.
+   */
   readonly action: 'propose' | 'take' | Outcome['type'];
-  /** What it proposes or wants then; `null` for no proposal, or while the coin is not flipped. */
+  /** The value that the receiver then proposes or prefers. `null` if it proposes nothing, or has yet to flip the coin. */
   readonly value: Bit | null;
 }
 
 export interface NetworkGamePhase {
-  /** What the replicas want at its start. */
+  /** The value that each replica prefers at the start of the phase. */
   readonly values: readonly Bit[];
   /** First the reports reach Ana, Ben and Eva, then the proposals. */
   readonly moves: readonly NetworkGameMove[];
@@ -39,7 +42,7 @@ export interface NetworkGamePhase {
 
 export interface NetworkGameState {
   readonly coin: CoinMode;
-  /** The last one is being played. */
+  /** All phases so far. The last one is in progress. */
   readonly phases: readonly NetworkGamePhase[];
 }
 
@@ -101,7 +104,7 @@ function applyMove(
   return { ...game, phases };
 }
 
-/** The values that some order of messages, and some flips, can still decide: after `move`, if one is given. */
+/** The values that can still be decided under some message order and coin flips. With `move`, it plays that move first. */
 export function reachableDecisionsOf(
   game: NetworkGameState,
   move?: NetworkGameMove,
@@ -125,12 +128,12 @@ export function reachableDecisionsOf(
   return endings;
 }
 
-/** The choice of the splitter: everybody hears the other side, and nobody hears a proposal. */
+/** Picks the move that keeps the votes split: each replica receives the opposite report, and no proposal of a value. */
 function splittingMoveOf(choices: readonly NetworkGameMove[]): NetworkGameMove | undefined {
   return choices.find(({ action, value }) => action === 'take' || value === null) ?? choices[0];
 }
 
-/** Plays `move`, and then every move in which both votes are the same. */
+/** Plays `move`, and then all following moves that leave the player no choice, because both votes are equal. */
 export function playGameMove(
   game: NetworkGameState,
   move: NetworkGameMove,
@@ -141,7 +144,7 @@ export function playGameMove(
   return first && first.received === second?.received ? playGameMove(next, first, flip) : next;
 }
 
-/** The splitter plays until the decision, or until phase `last` has ended. */
+/** Plays the moves that keep the votes split, until a replica decides or phase `last` has ended. */
 export function playSplittingStrategy(
   game: NetworkGameState,
   flip: () => Bit,
@@ -151,7 +154,7 @@ export function playSplittingStrategy(
   return move ? playSplittingStrategy(playGameMove(game, move, flip), flip, last) : game;
 }
 
-/** Without a coin, the values at the start of a phase determine what can follow. If they return, the game can loop. */
+/** Finds two phases that start with the same values. Without a coin, the game can then loop for ever. */
 export function findGameLoop({ coin, phases }: NetworkGameState): Lasso | null {
   const starts = phases.map(({ values }) => values.join());
   return coin === 'off' ? findLasso(() => starts.shift() ?? null, phases.length) : null;

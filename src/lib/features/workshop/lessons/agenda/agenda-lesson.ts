@@ -1,11 +1,11 @@
-/** The other items of an agenda as lessons without a cluster, so that the same runner plays them. */
+/** Converts questions, sentences and other agenda items to lessons without a cluster, so one runner plays them all. */
 import { defaultProtocol } from '#protocols/registry.ts';
 import type { Agenda, SlideItem } from './agenda.ts';
 import type { Lesson, LessonCluster, LessonStep } from '../lesson.ts';
 import type { LessonRun } from '../messages.ts';
 import { escapeMentions } from '../lesson-run.ts';
 
-/** Without seats, so it is never started. */
+/** A placeholder cluster. It has no seats, so it is never started. */
 const noCluster: LessonCluster = { protocol: defaultProtocol, seats: 0 };
 
 type ShownStep = Pick<LessonStep, 'title' | 'ask' | 'settles'> & { readonly caption: string };
@@ -44,7 +44,7 @@ function stepsOf(item: SlideItem): readonly ShownStep[] {
   }
 }
 
-/** Its last step is its verdict. */
+/** Builds a lesson that shows `item`. The caption of its last step is also its verdict. */
 export function lessonFromItem(id: string, item: SlideItem): Lesson {
   const steps = stepsOf(item).map((step): LessonStep => ({
     ...step,
@@ -66,13 +66,13 @@ export function lessonFromItem(id: string, item: SlideItem): Lesson {
   };
 }
 
-/** `run` as guests may know it: a custom question has its right answer and its why only at the end. */
+/** Hides the right answer and the explanation of a custom question from guests, until the verdict. */
 export function withoutRightAnswer(run: LessonRun): LessonRun {
   if (run.item?.type !== 'question' || run.phase === 'verdict') return run;
   return { ...run, item: { ...run.item, right: null, why: '' } };
 }
 
-/** The opposite, for a facilitator who takes over. */
+/** Restores the right answer and the explanation from the agenda, for a facilitator who takes over. */
 export function withRightAnswer(run: LessonRun, agenda: Agenda | null): LessonRun {
   const planned = run.place && agenda?.items[run.place.index];
   if (run.item?.type !== 'question' || planned?.type !== 'question') return run;

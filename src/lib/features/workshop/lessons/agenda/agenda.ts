@@ -11,11 +11,11 @@ import { formatVersionProblem } from '#runtime/version/formats.ts';
 
 export const agendaVersion = 1;
 
-/** Texts in UTF-16 units. A text of a lesson may have 1,000, and each brace of these becomes two: see `verbatim`. */
+/** Text lengths are in UTF-16 units. A lesson's text may have 1,000, and `escapeMentions` doubles each brace. */
 export const agendaLimits = {
   itemsMax: 40,
   titleMax: 120,
-  /** A question, its why, or a sentence. */
+  /** The longest question, explanation or sentence. */
   textMax: 500,
   answerMax: 200,
   answersMin: 2,
@@ -29,7 +29,7 @@ const title = textSchema(titleMax);
 const text = textSchema(textMax);
 const name = v.pipe(v.string(), v.regex(/^[\w-]{1,64}$/));
 
-/** What every item may have. Without `minutes`, it takes the usual time. */
+/** The optional fields of every item. An item without `minutes` has its default duration. */
 const extras = {
   note: v.exactOptional(textSchema(agendaLimits.noteMax)),
   minutes: v.exactOptional(v.pipe(integerSchema, v.maxValue(agendaLimits.minutesMax))),
@@ -39,7 +39,7 @@ const question = {
   type: v.literal('question'),
   text,
   answers: v.pipe(v.array(textSchema(answerMax)), v.minLength(answersMin), v.maxLength(answersMax)),
-  /** The place of the right answer, from 0; `null` if none is right. */
+  /** The index of the right answer; `null` if none is right. */
   right: v.nullable(v.pipe(integerSchema, v.maxValue(answersMax - 1))),
   why: text,
 };
@@ -53,7 +53,7 @@ const groups = {
 
 const itemSchema = v.variant('type', [
   v.strictObject({ type: v.literal('lesson'), id: name, ...extras }),
-  // It has its title, so that a list of items needs no protocol's code.
+  // A scenario item stores its title, so that listing the items does not load a protocol's code.
   v.strictObject({ type: v.literal('scenario'), protocol: name, name, title, ...extras }),
   v.strictObject({ ...question, ...extras }),
   v.strictObject({ ...sentence, ...extras }),
@@ -72,7 +72,7 @@ export type Agenda = Frozen<v.InferOutput<typeof agendaSchema>>;
 
 const anyVersionSchema = v.object({ version: v.number(), items: v.array(v.unknown()) });
 
-/** One sentence if `data` is an agenda of another version; else `null`. */
+/** An error message if `data` is an agenda of another format version; else `null`. */
 export const agendaVersionProblem = (data: unknown): string | null =>
   v.is(anyVersionSchema, data)
     ? formatVersionProblem({ name: 'agenda', version: agendaVersion }, data.version)
@@ -105,7 +105,7 @@ export type SlideItem = Frozen<v.InferOutput<typeof slideItemSchema>>;
 
 const isBlank = (written: string): boolean => written.trim() === '';
 
-/** What keeps a custom question or sentence from being shown, as a sentence; empty if nothing does. */
+/** Says why a custom question or sentence cannot be shown; empty if it can. */
 export function agendaItemProblem(item: AgendaItem): string {
   if (item.type === 'sentence') return isBlank(item.text) ? 'The sentence is empty.' : '';
   if (item.type !== 'question') return '';

@@ -1,6 +1,7 @@
 /**
  * An application runs on top of a lesson's cluster: the printer, or two banks. Each player has a client of it, and the
- * presenter's tab has the rest. The engine knows them only by this file; a room and a lesson alone each open them in one.
+ * presenter's tab runs the rest. The lesson engine knows applications only through this file. They are opened by
+ * `room-applications.ts` in a room, and by `simulated-applications.ts` for one person.
  */
 import type { BankClient } from '#features/banks/device/bank-client.ts';
 import type { BankClientCommand } from '#features/banks/device/bank-client-report.ts';
@@ -11,7 +12,7 @@ import { lessonRoles, type ReplicaReport } from '../messages.ts';
 
 export const applicationNames = ['printer', 'banks'] as const;
 
-/** A cluster has at most one of these. */
+/** The settings of a cluster's application. At most one of the fields is set. */
 export interface ApplicationSettings {
   /** Gives the cluster a new printer, and each seat a print client. */
   readonly printer?: PrinterGuard;
@@ -27,7 +28,7 @@ type ApplicationReport = Pick<ReplicaReport, 'printClient' | 'bankClient'>;
 
 /** One player's client, once it is ready. */
 export interface ApplicationClient {
-  /** Its part of the player's report. */
+  /** The fields that this client adds to the player's report. */
   readonly report: ApplicationReport;
   perform(action: ApplicationAction): void;
 }

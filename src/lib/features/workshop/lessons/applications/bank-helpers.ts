@@ -42,7 +42,7 @@ export const cockroachTransactions: RealWorldCase['sources'][number] = {
 
 export const bankAction = (bankClient: BankClientCommand): LessonAction => ({ bankClient });
 
-/** By account. */
+/** The four customers, in the order of their account numbers. */
 export const customersOf = ({ L, A, B, C }: ObservedCluster): readonly ReportedReplica[] => [
   L,
   A,
@@ -50,7 +50,7 @@ export const customersOf = ({ L, A, B, C }: ObservedCluster): readonly ReportedR
   C,
 ];
 
-/** Without this, the picture would lack an account. */
+/** Whether every customer has reported its account, which the picture needs. */
 export const areAccountsKnown = (observed: ObservedCluster): boolean =>
   customersOf(observed).every(({ bankClient }) => bankClient);
 
@@ -70,7 +70,7 @@ export function isPaymentOver(observed: ObservedCluster, payer: ReportedReplica)
   return transfer.state === 'aborted' || (hasPaid(payer) && showsIt(payer) && showsIt(payee));
 }
 
-/** How many accounts it has read. */
+/** How many balances this player's client has read in its count of all accounts. */
 export const readCountOf = ({ bankClient }: ReportedReplica): number =>
   bankClient?.counted.filter((balance) => balance !== null).length ?? 0;
 
@@ -82,7 +82,7 @@ const bankNotes = [
   `${hillBankReplicas} simulated replicas`,
 ] as const;
 
-/** Both banks as a new cluster opens them. An account has the bubble of its owner. */
+/** The panel of both banks with their opening balances. Each account shows its owner's speech bubble. */
 export function openingBanksPanel(customers: readonly SceneSeat[]): SceneBanks {
   const panel = banksPanel(customers, { notes: bankNotes, total: moneyInBanks });
   const banks = panel.banks.map((bank) => ({
@@ -96,7 +96,10 @@ export function openingBanksPanel(customers: readonly SceneSeat[]): SceneBanks {
   return { ...panel, banks };
 }
 
-/** @param countLabel shows under this label what C has read */
+/**
+ * The picture of both banks.
+ * @param countLabel if given, the balances that C has read are shown under this label
+ */
 export function banksPicture(
   observed: ObservedCluster,
   countLabel?: string,

@@ -8,15 +8,15 @@ export const printClientAction = (printClient: PrintClientCommand): LessonAction
   printClient,
 });
 
-/** Whether its program has ended its page, finished or not. */
+/** Whether this player's print client has stopped printing, with or without completing its page. */
 export const hasPrinted = ({ printClient }: ReportedReplica): boolean =>
   printClient?.phase === 'done' || printClient?.phase === 'lost';
 
-/** Its lines on the paper. */
+/** The lines on the paper that this player has printed. */
 export const linesPrintedBy = ({ board }: ObservedCluster, { name }: ReportedReplica) =>
   board.paper.lines.filter(({ from }) => memberMentionOf(from) === name);
 
-/** Whether the printer's tab sees its session live. */
+/** Whether the printer's tab regards this player's session as live. */
 export const hasLiveSession = ({ board }: ObservedCluster, { name }: ReportedReplica): boolean =>
   board.here.some((id) => memberMentionOf(id) === name);
 

@@ -134,7 +134,7 @@ const agendaOf = (title: string, planned: readonly (Lesson | AgendaItem)[]): Age
   items: planned.map((one) => ('steps' in one ? { type: 'lesson', id: one.id } : one)),
 });
 
-/** By their minutes, which include joining, a last round of talk, and in the long one a break. */
+/** The built-in agendas, by their length in minutes. That includes joining, a final discussion, and any break. */
 export const builtInAgendas: ReadonlyMap<number, Agenda> = new Map([
   [
     45,

@@ -19,13 +19,13 @@ export interface LessonReplicaState {
   readonly condition: ReplicaReport['condition'];
   readonly summary: ReplicaSummary;
   readonly store: readonly (readonly [string, string])[];
-  /** Its messages, by kind. */
+  /** How many messages the replica has sent, by kind. */
   readonly sent: Readonly<Record<string, number>>;
-  /** Whether its own person has made a setting. Faults that others have set on its links do not count. */
+  /** Whether the replica's owner has changed a setting. Link faults that others have set do not count. */
   readonly hasSettings: boolean;
-  /** As they are in force. The faults of its links may include those that the other end has set. */
+  /** The settings in effect. The link faults may include those that the other end has set. */
   readonly settings: ReplicaSettings;
-  /** What its lying disk keeps in memory, or has lost in the crash; `null`: nothing. */
+  /** The writes that a lying disk keeps only in memory, or has lost in the crash; `null` if there are none. */
   readonly unstored: UnstoredWrites | null;
   readonly lies: readonly Behaviour[];
   /** Whether the code of `lies` has yet to load. Until then the replica is honest. */
@@ -33,22 +33,23 @@ export interface LessonReplicaState {
 }
 
 /**
- * @param ms from the command to its answer
+ * Called when a client command is answered.
+ * @param ms the latency of the command
  * @param sends how often the client has sent its request
  */
 export type AnswerCallback = (result: Result, ms: number, sends: number) => void;
 
 /** One replica and its client, in a tab or in a simulated cluster: a person's controls, and what they have caused. */
 export interface LessonReplica extends ReplicaControls {
-  /** `null` until the replica has started. */
+  /** The replica's current state; `null` until it has started. */
   state(): LessonReplicaState | null;
   /** Calls `onAnswer` when the command that its client sent last is answered. */
   awaitAnswer(onAnswer: AnswerCallback): void;
   /** Calls `onStep` after every step of its replica, until the cluster ends. */
   watchSteps(onStep: (step: SummarizedStep) => void): void;
-  /** Uniform over the 32-bit unsigned integers: from its device, or from the seed of a simulated cluster. */
+  /** A uniformly random 32-bit unsigned integer, from the device or from the seed of a simulated cluster. */
   random(): number;
-  /** `null` in a cluster without an application, and until the client is ready. */
+  /** The client of the cluster's application; `null` if there is none, or until the client is ready. */
   application?(): ApplicationClient | null;
   /** Plays the steps of the cluster's scenario after the tick `after`, up to `until`. Only a simulated cluster can. */
   play?(after: number, until: number): void;

@@ -49,9 +49,9 @@ import { MessageRecorder } from '../walk-throughs/message-recorder.ts';
 
 /** A bot waits this long with its act, so that people can read what it is going to do. In ms. */
 const readingMs = 3_000;
-/** The pause before it repeats a request to the leader, in ms. */
+/** The delay before a request to the leader is retried, in ms. */
 const againMs = 3_000;
-/** An input waits for this like for an event. */
+/** A synthetic event, so that an `input` action can wait for its replica in the same way as an `on` action. */
 const wantsInput: ProtocolEvent = { note: 'wants input' };
 const conditionAfter: Partial<Record<ReplicaAction['type'], LessonReplicaState['condition']>> = {
   crash: 'crashed',
@@ -84,7 +84,7 @@ export class LessonParticipant {
   /** The command of each answer, as an index into `#strings`. */
   #commands: number[] = [];
   #notes: ReportedProtocolEvent[] = [];
-  /** Only in a lesson with a walk-through, once its replica runs. */
+  /** Records the replica's messages. It exists only in a lesson with a walk-through, once the replica runs. */
   #recorder: MessageRecorder | null = null;
   /** How many messages its replica had sent before this step; `null` until people may act. */
   #sentBefore: number | null = null;
@@ -93,7 +93,7 @@ export class LessonParticipant {
   #awaited: { readonly on: string; readonly rest: readonly LessonAction[] } | null = null;
   /** Whether the page was just reloaded. A reload restarts the replica and heals its links. */
   #isReloaded = false;
-  /** These three are about the running cluster. */
+  /** The next three fields describe the running cluster, and are reset with each epoch. */
   #reload: LessonReport['reload'];
   #hasActed = false;
   #leads = false;
@@ -116,7 +116,7 @@ export class LessonParticipant {
   }
 
   get report(): LessonReport {
-    // The simultaneous acts of the others must not overtake a lie.
+    // Report the press only when the lie's code has loaded, so that the others' simultaneous acts cannot start first.
     const actedBy = this.#state?.isLoadingLies ? null : this.actedBy;
     const report = { turn: this.#run.turn, replica: this.#replicaReport(), actedBy };
     return this.#reload ? { ...report, reload: this.#reload } : report;
@@ -191,7 +191,7 @@ export class LessonParticipant {
       this.#notes = [];
       if (this.hasDeviated) this.#restore();
     }
-    // Otherwise a wrong press while the others hesitate would change the result.
+    // Undo any other controls that the person used while waiting for the others, since they would change the result.
     if (run.phase === 'watch' && before.phase === 'act' && !this.#isPerformed && this.hasDeviated)
       this.#restore();
     this.#waitedMs += ms;
@@ -205,20 +205,20 @@ export class LessonParticipant {
     return { epoch: this.#run.epoch, firstEntry: this.firstEntry, hasPart };
   }
 
-  /** Goes on in a new page. `stored`: what an earlier page of this tab has saved last, if there was one. */
+  /** Resumes after a page load. `stored` is the state that this tab saved before, if any. */
   resume(stored: SavedParticipant | null): void {
     const run = this.#run;
     const saved = stored?.epoch === run.epoch ? stored : null;
     if (run.epoch === 0 || (!saved && isClusterStarting(this.#lesson, run))) return;
     this.firstEntry = saved?.firstEntry ?? '';
     this.#isReloaded = true;
-    // A card is followed again. To play its lesson again would also take back the vote on the cards.
+    // A lesson with cards reports no loss: the card's actions are redone, and a restart would discard the vote on them.
     const hasLoss =
       !hasSecretCards(this.#lesson) && (saved?.hasPart !== false || run.phase === 'watch');
     this.#reload = hasLoss ? 'with loss' : 'without loss';
   }
 
-  /** Its replica has reported an event. */
+  /** Records an event of the replica, and resumes the actions that wait for it. */
   note(event: ProtocolEvent): void {
     const note = reportedProtocolEventOf(event);
     if (note) this.#notes = [...this.#notes, note].slice(-lessonLimits.notesMax);
@@ -232,7 +232,7 @@ export class LessonParticipant {
     const { act } = this;
     const { phase } = this.#run;
     if (!act || !this.#state || (phase !== 'act' && phase !== 'watch')) return;
-    // After a reload, its client of the application comes later than its replica.
+    // After a reload, the application's client is ready later than the replica, so wait for it.
     if (applicationOf(lessonClusterOf(this.#lesson, this.#run)) && !this.#application) return;
     this.actedBy ??= by;
     if (this.#isPerformed || (act.isSimultaneous && phase === 'act')) return;
@@ -261,13 +261,13 @@ export class LessonParticipant {
     return this.#replica.application?.() ?? null;
   }
 
-  /** `null` unless its replica is to stall now. */
+  /** The length of a stall; `null` unless the current step stalls this replica. */
   get #stallMs(): number | null {
     if (this.#run.phase !== 'watch' || !this.#state) return null;
     return this.act?.actions.find((one) => 'stallMs' in one)?.stallMs ?? null;
   }
 
-  /** It begins before the first report on its replica, and so before anybody may act. */
+  /** Starts recording messages. This happens before the replica's first report, and so before anybody may act. */
   #startRecording(): void {
     if (this.#recorder || !this.#lesson.steps.some(({ isReview }) => isReview)) return;
     const { protocol } = lessonClusterOf(this.#lesson, this.#run);
@@ -321,7 +321,7 @@ export class LessonParticipant {
     this.#perform(rest);
   }
 
-  /** `rest` waits for the answer, unless it begins by waiting for an event. */
+  /** Sends a command, and performs `rest` after the answer; or at once, if `rest` begins by waiting for an event. */
   #send({ send, timeoutsMs = [], rollsFirst }: SendAction, rest: readonly LessonAction[]): void {
     const command = rollsFirst ? withRoll(send, this.#replica.random()) : send;
     const [timeoutMs, ...later] = timeoutsMs;
@@ -348,7 +348,7 @@ export class LessonParticipant {
     });
   }
 
-  /** What a person would do for `action`, with members in the place of roles. */
+  /** Translates `action` to the replica's controls, with member ids instead of roles. */
   #replicaActions(action: LessonAction): readonly ReplicaAction[] {
     if ('control' in action) return [{ type: action.control }];
     if ('device' in action) return [{ type: 'setDevice', device: action.device }];
@@ -386,7 +386,7 @@ export class LessonParticipant {
     return { what: action.lie, to, with: places(action.with ?? []), when: null };
   }
 
-  /** What should be in force after its acts in this cluster. */
+  /** The state that the replica should have after this participant's acts in this cluster. */
   #desiredState(): DesiredState {
     const lesson = this.#lesson;
     const run = this.#run;
@@ -402,7 +402,7 @@ export class LessonParticipant {
     };
   }
 
-  /** Undoes what its person did outside the lesson. */
+  /** Returns the replica to the state that the lesson needs, undoing its owner's other changes. */
   #restore(): void {
     const replica = this.#replica;
     const { condition, settings, lies } = this.#desiredState();

@@ -22,7 +22,7 @@ export class RetryTimer {
     this.#due = null;
   }
 
-  /** @param ms since the last call */
+  /** @param ms the time since the last call */
   tick(ms: number): void {
     const due = this.#due;
     if (!due) return;

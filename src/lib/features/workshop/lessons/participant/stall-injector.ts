@@ -1,4 +1,4 @@
-/** The action `stallMs`: a machine that the work of a leader overloads. It uses the controls *Pause* and *Wake*. */
+/** Implements the action `stallMs`, which simulates an overloaded leader with the controls *Pause* and *Wake*. */
 import type { LessonReplica } from './lesson-replica.ts';
 
 /** A replica leads for this long before it stalls, so that people see who leads, and a step can end. In ms. */
@@ -9,7 +9,7 @@ export class StallInjector {
   count = 0;
   readonly #replica: LessonReplica;
   #ledMs = 0;
-  /** `null` unless it has paused the replica. */
+  /** How long the current pause has lasted; `null` if this injector has not paused the replica. */
   #pausedMs: number | null = null;
 
   constructor(replica: LessonReplica) {
@@ -17,8 +17,7 @@ export class StallInjector {
   }
 
   /**
-   * `ms` have passed.
-   *
+   * Advances the time by `ms`, and pauses or wakes the replica when due.
    * @param stallMs the length of a pause; `null` ends a running one, and begins no other
    */
   tick(stallMs: number | null, ms: number): void {

@@ -1,6 +1,6 @@
 /**
- * The votes that a replica holds for the first place of its log, and its lock, read from the `detail` of its summary. A
- * picture takes what a liar has said from these: from its victims, never from the liar.
+ * Reads a replica's lock, and the votes that it holds for its first log slot, from the `detail` of its summary.
+ * Pictures use these to show a liar's messages as the victims received them, never as the liar reports them.
  */
 import { detailOf as coinDetailOf } from '#protocols/commoncoin/summary.ts';
 import { wordFor } from '#protocols/generals/events.ts';
@@ -15,11 +15,11 @@ import { detailOf as tendermintDetailOf, marks } from '#protocols/tendermint/sum
 
 /** Equal votes of one round: a general's orders, the commits of PBFT, a certificate of HotStuff, the prevotes of Tendermint, or the shares of a coin. */
 export interface HeldVotes {
-  /** In PBFT and HotStuff, the view. */
+  /** The round of the votes; in PBFT and HotStuff, the view. */
   readonly round: number;
-  /** An order, or the first command of a batch. Empty in a vote for nothing. */
+  /** The value voted for: a general's order, or the first command of a batch. Empty in a vote for nil. */
   readonly value: string;
-  /** The places of their senders among the voters. */
+  /** The senders, as indexes into the list of voters. */
   readonly from: readonly number[];
 }
 
@@ -101,6 +101,6 @@ const readers: Partial<Record<RoomProtocolName, (summary: ReplicaSummary) => Vot
   tendermint: prevotesOf,
 };
 
-/** Empty under a protocol whose votes no lesson shows. */
+/** The votes and the lock of a replica; empty for a protocol whose votes no lesson shows. */
 export const votingStateOf = (protocol: RoomProtocolName, summary: ReplicaSummary): VotingState =>
   readers[protocol]?.(summary) ?? noVotes;

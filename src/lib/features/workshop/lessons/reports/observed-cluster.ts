@@ -19,7 +19,7 @@ import {
   sortedById,
 } from '../lesson-run.ts';
 
-/** A replica may send this many times the messages of all others together. A higher count is not believed. */
+/** A replica's reported message count is capped at this multiple of the sum of all other counts. */
 const messagesRatioMax = 4;
 
 const emptyReport: ReplicaReport = {
@@ -59,7 +59,7 @@ const emptyReport: ReplicaReport = {
 /** The last report of one player on its replica. */
 export interface LastReplicaReport {
   readonly replica: ReplicaReport | null;
-  /** Since it last changed, or since the phase began. */
+  /** The time since the report last changed, or since the phase began. */
   readonly stillMs: number;
 }
 
@@ -69,7 +69,7 @@ export interface CollectedLessonReports {
   readonly run: LessonRun;
   readonly reports: ReadonlyMap<MemberId, LastReplicaReport>;
   readonly history: ReportHistory;
-  /** Since the phase began. */
+  /** The time since the phase began. */
   readonly elapsedMs: number;
   readonly convicted: readonly MemberId[];
   readonly wiped: readonly MemberId[];
@@ -77,7 +77,10 @@ export interface CollectedLessonReports {
   readonly board?: PrinterStatusBoard | undefined;
 }
 
-/** @param leftOut its report still tells about its own role, but counts for nothing about the whole cluster */
+/**
+ * Combines the players' reports into one view of the cluster.
+ * @param leftOut a player whose report is used for its own role, but not for facts about the whole cluster
+ */
 export function observeCluster(
   collected: CollectedLessonReports,
   leftOut: MemberId | null,
@@ -130,7 +133,7 @@ export function observeCluster(
   };
 }
 
-/** It decodes each history only once: a picture may ask for it in every cell. */
+/** Builds `historyOf`, with a cache of decoded histories: a picture may call it for every cell. */
 function historyLookup(
   { run, history, strings }: CollectedLessonReports,
   by: Readonly<Record<LessonRole, ReportedReplica>>,
@@ -152,7 +155,7 @@ function historyLookup(
   };
 }
 
-/** The same knowledge, as if `id` had never reported. */
+/** A copy of `collected`, as if `id` had never reported. */
 export function withoutReportOf(
   collected: CollectedLessonReports,
   id: MemberId,

@@ -1,6 +1,6 @@
 /**
- * A replica's state as numbers, and back. People can write any value, and a console can report any. So a report only
- * points into a table of the strings in the lesson's file, and no untrusted text can get into a result (T6).
+ * Encodes a replica's state as a report, and decodes it. Reports are untrusted, and people can write any value. So a
+ * report has only indexes into a table of the lesson's own strings, and no untrusted text can get into a result (T6).
  */
 import { callsRandom, dieFaces, withRoll } from '#protocols/shared/checking/dice.ts';
 import { isMemberId, type MemberId } from '#protocols/shared/contract/ids.ts';
@@ -23,9 +23,9 @@ import {
 } from '../messages.ts';
 import { lessonActionsOf } from '../lesson-run.ts';
 
-/** It stands for every text that is not the lesson's. */
+/** Replaces every reported text that is not in the lesson's string table. */
 export const unknownStringPlaceholder = 'something else';
-/** It stands for an entry that changes the members. */
+/** The text for a log entry that changes the membership. */
 const membershipChangeString = 'new voters';
 
 /** The commands, keys and values of one lesson. A command with `random()` adds one for each possible roll. */
@@ -60,7 +60,7 @@ export class LessonStringTable {
     return Math.max(0, this.#all.indexOf(text));
   }
 
-  /** An entry may be a batch. Its first command stands for it. */
+  /** The string index for a log entry. A batch is represented by its first command. */
   numberOfEntry({
     kind,
     batch: { command, label = '' },
@@ -154,7 +154,7 @@ export function encodeReplicaReport(
   };
 }
 
-/** `null` if no lesson asks for this event. */
+/** Converts an event to its form in a report; `null` if no lesson uses this event. */
 export function reportedProtocolEventOf(event: ProtocolEvent): ReportedProtocolEvent | null {
   const note = lessonProtocolEventNames.find((name) => name === event.note);
   if (!note) return null;

@@ -1,4 +1,4 @@
-/** Who plays what in a room. */
+/** Assigns the roles of a lesson to the people and bots of a room. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { RoleAct, LessonAction, Lesson } from '../lesson.ts';
 import type { LessonRole, LessonRun } from '../messages.ts';
@@ -10,12 +10,12 @@ import {
 } from '../lesson-run.ts';
 
 export interface RoleAssignmentOptions {
-  /** Those who are first get roles. */
+  /** The people who want to play. If there are too many, the first ones get the roles. */
   readonly people: readonly RoleCandidate[];
-  /** Enough for the roles that are left. */
+  /** The bots; there must be enough for the remaining roles. */
   readonly bots: readonly RoleCandidate[];
   readonly facilitator: MemberId;
-  /** Who gets the first secret card; `null`: it is drawn like the others. */
+  /** The member who gets the first secret card; `null` for a random one. */
   readonly holder: MemberId | null;
   /** From 0 to 1. */
   readonly random: () => number;
@@ -41,7 +41,7 @@ const actingIn = (acts: readonly RoleAct[]): readonly LessonRole[] => [
   ...new Set(acts.flatMap(({ who }) => (who === 'all' ? [] : who))),
 ];
 
-/** People get the roles that act first. */
+/** Gives each role a player. People get the roles that act first, and bots get the rest. */
 export function assignRoles(
   lesson: Lesson,
   { people, bots, facilitator, holder, random }: RoleAssignmentOptions,
@@ -52,7 +52,7 @@ export function assignRoles(
   const wanted = [...new Set([...acting, ...roles])].filter((role) => roles.includes(role));
   let players = [...people, ...bots].slice(0, roles.length);
   if (hasSecretCards(lesson)) {
-    // Among three people or more, the cards stay secret without the help of bots.
+    // With three or more people, bots get the last roles. With fewer, bots join the shuffle to keep the cards secret.
     const areBotsLast = people.length >= 3;
     const rankOf = ({ isBot }: RoleCandidate): number => random() + (isBot && areBotsLast ? 1 : 0);
     const shuffled = players
@@ -62,8 +62,8 @@ export function assignRoles(
     const first = people.filter(({ id }) => id === holder);
     players = [...new Set([...first, ...shuffled])];
   }
-  // The facilitator's key signs the room config, so its disk must stay. No lesson wipes that of L.
-  // Its tab also ends sessions, so it must not be the one that sleeps or is cut off.
+  // The facilitator plays L, whose disk no lesson wipes: its key signs the room config. Its tab also expires sessions,
+  // so it must not be the one that sleeps or is cut off.
   const own = players.find(({ id }) => id === facilitator);
   if (own && (wipesDisks(lesson) || opensSessions(lesson))) {
     players = players.filter((one) => one !== own).toSpliced(wanted.indexOf('L'), 0, own);

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 
-/** The lessons that count, the newest ones. Many more than a day has. */
+/** How many recent lessons the history keeps: many more than fit into a day. */
 const lessonsMax = 200;
 
 export const seatHistorySchema = v.array(v.array(replicaIdSchema));
@@ -15,9 +15,9 @@ export const withSeatOffers = (history: SeatHistory, offered: readonly MemberId[
   [...history, offered].slice(-lessonsMax);
 
 export interface SeatQueueInput {
-  /** Those who have links already. */
+  /** The candidates who are already members, with links to the room. */
   readonly members: readonly MemberId[];
-  /** Those in the hall. `handSince`: when the guest raised a hand, in ms; `null` if it is down. */
+  /** The candidates in the hall. `handSince`: when the guest raised a hand, in ms; `null` if it is down. */
   readonly guests: readonly { readonly id: MemberId; readonly handSince: number | null }[];
   readonly history: SeatHistory;
   /** From 0 to 1. */
@@ -32,10 +32,9 @@ function rarestFirst(ids: readonly MemberId[], counted: readonly MemberId[]): Me
 }
 
 /**
- * The order in which people get seats. Raised hands come first, then everybody else. In both parts, fewer turns come
- * first. Among equals, the earlier hand wins, then a member, and then chance.
- *
- * The first in this order gets the role that acts first. So among equal members, that place goes round too.
+ * The order in which people get seats. Raised hands come first, then everybody else. In both groups, people with fewer
+ * turns come first. Ties go to the earlier hand, then to a member, and are otherwise random. The first in the queue
+ * gets the role that acts first, so that position also rotates among tied members.
  */
 export function seatQueueOf({
   members,

@@ -1,6 +1,6 @@
 /**
- * Keeps the roles of a lesson with cards secret (T6). The presenter has the true cast. Everybody else gets one in which
- * the letters follow the order of the ids, and each player gets its own true letter, sealed.
+ * Keeps the roles of a lesson with cards secret (T6). Only the presenter has the true roles. Everybody else gets dummy
+ * roles in the order of the ids, and each player also gets its own true role, encrypted.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Lesson } from '../lesson.ts';
@@ -16,7 +16,7 @@ import {
   lessonStepOf,
 } from '../lesson-run.ts';
 
-/** From the start of a lesson with cards until the vote on them has closed. */
+/** Roles are secret from the start of a lesson with cards until the vote on the cards has closed. */
 export const areRolesSecret = (lesson: Lesson, run: LessonRun): boolean =>
   run.phase !== 'verdict' &&
   (currentSecretStep(lesson, run) !== undefined || lesson.steps.slice(run.step).some(isSecretStep));
@@ -50,8 +50,8 @@ export function withOwnRole(run: LessonRun, holder: MemberId, role: LessonRole):
 }
 
 /**
- * The order of the ring, which every member knows. With cards it follows the ids. Only in a protocol whose first
- * leader has the first seat, L must sit there.
+ * The public order of the seats. With secret cards it is sorted by id, so that it reveals no role. But if the protocol
+ * makes the first seat its first leader, L sits there.
  */
 export function publicSeatOrderOf(lesson: Lesson, run: LessonRun): readonly MemberId[] {
   const players = lessonPlayersOf(lesson, run, 'all');

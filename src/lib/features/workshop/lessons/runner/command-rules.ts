@@ -10,7 +10,7 @@ import { isQuestionPhase, mayRepeatQuestion } from '../lesson-run.ts';
 
 /** A page is shown at least this long before a press can end it, in ms. */
 export const pageDisplayMsMin = 1_500;
-/** The same for a countdown. */
+/** A countdown runs at least this long before a press can close the vote, in ms. */
 export const countdownMsMin = 5_000;
 
 /** The state of the presenter's tab when a command arrives. */
@@ -18,7 +18,7 @@ export interface LecturerCommandContext {
   readonly version: PresenterStatusVersion;
   /** For how many ms `version.page` has not changed. */
   readonly pageAgeMs: number;
-  /** `null` before the lessons, and after them. */
+  /** The running lesson; `null` before the lessons, and after them. */
   readonly run: LessonRun | null;
   readonly progress: LessonProgress;
   /** Whether an agenda waits for its start. */
@@ -29,7 +29,7 @@ export interface LecturerCommandContext {
   readonly isBusy: boolean;
   /** Whether the people are in groups. */
   readonly isSplit: boolean;
-  /** The earlier page on the screens, if any, and whether there is one before what they show. */
+  /** The earlier page that the screens show after *Back*, if any, and whether they can go back further. */
   readonly earlier: LessonRun | null;
   readonly hasPageBefore: boolean;
 }
@@ -53,7 +53,7 @@ export function nextCommandRefusalOf(context: LecturerCommandContext): CommandRe
 export const stepAdvancesByItself = ({ phase, isLate }: LessonRun): boolean =>
   phase === 'setup' || phase === 'watch' || (phase === 'act' && isLate);
 
-/** The steps besides `next` and `back` that are possible now. */
+/** The step commands, besides `next` and `back`, that are possible now. */
 export function availableStepCommands({
   run,
   progress,
@@ -82,7 +82,7 @@ export function availableStepCommands({
   }
 }
 
-/** These lose nothing, so they need not wait. */
+/** Whether a command only changes what is shown. Such a command need not wait for `pageDisplayMsMin`. */
 export const isHarmlessStepCommand = (type: StepCommand): boolean =>
   type === 'back' || type === 'present' || type === 'showAgain';
 
@@ -96,7 +96,7 @@ export function commandRefusalOf(
   if (senderVersion.commands !== context.version.commands) return 'stale';
   const isReturn = context.isSplit && (type === 'next' || type === 'back');
   if (context.isBusy && !isReturn) return 'busy';
-  // A lecturer who jumps does not mind that the lesson went on meanwhile.
+  // These commands leave the current page anyway, so it does not matter if the page has changed meanwhile.
   if (type === 'start' || type === 'finish' || type === 'leave') return null;
   if (senderVersion.page !== context.version.page) return 'stale';
   if (type === 'next') return nextCommandRefusalOf(context);

@@ -53,7 +53,7 @@ const statusVersionSchema = v.strictObject({
 });
 export type PresenterStatusVersion = Frozen<v.InferOutput<typeof statusVersionSchema>>;
 
-/** It travels sealed, because an agenda has right answers. */
+/** A command with the status version that its sender saw. It is sent encrypted: an agenda contains right answers. */
 export const versionedCommandSchema = v.strictObject({
   version: statusVersionSchema,
   command: commandSchema,
@@ -78,7 +78,7 @@ export const commandRefusalLabels = {
 export type CommandRefusal = keyof typeof commandRefusalLabels;
 const refusalSchema = v.nullable(v.picklist(Object.keys(commandRefusalLabels) as CommandRefusal[]));
 
-/** How much of the hall a status contains. */
+/** The most raised hands and writes of the hall that a status lists. */
 export const presenterStatusLimits = {
   handsMax: 100,
   writtenMax: latestWritesMax,
@@ -95,13 +95,13 @@ const presenterStatusSchema = v.strictObject({
   /** The label of `next`, and why it would be ignored now. */
   next: textSchema(300),
   nextRefusal: refusalSchema,
-  /** Which other steps are possible. */
+  /** The step commands, besides `next` and `back`, that are possible now. */
   available: v.pipe(v.array(v.picklist(stepCommands)), v.maxLength(stepCommands.length)),
-  /** Whether the page has been shown long enough for them. */
+  /** Whether the page has been shown long enough to accept the commands in `available`. */
   isSettled: v.boolean(),
   /** What `playAgain` plays, and about how long the room waits for that. */
   again: v.strictObject({ what: v.picklist(['step', 'lesson']), seconds: integerSchema }),
-  /** While bots play earlier steps. `left` is 0 if they take longer than expected. */
+  /** The expected and remaining seconds while bots replay earlier steps. `left` stays 0 if they take longer. */
   replaying: v.nullable(v.strictObject({ seconds: integerSchema, left: integerSchema })),
   /** Whole minutes since the lessons began; `null` before that. */
   minutes: v.nullable(integerSchema),
@@ -117,13 +117,16 @@ export type PresenterStatus = Frozen<v.InferOutput<typeof presenterStatusSchema>
 
 const { facilitators } = allowedSenders;
 
-/** A command that starts an agenda contains it. The status is sent at each tick and at each command. */
+/**
+ * The messages for remote control. A command is large if it contains an agenda. The status can be sent at each tick and
+ * at each command.
+ */
 export const lessonCommandMessages = [
   {
     schema: v.strictObject({
       type: v.literal('lessonCommand'),
       id: integerSchema,
-      /** A {@link VersionedCommand}, packed and sealed. */
+      /** A {@link VersionedCommand}, compressed and encrypted. */
       command: v.pipe(textSchema(800_080), v.regex(/^[\da-f]*$/)),
     }),
     rule: { from: facilitators, kB: 801, rate: [10, 2_000], travels: 'to one' },

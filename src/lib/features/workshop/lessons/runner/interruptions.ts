@@ -5,14 +5,14 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { LessonReport } from '../messages.ts';
 
-/** By then, a room counts a tab that has vanished as gone. In ms. */
+/** The longest wait to confirm an unexpected result, in ms. Within this time, a room detects a vanished tab. */
 const confirmationMsMax = 15_000;
 
-/** Of one cluster. */
+/** Tracks the reloads and absences of the players of one cluster. */
 export class Interruptions {
   /** Whether any player has reloaded or been away. */
   hasAny = false;
-  /** Whether a reload has taken something that the next step may need. */
+  /** Whether a reload has lost state that the next step may need. */
   hasLoss = false;
   /** When an unexpected result was first seen, and who has reported since; `null` without one. */
   #surprise: { readonly atMs: number; readonly heard: Set<MemberId> } | null = null;
@@ -28,8 +28,9 @@ export class Interruptions {
   }
 
   /**
-   * A tab that has just vanished still counts as present, with its last report. So a surprising result waits until all
-   * `players` have reported once more, but not for one who stays and says nothing. Call it at each tick while the surprise lasts.
+   * Whether an unexpected result can be trusted. A tab that has just vanished still counts as present, with a stale
+   * report. So this waits until all `players` have reported again, at most for `confirmationMsMax`. Call it at each
+   * tick while the result is unexpected.
    */
   isSurpriseConfirmed(players: readonly MemberId[], nowMs: number): boolean {
     const { atMs, heard } = (this.#surprise ??= { atMs: nowMs, heard: new Set() });

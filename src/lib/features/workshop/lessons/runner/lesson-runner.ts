@@ -51,22 +51,22 @@ import { StepScenes } from '../scenes/step-scenes.ts';
 import { hasEffect, resultsOfStep, runOutcomeOf } from './step-outcome.ts';
 import { withVoteChange, withVoteCounts, withOpenedVote } from '../votes/vote-state.ts';
 
-/** All in ms. */
+/** The timeouts of a step's phases, in ms. */
 export const lessonTimeoutsMs = {
   /** The countdown of a vote, once the lecturer has started it. */
   vote: 30_000,
-  /** Once all have answered, for a last change. */
+  /** How long a vote stays open after all have answered, so that people can still change their answers. */
   change: 2_000,
   act: 30_000,
-  /** For the links between the players of a new cluster. A player who never reports them costs no more than this. */
+  /** The longest wait for the links between the players of a new cluster, in case a player never reports them. */
   links: 10_000,
-  /** For the reports that bots have acted. */
+  /** The longest wait for the reports that bots have acted for late players. */
   lateAct: 5_000,
   /** After this long, the lesson goes on if only one report holds it up. */
   dissent: 30_000,
   /** After this long, screens say that a step is slow. */
   watch: 45_000,
-  /** After this long, it goes on with what it has: no player can stop a lesson. */
+  /** After this long, the lesson goes on with the reports that it has, so that no player can block it. */
   total: 120_000,
 } as const;
 
@@ -74,9 +74,9 @@ export const lessonTimeoutsMs = {
 export interface LessonRunnerInput {
   /** The people who are here and may answer questions. */
   readonly voters: ReadonlySet<MemberId>;
-  /** `false` while the driver may not know all of them yet, as after a reload. */
+  /** Whether `voters` is complete. It may not be, for example just after a reload. */
   readonly areVotersKnown: boolean;
-  /** Only in a room: whether its lists still have a voter who is not here. */
+  /** Only in a room: whether an absent voter is still listed as a member or a guest. */
   readonly isKnown?: (id: MemberId) => boolean;
   readonly present: readonly MemberId[];
   /** Only in a room: the players who have missed a report. They may have vanished, but still count as present. */
@@ -88,9 +88,9 @@ export interface LessonRunnerInput {
   readonly convicted: readonly MemberId[];
   readonly wiped: readonly MemberId[];
   readonly isForked: boolean;
-  /** Only with a printer. */
+  /** The printer's status; only in a cluster with a printer. */
   readonly board?: PrinterStatusBoard | undefined;
-  /** The time that results get, in whole ms. */
+  /** The timestamp for results, in whole ms. */
   readonly now: number;
 }
 
@@ -114,16 +114,19 @@ export const emptyLessonProgress: LessonProgress = {
 
 export class LessonRunner {
   readonly lesson: Lesson;
-  /** Replaced at every change. While its `epoch` is 0, the driver must start the cluster and call {@link started}. */
+  /**
+   * The run's state, replaced at every change. While `epoch` is 0, the driver must start the cluster and call
+   * {@link started}.
+   */
   run: LessonRun;
-  /** Whether an interruption has spoiled the step. It then waits until the driver begins it again. */
+  /** Whether an interruption has made the step invalid. The runner then waits for the driver to restart the step. */
   isSpoiled = false;
   readonly #strings: LessonStringTable;
-  /** By sender. Only those of players have a replica and an act. */
+  /** The latest report of each player in this step. */
   readonly #reports = new Map<MemberId, LessonReport>();
   /** By player: when its replica last changed in this phase, as a value of `#elapsed`. */
   readonly #changedAt = new Map<MemberId, number>();
-  /** By player: how the last step left its replica. The picture has this until the player reports on this step. */
+  /** Each player's replica at the end of the previous step. Pictures use it until the player reports on this step. */
   #replicasBefore: ReadonlyMap<MemberId, ReplicaReport> = new Map();
   #scenes = new StepScenes();
   #interruptions = new Interruptions();
@@ -186,7 +189,10 @@ export class LessonRunner {
     if (run.epoch > 0 && !isClusterStarting(lesson, run)) this.#interruptions.onReload('with loss');
   }
 
-  /** The room is split, so its cluster loses its links. No guest can cause that, so the limit of interruptions begins anew. */
+  /**
+   * Called while the room is split into groups, which breaks the cluster's links. No guest can cause that, so the count
+   * of interruptions is reset.
+   */
   onSplit(): void {
     if (this.run.epoch > 0) this.#interruptions.onReload('with loss');
     if (this.run.interrupted?.length) this.run = { ...this.run, interrupted: [] };
@@ -223,7 +229,7 @@ export class LessonRunner {
     });
   }
 
-  /** The open vote closes in `lessonTimeoutsMs.vote`. Nothing makes a countdown longer, but a freeze. */
+  /** Starts the countdown that closes the vote after `lessonTimeoutsMs.vote`. Only a freeze can extend it. */
   startCountdown(): void {
     if (this.run.phase === 'ask') this.#closesAt ??= this.#elapsed + lessonTimeoutsMs.vote;
   }
@@ -237,7 +243,7 @@ export class LessonRunner {
     this.#transition({ ...run, turn, phase: 'ask' });
   }
 
-  /** `ms` have passed. Ends the phase if what it waits for has happened. */
+  /** Advances the time by `ms`, and ends the phase if its condition is met. */
   tick(ms: number): void {
     this.#elapsed += ms;
     if (this.#hasBegun()) this.#history.stepMs += ms;
@@ -304,7 +310,7 @@ export class LessonRunner {
     if (run.phase === 'result' && run.step < run.replayTo) this.next();
   }
 
-  /** Without what counts only for one step. */
+  /** The latest report on each replica, with the per-step events and counters cleared. */
   #lastReplicas(): ReadonlyMap<MemberId, ReplicaReport> {
     const replicas = new Map(this.#replicasBefore);
     for (const [id, { replica }] of this.#reports)
@@ -320,14 +326,14 @@ export class LessonRunner {
     return run.phase === 'watch' || (run.phase === 'act' && this.#actors.some(hasActed));
   }
 
-  /** `null` if nothing has changed, or if there is nothing to show yet. */
+  /** The live scene if a report has changed; `null` otherwise, or if there is nothing to show yet. */
   #newScene(): ClusterScene | null {
     const scene = this.#hasChanged && this.#haveReported(null) ? this.liveScene : null;
     if (scene) this.#hasChanged = false;
     return scene;
   }
 
-  /** Without a report, a replica would seem to be down. */
+  /** Whether every present player except `leftOut` has reported. A replica without a report would seem to be down. */
   #haveReported(leftOut: MemberId | null): boolean {
     const { present } = this.#getInput();
     return this.run.cast.every(
@@ -354,7 +360,7 @@ export class LessonRunner {
     }
   }
 
-  /** The last report of a player who is gone or overdue may no longer be true. */
+  /** Whether the step's effect has happened. Never while a player is gone or overdue: its report may be stale. */
   #hasEnded(): boolean {
     const { wiped, overdue = [], isScenarioPlaying } = this.#getInput();
     if (isScenarioPlaying) return false;
@@ -368,7 +374,7 @@ export class LessonRunner {
     return this.#interruptions.isSurpriseConfirmed(players, this.#elapsed);
   }
 
-  /** `null` until the effect has happened. */
+  /** Whether the step's outcome is as the lesson expects; `null` until the effect has happened. */
   #expectationOfEffect(): 'expected' | 'unexpected' | null {
     const effect = this.#findEffect();
     if (!effect) return null;
@@ -376,11 +382,11 @@ export class LessonRunner {
     return outcome?.isExpected === false ? 'unexpected' : 'expected';
   }
 
-  /** After a loss, every step is spoiled. After any other interruption, only one that is stuck or has a surprise. */
+  /** Whether the step must restart: always after lost state; after other interruptions, if it is stuck or unexpected. */
   #findsSpoiled(): boolean {
     const { run } = this;
     const { hasAny } = this.#interruptions;
-    // Cards would be dealt anew. So whoever claims a loss could take back the vote on their card.
+    // Ignore losses in a lesson with cards. A restart deals new cards, so a player could cancel a vote by claiming one.
     const hasLoss = this.#interruptions.hasLoss && !hasSecretCards(this.lesson);
     const mayBeginAgain = (run.interrupted?.length ?? 0) < lessonLimits.interruptionsMax;
     if (!hasAny || !mayBeginAgain || !isStepRunning(run)) return false;
@@ -389,7 +395,7 @@ export class LessonRunner {
     return run.phase === 'watch' && this.#expectationOfEffect() === 'unexpected';
   }
 
-  /** No share of the voters ends a vote, since a script can have any number of keys. */
+  /** A vote ends with the countdown, or when all have answered. No fraction is enough, because of Sybil identities. */
   #isVoteOver(): boolean {
     const { answered, missing } = this.#turnout();
     const isComplete = answered > 0 && missing === 0 && this.#getInput().areVotersKnown;
@@ -398,7 +404,7 @@ export class LessonRunner {
     return this.#elapsed >= Math.min(this.#closesAt ?? Infinity, lastChange);
   }
 
-  /** Somebody who has answered counts also after leaving. */
+  /** Counts the voters who have and have not answered. An answer still counts after its voter has left. */
   #turnout(): { answered: number; missing: number } {
     const voteState = voteStateOf(this.run);
     if (!voteState || !isQuestionPhase(this.run)) return { answered: 0, missing: 0 };
@@ -415,14 +421,14 @@ export class LessonRunner {
     if (applicationOf(cluster) && !all.every(hasApplicationReport)) return false;
     if (!electsFirstLeader(cluster)) return true;
     if (!leader || (leader !== L && !hasSecretCards(this.lesson))) return false;
-    // An application keeps reading through the log, which so outgrows a report.
+    // Skip the check of the logs: an application's reads make the log longer than a report can show.
     if (applicationOf(cluster)) return true;
     return all.every(
       ({ term, committed }) => term === leader.term && committed === leader.log.length,
     );
   }
 
-  /** Whether `holds` is true by all reports, or after a while by all but one. `null`: it is not. */
+  /** Tests `holds` on all reports and, after the `dissent` timeout, on all but one. Returns `null` if it is never true. */
   #find(
     holds: (observed: ObservedCluster) => boolean,
   ): { readonly leftOut: MemberId | null } | null {
@@ -463,7 +469,7 @@ export class LessonRunner {
     this.#transition({ ...run, phase: 'result', results, reviews, replay, replayTo });
   }
 
-  /** @param standIns for the players who have not reported on this step */
+  /** @param standIns the reports to use for players who have not reported on this step */
   #collected(standIns?: ReadonlyMap<MemberId, ReplicaReport>): CollectedLessonReports {
     const { run, lesson } = this;
     const { convicted, wiped, isForked, board } = this.#getInput();

@@ -12,7 +12,7 @@ const isSamePage = (a: LessonRun, b: LessonRun | null): boolean =>
 
 const withoutReplay = ({ replay: _replay, ...run }: LessonRun): LessonRun => run;
 
-/** `pages` with `page` at their end; the same array if it is there, or if it is no page to come back to. */
+/** Appends `page`. Returns the same array if the page is already there, or is not a closed vote, result or verdict. */
 export function appendLessonPage(
   pages: readonly LessonPage[],
   page: LessonPage,
@@ -23,7 +23,7 @@ export function appendLessonPage(
   return [...pages, { ...page, run: withoutReplay(run) }].slice(-pagesMax);
 }
 
-/** The questions and results of `run` before its present page, oldest first. Alone, a run keeps all its scenes. */
+/** The earlier questions and results of `run` as pages, oldest first. A run played alone keeps all their scenes. */
 export function earlierPagesOfRun(run: LessonRun): readonly LessonPage[] {
   const pageAt = (step: number, phase: 'voted' | 'result'): LessonPage => {
     const isOver = (one: { readonly step: number }): boolean =>
@@ -42,8 +42,7 @@ export function earlierPagesOfRun(run: LessonRun): readonly LessonPage[] {
 }
 
 /**
- * The neighbours of what the screens show. `after` is missing if the present comes next.
- *
+ * The pages before and after the one on the screens. `after` is missing if the running lesson comes next.
  * @param present the running lesson
  * @param shown the earlier page on the screens, if any
  */

@@ -1,4 +1,4 @@
-/** How a run gets to the start of a step. */
+/** The pure transitions that start, restart and advance the steps of a run. */
 import type { Lesson } from '../lesson.ts';
 import type { LessonRun } from '../messages.ts';
 import { clusterStartStep, hasSecretCards, lessonHasCluster, lessonStepOf } from '../lesson-run.ts';
@@ -25,7 +25,7 @@ export function lessonRunFromStep(
     : enterLessonStep(lesson, { ...run, replayTo: step }, 0);
 }
 
-/** The run before its step, whose question is asked anew; after the verdict, at the start. */
+/** Restarts the current step, and asks its question again. After the verdict, or with cards, restarts the lesson. */
 export function rewindLessonStep(
   lesson: Lesson,
   run: LessonRun,
@@ -38,8 +38,8 @@ export function rewindLessonStep(
 }
 
 /**
- * The same step again, with its votes. Nobody can take back an election or a commit. So the cluster starts again, and
- * bots play the earlier steps. A lesson with secret cards begins anew.
+ * Restarts the current step, and keeps its votes. An election or a commit cannot be undone, so the cluster starts
+ * again, and bots play the earlier steps. A lesson with secret cards restarts from its beginning.
  */
 export function restartLessonStep(
   lesson: Lesson,
@@ -59,7 +59,7 @@ export function replayClusterTo(lesson: Lesson, run: LessonRun, replayTo: number
   return enterLessonStep(lesson, { ...run, replayTo, votes, results }, first);
 }
 
-/** The same, because a player's tab has reloaded or been away. */
+/** Restarts the current step after a player's tab has reloaded or been away, and counts the interruption. */
 export function restartInterruptedStep(
   lesson: Lesson,
   run: LessonRun,
@@ -77,7 +77,7 @@ export function phaseAfterQuestion(lesson: Lesson, step: number): LessonRun['pha
   return cluster ? 'setup' : 'act';
 }
 
-/** If `run` has just reached the result of a review, that moves from its `reviews` to its `results`. */
+/** When `run` reaches the result of a review, moves that result from `reviews` to `results`. */
 export function withReviewResult(run: LessonRun): LessonRun {
   const [next, ...reviews] = run.reviews ?? [];
   if (run.phase !== 'result' || next?.step !== run.step) return run;

@@ -1,14 +1,14 @@
-/** Which steps a room only watches, while the presenter's tab simulates their cluster. Alone, no step counts as such. */
+/** Steps that a room only watches, while the presenter's tab simulates their cluster. A lesson played alone has none. */
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { clusterStartStep } from '../lesson-run.ts';
 import type { Lesson } from '../lesson.ts';
 import type { LessonRun } from '../messages.ts';
 import { replayClusterTo } from './run-transitions.ts';
 
-/** No cluster of a room has this epoch. So no tab acts for a simulated one, or draws its own messages into it. */
+/** The epoch number of a simulated cluster. No real cluster has it, so no tab acts in it or draws messages for it. */
 export const simulatedEpoch = limits.integerMax;
 
-/** What the result of a simulated step has in the place of its reporters. */
+/** The fields that mark a result as simulated. They replace the names of the reporting players. */
 export const simulatedSource = {
   isSimulated: true,
   source: 'From a simulated run, not from the devices of the room.',
@@ -17,7 +17,7 @@ export const simulatedSource = {
 export const isSimulatedStep = (lesson: Lesson, { simulated = [], step }: LessonRun): boolean =>
   simulated.includes(clusterStartStep(lesson, step));
 
-/** `run` in a room. A scenario chooses the fate of single messages, which only the simulator can. */
+/** Marks the clusters with a scenario as simulated: only the simulator can control single messages. */
 export const withScenariosSimulated = ({ steps }: Lesson, run: LessonRun): LessonRun => ({
   ...run,
   simulated: steps.flatMap(({ cluster }, step) => (cluster?.scenario ? step : [])),

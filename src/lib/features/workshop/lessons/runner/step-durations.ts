@@ -8,11 +8,11 @@ const unmeasuredMs = 4_000;
 const actMs = 1_000;
 
 export class StepDurations {
-  /** By lesson, step and phase: the ms that it last took. */
+  /** The last measured duration in ms, by lesson, step and phase. */
   readonly #took = new Map<string, number>();
   #measured = '';
 
-  /** `ms` have passed in `run`. */
+  /** Adds `ms` to the duration of the run's current phase, if that is `setup` or `watch`. */
   tick({ lesson, step, phase, turn }: LessonRun, ms: number): void {
     if (phase !== 'setup' && phase !== 'watch') return;
     const key = `${lesson} ${step} ${phase}`;

@@ -1,6 +1,6 @@
 /**
- * The functions of a step get reports that a console may have made up. Their output goes to every screen, and a tab that
- * gets a malformed message drops it, and at last mutes its sender. So the engine uses no output that it has not checked.
+ * Validates the output of a step's functions, which is computed from untrusted reports. The output goes to every
+ * screen. A tab drops a malformed message, and after too many it mutes the sender.
  */
 import * as v from 'valibot';
 

@@ -1,4 +1,4 @@
-/** What the result of a step says by the players' reports, and on whose reports that rests. */
+/** Computes the result of a step from the players' reports, and finds the reports on which it depends. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { list } from '#protocols/shared/contract/display/words.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
@@ -25,10 +25,10 @@ import { buildLessonScene } from '../scenes/build-scene.ts';
 import { isSimulatedStep, simulatedSource } from './simulated-steps.ts';
 import { assertSendable } from './step-guard.ts';
 
-/** As JSON. A verdict quotes the text, and must still fit its own schema. */
+/** The longest outcome, as JSON. A verdict quotes the text, and must still fit its own schema. */
 const outcomeCharactersMax = 900;
 
-/** Stands for a result that its step cannot make of the reports. */
+/** The fallback outcome if a step's `result` throws, or returns something invalid. */
 export const senselessOutcome = unexpectedOutcome('The reports make no sense together.');
 
 /** The runner calls a step's functions many times a second, so each is logged only at its first failure. */
@@ -52,7 +52,7 @@ export function hasEffect(step: LessonStep, observed: ObservedCluster): boolean 
   }
 }
 
-/** With mentions in the place of roles. `null` if the step has no result, or if its effect has not happened. */
+/** The step's outcome, with roles replaced by mentions. `null` if it has no result, or its effect has not happened. */
 export function stepOutcomeOf(
   collected: CollectedLessonReports,
   leftOut: MemberId | null,
@@ -72,7 +72,7 @@ export function stepOutcomeOf(
   }
 }
 
-/** The same reports for each review that follows their step. */
+/** One copy of `collected` for each review that follows the step, with that review as the current step. */
 export function reviewsAfter(collected: CollectedLessonReports): readonly CollectedLessonReports[] {
   const { lesson, run } = collected;
   if (!isReviewed(lesson, run)) return [];
@@ -109,7 +109,7 @@ function outcomeSourceOf(collected: CollectedLessonReports, leftOut: MemberId | 
 
 interface StepEnding {
   readonly leftOut: MemberId | null;
-  /** In whole ms. */
+  /** The time at which the step ended, in whole ms. */
   readonly at: number;
   /** If it ends without its effect: why, as a sentence. */
   readonly missed?: string;

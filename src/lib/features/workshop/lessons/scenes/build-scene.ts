@@ -1,4 +1,4 @@
-/** Makes a scene from the reports that also give a result its sentence. So the two agree, whatever links are cut. */
+/** Builds a scene from the same reports as the result's sentence, so the two agree, whichever links are cut. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { applicationOf } from '../applications/applications.ts';
@@ -37,7 +37,7 @@ interface SeatedReplica {
 }
 
 export interface SceneResult {
-  /** With mentions in the place of roles. */
+  /** The text of the result, with roles replaced by mentions of their players. */
   readonly sentence: string;
   readonly leftOut: MemberId | null;
 }
@@ -73,7 +73,7 @@ function sceneOf(sources: Sources): ClusterScene {
   const scene: ClusterScene = {
     ...emptyScene,
     seats,
-    // Messages move on the ring. A lesson about an application takes those of its cluster for granted.
+    // A running step keeps the ring to show its messages, unless the lesson is about an application.
     hasRing: hasRing || (!result && !applicationOf(lessonClusterOf(lesson, run))),
     cuts: cutsIn(seated).filter(([a, b]) => distance || seats[a]?.side === seats[b]?.side),
     arrows: arrows
@@ -84,7 +84,7 @@ function sceneOf(sources: Sources): ClusterScene {
     eraLabel: era,
     panels: panels.flatMap((panel) => panelOf(panel, seated)).slice(0, sceneLimits.panelsMax),
   };
-  // Every text gets players for its roles.
+  // Replace the roles in every text with their players. Only a result keeps its marks.
   return JSON.parse(JSON.stringify(scene), (key, value: unknown) => {
     if (key === 'isMarked' && !result) return false;
     return typeof value === 'string' ? substituteRoles(run, value) : value;
@@ -109,7 +109,7 @@ function panelOf(panel: StepPanel, seated: readonly SeatedReplica[]): ScenePanel
   return withWrongCells({ ...panel, rows });
 }
 
-/** In the order of the ring. */
+/** The players and their replicas, in the order of the ring. */
 function seatedIn(
   { lesson, run }: CollectedLessonReports,
   observed: ObservedCluster,
@@ -133,7 +133,7 @@ function seatsIn(seated: readonly SeatedReplica[], sources: Sources): readonly S
   const { collected, observed, picture, result } = sources;
   const { lesson, run, reports } = collected;
   const { distance, era, facts = [], hasWaits = true, hasConvictions = true } = picture;
-  // Where every decision may have another leader, a crown would tell nothing. A review shows an earlier moment.
+  // Mark no leader if every decision may have another one, or in a review, which shows an earlier moment.
   const hasLeader =
     !lessonStepOf(lesson, run).isReview &&
     protocolNamed(lessonClusterOf(lesson, run).protocol).terms.stillLeads !== null;
@@ -168,13 +168,13 @@ function seatsIn(seated: readonly SeatedReplica[], sources: Sources): readonly S
   });
 }
 
-/** The command of its client that has no answer yet. */
+/** The bubble for the first pending command of the replica's client, if there is one. */
 function waitsOf(replica: ReportedReplica): readonly SceneCell[] {
   const { commands, answers, log, indexes, committed } = replica;
   const command = commands[answers.indexOf(null)];
   if (!command || !isReplicaUp(replica)) return [];
   if (!command.startsWith('put')) return [textCell('no answer yet', 'waits')];
-  // Beside the committed entry, this would only confuse.
+  // Do not say that a write waits if the replica's log already shows it as committed.
   const isCommitted = (indexes[log.indexOf(command)] ?? Infinity) <= committed;
   return isCommitted ? [] : [textCell(`${formatLogEntry(command)} waits`, 'waits')];
 }
@@ -203,7 +203,7 @@ const isBlocked = (from: SeatedReplica, to: SeatedReplica): boolean =>
 const areApart = (a: SeatedReplica, b: SeatedReplica): boolean =>
   isBlocked(a, b) && isBlocked(b, a);
 
-/** `null` unless all its links are cut in one direction, and not all in the other. */
+/** `mute` if the replica can send to nobody, `deaf` if it can receive from nobody; `null` for neither or both. */
 function oneWayFault(one: SeatedReplica, seated: readonly SeatedReplica[]): 'mute' | 'deaf' | null {
   const others = seated.filter((other) => other !== one);
   const isMute = others.every((other) => isBlocked(one, other));
@@ -212,7 +212,7 @@ function oneWayFault(one: SeatedReplica, seated: readonly SeatedReplica[]): 'mut
   return isMute ? 'mute' : 'deaf';
 }
 
-/** For each seat, the first place that it has a path to. */
+/** Numbers the partitions: each seat gets the lowest index of any seat that it is connected to. */
 function sideNumbers(seated: readonly SeatedReplica[]): readonly number[] {
   return seated.map((one) => {
     const reached = new Set([one]);
@@ -221,7 +221,7 @@ function sideNumbers(seated: readonly SeatedReplica[]): readonly number[] {
   });
 }
 
-/** The cut links between running replicas that no seat's `links` explain. */
+/** The cut links between running replicas, except those already shown by a seat that is `mute` or `deaf`. */
 function cutsIn(seated: readonly SeatedReplica[]): readonly (readonly [number, number])[] {
   const isCut = (a: SeatedReplica, b: SeatedReplica): boolean =>
     (isBlocked(a, b) || isBlocked(b, a)) &&

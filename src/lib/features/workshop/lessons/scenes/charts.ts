@@ -1,4 +1,4 @@
-/** Panels that count or measure: tallies, timelines and bars. Each cuts what a false report could make too large. */
+/** Panels that count or measure: tallies, timelines and bars. Each truncates its data, since reports may be false. */
 import {
   sceneLimits,
   type SceneBars,
@@ -23,9 +23,8 @@ export const tallyPanel = (title: string, rows: readonly TallyRow[]): SceneTally
 });
 
 /**
- * The names of those who count, and empty places for the rest of `seats`.
- *
- * @param needed how many a quorum has
+ * A row with the names of the `counted` replicas, filled up to `seats` with empty cells.
+ * @param needed the size of a quorum
  */
 export function quorumRow(
   counted: readonly ReportedReplica[],
@@ -62,8 +61,9 @@ export function barsOfSteps(
 }
 
 /**
- * @param format gives an amount its unit
- * @param scaleMin the amount of a full bar, at least: a short one then looks short also while it stands alone
+ * A panel with a bar chart.
+ * @param format writes an amount with its unit
+ * @param scaleMin the smallest amount that fills a bar, so that a single short bar looks short
  */
 export function barsPanel(
   title: string,
@@ -86,8 +86,7 @@ export function barsPanel(
 }
 
 /**
- * The step, from its first press until now.
- *
+ * A timeline of the step, from its first button press until now.
  * @param lengthMsMin keeps the axis still while the step runs, and equal in two steps that are to be compared
  */
 export const timelinePanel = (
@@ -125,7 +124,7 @@ export function spansOf(
   });
 }
 
-/** The times in which its client waited for an answer. */
+/** The time spans in which a replica's client waited for an answer. */
 export const waitSpansOf = (observed: ObservedCluster, one: ReportedReplica): Lane['spans'] =>
   spansOf(observed, one, ({ commands, answers }) => {
     const command = commands[answers.indexOf(null)];
@@ -136,7 +135,7 @@ export const waitSpansOf = (observed: ObservedCluster, one: ReportedReplica): La
     );
   });
 
-/** The moments at which it first reported each event of this step with this name. */
+/** A point on the timeline for each event called `name` in this step, at the time when `one` first reported it. */
 export function eventSpansOf(
   { historyOf, stepMs }: ObservedCluster,
   one: ReportedReplica,
@@ -153,8 +152,8 @@ export function eventSpansOf(
 }
 
 /**
- * The first write of its client: it waits, and then it is committed. A report may have the answer before the events that
- * led to it. So the write also waits until the client's own replica has it.
+ * The timeline lane of a client's first write: waiting, then committed. A report may show the answer before the events
+ * that led to it, so the write counts as waiting until the client's own replica has it too.
  */
 export const writeLane = (
   observed: ObservedCluster,

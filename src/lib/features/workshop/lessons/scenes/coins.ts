@@ -28,7 +28,7 @@ export function coinRows(
   const cellOf = (bit: 0 | 1 | undefined): SceneCell | null =>
     bit === undefined ? null : valueCell(values[bit]);
 
-  // The second highest, since one report may be false.
+  // The round that the cluster has reached: the second highest that is reported, since one report may be false.
   const [, reached = 0] = [...events.values()]
     .map((own) => Math.max(0, ...own.map(({ number }) => number)))
     .sort((a, b) => b - a);

@@ -1,10 +1,10 @@
-/** The picture of a leader that tells two halves two things, like that on the ring of a room. */
+/** The picture of a leader's equivocation, drawn as on the ring of a room. */
 import type { ObservedCluster } from '../lesson.ts';
 import { unknownStringPlaceholder } from '../reports/replica-report.ts';
 import { tallyPanel } from './charts.ts';
 import { formatLogEntry, markedCell, valueCell, type StepPicture } from './step-picture.ts';
 
-/** In a larger ring, a card on each arrow would make everything small. */
+/** The most seats for which proposals are drawn as labelled arrows. With more, the picture would be too small. */
 const arrowSeatsMax = 5;
 
 /** What L has proposed first to each of the others, by their own reports. */
@@ -13,7 +13,7 @@ const toldBy = ({ all, L }: ObservedCluster) =>
     .filter((one) => one !== L && !['', unknownStringPlaceholder].includes(one.firstEntry))
     .map((to) => ({ to, proposal: formatLogEntry(to.firstEntry) }));
 
-/** Sorted, and each only once: how many got a proposal would help to find a secret liar. */
+/** The distinct proposals of L, sorted. Their counts are hidden, since they would help to find a secret liar. */
 export const firstProposalsOf = (observed: ObservedCluster): readonly string[] =>
   [...new Set(toldBy(observed).map(({ proposal }) => proposal))].sort();
 

@@ -5,7 +5,7 @@ import type { Transmission } from '../walk-throughs/transmissions.ts';
 import type { SeatRow } from './step-picture.ts';
 
 export interface MessagePhase {
-  /** As in the paper. */
+  /** The name of the phase in the protocol's paper. */
   readonly name: string;
   readonly messages: readonly Transmission[];
   /** Picks the messages that the sentence is not about, such as those of a rival. They are drawn faintly. */
@@ -14,10 +14,10 @@ export interface MessagePhase {
 
 export interface StepFlow {
   readonly type: 'flow';
-  /** All of the run. Those after `adds` only get empty columns. */
+  /** All phases of the run. Those after the last index in `adds` are drawn as empty columns. */
   readonly phases: readonly MessagePhase[];
   readonly adds: readonly number[];
-  /** The phase whose messages have the content `carries`. */
+  /** The index of the phase whose message fields are listed in `carries`. */
   readonly carrier: number;
   readonly carries: readonly SceneCell[];
   readonly roleOf: (one: ReportedReplica) => string;

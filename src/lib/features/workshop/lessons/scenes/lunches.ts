@@ -5,10 +5,10 @@ import { logSeatRows, seatTable } from './tables.ts';
 
 const ordinals = ['1st', '2nd', '3rd'];
 
-/** With more seats, the labels stand above narrow columns. */
+/** Whether the table has space for long labels. With more seats, its columns are too narrow. */
 const hasRoom = ({ seats }: ObservedCluster): boolean => seats <= 5;
 
-/** Up to three places at which a log still has a write, labelled by their order. */
+/** Rows for up to three log indexes that hold a write, labelled 1st, 2nd and 3rd. */
 export const orderedWriteRows = (
   observed: ObservedCluster,
   mark: readonly string[] = [],

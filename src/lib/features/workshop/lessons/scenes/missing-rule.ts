@@ -1,4 +1,4 @@
-/** What the steps share in which a scenario runs without a rule, and then with it. Pizza and soup want the same place. */
+/** Helpers for steps that run a scenario without a safety rule, and then with it. Pizza and soup compete for one slot. */
 import type { ClientCommand } from '#runtime/controls/actions.ts';
 import type { ObservedCluster, ReportedReplica } from '../lesson.ts';
 import {
@@ -10,7 +10,7 @@ import {
 } from './step-picture.ts';
 import { logSeatRows, seatTable } from './tables.ts';
 
-/** For the `commands` of their lesson. */
+/** The two writes of these scenarios. A lesson that uses them lists them in its `commands`. */
 export const pizzaAndSoupCommands: readonly ClientCommand[] = ['pizza', 'soup'].map((value) => ({
   op: 'put',
   key: 'x',
@@ -23,7 +23,7 @@ export function firstCommittedWrite({ log, indexes, committed }: ReportedReplica
   return (indexes[first] ?? Infinity) <= committed ? formatLogEntry(log[first] ?? '') : '';
 }
 
-/** The rows of `causes`, and below them, as `label`, the first place of the logs that has a write. */
+/** A table with the rows of `causes`, and then a row called `label` for the first log index that has a write. */
 export function causesAboveFirstWrite(
   observed: ObservedCluster,
   title: string,
@@ -35,7 +35,7 @@ export function causesAboveFirstWrite(
     const cell = first?.cellOf(one);
     if (!cell?.isValue) return cell ?? null;
     if (cell.state === 'lost') return cell;
-    // Without what it has replaced: the rows above say that.
+    // Leave out the value that this entry replaced, since the rows above show it.
     const now = markedCell(valueCell(cell.text, cell.state));
     return { ...now, note: cell.state === 'done' ? 'committed' : 'stored' };
   };

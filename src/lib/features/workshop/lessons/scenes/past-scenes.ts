@@ -26,14 +26,17 @@ export const recordWithoutScenes = (record: LessonRecord): LessonRecord => ({
   results: record.results.map(withoutScene),
 });
 
-/** @param lesson that of its run */
+/**
+ * Removes the scenes that screens no longer need.
+ * @param lesson the lesson that `workshop.run` plays
+ */
 export const withoutPastScenes = (workshop: Workshop, lesson: Lesson | undefined): Workshop => ({
   ...workshop,
   run: workshop.run && lesson ? runWithShownScenes(lesson, workshop.run) : workshop.run,
   past: workshop.past.map(recordWithoutScenes),
 });
 
-/** `workshop`, with the scenes that the same results had in `before`. */
+/** Restores the scenes that the results of `workshop` lack, from the same results in `before`. */
 export function withKnownScenes(workshop: Workshop, before: Workshop): Workshop {
   const known = [...before.past, ...(before.run ? [before.run] : [])].flatMap(
     ({ results }) => results,

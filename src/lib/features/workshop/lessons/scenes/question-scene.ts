@@ -27,11 +27,11 @@ import { textCell } from './step-picture.ts';
 /** `all` stands for each role that has no text of its own. */
 type TextByRole = Readonly<Partial<Record<LessonRole | 'all', string>>>;
 
-/** What the picture of a question cannot take from its step. It says no more than `given` does. */
+/** Extra details for a question's picture that cannot be derived from its step. They must say no more than `given`. */
 export interface QuestionSituation {
   /** What the roles will do: `write pizza`. It replaces the labels of all acts, so `{}` shows no plan. */
   readonly will?: TextByRole;
-  /** What they are already, in a word or two: `commander`. */
+  /** A label for each role, in a word or two: `commander`. */
   readonly remarks?: TextByRole;
   /** `false`: the panels and bubbles of the step before would mislead, so only its ring stays. */
   readonly hasPanels?: false;
@@ -40,7 +40,7 @@ export interface QuestionSituation {
   readonly distance?: ClusterScene['distance'];
 }
 
-/** `null` for a question without a cluster. */
+/** The picture of the current question; `null` for a question without a cluster. */
 export function questionSceneOf(lesson: Lesson, run: LessonRun): ClusterScene | null {
   if (run.item) return null;
   const before = sceneBeforeQuestion(lesson, run);
@@ -66,7 +66,7 @@ export function sceneBeforeQuestion(lesson: Lesson, run: LessonRun): ClusterScen
   return ends.find(({ step }) => step === run.step - 1)?.scene;
 }
 
-/** The step of `run` has ended without a result. A question that follows gets `scene`. */
+/** Saves `scene` for the next step's question, if it has one. Called when a step ends without a result. */
 export function withEndScene(lesson: Lesson, run: LessonRun, scene: ClusterScene): LessonRun {
   if (!lesson.steps[run.step + 1]?.ask) return run;
   const earlier = run.endScenes?.filter(({ step }) => step < run.step) ?? [];
@@ -85,7 +85,7 @@ const withoutMarks = (scene: ClusterScene): ClusterScene =>
     key === 'isMarked' ? false : value,
   ) as ClusterScene;
 
-/** While roles are secret, its seats belong to nobody: even their order would tell a role. */
+/** The picture of a cluster at its start. While roles are secret, seats are anonymous: their order would reveal roles. */
 function startingScene(lesson: Lesson, run: LessonRun): ClusterScene {
   const cluster = lessonClusterOf(lesson, run);
   const { ask, cluster: newCluster } = lessonStepOf(lesson, run);
@@ -116,7 +116,7 @@ function startingScene(lesson: Lesson, run: LessonRun): ClusterScene {
   return { ...emptyScene, seats, distance, areSidesPlanned: apart.length > 0 };
 }
 
-/** A protocol with views needs no election for its first one. */
+/** Whether L leads when the cluster starts. A protocol with views has its first leader without an election. */
 function startsWithLeader(cluster: LessonCluster): boolean {
   const { stillLeads, era } = protocolNamed(cluster.protocol).terms;
   return electsFirstLeader(cluster) || (stillLeads !== null && era === 'view');

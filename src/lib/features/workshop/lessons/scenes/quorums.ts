@@ -1,4 +1,4 @@
-/** Rows of a tally that compare the replicas that help with a majority, and say what has become of a write. */
+/** Rows of a tally that compare a number of replicas with a majority, and that show the state of a write. */
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import type { SceneTally } from '#runtime/hall/cluster-scene.ts';
 import type { ReportedReplica } from '../lesson.ts';
@@ -8,9 +8,8 @@ import { formatLogEntry, markedCell, textCell, valueCell } from './step-picture.
 type TallyRow = SceneTally['rows'][number];
 
 /**
- * All `voters` by name, those who count first, over a bracket for a majority.
- *
- * @param seats how many voters there are, also if a report is left out
+ * A row of all `voters`, first those for which `counts` is true, with a bracket that marks a majority.
+ * @param seats the number of voters, including any whose report is left out
  */
 export function majorityRow(
   label: string,

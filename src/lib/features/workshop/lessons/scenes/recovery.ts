@@ -15,11 +15,11 @@ import {
   type StepTable,
 } from './step-picture.ts';
 
-/** As the last step left it; in the first step of a cluster, as it is now. */
+/** A replica's report at the end of the previous step; in the first step of a cluster, its current report. */
 export const beforeStep = ({ historyOf }: ObservedCluster, one: ReportedReplica): ReportedReplica =>
   historyOf(one).findLast(({ endsStep }) => endsStep)?.replica ?? one;
 
-/** To `one`, from the leader that it followed when `value` came into its log. Empty unless that was in this step. */
+/** An arrow to `one` from the leader that it followed when it got `value`. Empty unless that was in this step. */
 function catchUpArrows(
   observed: ObservedCluster,
   one: ReportedReplica,
@@ -62,7 +62,7 @@ export function mayVoteRow(observed: ObservedCluster): SeatRow {
     return hasSeat && one.condition !== 'wiped' && !one.isRecovering;
   };
   const before = observed.all.map((one) => beforeStep(observed, one));
-  // The last report of a wiped replica has the voters of that time.
+  // Ignore wiped replicas: their list of voters is stale.
   const now = observed.all.filter(({ condition }) => condition !== 'wiped');
   return {
     label: 'may vote',

@@ -3,18 +3,18 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaReport } from '../messages.ts';
 
 export interface PastReport {
-  /** Since the first press of the running step; 0 for all before it. */
+  /** The time since the first press of the running step; 0 for all earlier reports. */
   readonly atMs: number;
   readonly replica: ReplicaReport;
-  /** Whether an earlier step ended with it. */
+  /** Whether this is the last report of an earlier step. */
   readonly endsStep: boolean;
 }
 
-/** Of one player. With more, every second one is dropped. */
+/** The most reports kept for one player in one step. At this limit, every second report is dropped. */
 const reportsMax = 128;
 
 export class ReportHistory {
-  /** Since the first press of the running step. */
+  /** The time since the first press of the running step. */
   stepMs = 0;
   readonly #ofEarlierSteps = new Map<MemberId, readonly PastReport[]>();
   readonly #ofThisStep = new Map<MemberId, readonly PastReport[]>();

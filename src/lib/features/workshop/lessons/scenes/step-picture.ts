@@ -1,6 +1,6 @@
 /**
- * What a step adds to its picture, and the cells and bubbles that it is made of. Seats, faults, the leader and the
- * commands that wait are there without it. tables.ts and charts.ts make the panels.
+ * The types and helpers for a step's picture: cells and speech bubbles. Seats, faults, the leader and pending commands
+ * are drawn automatically. tables.ts and charts.ts make the panels.
  */
 import { seconds } from '#protocols/shared/contract/display/words.ts';
 import type {
@@ -15,13 +15,13 @@ import type { ObservedCluster, ReportedReplica } from '../lesson.ts';
 import type { StepFlow } from './flow.ts';
 
 /**
- * Screens draw it while the step runs, and hold it at the result. So all of it must be true at every moment, also of a
- * run that goes another way. Its texts may name roles, such as `{L}`.
+ * A step's additions to the picture. Screens draw them while the step runs, and keep them at the result. So they must
+ * be true at every moment, even in an unexpected run. Texts may name roles, such as `{L}`.
  */
 export interface StepPicture {
-  /** At most two. */
+  /** The tables and charts; at most two. */
   readonly panels?: readonly StepPanel[];
-  /** At most two for each seat. */
+  /** The speech bubbles; at most two for each seat. */
   readonly facts?: readonly SeatFact[];
   readonly arrows?: readonly (readonly [from: ReportedReplica, to: ReportedReplica, SceneCell])[];
   /** Shows each replica's term, view or ballot under this word. The lesson must have said the word. */
@@ -34,11 +34,11 @@ export interface StepPicture {
   };
   /** Names a lie that breaks no rule: `loaded coin`. Its seats get this remark, and not the mask of a liar. */
   readonly harmlessLie?: string;
-  /** `false`: evidence judges by a rule that this cluster lacks, so it would show honest replicas as liars. */
+  /** `false` hides convictions. Use it if the cluster lacks a rule, so that evidence would convict honest replicas. */
   readonly hasConvictions?: false;
   /**
-   * `false`: at the result, the ring would tell nothing, and the panels get its room. While the step runs, it stays for
-   * its messages, unless the cluster has an application.
+   * `false` hides the ring at the result, and gives its space to the panels. While the step runs, the ring stays to
+   * show messages, unless the cluster has an application.
    */
   readonly hasRing?: false;
   /** `false`: no bubbles for the commands that wait, since the step is about something else. */
@@ -69,14 +69,14 @@ export const textCell = (text: string, state: SceneCellState = 'plain'): SceneCe
   state,
 });
 
-/** It has the colour of its value. */
+/** A cell that shows a value, in that value's colour. */
 export const valueCell = (text: string, state: SceneCellState = 'plain'): SceneCell => ({
   text,
   state,
   isValue: true,
 });
 
-/** The result is about this cell. The mark appears only there. */
+/** Highlights a cell that the result is about. The highlight appears only at the result. */
 export const markedCell = (cell: SceneCell, isMarked = true): SceneCell =>
   isMarked ? { ...cell, isMarked } : cell;
 
@@ -92,7 +92,7 @@ export const seatFacts = (
 ): readonly SeatFact[] => replicas.filter(holds).map((of) => ({ of, cell }));
 
 export interface AnswerFactOptions {
-  /** Of the command among those of its client in this cluster; by default the last one. */
+  /** The index of the command among the client's commands in this cluster; by default the last one. */
   readonly place?: number;
   /** Whether the answer is old or wrong. */
   readonly isWrong?: boolean;
@@ -121,7 +121,7 @@ export function answerFact(
 export const writeMsOf = ({ commands, answers }: ReportedReplica, value: string) =>
   answers[commands.findLastIndex((command) => command.endsWith(`=${value}`))]?.ms;
 
-/** To L, from each replica that has confirmed its write of `value`. Empty unless that is the newest entry of L. */
+/** Arrows to L from each replica that has acknowledged the write of `value`. Empty unless that is L's newest entry. */
 export function confirmationArrows(
   { L, all }: ObservedCluster,
   value: string,

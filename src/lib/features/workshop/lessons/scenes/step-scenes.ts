@@ -11,7 +11,7 @@ export class StepScenes {
   /** In ms since the step began. */
   #now = 0;
 
-  /** `ms` have passed. `scene`: how the cluster looks now; `null` if nothing has changed. */
+  /** Advances the time by `ms`, and records `scene`, which is `null` if nothing has changed. */
   tick(ms: number, scene: ClusterScene | null): void {
     this.#now += ms;
     if (this.#recorded.length >= recordedMax)

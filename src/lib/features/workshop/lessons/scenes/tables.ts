@@ -10,7 +10,10 @@ import {
   type StepTable,
 } from './step-picture.ts';
 
-/** @param key what the states of its cells mean, if the cells do not say that */
+/**
+ * A table with a column for each seat.
+ * @param key the legend, which explains the states of the cells
+ */
 export const seatTable = (
   title: string,
   rows: readonly SeatRow[],
@@ -23,24 +26,24 @@ export const seatTable = (
 });
 
 export interface LogRowsOptions {
-  /** The lesson's word for a place, which then numbers the rows: `slot`. */
+  /** The lesson's word for a log index, such as `slot`. If given, rows are labelled with it and the index. */
   readonly place?: string;
-  /** The lesson's word for a term, view or ballot. Each write then has its own: `term 2`. */
+  /** The lesson's word for a term, view or ballot. If given, each write has a note such as `term 2`. */
   readonly era?: string;
   /** Marks the entries that have one of these words. */
   readonly mark?: readonly string[];
   /** Stands for an entry without a command, such as the first one of a new leader. */
   readonly noWrite?: string;
-  /** The marked rows, and then the newest. 3 by default. */
+  /** The most rows to show; 3 by default. Marked rows are preferred, and then the newest. */
   readonly rowsMax?: number;
 }
 
 interface LogEntry {
   readonly index: number;
   readonly term: number;
-  /** As in the report. */
+  /** The entry's command as the report has it, not yet formatted for display. */
   readonly command: string;
-  /** Reads, entries without a command, and repetitions of a command change nothing. */
+  /** `false` for reads, entries without a command, and duplicates of a command, which all change nothing. */
   readonly isWrite: boolean;
 }
 
@@ -74,7 +77,7 @@ export function hasEverCommitted(
   );
 }
 
-/** The writes that its log has had in this cluster, and no longer has in their place. */
+/** The writes that were once in a replica's log in this cluster, and are no longer at their index. */
 function lostWritesOf(one: ReportedReplica, { historyOf }: ObservedCluster): readonly LogEntry[] {
   const now = entriesOf(one);
   // A report has only the newest entries.
@@ -88,8 +91,8 @@ function lostWritesOf(one: ReportedReplica, { historyOf }: ObservedCluster): rea
 }
 
 /**
- * The places of the logs that have a write. A place that is taken never looks empty, a lost write stays as a struck word,
- * and committed entries that differ stand in one row, as a conflict. What a liar says about its log is not shown.
+ * A table row for each log index that has a write. An occupied index never looks empty, a lost write is struck out, and
+ * a row with different committed entries is marked as a conflict. A liar's own log is not shown.
  */
 export function logSeatRows(
   observed: ObservedCluster,

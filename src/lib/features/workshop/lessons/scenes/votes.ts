@@ -1,4 +1,4 @@
-/** Who has said what to whom, by the report of the replica that got it. */
+/** Finds the votes that a replica has received, by the receiver's own report. */
 import type { ObservedCluster, ReportedReplica } from '../lesson.ts';
 import { lessonRoles } from '../messages.ts';
 import { formatLogEntry } from './step-picture.ts';
@@ -6,7 +6,7 @@ import { formatLogEntry } from './step-picture.ts';
 export interface ReceivedVote {
   readonly sender: ReportedReplica;
   readonly round: number;
-  /** As a picture has it: `pizza`. Empty in a vote for nothing. */
+  /** The value, formatted for display: `pizza`. Empty in a vote for nil. */
   readonly value: string;
 }
 

@@ -1,4 +1,4 @@
-/** A tick says that all is well. So no table has one on an entry that is forged, or that another replica contradicts. */
+/** Marks committed entries that are forged or contradicted as wrong, since their check mark would suggest all is well. */
 import { shortCommand } from '#protocols/shared/contract/service/command-text.ts';
 import { forgedCommand } from '#protocols/shared/contract/service/forged-command.ts';
 import type { SceneCell, SceneTable } from '#runtime/hall/cluster-scene.ts';
@@ -7,14 +7,17 @@ import { formatLogEntry } from './step-picture.ts';
 const forgedText = formatLogEntry(shortCommand(forgedCommand));
 const isFinal = (cell: SceneCell | null): cell is SceneCell => cell?.state === 'done';
 
-/** In a conflict without a forged entry, no side is the right one. */
+/** The committed cells that are wrong: the forged ones, or all of them in a conflict without a forged entry. */
 function wrongCellsOf({ cells, isConflict }: SceneTable['rows'][number]): readonly SceneCell[] {
   const final = cells.filter(isFinal);
   const forged = final.filter(({ text }) => text === forgedText);
   return isConflict && forged.length === 0 ? final : forged;
 }
 
-/** A wrong cell still says that it is final: by the key, or by a note if other cells need the key's tick. */
+/**
+ * Marks the wrong cells of a table. They must still read as committed: the legend says so, or a note on each cell if
+ * the table also has correct committed cells.
+ */
 export function withWrongCells(table: SceneTable): SceneTable {
   const wrong = table.rows.flatMap(wrongCellsOf);
   if (wrong.length === 0) return table;

@@ -1,4 +1,4 @@
-/** Who has voted what in a workshop. Only facilitators have this. A round of a question is named by its turn. */
+/** Stores each person's votes in a workshop. Only facilitators have them. A round of voting is identified by its turn. */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
@@ -7,7 +7,7 @@ import { lessonLimits, type Poll } from '../messages.ts';
 import type { AudienceVote } from '#runtime/hall/content.ts';
 
 const { votersMax, pastMax, questionsMax, nameMax } = lessonLimits;
-/** Two for each question of the finished lessons and of the running one. */
+/** The most rounds of voting: two for each question of the finished lessons and of the running one. */
 const roundsMax = 2 * questionsMax * (pastMax + 1);
 const noAnswer = '-';
 
@@ -27,7 +27,7 @@ export const ballotsSchema = v.strictObject({
 });
 export type StoredBallots = Frozen<v.InferOutput<typeof ballotsSchema>>;
 
-/** `unknown`: no list of the room has this key any more. Those lists forget the latest arrivals first. */
+/** A voter is `unknown` once the room's lists no longer have its key. Those lists evict the newest arrivals first. */
 export type VoterPresence = 'here' | 'absent' | 'unknown';
 
 export class Ballots {
@@ -37,7 +37,7 @@ export class Ballots {
   readonly #names = new Map<MemberId, string>();
   /** By turn, oldest first: the answer of each voter. */
   readonly #rounds = new Map<number, Map<MemberId, number>>();
-  /** The voters who count nowhere. Their votes are kept and stored, because a removal can be undone. */
+  /** The voters left out of all counts. Their votes are still kept and stored, because a removal can be undone. */
   #excluded: ReadonlySet<MemberId> = new Set();
 
   constructor({ turns, voters }: StoredBallots = { turns: [], voters: [] }) {
@@ -52,7 +52,7 @@ export class Ballots {
     return this.#withoutExcluded(this.#names);
   }
 
-  /** It stays the same object until {@link exclude} changes it. */
+  /** The excluded voters. The set keeps its identity until {@link exclude} changes it. */
   get excluded(): ReadonlySet<MemberId> {
     return this.#excluded;
   }
@@ -67,8 +67,8 @@ export class Ballots {
   }
 
   /**
-   * Counts a vote in the place of this voter's earlier one in that round. If `votersMax` people have voted, an excluded
-   * one is forgotten, or else the newest who is unknown or absent: so a script's new keys push out only its own votes.
+   * Records a vote, replacing the voter's earlier one in that round. At `votersMax` voters, a new one evicts an
+   * excluded voter, or else the newest who is unknown or absent. So Sybil identities evict only each other.
    */
   cast(
     id: MemberId,
@@ -93,7 +93,7 @@ export class Ballots {
     this.version++;
   }
 
-  /** From now on, exactly these voters are in no name, count or score. */
+  /** Replaces the set of voters who are left out of all names, counts and scores. */
   exclude(isExcluded: (id: MemberId) => boolean): void {
     const excluded = [...this.#names.keys()].filter(isExcluded);
     if (excluded.length === this.#excluded.size && excluded.every((id) => this.#excluded.has(id)))
@@ -102,7 +102,7 @@ export class Ballots {
     this.version++;
   }
 
-  /** @param nameOf `undefined` keeps the name that a voter had */
+  /** Updates the voters' names. If `nameOf` returns `undefined`, a voter keeps the old name. */
   rename(nameOf: (id: MemberId) => string | undefined): void {
     for (const [id, before] of this.names) {
       const name = nameOf(id)?.slice(0, nameMax) ?? before;
@@ -125,7 +125,7 @@ export class Ballots {
     this.version++;
   }
 
-  /** Forgets all other rounds. */
+  /** Deletes every round that is not in `turns`. */
   retainRounds(turns: readonly number[]): void {
     for (const turn of this.#rounds.keys()) {
       if (turns.includes(turn)) continue;
@@ -143,7 +143,7 @@ export class Ballots {
     return this.#rounds.has(turn);
   }
 
-  /** How many have chosen each of so many answers. */
+  /** The number of votes for each answer in the round `turn`. `answers` is the number of choices. */
   counts(turn: number, answers: number): number[] {
     const counts = Array.from({ length: answers }, () => 0);
     for (const answer of this.answersIn(turn).values())

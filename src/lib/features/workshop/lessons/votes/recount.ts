@@ -10,7 +10,7 @@ function countsIn(ballots: Ballots, turn: number | undefined, answers: number): 
   return turn !== undefined && ballots.hasRound(turn) ? ballots.counts(turn, answers) : null;
 }
 
-/** Counts that are still hidden stay so. */
+/** Recounts the published votes of `run`. Counts that are still hidden stay hidden. */
 function recountedRun(run: LessonRun, ballots: Ballots): LessonRun {
   const votes = run.votes.map((vote) => ({
     ...vote,

@@ -10,7 +10,7 @@ import {
   voteStateOf,
 } from '../lesson-run.ts';
 
-/** `run`, with a vote on the question that it has just reached. */
+/** Opens a vote if `run` has just reached a question. */
 export function withOpenedVote(run: LessonRun, isByName: boolean): LessonRun {
   if (run.phase !== 'ask' || voteStateOf(run)) return run;
   const voteState: VoteState = {
@@ -23,7 +23,7 @@ export function withOpenedVote(run: LessonRun, isByName: boolean): LessonRun {
   return { ...run, votes: [...run.votes, voteState] };
 }
 
-/** `run`, with a change of the vote of its step. */
+/** Applies `change` to the vote of the current step. */
 export const withVoteChange = (run: LessonRun, change: Partial<VoteState>): LessonRun => ({
   ...run,
   votes: run.votes.map((one) => (one.step === run.step ? { ...one, ...change } : one)),
@@ -41,7 +41,7 @@ export function voteCountsOf(
   return voteState.turns.map((turn) => ballots.counts(turn, answers));
 }
 
-/** Everybody learns the counts with the result, or when the second round closes. So they sway no vote. */
+/** Publishes the counts only with the result, or when the second round closes, so that they influence no vote. */
 export function withVoteCounts(lesson: Lesson, run: LessonRun, ballots: Ballots): LessonRun {
   const isDue = ({ step, turns, phase, counts }: VoteState): boolean =>
     counts.length === 0 &&
@@ -54,7 +54,7 @@ export function withVoteCounts(lesson: Lesson, run: LessonRun, ballots: Ballots)
   return { ...run, votes };
 }
 
-/** What a lesson has so far, also the counts that are still hidden; `null` if nobody has voted, and it has no result. */
+/** The record of a lesson so far, including hidden counts; `null` if it has neither a vote nor a result. */
 export function unfinishedLessonRecord(
   lesson: Lesson,
   run: LessonRun,

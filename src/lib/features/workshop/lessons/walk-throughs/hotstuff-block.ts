@@ -1,9 +1,9 @@
-/** How far a block of HotStuff has come, as both of its walk-throughs draw it. */
+/** Shows the stage of a HotStuff block, from proposed to committed. Both walk-throughs of HotStuff use it. */
 import type { SceneCell } from '#runtime/hall/cluster-scene.ts';
 import { textCell, type SeatRow } from '../scenes/step-picture.ts';
 import { stateAfter, type StateAfterMessage, type Transmission } from './transmissions.ts';
 
-/** At a replica in `state`. Its chain has no branches. */
+/** The stage of a proposed block at a replica in `state`. It assumes that the chain has no forks. */
 export function blockStageCell({ term, index }: Transmission, state: StateAfterMessage): SceneCell {
   if (state.committed >= index) return textCell('committed', 'done');
   if (state.lockedView >= term) return textCell('locked', 'locked');

@@ -69,7 +69,7 @@ function readPbft(message: PbftMessage): ReadMessage | null {
   }
 }
 
-/** No walk-through combines the votes into one signature. */
+/** A certificate's view and number of votes. No walk-through aggregates signatures, so the votes are a list. */
 const certificateFieldsOf = ({ view, votes }: Certificate) => ({
   earlierTerm: view,
   signatures: Array.isArray(votes) ? votes.length : 0,
@@ -117,8 +117,8 @@ const readers: Partial<Record<ProtocolName, (message: never) => ReadMessage | nu
 };
 
 /**
- * @param message of `protocol`
- * @returns `null` for what the papers' figures do not have: pre-votes, forwarded requests, and help to catch up
+ * Extracts the fields that a walk-through draws from a message of `protocol`.
+ * @returns `null` for messages that the papers' figures omit: pre-votes, forwarded requests, and catch-up
  */
 export const readProtocolMessage = (protocol: ProtocolName, message: unknown): ReadMessage | null =>
   readers[protocol]?.(message as never) ?? null;

@@ -22,7 +22,7 @@ const clamped = (number = 0): number => Math.min(number, numberMax);
 const client = [null];
 
 export class MessageRecorder {
-  /** Replaced at every change. */
+  /** The messages recorded so far. The array is replaced at every change. */
   recording: MessageRecording = [];
   readonly #protocol: ProtocolName;
   readonly #strings: LessonStringTable;

@@ -11,7 +11,7 @@ export interface SlotRun {
   readonly primary: ReportedReplica;
   /** PRE-PREPAREs, or the NEW-VIEWs that contain them. */
   readonly proposals: readonly Transmission[];
-  /** Those that match the proposal. */
+  /** The PREPAREs that match the proposal. */
   readonly prepares: readonly Transmission[];
   readonly commits: readonly Transmission[];
 }
@@ -39,13 +39,13 @@ export const slotFields = ({ view }: SlotRun) =>
 const hasProposal = ({ proposals }: SlotRun, one: ReportedReplica): boolean =>
   proposals.some(({ from, to, hasArrived }) => from === one || (to === one && hasArrived));
 
-/** P7: the primary sends none. */
+/** Each replica's count of PREPAREs. The primary sends none, so one less than a quorum is enough (P7). */
 export const preparesRow = (run: SlotRun): SeatRow =>
   quorumCountRow('PREPAREs', { needed: byzantineQuorum(run.seats) - 1, of: run.seats - 1 }, (one) =>
     hasProposal(run, one) ? votesAt(run.prepares, one) : null,
   );
 
-/** P9. */
+/** Each replica's count of COMMITs. It needs a quorum of them to commit (P9). */
 export const commitsRow = (run: SlotRun): SeatRow =>
   quorumCountRow('COMMITs', { needed: byzantineQuorum(run.seats), of: run.seats }, (one) =>
     hasProposal(run, one) ? votesAt(run.commits, one) : null,

@@ -4,12 +4,12 @@ import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
 
 export const recordingLimits = {
-  /** The newest messages of one replica. */
+  /** How many of its newest messages a replica's recording keeps. */
   messagesMax: 80,
-  /** Of one message, and the newest of one log. */
+  /** The most entries recorded from one message, and from the end of one log. */
   entriesMax: 5,
   seatsMax: 5,
-  /** Any number. A walk-through stays far below it. */
+  /** The largest number in any field. A walk-through stays far below it. */
   numberMax: 0xffff,
 } as const;
 
@@ -37,17 +37,17 @@ const messageSchema = v.strictObject({
     'PRE-COMMIT',
     'DECIDE',
   ]),
-  /** Or its view. */
+  /** The message's term in Raft, or its view in PBFT and HotStuff. */
   term: number,
   /** The entry that it names: Raft's `lastLogIndex`, `prevLogIndex` or `matchIndex`, a slot, or a block's height. */
   index: number,
-  /** Raft: the term of that entry. HotStuff: the view of the certificate in it. */
+  /** Raft: the term of the entry at `index`. HotStuff: the view of the message's certificate. */
   earlierTerm: number,
   /** Raft's `leaderCommit`, or the stable checkpoint of a VIEW-CHANGE. */
   commit: number,
-  /** PBFT: the first 16 bits of the digest for that slot. */
+  /** PBFT: the first 16 bits of the digest for the slot `index`. */
   digest: number,
-  /** Of a vote in HotStuff. */
+  /** The phase of a HotStuff vote; `null` in every other message. */
   phase: v.nullable(v.picklist(['generic', 'prepare', 'pre-commit', 'commit'])),
   isRefusal: v.boolean(),
   /** Its commands, as indexes into the lesson's string table. */
@@ -74,7 +74,7 @@ export const messageRecordingSchema = list(
     /** The seats of its receivers, or of its sender; `null` is a client. A replica also sends votes to itself. */
     peers: list(v.nullable(number), seatsMax),
     message: messageSchema,
-    /** Of this replica, right after the step that sent or received the message. */
+    /** The recording replica's state, right after the step that sent or received the message. */
     state: stateSchema,
   }),
   recordingLimits.messagesMax,

@@ -8,7 +8,7 @@ import type { LessonStringTable } from '../reports/replica-report.ts';
 import { formatLogEntry } from '../scenes/step-picture.ts';
 import type { MessageFields, RecordedState } from './recorded-message.ts';
 
-/** A value is as a picture has it: `pizza`. It is empty in an entry without a command. */
+/** A recorded state with its log values formatted for display: `pizza`, or empty for an entry without a command. */
 export interface StateAfterMessage extends Omit<RecordedState, 'log'> {
   readonly log: readonly {
     readonly index: number;
@@ -17,22 +17,21 @@ export interface StateAfterMessage extends Omit<RecordedState, 'log'> {
   }[];
 }
 
-/** One message to one receiver. `null` stands for a client, of which only the replica at the other end reports. */
+/** One message to one receiver. `from` or `to` is `null` for a client; only the replica then reports the message. */
 export interface Transmission extends Omit<MessageFields, 'values'> {
   readonly from: ReportedReplica | null;
   readonly to: ReportedReplica | null;
   readonly values: readonly string[];
   readonly hasArrived: boolean;
-  /** Orders the messages that one replica has received from replicas; -1 for any other message. */
+  /** The order of arrival at the receiving replica; -1 if the message has not arrived, or is from or to a client. */
   readonly arrival: number;
-  /** Right after it has sent, or received, the message. */
+  /** The sender's state right after sending, and the receiver's right after receiving. */
   readonly senderState: StateAfterMessage | undefined;
   readonly receiverState: StateAfterMessage | undefined;
 }
 
 /**
- * Those of one sender are in their order.
- *
+ * Matches sent with received messages in all recordings. The messages of each sender keep their order.
  * @param seats in the order of the ring
  */
 export function transmissionsAmong(
@@ -73,7 +72,7 @@ export function transmissionsAmong(
   );
 }
 
-/** Those that have all these fields. */
+/** The messages that match all the given fields. */
 export const messagesWith = (
   all: readonly Transmission[],
   fields: Partial<Transmission>,
@@ -82,12 +81,12 @@ export const messagesWith = (
     Object.entries(fields).every(([field, value]) => one[field as keyof Transmission] === value),
   );
 
-/** Each once. */
+/** The distinct replicas that have sent these messages. */
 export const sendersOf = (messages: readonly Transmission[]): readonly ReportedReplica[] => [
   ...new Set(messages.flatMap(({ from }) => from ?? [])),
 ];
 
-/** How many replicas have said yes to `one` in these messages. Its own vote counts without travelling. */
+/** How many replicas' positive votes `one` has in these messages. Its own vote counts as soon as it is sent. */
 export const votesAt = (messages: readonly Transmission[], one: ReportedReplica): number =>
   sendersOf(
     messages.filter(

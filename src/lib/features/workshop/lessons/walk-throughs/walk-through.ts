@@ -20,10 +20,10 @@ export interface FoundRun {
 interface Review<Run> extends Pick<LessonStep, 'title' | 'ask' | 'settles' | 'recap'> {
   /** The phases that this step adds to the diagram, counted from 0. */
   readonly adds: readonly [number, ...number[]];
-  /** The one of them whose content it shows; by default the last. */
+  /** The phase in `adds` whose message fields are shown; by default the last. */
   readonly carrier?: number;
   readonly show: (run: Run) => {
-    /** That content. */
+    /** The message fields of the phase `carrier`. */
     readonly carries: readonly SceneCell[];
     /** A word under a name: `primary`. */
     readonly roleOf: (one: ReportedReplica) => string;
@@ -34,14 +34,17 @@ interface Review<Run> extends Pick<LessonStep, 'title' | 'ask' | 'settles' | 're
   readonly result: (run: Run) => string | LessonOutcome;
 }
 
-/** A message that is still missing after this long without any news counts as lost. */
+/** A missing message counts as lost once no report has changed for this long. */
 const lostAfterSeconds = 4;
 
 export const otherMessagesOutcome = unexpectedOutcome(
   'The replicas have reported other messages than this lesson expects.',
 );
 
-/** @param find gives `null` if the messages do not have the run that the lesson is about */
+/**
+ * Builds the helpers for the steps of one walk-through.
+ * @param find extracts the phases from the recorded messages; `null` if they are not what the lesson expects
+ */
 export function walkThrough<Run extends FoundRun>(find: (observed: ObservedCluster) => Run | null) {
   return {
     /** For the `until` of the step that runs: whether no message of the diagram is still on its way. */

@@ -3,7 +3,7 @@
   import type { AgendaItem } from '#features/workshop/lessons/agenda/agenda.ts';
   import { unknownItemProblem } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
 
-  /** Says so if this version does not have the lesson or the scenario of `item`. */
+  /** Shows an error if this version of Synod does not have the lesson or the scenario of `item`. */
   const { item }: { item: AgendaItem } = $props();
 </script>
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
 
-  /** A page to print: its tools stay on the screen. */
+  /** The layout of a printable page. Its toolbar appears only on the screen. */
   const { tools, children }: { tools: Snippet; children: Snippet } = $props();
 </script>
 

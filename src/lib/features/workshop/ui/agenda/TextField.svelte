@@ -1,13 +1,13 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** A text in any language. Near its limit, the field says so. */
+  /** A field for text in any language. It shows a warning when the text reaches its length limit. */
   interface Props {
     readonly label: string;
     readonly value: string;
     /** In UTF-16 units. */
     readonly lengthMax: number;
-    /** Without it, the text is one line. */
+    /** The height of a text area, in lines. Without it, the field is a single-line input. */
     readonly rows?: number;
     readonly onChange: (value: string) => void;
   }

@@ -1,4 +1,4 @@
-/** What a lecturer needs to know of a lesson, a scenario or a part in groups to choose it. */
+/** The details that help a lecturer to choose a lesson, a scenario or a groups item. */
 import { protocolNamed } from '#protocols/registry.ts';
 import type { AgendaItem } from '#features/workshop/lessons/agenda/agenda.ts';
 import { lessonNamed, lessons } from '#features/workshop/lessons/content/index.ts';
@@ -14,7 +14,7 @@ export interface AgendaItemInfo {
   /** Empty unless it is a lesson. */
   readonly subject: string;
   readonly goal: string;
-  /** Their titles, with commas. */
+  /** The titles of the item's protocols, separated by commas. */
   readonly protocols: string;
   readonly assumes: readonly Lesson[];
   /** Whether a room can only ask people to play it on their own devices. */
@@ -29,7 +29,7 @@ export const agendaItemTypeLabels = {
   groups: 'Groups',
 } as const;
 
-/** `null` for a custom text, and for what this version does not have. */
+/** Describes an item; `null` for a custom text, or for a lesson or protocol that this version lacks. */
 export function agendaItemInfo(item: AgendaItem): AgendaItemInfo | null {
   const lesson = lessonOfItem(item);
   if (lesson) {
@@ -46,7 +46,7 @@ export function agendaItemInfo(item: AgendaItem): AgendaItemInfo | null {
   const protocol = protocolOfItem(item);
   if (!protocol) return null;
   const { title } = protocolNamed(protocol);
-  // Such an item does not explain its protocol. The first lesson with that protocol does.
+  // A scenario or groups item does not explain its protocol, so it assumes the first lesson that uses it.
   const first = [...shortPathLessons, ...lessons].find((one) =>
     lessonProtocolsOf(one).includes(protocol),
   );
@@ -62,7 +62,7 @@ export function agendaItemInfo(item: AgendaItem): AgendaItemInfo | null {
   };
 }
 
-/** A sentence if the item at `index` comes before a lesson that it assumes, or if that is missing; else empty. */
+/** A warning if a prerequisite of the item at `index` is missing or comes later; otherwise empty. */
 export function prerequisiteWarning(items: readonly AgendaItem[], index: number): string {
   const item = items[index];
   const assumes = (item && agendaItemInfo(item)?.assumes) ?? [];

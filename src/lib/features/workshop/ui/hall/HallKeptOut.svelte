@@ -3,7 +3,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { applicantNumberOf } from '#ui/cluster/status/signaling-view.ts';
 
-  /** A guest who was in the hall, and whom the door no longer lists: the way back in. */
+  /** Tells a guest who was removed from the hall, or has missed a roll call, how to get back in. */
   const { id }: { readonly id: MemberId } = $props();
 </script>
 

@@ -30,12 +30,12 @@
     readonly handle: HallHandle<HallView>;
     readonly inviteUrl: string;
     readonly signaling: SignalingState;
-    /** A large screen without an own part. */
+    /** Whether this is a wall: a large screen that only displays, and does not take part. */
     readonly isWall: boolean;
     /** `null` unless the room is split. Then a person sees `groupWait`, until they are in their group. */
     readonly groups: GroupState | null;
     readonly groupWait: Snippet;
-    /** This guest may soon be a member. */
+    /** Called when the guest raises a hand, and so may soon become a member. */
     readonly onHandRaised: () => void;
     readonly onLeave: () => void;
   }
@@ -53,7 +53,7 @@
     if (isHandRaised) onHandRaised();
   });
 
-  /** A connection is often back at once, and the host needs a moment to greet a guest. In ms. */
+  /** The delay before a connection problem is shown, in ms: reconnecting and the host's greeting are often quick. */
   const troubleAfterMs = 2_000;
   const trouble = $derived(connectionProblemText(signaling, guestState));
   const isTroubled = $derived(trouble !== '');

@@ -3,7 +3,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { hallCountText } from './hall-text.ts';
 
-  /** Before the start: that this guest is in, and how many are here. */
+  /** Before the start: confirms that the guest has entered the hall, and shows how many people are there. */
   const { guestState }: { readonly guestState: HallGuestState } = $props();
 </script>
 

@@ -8,7 +8,7 @@ import type {
 import type { SignalingState } from '#runtime/room/entry/signaling-client.ts';
 import { describeCommandError } from '#ui/cluster/model/events/command-error-text.ts';
 
-/** What keeps this guest from the room, and what happens next; empty if nothing does. */
+/** Explains why this guest is not connected to the room, and what happens next; empty if it is connected. */
 export function connectionProblemText(signaling: SignalingState, state: HallGuestState): string {
   switch (signaling.state) {
     case 'connected':

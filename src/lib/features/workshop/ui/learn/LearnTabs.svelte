@@ -8,7 +8,7 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** The two kinds of things on *Learn*. Each has an address, so they are links. */
+  /** The tabs *Lessons* and *Explore*. Each has its own address, so they are links. */
   const { current }: { current: (typeof tabs)[number]['href'] } = $props();
 </script>
 

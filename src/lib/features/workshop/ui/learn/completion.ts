@@ -1,4 +1,4 @@
-/** What the progress in this browser means for the lessons. */
+/** Derives each lesson's completion, and where to continue, from the progress stored in this browser. */
 import { nextUnfinishedLesson } from './course.ts';
 import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
@@ -36,7 +36,7 @@ export function bookmarkStep({ id, title }: Lesson, step: number): void {
   setCourseBookmark({ id, title, step });
 }
 
-/** Ticks `lesson`, whatever the guesses were, and moves the bookmark to the next one. */
+/** Marks `lesson` as done, whatever the answers were, and moves the bookmark to the next lesson. */
 export function completeLesson(lesson: Lesson): void {
   markLessonDone(lesson.id);
   const next = nextUnfinishedLesson(lesson, readCourseProgress().done);

@@ -14,9 +14,9 @@ export interface Chapter {
   readonly number: number;
   readonly title: ChapterTitle;
   readonly lessons: readonly Lesson[];
-  /** The chapter links to their pages, which list their scenarios. */
+  /** The protocols whose pages the chapter links to. Those pages list the scenarios. */
   readonly protocols: readonly ProtocolName[];
-  /** Where to go on freely after its lessons. */
+  /** Links for free exploration after the chapter's lessons. */
   readonly exploreLinks: readonly ExploreLink[];
 }
 
@@ -33,7 +33,7 @@ const protocolsByChapter: Partial<Record<ChapterTitle, readonly ProtocolName[]>>
   'Permissioned blockchains': ['tendermint'],
 };
 
-/** A new protocol stands in the last chapter until it gets a place above. */
+/** The protocols that `protocolsByChapter` does not list. They appear in the last chapter. */
 const unplaced = protocolNames.filter(
   (name) => !Object.values(protocolsByChapter).flat().includes(name),
 );
@@ -63,7 +63,7 @@ const exploreLinksByChapter: Partial<Record<ChapterTitle, readonly ExploreLink[]
   Choosing: [explorations.comparison],
 };
 
-/** Where an engineer begins with each subject. */
+/** Shortcuts for engineers: the first lesson on each practical subject. */
 export const practiceLinks = [
   { title: 'Locks', href: '#/lessons/who-has-the-printer' },
   { title: 'CAP', href: '#/lessons/always-open' },

@@ -19,7 +19,7 @@ export const shortPathLessons = [
 
 export const isOnShortPath = (lesson: Lesson): boolean => shortPathLessons.includes(lesson);
 
-/** The short path; Raft's replication, whose faults the first chapters show; and then the rest by chapter. */
+/** All lessons in order: the short path, then Raft's replication (the first chapters show its faults), then the rest. */
 const course: readonly Lesson[] = [
   ...new Set([...shortPathLessons, copyAndRepairLesson, ...lessons]),
 ];

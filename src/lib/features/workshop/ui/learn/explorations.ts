@@ -7,7 +7,7 @@ export interface ExploreLink {
 }
 
 interface Exploration extends ExploreLink {
-  /** In the field's terms, like that of a lesson. */
+  /** The topic in the field's standard terms, like a lesson's `subject`. */
   readonly subject: string;
   /** What people can do there, in one sentence. */
   readonly text: string;

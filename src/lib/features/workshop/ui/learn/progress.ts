@@ -1,6 +1,6 @@
 /**
- * Which lessons the person at this browser has finished, and where they stopped. The first page reads it, so this file
- * knows no lesson. Every call reads local storage again: another tab may have changed it.
+ * Stores which lessons the person at this browser has finished, and where they stopped. The home page reads it, so this
+ * file imports no lesson. Every call reads local storage again: another tab may have changed it.
  */
 import * as v from 'valibot';
 import { browserStorage } from '#runtime/tab/storage/site-data.ts';

@@ -1,4 +1,4 @@
-/** The sentences of a slide. Until people have pressed, the large one asks them to; it never says what they will cause. */
+/** Builds the texts of a slide. Until people have pressed, the main caption asks them to, and never reveals the effect. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { list } from '#protocols/shared/contract/display/words.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
@@ -18,7 +18,7 @@ import type { PublicLessonView } from '#features/workshop/lessons/public-view.ts
 import { planOfOrder } from '#features/workshop/lessons/scenes/question-scene.ts';
 import { isSimulatedStep } from '#features/workshop/lessons/runner/simulated-steps.ts';
 
-/** Its texts have mentions in the place of names. */
+/** The texts of the current slide. They contain mentions (`{id}`) instead of names. */
 export function slideTextOf(
   lesson: Lesson,
   run: LessonRun,
@@ -38,13 +38,13 @@ export function slideTextOf(
 }
 
 const isReplaying = ({ step, replayTo }: LessonRun): boolean => step < replayTo;
-/** Whether the cluster is on its way to a step that an interruption has spoiled. */
+/** Whether the cluster is restarting, or replaying earlier steps, after an interruption. */
 const isBackFromInterruption = (run: LessonRun): boolean =>
   run.interrupted?.at(-1) === run.replayTo &&
   (isReplaying(run) || (run.step === run.replayTo && run.phase === 'setup'));
 const names = (ids: readonly MemberId[]): string => list(ids.map(memberMentionOf));
 
-/** All whose turn it is, never only those who are still missing: nobody is shown as slow. */
+/** All players who have a button now, including those who have pressed it, so that nobody is shown as slow. */
 function actorsOf(lesson: Lesson, run: LessonRun) {
   if (run.phase !== 'act' || run.isLate) return [];
   return run.cast.flatMap(({ id }) => {
@@ -84,19 +84,19 @@ function instructionsOf(lesson: Lesson, run: LessonRun): readonly string[] {
   });
 }
 
-/** The results that the large line rests on. */
+/** The results on which the main caption is based. */
 function shownResultsOf(run: LessonRun): LessonRun['results'] {
   if (run.phase === 'verdict') return run.results;
   return run.phase === 'result' && !isReplaying(run) ? run.results.slice(-1) : [];
 }
 
-/** Empty if the slide shows only what the room's own devices have done. */
+/** A notice that the slide is fully or partly simulated; empty if it shows only the room's real devices. */
 export function simulationNoticeOf(lesson: Lesson, run: LessonRun): string {
   const simulated = run.results.filter(({ isSimulated }) => isSimulated);
   if (run.phase === 'verdict' && simulated.length > 0)
     return simulated.length < run.results.length ? 'Partly simulated.' : 'Simulated.';
   if (isSimulatedStep(lesson, run)) return 'Simulated.';
-  // A step compares its own figure with the earlier ones.
+  // This step may compare its measurement with an earlier one that was simulated.
   return simulated.some(({ figure }) => figure !== undefined) ? 'Partly simulated.' : '';
 }
 
@@ -104,7 +104,7 @@ function warningOf(run: LessonRun, { gone, isSlow }: LessonProgress): string {
   const results = shownResultsOf(run);
   const leftOut = [...new Set(results.flatMap((one) => one.leftOut ?? []))];
   return [
-    // A verdict says this itself.
+    // Only at a result: the text of a verdict already says that the run was unexpected.
     isUnexpectedResult(run) && 'Not as expected.',
     leftOut.length > 0 && `Without the report of ${names(leftOut)}.`,
     results.length === 0 && gone.length > 0 && `No news from ${names(gone)}.`,

@@ -50,7 +50,7 @@ export interface LessonView extends PublicLessonView {
   readonly own: PersonalLessonView | null;
 }
 
-/** Never shown on a wall. */
+/** The part of the view that belongs to one person: their answer and their role. A wall never shows it. */
 export interface PersonalLessonView extends OwnAnswer, RoleView {}
 
 interface RoleView {
@@ -76,7 +76,7 @@ export type MemberNameLookup = (id: MemberId) => string;
 
 const alphabetically = (a: string, b: string): number => a.localeCompare(b, 'en');
 
-/** Suspects and what they say are sorted by name, so that the order tells nothing about the roles. */
+/** Replaces mentions with names. Suspects are sorted by name, so that their order does not reveal the roles. */
 export function viewWithNames(
   unnamed: PublicLessonView,
   nameOf: MemberNameLookup,
@@ -88,7 +88,7 @@ export function viewWithNames(
   return { ...view, question: { ...question, answers } };
 }
 
-/** The same for one person's part. */
+/** Builds one person's view, with names. Testimonies are sorted, so that their order does not reveal the roles. */
 export function personalViewOf(
   role: RoleView,
   answer: OwnAnswer,
@@ -99,8 +99,7 @@ export function personalViewOf(
 }
 
 /**
- * Its texts have mentions in the place of names: see {@link viewWithNames}.
- *
+ * Builds the view that every screen may show. Its texts have mentions, which {@link viewWithNames} resolves.
  * @param topScores `null` unless the room keeps a score
  */
 export function publicLessonView(
@@ -177,7 +176,7 @@ export function earlierPageView(
   return { ...view, mayAskAgain: false, isUnexpected: false, warning, status: 'The lesson waits.' };
 }
 
-/** Of a person in a room. */
+/** The role of one person in a room: their button, their secret card, and what they can undo. */
 export function ownRoleView(
   lesson: Lesson,
   run: LessonRun,
@@ -201,7 +200,7 @@ export function ownRoleView(
   };
 }
 
-/** Alone, one person plays all roles: these are the ones that the next press is for. */
+/** The participants for whom the next button press acts, when one person plays all roles. */
 export function nextRolesToAct(
   lesson: Lesson,
   run: LessonRun,
@@ -260,7 +259,7 @@ function pollOf(lesson: Lesson, run: LessonRun): Poll | null {
   return pollsOf(lesson, run).find((poll) => poll.step === step) ?? null;
 }
 
-/** A label says what the lesson expects, so the picture of another outcome has none. */
+/** The pictures of the verdict. A label describes the expected result, so an unexpected result has none. */
 const recapOf = (lesson: Lesson, run: LessonRun): PublicLessonView['recap'] =>
   recapResultsOf(lesson, run).flatMap(({ step, scene, isExpected }) => {
     const { recap = '' } = lessonStepOf(lesson, { step });

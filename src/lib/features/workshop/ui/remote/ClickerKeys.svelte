@@ -3,7 +3,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import type { LessonControls } from '#features/workshop/in-room/lesson-controls.svelte.ts';
 
-  /** Turns the keys of a clicker into commands. It also says why a press did nothing, wherever that press was. */
+  /** Turns the keys of a presentation clicker into commands. It also shows why any key or button press was ignored. */
   interface Props {
     readonly controls: LessonControls;
     /** Whether lessons run, or wait for their start. Otherwise the keys scroll. */
@@ -15,7 +15,7 @@
   }
   const { controls, isOn, isWall, isBlank, onBlank }: Props = $props();
 
-  /** Some clickers repeat a held key as new presses. Presses this close together, in ms, are one. */
+  /** The debounce interval, in ms: some clickers send a held key as repeated presses. */
   const heldMs = 400;
   const shownMs = 4_000;
   let last = { key: '', at: -Infinity };
@@ -28,10 +28,10 @@
     const isHeld = event.repeat || (event.key === last.key && event.timeStamp - last.at < heldMs);
     last = { key: event.key, at: event.timeStamp };
     if (action === 'ignore') return;
-    // Going back loses nothing, so it may be fast.
+    // Only *Next* is debounced. Going back loses nothing, so it may be fast.
     if (isHeld && action === 'next') controls.ignore('held');
     else if (event.repeat) return;
-    // Nobody could see the step, so the first press only shows the wall again.
+    // While the wall is blank, a press only shows it again, since nobody could see a new step.
     else if (action === 'blank' || isBlank) onBlank(!isBlank);
     else void controls.dispatch({ type: action });
   }

@@ -5,7 +5,7 @@
   /** The votes on the open question, which the room does not see yet. */
   interface Props {
     readonly question: NonNullable<PublicLessonView['question']>;
-    /** By round and answer. */
+    /** The vote counts, by round and answer. */
     readonly tally: readonly (readonly number[])[];
     readonly right: number | null;
   }

@@ -22,7 +22,7 @@
   import RemoteGroups from './RemoteGroups.svelte';
   import WallPreview from './WallPreview.svelte';
 
-  /** A lecturer's phone: above what to read, below the buttons for one thumb. The wall is the presenter. */
+  /** The remote on a lecturer's phone: notes on top, buttons for one thumb below. The wall's tab is the presenter. */
   interface Props {
     readonly screen: {
       readonly lessons: RoomLessons;
@@ -55,7 +55,7 @@
       .join(', '),
   );
   const namedHandsMax = 3;
-  /** The list of hands has a limit, and the status counts them all. */
+  /** The number of raised hands comes from the status, because the list `hall.hands` is truncated. */
   const hands = $derived(status?.hands ?? 0);
   const handNames = $derived(
     hall.hands.slice(0, namedHandsMax).map((id) => handle.room.nameOf(id)),

@@ -9,7 +9,7 @@
   import SecondDevicePairing from '#ui/panels/people/SecondDevicePairing.svelte';
   import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
 
-  /** The way to a remote, in a menu: the founder pairs a phone, and a deputy can use its own phone. */
+  /** The menu item that sets up a remote: the founder pairs a phone, and a deputy can use their own. */
   interface Props {
     readonly header: RoomHeader;
     readonly actions: Pick<FacilitatorActions, 'offerPairing' | 'confirmPairing' | 'endPairing'>;
@@ -17,7 +17,7 @@
   }
   const { header, actions, controls }: Props = $props();
   const { isFounder, mayAddDeputy, pairing } = $derived(header.facilitation);
-  /** A larger screen may be at the projector, and a remote shows the notes. */
+  /** Only a phone may become a remote: it shows the notes, and a larger screen may be on the projector. */
   const phone = new MediaQuery(media.phone);
   let isOpen = $state(false);
 

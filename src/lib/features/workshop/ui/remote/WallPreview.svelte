@@ -14,7 +14,7 @@
   const { workshop, agenda, controller } = $derived(lessons);
   const run = $derived(workshop?.run);
 
-  /** The ballots are not reactive, and they arrive on their own. In ms. */
+  /** The polling interval for the vote counts, in ms. The ballots are not reactive, and arrive separately. */
   const refreshMs = 300;
   let tally = $state.raw<readonly (readonly number[])[]>([]);
   $effect(() => {

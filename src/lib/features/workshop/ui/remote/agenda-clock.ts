@@ -1,4 +1,4 @@
-/** The lecturer's clock in words. */
+/** Formats the elapsed time for the lecturer, compared with the agenda's plan. */
 import type { Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
 import { agendaMinutes } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
 

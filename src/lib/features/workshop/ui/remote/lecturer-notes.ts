@@ -1,4 +1,4 @@
-/** What only the lecturer reads about the page on the screens. */
+/** The lecturer's private notes on the page that the screens show. */
 import { withRightAnswer } from '#features/workshop/lessons/agenda/agenda-lesson.ts';
 import type { Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
 import { lessonOf } from '#features/workshop/lessons/content/index.ts';
@@ -33,7 +33,7 @@ const realCaseLines = ({
   { label: 'Sources', text: sources.map(({ title, href }) => `${title}: ${href}`).join('\n') },
 ];
 
-/** @param shown as every member knows it */
+/** @param shown the public copy of the run, as every member has it */
 export function lecturerNotesOf(
   shown: LessonRun,
   agenda: Agenda | null,
@@ -45,7 +45,7 @@ export function lecturerNotesOf(
   const ask = lesson.steps.slice(0, run.step + 1).findLast((step) => step.ask)?.ask;
   const choices = ask && 'answers' in ask ? answerChoicesOf(lesson, run, ask) : null;
   const right = choices?.right ?? null;
-  // While roles are secret, this run has them in another order.
+  // While roles are secret, the public run has dummy roles, so name no player.
   const cast = hasSecretCards(lesson) && run.phase !== 'verdict' ? [] : run.cast;
   const format = (text = ''): string =>
     withMentionsResolved(

@@ -10,9 +10,9 @@
   /** The files of a workshop, for a facilitator. It may be open on the wall, so it shows no votes. */
   interface Props {
     readonly handle: WorkshopRoom;
-    /** Read anew at each press. */
+    /** The results to save. They are read again at each button press. */
     readonly results: WorkshopResults;
-    /** The same as `results.records`, whenever they change. */
+    /** A reactive copy of `results.records`. */
     readonly records: WorkshopResults['records'];
     readonly isByName: boolean;
     readonly onByName: (isByName: boolean) => void;

@@ -6,8 +6,8 @@ import type { LessonRecord, Poll } from '#features/workshop/lessons/messages.ts'
 type Cell = string | number;
 
 /**
- * Where a spreadsheet could take a text for a formula. In many languages Excel splits a line at semicolons, whatever
- * the quotes say, so a cell can also begin inside a text.
+ * Matches where a formula could begin (CSV injection). In many locales Excel splits a line at semicolons, even inside
+ * quotes, so a cell can also begin inside a text.
  */
 const formulaStart = /(?<=^|[;\t\r\n])(?=[\s"\p{Cf}]*[=+\-@＝＋－＠])/gu;
 
@@ -43,8 +43,8 @@ export function csvByQuestion(records: readonly LessonRecord[]): string {
 }
 
 /**
- * One row for each person, and one column for each round. It has only the questions that announced it, also in the
- * number of right answers, and only the people who answered one of those.
+ * One row for each person, and one column for each round. It covers only questions that announced that answers are
+ * saved by name: other questions add no column, no point and no person.
  */
 export function csvByPerson(
   records: readonly LessonRecord[],

@@ -5,10 +5,10 @@ import SceneDrawing from '#ui/cluster/scene/Scene.svelte';
 import { allFeaturePanelUis } from '#features/workshop/ui/lessons/panel-uis.ts';
 import type { RenderedScenes } from './workshop-page.ts';
 
-/** `element.matches` never finds these, and the element that they belong to is enough. */
+/** Pseudo-elements never match in a query, so the element that they belong to is matched instead. */
 const pseudoElements = /::?(?:before|after)\b/g;
 
-/** The variables of the page, and the rules that apply to something in `drawn`. These hold only inside a `figure`. */
+/** The page's CSS variables, and the rules that match something in `drawn`, scoped to `figure`. */
 function stylesOf(rules: CSSRuleList, drawn: Element): string {
   const texts = [...rules].map((rule) => {
     if (rule instanceof CSSConditionRule) {
@@ -27,7 +27,7 @@ function stylesOf(rules: CSSRuleList, drawn: Element): string {
   return texts.join('');
 }
 
-/** @param scenes with names */
+/** @param scenes with their mentions already replaced by names */
 export function renderScenes(scenes: readonly ClusterScene[]): RenderedScenes {
   const drawn = document.createElement('div');
   const mounted = scenes.map((scene) => {

@@ -17,7 +17,7 @@ export interface WorkshopResults {
   readonly ballots: Ballots;
 }
 
-/** The ballots still have the names of those who left before this tab's last reload. */
+/** Looks up a voter's name. It falls back on the ballots for people who left before this tab's last reload. */
 export function voterNameLookup(
   { room, moderation }: WorkshopRoom,
   ballots: Ballots,

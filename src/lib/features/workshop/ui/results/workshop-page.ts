@@ -1,6 +1,6 @@
 /**
- * The file that people take home: a web page with what was asked, predicted and seen. It loads nothing, and says of
- * nobody what they have answered. Inside it is the recorded run: see saved-run/workshop-file.ts.
+ * Builds the file that people take home: a self-contained web page with the questions, votes and results. It does not
+ * say who answered what. It embeds the recorded run: see saved-run/workshop-file.ts.
  */
 import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
 import type { LessonRecord, Poll } from '#features/workshop/lessons/messages.ts';

@@ -2,7 +2,10 @@
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { TacticContext } from './tactic-context.ts';
 
-/** While two replicas claim to lead, new clients read at each. A client that has seen the newer state is safe (R40). */
+/**
+ * Provokes stale reads: while two replicas claim to lead, new clients read from each. They must be new, because a
+ * client that has seen the newer state cannot read an older one (R40).
+ */
 export const createRivalReadsTactic = (leasePerMille: number) => (context: TacticContext) => {
   const { random, planner, simulation } = context;
   context.repeat(simulation.timing.heartbeatTicks, (at) => {
@@ -20,8 +23,8 @@ export const createRivalReadsTactic = (leasePerMille: number) => (context: Tacti
 };
 
 /**
- * New clients write and read just after each election, and now and then later, mostly at those who claim to lead. The
- * usual clients wait for their timers then, so that short terms would pass without a request.
+ * New clients write and read just after each election, and occasionally later, mostly at replicas that claim to lead.
+ * The regular clients are waiting to retry at that time, so short terms would otherwise see no request.
  */
 export function requestAfterElectionTactic(context: TacticContext): void {
   const { random, timeout, machines, planner, simulation } = context;
@@ -50,14 +53,14 @@ export function requestAfterElectionTactic(context: TacticContext): void {
   context.repeat(random.pick([timeout / 10, timeout / 2]), (at) => ask(at) ?? at);
 }
 
-/** All clients write one of many keys in the same tick. Stamps then have equal times, and a repair has many buckets. */
+/** All clients write the same random key in one tick. Timestamps then collide, and repair has many buckets to compare. */
 export function collidingWritesTactic(context: TacticContext): void {
   const { random, timeout, planner, simulation } = context;
   let writes = 0;
   context.repeat(timeout / 4, (at) => {
     const key = `c${random.between(0, 63)}`;
     for (let client = 0; client < simulation.options.world.clients; client++) {
-      // Two replicas may give an append and its retry different values, under one stamp.
+      // Include appends: two replicas may compute different values for an append and its retry, with one timestamp.
       const command = { op: random.pick(['put', 'append'] as const), key, value: `${++writes};` };
       if (simulation.clients.mayAsk(client)) planner.add({ type: 'request', at, client, command });
     }

@@ -1,10 +1,10 @@
-/** What people do to their own devices: they set clocks and disks (CK1, DK1). */
+/** Tactics for the faults that users can set on their own devices: wrong clocks and faulty disks (CK1, DK1). */
 import type { ScriptAction } from '#protocols/shared/checking/schedule.ts';
 import { clockOffsetsMs, clockRates, trueClock } from '#protocols/shared/contract/device-clock.ts';
 import { lyingDisk, slowDisk } from '#protocols/shared/contract/disk-fault.ts';
 import type { TacticContext } from './tactic-context.ts';
 
-/** Again and again, one machine gets a setting, and loses it some timeouts later. */
+/** Repeatedly applies a setting to a random machine, and resets it a few timeouts later. */
 function setAndReset(
   context: TacticContext,
   draw: (machine: number) => readonly [set: ScriptAction, reset: ScriptAction],
@@ -19,7 +19,7 @@ function setAndReset(
   });
 }
 
-/** Any rate and any offset. Without consensus, the offset decides which write wins. */
+/** Gives clocks random rates and offsets. Without consensus, the offset decides which write wins. */
 export function wrongClocksTactic(context: TacticContext): void {
   const { random } = context;
   setAndReset(context, (machine) => {

@@ -17,8 +17,8 @@ export function isolateLeaderTactic(context: TacticContext): void {
 }
 
 /**
- * Terms of a few round trips. In each, a random quorum is cut off from the rest and its timers expire, so it elects a
- * leader. So logs differ in many ways after few events.
+ * Forces terms that last only a few round trips. In each, a random quorum is partitioned from the rest and its timers
+ * expire, so it elects a leader. Logs then diverge in many ways after few events.
  */
 export function electionChurnTactic(context: TacticContext): void {
   const { random, machines, planner, simulation } = context;
@@ -34,7 +34,7 @@ export function electionChurnTactic(context: TacticContext): void {
     const inside = machines.filter((machine) => !outside.includes(machine));
     planner.add({ type: 'cut', at, from: outside, to: inside, bothWays: true });
     planner.add({ type: 'mend', at: end, from: outside, to: inside });
-    // The last timer finds no replica that still believes in the old leader.
+    // Expire the timers one by one, so that by the last one no replica still follows the old leader.
     for (const [place, machine] of random.shuffle(inside).entries()) {
       planner.plan(at + place * gap + random.exponential(2), (due) =>
         longestTimerAt(simulation, machine, due),

@@ -27,7 +27,7 @@ export function blockMessageKindsTactic(context: TacticContext): void {
   });
 }
 
-/** Some links are slow for a moment, each time others. The delays stay below Δ, so a synchronous protocol allows them. */
+/** Briefly delays random links. The delays stay below Δ, so the synchronous model allows them. */
 export function slowLinksTactic(context: TacticContext): void {
   const { random, machines, planner, simulation } = context;
   const ticksMax = Math.floor(delayBoundOf(simulation.timing) / 2);
@@ -42,8 +42,9 @@ export function slowLinksTactic(context: TacticContext): void {
 }
 
 /**
- * Some replicas miss a proposal, and the votes of some others are lost. Then only these see a quorum of votes: they
- * prepare or lock alone, and their commits or precommits are lost too. The next proposal has other lock holders.
+ * Makes a minority lock alone. Some replicas miss a proposal, and the votes of a second group are lost. Only that group
+ * sees a quorum of votes, so it prepares or locks alone; its commits or precommits are lost too. Each proposal gets
+ * other lock holders.
  */
 export function minorityLockTactic(context: TacticContext): void {
   const { random, timeout, machines, planner, simulation } = context;
@@ -66,7 +67,7 @@ export function minorityLockTactic(context: TacticContext): void {
     // If the last lock holders miss this proposal, another value can get a quorum.
     const isRival = last.length > 0 && !last.includes(proposer) && random.chance(800);
     const excluded = isRival ? last : context.dispensable(context.othersThan(proposer));
-    // Where leaders take turns, the next one then proposes that other value against the old locks.
+    // With rotating leaders, let the next leader lock that other value, so that it proposes it against the old locks.
     const next = isRival && random.chance(700) ? [(proposer + 1) % machines.length] : [];
     const order = new Set([...next, ...random.shuffle(machines)]);
     lockHolders = context.dispensable([...order].filter((machine) => !excluded.includes(machine)));

@@ -1,8 +1,8 @@
-/** Tactics that bring old packets back. */
+/** Tactics that deliver old packets again. */
 import type { SentPacket } from '../../packets.ts';
 import type { TacticContext } from './tactic-context.ts';
 
-/** A random stretch of the past of a path arrives again, between machines or between a machine and a client. */
+/** Replays the packets of a random past interval, between two machines or between a machine and a client. */
 export function resendOldPacketsTactic(context: TacticContext): void {
   const { random, timeout, machines, planner, simulation } = context;
   const clients = simulation.clients.endpoints(machines.length);
@@ -17,7 +17,7 @@ export function resendOldPacketsTactic(context: TacticContext): void {
   });
 }
 
-/** The most packets in one aimed echo. */
+/** The most packets that {@link resendOldTermTactic} replays at once. */
 const aimedMax = 41;
 
 /** Old packets of one term arrive again, most often at a deposed leader. A newer term would only make it step down. */

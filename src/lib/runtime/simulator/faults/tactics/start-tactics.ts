@@ -1,7 +1,7 @@
 /**
- * Tactics: faults that look at the cluster. Blind faults rarely reach the states in which a leader is elected twice, or
- * only one replica holds a lock. A tactic knows no protocol: it reads the summaries of replicas and messages. It acts
- * through ordinary steps, so that a failing run can be played again and shrunk.
+ * Tactics are faults that react to the cluster's state. Purely random ("blind") faults rarely reach states in which a
+ * leader is elected twice, or only one replica holds a lock. A tactic is independent of the protocol: it reads the
+ * summaries of replicas and messages. It acts through ordinary steps, so a failing run can be replayed and shrunk.
  */
 import type { Simulation } from '../../simulation.ts';
 import type { FaultStepPlanner } from '../step-planner.ts';
@@ -37,7 +37,7 @@ import type { TacticName } from './strategy.ts';
 const tacticFunctions: Partial<Record<TacticName, (context: TacticContext) => void>> = {
   coup: isolateLeaderTactic,
   sentry: createRivalReadsTactic(0),
-  // Half of these reads rely on a lease. All clocks then keep time.
+  // Half of these reads rely on a lease, so runs with this tactic have no clock faults.
   lease: createRivalReadsTactic(500),
   echo: resendOldPacketsTactic,
   aim: resendOldTermTactic,

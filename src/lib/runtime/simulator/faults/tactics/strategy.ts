@@ -38,7 +38,7 @@ const shares = {
   babble: 350,
   desert: 350,
 } as const;
-/** Each is in half of the runs of an unordered protocol. Other protocols get them only by name. */
+/** Tactics that stress timestamps. An unordered protocol uses each in half of its runs; others only on request. */
 const forStamps = ['clocks', 'disks', 'collide'] as const;
 
 export type TacticName = keyof typeof shares | (typeof forStamps)[number];
@@ -49,9 +49,9 @@ export const tacticNames: readonly TacticName[] = [...withShares, ...forStamps];
 const combinations: readonly (readonly TacticName[])[] = [
   // A deposed leader gets old answers while it is asked to read.
   ['coup', 'sentry', 'aim'],
-  // After the healing, no request helps the cluster on, and an outsider disturbs it.
+  // After the healing, no request drives the cluster forward, and an unhealed machine keeps starting elections.
   ['sieve', 'desert', 'babble'],
-  // Any links of a minority are cut, for good.
+  // Random links of a minority stay cut permanently.
   ['tangle', 'desert'],
   // Phases end at some replicas only, and terms change quickly.
   ['sieve', 'haste', 'ambush'],
@@ -67,15 +67,15 @@ const combinations: readonly (readonly TacticName[])[] = [
   ['exile', 'mimic'],
 ];
 
-/** Of 1,000 runs, how many have only blind faults; and how many of the others use a combination. */
+/** The probability that a run uses no tactics; and otherwise, that it uses one of the {@link combinations}. */
 const blindPerMille = 150;
 const combinedPerMille = 650;
 
-/** What decides which tactics a run can use. */
+/** The properties of a run that determine which tactics it can use. */
 interface Run {
   readonly harness: AnyHarness;
   readonly switches: readonly string[];
-  /** Whether it ends with a healing. */
+  /** Whether the run ends by healing its faults. */
   readonly isHealed: boolean;
 }
 

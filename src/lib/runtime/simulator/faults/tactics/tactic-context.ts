@@ -6,7 +6,7 @@ import { SeededRandom } from '../../random.ts';
 import type { Simulation } from '../../simulation.ts';
 import type { FaultStepPlanner } from '../step-planner.ts';
 
-/** What a tactic can use. */
+/** A tactic's access to the simulation, with its own random generator. */
 export class TacticContext {
   readonly simulation: Simulation;
   readonly planner: FaultStepPlanner;
@@ -23,7 +23,7 @@ export class TacticContext {
     this.timeout = simulation.timing.electionTicksMax;
   }
 
-  /** Calls `act` again and again. The pause has the mean `mean`, and begins at the tick that `act` returns. */
+  /** Calls `act` repeatedly. Each random pause averages `mean` ticks, and begins at the tick that `act` returns. */
   repeat(mean: Ticks, act: (at: Ticks) => Ticks, from: Ticks = 0): void {
     const at = from + 1 + this.random.exponential(mean);
     this.planner.plan(at, () => {
@@ -73,7 +73,7 @@ export class TacticContext {
     return claims.sort((a, b) => b.term - a.term).map(({ machine }) => machine);
   }
 
-  /** The first of `candidates`, as many as a quorum can do without. */
+  /** The longest prefix of `candidates` that can fail while a quorum remains. */
   dispensable(candidates: readonly number[]): number[] {
     const { harness, world } = this.simulation.options;
     return candidates.slice(0, world.nodes - harness.protocol.quorum(world.nodes, world.switches));

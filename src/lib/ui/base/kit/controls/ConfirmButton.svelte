@@ -1,7 +1,7 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** Needs two presses: the first only changes the label. Leaving the button or Esc cancels. */
+  /** A button that needs two presses: the first only changes the label. Leaving the button or Esc cancels. */
   interface Props {
     readonly label: string;
     readonly confirm: string;
@@ -14,7 +14,7 @@
 
   function press(event: MouseEvent) {
     if (armed) onConfirm();
-    // A menu around it must stay open for the second press.
+    // If the button is inside a menu, the menu must stay open for the second press.
     else event.stopPropagation();
     armed = !armed;
   }

@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** A choice of one among a few. Each says what it is good for. */
+  /** A radio group drawn as cards. Each card has a title and says what the option is good for. */
   interface Props {
     readonly legend: string;
     readonly choices: readonly {
@@ -14,9 +14,9 @@
     readonly onChoose: (name: Name) => void;
     /** For guests: shows only what was chosen. */
     readonly fixed: boolean;
-    /** More text in the card of the chosen one. */
+    /** Extra content for the selected card. */
     readonly detail?: Snippet;
-    /** Below the cards. */
+    /** Content shown below the cards. */
     readonly children?: Snippet;
   }
   const { legend, choices, chosen, onChoose, fixed, detail, children }: Props = $props();

@@ -3,8 +3,8 @@
   import { radioGroupStep } from '../shortcuts.ts';
 
   /**
-   * A few options in one row, of which one is chosen. The arrow keys choose the neighbour, as in any radio group. Tab
-   * reaches each option too, because to pass one may cause a fault.
+   * A radio group drawn as one row of buttons. The arrow keys select the neighbouring option. Tab also reaches each
+   * option, because the arrow keys select every option on their way, which may inject a fault.
    */
   interface Props {
     readonly label: string;

@@ -5,7 +5,7 @@
 
   /** Switches between light and dark, whatever the system prefers. The browser remembers the choice. */
   interface Props {
-    /** With its words, for a bar of tools. */
+    /** Draws the button in the style of a toolbar, with a visible label. */
     readonly isTool?: boolean;
   }
   const { isTool = false }: Props = $props();

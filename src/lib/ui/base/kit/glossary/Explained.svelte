@@ -2,7 +2,10 @@
   import { SvelteSet } from 'svelte/reactivity';
   import { splitAtGlossaryWords, type GlossaryEntry } from './glossary.ts';
 
-  /** The words in sight, oldest first. Of equal words only the oldest is underlined, so that underlines rarely move. */
+  /**
+   * The glossary words on screen, oldest first. Only a word's oldest occurrence is underlined, so underlines rarely
+   * move.
+   */
   const visibleWords = new SvelteSet<HTMLElement>();
   /** Made on first use, so that a text can also be rendered without a browser. */
   let observer: IntersectionObserver | undefined;
@@ -11,7 +14,7 @@
       visibleWords[isIntersecting && target.isConnected ? 'add' : 'delete'](target as HTMLElement);
     }
   }
-  /** A sheet counts as a screen of its own. */
+  /** Identifies repeats of a word. Each dialog counts separately, so the word is underlined again there. */
   const keyOf = (node: HTMLElement): string =>
     `${node.dataset['word']} ${node.closest('dialog')?.ariaLabel}`;
   const underlined = $derived([
@@ -39,12 +42,13 @@
   const subject = getGlossarySubject();
   const explain = createExplanationOpener();
   const pieces = $derived(splitAtGlossaryWords(text, subject()));
-  /** A translator needs the whole sentence again when its words change, but not when it only counts. */
+  /** The key that re-creates the sentence for the browser's translator. It changes with the words, but not with numbers. */
   const wording = $derived(
     JSON.stringify(pieces.map((one) => (one.isVerbatim ? one : one.text.replace(/\d+/g, '0')))),
   );
 
-  // A span with a role, not a button: the text must not move, or be read aloud again, when it gets the underline.
+  // The attributes that make a span act as a button. Swapping in a real button would move the text, and screen readers
+  // would read it again.
   function pressable({ name, text, lesson }: GlossaryEntry) {
     const onclick = (event: Event) => {
       event.preventDefault();
@@ -58,7 +62,8 @@
 </script>
 
 <span>
-  <!-- Not {#key}: that needs its anchor, which a translator may drop. A new item is put before the old one. -->
+  <!-- Works like {#key}, which needs an anchor node that the browser's translator may remove. {#each} inserts the new
+       item before the old one instead. -->
   {#each [wording] as key (key)}
     <span>
       {#each pieces as { text: piece, word, isVerbatim }, i (i)}
@@ -82,7 +87,7 @@
 
 <style>
   [role='button'] {
-    /* More room for a thumb, without moving the lines. */
+    /* Enlarges the touch target without moving the lines of text. */
     position: relative;
     padding-block: var(--s1);
     text-decoration: underline dotted;

@@ -16,7 +16,7 @@
   }
   const { title, about, text, lesson, onClose }: Props = $props();
 
-  /** A guest in the hall has not loaded the lessons. The link works without its title. */
+  /** The title loads on demand, because a guest in the hall has not loaded the lessons. The link works without it. */
   let lessonTitle = $state('');
   const loadTitle = getLessonTitleLoader();
   onMount(() => {

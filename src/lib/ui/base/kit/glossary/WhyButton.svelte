@@ -2,12 +2,12 @@
   import type { Why } from '#protocols/shared/contract/display/events.ts';
   import { createExplanationOpener } from './open-explanation.ts';
 
-  /** Stands after the sentence `about`, and gives its reason. */
+  /** The “Why?” button after the sentence `about`. It opens the explanation `why`. */
   const { about, why }: { readonly about: string; readonly why: Why } = $props();
   const explain = createExplanationOpener();
 
   function onclick(event: Event) {
-    // The line round it may be a link too.
+    // The button may be inside a link, which must not be followed.
     event.preventDefault();
     explain({ title: 'Why?', about, ...why });
   }
@@ -17,7 +17,7 @@
 
 <style>
   button {
-    /* More room for a thumb, without moving the lines. */
+    /* Enlarges the touch target without moving the lines of text. */
     min-height: 0;
     margin-block: -6px;
     padding: 5px var(--s1);

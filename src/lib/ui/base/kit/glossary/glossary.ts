@@ -1,7 +1,7 @@
-/** The words of the field that screens use, each with one plain sentence and the lesson that shows it. */
+/** The glossary: the technical terms on the screens, each with a short definition and the lesson that shows it. */
 import { splitVerbatim, type TextSegment } from '#ui/base/translation/verbatim.ts';
 
-/** `protocols`: the words below. A dictionary: an application's own words, which load with it. */
+/** Which glossary applies: `protocols` is the one in this file; an application supplies an index of its own terms. */
 export type GlossarySubject = 'protocols' | GlossaryIndex;
 
 interface GlossaryIndex {
@@ -369,7 +369,7 @@ export const glossary: readonly GlossaryEntry[] = [
   ),
 ];
 
-/** Of two forms that begin alike, the earlier one counts. */
+/** Builds the lookup table and the pattern that find `words` in a text. If two forms match, the one listed first wins. */
 export function buildGlossaryIndex(words: readonly GlossaryEntry[]): GlossaryIndex {
   const byForm = new Map(
     words.flatMap((one) =>
@@ -391,7 +391,7 @@ export function splitAtGlossaryWords(
   text: string,
   subject: GlossarySubject = 'protocols',
 ): GlossarySegment[] {
-  // Words inside quotations are left alone: people wrote those.
+  // Words inside quotation marks are skipped, because they are user input.
   const pieces = text
     .split(/(“[^”]*”)/)
     .flatMap((part) =>

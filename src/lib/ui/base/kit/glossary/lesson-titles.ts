@@ -1,7 +1,7 @@
-/** An explanation links to a lesson. The lessons stand above the kit, so the app says how to get their titles. */
+/** Explanations link to lessons, but the kit may not import them. So the app supplies a loader for their titles. */
 import { getContext, setContext } from 'svelte';
 
-/** Resolves to `''` for an unknown id, and rejects if the lessons do not load. */
+/** Loads a lesson's title. Resolves to `''` for an unknown id, and rejects if the lessons do not load. */
 export type LessonTitleLoader = (id: string) => Promise<string>;
 
 const key = Symbol('lesson titles');

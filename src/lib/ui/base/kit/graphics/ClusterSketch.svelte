@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ClusterSketchData } from './cluster-sketch.ts';
 
-  /** A decoration: the text beside it must say what it shows. `size` is in pixels. */
+  /** A small picture of a cluster. Screen readers skip it, so the text beside it must describe it. `size` is in pixels. */
   const { sketch, size = 52 }: { sketch: ClusterSketchData; size?: number } = $props();
   const { seats, colours = [0], leaders, crashed, liars, cutOff = [] } = $derived(sketch);
 

@@ -3,7 +3,7 @@
 
   /** A shared icon by its name, or a feature's own by its strokes on the same grid. */
   type Props = ({ readonly name: IconName } | { readonly path: string }) & {
-    /** In px, or relative to the type around it. */
+    /** The width and height: a number of px, or a length relative to the font size. */
     readonly size?: number | `${number}em`;
   };
   const { size = 20, ...icon }: Props = $props();

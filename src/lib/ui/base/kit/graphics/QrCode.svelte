@@ -7,7 +7,7 @@
     readonly label: string;
   }
   const { text, label }: Props = $props();
-  /** A value of its own, so that the QR code is drawn again only when the text changes: drawing takes 3 ms. */
+  /** `$derived` skips equal values, so the QR code is redrawn only when the text changes. Drawing takes 3 ms. */
   const same = $derived(text);
   const svg = $derived(renderSVG(same, { border: 2, pixelSize: 8, ecc: 'M' }));
 </script>

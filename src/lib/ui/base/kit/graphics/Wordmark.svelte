@@ -1,4 +1,4 @@
-<!-- The name and its mark: five seats, one of them the leader. -->
+<!-- Synod's name and logo: five seats, one of them the leader. -->
 <span class="mark" translate="no">
   <svg viewBox="0 0 32 32" aria-hidden="true">
     <circle class="ring" cx="16" cy="17.5" r="11" />

@@ -1,7 +1,7 @@
 /** A still picture of a cluster, small enough for a card. Seats are numbered clockwise from 0 at the top. */
 export interface ClusterSketchData {
   readonly seats: number;
-  /** Of the colours of terms, from 0 to 5: one for all seats, or one for each. */
+  /** Indexes into the palette of terms, from 0 to 5: one for all seats, or one per seat. */
   readonly colours?: readonly number[];
   readonly leaders?: readonly number[];
   readonly crashed?: readonly number[];

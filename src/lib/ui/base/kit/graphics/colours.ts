@@ -4,16 +4,16 @@ import { forgedCommand } from '#protocols/shared/contract/service/forged-command
 /** Number of colours for terms or views before they repeat: ColorBrewer's Set2, as in RaftScope. */
 export const eraColours = 6;
 
-/** The fill of a term or view. `first` is the first that can have a leader; earlier ones have no colour. */
+/** The fill colour of a term or view. `first` is the lowest term that can have a leader; earlier terms are grey. */
 export function eraColour(era: number | null, first: number): string {
   if (era === null || era < first) return 'var(--term-none)';
   return `var(--term-${(era - first) % eraColours})`;
 }
 
-/** The fill of what the person at a seat wrote, where there are no terms. `null` is grey: the writer has no seat. */
+/** The fill colour of a command by its writer's seat, for protocols without terms. `null` (no seat) is grey. */
 export const seatColour = (index: number | null): string => eraColour(index, 0);
 
-/** Paler than those of terms. Each has a token `--value-<name>`. */
+/** The palette for values, paler than the palette for terms. Each colour has a token `--value-<name>`. */
 const valueColours = [
   'red',
   'orange',
@@ -25,14 +25,14 @@ const valueColours = [
   'pink',
   'brown',
 ];
-/** With this start of the hash (FNV-1a), the values of lessons and scenarios all get different colours. */
+/** The seed of the FNV-1a hash, chosen so that the values in lessons and scenarios all get different colours. */
 const hashBasis = 6_074;
-/** A log shortens a long value, and the state does not. */
+/** Only a prefix is hashed, so that a long value keeps its colour where a log truncates it. */
 const hashedCharactersMax = 24;
 
 /**
- * The fill of a value. It depends on nothing else, so two values may share one: a word must always stand beside it.
- * The value `blue` is blue, and the one that liars invent is red. `null` is grey: no value, or one that is hidden or not known.
+ * The fill colour of a value, chosen by its hash. Two values may share a colour, so always show a label too. The value
+ * `blue` is blue, and the value that liars forge is red. `null` (no value, hidden or unknown) is grey.
  */
 export function valueColour(value: string | null): string {
   if (value === null) return 'var(--term-none)';
@@ -44,6 +44,6 @@ export function valueColour(value: string | null): string {
   return `var(--value-${valueColours[(hash >>> 8) % valueColours.length]})`;
 }
 
-/** The fill of the person with this number, from 0. Neighbours differ much, and a name must always stand on it. */
+/** The fill colour of the person with this number, from 0. Consecutive numbers contrast well. Always show the name too. */
 export const personColour = (number: number): string =>
   `var(--value-${valueColours[(5 + 5 * number) % valueColours.length]})`;

@@ -1,4 +1,4 @@
-/** Strokes on a 24 by 24 grid. They are part of the code, so the browser loads no files for them. */
+/** The icons, as SVG paths on a 24 by 24 grid. They are inlined, so the browser loads no files for them. */
 export const iconPaths = {
   crown: 'M4 18h16M4 15 3 7l5 4 4-6 4 6 5-4-1 8z',
   crash: 'M6 6l12 12M18 6 6 18',

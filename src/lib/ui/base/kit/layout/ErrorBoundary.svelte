@@ -2,12 +2,12 @@
   import type { Snippet } from 'svelte';
   import type { Attachment } from 'svelte/attachments';
 
-  /** A part of a screen that is drawn from what other tabs say. If drawing it fails, the rest of the screen goes on. */
+  /** Wraps a part of a screen that renders data from other tabs. If it throws, the rest of the screen keeps working. */
   const { children }: { readonly children: Snippet } = $props();
 
   const retryMs = 2_000;
 
-  /** The next traces may be drawable again. */
+  /** Renders again after a pause, because newer traces may not cause the error. */
   function retry(reset: () => void): Attachment {
     return () => {
       const timer = setTimeout(reset, retryMs);

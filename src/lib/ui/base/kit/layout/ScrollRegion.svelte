@@ -4,9 +4,9 @@
   /** A part of the screen that scrolls if its content is too large, also by keyboard. */
   interface Props extends Omit<HTMLAttributes<HTMLDivElement>, 'class'> {
     readonly label: string;
-    /** A `region` is a landmark, and keeps the arrow keys for itself. In a `group` they move the time bar. */
+    /** A `region` is an ARIA landmark, in which the arrow keys scroll. In a `group` they move the time bar. */
     readonly role?: 'region' | 'group';
-    /** With a border, and as high as its parent allows. */
+    /** Adds a border, and makes the region as high as its parent allows. */
     readonly framed?: boolean;
   }
   const { label, role = 'region', framed = false, children, ...rest }: Props = $props();

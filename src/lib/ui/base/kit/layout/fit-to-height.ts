@@ -21,7 +21,7 @@ export const fitToHeight: Attachment<HTMLElement> = (box) => {
       if (isFull()) part.style.display = 'none';
     }
   }
-  // In the next frame: a change of size inside the observer's own frame makes browsers raise "ResizeObserver loop".
+  // Adjust in the next frame: resizing inside the observer's callback raises the error "ResizeObserver loop".
   let frame = 0;
   function adjustSoon(): void {
     cancelAnimationFrame(frame);

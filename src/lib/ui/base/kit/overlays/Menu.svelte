@@ -5,13 +5,13 @@
   import type { IconName } from '../graphics/icons.ts';
   import { lightDismiss, type PopoverFocus } from './popover.ts';
 
-  /** A tool of a bar that opens a list of buttons. A press on one of them, Esc or a press outside closes it. */
+  /** A toolbar button that opens a list of buttons. A press on one of them, Esc or a press outside closes the list. */
   interface Props {
     readonly label: string;
     readonly icon: IconName;
     /** How many things in the list wait for a decision. */
     readonly waiting?: number;
-    /** For a tool at the left end of a foot. */
+    /** Opens the list upwards, for a button at the left end of a footer. */
     readonly opensUp?: boolean;
     readonly children: Snippet;
   }
@@ -19,7 +19,7 @@
   let isOpen = $state(false);
   let opener: HTMLElement;
 
-  /** A sheet that one of the buttons opens gives the focus back to the opener. */
+  /** Focuses the menu's button, so that a sheet opened from the list returns the focus there when it closes. */
   function close(focus: PopoverFocus) {
     isOpen = false;
     if (focus === 'inside') opener.focus({ preventScroll: true });
@@ -68,7 +68,7 @@
     padding: var(--s2);
   }
 
-  /* Not removed: a sheet that one of its buttons has opened stays visible. */
+  /* The closed list is hidden but stays in the DOM, so that a sheet opened from it stays visible. */
   .closed {
     visibility: hidden;
   }
@@ -103,7 +103,7 @@
     }
   }
 
-  /* Its width follows the type, which is larger on a wall. */
+  /* The list's width scales with the font size, which is larger on a wall. */
   .up {
     position: absolute;
     inset: auto auto calc(100% + var(--s1)) 0;

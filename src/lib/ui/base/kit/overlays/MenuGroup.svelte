@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** Some buttons of a `Menu`, under a title. It is hidden while it has none. */
+  /** A titled group of buttons in a `Menu`. An empty group is hidden. */
   const { title, children }: { readonly title: string; readonly children: Snippet } = $props();
 </script>
 
@@ -26,7 +26,7 @@
     display: none;
   }
 
-  /* Its words stand below those of the buttons that have an icon. */
+  /* Indents a button without an icon, so that its label lines up with the other labels. */
   .group :global(button:not(dialog *, li *, [role], :has(svg))) {
     text-indent: calc(20px + var(--s3));
   }

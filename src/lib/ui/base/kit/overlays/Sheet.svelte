@@ -76,7 +76,7 @@
     overflow: hidden;
   }
 
-  /* The browser would still draw the page behind it. */
+  /* Hides the page behind a full-page dialog, which the browser would otherwise keep painting. */
   :global(body):has(dialog.full) {
     visibility: hidden;
   }

@@ -1,4 +1,4 @@
-/** The sizes of window that layouts tell apart. No other file knows how large a phone is. */
+/** The breakpoints of all layouts. No other file knows how large a phone is. */
 
 const narrow = '(max-width: 760px)';
 const notNarrow = '(min-width: 761px)';
@@ -6,19 +6,19 @@ const phoneSideways = '(max-height: 500px) and (orientation: landscape)';
 
 /** Media queries by name. A style says `@media (--phone)`, and a script `new MediaQuery(media.phone)`. */
 export const media = {
-  /** Held either way. */
+  /** A phone in portrait or landscape orientation. */
   phone: `${narrow}, ${phoneSideways}`,
   'phone-upright': `${narrow} and (orientation: portrait)`,
   'phone-sideways': phoneSideways,
   'not-phone': `${notNarrow} and (min-height: 501px)`,
-  /** For what depends on the width alone, such as columns that become one. */
+  /** For layouts that depend only on the width, such as columns that collapse into one. */
   narrow,
   'not-narrow': notNarrow,
-  /** A bar has room for all its tools. */
+  /** The window is large enough for a toolbar to show all its buttons. */
   wide: '(min-width: 1100px) and (min-height: 501px)',
   'not-wide': '(max-width: 1099px), (max-height: 500px)',
   'very-narrow': '(max-width: 420px)',
-  /** A slide has to use smaller type. */
+  /** The window is so low that a slide needs a smaller font. */
   short: '(max-height: 640px)',
 } as const;
 

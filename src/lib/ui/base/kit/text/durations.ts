@@ -10,7 +10,7 @@ export function formatDuration(ms: number): string {
 /** `42 s ago`, `3 min ago`. */
 export const formatAgo = (ms: number): string => `${formatElapsed(Math.max(0, ms))} ago`;
 
-/** `8 s`, `40 s`, `3 min`: without tenths, for times that are read while they run. */
+/** `8 s`, `40 s`, `3 min`: a duration without tenths, for a counter that is still running. */
 export const formatElapsed = (ms: number): string =>
   ms < 9_950 ? `${Math.round(ms / 1_000)} s` : formatDuration(ms);
 
@@ -27,7 +27,7 @@ export function formatClockTime(at: number): string {
   return new Date(at).toTimeString().slice(0, 8);
 }
 
-/** The time `at` of a run in ms since 1970. */
+/** Converts the time `at` on a run's clock to Unix time, in ms. */
 export const wallClockOf = (
   { zeroAt }: { readonly zeroAt?: number | undefined },
   at: number,

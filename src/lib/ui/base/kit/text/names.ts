@@ -1,4 +1,4 @@
-/** Names where there is little space. */
+/** Shortens names and lists of names for small spaces. */
 import { graphemesOf } from '#signaling/rules/names.ts';
 
 /** `Ana`, `Ana and Ben`, `Ana, Ben and 3 more`. */

@@ -52,14 +52,14 @@ export type NoticeChoiceId =
 export interface NoticeChoice {
   readonly id: NoticeChoiceId;
   readonly label: string;
-  /** What happens then. */
+  /** Explains what the choice does. It is shown below the button. */
   readonly note: string;
 }
 
 export interface NoticeText {
   readonly title: string;
   readonly text: string;
-  /** The first is the one that most people want. */
+  /** The notice's buttons. The first is the one that most people want. */
   readonly choices: readonly NoticeChoice[];
 }
 

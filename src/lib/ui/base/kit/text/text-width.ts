@@ -1,6 +1,6 @@
 /** Estimates the width of text, so that layouts are pure functions and need no browser. */
 
-/** In em. The first pattern that matches counts. */
+/** The width of each class of characters, in em. The first pattern that matches wins. */
 const letterWidths: readonly (readonly [RegExp, number])[] = [
   [/^[ijlI .,:·'’]/, 0.37],
   [/^[frt-]/, 0.49],
@@ -10,10 +10,13 @@ const letterWidths: readonly (readonly [RegExp, number])[] = [
   [/^[ -\u024f]/, 0.8],
   [/^[\u0370-\u06ff]/, 0.85],
 ];
-/** Chinese, emoji and all others. */
+/** The width of Chinese characters, emoji and all other characters, in em. */
 const otherWidth = 1.25;
 
-/** In em, for bold text in DejaVu Sans. That is the widest of the usual system fonts, so real text is rarely wider. */
+/**
+ * Estimates the width of `text` in em. It assumes bold DejaVu Sans, the widest common system font, so real text is
+ * rarely wider.
+ */
 export const textWidthOf = (text: string): number =>
   Array.from(text).reduce(
     (sum, letter) => sum + (letterWidths.find(([kind]) => kind.test(letter))?.[1] ?? otherWidth),

@@ -21,14 +21,12 @@ import { RemoteClock } from './remote-clock.ts';
 export const causalWaitMsOf = (voters: number): number =>
   voters > limits.smallRoomMax ? 0 : 1_000;
 
-/**
- * A step that took less than this to arrive, in ms, is not late, whatever other replicas say that they know of it.
- */
+/** A step that arrives within this time, in ms, is never marked as late, whatever other replicas report. */
 const promptMs = 250;
-/** Waiting updates of one seat. With more, the oldest wait no longer: each new one makes a screen scan them all. */
+/** The most updates buffered for one seat; beyond it, the oldest are released. This bounds the cost of each scan. */
 const waitingMax = 128;
 
-/** Between two steps with the same time, in ms. */
+/** The gap that is inserted between two steps with the same timestamp, in ms. */
 const instantMs = 0.001;
 
 /** A session event about one seat. */
@@ -41,10 +39,10 @@ export interface ReceivedUpdate {
 
 export interface TracedStep {
   readonly from: ReplicaId;
-  /** How often its replica had started. */
+  /** How many times the replica had started when it took this step. */
   readonly incarnation: number;
   readonly event: WireTraceEvent<unknown>;
-  /** Its possible effects were shown before it. */
+  /** Whether steps that this one may have caused were already shown. */
   readonly isLate: boolean;
 }
 
@@ -56,23 +54,23 @@ export interface ConsistentCut {
 }
 
 interface Waiting extends ReceivedUpdate {
-  /** The steps of its seat are shown up to this moment once it is shown. */
+  /** The logical time up to which the seat's steps are shown once this update is released. */
   readonly reach: LogicalMoment;
 }
 
 interface Seat {
   readonly clock: RemoteClock;
   waiting: readonly Waiting[];
-  /** Its steps are shown up to this moment. */
+  /** The logical time up to which this seat's steps have been shown. */
   shown: LogicalMoment;
-  /** Effects of its steps up to this moment may have been shown already. */
+  /** Other seats' updates were shown without waiting for this seat's steps up to this logical time. */
   owes: LogicalMoment;
-  /** Its machine is down, by its tab's report. */
+  /** Whether the seat's tab reports that its replica has crashed or halted. */
   isDown: boolean;
   faults: readonly LinkFault[];
 }
 
-/** The steps of a replica up to a moment. */
+/** A causal dependency: all steps of one replica up to a logical time. */
 type Cause = readonly [ReplicaId, LogicalMoment];
 
 /** The updates that can be shown, by seat. */
@@ -172,7 +170,7 @@ export class CausalOrderBuffer {
       const [incarnation, lamport] = reach(this.#seat(cause[0]), ready.get(cause[0]));
       if (incarnation === moment[0] && lamport >= moment[1]) return [];
       if (!this.#isSilent(cause, ready)) return [cause];
-      // Its trace will not come soon. The causes of its steps are earlier steps of the others.
+      // This replica's trace will not arrive soon. Wait for its possible causes instead: the others' earlier steps.
       const others = [...this.#seats].map(([other, seat]): Cause => {
         return [other, [reach(seat, ready.get(other))[0], moment[1]]];
       });
@@ -205,7 +203,7 @@ export class CausalOrderBuffer {
       const { incarnation } = batch;
       const { shown, owes } = this.#seat(from);
       return batch.events.map((event) => {
-        // A restarted replica counts from the beginning again, but its steps come after the earlier ones.
+        // A restart resets the Lamport clock, but the new steps must still sort after the old ones.
         const rank = Math.max(ranks.get(from) ?? 0, event.lamport);
         ranks.set(from, rank);
         const isOwed = !isLaterMoment([incarnation, event.lamport], latest(shown, owes));

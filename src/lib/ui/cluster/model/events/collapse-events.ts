@@ -1,11 +1,11 @@
-/** Collapses many events into few lines. The log has them all, so each past moment is collapsed as it was then. */
+/** Collapses related events into fewer lines. The log keeps all events, so any past moment can be collapsed too. */
 import { list } from '#protocols/shared/contract/display/words.ts';
 import type { EventLogLine } from './event-log.ts';
 
 /** More replicas than this are counted, not named. */
 const namedMax = 4;
 
-/** Collapses only between other events, such as faults and commits, so that no effect moves before its cause. */
+/** Collapses runs of lines, but never across a fault, commit or similar line, so no effect moves before its cause. */
 export function collapseEvents(lines: readonly EventLogLine[]): EventLogLine[] {
   const stretches: EventLogLine[][] = [[]];
   for (const line of lines) {

@@ -19,7 +19,7 @@ export interface CommandHistoryEntry {
   /** As typed: `put colour = teal`. */
   readonly text: string;
   readonly state: 'waiting' | 'done' | 'refused' | 'unknown';
-  /** In words; empty while waiting, and if the answer says no more than that it is one. */
+  /** The result in words; empty while waiting, and if the answer is a plain acknowledgement. */
   readonly outcome: string;
   /** How a read was served and its cost, in words; empty for writes and while waiting. */
   readonly served: string;
@@ -28,7 +28,7 @@ export interface CommandHistoryEntry {
   readonly index: number | null;
 }
 
-/** Lines kept. */
+/** The maximum number of commands in the history. */
 const linesMax = 100;
 
 /** What a read cost, and how far it can be trusted. */
@@ -85,7 +85,7 @@ export class CommandHistory {
     this.#lines = [...this.#lines.slice(1 - linesMax), { id: line, moment, text, ...fresh }];
   }
 
-  /** An answer came at `now`, in ms. */
+  /** Buffers an answer that arrived at `now` (in ms) until `settle` shows it. */
   answered(answer: SettledCommand, now: number): void {
     this.#early = [...this.#early, [answer, now]];
   }

@@ -12,16 +12,16 @@ import { markCommandVerbatim } from '../untrusted/mark-verbatim.ts';
 import type { ConsistentCut } from './causal-order.ts';
 import type { EventLog } from './event-log.ts';
 
-/** Commits of a batch that get a line each. If there are more, or some are missing, one line counts them. */
+/** Up to this many new commits get a line each. If there are more, or some are missing, one line counts them. */
 const commitsListedMax = 3;
-/** Such a line keeps counting for this long, in ms. */
+/** How long a line that counts commits is updated in place, in ms. */
 const burstMs = 3_000;
-/** How long a commit waits, in ms, until enough seats name its command. */
+/** How long the line for a commit waits for enough seats to report the same command, in ms. */
 const commandMsMax = 1_000;
-/** Executed entries of one seat that wait for the others: a liar must not fill the memory with them. */
+/** The most unconfirmed entries kept for one seat, so that a liar cannot exhaust the memory. */
 const appliedMax = 16;
 
-/** How a replica executed an entry. */
+/** One replica's report that it executed an entry. */
 interface Applied extends ClaimSource {
   /** `null`: an entry without a command, such as a new leader's. */
   readonly command: Command | null;
@@ -42,7 +42,7 @@ export class CommitLogger {
   readonly #eventLog: EventLog;
   readonly #claimSource: (id: ReplicaId) => ClaimSource;
   readonly #seats = new Map<ReplicaId, Seat>();
-  /** The line that counts many commits, from `first` on, while it is fresh. */
+  /** The latest line that counts many commits: its id, the first index that it covers, and when it was added. */
   #burst = { id: 0, first: 0, since: -Infinity };
   #waitsSince: number | null = null;
 
@@ -89,7 +89,7 @@ export class CommitLogger {
     return seat;
   }
 
-  /** Returns `false` if the commits up to `upTo` still wait for their commands. */
+  /** Logs the commits up to `upTo`. Returns `false` if it must still wait for their commands to be confirmed. */
   #logCommits(upTo: number, terms: Terms): boolean {
     const first = this.loggedUpTo + 1;
     const now = this.#eventLog.now();
@@ -116,14 +116,14 @@ export class CommitLogger {
     return true;
   }
 
-  /** The earliest first. */
+  /** The seats' reports of executing `index`, earliest first. */
   #claimsOn(index: number): readonly Applied[] {
     const claims = [...this.#seats.values()].flatMap(({ applied }) => applied.get(index) ?? []);
     return claims.sort((one, other) => one.at - other.at);
   }
 }
 
-/** The claim with which enough seats name the same command. */
+/** The first claim that brings enough seats into agreement on one command; `undefined` if there is none. */
 function confirming(claims: readonly Applied[]): Applied | undefined {
   const alike = new Map<string, readonly Applied[]>();
   return claims.find((claim) => {

@@ -20,7 +20,7 @@ export interface EventLogLine extends Partial<Pick<EventSentence, 'why' | 'foldi
 
 /** Lines kept: enough for half an hour of a busy room. */
 const linesMax = 2_000;
-/** A line that comes later than this, in ms, counts as heard late: traces wait for a second at most. */
+/** An event older than this when it is logged, in ms, counts as late. Traces are buffered for a second at most. */
 const lateMs = 2_000;
 
 /** Whether older lines may have been dropped. */
@@ -75,7 +75,7 @@ export class EventLog {
     return line.id;
   }
 
-  /** Drops the oldest line. A member that has reported half of all lines displaces only its own. */
+  /** Drops the oldest line. If the new line's reporter fills over half of the log, drops that member's oldest. */
   #dropOne({ reportedBy }: EventLogLine): void {
     const own = reportedBy ? this.#lines.filter((line) => line.reportedBy === reportedBy) : [];
     const place = own.length > linesMax / 2 ? this.#lines.indexOf(own[0] as EventLogLine) : 0;

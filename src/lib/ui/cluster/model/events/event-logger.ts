@@ -64,10 +64,10 @@ export class EventLogger {
   readonly sources: EventSources;
   readonly #eventLog: EventLog;
   readonly #name: (id: ReplicaId) => string;
-  /** For this epoch. */
+  /** This logger and the next are replaced in each epoch. */
   #notes: ReplicaNoteLogger;
   #commits: CommitLogger;
-  /** One line reports the facilitator's partition, so its single cuts get none. */
+  /** The facilitator's partition. It is logged as one line, so the links that it cuts are not logged separately. */
   #partition: PartitionSides | null = null;
   readonly #delayLoggedAt = new Map<ReplicaId, number>();
 
@@ -125,7 +125,7 @@ export class EventLogger {
     this.#eventLog.forget(member);
   }
 
-  /** Adds a line that only its first member reports, unless that member is over its rate limit. */
+  /** Adds a line reported only by `about[0]`, unless that member is over its rate limit. */
   #report(
     text: string,
     tone: Tone,
@@ -174,7 +174,7 @@ export class EventLogger {
     }
   }
 
-  /** Logs a fork for which there are only digests. Without two backed sides, it relies on the report of one seat. */
+  /** Logs a fork known only from unsigned digests. Unless two sides are corroborated, the line names its source. */
   reportedFork(fork: ReportedFork): void {
     const about = [...new Set(fork.sides.flatMap(({ seats }) => seats))];
     const weak = fork.sides.filter(
@@ -232,7 +232,7 @@ export class EventLogger {
     const other = (faults: readonly LinkFault[]): string =>
       JSON.stringify(faults.map((fault) => ({ ...fault, cut: null })));
     if (cutNow.length + healed.length === 0 && other(before) !== other(after)) {
-      // A tab reports its links one by one.
+      // A tab reports each link separately, so changes that come close together get one line.
       const isLogged = at - (this.#delayLoggedAt.get(from) ?? -Infinity) < oneChangeMs;
       if (isLogged) return;
       this.#delayLoggedAt.set(from, at);
@@ -256,7 +256,7 @@ export class EventLogger {
     if (state === 'up') this.#eventLog.add(`Linked with ${name}${how}`, 'plain', [peer]);
   }
 
-  /** Logs that this screen has lost its epoch or its facilitator's orders, and returns that text. */
+  /** Logs that a cluster's data or this facilitator's orders were lost, and returns the logged text. */
   reportLoss(loss: keyof typeof lossTexts): string {
     this.#eventLog.add(lossTexts[loss], 'warning', []);
     return lossTexts[loss];
@@ -289,7 +289,7 @@ export class EventLogger {
     if (policyBefore) for (const text of this.#rightsChanged(policyBefore, policy)) log(text);
   }
 
-  /** What the signer of `after` did about the door and the deputies. */
+  /** Describes the changes between two policies: who may enter, removed guests, and deputies. */
   #rightsChanged(before: SignedPolicy, after: SignedPolicy): readonly string[] {
     const added = (old: readonly ReplicaId[], now: readonly ReplicaId[]): string[] =>
       now.filter((id) => !old.includes(id)).map((id) => this.#name(id));

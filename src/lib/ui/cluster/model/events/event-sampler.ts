@@ -8,10 +8,10 @@ import type { TracedStep } from './causal-order.ts';
 /** At most this many decisions per period (in ms): nobody can read more. */
 const decisionsMax = 4;
 const periodMs = 3_000;
-/** Topics and decisions remembered. */
+/** The maximum number of topics and decisions to remember. */
 const knownMax = 512;
 
-/** What the sentences about a step need besides its notes. */
+/** The context needed to turn the notes of a step into sentences. */
 export function eventCircumstancesOf(
   { from, event: { cause } }: TracedStep,
   nameOf: EventContext['nameOf'],
@@ -43,7 +43,7 @@ export class EventSampler {
     const known = this.#known.get(key);
     if (known !== undefined) return known;
     this.#recent = this.#recent.filter(({ at }) => decision.at - at < periodMs);
-    // One replica that invents decisions must not take the places of all others.
+    // A replica that invents decisions must not use up the quota of the others.
     const [first] = this.#recent;
     const rest = this.#recent.filter(({ from }) => from !== first?.from);
     const isOfOne =

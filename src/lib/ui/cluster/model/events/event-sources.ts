@@ -3,8 +3,8 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isCorroborated, type ClaimSource } from '#runtime/room/corroboration.ts';
 
 /**
- * Lines of one member at once, and then per second. Honest members stay below that, and a flood of notes or reports
- * cannot scroll the lines of the others away.
+ * The rate limit for one member's lines: the burst size, then the rate per second. Honest members stay below it, and a
+ * flood from one member cannot scroll the others' lines away.
  */
 const linesAtOnceMax = 40;
 const linesPerSecond = 2;
@@ -13,7 +13,7 @@ export class EventSources {
   readonly name: (id: MemberId) => string;
   readonly claimSource: (id: MemberId) => ClaimSource;
   readonly #now: () => number;
-  /** By member: when it may send a whole burst again, in ms. */
+  /** For each member, the time in ms at which its token bucket is full again. */
   readonly #fullAt = new Map<MemberId, number>();
 
   constructor(

@@ -27,16 +27,19 @@ export interface EvidenceContext {
 }
 
 export interface SignedStatementView {
-  /** `PRE-PREPARE`. */
+  /** The message type, such as `PRE-PREPARE`. */
   readonly kind: string;
-  /** `view 0, n 3, digest 1f3a9c02`. */
+  /** The signed fields in words: `view 0, n 3, digest 1f3a9c02`. */
   readonly text: string;
   /** 128 hex digits. */
   readonly signature: string;
   readonly subject: Subject | null;
-  /** The commands of its subject: `lunch = soup`; `null` if no replica has reported them to this screen. Without a subject: its own words. */
+  /**
+   * The commands that the statement is about: `lunch = soup`. `null` if no replica has reported them to this screen.
+   * For a statement without a subject, this is the protocol's description of the statement.
+   */
   readonly value: string | null;
-  /** What gives `value` its colour; `null` unless it is a command. */
+  /** The string that determines the colour of `value`; `null` unless `value` is a command. */
   readonly colouredValue: string | null;
   /** For a proposal: the replicas that have reported it, and their names. */
   readonly receivers: readonly MemberId[];
@@ -49,19 +52,19 @@ export interface ConvictionView {
   readonly accused: MemberId;
   readonly name: string;
   readonly mine: boolean;
-  /** Its number in the catalogue: `E1`. */
+  /** The id of this kind of evidence in the protocol's catalogue, such as `E1`. */
   readonly kind: string;
-  /** `two proposals for one slot`. */
+  /** A short name for what the accused signed: `two proposals for one slot`. */
   readonly title: string;
-  /** `Ben told Eva “x = 1”, and told Ana “x = 2”.` Empty unless two values for one place are known. */
+  /** The lie in a sentence: `Ben told Eva “x = 1”, and told Ana “x = 2”.` Empty unless both values are known. */
   readonly story: string;
   /** What the statements prove, after the name: `proposed two batches …`. */
   readonly claim: string;
   /** One or two, all signed by the accused. */
   readonly statements: readonly SignedStatementView[];
-  /** The other replicas that say that they got all of them. */
+  /** The other replicas that report having received all of the statements. */
   readonly holders: readonly MemberId[];
-  /** Verifies the signatures: 64 hex digits. */
+  /** The public key of the accused, which verifies the signatures: 64 hex digits. */
   readonly publicKey: string;
 }
 
@@ -69,17 +72,17 @@ export interface ForkSideView {
   readonly holder: string;
   /** Whether the holder signed one of the votes. Otherwise it only claims to hold them. */
   readonly signed: boolean;
-  /** One of its equal votes. */
+  /** One of this side's matching votes, which shows the decided value. */
   readonly decided: SignedStatementView;
   readonly signers: readonly { readonly id: MemberId; readonly name: string }[];
 }
 
 /** Two logs that contradict each other, and the verdict of forensics. */
 export interface ForkView {
-  /** `slot 3`. */
+  /** The position that was decided twice, such as `slot 3`. */
   readonly what: string;
   readonly ledgers: readonly [ForkSideView, ForkSideView];
-  /** The names that the evidence gives; empty if it cannot tell. */
+  /** The names of the replicas that the evidence convicts; empty if it cannot identify any. */
   readonly liars: readonly string[];
   readonly because: string;
 }
@@ -164,7 +167,7 @@ export function forkViewOf(
   };
 }
 
-/** `lies (PB1, PB5)` or `lost its disk`; empty for an honest replica. */
+/** Describes the declared faults: `lies (PB1, PB5)`, `lost its disk`. Empty for an honest replica. */
 export function describeFaultDeclaration({
   behaviours,
   lostDisk,

@@ -9,7 +9,7 @@ import type { ConsistentCut } from './causal-order.ts';
 import { eventCircumstancesOf } from './event-sampler.ts';
 
 export class LeaderRequestStatus {
-  /** The newest sentence about the last request; empty before the first. */
+  /** The status of the last request, as a sentence; empty if there has been no request. */
   text = '';
   /** The last request, until its outcome is known. */
   #open: LeaderRequest | null = null;

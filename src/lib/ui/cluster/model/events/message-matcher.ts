@@ -8,21 +8,21 @@ import type { WireTraceEvent } from '#runtime/host/trace-wire.ts';
 import type { ReplicaStepId } from '#runtime/host/trace.ts';
 import type { StepVectorClock, SpaceTimePoint } from './space-time-chart.ts';
 
-/** Messages of one sender that are still expected somewhere. Older ones were lost, or their receipts are not shown. */
+/** The most unmatched messages kept per sender. Older ones were lost, or their receipt was not traced. */
 const expectedMax = 512;
-/** Messages of one sender that are kept after their receipt, because a duplicate may follow. */
+/** How many matched messages are kept per sender, because a duplicate may still arrive. */
 const receivedMax = 256;
 
 /** One message to one receiver. */
 export interface SentMessage {
   readonly to: ReplicaId;
   readonly message: MessageSummary;
-  /** The sender's step, and what the sender knew after it. */
+  /** The step that sent the message, and the sender's vector clock after that step. */
   readonly sentIn: ReplicaStepId;
   readonly knows: StepVectorClock;
-  /** Where it left; absent if that step is not drawn. */
+  /** The diagram's point that sent the message; absent if that step is not drawn. */
   point?: SpaceTimePoint;
-  /** Where it first arrived; absent if it did not, or if this screen does not know. */
+  /** The point that first received the message; absent if this screen knows of no receipt. */
   arrived?: SpaceTimePoint;
 }
 
@@ -40,7 +40,7 @@ export const messagesSentBy = (
   );
 
 export class MessageMatcher {
-  /** Both by sender, the oldest first. */
+  /** The unmatched and the matched messages of each sender, oldest first. */
   readonly #expected = new Map<ReplicaId, SentMessage[]>();
   readonly #received = new Map<ReplicaId, SentMessage[]>();
 

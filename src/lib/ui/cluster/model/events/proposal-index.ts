@@ -25,7 +25,7 @@ import type { KeyValueStorage } from '#runtime/platform/platform.ts';
 interface Report {
   /** Its commands in short; empty if it has none. */
   readonly text: string;
-  /** What gives it its colour; `null` without a command. */
+  /** The value that determines the proposal's colour; `null` if it has no command. */
   readonly value: string | null;
   /** The replicas that say that they got this proposal, with these commands. */
   readonly receivers: readonly MemberId[];
@@ -36,7 +36,7 @@ interface Claim extends Omit<Report, 'receivers'> {
   readonly isReceived: boolean;
 }
 
-/** By {@link proposalKey}. */
+/** The report on each proposal, keyed by {@link proposalKey}. */
 export type ProposalReports = Readonly<Record<string, Report>>;
 
 const storedSchema = v.pipe(
@@ -54,7 +54,7 @@ const storedSchema = v.pipe(
 
 export const proposalKey = ({ place, digest }: ProposalName): string => `${place} ${digest}`;
 
-/** A `put` reads as what it claims: `lunch = soup`. */
+/** Describes a proposal's commands. A `put` is shown without its verb: `lunch = soup`. */
 export function proposalText(batch: BatchSummary): string {
   const { command } = batch;
   return command?.op === 'put'
@@ -62,13 +62,13 @@ export function proposalText(batch: BatchSummary): string {
     : batchText(batch);
 }
 
-/** Evidence comes within seconds of its proposals. */
+/** How many proposals are remembered. Recent ones suffice: evidence arrives within seconds of its proposals. */
 export const recentProposalsMax = 2_048;
 
 export class ProposalIndex {
   readonly #rules: Accountability | null;
   readonly #claimSource: EventSources['claimSource'];
-  /** Oldest first. */
+  /** What each replica reports about each recent proposal, oldest proposal first. */
   readonly #recent = new BoundedMap<string, Map<MemberId, Claim>>(recentProposalsMax);
   #named: ProposalReports = {};
   #save: (text: string) => void = () => undefined;
@@ -118,8 +118,9 @@ export class ProposalIndex {
   }
 
   /**
-   * Any seat can name false commands for a digest (T4). So this tab's own replica decides, or else most of those that
-   * are not convicted. A replica is listed as a receiver only beside the commands that it has named itself.
+   * Decides which commands a digest stands for. Any seat can report false ones (T4), so this trusts the tab's own
+   * replica, or else the most common report of unconvicted seats. Only replicas that reported these same commands are
+   * listed as receivers.
    */
   #reportOn(key: string, liars: readonly MemberId[]): Report | null {
     const all = [...(this.#recent.get(key) ?? [])].map(([id, claim]) => ({ id, ...claim }));

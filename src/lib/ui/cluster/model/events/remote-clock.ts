@@ -1,15 +1,15 @@
 /** Converts times of another device's clock to this one's. */
 
-/** Messages per span. Only the last two spans count, since devices correct their clocks. */
+/** The samples in one window. Only the last two windows count, because devices adjust their clocks. */
 const samplesPerSpan = 32;
 
 export class RemoteClock {
-  /** The smallest difference between arriving and sending, clock offset included: in this span, and in the last. */
+  /** The minimum of arrival time minus send time (delay plus clock offset), in this window and the previous one. */
   #minDelay = Infinity;
   #minDelayBefore = Infinity;
   #samples = 0;
 
-  /** A message that was sent at `at`, by that clock, arrived at `now`, by this one. */
+  /** Adds a sample: a message was sent at remote time `at`, and arrived at local time `now`. */
   learn(at: number, now: number): void {
     this.#minDelay = Math.min(this.#minDelay, now - at);
     if (++this.#samples < samplesPerSpan) return;
@@ -18,7 +18,7 @@ export class RemoteClock {
     this.#samples = 0;
   }
 
-  /** The time here when it was `at` there. Late by the fastest message's delay: less than a few ms on most links. */
+  /** Converts the remote time `at` to local time. The result is late by the minimum latency, usually a few ms. */
   read(at: number): number {
     return at + Math.min(this.#minDelay, this.#minDelayBefore);
   }

@@ -14,14 +14,14 @@ import type { EventLog } from './event-log.ts';
 import { EventSampler, eventCircumstancesOf } from './event-sampler.ts';
 import type { EventSources } from './event-sources.ts';
 
-/** Lines that wait for confirmation. The oldest then keeps the name of its source. */
+/** The most lines that may await confirmation. An evicted line keeps its prefix "Ana says:" for good. */
 const claimsMax = 128;
 
 interface Claim {
   readonly line: number;
   readonly from: ReplicaId;
   readonly sentence: EventSentence;
-  /** By seat, its sentence on the same topic. */
+  /** The sentence that each seat has reported on the same topic. */
   readonly texts: Map<ReplicaId, string>;
 }
 
@@ -29,7 +29,7 @@ export class ReplicaNoteLogger {
   readonly #eventLog: EventLog;
   readonly #sources: EventSources;
   readonly #selection = new EventSampler();
-  /** By topic, or else by sentence. */
+  /** The unconfirmed claims, keyed by their topic, or by their text if they have no topic. */
   readonly #claims = new BoundedMap<string, Claim>(claimsMax);
   readonly #summaries = new Map<ReplicaId, ReplicaSummary>();
 

@@ -1,6 +1,6 @@
 /**
- * Removes from a seat's update what no replica can report (T4): replicas that have no seat, and a roster that cannot
- * change. What is left can be false, but only about its sender.
+ * Removes impossible data from a seat's untrusted update (T4), such as replicas without a seat, or changes to a fixed
+ * roster. The rest may still be false, but only about its sender.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
@@ -44,7 +44,7 @@ function confinedBatch(batch: TraceBatch<unknown>, cluster: ClusterRoster): Trac
   };
 }
 
-/** Each receiver of a message becomes an arrow in the diagram. */
+/** Bounds the sends of a step and their receivers, because the diagram draws an arrow for each receiver. */
 function confinedEffects({ effects }: WireTraceEvent<unknown>, { members }: ClusterRoster) {
   let sends = 0;
   return effects.flatMap((effect): WireTraceEffect<unknown> | readonly [] => {
@@ -71,7 +71,7 @@ function confinedSummary(
   };
 }
 
-/** One fault for each seat at most. */
+/** Keeps only the faults of links to members of the cluster, and at most one for each member. */
 const toSeats = (faults: readonly LinkFault[], { members }: ClusterRoster): readonly LinkFault[] =>
   members.flatMap((member) => faults.find(({ peer }) => peer === member) ?? []);
 

@@ -12,11 +12,11 @@ import type { ReplicaCondition } from '../seat-view.ts';
 import type { ConsistentCut, TracedStep } from './causal-order.ts';
 import { messagesSentBy, MessageMatcher, type SentMessage } from './message-matcher.ts';
 
-/** Points kept by default. */
+/** The default for the maximum number of points in the diagram. */
 const pointsMax = 20_000;
 /**
- * Characters of events that the column of another tab's replica keeps, and the least that a point counts. So a false
- * trace can neither fill the memory nor displace the points of the others.
+ * The memory quota of a remote replica's column, in characters of events, and the minimum cost of one point. With it, a
+ * forged trace can neither exhaust the memory nor evict the points of other replicas.
  */
 const columnCharactersMax = 4_000_000;
 const pointCharactersMin = 500;
@@ -28,14 +28,14 @@ export interface SpaceTimePoint {
   /** Its place in the order of all steps, drawn or not. */
   readonly id: number;
   readonly seat: ReplicaId;
-  /** From 0, never decreasing with `id`. Points of one row have no influence on each other. */
+  /** The row in the diagram, from 0. It never decreases as `id` grows. Points in one row are concurrent. */
   readonly row: number;
   readonly at: number;
-  /** The replica's term or view after it. */
+  /** The replica's term or view after this step. */
   readonly era: number | null;
-  /** How often it had started. */
+  /** How many times the replica had started when it took this step. */
   readonly incarnation: number;
-  /** `null` for a change of its machine. */
+  /** The traced step; `null` if the point marks a change of the machine's condition, such as a crash. */
   readonly event: WireTraceEvent<unknown> | null;
   /** The condition of its machine from here on. */
   readonly condition: ReplicaCondition;
@@ -43,7 +43,7 @@ export interface SpaceTimePoint {
   cause: SpaceTimePoint | null;
   /** The messages that it sent, and where they arrived as far as this screen knows. */
   readonly sent: readonly SentMessage[];
-  /** The last step of each replica that could have influenced this one, by {@link Point.id}. */
+  /** The vector clock: each replica's last step that could have influenced this one, by {@link SpaceTimePoint.id}. */
   readonly knows: StepVectorClock;
 }
 
@@ -53,10 +53,10 @@ export type StepVectorClock = ReadonlyMap<ReplicaId, number>;
 /** A row that stands for routine steps. */
 export interface RoutineStepsRow {
   readonly row: number;
-  /** Of the steps, on the clock of this screen. */
+  /** The times of the first and the last of these steps, on this screen's clock. */
   readonly from: number;
   readonly to: number;
-  /** Messages that arrived. */
+  /** The number of messages received in these steps. */
   readonly messages: number;
 }
 
@@ -64,7 +64,7 @@ export type IsNotableStep = (event: WireTraceEvent<unknown>) => boolean;
 
 interface Column {
   points: SpaceTimePoint[];
-  /** The size of its first `weighed` points. */
+  /** The total size of the first `weighed` points, in characters. */
   characters: number;
   weighed: number;
   knows: StepVectorClock;
@@ -77,7 +77,7 @@ export class SpaceTimeChart {
   readonly #pointsMax: number;
   readonly #matcher = new MessageMatcher();
   readonly #columns = new Map<ReplicaId, Column>();
-  /** In the order of rows. */
+  /** The points of all replicas, sorted by row. */
   #points: SpaceTimePoint[] = [];
   #folds: RoutineStepsRow[] = [];
   #nextId = 0;
@@ -89,7 +89,7 @@ export class SpaceTimeChart {
     this.#pointsMax = max;
   }
 
-  /** In the order of rows; the array is replaced when it grows. */
+  /** The points of all replicas, sorted by row. The array grows in place, and is replaced when points are dropped. */
   get points(): readonly SpaceTimePoint[] {
     return this.#points;
   }
@@ -103,7 +103,7 @@ export class SpaceTimeChart {
     return this.#columns.get(seat)?.points ?? [];
   }
 
-  /** The row after the last. */
+  /** The index after the last row. */
   get end(): number {
     return Math.max(this.#points.at(-1)?.row ?? -1, this.#folds.at(-1)?.row ?? -1) + 1;
   }
@@ -181,7 +181,7 @@ export class SpaceTimeChart {
     this.#routine = { messages: messages + Number(isMessage), from: from || at, to: at };
   }
 
-  /** Ends a quiet time with a row that counts its messages. */
+  /** After a quiet period, adds one row that counts the routine messages of that period. */
   #fold(at: number): void {
     const last = this.#points.at(-1);
     const { messages, ...time } = this.#routine;
@@ -222,7 +222,7 @@ export class SpaceTimeChart {
 
   #keep(isKept: (point: SpaceTimePoint) => boolean): void {
     for (const point of this.#points) {
-      // Otherwise each point would keep its causes, and theirs, for ever.
+      // Unlink dropped points, or the chain of causes would keep them in memory forever.
       if (point.cause && !isKept(point.cause)) point.cause = null;
       for (const sentMessage of point.sent) {
         if (!isKept(point)) delete sentMessage.point;
@@ -269,7 +269,7 @@ function joined(
   return all.set(seat, id);
 }
 
-/** A replica sends its own term or view with its messages. */
+/** Advances a replica's era from a message that it sent, because messages carry their sender's term or view. */
 const laterEra = (era: number | null, { term }: MessageSummary): number | null =>
   term === null ? era : Math.max(term, era ?? 0);
 

@@ -19,26 +19,26 @@ import {
 } from '#runtime/room/moderation/writer-index.ts';
 import { memberNameTag, freeTextTag, storeValueTag } from './text-tags.ts';
 
-/** As many keys and values as a screen shows of the store. */
+/** The maximum number of rows. It matches the number of keys and values that a screen shows of the store. */
 const rowsMax = 400;
-/** Writers that a row names. */
+/** The maximum number of writers named in one row. */
 const namedMax = 3;
-/** Values that are hidden at once for one of their parts. More would push older entries out of the room config. */
+/** The most values to hide because they contain one hidden part. More would evict older ones from the room config. */
 const undividedMax = 16;
 
-/** It contains tags. */
+/** One text that a facilitator can hide. Its strings contain tags of untrusted text. */
 export interface HideableText {
   readonly text: string;
   readonly kind: ModeratedTextKind;
-  /** `by Eve`; empty if nobody knows. */
+  /** Names the writers: `by Eve`. Empty if they are unknown. */
   readonly by: string;
-  /** Those of the text, of its shortened forms in logs, and of values with it as a part. The text's own is first. */
+  /** The fingerprints to hide: first the text's own, then those of its shortened forms and of values that contain it. */
   readonly fingerprints: readonly string[];
 }
 
 const isShortened = ({ text }: TextAuthorship): boolean => text.length > 1 && text.endsWith('…');
 
-/** Keys and values, the newest first. Then the words that only one other replica uses, and values with several parts. */
+/** Lists keys and values (newest first), then free text used by only one other replica, then multi-part values. */
 export function hideableTextsOf(
   moderation: Pick<Moderation, 'writers' | 'valueParts' | 'lacksWriter'>,
   self: MemberId,
@@ -71,7 +71,7 @@ export function hideableTextsOf(
   return [...rows, ...joinedRows(valueParts, rows)];
 }
 
-/** The fingerprints of the newest values that contain a part, by the part's start. */
+/** Maps each part (truncated) to the fingerprints of the newest values that contain it. */
 function undividedByPart(valueParts: ValuePartIndex): Map<string, string[]> {
   const byPart = new Map<string, string[]>();
   for (const parts of valueParts.newest()) {
@@ -97,7 +97,7 @@ function joinedRows(valueParts: ValuePartIndex, others: readonly HideableText[])
   return rows;
 }
 
-/** The fingerprints that the room config lacks, for values that have grown since a part of them was hidden. */
+/** The fingerprints to add to the room config, for values that were appended to after a part was hidden. */
 export function missingHiddenFingerprints({
   valueParts,
   rules,
@@ -115,7 +115,7 @@ export function missingHiddenFingerprints({
     .slice(0, undividedMax);
 }
 
-/** A seat can claim that anybody wrote anything. So a claim with one witness names that witness. */
+/** Names a text's writers. Any seat can forge such a claim, so an unconfirmed one also names its reporter. */
 function writersText({ claims }: TextAuthorship, self: MemberId): string {
   const named = [...claims].flatMap(([writer, [witness, second]]) => {
     if (writer === null || witness === undefined) return [];

@@ -4,7 +4,7 @@ import { inSentence } from '#protocols/shared/contract/display/words.ts';
 import { addVerbatimValue } from '#ui/base/translation/verbatim.ts';
 import { hasUntrustedTextTags } from './text-tags.ts';
 
-/** A tag is skipped: its text was marked when the tag was made. */
+/** Protects `text` from translation. Tagged text is skipped, because it was marked when it was tagged. */
 export function markVerbatim(text: string): void {
   if (hasUntrustedTextTags(text)) return;
   addVerbatimValue(text);

@@ -1,4 +1,4 @@
-/** Reads valibot's schemas: where they have untrusted text (`contract/display/untrusted-text.ts`), and which words they declare. */
+/** Walks valibot schemas to find their untrusted text (`contract/display/untrusted-text.ts`) and their literals. */
 import type * as v from 'valibot';
 import {
   type UntrustedTextKind,
@@ -6,7 +6,7 @@ import {
 } from '#protocols/shared/contract/display/untrusted-text.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 
-/** The parts of a schema. Its `type` says which of them it has. */
+/** The properties that a valibot schema can have. Its `type` determines which are present. */
 export interface SchemaNode extends v.GenericSchema {
   readonly entries?: Readonly<Record<string, SchemaNode>>;
   /** Words in a picklist; schemas in a variant or a union. */
@@ -31,7 +31,7 @@ export type UntrustedTextReplacer = (
 type Mapper = (value: unknown, replace: UntrustedTextReplacer, writer: MemberId | null) => unknown;
 type Fields = Readonly<Record<string, unknown>>;
 
-/** `null` for a schema without untrusted text. A screen tags every trace, so it reads each schema only once. */
+/** Caches each schema's compiled mapper, because every trace is tagged. `null` if it has no untrusted text. */
 const mappers = new WeakMap<SchemaNode, Mapper | null>();
 
 /**
@@ -132,7 +132,7 @@ function valuesOf(schema: SchemaNode | undefined): readonly unknown[] {
 /** The values of all literals and picklists in `schemas`, at any depth. */
 export function schemaLiteralsOf(schemas: readonly v.GenericSchema[]): ReadonlySet<unknown> {
   const all = new Set<SchemaNode>(schemas);
-  // The loop also visits what it adds.
+  // Iterating over a Set also visits the elements added during the loop, so this reaches every depth.
   for (const { type, entries = {}, options = [], items = [], pipe = [], item, wrapped } of all) {
     const variants = type === 'picklist' ? [] : options;
     for (const part of [...Object.values(entries), ...variants, ...items, ...pipe, item, wrapped]) {

@@ -7,7 +7,7 @@ const key = Symbol('untrusted text');
 export const setTextFilter = (shown: () => UntrustedTextFilter): void =>
   void setContext(key, shown);
 
-/** Outside a live room, data has no tags. */
+/** Returns the room's text filter. Outside a live room, data has no tags, so the filter returns it unchanged. */
 export function getTextFilter(): UntrustedTextFilter {
   const current = getContext<(() => UntrustedTextFilter) | undefined>(key);
   return (data) => (current ? current()(data) : data);

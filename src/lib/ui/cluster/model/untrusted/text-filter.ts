@@ -23,10 +23,10 @@ import {
 
 export const hiddenTextPlaceholder = '(hidden)';
 
-/** Strings whose results are cached: the store is drawn with every frame. */
+/** The size of the cache of filtered strings. The cache is needed because the store is drawn in every frame. */
 const stringsMax = 4_096;
 
-/** A copy of plain data without tags. Parts without tags stay the same objects, and so do instances of classes. */
+/** Copies plain data, and replaces its tags by text. Untagged parts and class instances are not copied. */
 export type UntrustedTextFilter = <T>(data: T) => T;
 
 type Source = Pick<Moderation, 'rules' | 'names' | 'nameOf' | 'isAdmitted' | 'lacksWriter'>;
@@ -48,7 +48,7 @@ class Filter {
   #names: Moderation['names'];
   /** The names in the results so far. */
   readonly #used = new Map<MemberId, string>();
-  /** Pictures share most of their parts, and nobody changes them. */
+  /** A cache of filtered objects. Pictures are immutable, and share most of their parts. */
   readonly #objects = new WeakMap<object, unknown>();
   readonly #strings = new Map<string, string>();
 
@@ -59,7 +59,7 @@ class Filter {
     this.#hidden = new Set(this.#rules.hidden);
   }
 
-  /** Whether all results so far are still right. People come and go often, and the whole past costs much to filter. */
+  /** Whether the cached results are still valid. Only used names count: members change often, and refiltering is slow. */
   isCurrent(): boolean {
     const moderation = this.#moderation;
     if (moderation.rules !== this.#rules) return false;
@@ -97,7 +97,7 @@ class Filter {
       return tag.isAlone ? plain : inSentence(plain);
     });
     if (this.#strings.size >= stringsMax) this.#strings.clear();
-    // The writer of a hidden text may still become known.
+    // Do not cache a hidden text: its writer may still become known, which can unhide it.
     if (!filtered.includes(hiddenTextPlaceholder)) this.#strings.set(text, filtered);
     return filtered;
   }
@@ -123,7 +123,7 @@ class Filter {
   #value(parts: readonly WrittenValuePart[]): string {
     const prefixes = valuePrefixesOf(parts);
     const filtered = parts.map(({ text, writer }, i) => {
-      // Harmless parts can spell a word. So it does not help that somebody else wrote the same part.
+      // Harmless parts can add up to an offensive word. So hide a removed guest's part even if others wrote the same.
       const isOfRemoved = parts.length > 1 && writer !== null && this.#hidesWriter(writer);
       const hasHiddenPart =
         writer === null && this.#isListed(prefixes[i] ?? '', wholeValueFingerprintOf);

@@ -43,7 +43,7 @@ function traceSchemaOf(protocol: RoomProtocolName) {
 
 let protocolWords: ReadonlySet<unknown> | undefined;
 
-/** Whether the messages of a protocol declare `text`, such as `pre-commit`. */
+/** Whether `text` is a literal in some protocol's message schema, such as `pre-commit`. */
 function isProtocolWord(text: string): boolean {
   protocolWords ??= schemaLiteralsOf(roomProtocolNames.map((name) => protocolNamed(name).message));
   return protocolWords.has(text);
@@ -59,9 +59,8 @@ export class UntrustedTextTagger {
   }
 
   /**
-   * `event` with tags.
-   *
-   * @throws if it is a trace and the session has no epoch
+   * Returns `event` with its untrusted text replaced by tags.
+   * @throws if the event is a trace and the session has no epoch
    */
   event(event: SessionEvent, { id, run }: EventSession): SessionEvent {
     if (event.type === 'store') return this.#store(event);
@@ -91,7 +90,7 @@ export class UntrustedTextTagger {
     );
   }
 
-  /** The verdict of the check that `reporter` ran, with tags. It repeats what others wrote. */
+  /** Tags the verdict of a linearizability check run by `reporter`, because it quotes others' keys and values. */
   verdict(verdict: HistoryVerdict, reporter: MemberId): HistoryVerdict {
     if (verdict.verdict === 'ok') return verdict;
     const key = freeTextTag(verdict.key);
@@ -101,7 +100,7 @@ export class UntrustedTextTagger {
       command: this.data(commandSchema, operation.command, reporter),
       result: operation.result && this.data(resultSchema, operation.result, reporter),
     });
-    // A violation names one of its operations by identity.
+    // `unexplained` is compared by reference, so it must stay the same object as its entry in `witness`.
     const unexplained = tagged(verdict.unexplained);
     const operations = verdict.witness.map((operation) =>
       operation === verdict.unexplained ? unexplained : tagged(operation),
@@ -121,7 +120,7 @@ export class UntrustedTextTagger {
         return storeValueTag(this.#parts.of(text));
       case 'unknown':
         if (text === '' || isProtocolWord(text)) return text;
-        // The witness must not count as its writer: it may only have passed on the value of a guest.
+        // The reporter must not count as the writer: it may only have forwarded a guest's value.
         this.#writers.note(text, 'value', { writer: null, reporter });
         return storeValueTag(this.#parts.of(text));
     }
@@ -129,7 +128,7 @@ export class UntrustedTextTagger {
 
   #store(event: StoreEvent): StoreEvent {
     const reporter = event.from;
-    // The oldest entry comes last.
+    // Entries arrive newest first. Reverse them, so that their writers are recorded oldest first.
     const entries = [...event.entries.entries()].reverse().map(([i, [key, value]]) => {
       const lastWriter = event.writers[i] ?? null;
       const keyTag = this.#tag(key, 'key', { writer: lastWriter, reporter });

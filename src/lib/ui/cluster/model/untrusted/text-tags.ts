@@ -1,7 +1,7 @@
 /**
- * Names, keys and values are untrusted text: the facilitator may take them back at any time, also in the past. So nothing
- * that a screen keeps contains them as they are. It contains tags, which are strings that may be joined into sentences
- * but not cut. The filter (text-filter.ts) replaces the tags on the way to the components.
+ * Tags are placeholders for untrusted text: names, keys and values. A facilitator may hide such text at any time, even
+ * in the history, so screens store only tags. A tag is a string that may be joined into a sentence, but never cut. The
+ * filter (text-filter.ts) replaces the tags on the way to the components.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { WrittenValuePart } from '#runtime/room/moderation/value-parts.ts';
@@ -14,7 +14,7 @@ const tagPattern = /\ufdd0([ntv])([^\ufdd0\ufdd1]*)\ufdd1/g;
 /** Stands for the name of `id`. */
 export const memberNameTag = (id: MemberId): string => `${open}n${id}${close}`;
 
-/** Stands for a key, a value, or other words of somebody else. It is encoded, so no text can end its own tag. */
+/** Makes the tag for a key, a value or other untrusted text. The text is escaped, so it cannot close the tag. */
 export const freeTextTag = (text: string): string =>
   text === '' ? '' : `${open}t${encoded(text)}${close}`;
 

@@ -7,7 +7,7 @@
   import ValueIcon from './ValueIcon.svelte';
   import { bitLabel } from './phases.ts';
 
-  /** Whom the own replica has heard in its present step, and its coin. */
+  /** Shows the votes that this tab's replica has received in its current step, and its coin. */
   const { seat, seats, switches, operate }: OwnReplicaProps = $props();
   const open = $derived(seat.summary?.instances?.open);
   const detail = $derived(seat.summary ? detailOf(seat.summary) : undefined);
@@ -108,7 +108,7 @@
     box-shadow: 0 4px 0 var(--ink);
   }
 
-  /* It keeps the focus while it is closed, for the next flip. */
+  /* The button uses `aria-disabled`, not `disabled`, so that it keeps the focus for the next flip. */
   [aria-disabled='true'] {
     color: var(--ink-soft);
     background: transparent;

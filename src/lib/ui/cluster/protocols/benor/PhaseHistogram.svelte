@@ -1,7 +1,7 @@
 <script lang="ts">
   import { histogramBarsMax, type PhaseDistribution } from './phases.ts';
 
-  /** In which phase the room's instances ended, beside the calculated distribution. */
+  /** A histogram of the phases in which the room's instances ended, beside the expected distribution. */
   const { histogram }: { readonly histogram: PhaseDistribution } = $props();
   const { instances, mean, expectedMean, bars } = $derived(histogram);
   const top = $derived(Math.max(...bars.flatMap(({ seen, expected }) => [seen, expected])));

@@ -5,7 +5,7 @@
   interface Props {
     readonly value: Bit | null;
     readonly size?: number;
-    /** Its place inside another picture. */
+    /** The icon's position inside a parent SVG. */
     readonly x?: number;
     readonly y?: number;
   }

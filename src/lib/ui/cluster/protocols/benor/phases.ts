@@ -27,14 +27,14 @@ export function describeReplicaStep(summary: ReplicaSummary, newest: number): st
 
 /** The last bar stands for this phase and all later ones. */
 export const histogramBarsMax = 10;
-/** Later phases change the expected mean by less than 0.1. */
+/** The number of phases to calculate. Later phases would change the expected mean by less than 0.1. */
 const phasesCalculated = 600;
 
 export interface PhaseDistribution {
   readonly instances: number;
   readonly mean: number;
   readonly expectedMean: number;
-  /** Numbers of instances, by the phase of the last decision. */
+  /** For each phase, the observed and the expected number of instances whose last replica decided in it. */
   readonly bars: readonly {
     readonly phase: number;
     readonly seen: number;
@@ -64,7 +64,7 @@ export function phaseDistributionOf(
     const phases = own.map(([, , phase]) => phase).sort((a, b) => b - a);
     const [latest = 0, second = 0] = phases;
     const last = second > 0 ? Math.min(latest, second + 1) : Math.min(latest, phasesCalculated);
-    // The others have not reported this instance yet, or have forgotten it.
+    // Skip an instance that too few replicas report. The others have not reported it yet, or have forgotten it.
     if (zeros + ones < thresholds.wait || last === 0) return [];
     const key = `${n} ${model} ${zeros} ${ones}`;
     const chances =

@@ -1,4 +1,4 @@
-/** For a wall: what each replica wants, and what it waits for. */
+/** Ben-Or's table for the wall: the value that each replica prefers, and what it waits for. */
 import { detailOf } from '#protocols/benor/summary.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import { startedInstancesOf, instanceRows } from '#ui/cluster/model/consensus-instances.ts';

@@ -2,10 +2,10 @@
   import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import { bitLabel, type CoinView } from './rounds.ts';
 
-  /** The coin of a round in its envelope, with a seal for each seat. */
+  /** Draws a round's common coin as an envelope, with one seal for each seat's share. */
   const { envelope }: { readonly envelope: CoinView } = $props();
   const { round, seals, needed, coin, isFixed } = $derived(envelope);
-  // No tick: a share is checked only if it spoils a coin.
+  // A given share gets no check mark, because shares are verified only if they combine to an invalid coin.
   const marks = { given: '●', false: '✗', missing: '' };
   const words = { given: 'share given', false: 'false share', missing: 'no share yet' };
 </script>
@@ -50,7 +50,7 @@
     border-radius: 3px;
   }
 
-  /* The flap. */
+  /* The SVG is the flap of the envelope. */
   svg {
     position: absolute;
     inset: -1px 0 auto;

@@ -6,7 +6,7 @@
   import CoinEnvelope from './CoinEnvelope.svelte';
   import { coinViewOf, describeCoin, coinOutcomeOf, bitLabel } from './rounds.ts';
 
-  /** The coin as the own replica knows it, what each side would mean for it, and the button for its share. */
+  /** Shows the coin as this tab's replica knows it, the effect of each outcome, and a button to release its share. */
   const { seat, seats, switches, operate }: OwnReplicaProps = $props();
   const rounds = $derived(detailOf(seat.summary)?.rounds ?? []);
   const round = $derived(rounds.findLast(({ left }) => left.length > 0));

@@ -7,7 +7,7 @@
   import CoinEnvelope from './CoinEnvelope.svelte';
   import { describeCoin, coinOutcomeOf, coinRoundsOf, bitLabel } from './rounds.ts';
 
-  /** The coin of the newest round, the moment that binds the round, and what each replica made of each coin. */
+  /** Shows the newest round's coin, whether its votes are final, and what each replica did after each coin. */
   const { seats, Explained }: ProtocolDetailProps = $props();
   const view = $derived(coinRoundsOf(seats));
 </script>

@@ -11,7 +11,7 @@ import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 
 type Seat = Pick<SeatView, 'id' | 'name' | 'mine' | 'liar' | 'summary' | 'confirmationsNeeded'>;
 
-/** Rounds that an honest replica may be ahead of the others. */
+/** How many rounds an honest replica may be ahead of the others. */
 const roundsAheadMax = 1;
 
 export const bitLabel = (value: Bit): string => instances.values[value];
@@ -25,7 +25,7 @@ export interface CoinView {
     readonly share: 'given' | 'false' | 'missing';
   }[];
   readonly coin: Bit | null;
-  /** CC11: everybody knows this coin without any share. */
+  /** Whether this round's coin is a constant that needs no shares (CC11). */
   readonly isFixed: boolean;
 }
 
@@ -58,19 +58,22 @@ export function describeCoin({ seals, needed, coin, isFixed }: CoinView): string
   return missing === 1 ? 'One more share opens the coin.' : `${missing} more shares open the coin.`;
 }
 
-/** What a replica that is left with these values does if the coin shows `coin`. */
+/** What a replica does if the round's votes leave it with the values `left`, and the coin shows `coin`. */
 export function coinOutcomeOf(left: readonly Bit[], coin: Bit) {
   const verb = decides(left, coin) ? 'decides' : left.length === 1 ? 'keeps' : 'takes';
   return { verb, word: bitLabel(nextEstimate(left, coin)) } as const;
 }
 
 export interface CoinRoundBinding {
-  /** `unbound`: shares are out, but no CONF phase came before them. */
+  /** Whether the round's votes are final. `unbound` means that shares were released without a CONF phase. */
   readonly stage: 'voting' | 'bound' | 'unbound';
   readonly text: string;
 }
 
-/** CCI5: a value can stand alone only if it does so in one of the n − f CONF messages that any honest replica has. */
+/**
+ * Says which value can still be decided in this round. A value qualifies only if every honest replica has, among its n
+ * − f CONF messages, one with just that value (CCI5).
+ */
 function bindingOf(honest: readonly RoundSummary[], { isFixed }: CoinView): CoinRoundBinding {
   if (!honest.some(({ left }) => left.length > 0)) {
     return { stage: 'voting', text: 'The replicas still vote, so no honest one gives its share.' };
@@ -91,7 +94,7 @@ function bindingOf(honest: readonly RoundSummary[], { isFixed }: CoinView): Coin
   return { stage: 'bound', text: `The votes are final: ${what}.` };
 }
 
-/** What the seats say of one round, without the coins and the shares of others that too few of them have seen. */
+/** Filters the seats' reports of one round: drops coins, and others' shares, that too few seats confirm. */
 function confirmedOf(
   seats: readonly Seat[],
   cells: readonly (RoundSummary | undefined)[],
@@ -111,7 +114,7 @@ function confirmedOf(
   });
 }
 
-/** `null` before the first round. */
+/** Builds a row for each round of the newest instance; `null` if no round has begun. */
 export function coinRoundsOf(seats: readonly Seat[]) {
   const details = seats.map(({ summary }) => detailOf(summary));
   const newest = lastShownInstance(seats);
@@ -129,7 +132,7 @@ export function coinRoundsOf(seats: readonly Seat[]) {
     const honest = cells.flatMap((cell, i) => (cell && !seats[i]?.liar ? cell : []));
     return { round, cells, envelope, binding: bindingOf(honest, envelope) };
   });
-  // An open envelope stays until the next one gets its first share.
+  // Keep showing a revealed coin until the next round's coin gets its first share.
   const shown = rows.find(({ binding }) => binding.stage !== 'voting') ?? rows.at(-1);
   return shown ? { instance, rows, shown } : null;
 }

@@ -1,4 +1,4 @@
-/** For a wall: the shares of one coin, and what each replica made of it. */
+/** The table for the wall: the shares of one coin, and what each replica did once it was revealed. */
 import { wallTextCell, type WallTableBuilder } from '#ui/cluster/protocols/wall-table.ts';
 import { describeCoin, coinOutcomeOf, coinRoundsOf, bitLabel } from './rounds.ts';
 

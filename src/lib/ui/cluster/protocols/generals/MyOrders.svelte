@@ -6,7 +6,7 @@
   import type { OwnReplicaProps } from '#ui/cluster/protocols/protocol-ui.ts';
   import ReceivedOrders from './ReceivedOrders.svelte';
 
-  /** What this lieutenant heard about the newest order. Nobody counts the majority for the person. */
+  /** Shows the messages that this lieutenant received about the newest order. The user works out the majority. */
   const { seat, seats, switches }: OwnReplicaProps = $props();
   const { isSigned, m } = $derived(settingOf(switches));
   const all = $derived(detailOf(seat.summary).heard.filter(({ path }) => path !== ''));

@@ -12,7 +12,7 @@
   import RelayPaths from './RelayPaths.svelte';
   import { describeSynchronyAssumption, orderLabel } from './order-text.ts';
 
-  /** The newest instance: a row for each lieutenant, and a column for each general whom it hears. */
+  /** A table of the newest instance: a row for each lieutenant, and a column for each general who sends to it. */
   const { seats, switches, Explained }: ProtocolDetailProps = $props();
   const { isSigned, m } = $derived(settingOf(switches));
   const names = $derived(seats.map(({ name }) => name));
@@ -38,7 +38,7 @@
   );
 </script>
 
-<!-- In a box of its own, so that a full panel does not make it lower. -->
+<!-- The wrapper keeps a full panel from shrinking the table's height. -->
 <div>
   <ScrollRegion label="Who heard what">
     <ReplicaTable translate="no" {columns} isCentred>

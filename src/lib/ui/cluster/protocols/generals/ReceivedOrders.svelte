@@ -3,7 +3,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { namesOnPath, quoteRelayedOrder } from './order-text.ts';
 
-  /** What one general heard. The commander's own words are solid, and reports about them dashed. */
+  /** Lists the orders that one general received. Direct orders have a solid border, and relayed ones a dashed one. */
   interface Props {
     readonly heard: readonly (ReceivedOrder & { readonly isForged?: boolean })[];
     readonly names: readonly string[];

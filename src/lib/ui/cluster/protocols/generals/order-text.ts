@@ -1,4 +1,4 @@
-/** What a general heard, in words. */
+/** Formats the orders that a general has received. */
 import { seconds } from '#protocols/shared/contract/display/words.ts';
 import { wordFor } from '#protocols/generals/events.ts';
 import { generalsOn, type ReceivedOrder } from '#protocols/generals/rules.ts';

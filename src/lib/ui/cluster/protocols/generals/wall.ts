@@ -1,4 +1,4 @@
-/** For a wall: what each honest lieutenant has heard, and from whom. */
+/** The table for the wall: which orders each honest lieutenant has received, and from whom. */
 import { settingOf } from '#protocols/generals/setting.ts';
 import { detailOf } from '#protocols/generals/summary.ts';
 import { lastShownInstance } from '#ui/cluster/model/consensus-instances.ts';

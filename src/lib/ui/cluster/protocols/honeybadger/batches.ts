@@ -1,4 +1,4 @@
-/** One slot of HoneyBadger in words: the way of each batch, and what the slot waits for. */
+/** Describes one slot of HoneyBadger: the progress of each batch, and what the slot waits for. */
 import { byzantineQuorum, faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
 import { list } from '#protocols/shared/contract/display/words.ts';
@@ -9,7 +9,7 @@ import { sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';
 export interface BatchCell {
   readonly text: string;
   readonly state: 'ahead' | 'working' | 'done' | 'out';
-  /** While it counts messages: how much of the needed number is there, from 0 to 1. */
+  /** The fraction of the needed messages received so far, from 0 to 1. Set only while the stage counts messages. */
   readonly share?: number;
 }
 
@@ -58,7 +58,10 @@ export const batchCellsOf = (proposal: ProposalSummary, n: number): readonly Bat
   contentOf(proposal, n),
 ];
 
-/** @param names of the proposers, by place */
+/**
+ * Says what the slot waits for, or which batches it has taken.
+ * @param names the proposers' names, in the order of `proposals`
+ */
 export function describeSlotProgress(
   proposals: readonly ProposalSummary[],
   names: readonly string[],

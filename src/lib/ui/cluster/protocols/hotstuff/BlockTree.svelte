@@ -13,13 +13,13 @@
   import TreeLines from './TreeLines.svelte';
   import TreeRow from './TreeRow.svelte';
 
-  /** The block tree, growing downwards, with its certificates and the place of each replica. */
+  /** Draws the block tree from the top down, with its certificates and each replica's locked and committed block. */
   interface Props extends ProtocolDetailProps {
     readonly variant: ChainVariant;
   }
   const { seats, switches, variant, Explained }: Props = $props();
 
-  /** `null`: the newest block. */
+  /** The digest of the block that the user has selected; `null` follows the newest block. */
   let pinned = $state<string | null>(null);
 
   const merged = $derived(mergeBlockTrees(seats));

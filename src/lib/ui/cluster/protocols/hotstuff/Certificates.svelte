@@ -7,9 +7,9 @@
     certificateFormRows,
   } from './certificate-text.ts';
 
-  /** Both forms of a certificate: their sizes, and what forensics can prove with them. */
+  /** Compares signature lists with aggregate signatures: their sizes, and what forensics can prove with them. */
   interface Props {
-    /** Voters. */
+    /** The number of voters. */
     readonly n: number;
     readonly quorum: number;
     readonly aggregate: boolean;

@@ -2,7 +2,7 @@
   import { treeDotRadius, treeRowHeight, treeLaneX, type BlockTreeLayout } from './layout.ts';
   import type { TreeTableRow } from './tree-rows.ts';
 
-  /** The certificates between blocks, and dots in place of missing blocks. The rows have the words. */
+  /** Draws certificates as lines between blocks, and dots for missing blocks. `TreeRow` shows the text. */
   interface Props {
     readonly rows: readonly TreeTableRow[];
     readonly layout: BlockTreeLayout;

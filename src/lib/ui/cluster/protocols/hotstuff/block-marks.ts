@@ -1,4 +1,4 @@
-/** The places of replicas in the tree: the block that each is locked on, and the last that it committed. */
+/** Marks in the block tree that show each replica's locked block and last committed block. */
 import type { BlockRef } from '#protocols/hotstuff/summary.ts';
 import { eraColour } from '#ui/base/kit/graphics/colours.ts';
 import { list } from '#protocols/shared/contract/display/words.ts';
@@ -8,9 +8,9 @@ export type BlockMarkKind = 'lock' | 'commit';
 
 export interface BlockMark {
   readonly kind: BlockMarkKind;
-  /** `all 4`, `Ana and Ben`, `12 replicas`. */
+  /** The replicas in short: `all 4`, `Ana and Ben`, `12 replicas`. */
   readonly text: string;
-  /** All names: `locked on it: Ana, Ben and Cleo`. */
+  /** The tooltip, with all names: `locked on it: Ana, Ben and Cleo`. */
   readonly title: string;
   /** The colours of these replicas' views, as on their nodes: each once, and only a few. */
   readonly colours: readonly string[];
@@ -28,7 +28,7 @@ const words: Readonly<Record<BlockMarkKind, string>> = {
 const stepOf = ({ tree }: ReplicaTree, kind: BlockMarkKind): BlockRef =>
   kind === 'lock' ? tree.lock : tree.committed;
 
-/** Marks on the block with this digest; `null`: on blocks older than those shown. */
+/** The marks on the block with this digest or, if `block` is `null`, on all blocks older than those shown. */
 export function blockMarksAt(
   block: string | null,
   shown: ReadonlySet<string>,

@@ -22,7 +22,7 @@ const phaseLabels: Readonly<
   commit: { votes: 'commit votes', certified: 'decided' },
 };
 
-/** `committed`, `proposed, votes 2 of 3`. */
+/** A block's status in a few words: `committed`, `proposed, votes 2 of 3`. */
 export function blockStatusText(block: TreeBlock, merged: MergedBlockTree): string {
   const { standing, lane } = block;
   if (standing === 'committed') return lane === 0 ? 'committed' : 'committed: a fork';
@@ -35,7 +35,7 @@ export function blockStatusText(block: TreeBlock, merged: MergedBlockTree): stri
   return certified ? votes : `proposed, ${votes}`;
 }
 
-/** By the latest certificate that any replica has or is locked on. */
+/** The word for the block's latest certified phase, by any replica's certificate or lock; `null` if uncertified. */
 function certifiedWord(
   { digest, certificate }: BlockSummary,
   merged: MergedBlockTree,
@@ -62,7 +62,7 @@ function ballotFor(
   return collections.toSorted(later)[0] ?? null;
 }
 
-/** `QC 3 of 4: Ana, Ben and Cleo`. */
+/** Names a block's quorum certificate and its signers: `QC 3 of 4: Ana, Ben and Cleo`. */
 function describeCertificate({ certificate }: BlockSummary, merged: MergedBlockTree): string {
   if (!certificate) return 'no QC';
   const { phase, signers } = certificate;
@@ -94,7 +94,7 @@ function blockStatusSentence(block: TreeBlock, merged: MergedBlockTree): string 
   return `Committed and executed by ${names(done)}, not yet by ${names(rest)}.${fork}`;
 }
 
-/** Whether it reports the block as committed, or has committed a descendant. */
+/** Whether the replica reports the block as committed, or has committed a descendant of it. */
 export function hasCommitted(
   { tree }: ReplicaTree,
   { digest }: BlockSummary,

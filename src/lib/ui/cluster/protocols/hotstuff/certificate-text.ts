@@ -1,10 +1,10 @@
-/** What a screen says about the two forms of a certificate. */
+/** Texts that compare the two forms of a certificate: a list of signatures, and an aggregate signature. */
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 
 export interface CertificateFormRow {
   readonly form: string;
   readonly signatures: string;
-  /** `1,348`. */
+  /** The size in bytes, formatted for display: `1,348`. */
   readonly bytes: string;
   readonly chosen: boolean;
 }
@@ -13,7 +13,7 @@ const ed25519SignatureBytes = 64;
 /** A compressed point of G1. */
 const blsSignatureBytes = 48;
 
-/** `Certificates: lists of 3 signatures`. */
+/** The heading that names the form in use: `Certificates: lists of 3 signatures`. */
 export function certificatesTitle(quorum: number, isAggregate: boolean): string {
   return isAggregate
     ? `Certificates: aggregates of ${quorum} shares`
@@ -43,7 +43,7 @@ export function certificateFormRows(
   ];
 }
 
-/** What forensics can prove with either form, and with an anonymous one. */
+/** Explains what forensics can prove with a list, an aggregate, and an anonymous threshold signature. */
 export function certificateEvidenceTexts(n: number): readonly string[] {
   const liars = faultsTolerated(n) + 1;
   return [

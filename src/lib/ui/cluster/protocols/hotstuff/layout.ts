@@ -6,9 +6,9 @@ import type { MergedBlockTree, TreeBlock } from './merged-tree.ts';
 export interface CertificateLine {
   readonly key: string;
   readonly path: string;
-  /** Of the stroke, in pixels. */
+  /** The stroke width, in pixels. */
   readonly width: number;
-  /** `QC 3/4`; empty if no certificate is known, as for genesis. */
+  /** The number of signers, as `QC 3/4`. Empty if no certificate is known, as for genesis. */
   readonly label: string;
   readonly x: number;
   readonly y: number;
@@ -16,24 +16,24 @@ export interface CertificateLine {
 }
 
 export interface BlockTreeLayout {
-  /** Of all lanes together. */
+  /** The total width of all lanes. */
   readonly width: number;
   readonly height: number;
-  /** Tops of the rows. */
+  /** The y coordinate of each row's top edge. */
   readonly tops: readonly number[];
   readonly lines: readonly CertificateLine[];
 }
 
-/** Of a row that can be pressed: large enough for a thumb. */
+/** The height of a clickable row, which must be large enough for a thumb. */
 const blockHeight = 46;
 const otherHeight = 30;
-/** Of a block's box, in the middle of its row. The line to it takes the rest. */
+/** The size of a block's box. The box is centred in its row, and the lines use the remaining height. */
 export const blockBoxWidth = 38;
 const boxHeight = 26;
 const rise = (blockHeight - boxHeight) / 2;
 const lanePitch = 48;
 const margin = 4;
-/** Of the dot for genesis, or for the next block. */
+/** The radius of the dot that stands for genesis or for the next block. */
 export const treeDotRadius = 4;
 
 export const treeLaneX = (lane: number): number => margin + blockBoxWidth / 2 + lane * lanePitch;

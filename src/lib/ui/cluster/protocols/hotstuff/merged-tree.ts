@@ -28,10 +28,10 @@ export interface ReplicaTree {
 export type BlockStatus = 'proposed' | 'certified' | 'committed' | 'abandoned';
 
 export interface TreeBlock extends BlockSummary {
-  /** `b7`; further blocks of the same view are `b7′` and so on. */
+  /** The block's label, such as `b7` in view 7. Further blocks of that view are `b7′`, `b7′′` and so on. */
   readonly name: string;
   readonly standing: BlockStatus;
-  /** 0 for the main branch. */
+  /** The column in which the block is drawn; 0 for the main branch. */
   readonly lane: number;
 }
 
@@ -39,20 +39,20 @@ export interface MergedBlockTree {
   readonly sources: readonly ReplicaTree[];
   /** The reachable replica in the highest view. */
   readonly frontier: ReplicaTree;
-  /** By place; `undefined` if this screen has no seat for it. */
+  /** The seat of each voter, by its index in the configuration; `undefined` if this screen has no such seat. */
   readonly voters: readonly (SeatView | undefined)[];
-  /** Of the voters, by place. */
+  /** The names of the voters, in the order of `voters`. */
   readonly names: readonly string[];
-  /** By view, ascending. */
+  /** All known blocks, sorted by ascending view. */
   readonly blocks: readonly TreeBlock[];
   /** The blocks of lane 0, ascending: each is the parent of the next. */
   readonly chain: readonly TreeBlock[];
 }
 
-/** An honest leader enters its view before the others. A tree that is further ahead is not drawn. */
+/** How many views a replica may be ahead and still be drawn. An honest leader enters its view before the others. */
 const viewsAheadMax = 2;
 
-/** `null` while no tree is known. */
+/** Merges the block trees that the seats report; `null` if none has reported one. */
 export function mergeBlockTrees(seats: readonly SeatView[]): MergedBlockTree | null {
   const treeIn = ({ summary }: SeatView) => summary && treeOf(summary);
   const lastView = highestPlausibleNumber(seats, (seat) => treeIn(seat)?.view, viewsAheadMax);
@@ -91,7 +91,7 @@ function votersOf({ seat }: ReplicaTree, seats: readonly SeatView[]): (SeatView 
   return voters.map((id) => seats.find((other) => other.id === id));
 }
 
-/** `Ana, Ben and Cleo`. */
+/** Lists the names of the voters with these indexes: `Ana, Ben and Cleo`. */
 export const formatVoterNames = (
   places: readonly number[],
   { names }: Pick<MergedBlockTree, 'names'>,
@@ -100,7 +100,10 @@ export const formatVoterNames = (
 const isHeard = ({ seat }: ReplicaTree): boolean =>
   !seat.stale && (seat.condition === 'running' || seat.condition === 'frozen');
 
-/** An honest, reachable replica in the highest view that enough have reached, or the leader of the next one if it is there. */
+/**
+ * Picks the replica that defines the current view: an honest, reachable one in the highest corroborated view, or the
+ * next leader if it has already entered its own view.
+ */
 function frontierOf(sources: readonly ReplicaTree[]): ReplicaTree | null {
   const heard = sources.filter((one) => isHeard(one) && !one.seat.liar);
   const candidates = heard.length > 0 ? heard : sources;
@@ -108,7 +111,7 @@ function frontierOf(sources: readonly ReplicaTree[]): ReplicaTree | null {
   if (!usual) return null;
   const { view, quorum, leaders } = usual.tree;
   const [, ...following] = leaders;
-  // The votes go to the next leader, so it enters its view alone. In a resting chain it stays alone.
+  // Votes go to the next leader, so it enters its view first. While the chain is idle, the others stay behind.
   const isNextLeader = ({ seat, tree }: ReplicaTree): boolean =>
     seat.index === following[0] &&
     tree.view === view + 1 &&
@@ -117,7 +120,7 @@ function frontierOf(sources: readonly ReplicaTree[]): ReplicaTree | null {
   return candidates.find(isNextLeader) ?? usual;
 }
 
-/** Of the `candidates` in the highest view that enough `sources` have reached: this tab's, or one that agrees with most. */
+/** Picks a candidate in the highest corroborated view: this tab's, or else one that agrees with most others. */
 function usualOf(
   candidates: readonly ReplicaTree[],
   sources: readonly ReplicaTree[],
@@ -136,8 +139,8 @@ function usualOf(
 }
 
 /**
- * All blocks, each with everything that the replicas know about it. A block that too few of them hold is drawn only if
- * its proposer shows it or is known to lie. It has no certificate: the voters of a real one would hold it.
+ * Merges the replicas' copies of each block. A block that too few hold is drawn only if its proposer reports it or is a
+ * known liar. Its certificate is dropped, because the signers of a real one would hold the block.
  */
 function mergedBlocks(sources: readonly ReplicaTree[]): BlockSummary[] {
   const copies = new Map<string, Map<SeatView, BlockSummary>>();
@@ -153,7 +156,7 @@ function mergedBlocks(sources: readonly ReplicaTree[]): BlockSummary[] {
     .toSorted((a, b) => a.view - b.view || (a.digest < b.digest ? -1 : 1));
 }
 
-/** What a digest stands for: honest replicas agree on it. */
+/** The fields that a block's digest determines. Honest replicas report the same values for them. */
 const contentOf = ({ parent, view, height, proposer }: BlockSummary): string =>
   [parent, view, height, proposer].join();
 
@@ -176,7 +179,7 @@ function joined(
   const certificates = blocks.flatMap(({ certificate }) => certificate ?? []);
   const certificate = certificates.find(({ phase }) => phase === 'commit') ?? certificates.at(-1);
   const committers = alike.flatMap(([seat, one]) => (one.committed ? seat : []));
-  // In a resting chain, only the next leader has committed the last empty block.
+  // One report suffices for an empty block: in an idle chain, only the next leader has committed the last one.
   const committed = text === '' ? committers.length > 0 : isCorroborated(committers);
   return [{ ...block, certificate: certificate ?? highQC, committed }];
 }
@@ -191,7 +194,7 @@ function mainBranch(blocks: readonly BlockSummary[]): readonly BlockSummary[] {
 
 /** The branch that ends at `tip`, from its lowest known block, ascending. */
 export function branchEndingAt(tip: BlockSummary, blocks: readonly BlockSummary[]): BlockSummary[] {
-  // Others may show circles: only a parent of a lower view counts.
+  // An untrusted tree may contain cycles, so accept only a parent with a lower view.
   const parent = blocks.find(({ digest, view }) => digest === tip.parent && view < tip.view);
   return parent ? [...branchEndingAt(parent, blocks), tip] : [tip];
 }
@@ -221,7 +224,7 @@ function nameOf({ view }: BlockSummary, before: readonly BlockSummary[]): string
   return `b${view}${'′'.repeat(same)}`;
 }
 
-/** `tip`: the newest block of the main branch, for a block that is not on it; else `null`. */
+/** A block's status. `tip` is the newest block of the main branch, or `null` if the block is on that branch. */
 function standingOf(
   { committed, certificate, view }: BlockSummary,
   tip: BlockSummary | null,

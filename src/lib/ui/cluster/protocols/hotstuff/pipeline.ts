@@ -3,7 +3,7 @@ import type { MergedBlockTree, TreeBlock } from './merged-tree.ts';
 
 /** A variant of HotStuff, with the stages of its pipeline. */
 export interface ChainVariant {
-  /** In order. A committed block is in the last. */
+  /** The names of the stages, in order. A committed block is in the last stage. */
   readonly stages: readonly string[];
   /**
    * - `chain`: each certificate moves all blocks of the branch one stage on. With n stages, n - 1 certified blocks with
@@ -13,33 +13,33 @@ export interface ChainVariant {
   readonly form: 'chain' | 'phases';
 }
 
-/** HotStuff §5: three certified blocks. */
+/** Chained HotStuff (§5): a commit needs a chain of three certified blocks. */
 export const threeChainVariant: ChainVariant = {
   stages: ['prepare', 'pre-commit', 'commit', 'decide'],
   form: 'chain',
 };
-/** Jolteon: two. */
+/** Jolteon: a commit needs a chain of two certified blocks. */
 export const twoChainVariant: ChainVariant = {
   stages: ['propose', 'lock', 'commit'],
   form: 'chain',
 };
-/** HotStuff §4. */
+/** Basic HotStuff (§4): one block passes all four phases within its view. */
 export const fourPhaseVariant: ChainVariant = { ...threeChainVariant, form: 'phases' };
 
 export interface PipelineStage {
   readonly name: string;
-  /** The block that is in it; `null` if none is. */
+  /** The block in this stage; `null` if the stage is empty. */
   readonly block: TreeBlock | null;
-  /** With `phases`: the view's block has completed this stage. */
+  /** Whether the view's block has completed this stage. Used only with the form `phases`. */
   readonly done: boolean;
 }
 
 export interface BlockPipeline {
   readonly view: number;
   readonly stages: readonly PipelineStage[];
-  /** `view 7: prepare b7, pre-commit b6, commit b5, decide b4`. */
+  /** The pipeline in words: `view 7: prepare b7, pre-commit b6, commit b5, decide b4`. */
   readonly text: string;
-  /** `b5 waits: views 6 and 8 are not consecutive`; empty if no block waits. */
+  /** Why a block cannot commit yet: `b5 waits: views 6 and 8 are not consecutive`. Empty if no block waits. */
   readonly waits: string;
 }
 
@@ -74,14 +74,14 @@ function phaseStages(merged: MergedBlockTree, { stages }: ChainVariant): Pipelin
   });
 }
 
-/** The index of the phase that its votes are for, or of the last if it is decided. */
+/** The index of the phase in which the block collects votes, or of the last phase if it is decided. */
 function phaseOf(block: TreeBlock, { sources }: MergedBlockTree): number {
   if (block.standing === 'committed') return 3;
   if (sources.some(({ tree }) => tree.lock.block === block.digest)) return 2;
   return block.certificate ? 1 : 0;
 }
 
-/** The lowest block with enough certified blocks to commit it, but with a gap between their views. */
+/** Names the lowest block that cannot commit only because the views of its certified chain are not consecutive. */
 function waitText({ chain, frontier }: MergedBlockTree, { stages }: ChainVariant): string {
   if (frontier.tree.resting) return '';
   const certified = chain.filter(({ certificate }) => certificate !== null);

@@ -4,7 +4,7 @@ import { treeOf } from '#protocols/hotstuff/summary.ts';
 import type { SeatProgress } from '#ui/cluster/model/seat-view.ts';
 import { describeCollectedVotes } from './block-text.ts';
 
-/** `null` for a replica that gave up its view: its node's label says so. */
+/** The votes that a replica is collecting. `null` if it has timed out of its view, which its label already says. */
 export function hotStuffProgressOf(summary: ReplicaSummary): SeatProgress | null {
   const tree = treeOf(summary);
   if (!tree?.collected || summary.role === 'candidate') return null;

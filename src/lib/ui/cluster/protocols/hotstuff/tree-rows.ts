@@ -19,7 +19,7 @@ export interface BlockRow {
   readonly proposer: string;
   /** The state of the block in a word or two: `committed`. */
   readonly statusText: string;
-  /** Everything that the picture shows about it. */
+  /** The full description of the block, in sentences. */
   readonly description: string;
   readonly marks: readonly BlockMark[];
 }
@@ -27,7 +27,7 @@ export interface BlockRow {
 /** Views that ended without a block. */
 export interface SkippedViewsRow {
   readonly kind: 'gap';
-  /** `view 7`, `7 to 9`. */
+  /** The label of the skipped views: `view 7`, `7 to 9`. */
   readonly views: string;
   readonly text: string;
 }
@@ -35,12 +35,12 @@ export interface SkippedViewsRow {
 /** The current view, while it has no known block. */
 export interface CurrentViewRow {
   readonly kind: 'open';
-  /** `view 7`. */
+  /** The label of the current view: `view 7`. */
   readonly views: string;
   readonly text: string;
 }
 
-/** Most blocks and gaps shown: as many as fit on a phone. */
+/** The maximum number of rows for blocks and gaps: as many as fit on a phone. */
 export const treeRowsMax = 9;
 
 export function treeRowsOf(merged: MergedBlockTree): TreeTableRow[] {

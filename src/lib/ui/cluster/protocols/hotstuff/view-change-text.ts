@@ -1,22 +1,22 @@
-/** Views that were given up, in words. */
+/** Describes view changes: which replicas timed out, and why a view has no block. */
 import type { TimeoutsSummary } from '#protocols/hotstuff/summary.ts';
 import { list } from '#protocols/shared/contract/display/words.ts';
 import { voteTallyOf } from '#ui/cluster/protocols/vote-tally.ts';
 import { formatVoterNames, type MergedBlockTree } from './merged-tree.ts';
 
-/** The places of those who gave up `view`, as far as any replica shows it, ascending. */
+/** The sorted indexes of the voters that timed out in `view`, as reported by any replica. */
 function whoGaveUp(view: number, { sources }: MergedBlockTree): number[] {
   const reported = sources.flatMap(({ tree }) => [tree.timeouts, ...tree.tcs]);
   const places = reported.flatMap((timeouts) => (timeouts?.view === view ? timeouts.signers : []));
   return [...new Set(places)].sort((a, b) => a - b);
 }
 
-/** Who gives up the current view, by the timeouts of the most advanced replica: a quorum of them ends it. */
+/** The voters that have timed out in the current view, as the most advanced replica reports. A quorum ends the view. */
 function givingUpNow({ frontier: { tree } }: MergedBlockTree): readonly number[] {
   return tree.timeouts?.view === tree.view ? tree.timeouts.signers : [];
 }
 
-/** `Gave up on view 7: Ana and Ben (2 of 3, one more).`; empty if nobody did. */
+/** Lists this view's timeouts: `Gave up on view 7: Ana and Ben (2 of 3, one more).` Empty if there are none. */
 function givingUpText(merged: MergedBlockTree): string {
   const { view, quorum } = merged.frontier.tree;
   const places = givingUpNow(merged);
@@ -25,7 +25,7 @@ function givingUpText(merged: MergedBlockTree): string {
   return `Gave up on view ${view}: ${formatVoterNames(places, merged)} (${text}).`;
 }
 
-/** `View 7 ended by timeouts of Ana, Ben and Dan (TC); …`; empty if a certificate of votes began the view. */
+/** Describes the timeout certificate (TC) that ended the previous view. Empty if a QC ended it. */
 function endingText(merged: MergedBlockTree): string {
   const { tcs, view } = merged.frontier.tree;
   const tc = tcs.find((ended) => ended.view === view - 1);
@@ -37,14 +37,17 @@ function tcText({ view, signers, highView }: TimeoutsSummary, merged: MergedBloc
   return `View ${view} ended by timeouts of ${formatVoterNames(signers, merged)} (TC); highest certificate among them: ${highest}.`;
 }
 
-/** For views without a block, the last of which is `view`. */
+/** Describes a run of views without a block, which ends at `view`. */
 export function describeSkippedViews(view: number, merged: MergedBlockTree): string {
   const places = whoGaveUp(view, merged);
   if (places.length < merged.frontier.tree.quorum) return 'no block';
   return `no block, given up by ${formatVoterNames(places, merged)}`;
 }
 
-/** `Ben leads view 7, next Cleo, Dan and Ana`. In a resting chain, the ring still shows the previous leader. */
+/**
+ * Names the leaders: `Ben leads view 7, next Cleo, Dan and Ana`. In an idle chain it says "will lead", because the ring
+ * still shows the previous leader.
+ */
 export function describeLeaders({ frontier, names }: MergedBlockTree): string {
   const { leaders, view, resting } = frontier.tree;
   const [leader, ...next] = leaders.map((place) => names[place] ?? '?');
@@ -58,13 +61,13 @@ export function describeChainStall(merged: MergedBlockTree, waits: string): stri
   return parts.filter((text) => text !== '').join(' ');
 }
 
-/** For the current view, while it has no block. */
+/** Says why the current view has no block yet. */
 export function describeCurrentView(merged: MergedBlockTree): string {
   const { resting, leaders } = merged.frontier.tree;
   const place = leaders[0] ?? -1;
   const leader = merged.names[place] ?? '?';
   const trouble = absenceText(place, merged);
-  // With nothing to order, no view is given up, even if its leader is gone. So say what is known of the leader.
+  // An idle chain has no timeouts, even if its leader is gone. So report the leader's condition instead.
   if (resting) {
     return trouble
       ? `nothing to order, and ${leader} ${trouble}`

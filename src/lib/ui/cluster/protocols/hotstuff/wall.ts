@@ -8,7 +8,7 @@ import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { hasCommitted } from './block-text.ts';
 import { mergeBlockTrees, type MergedBlockTree, type TreeBlock } from './merged-tree.ts';
 
-/** A block, and the three that make it final. */
+/** The wall shows four blocks: one block, and the three successors that commit it. */
 const blocksMax = 4;
 
 function cellOf(seat: SeatView, block: TreeBlock, merged: MergedBlockTree) {
@@ -28,7 +28,7 @@ export const buildWallTable: WallTableBuilder = ({ seats }) => {
   const merged = mergeBlockTrees(seats);
   const blocks = merged?.blocks.filter((block) => block.view > 0) ?? [];
   if (!merged || blocks.length === 0) return null;
-  // In a chain that rests, the newest command stays in sight.
+  // While the chain is idle, keep the newest block with a command visible.
   const newest = blocks.findLastIndex(({ batch }) => batch.command);
   const first = merged.frontier.tree.resting && newest >= 0 ? newest : Infinity;
   const shown = blocks.slice(Math.max(0, Math.min(first, blocks.length - blocksMax)));

@@ -17,13 +17,13 @@ export interface StoreWriteView {
   /** The name of its writer; empty for a value that the epoch began with. */
   readonly by: string;
   readonly isMine: boolean;
-  /** That of its writer's seat; grey without one. */
+  /** The colour of the writer's seat; grey if the writer has no seat. */
   readonly colour: string;
 }
 
 export interface StoreKeyRow {
   readonly key: string;
-  /** By seat. `absent`: it lacks the key. `unknown`: it has not said, or reports only newer keys. */
+  /** One cell per seat. `absent`: it lacks the key. `unknown`: it has reported nothing, or only newer keys. */
   readonly cells: readonly (StoreWriteView | 'absent' | 'unknown')[];
 }
 
@@ -71,7 +71,7 @@ export function storeKeyRows(
   }));
 }
 
-/** Whether the seats that are heard hold the same versions. Empty if there is nothing to compare. */
+/** Says whether the reachable seats hold equal copies. Empty if fewer than two are reachable. */
 export function describeConvergence(seats: readonly SeatView[]): string {
   const heard = seats.filter(({ stale, summary }) => !stale && summary);
   if (heard.length < 2) return '';
@@ -85,7 +85,7 @@ export function describeConvergence(seats: readonly SeatView[]): string {
 const wordOf = ({ value }: StoreWriteView): string =>
   value === null ? 'delete' : inSentence(value);
 
-/** No clock that a person sets is so far ahead, and a console can write any stamp. */
+/** The largest clock skew that is shown as a number. The controls cannot set more, but timestamps can be forged. */
 const aheadMsMax = 86_400_000;
 
 const byName = (write: StoreWriteView): string => `${write.by}’s “${wordOf(write)}”`;
@@ -96,7 +96,7 @@ function clockSkewText(aheadMs: number): string {
   return `, an older write whose stamp is ${ahead} ahead`;
 }
 
-/** The writes that any seat reports as overwritten unseen, the newest first: `lunch: Your soup lost to Ana’s pizza.` */
+/** The writes that were overwritten by a writer who had not seen them, as any seat reports. Newest first. */
 export function lostWrites(seats: readonly SeatView[], people: PeopleDirectory): LostWrite[] {
   const all = seats.flatMap(({ summary }) => detailOf(summary)?.losses ?? []);
   const byLoser = new Map(all.map((loss) => [JSON.stringify(loss.loser), loss]));

@@ -15,7 +15,7 @@ export const buildWallTable: WallTableBuilder = ({ seats, people }) => {
       return { text: cell.value ?? 'deleted', state: 'plain', colour: cell.colour } as const;
     }),
   }));
-  // A wall speaks to everybody.
+  // Everybody reads the wall, so no write is called "your" write.
   const lost = lostWrites(
     seats.map((seat) => ({ ...seat, mine: false })),
     { ...people, isSelf: () => false },

@@ -3,7 +3,7 @@
   import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
   import { ruleBreachesOf, describeConflictingReports } from './rule-breaches.ts';
 
-  /** Whose replica has broken which rule since its last start. */
+  /** Lists the rules that students' replicas have broken since their last start. */
   const { seats }: ProtocolDetailProps = $props();
   const breaches = $derived(ruleBreachesOf(seats));
   const conflict = $derived(describeConflictingReports(seats));

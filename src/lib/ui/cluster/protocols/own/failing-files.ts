@@ -1,12 +1,12 @@
-/** Whose file does not do what. A seat is named only for what it reports of itself, and only in our words (T4). */
+/** Describes how students' files fail. A seat is blamed only on its own report, and only with fixed texts (T4). */
 import { type Duty, findingsIn } from '#protocols/own/room-outline.ts';
 import type { Why } from '#protocols/shared/contract/display/events.ts';
 import { isSeatAlive, type SeatView } from '#ui/cluster/model/seat-view.ts';
 
 interface Failure {
-  /** Follows `Ana’s replica`. */
+  /** Completes the sentence "Ana’s replica …". */
   readonly predicate: string;
-  /** What Raft asks, with the section of the paper. */
+  /** The requirement of Raft that the file misses, with its section in the paper. */
   readonly rule: string;
   /** Whether one such replica stops all others. Otherwise they go on while a majority works. */
   readonly stopsAll?: true;
@@ -100,7 +100,7 @@ function failureOf(seat: SeatView): Failure | null {
   return duty ? failures[duty] : null;
 }
 
-/** Only for the seats of a cluster of files. Those that stop all others come first. */
+/** The failing files of a cluster that runs students' files. Those that block the whole cluster come first. */
 export function failingFilesOf(seats: readonly SeatView[]): readonly FailingFile[] {
   const failing = seats.flatMap((seat) => {
     const failure = failureOf(seat);
@@ -109,7 +109,7 @@ export function failingFilesOf(seats: readonly SeatView[]): readonly FailingFile
   return failing.sort((a, b) => Number(b.stopsAll ?? false) - Number(a.stopsAll ?? false));
 }
 
-/** The first of `failing` if the cluster cannot do without them, or cannot go on beside it. */
+/** The first failing file, if it blocks the whole cluster or a quorum needs the failing replicas. */
 export function blockingFileOf(
   failing: readonly FailingFile[],
   seats: readonly SeatView[],
@@ -123,7 +123,7 @@ export function blockingFileOf(
   return first?.stopsAll || isNeeded ? first : undefined;
 }
 
-/** It follows the sentence that names the file. */
+/** Gives the missed rule and a remedy. The text is shown after the sentence that names the failing file. */
 export function explainFailingFile({ seat, rule }: FailingFile): Why {
   const remedy = seat.mine
     ? 'You can edit your file, or use the sample.'

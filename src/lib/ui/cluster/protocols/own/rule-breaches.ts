@@ -1,6 +1,6 @@
 /**
- * The broken rules of a cluster of files, in sentences. A seat is blamed only for what its own audit reports (T4). What
- * takes two seats is shown as their reports, since either of them may be false.
+ * Describes the rules that students' files have broken. A seat is blamed only for what its own audit reports (T4). A
+ * conflict between two seats is shown as two reports, since either may be false.
  */
 import { type Breach, findingsIn } from '#protocols/own/room-outline.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
@@ -14,7 +14,7 @@ interface BreachFacts extends Pick<Breach, 'term' | 'index'> {
 }
 
 interface BreachRule {
-  /** Follows `Ana’s replica`. */
+  /** Completes the sentence "Ana’s replica …". */
   readonly describe: (facts: BreachFacts) => string;
   readonly rule: string;
 }
@@ -62,9 +62,9 @@ const rules: Readonly<Record<Breach['rule'], BreachRule>> = {
 
 export interface RuleBreachView {
   readonly seat: SeatView;
-  /** `Ana’s replica voted twice in term 3: for Ben and for Cleo.` */
+  /** The violation in words: `Ana’s replica voted twice in term 3: for Ben and for Cleo.` */
   readonly sentence: string;
-  /** What Raft asks, with the section of the paper. */
+  /** The rule of Raft that was broken, with its section in the paper. */
   readonly rule: string;
 }
 
@@ -84,7 +84,7 @@ export function ruleBreachesOf(seats: readonly SeatView[]): readonly RuleBreachV
   });
 }
 
-/** What seats report that cannot all be right. It blames nobody. Empty if there is nothing. */
+/** Describes contradictory reports (a fork, or two leaders in one term) without blame. Empty if there are none. */
 export function describeConflictingReports(seats: readonly SeatView[]): string {
   const fork = seats.find((seat) => seat.fork)?.fork;
   if (fork) {

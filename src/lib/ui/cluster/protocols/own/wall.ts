@@ -1,11 +1,11 @@
-/** A cluster of files on a wall: the logs, and above them whose replica has broken which rule. */
+/** The wall for a cluster of students' files: the usual logs, with a warning about broken rules above them. */
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import type { WallTableBuilder, WallWarningBuilder } from '#ui/cluster/protocols/wall-table.ts';
 import { ruleBreachesOf, describeConflictingReports } from './rule-breaches.ts';
 
 export const buildWallTable: WallTableBuilder = () => null;
 
-/** It also names the further culprits, so that a false report about oneself cannot hide a true one. */
+/** Describes one broken rule and names the other offenders, so that a false report cannot hide a true one. */
 export const buildWallWarning: WallWarningBuilder = (seats) => {
   const [first, ...others] = ruleBreachesOf(seats);
   const conflict = describeConflictingReports(seats);

@@ -5,10 +5,10 @@
   import ChosenValueTimer from './ChosenValueTimer.svelte';
   import { currentSlotOf, reportedSlotsOf, ballotGridOf } from './ballot-grid.ts';
 
-  /** One slot from above: what each acceptor has promised and accepted, and whether anybody knows the result. */
+  /** A global view of one slot: what each acceptor has promised and accepted, and who has learned the result. */
   const { seats, time, Explained }: ProtocolDetailProps = $props();
 
-  /** `null`: the slot with the most to see. */
+  /** The slot that the user has selected; `null` follows the current slot. */
   let pinned = $state<number | null>(null);
   const slots = $derived(reportedSlotsOf(seats));
   const current = $derived(currentSlotOf(seats));

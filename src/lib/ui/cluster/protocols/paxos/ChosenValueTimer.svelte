@@ -4,7 +4,7 @@
   import { readStageClock } from '#ui/cluster/time/stage-clock.ts';
   import { chosenAndKnownTimes } from './ballot-grid.ts';
 
-  /** Runs from the moment when a value is chosen until the first replica knows it. */
+  /** A stopwatch that runs from the moment when a value is chosen until the first replica learns it. */
   const { time, slot }: Pick<ProtocolDetailProps, 'time'> & { readonly slot: number } = $props();
 
   const tickMs = 100;

@@ -24,7 +24,7 @@ export interface BallotCell {
   readonly card: AcceptedValue | null;
   /** Whether the acceptor promised this ballot: as its newest promise, or before that. */
   readonly promise: 'holds' | 'earlier' | null;
-  /** It has promised a higher ballot, so it accepts nothing here any more. */
+  /** Whether the acceptor has promised a higher ballot, and so can no longer accept in this one. */
   readonly isClosed: boolean;
 }
 
@@ -32,9 +32,9 @@ export interface BallotRow {
   readonly ballot: number;
   readonly step: number;
   readonly owner: string;
-  /** The owner's position among the owners of all rows. In a duel the ballots zigzag. */
+  /** The owner's index among all ballot owners. It sets the row's indent, so duelling proposers form a zigzag. */
   readonly side: number;
-  /** `wanted put x = 1`, `fast: 4 equal votes needed`. */
+  /** A remark on the ballot: `wanted put x = 1`, `fast: 4 equal votes needed`. */
   readonly note: string;
   /** Whether its owner had to propose another value than it wanted. */
   readonly isOverruled: boolean;
@@ -50,13 +50,13 @@ export interface BallotGrid {
   readonly chosen: AcceptedValue | null;
   /** The names of the replicas that know the decision. */
   readonly knowers: readonly string[];
-  /** What there is to see, in sentences. */
+  /** A description of the table, in sentences. */
   readonly text: string;
 }
 
 const detailIn = ({ summary }: Seat) => (summary ? detailOf(summary) : undefined);
 
-/** With a leader, a promise belongs to no slot. */
+/** A seat's actions in `slot`. In variants with a leader, one promise covers all slots, so it is added to each. */
 function actionsIn(seat: Seat, slot: number): readonly BallotAction[] {
   const { deeds = [], steps = 0, promised = 0 } = detailIn(seat) ?? {};
   const own = deeds.filter(
@@ -66,7 +66,7 @@ function actionsIn(seat: Seat, slot: number): readonly BallotAction[] {
   return [...own, { did: 'promise', slot, ballot: promised, step: 0, key: '', batch: {} }];
 }
 
-/** Slots, and turns of ballots, that an honest proposer may be ahead of the acceptors. */
+/** How many slots, and how many of its own ballots, an honest proposer may be ahead of the acceptors. */
 const slotsAheadMax = 2;
 const turnsAheadMax = 8;
 
@@ -82,7 +82,10 @@ export function reportedSlotsOf(seats: readonly Seat[]): number[] {
   return [...new Set(seats.flatMap(slotsIn))].filter((slot) => slot <= last).sort((a, b) => a - b);
 }
 
-/** The first slot that nobody knows. Else the newest, unless it has only taken up the loser of the slot before it. */
+/**
+ * The slot to show by default: the first undecided one, or else the newest. If the newest only retries a value that
+ * lost in the slot before, that contested slot is shown instead.
+ */
 export function currentSlotOf(seats: readonly Seat[]): number | undefined {
   const slots = reportedSlotsOf(seats);
   const known = clusterCommitIndex(seats);
@@ -109,7 +112,7 @@ export function ballotGridOf(seats: readonly Seat[], slot: number): BallotGrid {
 /** A value without a command is a no-op. */
 const textOf = ({ batch }: BallotAction): string => batchText(batch) || 'a no-op';
 
-/** With its text, so that one acceptor cannot give other words to a value that the others accepted. */
+/** Identifies a value by key and text, so that one acceptor cannot relabel a value that the others accepted. */
 const valueOf = (action: BallotAction): string => `${action.key} ${textOf(action)}`;
 
 /** One card for each accepted value, by its key. */
@@ -170,7 +173,7 @@ function rowsOf(seats: readonly Seat[], slot: number): BallotRow[] {
   });
 }
 
-/** A duel has at least this many ballots. */
+/** The number of ballots from which competing proposers are described as duelling. */
 const duelBallots = 3;
 
 function describeBallots(
@@ -223,7 +226,7 @@ function verdictOf(
 /** A cache: the timer reads the same pictures again with each new one. */
 const tables = new WeakMap<HistoryMoment['picture'], BallotGrid>();
 
-/** When the pictures up to `now` first showed a chosen value in `slot`, and first a replica that knows it. */
+/** Finds when a value was first shown as chosen in `slot`, and when a replica first learned it, up to `now`. */
 export function chosenAndKnownTimes(moments: readonly HistoryMoment[], slot: number, now: number) {
   let chosenAt: number | null = null;
   let knownAt: number | null = null;

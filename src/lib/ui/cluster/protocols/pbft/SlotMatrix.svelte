@@ -15,7 +15,7 @@
   const marks = ['none', 'early', 'counted', 'late', 'conflicting'] as const;
 
   let chosenObserver = $state<string | null>(null);
-  /** `null`: the slot that is being agreed on, or the newest. */
+  /** The slot that the user has selected; `null` follows the first unexecuted slot, or else the newest. */
   let pinned = $state<number | null>(null);
 
   const observers = $derived(seats.filter(({ summary }) => summary && detailOf(summary)));

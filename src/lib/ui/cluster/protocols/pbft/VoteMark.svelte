@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { VoteState } from './vote-matrix.ts';
 
-  /** One vote: letters, in the colour of its view if it counts. The word is beside it. */
+  /** Shows one vote as letters, in its view's colour if it counts. The parent adds the text label. */
   interface Props {
     readonly mark: VoteState;
     readonly letters: string;

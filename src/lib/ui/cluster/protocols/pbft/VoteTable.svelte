@@ -5,7 +5,7 @@
   /** A row for each sender, a column for each phase, and how many votes are missing. */
   interface Props {
     readonly matrix: VoteMatrix;
-    /** Of the slot's view. */
+    /** The colour of the slot's view. */
     readonly colour: string;
   }
   const { matrix, colour }: Props = $props();

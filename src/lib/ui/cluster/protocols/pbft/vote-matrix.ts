@@ -34,7 +34,7 @@ export interface VoteMatrixRow {
   readonly id: ReplicaId;
   readonly name: string;
   readonly mine: boolean;
-  /** Of the slot's view. */
+  /** Whether this replica is the primary of the slot's view. */
   readonly primary: boolean;
   readonly marks: Readonly<Record<SlotPhase, VoteState>>;
 }
@@ -43,7 +43,7 @@ export interface VoteMatrix {
   readonly rows: readonly VoteMatrixRow[];
   readonly tallies: Readonly<Record<SlotPhase, VoteTally>>;
   readonly stage: SlotStage;
-  /** `Prepared: 3 of 3 agree. Commits: 1 of 3, two more.` */
+  /** The slot's stage and its vote counts, in sentences. */
   readonly text: string;
 }
 
@@ -119,7 +119,7 @@ const sentences: Readonly<Record<SlotStage, (tallies: VoteMatrix['tallies']) => 
   executed: () => 'Executed: no view change can undo it.',
 };
 
-/** The oldest slot that the replica knows of and has not executed. */
+/** The vote count of the oldest slot that the replica knows of and has not executed. */
 export function pbftProgressOf(summary: ReplicaSummary): SeatProgress | null {
   const detail = detailOf(summary);
   const open = detail?.slots.find(({ executed }) => !executed);

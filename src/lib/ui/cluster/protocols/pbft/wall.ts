@@ -1,4 +1,4 @@
-/** One slot for a wall. An honest replica speaks for itself. Of a liar, it shows what an honest one has received. */
+/** One PBFT slot for the wall. Honest replicas' cells use their own reports; a liar's use what an honest one got. */
 import { detailOf, type SlotSummary } from '#protocols/pbft/summary.ts';
 import { representativeSeatOf } from '#ui/cluster/model/confirmed-state.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';

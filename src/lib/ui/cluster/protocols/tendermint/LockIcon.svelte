@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ValueAtRound } from './rounds.ts';
 
-  /** A padlock in the colour of its value, with the round that closed it. Words beside it say the same. */
+  /** A padlock in the colour of the locked value, labelled with the lock's round. The parent gives the same as text. */
   const {
     lock,
     isOpen = lock === null,

@@ -3,7 +3,7 @@ import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.
 import { detailOf, marks } from '#protocols/tendermint/summary.ts';
 import type { SeatProgress } from '#ui/cluster/model/seat-view.ts';
 
-/** The votes that it has for the proposal of its round; `null` while there is none. */
+/** The replica's vote count for the proposal of its current round; `null` while there is no proposal. */
 export function tendermintProgressOf(summary: ReplicaSummary): SeatProgress | null {
   const detail = detailOf(summary);
   const height = detail?.heights.at(-1);

@@ -39,9 +39,9 @@ export type VoteLabel = ValueLabel | 'nil' | null;
 export interface RoundCell {
   readonly prevote: VoteLabel;
   readonly precommit: VoteLabel;
-  /** Why it voted so, in a few words; empty if there is nothing to add. */
+  /** A short reason for the replica's votes; empty if there is nothing to add. */
   readonly remark: string;
-  /** Its lock decided the prevote. */
+  /** Whether the cell is highlighted, because the replica's lock conflicted with the proposal. */
   readonly isStressed: boolean;
 }
 
@@ -50,7 +50,7 @@ export interface RoundRow {
   readonly proposer: string;
   readonly proposal: { readonly value: ValueLabel; readonly validRound: number | null } | null;
   readonly cells: readonly RoundCell[];
-  /** The most precommits that one value has. */
+  /** The highest number of precommits for any one value. */
   readonly precommits: number;
   readonly outcome: 'decided' | 'no decision' | 'open';
 }
@@ -61,7 +61,7 @@ export interface RoundGrid {
   readonly columns: readonly ValidatorColumn[];
   readonly rows: readonly RoundRow[];
   readonly values: readonly ValueLabel[];
-  /** A lock that the newest proposal meets, and the proof that comes with it. */
+  /** A replica's lock that conflicts with the newest proposal, the proposal's proof, and whether that unlocks it. */
   readonly contest: {
     readonly name: string;
     readonly lock: ValueAtRound;
@@ -89,7 +89,7 @@ const isUsed = ({ rounds }: HeightSummary): boolean =>
     ({ proposal, prevotes, precommits }) => proposal || /[^.]/.test(prevotes + precommits),
   );
 
-/** The newest height in which something has happened; before that, the first one. */
+/** Builds the table of the newest height that has a proposal or a vote, or else of the first height. */
 export function roundGridOf(seats: readonly Seat[]): RoundGrid | null {
   const summary = seats.find((seat) => seat.summary?.detail)?.summary;
   const detail = summary && detailOf(summary);
@@ -173,7 +173,7 @@ function rowsOf(
   const voters = columns.map(({ seat }) => seat.id);
   const numbers = new Set(own.flatMap((one) => one?.rounds.map(({ round }) => round) ?? []));
   const inOrder = [...numbers].sort((a, b) => a - b);
-  /** By place: the value of its last precommit in the rows so far. */
+  /** For each column, the value of the replica's last non-nil precommit in the rounds so far. */
   const locks: VoteLabel[] = [];
   return inOrder.map((round): RoundRow => {
     const seen = own.map((one) => one?.rounds.find((other) => other.round === round));
@@ -222,7 +222,7 @@ function rowsOf(
   });
 }
 
-/** By digest, in the order in which they were proposed. */
+/** Labels the values of a height. The map is keyed by digest, in the order in which the values were proposed. */
 function valuesOf(heights: readonly HeightSummary[]): Map<string, ValueLabel> {
   const proposed = heights
     .flatMap(({ rounds, values }) =>

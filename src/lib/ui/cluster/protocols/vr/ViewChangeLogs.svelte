@@ -8,7 +8,7 @@
   import LogColumn from './LogColumn.svelte';
   import { logComparisonOf, operationLabelsOf, type CandidateLog } from './log-comparison.ts';
 
-  /** Who is the primary when, and how the newest primary chose its log: first by label, then by length. */
+  /** Shows the order of primaries, and how the newest chose its log: by last normal view ("label"), then by length. */
   const { seats, Explained }: ProtocolDetailProps = $props();
   const comparison = $derived(logComparisonOf(seats));
   const titles = {

@@ -12,12 +12,12 @@ type Log = Detail['compared'][number];
 export interface CandidateLog {
   readonly id: string;
   readonly name: string;
-  /** The view that it leads next, or now. */
+  /** The next view in which this replica is the primary, counting the current one. */
   readonly turn: number;
-  /** `null`: `absence` says why there is none. */
+  /** The replica's log. If it is `null`, `absence` gives the reason. */
   readonly log: Log | null;
   readonly absence: string;
-  /** The answers to the two questions; `null`: it was not asked. */
+  /** Whether the log has the highest last normal view, and then whether it is the longest. `null` if not compared. */
   readonly isNewest: boolean | null;
   readonly isLongest: boolean | null;
   readonly wins: boolean;

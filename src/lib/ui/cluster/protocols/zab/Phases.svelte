@@ -5,7 +5,7 @@
   import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
   import ReplicaTable from '#ui/cluster/protocols/ReplicaTable.svelte';
 
-  /** Each replica on its way through the four phases, with the two numbers that they change. */
+  /** Shows which of Zab's four phases each replica is in, the epoch that it has promised, and the epoch of its log. */
   const { seats }: ProtocolDetailProps = $props();
 </script>
 

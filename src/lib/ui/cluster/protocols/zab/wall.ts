@@ -1,4 +1,4 @@
-/** For a wall: the way of each replica to a new leader. */
+/** Zab's table for the wall: each replica's progress through a leader change. */
 import type { ZabDetail } from '#protocols/zab/summary.ts';
 import { eraColour } from '#ui/base/kit/graphics/colours.ts';
 import { isSeatAlive } from '#ui/cluster/model/seat-view.ts';

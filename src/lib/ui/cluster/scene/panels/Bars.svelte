@@ -4,7 +4,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { largest } from '../sizes.ts';
 
-  /** Amounts on one scale, each at the end of its bar. */
+  /** A bar chart on one scale, with each amount written at the end of its bar. */
   const { chart }: { readonly chart: SceneBars } = $props();
   const amountWidth = $derived(largest(chart.bars.map(({ amount }) => 1.2 * textWidthOf(amount))));
 </script>

@@ -9,7 +9,7 @@
   import { mergeEqualCells } from './flow-layout.ts';
   import { flowLayoutIn, type PanelContext } from './panel-sizes.ts';
 
-  /** A lane for each replica, the messages of each phase, and at the end of the lanes what the replicas have then. */
+  /** A sequence diagram: a lane for each replica, the messages of each phase, and each replica's resulting state. */
   const { flow, context }: { readonly flow: SceneFlow; readonly context: PanelContext } = $props();
   const { seats } = $derived(context.scene);
   const isAcross = $derived(context.room !== 'phone');

@@ -11,13 +11,13 @@
   import { nameWidthMax } from '../sizes.ts';
   import { hasSeatColumns, rowLabelSizeOf, type PanelContext } from './panel-sizes.ts';
 
-  /** What each seat has. Few seats get a column each, and more get a line each. What a stopped replica had is grey. */
+  /** A table of the seats' states: a column per seat, or a row per seat if there are many. Stopped replicas are grey. */
   const { table, context }: { readonly table: SceneTable; readonly context: PanelContext } =
     $props();
   const { scene, hasFacts, hasStatuses } = $derived(context);
   const { rows } = $derived(table);
   const isByColumn = $derived(hasSeatColumns(table, context));
-  /** `null` is the line between two sides. */
+  /** The seats in display order, with `null` for the divider between two sides of a partition. */
   const tracks = $derived(
     seatsBySide(scene).flatMap((side, i) => (i > 0 && !scene.distance ? [null, ...side] : side)),
   );
@@ -25,7 +25,7 @@
     tracks.map((one) => (one ? (isByColumn ? 'minmax(0, 1fr)' : 'auto') : '0.2em')).join(' '),
   );
 
-  /** The grid's area for these lines across the rows, and across the seats. The first ones have the labels. */
+  /** The CSS grid area for a table row and a seat, in either orientation. Grid line 1 has the labels. */
   const area = (row: string | number, track: string | number): string =>
     isByColumn
       ? `grid-row: ${row}; grid-column: ${track}`
@@ -192,7 +192,7 @@
     translate: -50% -50%;
   }
 
-  /* Within its column: between two columns, it would seem to compare them. */
+  /* Keep the ≠ badge inside its column. Between two columns, it would seem to compare them. */
   .lines .unequal {
     top: -0.1em;
     left: calc(100% - 0.35em);

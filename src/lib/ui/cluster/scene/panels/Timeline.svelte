@@ -4,7 +4,7 @@
   import Cell from '../Cell.svelte';
   import { axisSeconds, placeSpans } from './timeline-layout.ts';
 
-  /** Lanes above one axis of time. A span has its words inside or beside it, if they fit. One that lasts has an open end. */
+  /** Draws lanes above one time axis. A span's label is inside or beside it if it fits. Ongoing spans are open-ended. */
   const { timeline }: { readonly timeline: SceneTimeline } = $props();
   const { lanes, lengthMs } = $derived(timeline);
 </script>

@@ -1,4 +1,4 @@
-/** The measures of a diagram of messages, and of a chain of blocks, in em. */
+/** Computes the sizes of a message diagram and of a chain of blocks, in em. */
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { SceneCell, SceneChain, SceneFlow, SceneSeat } from '#runtime/hall/cluster-scene.ts';
 import { textWidthOf } from '#ui/base/kit/text/text-width.ts';
@@ -6,20 +6,20 @@ import type { Size } from '#ui/cluster/stage/ring/geometry.ts';
 import { cellSizeOf, largest, nameWidthOf, smallType, sum } from '../sizes.ts';
 
 export interface FlowLayout extends Size {
-  /** The tracks of its grid in the direction of time: the names, the phases, and the rows. */
+  /** The CSS grid tracks along the time axis: the names, the phases, and the state rows. */
   readonly times: string;
-  /** The other tracks: the labels, and the lanes. */
+  /** The CSS grid tracks across the time axis: the labels, then the lanes. */
   readonly lanes: string;
 }
 
-/** The line that says what the messages carry. */
+/** The height of the line that says what the messages carry. */
 const carriesHeight = 2;
 const tracks = (sizes: readonly number[]): string =>
   sizes.map((size) => `minmax(0, ${size.toFixed(1)}fr)`).join(' ');
 const cellSizesOf = ({ cells }: SceneFlow['rows'][number]): readonly Size[] =>
   cells.flatMap((cell) => (cell ? cellSizeOf(cell) : []));
 
-/** Time runs to the right. The rows keep their room from step to step, so that the arrows stay in their places. */
+/** The layout in which time runs to the right. State rows have a minimum width, so that arrows do not shift. */
 function layoutAcross(flow: SceneFlow, seats: readonly SceneSeat[]): FlowLayout {
   const phasesWidth = 35;
   const rowsWidthMin = 13;
@@ -42,10 +42,10 @@ function layoutAcross(flow: SceneFlow, seats: readonly SceneSeat[]): FlowLayout 
   };
 }
 
-/** A count fits into one lane of a phone, but a long word does not. */
+/** The widest cell that fits into one lane on a phone: enough for a count, but not for a long word. */
 const laneCellWidthMax = 5.4;
 
-/** Neighbours with equal cells share one, if it is too wide for a lane of a phone. */
+/** Merges adjacent equal cells if they are too wide for one lane on a phone. */
 export function mergeEqualCells(cells: readonly (SceneCell | null)[]) {
   const merged: { readonly cell: SceneCell | null; span: number }[] = [];
   for (const cell of cells) {
@@ -57,7 +57,7 @@ export function mergeEqualCells(cells: readonly (SceneCell | null)[]) {
   return merged;
 }
 
-/** On a phone, time runs downwards, and the earlier phases are flat. The first cell may reach into the client's lane. */
+/** The phone layout: time runs downwards, and old phases are shorter. The first cell may use the client's lane. */
 function layoutDown(flow: SceneFlow, seats: readonly SceneSeat[]): FlowLayout {
   const widths = flow.rows.flatMap(({ cells }) =>
     mergeEqualCells(cells).map(({ cell, span }, i) =>

@@ -7,7 +7,7 @@ type Arrow = SceneFlow['phases'][number]['arrows'][number];
 const nameAt = (place: number | null, seats: readonly SceneSeat[]): string =>
   place === null ? 'the client' : (seats[place]?.name ?? '');
 
-/** The names at one end of `arrows`, each with what is special about its message. */
+/** Lists the senders or the receivers of `arrows`, and marks refusals and lost messages. */
 const endsOf = (
   arrows: readonly Arrow[],
   end: 'from' | 'to',
@@ -30,7 +30,7 @@ export const describeFlowPhases = ({ phases }: SceneFlow, seats: readonly SceneS
     return `${name}: ${parts.join('; ') || 'no message'}.`;
   });
 
-/** What the replica at `place` has sent and received in the new phases, for its own person. */
+/** Tells the owner of the replica at index `place` what it has sent and received in the new phases. */
 export function describeOwnMessages(
   { phases }: SceneFlow,
   seats: readonly SceneSeat[],

@@ -1,4 +1,4 @@
-/** The measures of each kind of panel, in em. Its component draws by them. */
+/** Computes the size of each kind of panel, in em. The panels' components draw with the same numbers. */
 import type {
   ClusterScene,
   SceneBars,
@@ -31,27 +31,27 @@ import { chainSizeOf, layoutFlow, type FlowLayout } from './flow-layout.ts';
 /** What a panel needs to know of the scene around it. */
 export interface PanelContext {
   readonly scene: ClusterScene;
-  /** Whether the bubbles of the seats stand in this panel. */
+  /** Whether this panel shows the seats' speech bubbles. */
   readonly hasFacts: boolean;
-  /** Whether it says who leads or is down, because no ring does. */
+  /** Whether this panel shows the seats' statuses (leader, down), because the scene has no ring. */
   readonly hasStatuses: boolean;
-  /** What it has to fit: a wide screen, half of a wall, or an upright phone. */
+  /** The space that the panel must fit: a wide screen, half of a wall, or a phone in portrait mode. */
   readonly room: 'wide' | 'half' | 'phone';
   readonly featureUis: FeaturePanelUis;
 }
 
-/** Between two cells; a mark needs that room. */
+/** The gap between two cells, which leaves space for a highlight. */
 const gap = 0.4;
 const emptyRowHeight = 1.6;
 const rowLabelWidthMax = 6;
 
 const seatColumnsMax = 5;
-/** The width of a room that is not wide, if its height is 1. */
+/** The aspect ratios (width to height) of half a wall and of a phone. */
 const aspects = { half: 1.4, phone: 1.05 } as const;
-/** People know the table with columns from its result, so it is turned only for type that is this much larger. */
+/** A table is transposed only if its font grows by this factor, because people know it with a column per seat. */
 const turnGainMin = 1.3;
 
-/** Otherwise the table is turned: it has a line for each seat, and its rows become columns. */
+/** Whether the table has a column for each seat. If not, it is transposed, with a row for each seat. */
 export function hasSeatColumns(table: SceneTable, context: PanelContext): boolean {
   const { scene, room } = context;
   if (scene.seats.length > seatColumnsMax) return false;
@@ -63,7 +63,7 @@ export function hasSeatColumns(table: SceneTable, context: PanelContext): boolea
   return typeOf(false) < turnGainMin * typeOf(true);
 }
 
-/** Beside the columns of the seats, in em of its own small type. */
+/** The size of a row's label, in em of the label's own smaller font. */
 export function rowLabelSizeOf(label: string): Size {
   const { width, height } = textSizeOf(label, rowLabelWidthMax);
   return { width: Math.min(rowLabelWidthMax, width), height };
@@ -138,10 +138,10 @@ function tableSizeOf(
   };
 }
 
-/** Of a name in a cell of a tally. */
+/** The width to which a long name is truncated in a tally's cell. */
 const talliedNameWidthMax = 3.6;
 
-/** One long name would make all cells of a tally wide, and its type small. So it ends with an ellipsis. */
+/** Truncates long names, because one long name would widen all cells of a tally and shrink its font. */
 export function withShortNames(tally: SceneTally, { seats }: ClusterScene): SceneTally {
   const short = (text: string): string => {
     if (!seats.some(({ name }) => name === text) || textWidthOf(text) <= nameWidthMax) return text;
@@ -160,9 +160,9 @@ export function withShortNames(tally: SceneTally, { seats }: ClusterScene): Scen
   return { ...tally, rows };
 }
 
-/** The cells of a tally are equally wide, so that a longer row means more. */
+/** Computes a tally's grid. All cells are equally wide, so that a row's length shows its count. */
 export function tallyGridOf({ rows }: SceneTally) {
-  // A name that is still missing has room for its tick, so that the row keeps its size while it fills.
+  // Reserve space for the check mark of a missing vote, so that the row keeps its size as votes arrive.
   const filled = (cell: SceneCell): SceneCell =>
     cell.state === 'missing' && cell.text !== '' ? { ...cell, state: 'done' } : cell;
   const sizes = rows.flatMap(({ cells }) => cells.map((cell) => cellSizeOf(filled(cell), 6)));
@@ -196,7 +196,7 @@ function tallySizeOf(tally: SceneTally): Size {
   };
 }
 
-/** The length of a timeline's axis, at least. */
+/** The minimum length of a timeline's axis, in em. */
 export const trackWidth = 18;
 
 function timelineSizeOf({ title, lanes }: SceneTimeline): Size {
@@ -219,14 +219,14 @@ function barsSizeOf({ title, bars }: SceneBars): Size {
   };
 }
 
-/** Whether panels without a ring get larger type above each other than side by side, on a wall. */
+/** Whether panels without a ring get a larger font on a wall when stacked than when side by side. */
 export function arePanelsStacked(sizes: readonly Size[]): boolean {
   const wallAspect = 2.7;
   const widths = sizes.map(({ width }) => width);
   const heights = sizes.map(({ height }) => height);
   const typeOf = (width: number, height: number): number =>
     Math.min(wallAspect / width, 1 / height);
-  // Only a clear gain counts, so that a panel that grows a little does not move the other.
+  // Require a clear gain, so that the layout does not flip when one panel grows a little.
   return typeOf(largest(widths), sum(heights)) > 1.2 * typeOf(sum(widths), largest(heights));
 }
 

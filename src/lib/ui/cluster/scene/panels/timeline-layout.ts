@@ -1,4 +1,4 @@
-/** Where the spans of a timeline and their words stand, in percent of its axis. */
+/** Positions the spans of a timeline and their labels, in percent of its axis. */
 import type { SceneCell, SceneTimeline } from '#runtime/hall/cluster-scene.ts';
 import { textWidthOf } from '#ui/base/kit/text/text-width.ts';
 import { cellSizeOf, smallType } from '../sizes.ts';
@@ -8,9 +8,9 @@ export interface PlacedSpan {
   readonly cell: SceneCell;
   readonly left: number;
   readonly width: number;
-  /** `null`: there is no room for its words. */
+  /** Where the span's label goes; `null` if it fits nowhere. */
   readonly words: 'inside' | 'after' | 'before' | null;
-  /** The words of the arrow that continues it beyond the axis; `null` if it has ended. */
+  /** The label of the arrow that marks an ongoing span; `null` if the span has ended. */
   readonly sequel: string | null;
 }
 
@@ -41,7 +41,7 @@ export function placeSpans(
   });
 }
 
-/** At most five round numbers of seconds, from 0. */
+/** The tick marks of the time axis: at most five round numbers of seconds, starting at 0. */
 export function axisSeconds(lengthMs: number): readonly number[] {
   const length = lengthMs / 1_000;
   const step = [0.1, 0.5, 1, 2, 5, 10, 30, 60].find((one) => length / one < 5) ?? length / 4;

@@ -39,7 +39,7 @@
     return seatView(known, membership);
   }
 
-  /** It stands still, while a timer has run for a third of its time. */
+  /** A stopped clock, set so that the sample timer has run for a third of its time. */
   const clock = { at: 1_000, since: 0, rate: 0 };
   const follower = seat('follower');
   const nodes: readonly { seat: SeatView; words: string | null; isCutOff?: boolean }[] = $derived([

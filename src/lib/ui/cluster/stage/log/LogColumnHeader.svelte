@@ -5,7 +5,7 @@
   import { formatDuration } from '#ui/base/kit/text/durations.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** The head of one log: whose it is, and why it stands still or is out of sight, if it does. */
+  /** The header of one replica's log: its name, and a note if it is down, silent, late or far behind. */
   interface Props {
     readonly seat: SeatView;
     /** The index of the table's first row. */
@@ -42,7 +42,7 @@
 <style>
   .owner {
     display: flex;
-    /* Notes stand above, so all names keep to one line. */
+    /* Notes go above the name, so that all names are aligned. */
     flex-direction: column-reverse;
     line-height: 1.3;
   }

@@ -9,7 +9,7 @@
   /** The command of one row, spelled out. Where replicas differ, each version has a line, with the colour of its cells. */
   interface Props {
     readonly versions: readonly EntrySummary[];
-    /** One for each version; none if there is only one. */
+    /** One label for each version; empty if there is only one version. */
     readonly values: readonly ValueLabel[];
   }
   const { versions, values }: Props = $props();
@@ -62,7 +62,7 @@
     font-size: inherit;
   }
 
-  /* It is narrower, so most commands keep to one line. */
+  /* The normal font is narrower than monospace, so most commands fit on one line. */
   @container log (max-width: 420px) {
     code {
       font-family: inherit;

@@ -15,7 +15,7 @@
     /** Set only where replicas differ: which of the row's commands this one holds. */
     readonly value?: ValueLabel | undefined;
     readonly notStored?: NotStoredReason | null;
-    /** In the past: after how many ms the replica removed it, if it did. */
+    /** While the user views the past: how many ms later the replica removed this entry, if it did. */
     readonly removedAfterMs?: number | undefined;
   }
   const { cell, value, notStored = null, removedAfterMs }: Props = $props();
@@ -23,7 +23,7 @@
   const terms = $derived(room.screen.terms);
   const timeTravel = getTimeTravel();
 
-  /** Shows the moment when the entry came up. */
+  /** Jumps to the moment at which the entry first appeared. */
   function show(entry: EntrySummary) {
     const moment = firstTimeMatching(timeTravel().run, holdsLogEntry(entry));
     if (moment !== null) timeTravel().show(moment);
@@ -31,7 +31,7 @@
 </script>
 
 {#if cell.kind === 'entry'}
-  <!-- It takes no focus: there are many, and the arrow keys reach all moments. -->
+  <!-- Entries cannot be focused: there are too many, and the arrow keys already reach every moment. -->
   <button
     class="entry"
     class:committed={cell.committed}

@@ -7,7 +7,7 @@
   import { duplicateCommandExplanation } from '#ui/cluster/model/explanations.ts';
   import { notStoredReasonAt, findDuplicateCommand } from './log-rows.ts';
 
-  /** Below the logs: the entries that nobody expects there. */
+  /** Notes below the logs that explain surprising entries: no-ops, duplicates, and entries that are not on disk. */
   const { seats }: { readonly seats: readonly SeatView[] } = $props();
   const room = getRoomProtocol();
   const twice = $derived(findDuplicateCommand(seats));

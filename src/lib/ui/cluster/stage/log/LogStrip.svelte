@@ -10,13 +10,13 @@
   /** The newest entries, as many as fit. It takes the width that it gets, and its height never changes. */
   interface Props {
     readonly picture: HeadlinePicture;
-    /** The picture is only what one simulated replica can know. */
+    /** Whether the picture shows only what one simulated replica can know. */
     readonly isSubjective?: boolean | undefined;
   }
   const { picture, isSubjective = false }: Props = $props();
   const timeTravel = getTimeTravel();
 
-  /** In px, each with its gap. Below `besideMin`, titles do not stand beside their cards. */
+  /** Widths in px, including gaps. Titles are beside their cards only if the strip is at least `besideMin` wide. */
   const cardWidth = 164;
   const narrowCardWidth = 136;
   const titleWidth = 116;

@@ -23,10 +23,10 @@
   /** One row for each index, newest at the bottom: its command, and a cell for each replica that holds it. */
   interface Props {
     readonly seats: readonly SeatView[];
-    /** In the past: the entries that were removed later. */
+    /** While the user views the past: the entries that were removed later. */
     readonly removed?: RemovedLogEntries | undefined;
     readonly rowsMax?: number;
-    /** For a screen with several such tables. */
+    /** The table's name for screen readers, needed if a screen has several such tables. */
     readonly label?: string;
   }
   const { seats, removed, rowsMax = 24, label }: Props = $props();
@@ -159,7 +159,7 @@
     width: var(--cell);
   }
 
-  /* They stay in sight while the replicas scroll sideways. */
+  /* The index and command columns stay visible while the replicas' columns scroll sideways. */
   .index,
   .command {
     position: sticky;
@@ -190,7 +190,7 @@
     border-bottom: 2px solid transparent;
   }
 
-  /* A cell may have words below it, and stays level with its neighbours. */
+  /* Align at the top, so that an entry with a note below it stays level with its neighbours. */
   td:not(.command) {
     vertical-align: top;
   }

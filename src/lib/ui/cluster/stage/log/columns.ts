@@ -4,21 +4,21 @@ export interface LogColumns {
   readonly indexPx: number;
   /** The column of commands has at least this width, and takes what the replicas leave. */
   readonly commandPx: number;
-  /** Of each replica. If they do not all fit, the table scrolls sideways. */
+  /** The width of each replica's column. If the columns do not all fit, the table scrolls sideways. */
   readonly cellPx: number;
-  /** Whether the names stand upright, because their columns are too narrow. */
+  /** Whether the names are written vertically, because their columns are too narrow. */
   readonly isUpright: boolean;
   /** Whether a word stands below the term in its cell, and not beside it. */
   readonly isStacked: boolean;
-  /** The longest word that fits into a cell. */
+  /** The length of the longest word that fits into a cell. */
   readonly charactersMax: number;
 }
 
 /** The mean width of a letter or a digit in a cell. */
 const characterPx = 6.3;
-/** A cell shows at least its term, and needs no more room than for a term and a word. */
+/** The range of a cell's width: from enough for a term, to enough for a term and a word. */
 const cellPxRange = { min: 24, max: 84 };
-/** From this width on, a name is shortened rather than turned, and a word fits beside a term. */
+/** From this cell width on, a name is truncated rather than rotated, and a word fits beside the term. */
 const roomyCellPx = 60;
 
 /** @param highest the highest index, and the longest mark of a term, in the table */

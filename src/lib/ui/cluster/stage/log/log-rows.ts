@@ -14,10 +14,10 @@ export type LogCell =
       readonly kind: 'entry';
       readonly entry: EntrySummary;
       readonly committed: boolean;
-      /** Its place among the versions of its row; -1 if the replica knows only a digest, and others know more. */
+      /** The index into the row's `versions`; -1 if this replica has only a digest while others have the command. */
       readonly version: number;
     }
-  /** The replica holds it, but its summary no longer shows it. */
+  /** The replica holds an entry here, but the entry is too old to be in its summary. */
   | { readonly kind: 'older'; readonly committed: boolean }
   | { readonly kind: 'none' };
 
@@ -31,7 +31,7 @@ export interface LogRow {
 
 const none: LogCell = { kind: 'none' };
 
-/** Rows that too few logs have reached. With more, one false log would push all others out of sight (T4). */
+/** The most rows shown beyond the corroborated end of the log, so that a false log cannot hide the others (T4). */
 const rowsAheadMax = 5;
 
 /** At most `rowsMax` rows, oldest first: the end of the longest log. */
@@ -74,13 +74,16 @@ export function notStoredReasonAt(seat: SeatView, index: number): NotStoredReaso
   return isReplicaDown(seat) ? 'lost in the crash' : 'only in memory';
 }
 
-/** With the writer: two commands may read alike because they are hidden or shortened. The term has its own mark. */
+/**
+ * The key for comparing entries, without their terms. It includes the writer, because hidden or truncated commands can
+ * look the same.
+ */
 export const contentOf = ({ batch, writer }: EntrySummary): string =>
   `${batchText(batch)} ${writer ?? ''}`;
 
-/** Sorted by their content, so that screens that know the same logs give the same letters. */
+/** The distinct entries, sorted by content, so that screens with the same logs assign the same letters. */
 function versionsAmong(entries: readonly EntrySummary[]): readonly EntrySummary[] {
-  // A digest without its commands may be that of any version.
+  // An entry that is known only by its digest could match any version, so it does not count as another one.
   const known = entries.filter(({ kind, batch }) => kind !== 'command' || batch.command);
   const byContent = new Map(
     (known.length > 0 ? known : entries).map((one) => [contentOf(one), one]),
@@ -105,10 +108,10 @@ export function highestTermIn(rows: readonly LogRow[]): number {
   return Math.max(0, ...terms);
 }
 
-/** The newest command whose words stand twice in the logs of enough seats; `null` if there is none. */
+/** The newest command whose text appears twice in the logs of enough seats; `null` if there is none. */
 export function findDuplicateCommand(seats: readonly SeatView[]): string | null {
   const twices = seats.map(({ summary }) => {
-    // Shortened texts may be those of different commands.
+    // Skip truncated texts: they may look equal although their commands differ.
     const texts = (summary?.log ?? []).flatMap(({ kind, batch }) => {
       const text = batchText(batch);
       return kind === 'command' && !text.includes('…') ? text : [];

@@ -29,14 +29,14 @@ import { contentOf, logRows, type LogRow } from './log-rows.ts';
 
 /** A command or a value that some replicas hold. */
 export interface StripVersion {
-  /** `drink = tea`; beside another version only `tea`. */
+  /** The command, such as `drink = tea`. If the card has several versions, only the value: `tea`. */
   readonly text: string;
   readonly colour: string;
   /** Another version on its card is committed or decided, and this one is not. */
   readonly hasLost?: boolean;
 }
 
-/** What one replica holds: the version with this number, from 0; no copy; or this screen does not know. */
+/** What one replica holds: an index into the card's `versions`, `none`, or `unknown` to this screen. */
 export type StripCopy = number | 'none' | 'unknown';
 
 export type StripState =
@@ -45,16 +45,16 @@ export type StripState =
   | 'waits'
   /** Replicas have committed or decided different versions. */
   | 'fork'
-  /** All that hold it are silent. */
+  /** This screen has too few recent reports to know the state. */
   | 'no news'
   /** Without consensus, nothing is ever committed: the copies of a key are equal, or not. */
   | 'equal'
   | 'differs';
 
 export interface StripCard {
-  /** Its index, its instance, or its key. Two keys may read the same. */
+  /** The card's log index, instance or key. It is not unique, because two keys may be displayed alike. */
   readonly place: string;
-  /** More than one where replicas differ. */
+  /** The commands or values held at this place. There are several if replicas differ. */
   readonly versions: readonly StripVersion[];
   /** One for each replica of the cluster, in the order of the roster. */
   readonly copies: readonly StripCopy[];
@@ -62,7 +62,7 @@ export interface StripCard {
 }
 
 export interface StripLog {
-  /** `The log`, `Ben’s log`. */
+  /** The heading, such as `The log` or `Ben’s log`. */
   readonly title: string;
   /** This screen has no news from any replica of this side, so the cards show what it last knew. */
   readonly isOutdated: boolean;
@@ -74,11 +74,11 @@ interface StripInput {
   readonly seats: readonly SeatView[];
   /** The facilitator's partition. It only orders the logs, so that each stands below its side of the ring. */
   readonly partition?: PartitionSides | null | undefined;
-  /** It keeps a card in the log of the largest side. */
+  /** The entry on which the logs differ. Its card stays visible in the log of the largest side. */
   readonly disputed?: DisputedEntry | null;
 }
 
-/** The replicas whose cards are wanted, among all of the cluster. */
+/** The side to build cards for, all seats of the cluster, and the maximum number of cards. */
 interface Scope {
   readonly side: readonly SeatView[];
   readonly seats: readonly SeatView[];
@@ -86,9 +86,8 @@ interface Scope {
 }
 
 /**
- * One log, or two in a partition. Of more sides, it has the largest two.
- *
- * @param cardsMaxOf how many cards fit into each of so many logs; at least 1
+ * Builds one log or, in a partition, one for each of the two largest sides.
+ * @param cardsMaxOf given the number of logs, returns how many cards fit into each; at least 1
  */
 export function stripLogsOf(
   { seats, partition, disputed }: StripInput,
@@ -103,7 +102,7 @@ export function stripLogsOf(
   const cardsMax = cardsMaxOf(sides.length);
   const cardsFor = (side: readonly SeatView[]): readonly StripCard[] => {
     const cards = cardsOf({ side, seats, cardsMax }, ui);
-    // In a partition, the only card of a side must show how far that side is.
+    // If a side of a partition has space for only one card, it shows its progress instead of the disputed entry.
     const hasRoom = sides.length === 1 || (side === largest[0] && cardsMax > 1);
     return disputed && hasRoom
       ? withCard(disputedCard(disputed, ui.terms), cards, cardsMax)
@@ -121,7 +120,7 @@ function cardsOf(scope: Scope, { instances, newestWrites, terms }: ProtocolUi): 
   return newestWrites ? keyCards(scope, newestWrites) : entryCards(scope, terms);
 }
 
-/** `Entry 7: pasta at Ana and Ben, rice at Eva; waits.` */
+/** Describes a card in words: `7: pasta at Ana and Ben; rice at Eva. State: waits.` */
 export function describeStripCard(card: StripCard, seats: readonly SeatView[]): string {
   const namesWith = (copy: StripCopy) =>
     seats.filter((_, i) => card.copies[i] === copy).map(({ name }) => name);
@@ -134,10 +133,10 @@ export function describeStripCard(card: StripCard, seats: readonly SeatView[]): 
   return `${card.place}: ${held.join('; ')}. State: ${card.state}.${rest}`;
 }
 
-/** More dots do not fit on a card, which then counts the copies. */
+/** The most dots that fit on a card. With more replicas, the card shows a count instead. */
 export const dotsMax = 7;
 
-/** `12 of 16`, and `9 + 3 of 16` for two versions. */
+/** Counts the copies: `12 of 16`, or `9 + 3 of 16` for two versions. */
 export function copyCountText({ versions, copies }: StripCard): string {
   const counts = versions.map((_, i) => copies.filter((copy) => copy === i).length);
   return `${counts.join(' + ')} of ${copies.length}`;
@@ -145,15 +144,18 @@ export function copyCountText({ versions, copies }: StripCard): string {
 
 // What all cards share
 
-/** For a replica whose last report lacks a copy. It may have got one since. */
+/** The dot for a replica whose last report has no copy. If it is silent, it may have received one since. */
 const missingAt = (seat: SeatView): StripCopy =>
   hasNoNews(seat) && seat.condition !== 'wiped' ? 'unknown' : 'none';
 
-/** Even the tab of a liar does not take the word of its own replica alone. */
+/** Whether enough seats support a claim. One must be honest, so a liar's tab does not trust only its own replica. */
 const isBelieved = (supporters: readonly SeatView[]): boolean =>
   isCorroborated(supporters) && supporters.some(({ liar }) => !liar);
 
-/** @param isDone by version, whether it counts as `done` */
+/**
+ * Determines a card's state, and marks the versions that have lost.
+ * @param isDone for each version, whether it is committed or decided
+ */
 function outcomeOf(
   versions: readonly StripVersion[],
   isDone: readonly boolean[],
@@ -175,7 +177,7 @@ function entryCards(scope: Scope, terms: Terms): StripCard[] {
   const proposed = rows.filter(({ versions }) => versions.some(isProposed));
   const spelled = withFewLonelyRows(proposed, scope);
   const commands = spelled.filter(({ versions }) => versions.some(({ kind }) => kind !== 'noop'));
-  // A no-op is shown only as the newest entry, and never in the place of the only command that fits.
+  // A no-op is shown only if it is the newest entry, and never instead of a command if just one card fits.
   const newest = spelled.at(-1);
   const hasRoom = commands.length === 0 || scope.cardsMax > 1;
   const shown = newest && hasRoom && newest !== commands.at(-1) ? [...commands, newest] : commands;
@@ -186,21 +188,24 @@ function entryCards(scope: Scope, terms: Terms): StripCard[] {
   return [...snapshotCard(compacted, scope), ...cards];
 }
 
-/** Both versions are committed somewhere, so neither has lost. */
+/** The card for a forked entry. Each version is committed somewhere, so none is marked as lost. */
 function disputedCard({ row, seats }: DisputedEntry, terms: Terms): StripCard {
   const { place, copies } = entryCard(row, { side: seats, seats, cardsMax: 1 }, terms);
   const versions = entryVersions(row.versions.filter(isProposed), terms);
   return { place, copies, versions, state: 'fork' };
 }
 
-/** `kept` in its own place among `cards`, or else before the newest of them. */
+/** Adds `kept` to `cards`. It replaces the card of the same place, or else goes first, evicting the oldest if full. */
 function withCard(kept: StripCard, cards: readonly StripCard[], cardsMax: number): StripCard[] {
   const at = cards.findIndex(({ place }) => place === kept.place);
   if (at >= 0) return cards.with(at, kept);
   return [kept, ...cards.slice(cards.length < cardsMax ? 0 : 1)];
 }
 
-/** Rows that rest on one trace get half of the cards, and any that are spare. Else a false log would hide the true one (T4). */
+/**
+ * Rows that only one seat reports get at most half of the cards, plus any unused ones. Otherwise a false log could hide
+ * the true one (T4).
+ */
 function withFewLonelyRows(rows: readonly LogRow[], { side, cardsMax }: Scope): readonly LogRow[] {
   const lonely = rows.filter(({ index, versions }) => {
     const hasCommand = versions.some(({ kind }) => kind !== 'noop');
@@ -216,7 +221,7 @@ function withFewLonelyRows(rows: readonly LogRow[], { side, cardsMax }: Scope): 
   return rows.filter((row) => !leftOut.includes(row));
 }
 
-/** PBFT's summary has a slot as soon as a vote for it arrives. */
+/** Whether the entry's proposal has arrived. PBFT's summary lists a slot as soon as any vote for it arrives. */
 const isProposed = ({ kind, batch }: EntrySummary): boolean =>
   kind !== 'command' || batch.command !== undefined || batch.label !== undefined;
 
@@ -237,7 +242,7 @@ function entryCard(row: LogRow, { side, seats }: Scope, terms: Terms): StripCard
     if (!entry) return hasCommitted(seat, index) ? 'older' : missingAt(seat);
     const version = contents.indexOf(contentOf(entry));
     if (version >= 0) return version;
-    // On this side, it knows only a digest.
+    // If a seat on this side matches no version, it knows only the entry's digest.
     return side.includes(seat) ? 'unknown' : missingAt(seat);
   });
   const supporters = versions.map((_, version) =>
@@ -259,7 +264,7 @@ function entryCard(row: LogRow, { side, seats }: Scope, terms: Terms): StripCard
   };
 }
 
-/** Replicas that are ahead confirm only the index. For the command, a side's log needs the word of that whole side (T4). */
+/** Whether all running seats of `side` support a command. Seats that are ahead can confirm only its index (T4). */
 function isUnanimous(side: readonly SeatView[], supporters: readonly SeatView[]): boolean {
   const asked = side.filter((seat) => supporters.includes(seat) || !isReplicaDown(seat));
   return asked.some(({ liar }) => !liar) && asked.every((seat) => supporters.includes(seat));
@@ -286,7 +291,7 @@ function entryText({ batch }: EntrySummary): string {
   return `${inSentence(command.key)} = ${inSentence(command.value)}${moreText(batch)}`;
 }
 
-/** For the entries up to `row`, which no summary spells any more; none unless they are committed. */
+/** One card for all compacted entries up to this row. There is no card unless they are known to be committed. */
 function snapshotCard({ index }: LogRow, { seats }: Scope): StripCard[] {
   if (!isBelieved(seats.filter((seat) => hasCommitted(seat, index)))) return [];
   const versions = [{ text: 'in a snapshot', colour: filteredValueColour(null) }];

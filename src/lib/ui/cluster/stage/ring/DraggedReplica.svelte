@@ -6,17 +6,17 @@
   interface Props {
     readonly at: Point;
     readonly radius: number;
-    /** Of the ring's picture. */
+    /** The size of the ring's picture. */
     readonly size: Size;
-    /** Empty while it is over its own side. */
+    /** Says what a drop would do. Empty while the replica is over its own side. */
     readonly forecast: string;
   }
   const { at, radius, size, forecast }: Props = $props();
   let width = $state(0);
   let height = $state(0);
-  /** A finger covers more than a small replica. */
+  /** The distance of the text from the pointer. It has a minimum, because a finger is larger than a small replica. */
   const away = $derived(Math.max(radius + 8, 30));
-  // Above the pointer where it can be, because a hand covers what is below.
+  // Put the text above the pointer if it fits there, because a hand covers the area below.
   const top = $derived(at.y - away > height ? at.y - away - height : at.y + away);
 </script>
 

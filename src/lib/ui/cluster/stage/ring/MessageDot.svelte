@@ -13,9 +13,9 @@
     readonly to: Point;
     readonly nodeRadius: number;
     readonly clock: StageClock;
-    /** Without letters, for a wall. */
+    /** Whether to omit the message's letters, as on a wall. */
     readonly isBare?: boolean;
-    /** Default: that of its term. */
+    /** The dot's colour. The default is the colour of the message's term. */
     readonly colour?: string | undefined;
   }
   const { flight, from, to, nodeRadius, clock, isBare = false, colour }: Props = $props();

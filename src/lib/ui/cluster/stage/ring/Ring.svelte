@@ -38,11 +38,11 @@
     readonly onPartition?: ((sides: PartitionSides | null) => void) | undefined;
     /** Lets the person cut and restore the links of their own replica: perform `{ type: 'setLink', fault }`. */
     readonly onLink?: ((fault: LinkFaultChange) => void) | undefined;
-    /** More buttons at a pressed replica. A press on one closes the popover, and removes the snippet. */
+    /** Extra buttons for the popover of a pressed replica. Pressing one closes the popover and unmounts the snippet. */
     readonly seatActions?: Snippet<[SeatView]> | undefined;
-    /** Other words than the protocol's. */
+    /** Labels to use instead of the protocol's own terms. */
     readonly wording?: RingWording | undefined;
-    /** It has no own replica, and no text in it is smaller than the rest. */
+    /** Whether the ring is on a wall. It then marks no replica as "you", and uses no small text. */
     readonly isWall?: boolean;
   }
   const { picture, onOpen, onPartition, onLink, seatActions, wording, isWall }: Props = $props();
@@ -200,7 +200,7 @@
         <NameTag text="you" isMine />
       </div>
     {/if}
-    <!-- A dot between two sides would look as if it arrived. -->
+    <!-- Messages across a partition are not drawn, because they would seem to arrive. -->
     <RingMessages
       flights={flights.filter(({ from, to }) => ring.sideOf(from) === ring.sideOf(to))}
       {placeOf}
@@ -278,7 +278,7 @@
     height: 100%;
   }
 
-  /* They appear when the replicas have almost arrived. */
+  /* While the replicas move to new positions, the links stay hidden until the move has almost ended. */
   .gliding .links {
     animation: appear 0.5s steps(1);
   }

@@ -13,7 +13,7 @@
     readonly name: string;
     readonly isMine: boolean;
     readonly words: readonly StatusWord[];
-    /** Of the crown that its replica wears now, in px; 0 without one. */
+    /** The height of the replica's crown, in px; 0 if it has none. */
     readonly crownHeight: number;
   }
   const { box, fonts, name, isMine, words, crownHeight }: Props = $props();

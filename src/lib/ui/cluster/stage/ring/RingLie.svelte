@@ -14,7 +14,7 @@
   } from './geometry.ts';
   import { describeDrawnLie, lieLayoutOf, type LieStage } from './lie-layout.ts';
 
-  /** A lie in the ring: arrows from the liar, a card for what each was told, and marks where they compared. */
+  /** Draws a lie on the ring: arrows from the liar, a card for each version, and marks where replicas compared them. */
   interface Props {
     readonly lie: DrawnLie;
     readonly stage: Omit<LieStage, 'signature'>;
@@ -125,7 +125,7 @@
     stroke: none;
   }
 
-  /* Messages pass below their words. */
+  /* Cards and marks lie above the messages in flight, so that their text stays readable. */
   .card,
   .mark {
     position: absolute;

@@ -8,7 +8,7 @@
   /** The links within one side, inside an `svg`: a thin line for each while they are few, and their declared faults. */
   interface Props {
     readonly seats: readonly SeatView[];
-    /** Has all of `seats`. */
+    /** The position of each seat. It must contain all of `seats`. */
     readonly placeOf: ReadonlyMap<ReplicaId, Point>;
     readonly radius: number;
     readonly cutOff?: ReadonlySet<ReplicaId>;
@@ -25,7 +25,7 @@
     trimSegment(placeOf.get(a) as Point, placeOf.get(b) as Point, radius);
   const pathOf = ([from, to]: readonly [Point, Point]) => `M${from.x} ${from.y}L${to.x} ${to.y}`;
 
-  // In a crowd, the badge of a replica that is cut off stands for all its links.
+  // In a large ring, the links of an isolated replica are not drawn, because its badge already shows the fault.
   const faulty = $derived(
     faultyLinksOf(seats).filter(({ a, b }) => !(isCrowd && (cutOff?.has(a) || cutOff?.has(b)))),
   );
@@ -45,7 +45,7 @@
   {@const [from, to] = cutAtoB ? lineOf(a, b) : lineOf(b, a)}
   <path class={cutAtoB || cutBtoA ? 'cut' : 'disturbed'} d={pathOf([from, to])} />
   {#if cutAtoB || cutBtoA}
-    <!-- Not in the middle, where the links of an even ring cross. -->
+    <!-- The mark is off-centre, because with an even number of replicas several links cross in the middle. -->
     {@const { x, y } = interpolatePoint(from, to, 0.35)}
     <g transform="translate({x} {y}) rotate({headingDegrees(from, to)}) scale({markScale})">
       <CutMark isOneWay={cutAtoB !== cutBtoA} />

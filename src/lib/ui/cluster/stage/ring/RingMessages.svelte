@@ -11,9 +11,9 @@
     readonly placeOf: ReadonlyMap<ReplicaId, Point>;
     readonly radius: number;
     readonly clock: StageClock;
-    /** They must not hide a lie that is drawn. */
+    /** Whether to fade the messages, so that they do not hide the drawing of a lie. */
     readonly isFaint?: boolean;
-    /** Without letters. */
+    /** Whether to omit the messages' letters. */
     readonly isBare?: boolean;
     /** Whether a dot has the colour of its era. If not, all look alike. */
     readonly hasEras?: boolean;

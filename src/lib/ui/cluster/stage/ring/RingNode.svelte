@@ -7,10 +7,10 @@
   import { replicaLookOf, type LookContext } from './seat-look.ts';
   import TimerArc from './TimerArc.svelte';
 
-  /** The sign of a running replica, with its timer, its votes and its waiting messages. It is silent for screen readers. */
+  /** Draws a replica on the live ring, with its timer, votes and queued messages. It is hidden from screen readers. */
   interface Props extends Pick<LookContext, 'initials' | 'isCutOff' | 'wording' | 'isWall'> {
     readonly seat: SeatView;
-    /** In px. */
+    /** The radius of the replica's circle, in px. */
     readonly radius: number;
     /** The font size around it, in px. */
     readonly em?: number;
@@ -33,7 +33,7 @@
     isWall,
   }: Props = $props();
 
-  /** More votes do not fit into a circle. The label counts them. */
+  /** The most voters whose dots fit into the circle. With more, only the label shows the vote count. */
   const votersMax = 9;
 
   const room = getRoomProtocol();

@@ -5,7 +5,7 @@
   import type { RingLayout } from './layout.ts';
   import type { SideHeading } from './sides.ts';
 
-  /** The ground of a ring with several sides: a panel with a heading for each, and a zigzag between them. */
+  /** The background of a partitioned ring: a panel with a heading for each side, and a zigzag between the panels. */
   interface Props {
     readonly layout: RingLayout;
     readonly headings: readonly SideHeading[];

@@ -5,15 +5,15 @@
   /** Puts the sign of a replica at its place, and lets people press it and drag it. */
   interface Props {
     readonly place: Point;
-    /** All that its picture shows. */
+    /** Describes the replica's state, for screen readers and the tooltip. */
     readonly label: string;
     readonly isPressed: boolean;
     readonly isDragged: boolean;
     readonly onPress?: ((element: HTMLElement) => void) | undefined;
-    /** Set while it can change sides. */
+    /** The handlers for dragging and arrow keys. Set only while the replica can be moved across a partition. */
     readonly moves?:
       | {
-          /** `at` is in the window; `null`: the drag was given up. */
+          /** Reports the pointer's position in window coordinates, or `null` if the drag was cancelled. */
           readonly onDrag: (at: Point | null) => void;
           readonly onDrop: () => void;
           readonly onArrow: (side: 0 | 1) => void;
@@ -23,7 +23,7 @@
   }
   const { place, label, isPressed, isDragged, onPress, moves, children }: Props = $props();
 
-  /** A finger moves this far during a press, in px. */
+  /** How far a pointer may move, in px, before a press counts as a drag. */
   const slack = 8;
   const sidesByKey: Readonly<Record<string, 0 | 1>> = {
     ArrowLeft: 0,
@@ -34,7 +34,7 @@
 
   let element: HTMLElement;
   let downAt: Point | null = null;
-  /** The click that follows a drag is no press. */
+  /** Set by a drag, so that the click event after it is ignored. */
   let hasDragged = false;
 
   function onpointerdown({ button, pointerId, clientX: x, clientY: y }: PointerEvent) {
@@ -67,7 +67,7 @@
     else if (event.key === 'Escape' && downAt) giveUp();
     else if (moves && side !== undefined) moves.onArrow(side);
     else return;
-    // The time bar has the same keys.
+    // Stop the event here, because the time bar handles the same keys.
     event.preventDefault();
     event.stopPropagation();
   }

@@ -35,7 +35,7 @@
   });
   const mine = $derived(seats.find((one) => one.mine));
   const link = $derived(linkToggleOf(seats, seat));
-  /** Only its facilitator can undo a cut between the sides of a partition. */
+  /** Only links within one side can be toggled. A cut between the sides can be healed only by a facilitator. */
   const hasLink = $derived(
     mine !== undefined &&
       mine !== seat &&

@@ -22,11 +22,11 @@ export interface TimeSpan {
 const flightMsMin = 200;
 
 /**
- * All dots move together, this often, in ms. Without a graphics processor, a frame in which anything moves costs as
- * much as the whole ring, and any other frame almost nothing.
+ * All dots move in the same frames, at this interval in ms. Without a GPU, any movement costs as much as drawing the
+ * whole ring, while a frame without movement is almost free.
  */
 const frameMs = 1_000 / 30;
-/** A dot that waits for a person has a flight of years. */
+/** Caps the steps of an animation. A message that waits for delivery by hand has a duration of years. */
 const framesMax = 1e6;
 
 /** Moves a dot along its link, and shows it only meanwhile. A lost message stops half way and fades out. */

@@ -10,7 +10,7 @@ export interface Size {
   readonly height: number;
 }
 
-/** Its point is its upper left corner. */
+/** A rectangle. `x` and `y` are its upper left corner. */
 export type Box = Point & Size;
 
 export const clamp = (value: number, low: number, high: number): number =>
@@ -33,7 +33,7 @@ export const boxAround = ({ x, y }: Point, { width, height }: Size): Box => ({
 export const squareAround = (centre: Point, reach: number): Box =>
   boxAround(centre, { width: 2 * reach, height: 2 * reach });
 
-/** A negative `by` makes it larger. */
+/** Shrinks a box by `by` on every side. A negative `by` enlarges it. */
 export const shrunk = ({ x, y, width, height }: Box, by: number): Box => ({
   x: x + by,
   y: y + by,
@@ -41,7 +41,7 @@ export const shrunk = ({ x, y, width, height }: Box, by: number): Box => ({
   height: height - 2 * by,
 });
 
-/** Boxes that only touch do not overlap, whatever the rounding. */
+/** The tolerance for rounding errors, so that boxes which only touch do not count as overlapping. */
 const tolerance = 0.01;
 
 export const overlaps = (a: Box, b: Box): boolean =>
@@ -71,11 +71,11 @@ export function boxBeside(box: Box, direction: Point, size: Size): Box {
 // Ellipses
 
 export interface RingPoint extends Point {
-  /** Of length 1, away from the ring. */
+  /** The unit vector that points away from the ring. */
   readonly outward: Point;
 }
 
-/** Up to this many points make a regular figure. More would crowd at the narrow ends of an ellipse. */
+/** Up to this many points are spaced by equal angles. More would crowd at the narrow ends of an ellipse. */
 const regularMax = 4;
 const samples = 360;
 
@@ -97,7 +97,7 @@ function evenAnglesOf(count: number, { width, height }: Size): readonly number[]
   return angles;
 }
 
-/** `count` points on an ellipse that reach all edges of `box`: the first on top, then clockwise. Two lie along its longer edge. */
+/** Places `count` points clockwise from the top, on an ellipse that fills `box`. Two points use its longer axis. */
 export function ringPointsIn(box: Box, count: number): readonly RingPoint[] {
   if (count === 1) return [{ ...centreOf(box), outward: { x: 0, y: 1 } }];
   const first = count === 2 && box.width > box.height ? -Math.PI / 2 : 0;
@@ -118,7 +118,7 @@ export function ringPointsIn(box: Box, count: number): readonly RingPoint[] {
   });
 }
 
-/** Stretches `values` from 0 to 1. If all are equal, they become 0.5. */
+/** Normalises `values` to the range from 0 to 1. If all are equal, they become 0.5. */
 function sharesOf(values: readonly number[]): readonly number[] {
   const low = Math.min(...values);
   const range = Math.max(...values) - low;

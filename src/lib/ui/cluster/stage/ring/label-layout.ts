@@ -10,11 +10,11 @@ import {
 } from './geometry.ts';
 
 export interface LabelBox extends Box {
-  /** Of its replica. A box `above` includes the place of the crown, and its text makes way for one. */
+  /** The side of the replica that the label is on. A label `above` includes the crown's space, and its text avoids it. */
   readonly side: 'left' | 'right' | 'above' | 'below';
-  /** Of its text. */
+  /** The alignment of the label's text. */
   readonly align: 'start' | 'center' | 'end';
-  /** Lines for the status, below the name. */
+  /** The number of lines for the status, below the name. */
   readonly statusLines: number;
 }
 
@@ -22,18 +22,18 @@ export interface LabelSize extends Size {
   readonly statusLines: number;
 }
 
-/** A ring whose replicas have their places. */
+/** A ring whose replicas are positioned, but whose labels are not yet. */
 export interface UnlabelledRing {
   readonly area: Box;
   readonly points: readonly RingPoint[];
-  /** One for each point, on top of it. */
+  /** The box reserved for a crown above each point. */
   readonly crowns: readonly Box[];
   /** How far a replica and its marks reach from its centre. */
   readonly reach: number;
   readonly em: number;
 }
 
-/** `slide` moves a label along its side: -1 up or left, 1 down or right. */
+/** A candidate position for a label. `slide` shifts it along its side: -1 up or left, 1 down or right. */
 interface Spot {
   readonly side: LabelBox['side'];
   readonly slide: number;
@@ -41,19 +41,19 @@ interface Spot {
 
 /** A centred label may move this far to stay in the picture, in em. */
 export const labelShiftEmMax = 1.2;
-/** Between a replica's marks and a label beside them, in em. */
+/** The gap between a replica's badges and a label beside them, in em. */
 export const labelGapEm = 0.3;
-/** Among so few replicas, the one on top has room for a label beside it, which stays put when the crown comes. */
+/** With up to this many replicas, the top one is labelled at its side, so that a crown does not shift the label. */
 const besideCrownMax = 8;
 
 const directions = { right: [1, 0], left: [-1, 0], below: [0, 1], above: [0, -1] } as const;
 const sides = ['right', 'left', 'below', 'above'] as const;
 
-/** The best first. None faces the centre. */
+/** The candidate positions for a label, best first. None faces the centre of the ring. */
 function spotsOf({ outward }: RingPoint, count: number): readonly Spot[] {
   const facing = (side: Spot['side']): number =>
     directions[side][0] * outward.x + directions[side][1] * outward.y;
-  // Rounded, so that the order of `sides` decides between equals.
+  // The score is rounded, so that the order of `sides` breaks ties.
   const scoreOf = (side: Spot['side']): number =>
     side === 'above' && count <= besideCrownMax ? -1 : Math.round(100 * facing(side));
   const best = sides.filter((side) => facing(side) > -0.45).sort((a, b) => scoreOf(b) - scoreOf(a));
@@ -90,8 +90,8 @@ function labelAt(
 }
 
 /**
- * One for each replica; `null` if one of them finds no room. All get the size `least`. Then each takes one of the sizes
- * `larger` after the other, as far as it has room.
+ * Places one label for each replica; `null` if any does not fit. All labels start at the size `least`, and then grow
+ * through the sizes in `larger` as far as space allows.
  */
 export function labelBoxesOf(
   ring: UnlabelledRing,

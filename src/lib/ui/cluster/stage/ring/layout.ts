@@ -24,18 +24,18 @@ import {
 } from './label-layout.ts';
 
 export interface RingPlace extends RingPoint {
-  /** Where its crown is while it leads. */
+  /** The box for the replica's crown, in case it becomes the leader. */
   readonly crown: Box;
-  /** `null`: names do not fit, and all replicas show their initials. */
+  /** The box for the replica's label. `null` if names do not fit, so that all replicas show their initials. */
   readonly label: LabelBox | null;
 }
 
 /** One side of a partition, or the whole picture. */
 export interface RingPanel {
   readonly box: Box;
-  /** `null` if it is the only panel. */
+  /** The box for the panel's heading; `null` if there is only one panel. */
   readonly heading: Box | null;
-  /** The first is on top, and the others follow clockwise. If even initials do not fit into a ring, they stand in rows. */
+  /** The replicas' positions, clockwise from the top. If not even initials fit into a ring, they form rows. */
   readonly places: readonly RingPlace[];
 }
 
@@ -43,7 +43,7 @@ export interface RingLayout {
   readonly panels: readonly RingPanel[];
   /** The panels stand one above the other. */
   readonly isStacked: boolean;
-  /** Of a replica's circle. */
+  /** The radius of a replica's circle. */
   readonly radius: number;
   /** Font sizes. None is below `em`. */
   readonly fonts: { readonly name: number; readonly status: number; readonly heading: number };
@@ -52,11 +52,11 @@ export interface RingLayout {
 export interface RingSpace extends Size {
   /** The smallest font size. */
   readonly em: number;
-  /** Of the longest name, in its own font size (`textWidthOf`). */
+  /** The width of the longest name, in em of the name's font (`textWidthOf`). */
   readonly nameWidth: number;
 }
 
-/** All in em. A style is used if replicas of at least `radiusMin` fit. */
+/** The font sizes to try for labels, largest first, in em. Each needs replicas of at least `radiusMin` to fit. */
 const labelStyles = [
   { name: 1.8, status: 1.45, statusLines: 1, radiusMin: 4.4 },
   { name: 1.45, status: 1.17, statusLines: 1, radiusMin: 2.8 },
@@ -65,11 +65,11 @@ const labelStyles = [
 ] as const;
 type LabelStyle = (typeof labelStyles)[number];
 
-/** As in NameTag.svelte and RingLabel.svelte. */
+/** These line heights must match the CSS in NameTag.svelte and RingLabel.svelte. */
 const lineHeights = { name: 1.35, status: 1.2 } as const;
-/** Between two panels, in em. */
+/** The gap between two panels, in em. */
 const panelGapEm = 2.2;
-/** Smaller initials are hard to read, in em. Rows have more room than a ring. */
+/** The smallest radius at which initials are easy to read, in em. Below it, rows may replace the ring. */
 const ringRadiusEmMin = 0.8;
 
 /** Places `counts[i]` replicas into the panel `i`. Every count is at least 1. */
@@ -107,7 +107,7 @@ export function ringLayout(counts: readonly number[], space: RingSpace): RingLay
   }
 }
 
-/** Larger replicas would look clumsy, and leave no room for messages. */
+/** The largest radius for a replica. Larger ones would look clumsy, and leave no space for messages. */
 function radiusMaxOf(counts: readonly number[], { width, height, em }: RingSpace): number {
   const crowding = Math.min(1, (6 / Math.max(...counts)) ** 0.3);
   return clamp(0.105 * Math.min(width, height) * crowding, 1.6 * em, 5.5 * em);
@@ -115,7 +115,7 @@ function radiusMaxOf(counts: readonly number[], { width, height, em }: RingSpace
 
 // Panels
 
-/** Divides the picture. `area` is what a panel has left for its replicas. */
+/** Divides the picture into panels. A panel's `area` is the space that remains for its replicas. */
 function framesOf(counts: readonly number[], { width, height, em }: RingSpace) {
   const whole = { x: 0, y: 0, width, height };
   const isStacked = height > 0.95 * width;
@@ -159,7 +159,7 @@ function framesOf(counts: readonly number[], { width, height, em }: RingSpace) {
 
 interface NodeSize {
   readonly radius: number;
-  /** With halo and badges. */
+  /** The radius including the halo and the badges. */
   readonly reach: number;
   readonly crown: Size;
   readonly em: number;
@@ -183,7 +183,7 @@ interface Margins {
 function spanOf(area: Box, count: number, { radius, em }: NodeSize, margins: Margins): Box | null {
   const across = area.width - 2 * margins.side;
   const down = area.height - margins.top - margins.bottom;
-  // A lower ring would look like a row.
+  // The minimum height. A flatter ring would look like a row.
   const downMin = count < 3 ? 0 : (count === 3 ? 2.6 : 4) * radius;
   if (across < 0 || down < downMin) return null;
   const flatness = count < 4 ? 1.5 : count === 4 ? 2.3 : count < 10 ? 2 : 3.4;
@@ -209,7 +209,7 @@ function labelSizesOf(style: LabelStyle, { em, nameWidth }: RingSpace): LabelSiz
     height: (style.name * lineHeights.name + statusLines * style.status * lineHeights.status) * em,
     statusLines,
   });
-  // One's own name stands in a pill. Longer names get their room where there is some.
+  // Add 1 em for the background of the user's own name. Longer names get more width later, if there is space.
   const name = style.name * clamp(nameWidth + 1, 3.2, 6.5);
   const least = style.statusLines === 0 ? name : Math.max(name, 6.5 * style.status);
   // A narrower status would break a single word, such as “convicted”.
@@ -256,13 +256,13 @@ function namedPlacesOf(
   return null;
 }
 
-/** Without labels. */
+/** Places the replicas without labels: in a ring or, if they are very small, in rows. */
 function barePlacesOf(area: Box, count: number, node: NodeSize): readonly RingPlace[] | null {
   const ring = bareRingOf(area, count, node);
   return ring ?? (node.radius < ringRadiusEmMin * node.em ? bareRowsOf(area, count, node) : null);
 }
 
-/** Where a neighbour stands on top of a replica, its crown stands inside the ring. */
+/** Places the replicas in a ring without labels. A crown that would hit a neighbour moves inside the ring. */
 function bareRingOf(area: Box, count: number, node: NodeSize): readonly RingPlace[] | null {
   const { radius, reach } = node;
   const span = spanOf(area, count, node, {
@@ -283,7 +283,7 @@ function bareRingOf(area: Box, count: number, node: NodeSize): readonly RingPlac
   return places.length === count ? places : null;
 }
 
-/** The last resort. It gives up only while smaller replicas could still be seen. */
+/** Places the replicas in rows, as a last resort. It always succeeds at a radius of 2 px or less. */
 function bareRowsOf(area: Box, count: number, node: NodeSize): readonly RingPlace[] | null {
   const { radius, reach, crown } = node;
   const columns = clamp(Math.floor(area.width / Math.max(2 * reach, crown.width)), 1, count);
@@ -297,7 +297,7 @@ function bareRowsOf(area: Box, count: number, node: NodeSize): readonly RingPlac
   });
 }
 
-/** What must stay uncovered of the replica at `place`. */
+/** The boxes of the replica at `place` that nothing may cover: its circle, crown and label. */
 export const boxesTakenBy = (
   place: RingPlace,
   radius: number,

@@ -21,7 +21,7 @@ import {
 export interface LieStage {
   readonly area: Box;
   readonly placeOf: ReadonlyMap<ReplicaId, Point>;
-  /** Replicas, crowns, labels and headings. */
+  /** The boxes that cards must not cover: replicas, crowns, labels and headings. */
   readonly taken: readonly Box[];
   /** The size of the text on a card. */
   readonly font: number;
@@ -31,11 +31,11 @@ export interface LieStage {
 
 export interface LieCard {
   readonly version: LieVersion;
-  /** That of `version`; on a narrow card, only its value. */
+  /** The text of `version` or, on a narrow card, only its value. */
   readonly text: string;
-  /** `null`: the picture has no room for it, and its arrows are straight. */
+  /** The card's box. `null` if there is no space for the card; its arrows are then drawn straight. */
   readonly box: Box | null;
-  /** The places of the replicas that it points to. */
+  /** The positions of the replicas that received this version. */
   readonly to: readonly Point[];
 }
 
@@ -43,7 +43,7 @@ export interface ComparisonMark {
   readonly box: Box;
   /** One replica that got both versions, or two that exchanged theirs. */
   readonly between: readonly Point[];
-  /** Empty if only the sign fits. */
+  /** The word beside the ≠ badge; empty if only the badge fits. */
   readonly text: string;
 }
 
@@ -55,22 +55,22 @@ export interface LieLayout {
   readonly marks: readonly ComparisonMark[];
 }
 
-/** More of each would hide the ring. */
+/** The maximum numbers of cards and of comparison marks. More would hide the ring. */
 const cardsMax = 3;
 const marksMax = 2;
 
-/** The best first. In units of the font. A longer value ends in an ellipsis. */
+/** The card styles to try, best first. Widths are in em, and a longer value is truncated. */
 const cardStyles = [
   { showsSignature: true, widthMax: 16 },
   { showsSignature: false, widthMax: 12 },
   { showsSignature: false, widthMax: 8 },
   { showsSignature: false, widthMax: 5 },
 ] as const;
-/** Of `lunch = rice`, a narrower card would show only the part that all versions share. */
+/** A narrower card shows only the value. Truncating `lunch = rice` would leave the part that all versions share. */
 const wholeTextWidthMin = 10;
 type CardStyle = (typeof cardStyles)[number];
 
-/** `null` if the liar is not in the ring. */
+/** Positions the cards and comparison marks of a lie; `null` if the liar is not in the ring. */
 export function lieLayoutOf(lie: DrawnLie, stage: LieStage): LieLayout | null {
   const liar = stage.placeOf.get(lie.liar);
   if (!liar) return null;
@@ -106,7 +106,7 @@ export function lieLayoutOf(lie: DrawnLie, stage: LieStage): LieLayout | null {
     const cards = placeCards(perVersion, style, stage, (card, i, size) => {
       const end = card.to.length > 0 ? meanOf(card.to) : middleOf(stage);
       const isShared = perVersion.some((other) => other !== card && other.to[0] === card.to[0]);
-      // Versions with one receiver stand on both sides of the straight line.
+      // Versions sent to the same receiver go on opposite sides of the line from the liar.
       const aside = isShared ? (i % 2 === 0 ? 1 : -1) * clearanceOf(size, liar, end) : 0;
       const [from, to] = offsetSegment([liar, end], aside);
       return pointsAround(interpolatePoint(from, to, 0.5), stage.area);
@@ -132,7 +132,7 @@ function cardSizeOf(
   };
 }
 
-/** With only the values, if these tell the versions apart. */
+/** Shortens the cards' texts to their values, if the values alone distinguish the versions. */
 function shortened(cards: readonly LieCard[]): readonly LieCard[] {
   const short = cards.map((card) => ({ ...card, text: card.version.value ?? card.text }));
   const kindsOf = (some: readonly LieCard[]): number => new Set(some.map(({ text }) => text)).size;
@@ -165,7 +165,7 @@ function marksOf(pairs: readonly (readonly Point[])[], stage: LieStage): readonl
   const { font, area } = stage;
   const taken = [...stage.taken];
   const lengthOf = ([a, b = a]: readonly Point[]) => (a && b ? distanceBetween(a, b) : 0);
-  // The lines between neighbours cross the fewest others.
+  // Prefer the closest pairs, because their lines cross the fewest others.
   const nearest = pairs.toSorted((a, b) => lengthOf(a) - lengthOf(b)).slice(0, marksMax);
   return nearest.flatMap((between) => {
     const ideal = meanOf(between);
@@ -181,7 +181,7 @@ function marksOf(pairs: readonly (readonly Point[])[], stage: LieStage): readonl
       const box = firstFreeBox(near, size, { ...stage, taken });
       return box ? { box, between, text } : [];
     });
-    // The word is worth a detour, but between two replicas it must stay on their line.
+    // How much further from its ideal position a mark may go to fit its word. A pair's mark must stay on their line.
     const wordWorth = (between.length > 1 ? 1 : 4) * font;
     const detourOf = ({ box, text }: ComparisonMark) =>
       distanceBetween(centreOf(box), ideal) - (text === '' ? 0 : wordWorth);
@@ -191,7 +191,7 @@ function marksOf(pairs: readonly (readonly Point[])[], stage: LieStage): readonl
   });
 }
 
-/** It keeps a little room around itself, for the heads of arrows. */
+/** The first free box of `size` around one of `centres`. It keeps a small margin for arrowheads. */
 function firstFreeBox(centres: readonly Point[], size: Size, { area, taken, font }: LieStage) {
   const centre = centres.find((one) =>
     isFree(shrunk(boxAround(one, size), -font / 4), area, taken),
@@ -212,7 +212,7 @@ function clearanceOf({ width, height }: Size, from: Point, to: Point): number {
   return 0.65 * (width * Math.abs(Math.sin(angle)) + height * Math.abs(Math.cos(angle)));
 }
 
-/** From the middle of a line outwards; then the same a little to both sides of it, in steps of half a `font`. */
+/** Candidate points along a line, from its middle outwards, and then on parallel lines half a `font` apart. */
 const pointsAlong = (from: Point, to: Point, font: number): readonly Point[] =>
   [0, 0.5, -0.5, 1, -1, 1.5, -1.5].flatMap((aside) => {
     const [start, end] = offsetSegment([from, to], aside * font);

@@ -1,4 +1,4 @@
-/** What follows from the seats of a ring and its size. Each part is computed again only when its inputs change. */
+/** The state derived from a ring's seats and size. Each part is recomputed only when its inputs change. */
 import { untrack } from 'svelte';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
@@ -15,7 +15,7 @@ export interface RingInput {
   readonly partition: PartitionSides | null;
 }
 
-/** With more, the word “follower” at each of them would hide the words that matter. */
+/** With more seats, the label “follower” is omitted, so that the important statuses stand out. */
 const fewSeatsMax = 9;
 
 export class RingState {
@@ -37,9 +37,9 @@ export class RingState {
   readonly isCrowd = $derived(this.#seats.length > fewSeatsMax);
   readonly cutOff = $derived(cutOffIdsOf(this.sides));
 
-  // Seats are new objects in every picture. These two texts stay equal, so what is derived from them rests.
+  // Seats are new objects in every picture. This string and the next stay equal, so the layout is not recomputed.
   readonly #joinedNames = $derived(this.#seats.map(({ name }) => name).join('\n'));
-  /** Changes when a replica changes its place. */
+  /** The seats' ids by side, as one string. It changes only when a replica changes its position. */
   readonly arrangement = $derived(
     this.sides.map(({ seats }) => seats.map(({ id }) => id).join()).join('|'),
   );
@@ -48,10 +48,10 @@ export class RingState {
   );
 
   readonly #lastMove = $derived({ to: this.arrangement, within: untrack(() => this.area) });
-  /** Replicas glide when they change places, and follow at once when the picture changes its size. */
+  /** Whether moves are animated. They are when replicas change places, but not when the picture is resized. */
   readonly isGliding = $derived(this.#lastMove.within === this.area);
 
-  /** In the order of the seats. */
+  /** The seats' names, in the order of the seats. */
   readonly names = $derived(this.#joinedNames.split('\n'));
   readonly initials = $derived(distinctInitialsOf(this.names));
   readonly layout = $derived(
@@ -71,7 +71,7 @@ export class RingState {
     ),
   ]);
 
-  /** For the word “you” at one's own replica, where only initials fit; `null` if it is not needed, or has no room. */
+  /** The box for the tag “you” when the ring shows only initials; `null` if it is not needed or does not fit. */
   readonly youTag: Box | null = $derived.by(() => {
     const mine = this.#seats.find((seat) => seat.mine);
     const place = mine && this.placeOf.get(mine.id);
@@ -87,7 +87,7 @@ export class RingState {
     return tags.find((tag) => isFree(tag, this.area, this.#taken)) ?? null;
   });
 
-  /** What the picture of a lie must not cover. */
+  /** The boxes that the drawing of a lie must not cover. */
   readonly taken = $derived(this.youTag ? [...this.#taken, this.youTag] : this.#taken);
 
   /** The number of the side of `id`; -1 if it is not in the ring. */
@@ -95,7 +95,7 @@ export class RingState {
     return this.#ids.findIndex((ids) => ids.includes(id));
   }
 
-  /** Of two sides, the one on whose half `point` lies. */
+  /** The index of the side that contains the point, in a ring with two sides. */
   sideAt({ x, y }: Point): 0 | 1 {
     const { panels, isStacked } = this.layout;
     const second = panels[1]?.box ?? this.area;

@@ -16,7 +16,7 @@ import type { SignSymbol } from '#ui/cluster/signs/symbols.ts';
 
 export interface StatusWord {
   readonly text: string;
-  /** `grey`: this screen does not know. `unknown`: something is wrong. */
+  /** The word's colour. `grey` means that this screen lacks information; `unknown` is the warning colour. */
   readonly tone: 'plain' | 'strong' | 'grey' | 'unknown' | 'fail';
 }
 
@@ -29,9 +29,9 @@ export interface RingWording {
 
 export interface LookContext {
   readonly screen: ProtocolUi;
-  /** Of the circle, in em. */
+  /** The radius of the replica's circle, in em. */
   readonly radius: number;
-  /** They stand in place of the era. */
+  /** The initials to show in the circle instead of the term or view. */
   readonly initials?: string | undefined;
   readonly isCutOff?: boolean | undefined;
   readonly wording?: RingWording | undefined;
@@ -40,17 +40,17 @@ export interface LookContext {
 
 /** A longer number would not fit into a circle. */
 const eraDigitsMax = 5;
-/** A smaller circle has no room for a word above the number, in em. */
+/** The smallest radius, in em, at which a word fits above the number in the circle. */
 const captionRadiusMin = 2.1;
 
 function conditionSymbolOf(seat: SeatView): SignSymbol | undefined {
   const { condition } = seat;
   if (condition === 'running' || condition === 'unknown') return undefined;
-  // By hand, the number of waiting messages replaces the sign of the freeze.
+  // While the room is played by hand, the count of queued messages replaces the freeze symbol.
   return condition === 'frozen' && seat.waiting !== undefined ? undefined : condition;
 }
 
-/** Empty if it has none. */
+/** The term or view number for the circle; empty if there is none to show. */
 function eraTextOf({ summary }: SeatView, { terms }: ProtocolUi): string {
   if (!summary) return '?';
   const era = `${eraOf(summary)}`;
@@ -74,7 +74,7 @@ export function replicaLookOf(seat: SeatView, context: LookContext): ReplicaLook
     radius >= captionRadiusMin &&
     textWidthOf(terms.era) < 1.65 * radius;
   const symbol = conditionSymbolOf(seat);
-  // Initials are the only name that such a replica has.
+  // A symbol never replaces initials, because nothing else identifies a replica without a label.
   const isSymbolInside = isDown && initials === undefined;
   const trouble =
     seat.heardLaterMs > 0 ? 'late' : deviceFaults(seat).length > 0 ? 'warning' : undefined;
@@ -94,18 +94,18 @@ export function replicaLookOf(seat: SeatView, context: LookContext): ReplicaLook
 
 export interface StatusContext extends Pick<LookContext, 'screen' | 'isCutOff' | 'wording'> {
   readonly quorum: number;
-  /** The picture stands still, so people can read counts that change several times a second. */
+  /** Whether the picture is paused. Only then can people read vote counts, which change several times a second. */
   readonly isStill?: boolean | undefined;
-  /** Among many, a plain follower needs no word. */
+  /** Whether the ring is so large that a plain follower gets no status. */
   readonly isCrowd?: boolean | undefined;
 }
 
-/** What the replica does, if nothing is wrong with it; nothing for a follower's plain role. */
+/** The words for a healthy replica's activity; empty for a plain follower. */
 function activityOf(seat: SeatView, status: string, context: StatusContext): readonly StatusWord[] {
   const { screen, quorum } = context;
   const { summary } = seat;
   const tone = isLeading(seat) ? 'strong' : 'plain';
-  // Without a log, roles never change, and the little space is for the value.
+  // In a protocol without a log, roles never change, so the label shows the replica's value instead.
   const value = summary?.instances && screen.progress(summary)?.brief;
   if (value) return seat.liar ? [] : [{ text: value, tone }];
   if (summary && isCountingVotes(summary) && seat.condition === 'running') {
@@ -115,7 +115,7 @@ function activityOf(seat: SeatView, status: string, context: StatusContext): rea
   return status === screen.terms.roles.follower ? [] : [{ text: status, tone }];
 }
 
-/** The most important first. */
+/** The words of a replica's status label, most important first. */
 export function statusWordsOf(seat: SeatView, context: StatusContext): readonly StatusWord[] {
   const { screen, wording, isCutOff, isStill } = context;
   const cut: StatusWord[] = isCutOff ? [{ text: 'cut off', tone: 'fail' }] : [];
@@ -141,7 +141,7 @@ export function statusWordsOf(seat: SeatView, context: StatusContext): readonly 
   return words.length > 0 || context.isCrowd ? words : [{ text: status, tone: 'plain' }];
 }
 
-/** The first of `words` that fit into `lines` of `width` em; at least one, if need be without its duration. */
+/** As many leading `words` as fit into `lines` of `width` em. If none fits, the first one without its duration. */
 export function fittingWordsOf(
   words: readonly StatusWord[],
   width: number,

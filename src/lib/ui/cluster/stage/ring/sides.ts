@@ -11,19 +11,19 @@ import { isVotingNow, isVotingSeat, type SeatView } from '#ui/cluster/model/seat
 import type { ProtocolUi } from '#ui/cluster/protocols/protocol-ui.ts';
 
 export interface RingSide {
-  /** In the order of the roster. */
+  /** The seats of this side, in the order of the roster. */
   readonly seats: readonly SeatView[];
-  /** The same, divided by who can reach whom. */
+  /** The seats of this side, split into groups that can reach each other. */
   readonly groups: readonly (readonly SeatView[])[];
 }
 
-/** More panels would be too small. The ring then stays whole, and shows the cut links. */
+/** The most sides that get panels. With more, the ring is not split, and shows the cut links instead. */
 const sidesMax = 4;
 
 /**
- * The sides of `partition`; without one, the groups that cut links have made. A replica that is cut off alone makes no
- * side: it keeps its place, and the others keep theirs. Beside several groups, such replicas share the last side.
- * A replica that was admitted after `partition` reaches both its sides, so those are not drawn.
+ * The sides of `partition` or, without one, the groups formed by cut links. A single isolated replica is not a side, so
+ * no replica moves; if there are several groups anyway, isolated replicas share the last side. `partition` is ignored
+ * if a replica has joined since, because that replica reaches both sides.
  */
 export function ringSidesOf(
   seats: readonly SeatView[],
@@ -54,12 +54,12 @@ const voterCountOf = (sides: readonly RingSide[]): number =>
   sides.flatMap(({ seats }) => seats).filter(isVotingSeat).length;
 
 export interface SideHeading {
-  /** `3 of 5: goes on`. The first number counts the replicas that take part and reach each other. */
+  /** The heading, such as `3 of 5: goes on`. The first number counts the active replicas that reach each other. */
   readonly text: string;
   readonly tone: 'ok' | 'unknown' | 'grey';
 }
 
-/** One for each side. */
+/** Builds a heading for each side, which says whether that side has a quorum. */
 export function sideHeadingsOf(
   sides: readonly RingSide[],
   quorum: number,
@@ -75,7 +75,7 @@ export function sideHeadingsOf(
       text: `${count} of ${voters}: ${outlook}`,
       tone,
     });
-    // Its rounds end by the clock, with or without a quorum.
+    // In a synchronous protocol, rounds end by the clock, with or without a quorum.
     if (timing === 'synchronous') return heading(possible, 'may go on', 'unknown');
     if (possible < quorum) return heading(possible, 'must wait', 'unknown');
     if (known < quorum) return heading(possible, 'no news', 'grey');
@@ -85,13 +85,13 @@ export function sideHeadingsOf(
   });
 }
 
-/** A liar or a faulty link can hold up a group that has a quorum. */
+/** Whether a group has no liar and no faulty link. Either could block it even with a quorum. */
 function isSound(group: readonly SeatView[]): boolean {
   const voting = group.filter(isVotingNow);
   return !voting.some(isUntrusted) && faultyLinksOf(voting).length === 0;
 }
 
-/** What follows if `seat` changes between two sides: `this side has the majority`, said at the side that it goes to. */
+/** Predicts the effect of moving `seat` across: `this side has the majority`. "This side" is the destination. */
 export function moveForecastOf(sides: readonly RingSide[], seat: SeatView, quorum: number): string {
   const from = sides.find(({ seats }) => seats.includes(seat))?.seats ?? [];
   const to = sides.find(({ seats }) => !seats.includes(seat))?.seats ?? [];

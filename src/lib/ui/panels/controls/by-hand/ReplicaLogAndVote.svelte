@@ -7,7 +7,7 @@
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { describeLogProgress } from '#ui/cluster/model/seat-text.ts';
 
-  /** What a step by hand may change in this tab's replica: the end of its log, and its vote. */
+  /** Shows the end of the log and the vote of this tab's replica, so that the user sees the effect of each manual step. */
   interface Props {
     readonly summary: ReplicaSummary;
     readonly seats: readonly SeatView[];

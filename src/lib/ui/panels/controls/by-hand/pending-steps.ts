@@ -15,9 +15,9 @@ export interface PendingStepsView<Step> {
 }
 
 export interface PendingMessageText {
-  /** Addressed to the receiver: `Ben asks for your vote`. */
+  /** A headline addressed to the receiver: `Ben asks for your vote`. */
   readonly title: string;
-  /** `RequestVote: term 3, lastLogIndex 4`. */
+  /** The message's type and fields: `RequestVote: term 3, lastLogIndex 4`. */
   readonly text: string;
   /** Its term or view; `null`: it has none. */
   readonly era: number | null;
@@ -29,18 +29,18 @@ export type MessageFault = 'drop' | 'repeat' | 'hold' | 'release';
 export interface PendingMessageView<Step> extends PendingMessageText {
   readonly id: number;
   readonly isHeld: boolean;
-  /** `null` while its receiver does not run. */
+  /** The step that delivers the message; `null` while the receiver is not running. */
   readonly deliver: Step | null;
-  /** Only the simulator offers these. In a room, a message that waits has already crossed the network. */
+  /** The faults that the user can inject. Empty in a room, where a pending message has already crossed the network. */
   readonly faults: readonly { readonly type: MessageFault; readonly step: Step }[];
 }
 
 export interface PendingTimerView<Step> {
-  /** As the protocol calls it; empty for the timer of the client. */
+  /** The timer's name in the protocol; empty for the client's timer. */
   readonly name: string;
   /** What happens when it expires: `Stand for election`. */
   readonly does: string;
-  /** `in 1.2 s`. */
+  /** A short remark, usually the time left: `in 1.2 s`. */
   readonly note: string;
   readonly expire: Step;
 }
@@ -51,7 +51,7 @@ export interface DescribedMessage {
   readonly fields: string;
 }
 
-/** For messages that `sender` has sent together. */
+/** Builds one title and one text for the messages that `sender` sent together. */
 export function describePendingMessages(
   terms: Terms,
   sender: string,

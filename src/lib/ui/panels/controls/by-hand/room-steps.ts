@@ -17,9 +17,9 @@ import {
 } from './pending-steps.ts';
 
 /**
- * `null` unless the room is played by hand. Nothing waits for a replica that does not run.
- *
- * @param commands those of this tab's client
+ * The pending messages and timers of this tab; `null` unless the room is stepped by hand. A replica that is not running
+ * has none.
+ * @param commands the commands of this tab's client
  */
 export function pendingStepsInRoom(
   session: ScreenSession,
@@ -47,7 +47,7 @@ export function pendingStepsInRoom(
   return { messages, total: run.waiting.total, timers: [...ofReplica, ...ofClient] };
 }
 
-/** Unlike in the simulator, commands and the person's own operator requests wait too. */
+/** Describes a pending item. Unlike in the simulator, it may also be a command or the user's own operator request. */
 function describeWaitingMessage(
   message: WaitingMessage,
   terms: Terms,
@@ -65,7 +65,7 @@ function describeWaitingMessage(
   return describePendingMessages(terms, memberNameTag(from), [{ summary: what, fields: text }]);
 }
 
-/** Takes a step, and broadcasts that, so that the freeze does not lapse. */
+/** Takes a manual step, and tells the other tabs, so that the freeze does not expire. */
 export function takeManualStep(session: ScreenSession, step: ManualStep): void {
   const { run, freeze } = session;
   if (!freeze.isByHand) return;

@@ -5,7 +5,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { validateCommand, commandFromFields } from './parse-command.ts';
 
-  /** The same commands as a form, easier on a phone: an operation and its fields. */
+  /** A form for entering a command as an operation and its fields. On a phone it is easier than the command line. */
   interface Props {
     /** The read modes that the room's protocol supports. */
     readonly readModes: readonly Served[];
@@ -17,7 +17,7 @@
   const id = $props.id();
 
   let op = $state<ClientCommand['op']>('put');
-  /** By the names of the fields, so that a key stays when the operation changes. */
+  /** The typed texts by field name, so that the key is kept when the operation changes. */
   const texts = $state<Record<string, string>>({});
   let read = $state<Served>('log');
   const readModeLabels: Readonly<Record<Served, string>> = {

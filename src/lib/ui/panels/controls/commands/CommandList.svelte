@@ -11,7 +11,7 @@
   /** The result of each command, newest first. A command without an answer is “unknown”, not failed. */
   interface Props {
     readonly commands: readonly CommandHistoryEntry[];
-    /** The same commands today: in the past, those that waited have an outcome. */
+    /** The current state of the commands. In a view of the past, it gives the later outcome of pending commands. */
     readonly now: readonly CommandHistoryEntry[];
     readonly whyWaiting: Reason;
   }

@@ -24,7 +24,7 @@
   } from './parse-command.ts';
   import { ownLostWrites, writeLineOf } from './write-line.ts';
 
-  /** The client of this tab: a field for commands, and a line about the newest. The rest stands above the field. */
+  /** The card *Write*: a command field and the status of the newest command. A popover has examples and the history. */
   interface Props {
     readonly view: ControlsView;
     readonly controls: ReplicaControls;
@@ -49,7 +49,7 @@
   let loadedFinder = $state<LostWritesFinder | null>(null);
   const loadLosses = $derived(room.screen.losses);
   $effect(() => {
-    // Without this code, the answers are still shown. The inspector says that it could not be loaded.
+    // A failed load is ignored here: the answers are still shown, and the inspector reports the failure.
     loadLosses?.().then(
       ({ lostWrites }) => (loadedFinder = lostWrites),
       () => undefined,
@@ -71,7 +71,8 @@
   }
 
   function close(focus: PopoverFocus) {
-    // The field would open the keyboard of a phone. In the past it is read-only, and the button is disabled.
+    // Focus the button, because the field would open a phone's keyboard. In a view of the past the button is disabled,
+    // so focus the read-only field.
     if (focus === 'inside' && document.activeElement !== field) (past ? field : sendButton).focus();
     isOpen = false;
   }
@@ -183,7 +184,7 @@
     border-color: var(--fail);
   }
 
-  /* The popover grows upwards. At its lower end, a new answer moves no example under the finger. */
+  /* The popover grows upwards. The examples go at its bottom, so that a new answer does not move them. */
   .samples,
   [role='status'] ~ :global(form) {
     order: 1;

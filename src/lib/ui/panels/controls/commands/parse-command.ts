@@ -66,7 +66,7 @@ function parseGet(rest: string, readModes: readonly Served[]): ParsedCommand {
   return validateCommand({ op: 'get', key, read });
 }
 
-/** Divides what follows the command's name at the first of each separator; `null` if one is missing. */
+/** Splits the operands into fields, at the first occurrence of each separator; `null` if a separator is missing. */
 function fieldTexts(op: StoreCommand['op'], operands: string): CommandFieldValues | null {
   const texts: Record<string, string> = {};
   let rest = operands;
@@ -84,7 +84,10 @@ function fieldTexts(op: StoreCommand['op'], operands: string): CommandFieldValue
 /** What a person typed, by the names of the fields. */
 export type CommandFieldValues = Readonly<Record<string, string>>;
 
-/** @param read how a `get` is served */
+/**
+ * Builds a command from the typed fields, without validating it.
+ * @param read how a `get` is served
+ */
 export function commandFromFields(
   op: StoreCommand['op'],
   texts: CommandFieldValues,

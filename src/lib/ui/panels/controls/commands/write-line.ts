@@ -1,6 +1,6 @@
 /**
- * The line of *Write*: what has become of this tab's newest command, or else whether the room writes by itself. A
- * command is *committed* when the replicas say so, and *acknowledged* when its client has the answer.
+ * The status line of *Write*: the outcome of this tab's newest command, or else whether the room writes automatically.
+ * A command is *committed* when the replicas report that, and *acknowledged* when its client has the answer.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { shorten } from '#protocols/shared/contract/display/words.ts';
@@ -20,7 +20,7 @@ import type { DockLine } from '../dock-line.ts';
 type WriteView = Pick<ControlsView, 'header' | 'seats' | 'commands'>;
 
 export interface WriteLineContext {
-  /** It tells what the logs held before a command was sent. */
+  /** The run's history, used to look up what the logs held before a command was sent. */
   readonly run: Pick<StageHistory, 'moments'>;
   readonly people: PeopleDirectory;
   /** `null` if the protocol loses no writes. */
@@ -70,7 +70,7 @@ function outcomeOf({ state, outcome }: CommandHistoryEntry, view: WriteView): Do
 
 const mayCount = 'It may be committed, or not.';
 
-/** Empty if this screen sees no reason. */
+/** Explains why a command is still pending; empty if this screen knows no reason. */
 function whyWaiting({ header, seats }: WriteView): string {
   if (seats.some(({ condition }) => condition === 'frozen')) return 'the room is frozen.';
   const { quorum, terms } = protocolNamed(header.protocol);
@@ -86,7 +86,10 @@ function whyWaiting({ header, seats }: WriteView): string {
   return `${isApart ? 'your side has' : 'there is'} no ${terms.roles.leader}.`;
 }
 
-/** Summaries have no serial numbers. So an entry counts only if no other command of this client can be the one in it. */
+/**
+ * Whether the logs show the command as committed. Summaries lack request numbers, so we match by text, and only where
+ * no other command of this client could match.
+ */
 function isCommitted(
   { id, text }: CommandHistoryEntry,
   { seats, commands, before }: WriteView & { readonly before: readonly SeatView[] },
@@ -114,7 +117,7 @@ function isCommitted(
   return isCorroborated(supporters);
 }
 
-/** Of all `losses`, those of commands that the person sent. The room also writes through this tab's client. */
+/** Filters `losses` to the commands that the user sent by hand. Automatic writes use this tab's client too. */
 export function ownLostWrites(
   losses: readonly LostWrite[],
   { commands }: Pick<WriteView, 'commands'>,
@@ -126,7 +129,7 @@ export function ownLostWrites(
   );
 }
 
-/** The newest own write that was lost after the moment of the seats `before`. */
+/** The user's newest lost write that was not yet lost in the earlier snapshot `before`. */
 function lostSince(
   before: readonly SeatView[],
   view: WriteView,

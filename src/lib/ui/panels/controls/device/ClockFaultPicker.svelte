@@ -13,11 +13,11 @@
   import { clockForecast } from './clock-forecast.ts';
   import type { DeviceFaultPickerProps } from '../controls-view.ts';
 
-  /** The rate and the time of day of a device's clock, with the forecast for the chosen ones (CK1). */
+  /** Lets the user set the rate and the offset of the device's clock, and predicts the effect (CK1). */
   const { view, perform }: DeviceFaultPickerProps = $props();
   const openedAt = Date.now();
 
-  /** The first choice is one that matters: without consensus, the time of day decides, and no timer does. */
+  /** The initial setting is one with a visible effect: an offset for protocols without consensus, otherwise a rate. */
   const first = (): ClockSetting =>
     protocolNamed(view.header.protocol).isUnordered
       ? { rate: 1, offsetMs: 10_000 }

@@ -8,7 +8,7 @@
   import { diskForecast } from './disk-forecast.ts';
   import type { DeviceFaultPickerProps } from '../controls-view.ts';
 
-  /** A slow, a lying or a wiped disk, with the forecast for the chosen one (DK1). */
+  /** Lets the user make the disk slow, make it lie about fsync, or wipe it, and predicts the effect (DK1). */
   const { view, seat, perform }: DeviceFaultPickerProps = $props();
   const kinds = ['Lying', 'Slow', 'Wiped'] as const;
   const times = [200, 1_000, 5_000];
@@ -80,7 +80,7 @@
     line-height: 1.3;
   }
 
-  /* The choice stands on the lower edge of a phone. With one height for all kinds, it does not move under the thumb. */
+  /* On a phone the picker is anchored at the bottom. One height for all kinds keeps its buttons from moving. */
   @media (--phone) {
     .chosen {
       min-height: 11.5rem;

@@ -1,5 +1,5 @@
 <script module lang="ts">
-  /** Whether its disk lies, or has lost writes in the crash that it is down from. */
+  /** Whether the seat's disk lies about fsync, or the replica is down after a crash that lost writes. */
   export const showsUnstoredWrites = ({ disk, unstored }: SeatView): boolean =>
     disk?.type === 'lying' || Boolean(unstored);
 </script>

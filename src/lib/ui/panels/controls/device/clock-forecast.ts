@@ -1,17 +1,20 @@
-/** What a wrong clock will do under a protocol. `tests/runtime/simulator/clocks.test.ts` plays what these sentences claim. */
+/** Predicts the effect of a wrong clock on a protocol. `tests/runtime/simulator/clocks.test.ts` checks the predictions. */
 import type { ClockRate } from '#protocols/shared/contract/device-clock.ts';
 import type { AnyOutline } from '#protocols/registry.ts';
 
 export interface ClockForecast {
   /** What the replica will do, in a sentence or two. */
   readonly effect: string;
-  /** What that means for the protocol's promises, in one sentence. */
+  /** The consequence for the protocol's guarantees, in one sentence. */
   readonly outcome: string;
-  /** Whether they hold with this clock. */
+  /** Whether the protocol's guarantees hold with this clock. */
   readonly isSafe: boolean;
 }
 
-/** @param on the protocol's switches that are on */
+/**
+ * Predicts what happens if the replica's clock runs at `rate`.
+ * @param on the names of the protocol's enabled switches
+ */
 export function clockForecast(
   rate: ClockRate,
   protocol: AnyOutline,
@@ -45,12 +48,12 @@ function effectOf(rate: ClockRate, { timing, terms, signed }: AnyOutline): strin
     return `${timers}, but this protocol waits for messages, not for time.`;
   if (terms.legend.leader === null) return `${timers}, so you try again too ${when}.`;
   if (!isSlow) return `${timers}, so you may give up on a good leader.`;
-  // Where replicas sign, the backups watch requests, not the leader's heartbeats.
+  // In BFT protocols the backups time out on requests, not on the leader's heartbeats.
   if (signed || rate === 0.5) return `${timers}, so you notice a failed leader late.`;
   return `${timers}. If you lead, your heartbeats come too late, and the others may replace you.`;
 }
 
-/** `null` if every promise holds. */
+/** Describes the guarantee that this clock rate may break; `null` if all guarantees hold. */
 function dangerOf(rate: ClockRate, protocol: AnyOutline, on: readonly string[]): string | null {
   if (protocol.timing === 'synchronous') {
     return 'This protocol trusts clocks: with one liar, the honest may now disagree.';

@@ -1,4 +1,4 @@
-/** What a slow or lying disk will do under a protocol. `tests/runtime/simulator/disks.test.ts` plays what these sentences claim. */
+/** Predicts the effect of a slow or lying disk. `tests/runtime/simulator/disks.test.ts` checks the predictions. */
 import type { DiskFault } from '#protocols/shared/contract/disk-fault.ts';
 import { delayBoundOf, clusterTiming } from '#protocols/shared/contract/timing.ts';
 import { protocolNamed } from '#protocols/registry.ts';
@@ -16,15 +16,15 @@ import type { ControlsView } from '../controls-view.ts';
 export interface DiskForecast {
   /** What the replica will do, in a sentence or two. */
   readonly effect: string;
-  /** What that means for the room, in one sentence. */
+  /** The consequence for the room, in one sentence. */
   readonly outcome: string;
-  /** Whether the protocol's promises hold with this disk. */
+  /** Whether the protocol's guarantees hold with this disk. */
   readonly isSafe: boolean;
 }
 
 type Room = Pick<ControlsView, 'header' | 'seats' | 'forensics'>;
 
-/** For the disk of `seat`. */
+/** Predicts what happens if the disk of `seat` gets `fault`. */
 export function diskForecast(
   fault: NonNullable<DiskFault>,
   room: Room,
@@ -57,7 +57,7 @@ function slowForecast(writeMs: number, { header, seats }: Room, seat: SeatView):
   const fast = side.filter((other) => other.id !== seat.id && votesAtOnce(other, seats)).length;
   const tally = `${pluralize(fast, 'other fast disk')}, ${quorum} needed`;
   if (fast < quorum) {
-    // A vote may wait behind two writes. If they outlast the timeout, no change of leader ends.
+    // A vote may queue behind two disk writes. If they take longer than the election timeout, no election completes.
     const mayStop = 2 * writeMs >= timing.electionTicksMin && protocol.timing !== 'asynchronous';
     const result = `decisions wait for a slow disk${mayStop ? ', and the room may stop' : ''}`;
     return safe(`${tally}: ${result}.`);

@@ -10,7 +10,7 @@
     readonly cluster: SimulatedCluster;
     readonly branch: number;
     readonly timeline: SimulationTimeline;
-    /** The branch that ends differently; `null`: the violation is meant. */
+    /** The branch to compare with, or `null` to search for the cause of this branch's violation. */
     readonly other: SimulationTimeline | null;
     readonly onClose: () => void;
   }

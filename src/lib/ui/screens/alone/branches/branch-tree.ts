@@ -1,4 +1,4 @@
-/** Branches are scripts that begin alike. Their tree follows from their steps alone. */
+/** Branches are scripts with a common prefix. This file derives their tree by comparing their steps. */
 import type { Script, ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import type { Json, Ticks } from '#protocols/shared/contract/replica.ts';
 import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
@@ -18,22 +18,25 @@ export function divergenceTickOf(one: readonly ScriptStep[], other: readonly Scr
 }
 
 export interface SimulationBranch {
-  /** From 1, in the order in which they began. */
+  /** Branches are numbered from 1, in order of creation. */
   readonly number: number;
-  /** From 0. Each epoch is another cluster, with its own tree. */
+  /** The index of the branch's epoch, from 0. Each epoch is a separate cluster with its own tree. */
   readonly epoch: number;
   readonly script: Script;
 }
 
 export interface BranchNode {
-  /** The first thing that happens here and not in its siblings. */
+  /** Describes the first step in which this node differs from its siblings. */
   readonly name: string;
   /** The number of the branch that ends here; `null` if the node has children. */
   readonly branch: number | null;
   readonly children: readonly BranchNode[];
 }
 
-/** @param branches at least one, all of one epoch, no two with the same steps */
+/**
+ * Builds the tree of `branches`, which forks at each tick where their steps diverge.
+ * @param branches at least one, all of one epoch, no two with the same steps
+ */
 export function branchTreeOf(branches: readonly SimulationBranch[], name: string): BranchNode {
   const [first, ...others] = branches as [SimulationBranch, ...SimulationBranch[]];
   const at = Math.min(
@@ -45,7 +48,7 @@ export function branchTreeOf(branches: readonly SimulationBranch[], name: string
     const { script } = branch;
     const nextAt = script.steps.find((step) => step.at >= at)?.at;
     const next = script.steps.filter((step) => step.at === nextAt);
-    // Earlier steps of the same tick only prepare the last one.
+    // Name the branch after the tick's last step, because the earlier steps only prepare it.
     const last = next.at(-1);
     const name = last ? describeScriptStep(last, script).text : 'Nobody interferes';
     const group = groups.get(textOf(next)) ?? { name, branches: [] };

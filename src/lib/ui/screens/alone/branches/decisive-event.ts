@@ -1,7 +1,8 @@
 /**
- * What decided it? Searches for the event of a run from which on its end was certain. From a moment of the run, it
- * plays several futures in which the script's faults are over. The end counts as certain if all of them reach it. A
- * binary search finds an event after which they all do, and before which one does not. This is a test, not a proof.
+ * Implements “What decided it?”: finds the event after which a run's outcome was certain.
+ *
+ * From a given moment, it simulates several futures without the script's faults. The outcome counts as certain if all
+ * futures reach it. A binary search finds the event at which that becomes true. This is a test, not a proof.
  */
 import { stepsAt, type ScriptAction, type Script } from '#protocols/shared/checking/schedule.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
@@ -23,20 +24,23 @@ export interface DecisiveEvent {
   readonly text: string;
 }
 
-/** Yields the share of the work that is done, from 0 to 1. */
+/** A long computation that yields its progress, from 0 to 1. */
 type Work<T> = Generator<number, T>;
 
-/** `first`: the only machine whose clock runs at the beginning. `isHarsh`: all machines crash, and all packets are lost. */
+/**
+ * One way to continue a run. `first`: the only machine whose clock runs at first; `null` for all. `isHarsh`: all
+ * machines crash and restart, and the packets in flight are lost.
+ */
 interface Future {
   readonly first: number | null;
   readonly isHarsh: boolean;
 }
 
 interface End {
-  /** Completes "In the end, …". */
+  /** The outcome as a clause that completes "In the end, …". */
   readonly text: string;
   readonly isReached: (simulation: Simulation) => boolean;
-  /** Whether it must survive crashes, as a committed command does. */
+  /** Whether the outcome must survive crashes, as a committed command does. */
   readonly isDurable: boolean;
 }
 
@@ -44,7 +48,7 @@ const calm: Future = { first: null, isHarsh: false };
 /** A future ends with this command, because some leaders commit old entries only with a new one. */
 const probe = { op: 'get', key: 'what decided it' } as const;
 
-/** The violation in `timeline`, or if `other` is given, the first thing in which the two end differently. */
+/** Finds the event that decided the violation in `timeline`, or the first difference between its outcome and `other`'s. */
 export function* findDecisiveEvent(
   timeline: SimulationTimeline,
   other: SimulationTimeline | null,
@@ -100,7 +104,7 @@ export function* findDecisiveEvent(
   };
 }
 
-/** The step after which the run failed to converge, if it did. Its only future is to heal it earlier. */
+/** The `heal` step, if the run failed to converge after it (I17). The only future tested then is an earlier heal. */
 const healOf = ({ observer, script }: SimulationTimeline) =>
   observer.violation?.id === 'I17' ? script.steps.find(({ type }) => type === 'heal') : undefined;
 
@@ -110,13 +114,13 @@ const violated: End = {
   isDurable: false,
 };
 
-/** Each command once: a client that asks again may put its command into the log twice. */
+/** The applied commands, deduplicated, because a client's retry may put a command into the log twice. */
 function commandsOf({ monitor }: Simulation): readonly string[] {
   const texts = monitor.applied.flatMap(({ command }) => (command ? describeCommand(command) : []));
   return [...new Set(texts)].filter((text) => text !== describeCommand(probe));
 }
 
-/** By instance: what an honest replica has decided. */
+/** Maps each instance to the value that an honest replica decided. */
 function decisionsOf(simulation: Simulation): ReadonlyMap<number, Bit> {
   const begun = simulation.machines.flatMap(({ self }, i) =>
     simulation.liars.has(self) ? [] : startedInstancesOf(simulation.summary(i)),
@@ -190,7 +194,8 @@ function scriptOf(timeline: SimulationTimeline, from: Ticks, { first, isHarsh }:
   const each = (action: (machine: number) => ScriptAction): ScriptAction[] =>
     frame.replicas.map((_, i) => action(i));
   const crashes = each((machine) => ({ type: 'crash', machine, write: 'lost' }));
-  // A replica whose clock stands still would keep to its old leader for ever.
+  // Expire the timers that precede an election timeout, or a replica with a stopped clock would stay with its old
+  // leader.
   const [patience = ''] = harness.protocol.terms.leaderTimers;
   const prepared = timerExpiryActions(harness.protocol, script.world.nodes, {
     machine: 0,
@@ -200,7 +205,7 @@ function scriptOf(timeline: SimulationTimeline, from: Ticks, { first, isHarsh }:
   const phase = 4 * simulation.timing.electionTicksMax;
   const steps = [
     ...kept,
-    // Further writes would give each future another end.
+    // Stop the automatic writer, or each future would have a different outcome.
     ...(frame.writer ? stepsAt(from + 1, autoWriterAction(frame.writer.client, 'off')) : []),
     ...stepsAt(from + 1, { type: 'unfreeze' }, { type: 'calm' }, ...healAllActions(frame, script)),
     ...(isHarsh ? stepsAt(from + 1, ...crashes, { type: 'dropAll' }) : []),

@@ -19,7 +19,7 @@
   const { terms, instances } = $derived(room.screen);
   let table: HTMLElement;
 
-  /** The button that was pressed may vanish. The keyboard then continues with the next message. */
+  /** Performs `actions`. If the focused button disappears, moves the keyboard focus to the next message. */
   async function act(...actions: readonly ScriptAction[]) {
     const isByKeyboard = table.querySelector(':focus-visible') !== null;
     await cluster.act(...actions);
@@ -65,7 +65,7 @@
     )}
     <section aria-label={seat.name}>
       <ReplicaCell {cluster} {seat} {act} {onOpen} />
-      <!-- Without a log, the value in a message is the reason to choose it. -->
+      <!-- Protocols without a log show messages unfolded, because users pick a message by the value in it. -->
       <PendingStepList
         {waiting}
         name={seat.name}
@@ -142,7 +142,7 @@
       grid-template-columns: minmax(0, 1fr);
     }
 
-    /* Here the logs would cover too much. Only the buttons stay. */
+    /* On a small screen, sticky logs would cover too much, so only the buttons stay in view. */
     .top {
       display: contents;
     }

@@ -63,7 +63,7 @@ function messagesFor(
   });
 }
 
-/** In the order in which the protocol lists them, and then that of its client. */
+/** The pending timers of `machine`, in the protocol's order, followed by its client's retry timer. */
 function timersOf(
   frame: TimelineFrame,
   machine: number,

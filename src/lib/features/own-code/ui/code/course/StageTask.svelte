@@ -14,9 +14,9 @@
     /** The rule that the file has just broken. Its hint comes first. */
     readonly rule: JudgeRuleId | null;
     readonly source: string;
-    /** Gets `source` with other comments. */
+    /** Called with `source` after the stage's steps have been inserted as comments. */
     readonly onEdit: (text: string) => void;
-    /** Gets a skeleton. The page must keep the old text. */
+    /** Called with a skeleton that replaces the file. The page must keep a copy of the old text. */
     readonly onReplace: (text: string) => void;
   }
   const { stage, rule, source, onEdit, onReplace }: Props = $props();

@@ -1,22 +1,25 @@
 /**
- * Which stages a skeleton or the sample has solved in a text. They are given, not passed. Only the text decides, so a
- * draft, a link, a room and a handed-in file all get the same answer.
+ * Finds the stages whose solution a text has taken from a skeleton or the sample. They count as *given*, not as passed.
+ * The result depends only on the text, so it is the same for a draft, a link, a room and a submitted file.
  */
 import { sampleSource } from '#protocols/own/sample.ts';
 import { codeSkeletonOf } from './skeleton.ts';
 
-/** The comment at the top of a skeleton. Its group is the last stage that the skeleton solves. */
+/** Matches the comment at the top of a skeleton, and captures the last stage that the skeleton solves. */
 export const givenNote = /^\/\/ Given: stages? (?:1 and |1 to )?([1-4])\./m;
 
-/** The one at index `n` solves `n` stages. */
+/** The skeletons and the sample. The text at index `n` solves the first `n` stages. */
 const publicTexts = [...([1, 2, 3, 4, 5] as const).map(codeSkeletonOf), sampleSource];
 
-/** Somebody who follows every hint stays below this share of a solution's lines: the hints leave names and loops open. */
+/**
+ * A text counts as a copy if it has this fraction of a solution's lines. A student who follows every hint stays below
+ * it, because the hints do not fix names and loops.
+ */
 const copiedShare = 0.9;
 
 const withoutComments = (text: string): string =>
   text.replaceAll(/\/\/.*|\/\*[^]*?(?:\*\/|$)/g, '');
-/** Without all that a formatter changes. */
+/** Removes the characters that a formatter may change: whitespace, semicolons, commas and quotes. */
 const bare = (code: string): string => code.replaceAll(/[\s;,'"]/g, '');
 
 /** The lines of code of `text` that `earlier` does not have. */
@@ -26,7 +29,10 @@ function linesAdded(text: string, earlier = ''): string[] {
   return [...new Set(linesOf(text))].filter((line) => !known.has(line));
 }
 
-/** A copy has the lines for the last stage that its original solves, and also the lines for all its stages. */
+/**
+ * The number of stages that `source` has copied from a skeleton or the sample. A copy has most of the original's lines
+ * for its last solved stage, and most of its lines for all solved stages together.
+ */
 function copiedStages(source: string): number {
   const code = bare(withoutComments(source));
   const hasMostOf = (lines: readonly string[]): boolean =>
@@ -40,18 +46,21 @@ function copiedStages(source: string): number {
 }
 
 /**
- * A skeleton's comment stays through all edits of the code. Without the comment, only nearly unchanged code counts.
- *
+ * Counts the given stages. A skeleton's "Given" comment counts however much the code was edited. Without that comment,
+ * only nearly unchanged code counts.
  * @returns from 0 to 5: the stages from 1 to this one are given
  */
 export const givenStagesOf = (source: string): number =>
   Math.max(Number(givenNote.exec(source)?.[1] ?? 0), copiedStages(source));
 
-/** The id under which a draft stores a check of `stage`. A given stage has its own, so it keeps the pass of an earlier text. */
+/**
+ * The id under which a draft stores the result of `stage`. A given stage has a separate id, so that it does not
+ * overwrite the pass of an earlier text.
+ */
 export const stagePassId = (stage: number, given: number): string =>
   stage <= given ? `given-${stage}` : String(stage);
 
-/** The stage of such an id; `null` if it names none. */
+/** The stage in an id from {@link stagePassId}, or `null` for any other string. */
 export function stageOfPassId(id: string): number | null {
   const stage = /^(?:given-)?(\d)$/.exec(id)?.[1];
   return stage ? Number(stage) : null;

@@ -33,7 +33,7 @@ export function skeletonSteps(stage: StageNumber): readonly SkeletonStep[] {
   }));
 }
 
-/** The comments that only the skeletons of earlier stages have, without their indentation. What was given stays given. */
+/** The comment lines, trimmed, that only the skeletons of earlier stages have. The "Given" note is never outdated. */
 function outdatedComments(stage: StageNumber): ReadonlySet<string> {
   const commentsOf = (each: StageNumber): string[] =>
     codeSkeletonOf(each)
@@ -50,9 +50,9 @@ export const missingSkeletonSteps = (source: string, stage: StageNumber): readon
   skeletonSteps(stage).filter(({ number }) => !source.includes(`// ${number} `));
 
 /**
- * `source` with the steps of a stage as comments, in place of those of earlier stages, which they may contradict. Each goes
- * into the function that has its name in the skeleton, or else below the first variables. The student's code and own
- * comments stay, and a step that is there already is not added again.
+ * Inserts the steps of a stage into `source` as comments, and removes those of earlier stages, which may contradict
+ * them. Each step goes into the same function as in the skeleton, or else below the first variables. The student's code
+ * and comments stay, and no step is added twice.
  */
 export function insertStepComments(source: string, stage: StageNumber): string {
   const outdated = outdatedComments(stage);

@@ -1,7 +1,10 @@
 /** The skeleton of each stage: a whole file that solves the earlier stages, and has this stage's steps as comments. */
 import type { StageNumber } from '#features/own-code/judge/run-schema.ts';
 
-/** Before the bar: the stages whose skeleton has the line, such as `2`, `2-3` or `2+`. Nothing means all. */
+/**
+ * All skeletons in one text. The prefix before `|` lists the stages that have the line, such as `2`, `2-3` or `2+`. An
+ * empty prefix means all stages.
+ */
 const template = `
    |// Your Raft. Every replica runs this file, from its top, at each start.
    |// The numbered comments are your steps. See also "What you can call".

@@ -4,9 +4,9 @@ import type { StageNumber } from '#features/own-code/judge/run-schema.ts';
 export interface StageText {
   readonly title: string;
   readonly task: string;
-  /** Where the Raft paper explains it. */
+  /** The part of the Raft paper that explains this stage. */
   readonly section: string;
-  /** From gentle to concrete. */
+  /** The stage's hints, from the most general to the most concrete. */
   readonly hints: readonly string[];
 }
 

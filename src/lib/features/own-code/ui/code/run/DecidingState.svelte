@@ -84,7 +84,7 @@
     font-weight: var(--bold);
   }
 
-  /* Beside the editor, the line is in sight there, and the run has little height. */
+  /* In the wide layout, hide the quoted line: the editor beside the run already shows it, and height is scarce. */
   @media (min-width: 1000px) and (--not-phone) {
     code {
       display: none;

@@ -8,7 +8,7 @@
   /** All logs after a step. An entry shows its term. */
   const { frame }: { readonly frame: RunFrame } = $props();
 
-  /** Of a command, in the title of its entry. */
+  /** The most characters of a command that the tooltip of its entry shows. */
   const charactersMax = 80;
 
   const rows = $derived(logRowsOf(frame));

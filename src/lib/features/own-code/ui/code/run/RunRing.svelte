@@ -13,10 +13,10 @@
   let width = $state(0);
   let height = $state(0);
 
-  /** In px: how far a message stands to the right of its link, so that its answer has room. */
+  /** How far a message's label is shifted to the right of its link, in px. This leaves room for the answer. */
   const lane = 10;
   const nameHeight = 24;
-  /** In px: a message stands at least so far above or below the middle of its link, so that its answer does not cover it. */
+  /** The least vertical distance of a label from the middle of its link, in px, so that the answer's does not cover it. */
   const riseMin = 11;
 
   const crowded = $derived(isCrowded(replicas.length));
@@ -32,7 +32,7 @@
     const a = placeOf(from);
     const b = placeOf(to);
     const angle = Math.atan2(b.y - a.y, b.x - a.x);
-    // An arrow from below ends before the name of its receiver. The name of S1 stands beside it.
+    // Shorten an arrow from below, so that it does not cross the name under its receiver. S1 has its name at the side.
     const covered = to === 1 || crowded ? 0 : nameHeight * Math.max(0, -Math.sin(angle));
     const length = Math.hypot(b.x - a.x, b.y - a.y) - covered;
     const down = (b.y - a.y) * 0.05 + Math.cos(angle) * lane;
@@ -46,7 +46,7 @@
   const arrows = $derived(
     messageArrowsOf(frame).map((arrow) => ({ ...arrow, ...courseOf(arrow) })),
   );
-  /** In a crowd, only the message that arrives has a name, and one of those that leave. */
+  /** The arrows that get a label. In a crowded ring, these are only the arriving message and one sent message. */
   const named = $derived.by(() => {
     if (!crowded) return arrows;
     const arrived = arrows.filter(({ fate }) => fate === 'arrived');

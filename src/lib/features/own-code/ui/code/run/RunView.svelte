@@ -22,13 +22,13 @@
     readonly trace: RunTrace;
     /** The text of the file whose lines the trace names. */
     readonly source: string;
-    /** Gets the lines of the step that is shown. Step 0 is the start. */
+    /** Called with the line marks of the displayed step, and with its number. Step 0 is the start. */
     readonly onMarks: (marks: LineMark[], step: number) => void;
     readonly onLink: () => void;
   }
   const { trace, source, onMarks, onLink }: Props = $props();
 
-  /** Time to read one step. */
+  /** How long automatic playback shows each step. */
   const playStepMs = 1_600;
 
   const frames = $derived(runFramesOf(trace));
@@ -38,7 +38,7 @@
   );
   let current = $derived(trace.failure ? Math.max(0, last) : 0);
   const frame = $derived(frames[current]);
-  /** A new trace does not play by itself. */
+  /** The frames that are being played. Unlike a boolean, this makes playback stop when a new trace arrives. */
   let playing = $state.raw<readonly unknown[] | null>(null);
   const isPlaying = $derived(playing === frames && current < last);
 

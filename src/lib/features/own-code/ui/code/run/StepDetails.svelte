@@ -15,7 +15,7 @@
     frame.failure && frame.failure.rule !== 'error' ? judgeRules[frame.failure.rule] : null,
   );
   const sent = $derived(groupSentMessages(frame));
-  /** A step with a thousand commands has as many different messages. */
+  /** The most sent messages that are listed. A step with a thousand commands sends a thousand different ones. */
   const sentMax = 6;
 
   const timersText = $derived.by(() => {

@@ -4,7 +4,7 @@
   import { isChangedIn } from './variables.ts';
   import VariableValue from './VariableValue.svelte';
 
-  /** The variables of one replica after a step. Each step begins with the replica that ran. */
+  /** Shows the variables of one replica after a step. At each step, it first selects the replica that ran. */
   const { frame }: { readonly frame: RunFrame } = $props();
   let replica = $derived((frame.number > 0 && (frame.step.replica ?? frame.failure?.replica)) || 1);
 

@@ -6,7 +6,7 @@ import type {
 } from '#features/own-code/judge/run-trace.ts';
 
 const termsMax = 8;
-/** A change of a longer value shows only the items that differ. */
+/** If a changed value has more characters than this, only the items that differ are shown. */
 const wholeCharactersMax = 28;
 
 /** Entries by their terms: `[t1 t1 t3]`. */
@@ -16,17 +16,17 @@ function termsOf(entries: TracedReplica['log']): string {
   return `[${earlier > 0 ? `${earlier} more, ` : ''}${terms.join(' ')}]`;
 }
 
-/** `term: 2, granted: true`, as a list. */
+/** Formats each field of a message except `type`, for example `['term: 2', 'granted: true']`. */
 export const formatMessageFields = (message: TracedMessage['message']): readonly string[] =>
   Object.entries(message)
     .filter(([name]) => name !== 'type')
     .map(([name, value]) => `${name}: ${Array.isArray(value) ? termsOf(value) : value}`);
 
-/** `null` is a variable that does not exist. */
+/** Formats a value on one line. `null`, for a variable that does not exist, becomes `(none)`. */
 export const formatValue = (value: VariableValue | null): string =>
   value ? `${value.open}${value.items.join(', ')}${value.close}` : '(none)';
 
-/** `{…, 5: 3, …}`: of a long value, only the items that `other` does not have in the same place. */
+/** Formats `value`. If it is long, the items that equal those of `other` are elided, as in `{…, 5: 3, …}`. */
 export function formatDifference(value: VariableValue | null, other: VariableValue | null): string {
   const whole = formatValue(value);
   if (!value || !other || whole.length <= wholeCharactersMax) return whole;

@@ -1,24 +1,24 @@
-/** A trace as the screen steps through it. */
+/** Turns a trace into frames. Each frame has all that the screen shows for one step. */
 import type { RunTrace, TracedReplica, RunTraceStep } from '#features/own-code/judge/run-trace.ts';
 import type { BrokenRule } from '#features/own-code/judge/rules.ts';
 import { type ClusterVariables, variablesAfter } from './variables.ts';
 
 export interface RunFrame {
-  /** 0 is the start of all replicas. */
+  /** The step's number. Step 0 is the start of all replicas. */
   readonly number: number;
   readonly step: RunTraceStep;
   /** All replicas before the step. Empty at the start. */
   readonly before: readonly TracedReplica[];
-  /** After the step. `null`: they could not be read. */
+  /** The variables of all replicas after the step, or `null` if they could not be read. */
   readonly variables: ClusterVariables | null;
   /** The rule that this step broke. */
   readonly failure: BrokenRule | null;
   /**
-   * Whether a message that never arrives counts as lost. After the last step it is still on its way. So it is in the stages
-   * that lose nothing, where the judge has only left out what the failure does not need.
+   * Whether to show an undelivered message as lost. False in the last step, where it is still in flight. Also false in
+   * stages 1 and 3, which lose nothing: there the judge has only removed deliveries that the failure does not need.
    */
   readonly canLose: boolean;
-  /** The step delivers a message after one that its sender sent later to the same replica. */
+  /** Whether the step delivers a message out of order, after a newer one on the same link. */
   readonly isOvertaken: boolean;
 }
 
@@ -30,7 +30,7 @@ function isOvertaken({ cause }: RunTraceStep, earlier: readonly RunTraceStep[]):
     .some((other) => other.from === from && other.to === to && other.sentIn > sentIn);
 }
 
-/** Empty if no replica could start. */
+/** Returns one frame for the start and one for each step, or no frames if no replica could start. */
 export function runFramesOf({ run, start, steps, failure }: RunTrace): readonly RunFrame[] {
   const last = start.at(-1);
   if (!last) return [];
@@ -60,7 +60,7 @@ export function actingReplicaOf({ step, before }: RunFrame): {
   return { was: before[place], is: step.replicas[place] };
 }
 
-/** Steps in a row in which a replica has one term, and leads or does not. */
+/** Consecutive steps in which a replica keeps its term, and neither gains nor loses leadership. */
 export interface TermSpan {
   readonly term: number;
   readonly leads: boolean;

@@ -12,7 +12,7 @@ export function errorLineMarks(failure: BrokenRule | null): LineMark[] {
   return [{ line, kind: 'error', note: sentence.replace(`Line ${line}: `, '') }];
 }
 
-/** Of neighbouring lines, only the first has a note. */
+/** Marks the lines that never ran. In a block of consecutive lines, only the first gets a note. */
 export const untestedLineMarks = (lines: readonly number[]): LineMark[] =>
   lines.map((line, i) => ({
     line,
@@ -20,7 +20,7 @@ export const untestedLineMarks = (lines: readonly number[]): LineMark[] =>
     note: lines[i - 1] === line - 1 ? undefined : 'Some code here never ran',
   }));
 
-/** A line that changes more variables names only these. */
+/** The most variable changes that the note on one line lists. */
 const notesMax = 2;
 
 function describeChange({ name, value, earlier }: VariableState): string {
@@ -30,7 +30,10 @@ function describeChange({ name, value, earlier }: VariableState): string {
   return `${field}: ${formatDifference(old, value)} → ${formatDifference(value, old)}`;
 }
 
-/** The changes of the decision's variables come last, so that the editor scrolls to them. */
+/**
+ * Marks the lines that changed a variable. Variables that the failure depends on come last, so the editor scrolls to
+ * them.
+ */
 function changeMarksOf(frame: RunFrame, decision: TracedDecision | null): LineMark[] {
   const { replica } = frame.step;
   const variables = [...(frame.variables?.get(replica ?? 0)?.values() ?? [])];
@@ -46,7 +49,7 @@ function changeMarksOf(frame: RunFrame, decision: TracedDecision | null): LineMa
   });
 }
 
-/** One mark for each line. An error comes before the decision, that before a change, and that before a line that only ran. */
+/** Returns at most one mark for each line. The priority is `error`, then `deciding`, then `changed`, then `ran`. */
 export function lineMarksOf(frame: RunFrame, decision: TracedDecision | null): LineMark[] {
   const marks = new Map<number, LineMark>();
   const add = (mark: LineMark): void => {

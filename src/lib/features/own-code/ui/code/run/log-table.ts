@@ -5,14 +5,14 @@ import type { RunFrame } from './frames.ts';
 import { isCrowded } from './ring-layout.ts';
 
 export interface RunLogRow extends Pick<TracedReplica, 'log' | 'committed'> {
-  /** In a crowd, replicas with equal rows share one. */
+  /** The ids of the replicas in this row. In a crowded cluster, replicas with equal rows share one row. */
   readonly replicas: number[];
-  /** The entries that the step has left as they were, and the length before it. */
+  /** The number of entries that the step left unchanged. `oldLength` is the log's length before the step. */
   readonly kept: number;
   readonly oldLength: number;
 }
 
-/** Longer logs show only the entries near an index at which something ends. */
+/** The longest log that is shown in full. Longer logs show only the entries near an end, a commit index or a divergence. */
 const wholeLengthMax = 40;
 const near = [-1, 0, 1, 2];
 const columnsMax = 150;
@@ -36,7 +36,7 @@ export function logRowsOf({ step, before }: RunFrame): RunLogRow[] {
   return rows;
 }
 
-/** Ascending indices from 1. `null` stands for indices that are left out. */
+/** The log indices that get a column, ascending. `null` stands for a gap. */
 export function logColumnsOf(rows: readonly RunLogRow[]): (number | null)[] {
   const ends = rows.flatMap(({ log, committed, kept, oldLength }, i) => [
     log.length,

@@ -8,11 +8,14 @@ export interface MessageArrow {
   readonly to: number;
   readonly label: string;
   readonly term: number;
-  /** `waiting`: an earlier step sent it, and a later one delivers it. */
+  /** What happens to the message in this step. `waiting` means that it was sent earlier, and is delivered later. */
   readonly fate: 'arrived' | 'sent' | 'lost' | 'waiting';
 }
 
-/** At most one for each direction of a link: the one that matters most in this step. Those come last. */
+/**
+ * Returns at most one arrow for each directed link. An arriving message replaces a sent one, which replaces a waiting
+ * one. The most important arrows come last.
+ */
 export function messageArrowsOf({ step, canLose }: RunFrame): readonly MessageArrow[] {
   const arrows = new Map<string, MessageArrow>();
   const add = ({ from, to, message }: TracedMessage, fate: MessageArrow['fate']): void => {

@@ -13,7 +13,7 @@ export interface RunRingLayout {
   readonly places: readonly RingPlace[];
 }
 
-/** More replicas leave no room for their roles and links, or for a name on each message. */
+/** Whether the ring has too many replicas to show their roles, their links, and a label on each message. */
 export const isCrowded = (replicas: number): boolean => replicas > 6;
 
 const discMax = 38;

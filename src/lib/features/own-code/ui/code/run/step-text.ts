@@ -10,14 +10,14 @@ import { actingReplicaOf, type RunFrame } from './frames.ts';
 
 type Message = TracedMessage['message'];
 
-/** A shorter time is not worth naming. */
+/** The text for a stretch of hidden steps mentions its duration only if that is at least this long. */
 const momentMs = 50;
 
 const all = (parts: readonly string[]): string => formatShortList(parts, Infinity);
-/** So many replicas in a row get one name. */
+/** At least this many consecutive replicas are written as a range, such as `S4–S31`. */
 const rangeMin = 5;
 
-/** `S2 and S3`, `S1 and S4–S31`. */
+/** Lists replicas in words, such as `S2 and S3` or `S1 and S4–S31`. */
 function replicaNames(replicas: readonly number[]): string {
   const ranges = rangesOf([...new Set(replicas)].sort((a, b) => a - b));
   return all(
@@ -29,7 +29,7 @@ function replicaNames(replicas: readonly number[]): string {
   );
 }
 
-/** The first and the last of each group of neighbours among ascending numbers. */
+/** Splits ascending numbers into ranges of consecutive numbers, each as `[first, last]`. */
 function rangesOf(numbers: readonly number[]): (readonly [number, number])[] {
   const firsts = numbers.filter((number, i) => numbers[i - 1] !== number - 1);
   const lasts = numbers.filter((number, i) => numbers[i + 1] !== number + 1);
@@ -144,7 +144,7 @@ export function describePace(pace: PaceChoice): string {
   return `In ${roomText}, timeouts are ${timeouts}.`;
 }
 
-/** For a picture that has no room for a role at each replica. */
+/** Names the leaders, candidates and cut-off replicas, for a ring that is too crowded to label each replica. */
 export function describeRoles({ step: { replicas, cutOff } }: RunFrame): string {
   const withRole = (wanted: TracedReplica['role']) =>
     replicas.flatMap(({ role }, i) => (role === wanted ? i + 1 : []));
@@ -183,7 +183,7 @@ function describeEffect(frame: RunFrame): string {
 export interface RunStepText {
   /** What happened to the replica. */
   readonly cause: string;
-  /** What its file did. Empty if nothing shows. */
+  /** What the replica's file did in response. Empty if the trace shows no effect. */
   readonly effect: string;
 }
 
@@ -192,7 +192,7 @@ export const describeRunStep = (frame: RunFrame): RunStepText => ({
   effect: describeEffect(frame),
 });
 
-/** Its type, and what matters most: `Vote: no`, `Append 3–4`. */
+/** A short label with the message's type and its main content, such as `Vote: no` or `Append 3–4`. */
 export function raftMessageLabel(message: Message): string {
   switch (message.type) {
     case 'RequestVote':
@@ -215,7 +215,7 @@ export interface SentMessageGroup {
   readonly receivers: string;
 }
 
-/** Equal messages of a step as one. */
+/** Groups the equal messages that a step sent, each with its receivers. */
 export function groupSentMessages({ step, canLose }: RunFrame): readonly SentMessageGroup[] {
   const groups = new Map<string, { message: Message; to: number[]; lost: number[] }>();
   for (const { message, to, isLost } of step.sent) {

@@ -1,20 +1,20 @@
 /** The variables of each replica at each step, from the changes that a trace has. */
 import type { RunTraceStep, VariableChange } from '#features/own-code/judge/run-trace.ts';
 
-/** A variable since its last change. */
+/** A variable's value, with the history of its changes. */
 export interface VariableState extends VariableChange {
   /** The number of the step that changed it; 0 is the start. */
   readonly step: number;
   /** The term of its replica after that step. */
   readonly term: number;
-  /** `null` if that step made the variable. */
+  /** The variable's state before this change, or `null` if this step created the variable. */
   readonly earlier: VariableState | null;
 }
 
-/** By replica, and by name. A replica that runs another Raft has none. */
+/** All variables, by replica id and then by name. A replica that does not run the student's file has none. */
 export type ClusterVariables = ReadonlyMap<number, ReadonlyMap<string, VariableState>>;
 
-/** `null` if the variables of this step are unknown. */
+/** Applies a step's variable changes to `before`. Returns `null` if the step's variables could not be read. */
 export function variablesAfter(
   before: ClusterVariables,
   { variableChanges, replicas }: RunTraceStep,
@@ -32,11 +32,11 @@ export function variablesAfter(
   return new Map([...before, ...changed]);
 }
 
-/** Whether the step of this number changed it. The start changes nothing. */
+/** Whether step `number` changed the variable. The start (step 0) never counts as a change. */
 export const isChangedIn = ({ step }: VariableState, number: number): boolean =>
   step === number && number > 0;
 
-/** The state that it had when the step of this number began. */
+/** The state of the variable when step `number` began. */
 export const stateBefore = (variable: VariableState, number: number): VariableState | null =>
   variable.step === number ? variable.earlier : variable;
 

@@ -9,7 +9,7 @@ export interface TypeScriptQuery {
   /** The text of a `.d.ts` with all that the file may use. */
   readonly declarations: string;
   readonly at: number;
-  /** For `detail`: the completion that is meant. */
+  /** In a `detail` query, the name of the completion to describe. */
   readonly name?: string;
 }
 
@@ -26,7 +26,7 @@ export interface SymbolInfo {
 
 export interface TypeScriptResponses {
   readonly problems: readonly TypeDiagnostic[];
-  /** The names that fit at `at`. Those with `isNear` are the file's own, or fields. */
+  /** The completions at the position `at`. `isNear` marks fields and the file's own names, which are ranked first. */
   readonly completions: readonly { readonly name: string; readonly isNear: boolean }[];
   readonly detail: SymbolInfo | null;
   readonly hover: (SymbolInfo & { readonly from: number; readonly to: number }) | null;
@@ -49,7 +49,10 @@ const options: ts.CompilerOptions = {
   types: [],
 };
 
-/** Codes from 7000 to 7099 mostly ask for a type that is missing. A file may be plain JavaScript. */
+/**
+ * Whether a diagnostic asks for a type annotation (mostly codes 7000 to 7099). We ignore those, to allow plain
+ * JavaScript.
+ */
 const asksForType = ({ code }: ts.Diagnostic): boolean => code >= 7_000 && code < 7_100;
 
 const symbolInfoOf = (info: ts.QuickInfo | ts.CompletionEntryDetails): SymbolInfo => ({
@@ -57,7 +60,7 @@ const symbolInfoOf = (info: ts.QuickInfo | ts.CompletionEntryDetails): SymbolInf
   comment: ts.displayPartsToString(info.documentation),
 });
 
-/** TypeScript, too, misses a brace only at the end of the file. So the editor names the line that a check would name. */
+/** Finds the line of an unmatched bracket, as the judge does. TypeScript reports a missing brace only at the file's end. */
 function unmatchedBracketIn(
   source: string,
   firstError: ts.DiagnosticWithLocation,
@@ -76,7 +79,7 @@ export function createTypeScriptService(library: ReadonlyMap<string, string>): T
   const files = createVirtualTypeScriptEnvironment(system, [file, declared], ts, options);
 
   function serviceFor({ source, declarations }: TypeScriptQuery): ts.LanguageService {
-    // An empty file would count as missing.
+    // Append a newline, because an empty file would count as missing.
     const texts = { [file]: `${source}\n`, [declared]: `${declarations}\n` };
     for (const [path, text] of Object.entries(texts)) {
       if (system.readFile(path) !== text) files.createFile(path, text);

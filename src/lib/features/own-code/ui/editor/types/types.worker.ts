@@ -1,4 +1,4 @@
-/** TypeScript, away from the page's thread. It says that it is ready, and then answers each query in order. */
+/** The worker that runs TypeScript's language service. It posts `ready`, and then answers each query in order. */
 import type { TypeScriptRequest } from './worker-client.ts';
 import { createTypeScriptService } from './language-service.ts';
 
@@ -23,6 +23,6 @@ self.onmessage = ({ data: { kind, query } }: MessageEvent<TypeScriptRequest>) =>
   }
 };
 
-// The first query reads the library, which takes longer than any later one.
+// Warm up before reporting `ready`: the first query parses the standard library, and is the slowest.
 service.problems({ source: '', declarations: '', at: 0 });
 self.postMessage('ready');

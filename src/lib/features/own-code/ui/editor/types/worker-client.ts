@@ -1,4 +1,4 @@
-/** The page's side of the worker with TypeScript. Nothing waits for it: until it is ready, every answer is `null`. */
+/** The page's client for the TypeScript worker. Until the worker is ready, every query resolves to `null` at once. */
 import { inputBudgets } from '#runtime/budget/limits.ts';
 import { Stopwatch } from '#runtime/budget/time-budget.ts';
 import { watchLoading } from '#runtime/version/missing-chunks.ts';
@@ -18,7 +18,7 @@ export class TypeScriptWorkerClient {
   readonly #worker: Worker;
   readonly #onState: (state: TypeScriptWorkerState) => void;
   readonly #watchdog: ReturnType<typeof setInterval>;
-  /** One for each pending query, oldest first. */
+  /** The callbacks of the pending queries, the oldest first. */
   readonly #waiting: ((answer: unknown) => void)[] = [];
   #silence = new Stopwatch();
   #isReady = false;

@@ -39,10 +39,9 @@ const sales: Readonly<Record<string, string>> = {
 const textOf = (value: string): string => sales[value] ?? value;
 
 /**
- * What each copy has for `key`. No writer here knows of another, except of the offer. So any other value that a copy
- * had before is lost, and struck out.
- *
- * @param timeOf of the value that a report has
+ * A table row with each replica's value for `key`. The writes in this lesson are concurrent, except for the first
+ * offer. So any other earlier value of a replica is a lost write, and is struck out.
+ * @param timeOf formats the timestamp of the value in a report
  */
 function copiesRow(
   { all, historyOf }: ObservedCluster,

@@ -27,7 +27,7 @@ import { seatTable } from '../../scenes/tables.ts';
 
 const split: LessonAction = { links: ['B', 'C', 'D'], cut: 'both' };
 
-/** The newest write in its log. `pending`: its state until it is committed. */
+/** The cell for the newest write in a replica's log. It has the state `pending` until the write is committed. */
 function lastWriteOf(
   { log, indexes, committed }: ReportedReplica,
   pending: SceneCellState,

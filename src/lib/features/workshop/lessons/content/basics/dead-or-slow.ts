@@ -14,14 +14,17 @@ import {
 import { markedCell, textCell, type StepPicture } from '../../scenes/step-picture.ts';
 import { seatTable } from '../../scenes/tables.ts';
 
-/** Why nobody hears of it; `null` if it runs with its links. */
+/** Why a replica is silent: crashed, asleep or cut off; `null` if it runs and is connected. */
 function silenceOf({ condition, cutTo, voters }: ReportedReplica): string | null {
   if (condition === 'running')
     return cutTo.length > 0 && cutTo.length >= voters.length - 1 ? 'cut off' : null;
   return condition === 'paused' ? 'asleep' : 'crashed';
 }
 
-/** It needs no earlier report: a presenter who reloads loses those, and a lesson with cards then goes on. */
+/**
+ * A table of each replica's card and present state. It uses no earlier reports: the presenter loses them in a reload,
+ * and a lesson with cards continues after that.
+ */
 function cardsAndNow({ A, B, C, leader }: ObservedCluster): StepPicture {
   const cards = new Map([
     [A, 'crashed'],

@@ -17,7 +17,7 @@ import { markedCell, textCell, valueCell, type StepPicture } from '../../scenes/
 
 const delay: LessonAction = { links: 'all', delayMs: 3_000 };
 
-/** The step from the moment `fromMs` on. */
+/** The observations of the step, with `fromMs` as the new start of time. */
 const since = (observed: ObservedCluster, fromMs: number): ObservedCluster => ({
   ...observed,
   stepMs: observed.stepMs - fromMs,
@@ -28,7 +28,7 @@ const since = (observed: ObservedCluster, fromMs: number): ObservedCluster => ({
 const timeoutsOf = ({ notes }: ReportedReplica): number =>
   notes.filter(({ note }) => note === 'preVoteStarted' || note === 'viewChangeStarted').length;
 
-/** Each wait of A for a leader that ended with a timeout, and the last one, which did not. */
+/** The time spans in which A waited for a leader. All but the last ended with a timeout. */
 function triesOf({ A, historyOf, stepMs }: ObservedCluster) {
   const ends = historyOf(A)
     .filter(({ atMs, replica }, i, all) => {
@@ -47,7 +47,7 @@ function triesOf({ A, historyOf, stepMs }: ObservedCluster) {
     .filter(({ fromMs, toMs }) => toMs > fromMs);
 }
 
-/** The time in which pizza waits. The axis has room after it, to show its commit. */
+/** A timeline of how long the write of pizza waits. The axis leaves space at the end to show the commit. */
 function waitOfPizza(whole: ObservedCluster, protocol: string, lengthMsMin = 10_000): StepPicture {
   const { A } = whole;
   const observed = since(whole, waitSpansOf(whole, A)[0]?.fromMs ?? whole.stepMs);

@@ -22,7 +22,7 @@ const lunchesIn = ({ log }: ReportedReplica): readonly string[] => [
   ...new Set(log.flatMap((entry) => /pizza|soup|rice|salad|curry/.exec(entry) ?? [])),
 ];
 
-/** The log of the leader, and that of D: in its sleep, and after it. */
+/** A picture of the leader's log, and of D's log while asleep and after waking. */
 function catchingUp({ L, D, leader = L, historyOf }: ObservedCluster): StepPicture {
   const asleep = historyOf(D).findLast(({ replica }) => replica.condition === 'paused')?.replica;
   const all = lunchesIn(leader);

@@ -23,7 +23,7 @@ import {
 } from '../../scenes/step-picture.ts';
 import { seatTable } from '../../scenes/tables.ts';
 
-/** Each replica from top to bottom: its last report before its crash, the crash, and its first report after that. */
+/** A table with three rows for each replica: before its crash, the crash, and after its restart. */
 function throughTheOutage({ A, historyOf }: ObservedCluster): StepPicture {
   function storyOf(one: ReportedReplica) {
     const reports = historyOf(one).map(({ replica }) => replica);

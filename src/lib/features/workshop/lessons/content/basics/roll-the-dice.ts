@@ -37,7 +37,7 @@ function isExecuted({ all, isAnswered }: ObservedCluster): boolean {
   return isAnswered && all.every(hasExecuted);
 }
 
-/** Whether `read` gives two numbers that differ. */
+/** Whether `read` returns different numbers for any two replicas. */
 const differ = (all: readonly ReportedReplica[], read: typeof storedTicket): boolean =>
   new Set(all.map(read).filter(isNumber)).size > 1;
 

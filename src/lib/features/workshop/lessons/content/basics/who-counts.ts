@@ -29,7 +29,7 @@ function votersInReach({ all, Z, seats }: ObservedCluster): StepPicture {
   return { panels: [tallyPanel('', [reached, writesRow(Z)])] };
 }
 
-/** The logs, in which the entry that changes the voters has plain words, and under them who may vote. */
+/** A table of the logs, with the membership change written as "add Z", and a row that shows who may vote. */
 function logsAndVoters(observed: ObservedCluster): StepPicture {
   const { all, Z } = observed;
   const voters = majorityValue(all, (one) => one.voters) ?? [];

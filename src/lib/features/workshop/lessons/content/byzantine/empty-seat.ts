@@ -22,12 +22,12 @@ const runs = [
   { label: '{C} is down', state: 'waits' },
   { label: '{C} is down, and skipped', state: 'done' },
 ] as const;
-/** Twice round the ring. */
+/** How many leaders' turns are shown: two full rotations of four replicas. */
 const turnsShown = 8;
-/** A full bar, so that the first one looks short. */
+/** The time that fills a whole bar, chosen so that the first run's bar looks short. */
 const scaleMs = 2_000;
 
-/** The leaders of the newest views. One that has proposed nothing has cost a timeout. */
+/** One cell for the leader of each recent view. A leader that proposed nothing is marked as a timeout. */
 function turnsOf({ all, events, names }: ObservedCluster) {
   const missed = events('timedOut').map(
     ({ number, ids }) =>

@@ -17,7 +17,7 @@ import { markedCell, textCell, valueCell, type StepPicture } from '../../scenes/
 const lunchIn = (entry: string): string => /pizza|soup/.exec(entry)?.[0] ?? 'nothing';
 const honestOf = ({ all, L }: ObservedCluster) => all.filter((one) => one !== L);
 
-/** The cards are still secret, so it has no names, and its order tells nothing. */
+/** The liar's proposals and the honest replicas' values, sorted and without names: the cards are still secret. */
 function storiesAndLunches(observed: ObservedCluster): StepPicture {
   const stories = firstProposalsOf(observed).map((story) => ({
     ...valueCell(story, 'open'),

@@ -58,7 +58,7 @@ function findChain({ seats, transmissions }: ObservedCluster) {
 type Chain = NonNullable<ReturnType<typeof findChain>>;
 const chain = walkThrough(findChain);
 
-/** The blocks up to `newest`, as a replica has them that has just received it. */
+/** The chain of blocks up to `newest`, as seen by a replica that has just received `newest`. */
 function chainPanel({ blocks }: Chain, newest: Transmission): StepPanel {
   const state = newest.receiverState;
   const shown = blocks.slice(0, blocks.indexOf(newest) + 1).map((block) => {
@@ -114,7 +114,10 @@ const locksAboveBlock =
     return causesAboveFirstWrite(observed, title, [locks, votes], 'first block');
   };
 
-/** The same lie without the lock, and with it. Both have the paper's pacemaker, where only the lock protects a commit. */
+/**
+ * Plays the same lie without and with the lock rule. Both use the paper's pacemaker, so only the lock protects a
+ * commit.
+ */
 const lockSteps: readonly LessonStep[] = [
   {
     title: 'No lock',

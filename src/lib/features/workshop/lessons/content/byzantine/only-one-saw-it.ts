@@ -55,7 +55,7 @@ function findViewChange(observed: ObservedCluster) {
   const viewChanges = messagesWith(observed.transmissions(), { name: 'VIEW-CHANGE', term: view });
   const phases = [
     { name: 'VIEW-CHANGE', messages: viewChanges },
-    // A backup passes it on to one that still asks for it.
+    // Backups also forward NEW-VIEW to replicas that still ask for it; those copies are shown as side messages.
     {
       name: 'NEW-VIEW',
       messages: slot.proposals,

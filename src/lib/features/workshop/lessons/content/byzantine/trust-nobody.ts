@@ -11,7 +11,7 @@ import {
 import { messagesWith, sendersOf } from '../../walk-throughs/transmissions.ts';
 import { namesOfReplicas, rolesWith, walkThrough } from '../../walk-throughs/walk-through.ts';
 
-/** Figure 1 of the paper. */
+/** Finds the recorded messages of PBFT's normal case, by phase (Figure 1 of the paper). */
 function findNormalCase(observed: ObservedCluster) {
   const slot = findSlotRun(observed, 0);
   if (!slot) return null;

@@ -25,7 +25,7 @@ import { votesHeldBy } from '../../scenes/votes.ts';
 const first = ({ log }: ReportedReplica): string => formatLogEntry(log[0] || 'nothing');
 const haveCommitted = ({ B, C }: ObservedCluster): boolean => B.committed > 0 && C.committed > 0;
 
-/** The commits of `sender` for slot 1, as the two honest replicas have got them. */
+/** The COMMIT votes of `sender` for slot 1, as the two honest replicas received them. */
 const votesFrom = (observed: ObservedCluster, sender: ReportedReplica) =>
   [observed.B, observed.C].flatMap((to) =>
     votesHeldBy(observed, to)

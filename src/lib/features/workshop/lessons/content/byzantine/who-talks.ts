@@ -16,7 +16,7 @@ const counted = {
     isQuiescent(observed) && allHaveLunch(observed.all, 'pizza'),
 };
 
-/** A numbered letter for each message, with its sender. */
+/** A picture with one numbered cell for each message, labelled with its sender. */
 function messagesBySender({ all }: ObservedCluster): StepPicture {
   const cells = all
     .flatMap(({ name, messages }) =>

@@ -24,7 +24,7 @@ const haveDecided = ({ all }: ObservedCluster): boolean =>
 const decisionOf = ({ decisions, isLying }: ReportedReplica): string | undefined =>
   isLying ? undefined : decisions[0];
 
-/** What each honest general has heard from whom, and what it does. The arrows are the words of a liar. */
+/** A table of the orders that each honest general received, and its decision. Arrows show a liar's messages. */
 const ordersUnder =
   (title: string) =>
   (observed: ObservedCluster): StepPicture => {

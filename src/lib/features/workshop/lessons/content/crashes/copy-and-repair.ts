@@ -42,7 +42,7 @@ import {
 } from '../../walk-throughs/transmissions.ts';
 import { quorumCountRow, rolesWith, walkThrough } from '../../walk-throughs/walk-through.ts';
 
-/** The way of pizza from the client to all logs, and back (§5.3). */
+/** Finds the recorded messages that replicate pizza, from the client's request to the commit (§5.3). */
 function findReplication({ L, seats, transmissions }: ObservedCluster) {
   const all = transmissions();
   const sent = messagesWith(all, { name: 'AppendEntries', from: L });
@@ -74,7 +74,7 @@ function findReplication({ L, seats, transmissions }: ObservedCluster) {
 }
 const replication = walkThrough(findReplication);
 
-/** The check that L has failed, and the entries that have then replaced its soup (§5.3). */
+/** Finds the AppendEntries whose consistency check failed at L, and the retry that replaced L's soup (§5.3). */
 function findRepair({ L, leader, transmissions }: ObservedCluster) {
   if (!leader) return null;
   const all = messagesWith(transmissions(), { term: leader.term, hasArrived: true });
@@ -124,7 +124,7 @@ function entryCell(log: StateAfterMessage['log'], index: number) {
   };
 }
 
-/** The logs at both ends of `append`, after it. The entry that it checks is marked. */
+/** The logs of the sender and the receiver after `append`. The entry at its prevLogIndex is marked. */
 const logRows = (indexes: readonly number[], append: Transmission): readonly SeatRow[] =>
   indexes.map((index) => ({
     label: `entry ${index}`,
@@ -134,7 +134,7 @@ const logRows = (indexes: readonly number[], append: Transmission): readonly Sea
     },
   }));
 
-/** Whether the four others have committed the first entries of so many leaders after L. */
+/** Whether the four other replicas have committed entries from at least `count` terms after L's. */
 const haveHadLeaders = ({ L, A, B, C, D }: ObservedCluster, count: number): boolean =>
   [A, B, C, D].every(
     (one) =>

@@ -28,7 +28,7 @@ const cluster = { protocol: 'paxos', seats: 5, profile: 'lecture' } as const;
 const ballotEventsOf = ({ notes }: ReportedReplica) =>
   notes.filter(({ note }) => ['prepared', 'ballotLost', 'chosen'].includes(note));
 
-/** The ballot that a proposer ran `then`, with the end that it has had by `now`; or its pause after a lost one. */
+/** The timeline cell for a proposer's earlier report `then`: its ballot, with the outcome by `now`, or its backoff. */
 function ballotCell(then: ReportedReplica, now: ReportedReplica): SceneCell | null {
   const events = ballotEventsOf(then);
   const last = events.at(-1);

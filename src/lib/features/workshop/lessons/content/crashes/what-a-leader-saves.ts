@@ -28,13 +28,13 @@ const tenWrites = {
   until: (observed: ObservedCluster) => isQuiescent(observed) && observed.L.store['count'] === '10',
 } as const;
 
-/** Paxos begins a first phase with the first of these events, and Multi-Paxos with the second. */
+/** One event for each phase 1 that began: `prepared` in Paxos, `electionStarted` in Multi-Paxos. */
 const firstPhasesIn = ({ events }: ObservedCluster) => [
   ...events('prepared'),
   ...events('electionStarted'),
 ];
 
-/** The first phases stand above the writes. A write that needed none has an empty place. */
+/** A row of first phases above a row of writes. A write that needed no first phase has an empty cell above it. */
 function phasesOfWrites(observed: ObservedCluster, title: string) {
   const phases = firstPhasesIn(observed).map((_, i) => textCell(`${i + 1}`));
   const writes = observed.L.answers.filter(Boolean).map(() => textCell('', 'done'));
@@ -57,7 +57,7 @@ function promisesToLeader({ all, leader, seats }: ObservedCluster): StepPicture 
   return { panels: [tallyPanel('', [promises])] };
 }
 
-/** Reports arrive in any order. So a ballot stands at the first report of any replica that has promised at least as much. */
+/** Marks each ballot at the first report of any replica with that ballot or a higher one: reports arrive in any order. */
 function ballotSpansOf({ all, events, historyOf, stepMs }: ObservedCluster) {
   const reports = all.flatMap((one) => historyOf(one));
   return events('electionStarted')

@@ -29,7 +29,7 @@ const split: LessonAction = { links: ['A', 'B', 'C'], cut: 'both' };
 
 const ordinals = ['1st', '2nd', '3rd', '4th', '5th'];
 
-/** The voters become the primary in their order. A turn is over when a majority follows a later one. */
+/** Shows the order in which replicas become primary, above their logs. Turns before the present primary's are over. */
 function turnsAboveLogs(observed: ObservedCluster): StepPicture {
   const { leader, names } = observed;
   const turnOf = ({ name, voters }: ReportedReplica) =>
@@ -50,7 +50,7 @@ function turnsAboveLogs(observed: ObservedCluster): StepPicture {
   };
 }
 
-/** The logs of both sides as the last step left them. What a log has given up since is struck out. */
+/** The logs of both sides at the end of the previous step. Entries that were discarded since are struck out. */
 function competingLogs(observed: ObservedCluster): StepPicture {
   const { L, B, C, D, events, names } = observed;
   const winner = names(events('viewStarted')[0]?.ids);
@@ -59,7 +59,7 @@ function competingLogs(observed: ObservedCluster): StepPicture {
     const hasWon = [one.name, partner.name].includes(winner);
     const cells = log.map((command, i) => {
       const state = i < committed ? 'done' : 'open';
-      // A client sends a lost operation again, and the new view may give it the same place.
+      // Compare the view too: a client resends a lost operation, and the new view may give it the same index.
       const isKept = one.log[i] === command && one.terms[i] === terms[i];
       const cell = valueCell(formatLogEntry(command), isKept ? state : 'lost');
       return hasWon ? markedCell({ ...cell, note: 'wins' }) : cell;

@@ -36,7 +36,7 @@ const wishRow: SeatRow = {
 };
 
 function wishesAboveSlots(observed: ObservedCluster): StepPicture {
-  // Each slot has ballots of its own, so those of the second one would only confuse.
+  // Only the first slot shows its ballots. The second has separate ballots, which would confuse the reader.
   const first = logSeatRows(observed, { place: 'slot', era: 'ballot', mark: ['tea'], rowsMax: 1 });
   const later = logSeatRows(observed, { place: 'slot', mark: ['tea'], rowsMax: 2 }).filter(
     ({ label }) => label !== first[0]?.label,

@@ -14,13 +14,13 @@ import {
 import { answerFact, seatFacts, textCell, type StepTable } from '../../scenes/step-picture.ts';
 import { logsTable, storeRow } from '../../scenes/tables.ts';
 
-/** *Sydney* tells another part of the same outage. */
+/** The source for GitHub's outage. The lesson *Sydney* cites it too. */
 export const githubPostmortem = {
   title: 'GitHub: October 21 post-incident analysis',
   href: 'https://github.blog/news-insights/company-news/oct21-post-incident-analysis/',
 };
 
-/** The first entry of the new leader has no command, but it takes the place of pizza. */
+/** The label for the new leader's no-op entry, which has the same index as pizza. */
 const words = { noWrite: 'other entry' };
 const cutAndWrite = roleAct(
   'L',
@@ -56,7 +56,7 @@ export const fortyThreeSecondsLesson: Lesson = {
   steps: [
     {
       title: 'Cut',
-      // Of three seats, one less than a majority is the leader alone.
+      // This bug lowers the commit quorum by one. With three seats, the leader then commits alone.
       cluster: { protocol: 'raft', seats: 3, bug: 'commit-quorum-off-by-one' },
       ask: {
         given:

@@ -14,13 +14,16 @@ import {
 import { spansOf, timelinePanel } from '../../scenes/charts.ts';
 import { markedCell, textCell, type StepPicture } from '../../scenes/step-picture.ts';
 
-/** With the time to the next heartbeat, it is above most timeouts of Wi-Fi, and below all of Lecture. */
+/**
+ * The length of a stall. With the wait for the next heartbeat, it exceeds most election timeouts of the profile Wi-Fi,
+ * and none of the profile Lecture.
+ */
 const stallMs = 2_500;
 const stallsWanted = 4;
 const short = seconds(profiles.wifi.electionTicksMin);
 const long = seconds(profiles.lecture.electionTicksMin);
 
-/** One report adds at most what the step waits for. */
+/** The total number of stalls. Each replica's reported count is capped at `stallsWanted`. */
 const stallsIn = ({ all }: ObservedCluster): number =>
   all.reduce((sum, { stalls }) => sum + Math.min(stalls, stallsWanted), 0);
 const electionsIn = ({ events }: ObservedCluster): number => events('becameLeader').length;
@@ -46,7 +49,7 @@ function leadersPicture(observed: ObservedCluster, timeout: string): StepPicture
   return { panels: [{ ...timelinePanel(observed, `Timeout: ${timeout}`, lanes, 20_000), key }] };
 }
 
-/** From the crash of L until another replica led, or until now. `null` while L runs. */
+/** The time span from the crash of L until another replica led, or until now; `null` while L runs. */
 function timeWithoutLeader({ L, leader, historyOf, stepMs }: ObservedCluster) {
   const crash = historyOf(L).find(({ replica }) => replica.condition === 'crashed');
   if (!crash) return null;

@@ -17,12 +17,12 @@ import { barsPanel, type Bar } from '../../scenes/charts.ts';
 import { confirmationArrows, writeMsOf } from '../../scenes/step-picture.ts';
 import { githubPostmortem } from './forty-three-seconds.ts';
 
-/** To Sydney and back. It is below the election timeout, so distance alone causes no election. */
+/** The round-trip time to Sydney. It is below the election timeout, so distance alone causes no election. */
 const tripMs = 800;
 
 const farFrom = (europe: RoleSelector): LessonAction => ({ links: europe, delayMs: tripMs });
 
-/** The write of `food`. Its bar has this `label`, and stands below the bar `before`. */
+/** The part of a step that waits for the write of `food`, and shows its latency as a bar below the bar `before`. */
 function timed(
   food: string,
   label: string,
@@ -48,7 +48,7 @@ function timed(
   };
 }
 
-/** The time of the write, and `why` if it is as `expected`. */
+/** The step's result: the latency of the write, followed by `why` if the latency is as `expected`. */
 function timeOf({ L }: ObservedCluster, expected: 'near' | 'far', why: string): LessonOutcome {
   const ms = L.answer?.ms ?? 0;
   const isExpected = expected === (ms < tripMs ? 'near' : 'far');

@@ -34,15 +34,18 @@ const writers = 3;
 
 const slowDown: LessonAction = { device: { disk: slowDisk(slowMs) } };
 
-/** How far the log has grown in this step. Each result before it has noted the commit index. */
+/** How many entries were committed in this step. The previous result's figure is the commit index at that time. */
 const entriesIn = ({ L, figures }: ObservedCluster): number =>
   Math.max(0, L.committed - (figures.at(-1) ?? 0));
 
-/** How far it grew in the storm; 0 if a step before had no result. */
+/** How many entries the retry storm added to the log; 0 if an earlier step had no result. */
 const stormEntriesOf = ({ figures: [before = 0, after = 0] }: ObservedCluster): number =>
   Math.max(0, after - before);
 
-/** The disks use up two thirds of the election timeout, so a short delay in a real room is enough for an election. */
+/**
+ * Explains the extra entries. In a real room there may be an election too: the slow disks use up two thirds of the
+ * election timeout.
+ */
 const causeOf = ({ events }: ObservedCluster): string =>
   events('becameLeader').length > 0
     ? 'There was also an election, and a new leader may store requests again.'
@@ -70,7 +73,7 @@ function stormPicture(observed: ObservedCluster): StepPicture {
     countedRow('Log, with quick retries', 'tea', entriesIn(observed)),
   ];
   const panels = [tallyPanel('', rows)];
-  // Until the log needs the room, the ring shows the slow disks.
+  // The ring shows the slow disks until the writes begin. Then the log needs its space.
   return writes > 0 ? { hasRing: false, panels } : { panels };
 }
 

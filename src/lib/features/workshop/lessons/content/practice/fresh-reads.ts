@@ -23,7 +23,7 @@ const priceRow = (label: string, price: string | undefined) => ({
   cells: [price ? valueCell(price) : textCell('none', 'missing')],
 });
 
-/** While L has not read: the price of the majority, and that of L. */
+/** The picture before L has read: the price at the majority, and the price at L. */
 export const pricesPicture = ({ L, all }: ObservedCluster): StepPicture => ({
   panels: [
     tallyPanel('', [
@@ -57,7 +57,7 @@ export function readsPicture(observed: ObservedCluster, place: number, label: st
   return { panels: [tallyPanel('', [priceRow('Price at the majority', price), ...rows])] };
 }
 
-/** While L is cut off with the old price. *Reading without asking* has this step too. */
+/** The step that raises the price while L is cut off. The lesson *Reading without asking* uses it too. */
 export const raisePriceStep: LessonStep = {
   title: 'Write',
   caption: 'The others have a new leader.',

@@ -28,7 +28,7 @@ import { votesHeldBy } from '../../scenes/votes.ts';
 const refusesSoup = ({ notes }: ReportedReplica): boolean =>
   notes.some(({ note, reason }) => note === 'prevotedNil' && reason === 'locked');
 
-/** By its own reports, also those before a crash. Empty for nil; `undefined` if it has cast none. */
+/** A replica's prevote in `round`, by its own reports (also before a crash). Empty for nil; `undefined` for none. */
 const prevoteOf = (observed: ObservedCluster, one: ReportedReplica, round: number) =>
   [...observed.historyOf(one).map(({ replica }) => replica), one]
     .flatMap((then) => votesHeldBy(observed, then))
@@ -51,7 +51,7 @@ const prevoteRow = (
   },
 });
 
-/** Round 1, in which soup gets its proof. */
+/** The row of prevotes in round 1. It is labelled as a proof once a quorum has prevoted soup. */
 function proofRow(observed: ObservedCluster): SeatRow {
   const voters = observed.all.filter((one) => prevoteOf(observed, one, 1) === 'soup');
   const row = prevoteRow(observed, 1, (one) => voters.includes(one));

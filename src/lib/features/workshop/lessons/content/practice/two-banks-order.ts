@@ -23,11 +23,14 @@ import {
 } from '../../lesson.ts';
 import { barsPanel } from '../../scenes/charts.ts';
 
-/** The clocks are off by this part of what they promise: 4 s of 5 s. */
+/** The clock error, as a fraction of the uncertainty bound: 4 s of 5 s. */
 const skew = 0.8;
 const { L, A, C } = accountOfRole;
 
-/** With an account in common, the second teller would see the first timestamp, and choose a higher one (SH8). */
+/**
+ * Two payments without a common account. With one, the second teller would see the first timestamp, and choose a higher
+ * one (SH8).
+ */
 const payInTurn = {
   acts: [
     asSimultaneousAct(
@@ -61,7 +64,7 @@ const orderAndTimes =
     ],
   });
 
-/** `null` unless both have paid. */
+/** Whether L's payment has an earlier timestamp than B's; `null` unless both have paid. */
 function isInTrueOrder(observed: ObservedCluster): boolean | null {
   const [first, second] = [observed.L, observed.B].map((one) =>
     hasPaid(one) ? one.bankClient?.transfer?.timestamp : null,

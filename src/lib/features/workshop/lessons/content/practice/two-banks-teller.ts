@@ -26,7 +26,7 @@ import {
 import { beforeStep } from '../../scenes/recovery.ts';
 import type { StepPicture } from '../../scenes/step-picture.ts';
 
-/** Longer than a teller waits before it aborts a record (SH12). */
+/** How long a payment must wait to count as blocked: longer than a teller waits before it aborts a record (SH12). */
 const blockedSeconds = 15;
 
 const waitedSeconds = ({ B }: ObservedCluster): number =>

@@ -26,7 +26,7 @@ function programCell({ printClient }: ReportedReplica) {
   return holds ? textCell('prints', 'locked') : null;
 }
 
-/** The paper. While A sleeps nothing moves on it, so a line of time shows who waits. */
+/** A picture of the printout. While A sleeps, the printout does not change, so a timeline shows who waits. */
 function printerPicture(observed: ObservedCluster): StepPicture {
   const { A, B } = observed;
   const paper = paperPanel(observed);

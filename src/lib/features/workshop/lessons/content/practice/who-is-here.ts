@@ -17,9 +17,8 @@ import { markedCell, textCell, type StepPicture } from '../../scenes/step-pictur
 const seenBy = ({ printClient }: ReportedReplica): number => printClient?.sessions.length ?? 0;
 
 /**
- * The sessions in the cluster, above those that the watch of B shows. After a cut, also those that it showed then.
- * Those that differ are marked.
- *
+ * Compares the cluster's live sessions with those in B's watch, and marks the differences. After a partition, it also
+ * shows what the watch had while B was cut off.
  * @param absent how a replica without a session is drawn
  */
 function sessionsPicture(observed: ObservedCluster, absent: 'missing' | 'lost'): StepPicture {

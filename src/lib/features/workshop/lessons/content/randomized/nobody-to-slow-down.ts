@@ -27,12 +27,12 @@ import { logsTable } from '../../scenes/tables.ts';
 
 const delayMs = 10_000;
 const slow = (who: RoleSelector) => roleAct(who, 'Slow down your links', { links: 'all', delayMs });
-/** The others can answer its client before the writer's own replica has executed the command. */
+/** Whether B has its answer and has executed the write. The answer can come first, from the other replicas. */
 const hasWritten = ({ B }: ObservedCluster, food: string): boolean =>
   B.answer !== null && allHaveLunch([B], food);
 const took = ({ B }: ObservedCluster): string => seconds(B.answer?.ms ?? 0);
 
-/** Those whose batches the writer has left out of its newest slot; `undefined` until that is agreed. */
+/** The replicas whose batches were left out of B's newest slot; `undefined` until the subset is agreed. */
 function leftOut({ B, all, names }: ObservedCluster): readonly ReportedReplica[] | undefined {
   const ids = B.notes.findLast(({ note }) => note === 'subsetAgreed')?.ids;
   return ids && all.filter(({ name }) => ids.some((id) => names([id]) === name));

@@ -23,11 +23,11 @@ const { values } = instances;
 const coinsIn = ({ events }: ObservedCluster) =>
   events('coinOpened').map(({ bit = 0 }) => values[bit]);
 
-/** A replica that hears the decision from two others needs no coin. */
+/** The replicas that have not opened a coin. One that learns the decision from two others needs none. */
 const withoutCoin = ({ all }: ObservedCluster) =>
   all.filter((one) => !hasReportedEvent(one, 'coinOpened'));
 
-/** What a liar says about itself is not shown. */
+/** A table of the coins that each replica saw. A liar's report about itself is not shown. */
 function commonCoins(observed: ObservedCluster): StepPicture {
   const unseen = textCell('closed', 'missing');
   const rows = coinRows(observed, { values, event: 'coinOpened', unseen }).map((row): SeatRow => ({

@@ -18,7 +18,7 @@ const tea = ['L', 'B', 'D', 'F'] as const;
 const soup = ['A', 'C', 'E'] as const;
 
 const toss: LessonAction = { toss: true };
-/** A person flips once. The later flips follow at once, so that nobody waits for the slowest hand again. */
+/** A person flips only the first coin. Later flips are automatic, so that nobody waits for the slowest person. */
 const laterFlips = Array.from({ length: 40 }, () => [{ on: 'tossAwaited' }, toss]).flat();
 const loadCoin: LessonAction = { lie: benOrLie.biasCoin };
 

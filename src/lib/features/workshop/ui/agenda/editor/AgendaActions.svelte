@@ -10,7 +10,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { downloadWithTitle, startRoomWithAgenda } from '../actions.ts';
 
-  /** Beside the editor: the room, the links, the handout and the file. An unfinished agenda can only be saved. */
+  /** The actions beside the editor: start a room, share, print and save. An unfinished agenda can only be saved. */
   const { opened, onHandout }: { opened: OpenedAgenda; onHandout: () => void } = $props();
   const shareUrl = getShareUrl();
   const { agenda } = $derived(opened);

@@ -19,7 +19,7 @@
   const problem = $derived(storedAgendaProblem(id));
   let isHandout = $state(false);
 
-  /** Otherwise the next change here would undo the work of another tab. */
+  /** Adopts another tab's edits, so that the next change here does not overwrite them. */
   function onstorage() {
     const stored = loadAgenda(id);
     if (stored && draft?.isSaved && !isSame(stored.agenda, draft.agenda))

@@ -4,7 +4,7 @@
   import { groupLimits } from '#runtime/groups/messages.ts';
   import TextField from '../TextField.svelte';
 
-  /** What all groups run, and what their phones say first. */
+  /** The fields of a groups item: the protocol, and the first instruction on the phones. */
   const { item, onChange }: { item: GroupsItem; onChange: (item: GroupsItem) => void } = $props();
   const id = $props.id();
 </script>

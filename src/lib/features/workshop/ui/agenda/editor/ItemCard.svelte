@@ -37,7 +37,7 @@
   );
   const change = (changed: AgendaItem) => draft.change(row.key, changed);
 
-  /** A browser takes the focus from an element that moves. */
+  /** Moves the item and restores the focus, which a browser removes from an element that moves. */
   async function move(by: 1 | -1) {
     const focused = document.activeElement as HTMLElement | null;
     draft.move(index, by);

@@ -29,7 +29,7 @@ export const lessonCatalog: readonly CatalogGroup[] = chapterTitles.map((title, 
     .map(({ id }) => entryOf({ type: 'lesson', id })),
 }));
 
-/** As on the page *Scenarios*: those of each protocol, and its classic mistakes. */
+/** Loads the scenarios, grouped as on the page *Scenarios*: for each protocol, its own and its classic mistakes. */
 export async function loadScenarioCatalog(): Promise<readonly CatalogGroup[]> {
   const { bugScenariosOf } = await import('#ui/screens/alone/scenarios.ts');
   const groups = protocolNames.map(async (protocol) => {

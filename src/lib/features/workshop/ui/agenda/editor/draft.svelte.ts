@@ -20,7 +20,7 @@ export interface AgendaDraftRow {
 export class AgendaDraft {
   title = $state('');
   rows = $state.raw<readonly AgendaDraftRow[]>([]);
-  /** What can be brought back, the newest last. */
+  /** The undo stack of removed items, the newest last. */
   removed = $state.raw<readonly { readonly row: AgendaDraftRow; readonly index: number }[]>([]);
   /** What the last change of the list did, as a sentence. */
   statusText = $state('');
@@ -54,7 +54,7 @@ export class AgendaDraft {
     this.#save(this.rows);
   }
 
-  /** Puts it at the end. Does nothing if the agenda is full. */
+  /** Appends `item`, unless the agenda is full. */
   add(item: AgendaItem): void {
     if (this.isFull) return;
     this.#save([...this.rows, { key: this.#keys++, item }]);
@@ -66,7 +66,7 @@ export class AgendaDraft {
     this.#save(this.rows.map((row) => (row.key === key ? { key, item } : row)));
   }
 
-  /** Does nothing at that end of the list. */
+  /** Moves an item up or down by one, unless it is already at that end of the list. */
   move(index: number, by: 1 | -1): void {
     const row = this.rows[index];
     if (!row || !this.rows[index + by]) return;

@@ -10,7 +10,7 @@ export interface HandoutQuestion {
   readonly why: string;
 }
 
-/** On paper, nobody has a role yet, so a replica is its letter. */
+/** Replaces each role, such as `{L}`, with its letter: on a handout, the roles have no players. */
 export const withRoleLetters = (text: string): string => text.replace(/\{([A-Z])\}/g, '$1');
 
 /** Students get only the first question of a lesson, because a later one may tell the answer to it. */

@@ -13,7 +13,7 @@
   const { code }: { code: string } = $props();
   let isHandout = $state(false);
 
-  /** A sentence if the link cannot be read. */
+  /** Parses the link, or returns an error message. */
   function read(): Homework | string {
     try {
       return new Homework(parseAgendaLink(`#/agenda/${code}`));

@@ -5,7 +5,7 @@
   import type { Homework } from './homework.svelte.ts';
   import HomeworkSlide from './HomeworkSlide.svelte';
 
-  /** One person has no group, and follows the instruction in *Try alone*. */
+  /** A groups item as homework. A single person has no group, and follows the instruction in *Try alone*. */
   const { homework, item, next }: { homework: Homework; item: GroupsItem; next: string } = $props();
 
   function onNext() {

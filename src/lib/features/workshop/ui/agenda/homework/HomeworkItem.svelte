@@ -18,7 +18,7 @@
   import HomeworkSlide from './HomeworkSlide.svelte';
   import HomeworkText from './HomeworkText.svelte';
 
-  /** Opens one item where the person stopped. Each item needs a component of its own. */
+  /** Opens one homework item where the person stopped. It reads its props once, so mount it anew for each item. */
   const props: { homework: Homework; item: AgendaItem } = $props();
   const { homework, item } = untrack(() => ({ ...props }));
   const { index, step } = homework.progress;
@@ -30,7 +30,7 @@
     return SimulatedLesson.open(lesson, seed, stepToContinue(lesson, { done: [], bookmark }));
   }
 
-  /** A sentence if the item cannot be played, and `null` if it needs no player. */
+  /** Loads the item's lesson or scenario. Returns an error message if it cannot be played, and `null` for other items. */
   async function open(): Promise<SimulatedLesson | ScenarioPlayer | string | null> {
     const problem = agendaItemProblem(item) || (await unknownItemProblem(item));
     const lesson = lessonOfItem(item);

@@ -33,7 +33,7 @@
     },
   };
 
-  // After a reload, the lesson goes on at its open question. An accusation has new cards, and is asked anew.
+  // Restores the saved answer after a reload. An accusation is asked again, because the cards are dealt again.
   onMount(() => {
     const given = homework.answerAt(step);
     if (given && question && !question.isAccusation) alone.answer(given.answer);

@@ -16,7 +16,7 @@
   import type { Homework } from './homework.svelte.ts';
   import ItemProblem from '../ItemProblem.svelte';
 
-  /** The overview of an agenda from a link: a student plays it, and a lecturer takes it. */
+  /** The overview of an agenda from a link. A student can play it, and a lecturer can copy it or start a room. */
   const { homework, onHandout }: { homework: Homework; onHandout: () => void } = $props();
   const { agenda, progress, isBegun } = $derived(homework);
   const opened = $derived({ agenda, isForeign: true });

@@ -8,7 +8,7 @@
   interface Props {
     readonly homework: Homework;
     readonly title: string;
-    /** Who has written it, or what it is. */
+    /** A short note under the title, such as the item's author or its current step. */
     readonly remark: string;
     /** The label of the button that goes on. */
     readonly next: string;

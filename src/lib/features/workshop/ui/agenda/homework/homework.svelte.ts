@@ -22,9 +22,9 @@ const answerSchema = v.object({
 export type HomeworkAnswer = v.InferOutput<typeof answerSchema>;
 
 const homeworkProgressSchema = v.object({
-  /** Whether the person is in it, and not at its overview. */
+  /** Whether the person is playing the homework, rather than viewing its overview. */
   isOpen: v.boolean(),
-  /** After the last item comes the summary. */
+  /** The index of the current item. The index after the last item means the summary. */
   index: number,
   step: number,
   answers: v.array(answerSchema),
@@ -63,7 +63,7 @@ export class Homework {
     return index > 0 || step > 0 || answers.length > 0;
   }
 
-  /** After *Forget me*, which has deleted the stored progress. */
+  /** Resets the progress in memory, after *Forget me* has deleted the stored copy. */
   forget(): void {
     this.progress = notBegun;
   }
@@ -89,14 +89,14 @@ export class Homework {
     if (!done.includes(index)) this.change({ done: [...done, index] });
   }
 
-  /** To the question at `step` of the open item. */
+  /** The saved answer to the question at `step` of the current item. */
   answerAt(step: number): HomeworkAnswer | undefined {
     return this.progress.answers.find(
       (one) => one.index === this.progress.index && one.step === step,
     );
   }
 
-  /** Once the person has seen the result of a question, their answer stays. */
+  /** Saves an answer. It can no longer be changed once the person has seen the question's result. */
   saveAnswer(answer: Omit<HomeworkAnswer, 'index'>): void {
     const before = this.answerAt(answer.step);
     if (before?.outcome) return;

@@ -15,7 +15,7 @@ const usualMinutes = { lesson: 0, scenario: 4, question: 2, sentence: 1, groups:
 export const lessonOfItem = (item: AgendaItem): Lesson | undefined =>
   item.type === 'lesson' ? lessonNamed(item.id) : undefined;
 
-/** `undefined` if the item names none, or one that this version does not have. */
+/** The item's protocol; `undefined` if it names none, or one that this version does not have. */
 export const protocolOfItem = (item: AgendaItem | SlideItem): ProtocolName | undefined =>
   protocolNames.find((name) => 'protocol' in item && name === item.protocol);
 
@@ -30,7 +30,7 @@ export function itemTitleOf(item: AgendaItem): string {
   return item.type === 'scenario' ? item.title : item.text.trim() || `New ${item.type}`;
 }
 
-/** For a wall, where a custom question must not be read before its time. */
+/** An item's title for a wall. It hides the text of a custom question or sentence, which nobody should read early. */
 export const publicItemTitleOf = (item: AgendaItem): string =>
   'text' in item ? `Your ${item.type}` : itemTitleOf(item);
 
@@ -41,8 +41,7 @@ export const agendaMinutes = ({ items }: Agenda): number =>
   items.reduce((sum, item) => sum + itemMinutesOf(item), 0);
 
 /**
- * A sentence if this version does not have the lesson, the scenario or the protocol of `item`; else empty.
- *
+ * An error message if this version lacks the lesson, the scenario or the protocol of `item`; else empty.
  * @throws if the code of the scenario does not load
  */
 export async function unknownItemProblem(item: AgendaItem): Promise<string> {
@@ -71,9 +70,8 @@ export type LessonChoice =
   | { readonly lesson: string };
 
 /**
- * What a room plays for `choice`, and its place if it has one.
- *
- * @throws a sentence if the item is unfinished
+ * Resolves `choice` to the lesson or slide that a room plays, and its position in the agenda, if any.
+ * @throws Error with a message for the lecturer, if the item is unfinished
  */
 export async function resolveLessonChoice(
   choice: LessonChoice,
@@ -87,11 +85,11 @@ export async function resolveLessonChoice(
   return { content: await resolveItem(item, agenda.title), within: { place } };
 }
 
-/** @param title that of its agenda */
+/** @param title the title of the item's agenda */
 async function resolveItem(item: AgendaItem, title: string): Promise<Lesson | SlideItem> {
   if (agendaItemProblem(item) !== '') throw new Error(agendaItemProblem(item));
   const unknown = await unknownItemProblem(item);
-  // One such item must not stop the workshop.
+  // An unknown item becomes a notice, so that it does not stop the workshop.
   if (unknown !== '') return { type: 'sentence', title: 'A missing item', text: unknown };
   switch (item.type) {
     case 'lesson':

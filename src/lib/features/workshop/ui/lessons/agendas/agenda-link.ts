@@ -12,7 +12,7 @@ import {
 
 const linkStart = '#/agenda/';
 
-/** Our gzip does not check its own sum, and one wrong letter could change an answer. */
+/** A link has its own checksum: our gzip decoder verifies none, and one wrong character could change an answer. */
 const checksumOf = (payload: string): string => sha256Hex(payload).slice(0, 8);
 
 /** The address of `agenda` within the page; `null` if it is too long for a link. */

@@ -36,7 +36,7 @@ export function loadAgenda(id: string): StoredAgenda | null {
 
 const anyVersionSchema = v.pipe(v.string(), v.parseJson(), v.object({ agenda: v.unknown() }));
 
-/** One sentence if the agenda with this id has another version; else `null`. */
+/** An error message if the stored agenda has another format version; else `null`. */
 export function storedAgendaProblem(id: string): string | null {
   const parsed = v.safeParse(anyVersionSchema, browserStorage.get(prefix + id));
   return parsed.success ? agendaVersionProblem(parsed.output.agenda) : null;
@@ -47,7 +47,7 @@ function storedIds(): string[] {
   return [...keys].map((key) => key.slice(prefix.length));
 }
 
-/** The last changed comes first. */
+/** All agendas in this browser, the most recently changed first. */
 export const storedAgendas = (): readonly StoredAgenda[] =>
   storedIds()
     .flatMap((id) => loadAgenda(id) ?? [])
@@ -57,11 +57,11 @@ export const storedAgendas = (): readonly StoredAgenda[] =>
 export const storedAgendaProblems = (): readonly string[] =>
   storedIds().flatMap((id) => storedAgendaProblem(id) ?? []);
 
-/** Returns whether the browser has stored it. If not, it lasts as long as the page. */
+/** Saves an agenda, and returns whether the browser has stored it. If not, it is kept only until the page closes. */
 export const saveAgenda = (id: string, { agenda, isForeign }: OpenedAgenda): boolean =>
   browserStorage.set(prefix + id, JSON.stringify({ agenda, isForeign, changedAt: Date.now() }));
 
-/** Saves it as a new one, and returns the address of its editor. */
+/** Saves the agenda under a new id, and returns the address of its editor. */
 export function addAgenda(opened: OpenedAgenda): string {
   const id = Date.now().toString(36) + Math.random().toString(36).slice(2, 6);
   saveAgenda(id, opened);

@@ -10,17 +10,20 @@
   import type { LessonActions, LessonView } from '../view.ts';
   import type { AloneLessonPlayer } from './alone-lesson-player.svelte.ts';
 
-  /** The slide of one person. *Pause* stands above the picture that it stops. As in a room, the foot has a menu, *Back* and *Next*. */
+  /**
+   * The slide of a lesson played alone. *Pause* is above the picture. As in a room, the footer has a menu, *Back* and
+   * *Next*.
+   */
   interface Props {
     readonly alone: AloneLessonPlayer;
     readonly actions?: LessonActions;
     readonly place?: LessonView['place'];
     /** What was wrong with the link. */
     readonly problem?: string;
-    /** The label of what follows the verdict. */
+    /** The label of the *Next* button at the verdict. */
     readonly after: string;
     readonly onAfter: () => void;
-    /** *Back* on the first slide. */
+    /** Called when *Back* is pressed on the first slide. */
     readonly onBefore?: () => void;
     readonly corner: Snippet;
     /** More items of the menu. */

@@ -15,7 +15,7 @@
   /** Opens the lesson of the address for one person: at the step of the address, or else where they stopped. */
   let link = $state.raw({ ...page.params });
   const lesson = $derived(lessonNamed(link.id));
-  /** The address follows the lesson. Only another address opens a lesson anew. */
+  /** The address of the step on the screen. The lesson updates it; only a different address reopens the lesson. */
   let shownAddress = page.url.hash;
   $effect.pre(() => {
     if (page.url.hash !== shownAddress) link = { ...page.params };

@@ -15,13 +15,13 @@
   import { lessonStepAddress } from './lesson-links.ts';
   import ShareLesson from './ShareLesson.svelte';
 
-  /** A lesson alone. It keeps the person's progress, and ends with the next lesson. */
+  /** The page of a lesson played alone. It saves the person's progress, and offers the next lesson at the end. */
   interface Props {
     readonly simulation: SimulatedLesson;
     /** What was wrong with the link. */
     readonly problem: string;
     readonly onGo: (href: string) => void;
-    /** The screen shows the step with this address. */
+    /** Called with the address of the step that the screen now shows. */
     readonly onStep: (address: string) => void;
   }
   const { simulation, problem, onGo, onStep }: Props = $props();

@@ -30,7 +30,7 @@ const stepMs = 100;
 const ticksMax = 1_000;
 
 export class AloneLessonPlayer implements LessonActions {
-  /** Where the lesson is. */
+  /** The view of the lesson's current step, even while the person looks back. */
   present = $state.raw() as LessonView;
   /** What the screen shows: `present`, or an earlier slide. */
   view = $state.raw() as LessonView;
@@ -39,12 +39,12 @@ export class AloneLessonPlayer implements LessonActions {
   /** How many slides `view` is before `present`. */
   #slidesBack = $state(0);
   readonly #simulation: SimulatedLesson;
-  /** The simulated time that is due. */
+  /** Maps real time to the simulated time that the cluster should have reached. */
   #clock!: StageClock;
 
   /**
-   * Opens the run so far in *Try alone*, with its time bar and all details. `null` while that would tell a secret card,
-   * while time passes, and with an application: a script has no programs.
+   * A link that opens the run so far in *Try alone*, with its time bar and all details. `null` while it would reveal a
+   * secret card, while time passes, and with an application, whose clients a script cannot contain.
    */
   readonly link = $derived.by(() => {
     const { application, timeline } = this.#simulation;
@@ -56,11 +56,11 @@ export class AloneLessonPlayer implements LessonActions {
 
   readonly traffic: ClusterTraffic = $derived.by(() => {
     const { timeline } = this.#simulation;
-    // Each publication replaces the view.
+    // Reading `this.view` makes this value update at every `#publish`.
     const genesis = { ...timeline.genesis, epoch: this.view.epoch };
     const cast = { genesis, name: timeline.observer.name, self: null };
     const { header, seats } = simulatedPicture(timeline.last, cast);
-    // A pause holds the messages that were in sight at full speed.
+    // Always use rate 1, so that a pause keeps the messages that were visible at full speed.
     const flights = inFlightMessagesAt(timeline, timeline.now, 1);
     return { header, seats, flights, clock: this.#clock };
   });
@@ -154,7 +154,7 @@ export class AloneLessonPlayer implements LessonActions {
     else this.#publish();
   }
 
-  /** Nobody needs to watch a cluster start, or bots repeat earlier steps. */
+  /** Resumes the lesson, and fast-forwards through a cluster's start and through replayed steps. */
   #resume(): void {
     const simulation = this.#simulation;
     const isSkipped = ({ phase, step, replayTo } = simulation.run) =>

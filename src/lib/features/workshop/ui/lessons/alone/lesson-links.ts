@@ -2,7 +2,7 @@
 import { hasSecretCards } from '#features/workshop/lessons/lesson-run.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 
-/** The first step needs no number. A lesson with secret cards can only begin there. */
+/** The address of a step. The first step has no number, and a lesson with secret cards always starts there. */
 export const lessonStepAddress = (lesson: Lesson, step: number): string =>
   `#/lessons/${lesson.id}${step === 0 || hasSecretCards(lesson) ? '' : `/${step + 1}`}`;
 

@@ -1,4 +1,4 @@
-/** The application of a simulated cluster. `in-room/room-applications.ts` is the same in a room. */
+/** The application of a simulated cluster. `in-room/room-applications.ts` is its counterpart for a room. */
 import type { PrinterStatusBoard } from '#features/printer/device/messages.ts';
 import {
   bankApplicationClient,
@@ -12,11 +12,11 @@ import type { Simulation } from '#runtime/simulator/simulation.ts';
 export interface SimulatedApplication {
   clientOf(machine: number): ApplicationClient | null;
   board?(): PrinterStatusBoard;
-  /** It must get the cluster's trace. */
+  /** Must be called with every event of the cluster's trace. */
   onEvent?(event: TraceEvent<unknown, unknown>): void;
 }
 
-/** The cluster must not have executed a command yet. It needs one client more than it has machines. */
+/** Opens an application on a cluster that has executed no command yet, and has one more client than machines. */
 export type ApplicationOpener = (simulation: Simulation) => SimulatedApplication;
 
 /** `null` for a cluster without an application. */

@@ -66,9 +66,9 @@ const voter = replicaIdOfNumber(0);
 
 /** What a lesson loads before it begins. */
 interface LessonCode {
-  /** Of its clusters. */
+  /** The harnesses of the protocols that the lesson's clusters run. */
   readonly harnesses: readonly AnyHarness[];
-  /** By step; `null` unless it starts a cluster with an application. */
+  /** The application opener of each step; `null` unless the step starts a cluster with an application. */
   readonly applications: readonly (ApplicationOpener | null)[];
 }
 
@@ -82,27 +82,27 @@ interface LessonStart {
 export class SimulatedLesson {
   readonly lesson: Lesson;
   runner: LessonRunner;
-  /** By machine. */
+  /** One participant for each simulated machine, indexed by machine number. */
   readonly participants: readonly LessonParticipant[];
-  /** Replaced whenever a cluster starts. */
+  /** The simulation of the current cluster. It is replaced whenever a cluster starts. */
   timeline!: SimulationTimeline;
-  /** The same; `null` in a cluster without an application. */
+  /** The application of the current cluster; `null` if it has none. */
   application: SimulatedApplication | null = null;
   readonly #code: LessonCode;
   readonly #seed: number;
   readonly #people: number;
   readonly #box = { ballots: new Ballots(), isByName: () => false };
   #epoch = 0;
-  /** By machine. */
+  /** The players' names, indexed by machine number. */
   #names: readonly string[] = [];
   #scenario: Script | undefined;
   /** Steps of the scenario that are still to come. */
   #planned: ScriptStep[] = [];
-  /** Each returns whether its command has been answered. */
+  /** One polling function for each pending command. It returns whether the command has been answered. */
   readonly #waiting = new Set<() => boolean>();
-  /** By machine. */
+  /** The callbacks of `watchSteps`, by machine number. */
   readonly #stepListeners = new Map<number, (step: SummarizedStep) => void>();
-  /** By machine: the steps with which its person set faults of links. The network does not know who has cut a link. */
+  /** The link faults that each machine's player has set. The simulated network does not record who has cut a link. */
   readonly #links = new Map<number, readonly ScriptAction[]>();
 
   /**
@@ -166,7 +166,7 @@ export class SimulatedLesson {
     this.#exchange(0);
   }
 
-  /** In the place of {@link tick}, if a room's runner leads the lesson: bots play all roles of its `run`. */
+  /** Used instead of {@link tick} when a room's runner leads the lesson. Bots play all roles of `run`. */
   follow(run: LessonRun, ms: number): void {
     const cast = this.run.cast.map((one) => ({ ...one, isBot: true }));
     this.runner.run = { ...run, cast, epoch: this.#epoch };
@@ -209,7 +209,7 @@ export class SimulatedLesson {
   }
 
   #exchange(ms: number): void {
-    // One person has nobody to discuss with.
+    // Skip the pause for discussion after a vote, since the person is alone.
     if (this.run.phase === 'voted') this.runner.next();
     if (this.run.epoch === 0) this.#start();
     for (const one of this.participants) one.follow(this.run, ms);
@@ -337,7 +337,7 @@ export class SimulatedLesson {
     if (heals.length > 0) this.#act(...heals.map((step) => this.#withPeersCut(step)));
   }
 
-  /** A step sets both directions of a link. As in a room, it must not open one that the other end has cut. */
+  /** Adds the peer's cuts to `step`, which sets both directions of a link. As in a room, it must not undo them. */
   #withPeersCut(step: ScriptAction): ScriptAction {
     if (step.type !== 'link' || step.peers.length !== 1) return step;
     const theirs = this.#links

@@ -12,7 +12,7 @@
   import ForeignAgendaNote from '../agendas/ForeignAgendaNote.svelte';
   import type { OpenedAgenda } from '../agendas/stored-agendas.ts';
 
-  /** One agenda in a room, to start at any of its items. It may stand on a wall, so it shows no question and no note. */
+  /** Lists an agenda, to start it at any item. A wall may show this list, so it has no questions and no notes. */
   interface Props {
     readonly opened: OpenedAgenda;
     /** The item that runs, from 0; -1 if none does. */

@@ -56,7 +56,7 @@
     onClose();
   }
 
-  /** One press must not begin the running agenda anew, or put somebody else's texts on all screens. */
+  /** Starts an agenda. If it is already running, untrusted or unfinished, shows its items first. */
   function choose(opened: OpenedAgenda) {
     const { agenda, isForeign } = opened;
     if (isStarted(opened) || isForeign || agendaProblem(agenda) !== '') shown = opened;

@@ -15,7 +15,7 @@
   const { lessons, members, quiet = false }: Props = $props();
   /** `first`: the agenda that the sheet shows first. */
   let sheet = $state.raw<{ readonly first: OpenedAgenda | null } | null>(null);
-  /** After *Start a room with it*. */
+  /** The agenda that the person has chosen with *Start a room with it*, until the lessons begin. */
   const ready = $derived(lessons.isOn ? null : pendingAgenda());
   const close = () => (sheet = null);
 

@@ -10,7 +10,7 @@
     readonly status: PresenterStatus;
     /** For a remote, which only the lecturer sees: *Next* says what it does, and the other steps stand above it. */
     readonly isLarge?: boolean;
-    /** After an unexpected result, every screen shows the choice in this way. */
+    /** Whether the result is unexpected. Every screen then spells out the choices, as a remote does. */
     readonly isUnexpected?: boolean;
     /** What *Next* does while nothing is chosen. */
     readonly onChoose?: () => void;
@@ -80,7 +80,7 @@
     margin: 0;
   }
 
-  /* Its height stays, so that the row below does not move under the thumb. */
+  /* A fixed minimum height keeps the row below from moving under the thumb. */
   .large .others {
     grid-column: 1 / -1;
     min-height: var(--touch);

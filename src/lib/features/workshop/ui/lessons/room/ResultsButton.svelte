@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
 
-  /** A facilitator's way to the results, during the lessons and after them. */
+  /** The button that opens the results for a facilitator, during and after the lessons. */
   const { lessons }: { lessons: RoomLessons } = $props();
   const { controller, workshop, controls } = $derived(lessons);
   // `controller` is not reactive, but the view changes whenever its records do.

@@ -8,7 +8,7 @@
   import SlideLayout from '#ui/cluster/stage/SlideLayout.svelte';
   import Verdicts from '../slide/Verdicts.svelte';
 
-  /** The end of a workshop: all verdicts, and the file to take home. A wall has that under *Results*. */
+  /** The end of a workshop: all verdicts, and a button to save its file. On a wall, that button is under *Results*. */
   interface Props extends Record<'notes' | 'foot', Snippet> {
     readonly screen: { readonly lessons: RoomLessons };
     readonly workshop: Workshop;

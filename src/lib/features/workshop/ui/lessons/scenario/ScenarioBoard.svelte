@@ -4,7 +4,7 @@
   import WallStage from '#ui/cluster/wall/WallStage.svelte';
   import type { ScenarioPlayer } from './scenario-player.svelte.ts';
 
-  /** The simulated cluster of a scenario at one of its stops, from 0. It closes the player when it goes. */
+  /** Shows a scenario's cluster at the stop with the index `stop`. It closes the cluster when it is unmounted. */
   const { player, stop, large }: { player: ScenarioPlayer; stop: number; large: boolean } =
     $props();
   const { cluster, picture } = $derived(player);

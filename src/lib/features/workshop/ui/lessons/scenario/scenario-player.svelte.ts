@@ -5,7 +5,7 @@ import { SimulatedCluster } from '#ui/screens/alone/simulated-cluster.svelte.ts'
 import { playbackRates } from '#ui/cluster/time/time-travel.svelte.ts';
 import { scenarioStopsOf, type ScenarioStop } from './scenario-stops.ts';
 
-/** The way to the next stop takes at most this long, in ms: its caption is on the screens already. */
+/** The longest animation to the next stop, in ms. The stop's caption is already on the screens meanwhile. */
 const transitionMsMax = 3_000;
 
 export class ScenarioPlayer {
@@ -14,7 +14,7 @@ export class ScenarioPlayer {
   #shown = 0;
   #moves: Promise<void> = Promise.resolve();
 
-  /** Nobody has a replica of their own in it. */
+  /** The picture of the cluster, with no replica marked as the viewer's own. */
   readonly picture = $derived.by(() => {
     const { frame, viewContext, picture } = this.cluster;
     return { ...simulatedPicture(frame, { ...viewContext, self: null }), flights: picture.flights };
@@ -32,7 +32,7 @@ export class ScenarioPlayer {
     this.stops = stops;
   }
 
-  /** Plays up to the next stop, and jumps to any other. */
+  /** Shows the stop `index`: with an animation if it is the next one, otherwise at once. */
   show(index: number): void {
     this.#moves = this.#moves.then(() => this.#move(index));
   }
@@ -45,7 +45,7 @@ export class ScenarioPlayer {
     if (!stop) return;
     if (stop.version !== cluster.version) await cluster.choose(stop.version);
     await cluster.goToStop(stop);
-    // Time stops by itself only at a caption of the scenario.
+    // Animate only to a stop with a caption in the scenario, because playback pauses only there.
     const isPlayed = from && from.at < stop.at && cluster.stops.some(({ at }) => at === stop.at);
     if (!isPlayed) return;
     const before = cluster.stops.findLast(({ at }) => at < stop.at)?.at ?? 0;

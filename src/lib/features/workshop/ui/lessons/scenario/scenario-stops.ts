@@ -42,7 +42,7 @@ export async function scenarioStopsOf(scenario: Scenario): Promise<readonly Scen
     { title: 'Start', at: 0, text: intro, version: versions[0] as Version },
   ];
   for (const version of versions) {
-    // Without the mistake, the same moment is the one to compare.
+    // End the run without the bug at the first version's stop, so that both show the same moment.
     const until = all[1]?.at ?? Infinity;
     const stops =
       version.stops.length > 0

@@ -7,7 +7,7 @@
   import Scores from './Scores.svelte';
   import type { LessonView } from '../view.ts';
 
-  /** In the place of the cluster: a custom sentence or question, a scenario, the start of groups, or what only runs alone. */
+  /** The body of a slide without a cluster: a custom sentence or question, a scenario, groups, or a link to play alone. */
   interface Props {
     readonly view: LessonView;
     readonly isWall: boolean;

@@ -3,7 +3,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import type { LessonView } from '../view.ts';
 
-  /** Below {@link AgendaItemBody}. */
+  /** The caption of an agenda item without a cluster, shown below {@link AgendaItemBody}. */
   const { view, isWall }: { view: LessonView; isWall: boolean } = $props();
   const { item, poll, caption } = $derived(view);
   const right = $derived(poll?.answers[poll.right ?? -1]?.text);

@@ -2,7 +2,7 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** Seconds that run down, behind an icon. `label` stands for the icon, for a screen reader. */
+  /** An icon and the remaining seconds. `label` describes the icon for a screen reader. */
   const { icon, label, seconds }: { icon: 'bot' | 'clock'; label: string; seconds: number } =
     $props();
 </script>

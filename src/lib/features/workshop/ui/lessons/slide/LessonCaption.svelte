@@ -12,11 +12,11 @@
     readonly view: LessonView;
     readonly own: PersonalLessonView | null;
     readonly actions: LessonActions;
-    /** `null` alone. */
+    /** Details of the room; `null` when the lesson is played alone. */
     readonly room: {
       readonly presenterName: string;
       readonly isPresenter: boolean;
-      /** It gets no explanations and no details. */
+      /** Whether this screen is a wall, which shows no explanations and no details. */
       readonly isWall: boolean;
     } | null;
   }
@@ -25,12 +25,12 @@
   const button = $derived(own?.button ?? '');
   const isOver = $derived(phase === 'result' || phase === 'verdict');
   const isWall = $derived(room?.isWall ?? false);
-  /** The button is the instruction of its person. */
+  /** A person with a button needs no other instruction than its label. */
   const lines = $derived(button === '' ? view.caption.split('\n') : ['It is your turn.']);
   const pressed = $derived(Math.max(0, view.actors - progress.waiting.length));
   let box: HTMLElement;
 
-  // A button that was pressed disappears. The keyboard goes on from here.
+  // A pressed button disappears and loses the focus, so move the keyboard focus to this box.
   $effect(() => {
     void [phase, turn, button];
     if (document.activeElement === document.body) box.focus({ preventScroll: true });
@@ -209,7 +209,7 @@
     min-height: 3.3em;
   }
 
-  /* The picture of a question needs the room. */
+  /* Leave the space to the question's picture. */
   .caption.pictured {
     min-height: 0;
   }
@@ -218,7 +218,7 @@
     min-height: max(44px, 2.2em);
   }
 
-  /* No button comes and goes here, so it needs no spare room. */
+  /* No button appears or disappears at the verdict, so no space is reserved for one. */
   .ended:not(.large) {
     min-height: 0;
   }
@@ -232,7 +232,7 @@
       font-size: 1.55em;
     }
 
-    /* Bars or further instructions need room too. */
+    /* Smaller text leaves space for vote bars or further instructions. */
     .large:has(:global(.poll), .say + .say) .say {
       font-size: 1.35em;
     }

@@ -14,14 +14,14 @@
    */
   interface Props {
     readonly view: Pick<PublicLessonView, 'turn' | 'phase' | 'scene' | 'replay'>;
-    /** The id of this screen's person. If it has a seat, the person can compare. */
+    /** The viewer's member id. A viewer with a seat can switch to their own replica's view. */
     readonly self: string | null;
     readonly isSimulated: boolean;
     readonly isPaused: boolean;
     readonly large: boolean;
     /** Drawn over the ring while a step runs. */
     readonly overlay?: Snippet<[ClusterScene, readonly PlacedSeat[]]> | undefined;
-    /** More buttons above it. */
+    /** More buttons above the picture. */
     readonly tools?: Snippet | undefined;
   }
   const { view, self, isSimulated, isPaused, large, overlay: traffic, tools }: Props = $props();
@@ -32,7 +32,7 @@
   const sceneMs = 2_500;
 
   const earlier = $derived(replay?.earlier ?? []);
-  /** An index into `earlier`; beyond its end: the result. */
+  /** The replayed scene, as an index into `earlier`. An index past the end shows the result. */
   let at = $state(Infinity);
   let isOwnShown = $state(false);
   const moment = $derived(earlier[at]);
@@ -122,7 +122,7 @@
     gap: 0.2em;
     min-height: 0;
     padding: 0 var(--edge) var(--s2);
-    /* The box of a label at the edge of a ring is wider than its words. */
+    /* Clip the labels at the edge of the ring, whose boxes are wider than their text. */
     overflow-x: clip;
   }
 

@@ -19,11 +19,11 @@
   import Turnout from './Turnout.svelte';
   import VerdictBody from './VerdictBody.svelte';
 
-  /** A lesson on a phone, a laptop or a wall: above what there is to see, below the one thing to do. */
+  /** A lesson's slide on a phone, a laptop or a wall: the picture on top, and the one possible action below. */
   interface Props {
     readonly view: LessonView;
     readonly actions: LessonActions;
-    /** `null` alone. */
+    /** Details of the room; `null` when the lesson is played alone. */
     readonly room: {
       presenterName: string;
       isPresenter: boolean;
@@ -31,9 +31,9 @@
       /** The id of this tab's person, if the screen is theirs alone. */
       self?: string | null;
     } | null;
-    /** Draws messages and timers over the ring. The hall has no traces, and so none. */
+    /** Draws messages and timers over the ring. The hall has no overlay, because it gets no traces. */
     readonly overlay?: ComponentProps<typeof LessonPicture>['overlay'];
-    /** Only alone. */
+    /** Whether the simulation is paused. Only a lesson played alone can pause. */
     readonly isPaused?: boolean;
     /** More buttons above the picture of a running step or a result. */
     readonly pictureTools?: Snippet;
@@ -65,10 +65,10 @@
   const own = $derived(isWall ? null : view.own);
   const secrets = $derived(own ? [...own.secrets, ...own.testimonies] : []);
   const turnInRoom = $derived(room && view.turn);
-  /** Each step covers the card again. */
+  /** In a room, the secret card is hidden again at each new step. */
   let isCardOpen = $derived(turnInRoom === null);
   let isCardSeen = $derived(turnInRoom === null);
-  /** Nobody can say that they have read their card before they have opened it. */
+  /** Whether the person must still open their card before they can confirm that they have read it. */
   const isCardDue = $derived(!isCardSeen && Boolean(own?.button && secrets.length));
   const toCard: LessonActions = {
     answer: (answer) => actions.answer(answer),

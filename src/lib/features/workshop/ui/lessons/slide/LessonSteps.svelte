@@ -2,13 +2,13 @@
   import Text from '#ui/base/translation/Text.svelte';
   import type { LessonView } from '../view.ts';
 
-  /** The title of a lesson, its subject, and how far it is. A wall has the last two only in a tooltip. */
+  /** A lesson's title, subject and progress. On a wall, the subject and the step number are only in a tooltip. */
   const { view, isWall }: { view: LessonView; isWall: boolean } = $props();
   const { title, subject, steps, step, record, place, item } = $derived(view);
   const hasSteps = $derived(!item || steps.length > 1);
   /** The last stop of a scenario is a step like the others. */
   const isDone = $derived(record !== null && !item);
-  /** A wall has no room for a question beside its bars. The picture answers it. */
+  /** At a result, a wall shows the question as its heading, since there is no space beside the vote bars. */
   const heading = $derived(
     isWall && !item && view.phase === 'result' && view.poll ? view.poll.text : title,
   );

@@ -7,12 +7,12 @@
     readonly poll: Poll;
     readonly chosen: number | null;
     readonly isAlone: boolean;
-    /** `false` where the question stands above it already. */
+    /** Whether to show the question's text. Pass `false` if it is already shown above. */
     readonly hasQuestion?: boolean;
   }
   const { poll, chosen, isAlone, hasQuestion = true }: Props = $props();
 
-  /** Of more suspects than this, only those with votes are shown. */
+  /** With more answers than this, only the right one and those with votes are shown. */
   const answersMax = 6;
   const hasTwoRounds = $derived(poll.answers.some(({ before }) => before !== null));
   const most = $derived(

@@ -5,7 +5,7 @@
   /** Back and forward, for one person alone. */
   interface Props {
     readonly view: LessonView;
-    /** The label of what follows the verdict. */
+    /** The label of the *Next* button at the verdict. */
     readonly after: string;
     readonly isLookingBack: boolean;
     /** `undefined` if nothing comes before this slide. */
@@ -26,7 +26,7 @@
 
 <div>
   <button type="button" disabled={!onBack} onclick={onBack}>Back</button>
-  <!-- The second click of a double click would skip what the first has begun. -->
+  <!-- Ignore the second click of a double click, which would skip the step that the first has begun. -->
   <button
     type="button"
     class:primary={isDue}

@@ -3,7 +3,7 @@
   import type { PublicLessonView } from '#features/workshop/lessons/public-view.ts';
   import Countdown from './Countdown.svelte';
 
-  /** Below a question in a room: how many have answered, and how long the others can. */
+  /** Below a question in a room: how many people have answered, and the time until the vote closes. */
   const { view }: { view: PublicLessonView } = $props();
   const { answered, voters, isCounting, secondsLeft } = $derived(view.progress);
   const isAgain = $derived(view.phase === 'ask' && view.question?.round === 2);

@@ -13,7 +13,7 @@
     readonly view: LessonView;
     readonly results: LessonRecord['results'];
     readonly isWall: boolean;
-    /** Alone, no report can be false, so nobody needs the sources. */
+    /** Whether to say whose reports each result is based on. Not needed alone, where no report can be false. */
     readonly hasSources: boolean;
     readonly ending?: Snippet | undefined;
   }

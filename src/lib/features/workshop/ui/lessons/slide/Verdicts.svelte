@@ -17,7 +17,7 @@
   }
   const { past, topScores, own = null, isWall }: Props = $props();
 
-  /** Of all titles on a wall together. */
+  /** The most words that all titles together may have on a wall. */
   const wordsMax = 28;
   const wordsUpTo = (count: number): number =>
     past.slice(0, count).flatMap(({ title }) => title.split(/\s+/)).length;

@@ -68,7 +68,7 @@
 <Sheet title="My file" {onClose} full>
   <div class="sheet">
     {#if other === null}
-      <DraftNotices {draft} fileName="lesson-replica.ts" />
+      <DraftNotices {draft} fileName="raft.ts" />
     {:else}
       <div class="row wrap spread small">
         <p>

@@ -80,11 +80,11 @@ export function protocolNamed(name: RoomProtocolName): AnyOutline {
   return outlines[name];
 }
 
-/** The smallest number of seats with which one may fail, when the switches `on` are on. */
-export function seatsForOneFault(name: RoomProtocolName, on: readonly string[] = []): number {
+/** The smallest number of seats with which one may fail, when the switches `enabled` are on. */
+export function seatsForOneFault(name: RoomProtocolName, enabled: readonly string[] = []): number {
   const protocol = protocolNamed(name);
-  let seats = votersMinOf(protocol, on);
-  while (protocol.quorum(seats, on) >= seats) seats++;
+  let seats = votersMinOf(protocol, enabled);
+  while (protocol.quorum(seats, enabled) >= seats) seats++;
   return seats;
 }
 

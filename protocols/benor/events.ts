@@ -12,23 +12,23 @@ import { instances } from './setting.ts';
 
 const value = valueField(instances);
 const position = { instance: number, phase: number };
-const where = 'in phase {phase} of instance {instance}';
+const phaseText = 'in phase {phase} of instance {instance}';
 
 const events = {
   ...instanceEvents(instances, 'phase'),
   proposed: event(
     'plain',
     { ...position, value: optional(value, 'nothing') },
-    `{who} proposes {value} ${where}`,
+    `{who} proposes {value} ${phaseText}`,
     { rule: 'BO2' },
   ),
-  adopted: event('plain', { ...position, value }, `{who} adopts {value} ${where}`, {
+  adopted: event('plain', { ...position, value }, `{who} adopts {value} ${phaseText}`, {
     rule: 'BO3',
   }),
-  tossAwaited: event('election', position, `{who} has a coin to flip ${where}`, {
+  tossAwaited: event('election', position, `{who} has a coin to flip ${phaseText}`, {
     rule: 'BO4',
   }),
-  flipped: event('election', { ...position, value }, `{who} flips a coin ${where}: {value}`, {
+  flipped: event('election', { ...position, value }, `{who} flips a coin ${phaseText}: {value}`, {
     rule: 'BO4',
   }),
   recovered: event(

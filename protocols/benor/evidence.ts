@@ -33,5 +33,5 @@ const doubleVote: EvidenceKind<BenOrStatement> = {
 
 export const accountability: Accountability<BenOrStatement> = {
   ...withoutCertificates({ statement: statementSchema, kinds: [doubleVote], topicOf }),
-  wordsFor: (body) => `${valueName(body)} in ${positionOf(body)}`,
+  describeBody: (body) => `${valueName(body)} in ${positionOf(body)}`,
 };

@@ -26,11 +26,12 @@ export type BenOrStatement = Vote | v.InferOutput<typeof decided>;
 export const statementSchema = signedSchema(v.variant('kind', [report, proposal, decided]));
 
 /** The votes of others that led to this message (BO10). They are not tallied, and serve only as evidence of equivocation. */
-const saw = v.pipe(v.array(statementSchema), v.maxLength(votersMax));
+const justificationSchema = v.pipe(v.array(statementSchema), v.maxLength(votersMax));
 
 export interface SignedMessage {
   readonly type: BenOrStatement['kind'];
   readonly statement: Signed<BenOrStatement>;
+  /** The justification: the votes of others that led to this message. */
   readonly saw: readonly Signed<BenOrStatement>[];
 }
 
@@ -44,8 +45,20 @@ export interface Status {
 export type BenOrMessage = SignedMessage | Status;
 
 export const messageSchema: v.GenericSchema<unknown, BenOrMessage> = v.variant('type', [
-  v.strictObject({ type: v.literal('REPORT'), statement: signedSchema(report), saw }),
-  v.strictObject({ type: v.literal('PROPOSAL'), statement: signedSchema(proposal), saw }),
-  v.strictObject({ type: v.literal('DECIDED'), statement: signedSchema(decided), saw }),
+  v.strictObject({
+    type: v.literal('REPORT'),
+    statement: signedSchema(report),
+    saw: justificationSchema,
+  }),
+  v.strictObject({
+    type: v.literal('PROPOSAL'),
+    statement: signedSchema(proposal),
+    saw: justificationSchema,
+  }),
+  v.strictObject({
+    type: v.literal('DECIDED'),
+    statement: signedSchema(decided),
+    saw: justificationSchema,
+  }),
   v.strictObject({ type: v.literal('STATUS'), ...position }),
 ]);

@@ -13,10 +13,11 @@ import { instances, modelOf, switches, timers } from './setting.ts';
 import type { BenOrState } from './state.ts';
 import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
 
-const quorum = (n: number, on?: readonly string[]): number => n - faultsOf(n, modelOf(on));
+const quorum = (n: number, enabled?: readonly string[]): number =>
+  n - faultsOf(n, modelOf(enabled));
 
-function size(n: number, on?: readonly string[]): SizeView {
-  const model = modelOf(on);
+function size(n: number, enabled?: readonly string[]): SizeView {
+  const model = modelOf(enabled);
   const f = faultsOf(n, model);
   const { wait, propose, decide } = thresholdsOf(n, f, model);
   const lies =
@@ -42,18 +43,18 @@ const terms: Terms = {
   pace: ({ heartbeatTicks }) =>
     `No timeout decides anything. A replica asks for lost messages after ${seconds(3 * heartbeatTicks)}.`,
   size,
-  faultsLeft: (alive, n, on) => Math.max(0, alive - quorum(n, on)),
+  faultsLeft: (alive, n, enabled) => Math.max(0, alive - quorum(n, enabled)),
   letters: [
-    { message: 'REPORT', letters: 'R', name: 'report', means: 'the value that its sender wants' },
+    { message: 'REPORT', letters: 'R', name: 'report', meaning: 'the value that its sender wants' },
     {
       message: 'PROPOSAL',
       letters: 'P',
       name: 'proposal',
-      means: 'the value that a majority reported, or nothing',
+      meaning: 'the value that a majority reported, or nothing',
     },
-    { message: 'DECIDED', letters: 'D', name: 'decided', means: 'its sender has decided' },
+    { message: 'DECIDED', letters: 'D', name: 'decided', meaning: 'its sender has decided' },
   ],
-  dots: [{ shape: 'request', heavy: false, means: 'Asks for lost messages' }],
+  dots: [{ shape: 'request', heavy: false, meaning: 'Asks for lost messages' }],
   says: ({ name }) =>
     ({
       REPORT: 'reports its value',
@@ -62,9 +63,9 @@ const terms: Terms = {
       STATUS: 'asks for lost messages',
     })[name],
   timers: {
-    [timers.status]: { does: 'Ask for lost messages' },
-    [timers.toss]: { does: 'Flip the coin' },
-    [timers.answers]: { does: 'Reset the answer quota' },
+    [timers.status]: { actionText: 'Ask for lost messages' },
+    [timers.toss]: { actionText: 'Flip the coin' },
+    [timers.answers]: { actionText: 'Reset the answer quota' },
   },
 };
 
@@ -88,7 +89,7 @@ export const benOr: Protocol<BenOrMessage, BenOrState, BenOrNote> = {
   votersMax,
   quorum,
   switches,
-  repliesNeeded: (n, on) => (modelOf(on) === 'crash' ? 1 : faultsOf(n, 'byzantine') + 1),
+  repliesNeeded: (n, enabled) => (modelOf(enabled) === 'crash' ? 1 : faultsOf(n, 'byzantine') + 1),
   reads: () => [],
   operations: ['propose', 'toss'],
   create: (context) => createReplica(context),

@@ -41,7 +41,7 @@ import {
   otherVoters,
   send,
   statisticsKey,
-  toss,
+  tossCoin,
 } from './voting.ts';
 
 export type BenOrReplica = Replica<BenOrMessage, BenOrState, BenOrNote>;
@@ -90,7 +90,7 @@ function handle(benOr: BenOr, event: Event<BenOrMessage>): void {
       return;
     case 'timeout':
       if (event.timer === timers.status) sendStatus(benOr);
-      if (event.timer === timers.toss) toss(benOr);
+      if (event.timer === timers.toss) tossCoin(benOr);
       if (event.timer === timers.answers) benOr.state.answered.clear();
       return;
     case 'wake':
@@ -134,7 +134,7 @@ function onStart(benOr: BenOr, durable: DurableState): void {
 
 /** Begins phase 1 with the user's input (step 1; BO1), or flips the coin for them (step 3; BO4). */
 function onOperate(benOr: BenOr, operation: OperatorRequest): void {
-  if (operation.type === 'toss') return toss(benOr);
+  if (operation.type === 'toss') return tossCoin(benOr);
   if (operation.type !== 'propose') return;
   const isAccepted = takeInput(benOr.state.series, operation, benOr.effects);
   if (isAccepted) beginPhase(benOr, operation.value);
@@ -173,15 +173,16 @@ function onStatus(benOr: BenOr, from: ReplicaId, status: Status): void {
   }
   if (instance !== series.open.instance || phase === 0) return;
   const last = Math.min(phaseOf(benOr.state), phase + phasesResent - 1);
-  for (let one = phase; one <= last; one++) {
-    if (mayResend(benOr, from, `votes ${instance} ${one}`)) resendVotes(benOr, [from], one);
+  for (let resentPhase = phase; resentPhase <= last; resentPhase++) {
+    if (mayResend(benOr, from, `votes ${instance} ${resentPhase}`))
+      resendVotes(benOr, [from], resentPhase);
   }
 }
 
 /** Whether `to` may get this answer once more in this period (K11). */
 function mayResend({ state, context, effects }: BenOr, to: ReplicaId, id: string): boolean {
-  const answering = { self: state.series.self, setting: state.series, answered: state.answered };
-  return mayAnswer({ state: answering, context, effects }, to, id, answersMax);
+  const responder = { self: state.series.self, setting: state.series, answered: state.answered };
+  return mayAnswer({ state: responder, context, effects }, to, id, answersMax);
 }
 
 function resendVotes(benOr: BenOr, to: readonly ReplicaId[], phase: number): void {

@@ -28,7 +28,7 @@ export interface Thresholds {
   /** The matching proposals needed to decide (BO3). Every other replica then hears enough of them to adopt. */
   readonly decide: number;
   /** The DECIDED messages needed to believe a decision (BO6). At least one of them is from an honest replica. */
-  readonly believe: number;
+  readonly acceptDecision: number;
   /** The DECIDED messages needed to leave the instance (BO6). Enough of them are honest to convince everybody. */
   readonly halt: number;
   /** The DECIDED messages needed to skip to a later instance (BO9). Enough of them are honest to make everybody skip. */
@@ -43,7 +43,7 @@ export function thresholdsOf(n: number, f: number, model: FaultModel): Threshold
       propose: Math.floor(n / 2) + 1,
       adopt: 1,
       decide: f + 1,
-      believe: 1,
+      acceptDecision: 1,
       halt: 1,
       skip: 1,
     };
@@ -54,7 +54,7 @@ export function thresholdsOf(n: number, f: number, model: FaultModel): Threshold
     propose: quorum,
     adopt: f + 1,
     decide: quorum,
-    believe: f + 1,
+    acceptDecision: f + 1,
     halt: n - f,
     skip: 2 * f + 1,
   };

@@ -13,7 +13,7 @@ export const switches: readonly Switch[] = [
   {
     name: byzantineSwitch,
     title: 'Thresholds for liars',
-    gives:
+    benefit:
       'One replica of six may lie. The thresholds for crashes are too low for that: one liar breaks them.',
     costs: 'It needs n = 5f + 1 replicas, so it tolerates fewer crashes.',
     votersMin: 6,
@@ -21,12 +21,12 @@ export const switches: readonly Switch[] = [
   {
     name: tossSwitch,
     title: 'Flip by hand',
-    gives: 'People flip their replica’s coin themselves.',
+    benefit: 'People flip their replica’s coin themselves.',
     costs: 'A replica waits for its person. Only after a while does it flip by itself.',
   },
 ];
 
-export const modelOf = (on: readonly string[] = []): FaultModel =>
-  on.includes(byzantineSwitch) ? 'byzantine' : 'crash';
+export const modelOf = (enabled: readonly string[] = []): FaultModel =>
+  enabled.includes(byzantineSwitch) ? 'byzantine' : 'crash';
 
 export const timers = { status: 'status', toss: 'toss', answers: answersTimer } as const;

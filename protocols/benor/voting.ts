@@ -184,7 +184,7 @@ export function setTossTimer({ context, effects }: BenOr): void {
 }
 
 /** The user flips the coin, or has taken too long. */
-export function toss(benOr: BenOr): void {
+export function tossCoin(benOr: BenOr): void {
   if (benOr.state.step !== 'toss') return;
   benOr.effects.push({ type: 'cancelTimer', timer: timers.toss });
   askForFlip(benOr);
@@ -233,7 +233,7 @@ export function onDecided(benOr: BenOr, from: ReplicaId, decision: InstanceDecis
     moveToInstance(benOr, instance);
   }
   if (series.open.decision === null) {
-    if (count < thresholds.believe) return;
+    if (count < thresholds.acceptDecision) return;
     decideAndAnnounce(benOr, value, []);
   }
   if (haltIfAnnounced(benOr, decision)) return;

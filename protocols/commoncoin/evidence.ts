@@ -14,10 +14,10 @@ export const accountability: Accountability<AgreementStatement> = {
   ...withoutCertificates<AgreementStatement>({ statement: statementSchema, kinds, topicOf }, [
     doubleVote,
   ]),
-  wordsFor(body) {
-    const where = `round ${body.round} of instance ${body.instance}`;
-    if (body.kind === 'COIN') return `a share for ${where}`;
+  describeBody(body) {
+    const position = `round ${body.round} of instance ${body.instance}`;
+    if (body.kind === 'COIN') return `a share for ${position}`;
     const values = body.kind === 'CONF' ? body.values : [body.value];
-    return `${values.map((value) => instances.values[value]).join(' and ')} in ${where}`;
+    return `${values.map((value) => instances.values[value]).join(' and ')} in ${position}`;
   },
 };

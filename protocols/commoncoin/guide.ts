@@ -13,7 +13,7 @@ export const commonCoinGuide: Guide = {
   uses: [
     {
       system: 'hbbft',
-      how: 'This library runs the agreement, with the CONF step, as a part of HoneyBadger.',
+      usage: 'This library runs the agreement, with the CONF step, as a part of HoneyBadger.',
       sources: [{ title: 'hbbft', url: 'https://github.com/poanetwork/hbbft' }],
     },
   ],

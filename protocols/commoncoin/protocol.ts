@@ -10,7 +10,7 @@ import { coinEvents, type CoinNote } from './events.ts';
 import { accountability } from './evidence.ts';
 import { messageSchema, type CoinMessage } from './messages.ts';
 import { createReplica } from './replica.ts';
-import { fixedCoins, instances, sharesByHand, withoutConf } from './setting.ts';
+import { fixedCoins, instances, manualShares, withoutConf } from './setting.ts';
 import { timers, type CoinState } from './state.ts';
 import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
 
@@ -45,12 +45,12 @@ const terms: Terms = {
   change: 'coin',
   size,
   letters: letters.map(([message, letter, action]) => {
-    return { message, letters: letter, name: message, means: `its sender ${action}` };
+    return { message, letters: letter, name: message, meaning: `its sender ${action}` };
   }),
-  dots: [{ shape: 'request', heavy: false, means: 'Asks for lost messages' }],
+  dots: [{ shape: 'request', heavy: false, meaning: 'Asks for lost messages' }],
   says: ({ name }) =>
     letters.find(([message]) => message === name)?.[2] ?? 'asks for lost messages',
-  timers: { [timers.again]: { does: 'Ask for lost messages' } },
+  timers: { [timers.again]: { actionText: 'Ask for lost messages' } },
 };
 
 export const commonCoin: Protocol<CoinMessage, CoinState, CoinNote> = {
@@ -73,7 +73,7 @@ export const commonCoin: Protocol<CoinMessage, CoinState, CoinNote> = {
   votersMin: 4,
   votersMax: limits.votersMax,
   quorum,
-  switches: [sharesByHand, fixedCoins, withoutConf],
+  switches: [manualShares, fixedCoins, withoutConf],
   repliesNeeded: sharesNeeded,
   reads: () => [],
   operations: ['propose', 'toss'],

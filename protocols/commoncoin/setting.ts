@@ -7,7 +7,7 @@ export const instances: Instances = { values: ['tea', 'soup'], inputs: 'all' };
 export const withoutConf: Switch = {
   name: 'without-conf',
   title: 'Without CONF, as published in 2014',
-  gives: 'A round has three steps instead of four.',
+  benefit: 'A round has three steps instead of four.',
   costs:
     'A liar who controls the network sees the coin too early, and can prevent a decision for ever.',
 };
@@ -15,13 +15,13 @@ export const withoutConf: Switch = {
 export const fixedCoins: Switch = {
   name: 'fixed-coins',
   title: 'Two of three coins are fixed',
-  gives: 'Rounds 1 and 2 need no CONF and no shares, and equal inputs are decided by then.',
+  benefit: 'Rounds 1 and 2 need no CONF and no shares, and equal inputs are decided by then.',
   costs: 'A liar knows these coins, so only every third round can defeat it.',
 };
 
-export const sharesByHand: Switch = {
+export const manualShares: Switch = {
   name: 'shares-by-hand',
   title: 'People give their shares by hand',
-  gives: 'Everybody sees that f shares open nothing, and that f + 1 are enough.',
+  benefit: 'Everybody sees that f shares open nothing, and that f + 1 are enough.',
   costs: 'Each round waits until f + 1 people have pressed their buttons.',
 };

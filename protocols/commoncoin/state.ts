@@ -4,7 +4,7 @@ import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import { createSeries, type Series } from '#protocols/shared/instances/series.ts';
 import type { Agreement } from '#protocols/shared/kit/agreement/agreement.ts';
 import type { CoinName } from '#protocols/shared/kit/signatures/threshold.ts';
-import { instances, sharesByHand } from './setting.ts';
+import { instances, manualShares } from './setting.ts';
 
 export const timers = { again: 'again' } as const;
 
@@ -47,7 +47,7 @@ export function roundIn(agreement: Agreement): number {
 
 /** The coin whose share is ready, and waits for the user to release it. */
 export function withheldShare(state: CoinState): CoinName | null {
-  if (!state.switches.includes(sharesByHand.name)) return null;
+  if (!state.switches.includes(manualShares.name)) return null;
   const agreement = state.agreements.get(state.open.instance);
   if (!agreement) return null;
   const { instance, round, sent } = agreement;

@@ -15,7 +15,7 @@ import { reasons } from './reasons.ts';
 import type { Order } from './rules.ts';
 
 export const instances: Instances = { values: ['retreat', 'attack'], inputs: 'first' };
-export const wordFor = (order: Order): string => instances.values[order];
+export const orderName = (order: Order): string => instances.values[order];
 
 const order = valueField(instances);
 const orderFields = { instance: number, order, from: replica, about: optional(replica) };

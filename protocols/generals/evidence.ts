@@ -1,7 +1,7 @@
 /** What proves that a commander lied. Oral orders carry no statements, so they convict nobody. */
 import { withoutCertificates } from '#protocols/shared/kit/evidence/evidence-watch.ts';
 import type { Accountability, EvidenceKind } from '#protocols/shared/kit/evidence/evidence.ts';
-import { wordFor } from './events.ts';
+import { orderName } from './events.ts';
 import { statementSchema, type OrderStatement } from './messages.ts';
 import { detailOf } from './summary.ts';
 
@@ -21,7 +21,7 @@ const twoOrders: EvidenceKind<OrderStatement> = {
 
 const nameOf = (instance: number, order: OrderStatement['order']) => ({
   place: `instance ${instance}`,
-  digest: wordFor(order),
+  digest: orderName(order),
 });
 
 export const accountability: Accountability<OrderStatement> = {
@@ -41,7 +41,7 @@ export const accountability: Accountability<OrderStatement> = {
         ? []
         : {
             ...nameOf(instance, order),
-            batch: { label: wordFor(order) },
+            batch: { label: orderName(order) },
             isReceived: path.length === 1,
           },
     );

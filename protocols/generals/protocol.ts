@@ -47,7 +47,7 @@ const terms: Terms = {
     `Assumption: every message arrives within Δ = ${seconds(delayBoundOf(timing))}.`,
   size,
   faultsLeft: (alive, n, enabled) => Math.max(0, traitorsTolerated(n, enabled) - (n - alive)),
-  dots: [{ shape: 'request', heavy: true, means: 'An order, in the colour of its round' }],
+  dots: [{ shape: 'request', heavy: true, meaning: 'An order, in the colour of its round' }],
   legend: {
     leader: 'Commander, with its round',
     candidate: null,
@@ -55,7 +55,7 @@ const terms: Terms = {
   },
   says: ({ name, term }) => `${term === 1 ? 'orders' : 'reports'}: ${name.toLowerCase()}`,
   leaderTimers: timers.slice(0, 1),
-  timers: Object.fromEntries(timers.map((name) => [name, { does: 'End the round' }])),
+  timers: Object.fromEntries(timers.map((name) => [name, { actionText: 'End the round' }])),
 };
 
 export const generals: Protocol<OrderMessage, GeneralsState, GeneralsNote> = {

@@ -15,14 +15,14 @@ export const timers = Array.from({ length: instancesKept(generalsMax) + 1 }, (_,
 export const signedOrders: Switch = {
   name: 'signed',
   title: 'Signed orders',
-  gives: 'Nobody can invent an order of the commander, so three generals tolerate a liar.',
+  benefit: 'Nobody can invent an order of the commander, so three generals tolerate a liar.',
   costs: 'Every general needs a key, and checks signatures.',
 };
 
 export const twoLiars: Switch = {
   name: 'two-liars',
   title: 'A third round',
-  gives: 'With m = 2, the generals tolerate two liars.',
+  benefit: 'With m = 2, the generals tolerate two liars.',
   costs: 'Oral orders then need seven generals, and 156 messages.',
 };
 

@@ -11,7 +11,7 @@ import {
   type ReplicaSummary,
 } from '#protocols/shared/contract/display/summary.ts';
 import { delayBoundOf } from '#protocols/shared/contract/timing.ts';
-import { wordFor } from './events.ts';
+import { orderName } from './events.ts';
 import { roundsMax, type OrderMessage } from './messages.ts';
 import { commander, generalsOn, newestDecided, pathsOf } from './rules.ts';
 import { generalsMax, messagesIn } from './setting.ts';
@@ -83,7 +83,7 @@ export function summarize(state: Readonly<GeneralsState>): ReplicaSummary {
 }
 
 export const summarizeMessage = ({ order, path }: OrderMessage): MessageSummary => ({
-  name: wordFor(order).toUpperCase(),
+  name: orderName(order).toUpperCase(),
   term: path.length,
   shape: 'request',
   heavy: true,

@@ -92,22 +92,22 @@ export function advanceBroadcast(badger: Badger, proposal: Proposal): void {
     effects.push({ type: 'persist', writes: [readyWrite(proposal, ready)] });
     sendReady(badger, proposal, voters);
   }
-  const wanted = proposal.delivered ? null : rules.digestToDeliver(proposal, voters.length);
-  if (wanted === proposal.echoed?.digest) deliver(badger, proposal, proposal.echoed);
-  askForBatches(badger, proposal, wanted);
+  const missingDigest = proposal.delivered ? null : rules.digestToDeliver(proposal, voters.length);
+  if (missingDigest === proposal.echoed?.digest) deliver(badger, proposal, proposal.echoed);
+  askForBatches(badger, proposal, missingDigest);
 }
 
 /**
- * Fetches the batch with the digest `wanted` from those that echoed it; f + 1 of them are honest (HBR3). It also fetches
+ * Fetches the batch with the digest `missingDigest` from those that echoed it; f + 1 of them are honest (HBR3). It also fetches
  * any batch that differs from its own copy, because two signed VALs prove that the proposer equivocated.
  */
-function askForBatches(badger: Badger, proposal: Proposal, wanted: string | null): void {
+function askForBatches(badger: Badger, proposal: Proposal, missingDigest: string | null): void {
   const { n, proposer, echoed, echoes, askedPeers } = proposal;
   for (const [id, digest] of echoes) {
     if (digest === echoed?.digest) continue;
     const mayCompare = echoed !== null && !askedPeers.has(id);
-    if (digest !== wanted && !mayCompare) continue;
-    const purpose = digest === wanted ? 'to deliver' : 'to compare';
+    if (digest !== missingDigest && !mayCompare) continue;
+    const purpose = digest === missingDigest ? 'to deliver' : 'to compare';
     if (askedPeers.get(id) === purpose) continue;
     askedPeers.set(id, purpose);
     send(badger, [id], { type: 'FETCH-BATCH', n, proposer, digest });

@@ -80,7 +80,7 @@ export const accountability: Accountability<BadgerStatement> = {
     const act = body.kind === 'VAL' ? 'proposal' : 'vote';
     return { act, place: batchLabel(body), digest: shortDigest(body.digest) };
   },
-  wordsFor(body) {
+  describeBody(body) {
     if (body.kind !== 'AUX' && body.kind !== 'CONF' && body.kind !== 'DECIDED') return null;
     const values = body.kind === 'CONF' ? body.values : [body.value];
     const votes = values.map((value) => (value ? 'yes' : 'no')).join(' and ');

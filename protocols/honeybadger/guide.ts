@@ -13,7 +13,8 @@ export const honeyBadgerGuide: Guide = {
   uses: [
     {
       system: 'hbbft',
-      how: 'POA Network wrote this library in Rust, for blockchains. It can also generate the keys without a dealer.',
+      usage:
+        'POA Network wrote this library in Rust, for blockchains. It can also generate the keys without a dealer.',
       sources: [{ title: 'hbbft', url: 'https://github.com/poanetwork/hbbft' }],
     },
   ],

@@ -56,7 +56,7 @@ export function beginSlot(badger: Badger): void {
   if (slot.ownBatch !== null) return;
   // After a restart, only the disk knows that this replica has proposed.
   if (slot.proposals[ownIndex(state)]?.echoed !== null) return;
-  const waiting = [...state.requests.inTurn()];
+  const waiting = [...state.requests.roundRobin()];
   if (rules.fitsOneBatch(waiting, state.setting)) return encryptBatch(badger, slot, waiting);
   slot.ownBatch = 'drawing';
   effects.push({ type: 'ask', job: { type: 'flip', below: 2 ** 32 } });
@@ -67,7 +67,11 @@ export function onRandomSeed(badger: Badger, seed: number): void {
   const { state, rules } = badger;
   const slot = state.slots.get(state.executed + 1);
   if (slot?.ownBatch !== 'drawing') return;
-  encryptBatch(badger, slot, rules.drawBatch([...state.requests.inTurn()], seed, state.setting));
+  encryptBatch(
+    badger,
+    slot,
+    rules.drawBatch([...state.requests.roundRobin()], seed, state.setting),
+  );
 }
 
 /** Has the host encrypt its own batch (Figure 1, step 1; HBR1). An empty batch hides nothing, and leaves at once. */

@@ -55,12 +55,12 @@ const terms: Terms = {
   anEntry: 'a slot',
   entries: 'slots',
   noop: 'no command',
-  stillLeads: null,
+  staleLeaderText: null,
   leaderTimers: [],
   emptyLog: 'No slot is committed yet.',
   position: (index) => `command ${index}`,
   executed: (index, command) => `Agreed and executed: ${command} (command ${index})`,
-  executedMany: (count, upTo) =>
+  executedText: (count, upTo) =>
     `${count === 1 ? '1 command is' : `${count} commands are`} agreed and executed, up to ${upTo}`,
   onDisk: 'the batches that it has echoed, and its votes',
   withoutLeader: () => 'The others go on at once.',
@@ -70,7 +70,7 @@ const terms: Terms = {
     message,
     letters,
     name: message.toLowerCase(),
-    means: `its sender ${action}`,
+    meaning: `its sender ${action}`,
   })),
   legend: {
     leader: null,
@@ -79,9 +79,9 @@ const terms: Terms = {
   },
   says: ({ name }) => messageTexts[name]?.[1] ?? repairTexts[name],
   timers: {
-    [resendTimer]: { does: 'Ask for lost messages' },
-    [pauseTimer]: { does: 'Shorten the pauses after empty slots' },
-    [answersTimer]: { does: 'Reset the answer quota' },
+    [resendTimer]: { actionText: 'Ask for lost messages' },
+    [pauseTimer]: { actionText: 'Shorten the pauses after empty slots' },
+    [answersTimer]: { actionText: 'Reset the answer quota' },
   },
 };
 

@@ -125,7 +125,7 @@ function orderingOf(badger: () => Badger): Ordering<Decision> {
     },
     askForStatus: (id) => sendStatus(badger(), [id], 'ask'),
     lacksProofs: true,
-    onAllSent: (asker) => addSubscriber(badger().state, asker),
+    onAllSent: (requester) => addSubscriber(badger().state, requester),
     bytesOf: (parts) => slotBytes + bytesOfBatch(parts.flatMap(({ requests }) => requests)),
     forget(n) {
       const { state, effects } = badger();

@@ -7,7 +7,7 @@ import type { SlotSetting } from '#protocols/shared/slots/setting.ts';
 export const realCoins: Switch = {
   name: 'real-coins',
   title: 'A real coin in every round',
-  gives: 'The agreements run as in the paper. Otherwise only every third round has a real coin.',
+  benefit: 'The agreements run as in the paper. Otherwise only every third round has a real coin.',
   costs:
     'A slot takes twice the messages, three times the delays, and a pairing check for each coin.',
 };
@@ -15,7 +15,7 @@ export const realCoins: Switch = {
 export const noEncryption: Switch = {
   name: 'no-encryption',
   title: 'No encryption',
-  gives: 'Batches travel as they are: one message delay less, and nothing to decrypt.',
+  benefit: 'Batches travel as they are: one message delay less, and nothing to decrypt.',
   costs: 'The network can read the batches, and keep a command out by delaying its batch.',
 };
 

@@ -30,7 +30,7 @@ export function committedBy(certified: Node, phase: Phase): Node | null {
 
 /** Prepare phase: a leader waits for n − f NEW-VIEWs. The leader of view 1 waits for none. */
 export function mayPropose({ view, newViews, setting }: HotStuffState): boolean {
-  const senders = [...newViews.values()].filter((entered) => entered === view);
+  const senders = [...newViews.values()].filter((senderView) => senderView === view);
   return view === 1 || senders.length >= quorumOf(setting);
 }
 

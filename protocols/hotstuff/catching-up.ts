@@ -30,7 +30,7 @@ import {
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { statementBytesMax, bytesOfBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
-import { firstThatFit, sizeOf } from '#protocols/shared/kit/answer-sizes.ts';
+import { prefixWithin, sizeOf } from '#protocols/shared/kit/answer-sizes.ts';
 import { awaitAnswer, type Probe, handleProbe } from '#protocols/shared/kit/probes.ts';
 import { digestOf, type Node, voteBodies } from './certificates.ts';
 import { makeStable, keepDigest } from './execution.ts';
@@ -127,8 +127,8 @@ export function onFetchState(
     const list: ChunkDigests = { type: 'STATE', height, pieces: snapshot.chunkDigests };
     sendAnswer(hotStuff, from, list);
   }
-  const messageOf = (piece: number, data: string): StateData => {
-    return { type: 'DATA', height, piece, data };
+  const messageOf = (chunkIndex: number, data: string): StateData => {
+    return { type: 'DATA', height, piece: chunkIndex, data };
   };
   serveChunks(hotStuff, { by: from, checkpoint: height, wanted: pieces }, snapshot, messageOf);
 }
@@ -165,13 +165,17 @@ export function onChunkDigests(
 export function onStateData(
   hotStuff: HotStuff,
   from: ReplicaId,
-  { height, piece, data }: StateData,
+  { height, piece: chunkIndex, data }: StateData,
 ): void {
   const { state, rules } = hotStuff;
   const { fetching } = state;
   if (!fetching) return;
   const { downloads } = fetching;
-  const outcome = acceptChunk(downloads, { from, checkpoint: height, chunk: piece, data }, rules);
+  const outcome = acceptChunk(
+    downloads,
+    { from, checkpoint: height, chunk: chunkIndex, data },
+    rules,
+  );
   switch (outcome.type) {
     case 'false':
       return note(hotStuff, { note: 'stateRefused', height, from });
@@ -348,7 +352,7 @@ export function onFetch(
     return offerStable(hotStuff, from, above);
   }
 
-  const count = firstThatFit(history.slice(0, limits.blocksPerMessageMax), size).length;
+  const count = prefixWithin(history.slice(0, limits.blocksPerMessageMax), size).length;
   const blocks: Block[] = [];
   let lastQC: Certificate | null = null;
   // There is room for one block at least, since none has a larger batch than `batchSchema` lets through.
@@ -416,6 +420,6 @@ export function onBlocks(
   const isAwaited = blocks[0]?.height === fetching.above + 1;
   if (!isAwaited || !missingBlockQC(state)) return;
   countAnswer(state.rotation, sizeOf(added));
-  if (state.rotation.isEnding) switchPeer(hotStuff, fetching, nextFetchPeer(state));
+  if (state.rotation.isTurnEnding) switchPeer(hotStuff, fetching, nextFetchPeer(state));
   askForBlocks(hotStuff, fetching, Math.max(last.height, fetching.reachedHeight ?? 0));
 }

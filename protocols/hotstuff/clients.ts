@@ -64,7 +64,7 @@ export function trackRequests({ state, context }: HotStuff, batch: Batch): void 
 /** Sends the next waiting requests to everybody again. */
 export function forwardAgain(hotStuff: HotStuff): void {
   const { state } = hotStuff;
-  resendWaiting(hotStuff, othersThan(state), state.requests.inTurn());
+  resendWaiting(hotStuff, othersThan(state), state.requests.roundRobin());
 }
 
 /** Whether any request waits. Drops those that have executed, or that their client gave up. */

@@ -72,7 +72,7 @@ function checkpointWrites(
   return [
     { type: 'deleteRange', from: stablePrefix, to: `${stablePrefix}~` },
     put('stable', { block, certificate, pieces: chunks.length }),
-    ...chunks.map((piece, i) => put(stablePrefix + digits(i), piece)),
+    ...chunks.map((chunk, i) => put(stablePrefix + digits(i), chunk)),
     { type: 'deleteRange', from: blockPrefix, to: blockPrefix + from },
   ];
 }
@@ -97,6 +97,7 @@ export type SafetyRecord = v.InferOutput<typeof safetySchema>;
 const stableSchema = v.strictObject({
   block: blockSchema,
   certificate: certificateSchema,
+  /** The number of chunks. */
   pieces: v.pipe(integerSchema, v.maxValue(limits.stateChunksMax)),
 });
 
@@ -137,8 +138,8 @@ function readStable(durable: DurableState): StableCheckpoint | null {
   if (!header?.block.checkpoint) return null;
   const { block, certificate } = header;
   const { height, digest } = header.block.checkpoint;
-  const pieces = Array.from({ length: header.pieces }, (_, i) =>
+  const chunks = Array.from({ length: header.pieces }, (_, i) =>
     readAs(v.string(), 'stable', durable.get(stablePrefix + digits(i))),
   );
-  return { height, digest, block, certificate, snapshot: snapshotFrom(height, pieces) };
+  return { height, digest, block, certificate, snapshot: snapshotFrom(height, chunks) };
 }

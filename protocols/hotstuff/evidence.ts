@@ -253,7 +253,7 @@ export function accountabilityOf(chain: CommitRule): Accountability<HotStuffStat
     decisionOf: (certificates, slot) => decisionOf(chain, certificates, slot),
     certificateProblem,
     conflictOf: (first, second) => conflictOf(chain, first, second),
-    whoLied: culpritFinder(chain, kinds),
+    findCulprits: culpritFinder(chain, kinds),
   };
 }
 
@@ -298,9 +298,10 @@ function culpritFinder(
       findings.crossCheck(first, second);
       findings.crossCheck([...first, ...second], statements.filter(isTimeout));
       const conflict = conflictOf(chain, first, second) ?? '';
-      if (findings.areEnough) return findings.verdict(`two certificates part at ${conflict}`);
+      if (findings.hasEnoughCulprits)
+        return findings.verdict(`two certificates part at ${conflict}`);
     }
-    return findings.cannotTell();
+    return findings.inconclusive();
   };
 }
 
@@ -353,7 +354,7 @@ class FoundEvidence {
     this.#verification = verification;
   }
 
-  get areEnough(): boolean {
+  get hasEnoughCulprits(): boolean {
     const threshold = faultsTolerated(this.#verification.voters.length) + 1;
     return this.#byMember.size >= threshold;
   }
@@ -379,7 +380,7 @@ class FoundEvidence {
     return { verdict: 'liars', evidence: [...this.#byMember.values()], because };
   }
 
-  cannotTell(): ForkVerdict<HotStuffStatement> {
+  inconclusive(): ForkVerdict<HotStuffStatement> {
     const because = 'no two certificates at hand show who lied';
     return { verdict: 'cannot tell', evidence: [...this.#byMember.values()], because };
   }

@@ -20,7 +20,8 @@ export const hotStuffGuide: Guide = {
   uses: [
     {
       system: 'Diem (formerly Libra)',
-      how: 'Its first protocol, LibraBFT, was chained HotStuff with explicit timeouts. Version 4 changed to the rules of Jolteon. The project ended in 2022.',
+      usage:
+        'Its first protocol, LibraBFT, was chained HotStuff with explicit timeouts. Version 4 changed to the rules of Jolteon. The project ended in 2022.',
       sources: [
         {
           title: 'Consensus in Diem',
@@ -46,12 +47,13 @@ export const jolteonGuide: Guide = {
   uses: [
     {
       system: 'Diem',
-      how: 'Version 4 of DiemBFT has this rule of two certificates. The project ended in 2022.',
+      usage: 'Version 4 of DiemBFT has this rule of two certificates. The project ended in 2022.',
       sources: [diemVersion4],
     },
     {
       system: 'Aptos',
-      how: 'This blockchain grew out of Diem’s code. Its protocol, AptosBFT, is based on Jolteon.',
+      usage:
+        'This blockchain grew out of Diem’s code. Its protocol, AptosBFT, is based on Jolteon.',
       sources: [{ title: 'Glossary of Aptos', url: 'https://aptos.dev/network/glossary' }],
     },
   ],

@@ -163,6 +163,7 @@ export interface Checkpoint {
 export interface FetchState {
   readonly type: 'FETCH-STATE';
   readonly height: number;
+  /** The indices of the chunks. */
   readonly pieces: readonly number[];
 }
 
@@ -170,12 +171,14 @@ export interface FetchState {
 export interface ChunkDigests {
   readonly type: 'STATE';
   readonly height: number;
+  /** The digest of each chunk. */
   readonly pieces: readonly string[];
 }
 
 export interface StateData {
   readonly type: 'DATA';
   readonly height: number;
+  /** The index of the chunk. */
   readonly piece: number;
   readonly data: string;
 }

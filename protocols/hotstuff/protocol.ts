@@ -30,25 +30,25 @@ const blockLetter = {
   message: 'PROPOSAL',
   letters: 'B',
   name: 'block',
-  means: 'the leader of a view proposes it',
+  meaning: 'the leader of a view proposes it',
 } as const;
 const timeoutLetter = {
   message: 'TIMEOUT',
   letters: 'T',
   name: 'timeout',
-  means: 'its sender gives up on a view',
+  meaning: 'its sender gives up on a view',
 } as const;
 const syncLetter = {
   message: 'SYNC',
   letters: 'S',
   name: 'sync info',
-  means: 'the highest certificates, for a replica that is behind',
+  meaning: 'the highest certificates, for a replica that is behind',
 } as const;
 const relayLetter = {
   message: 'HEARD',
   letters: 'H',
   name: 'heard',
-  means: 'its sender got a different block than others voted for',
+  meaning: 'its sender got a different block than others voted for',
 } as const;
 
 /** The abbreviations of messages in diagrams of chained HotStuff and Jolteon. */
@@ -58,7 +58,7 @@ const chainLetters: readonly LetterMeaning[] = [
     message: 'VOTE',
     letters: 'V',
     name: 'vote',
-    means: 'for a block, to the leader of the next view',
+    meaning: 'for a block, to the leader of the next view',
   },
   timeoutLetter,
   syncLetter,
@@ -68,30 +68,35 @@ const chainLetters: readonly LetterMeaning[] = [
 /** The abbreviations of messages in diagrams of basic HotStuff. */
 const phaseLetters: readonly LetterMeaning[] = [
   blockLetter,
-  { message: 'VOTE', letters: 'V', name: 'vote', means: 'of one phase, to the leader of the view' },
+  {
+    message: 'VOTE',
+    letters: 'V',
+    name: 'vote',
+    meaning: 'of one phase, to the leader of the view',
+  },
   {
     message: 'PRE-COMMIT',
     letters: 'PC',
     name: 'pre-commit',
-    means: 'the leader shows that a quorum prepared the block',
+    meaning: 'the leader shows that a quorum prepared the block',
   },
   {
     message: 'COMMIT',
     letters: 'C',
     name: 'commit',
-    means: 'the leader shows that a quorum pre-committed it',
+    meaning: 'the leader shows that a quorum pre-committed it',
   },
   {
     message: 'DECIDE',
     letters: 'D',
     name: 'decide',
-    means: 'the leader shows that a quorum committed it',
+    meaning: 'the leader shows that a quorum committed it',
   },
   {
     message: 'NEW-VIEW',
     letters: 'NV',
     name: 'new-view',
-    means: 'to the next leader: the certificates of its sender',
+    meaning: 'to the next leader: the certificates of its sender',
   },
   timeoutLetter,
   syncLetter,
@@ -111,7 +116,7 @@ const sharedTerms: Omit<Terms, 'letters'> = {
   firstEra: 1,
   eraMark: (view) => `v${view}`,
   leads: (name, view) => `${name} leads view ${view}`,
-  stillLeads: null,
+  staleLeaderText: null,
   votes: (votes, quorum) => `${votes} of ${quorum} gave up this view`,
   leaderKnown: 'Leader of its view',
   votedFor: null,
@@ -126,7 +131,7 @@ const sharedTerms: Omit<Terms, 'letters'> = {
   emptyLog: 'No block yet. Write something, and watch it being agreed on.',
   position: (index) => `command ${index}`,
   executed: (index, command) => `Committed and executed: ${command} (command ${index})`,
-  executedMany: (count, upTo) =>
+  executedText: (count, upTo) =>
     `${count === 1 ? '1 command is' : `${count} commands are`} committed and executed, up to ${upTo}`,
   changes: 'Views',
   change: 'view',
@@ -150,10 +155,10 @@ const sharedTerms: Omit<Terms, 'letters'> = {
     })[name],
   leaderTimers: [timers.view],
   timers: {
-    [timers.view]: { does: 'Give up the view' },
-    [timers.fetch]: { does: 'Ask again for a block' },
-    [timers.laggards]: { does: 'Ask who is behind' },
-    [timers.answers]: { does: 'Reset the answer quota' },
+    [timers.view]: { actionText: 'Give up the view' },
+    [timers.fetch]: { actionText: 'Ask again for a block' },
+    [timers.laggards]: { actionText: 'Ask who is behind' },
+    [timers.answers]: { actionText: 'Reset the answer quota' },
   },
 };
 

@@ -28,7 +28,7 @@ const viewsPerLeader = 4;
 const steadyLeaders: Switch = {
   name: 'steady-leaders',
   title: 'Steady leaders',
-  gives: `Each leads ${viewsPerLeader} views in a row. If one is down, the others still commit between its turns.`,
+  benefit: `Each leads ${viewsPerLeader} views in a row. If one is down, the others still commit between its turns.`,
   costs: `A slow or lying leader has ${viewsPerLeader} views in a row, too.`,
   excludes: ['reputation'],
 };
@@ -36,7 +36,7 @@ const steadyLeaders: Switch = {
 const reputation: Switch = {
   name: 'reputation',
   title: 'Leaders by reputation',
-  gives:
+  benefit:
     'Only replicas that signed recently and did not just lead may lead. Absent ones are skipped.',
   costs:
     'The leader depends on the chain, not only on the view, so proposing out of turn (E13) convicts nobody.',
@@ -46,7 +46,7 @@ const reputation: Switch = {
 const aggregates: Switch = {
   name: 'aggregate-certificates',
   title: 'Certificates as BLS aggregates',
-  gives:
+  benefit:
     'A certificate is one signature of 48 bytes and a bitmap of the signers, however many sign. Otherwise it lists every signature.',
   costs:
     'Checking a certificate takes milliseconds, not a fraction of one. A false share is found only when the whole fails.',
@@ -89,8 +89,8 @@ export function settingOf(
     checkpointEvery = limits.blocksPerCheckpoint,
   }: Partial<HotStuffOptions>,
 ): Setting {
-  const places = new Map(voters.map((id, index) => [id, index]));
-  return { voters, voterIndex: places, rotation, certificates, checkpointEvery };
+  const voterIndex = new Map(voters.map((id, index) => [id, index]));
+  return { voters, voterIndex, rotation, certificates, checkpointEvery };
 }
 
 /** Takes checkpoints as often as the test world asks for snapshots, so that short runs have many. 0: the default. */
@@ -151,9 +151,9 @@ export function snapshotOf(node: Node, index: number, service: Service): Snapsho
 }
 
 /** The snapshot at `height` that consists of these chunks, with its digests. */
-export function snapshotFrom(height: number, pieces: readonly string[]): Snapshot {
-  const chunks = withDigests(pieces);
-  return { height, digest: stateDigest(chunks.chunkDigests), ...chunks };
+export function snapshotFrom(height: number, chunks: readonly string[]): Snapshot {
+  const chunked = withDigests(chunks);
+  return { height, digest: stateDigest(chunked.chunkDigests), ...chunked };
 }
 
 /** Parses the state in a snapshot's chunks; `null` if it is malformed. */

@@ -17,7 +17,7 @@ import {
   type Frozen,
   logTailMax,
   type MessageSummary,
-  placesSchema,
+  voterIndicesSchema,
   type ReplicaSummary,
   shortDigestSchema,
   writerOf,
@@ -45,7 +45,11 @@ const blockRefSchema = v.strictObject(blockRefFields);
 /** Identifies a block by its view and its short digest. */
 export type BlockRef = Frozen<v.InferOutput<typeof blockRefSchema>>;
 
-const votesSummarySchema = v.strictObject({ phase, ...blockRefFields, signers: placesSchema });
+const votesSummarySchema = v.strictObject({
+  phase,
+  ...blockRefFields,
+  signers: voterIndicesSchema,
+});
 /** Equal votes of several signers: a certificate, or what may become one. */
 export type VotesSummary = Frozen<v.InferOutput<typeof votesSummarySchema>>;
 
@@ -62,7 +66,7 @@ const blockSchema = v.strictObject({
   /** The block's commands, in short. */
   batch: batchSummarySchema,
   /** The block's certificate of the latest phase that this replica holds; `null` if it holds none. */
-  certificate: v.nullable(v.strictObject({ phase, signers: placesSchema })),
+  certificate: v.nullable(v.strictObject({ phase, signers: voterIndicesSchema })),
   /** Committed, and so executed, by this replica. */
   committed: v.boolean(),
   /** Set if the block came with its signed proposal, and was not fetched. */
@@ -73,7 +77,7 @@ export type BlockSummary = Frozen<v.InferOutput<typeof blockSchema>>;
 
 const timeoutsSchema = v.strictObject({
   view: integerSchema,
-  signers: placesSchema,
+  signers: voterIndicesSchema,
   /** The view of the highest certificate that these timeouts name. */
   highView: integerSchema,
 });
@@ -357,9 +361,9 @@ type CountedEvent =
   | 'timeout';
 
 /** The expected message counts for `n` voters that are all up. */
-export function messagesPer(occasion: CountedEvent, n: number): MessageCounts<HotStuffMessage> {
+export function messagesPer(event: CountedEvent, n: number): MessageCounts<HotStuffMessage> {
   const others = n - 1;
-  switch (occasion) {
+  switch (event) {
     case 'block':
       return { PROPOSAL: others, VOTE: others };
     case 'decision':
@@ -428,7 +432,7 @@ class HotStuffClassifier implements MessageClassifier<HotStuffMessage> {
   }
 }
 
-const apart: readonly CountedKind[] = [
+const overheadKinds: readonly CountedKind[] = [
   { id: 'again', title: 'blocks, votes and certificates sent again' },
   { id: 'timeout', title: 'timeouts, with the last vote' },
   { id: 'help', title: 'help to catch up' },
@@ -438,10 +442,10 @@ const apart: readonly CountedKind[] = [
 const kindsNamed = (...ids: readonly HotStuffMessage['type'][]): CountedKind[] =>
   ids.map((id) => ({ id, title: id }));
 
-const formula = (text: string, occasion: CountedEvent): CountFormula => ({
+const formula = (text: string, event: CountedEvent): CountFormula => ({
   title: 'of any batch',
   text,
-  perDecision: (n) => messagesPer(occasion, n),
+  perDecision: (n) => messagesPer(event, n),
 });
 
 /** Counts decisions by height, so the messages of failed views add to the cost of the blocks in the chain. */
@@ -451,7 +455,7 @@ const decided: Counts<HotStuffMessage>['decided'] = (summary) =>
 /** The message counts of chained HotStuff and Jolteon: one round of votes for each block. */
 export const chainCounts: Counts<HotStuffMessage> = {
   kinds: kindsNamed('PROPOSAL', 'VOTE'),
-  apart,
+  apart: overheadKinds,
   formulas: [formula('2(n − 1)', 'block')],
   decided,
   sorter: () => new HotStuffClassifier(),
@@ -460,7 +464,7 @@ export const chainCounts: Counts<HotStuffMessage> = {
 /** The message counts of basic HotStuff: three rounds of votes, each followed by its certificate. */
 export const phaseCounts: Counts<HotStuffMessage> = {
   kinds: kindsNamed('PROPOSAL', 'VOTE', 'PRE-COMMIT', 'COMMIT', 'DECIDE', 'NEW-VIEW'),
-  apart,
+  apart: overheadKinds,
   formulas: [formula('8(n − 1)', 'decision')],
   decided,
   sorter: () => new HotStuffClassifier(),

@@ -13,7 +13,7 @@ import {
 import { seconds } from '#protocols/shared/contract/display/words.ts';
 
 /** By how many ms one timestamp is higher than another. */
-const lead: Field<number> = {
+const stampGapField: Field<number> = {
   ...number,
   format: (ms) => (ms === 0 ? 'has the same time, and wins the tie' : `is ${seconds(ms)} later`),
 };
@@ -21,14 +21,14 @@ const lead: Field<number> = {
 /** A `put`, or a `delete`. */
 const write = commandsField();
 
-/** Two conflicting writes (NC9). The loser's timestamp has `time`, and the winner's `time` plus `lead`. */
+/** Two conflicting writes (NC9). The loser's timestamp has `time`, and the winner's `time` plus `stampGapField`. */
 const conflictFields = {
   losingWrite: write,
   loser: replica,
   time: number,
   winningWrite: write,
   winner: replica,
-  lead,
+  lead: stampGapField,
 };
 const loserKey = ['loser', 'time', 'losingWrite'] as const;
 const writeKey = ['writer', 'time', 'seq'] as const;

@@ -20,7 +20,8 @@ export const noConsensusGuide: Guide = {
   uses: [
     {
       system: 'Apache Cassandra',
-      how: 'The latest timestamp wins, as here, and each request chooses how many replicas must answer. This store is like the consistency level ONE; at QUORUM, the side without a majority fails. Each key lives on only some of the replicas. Its compare-and-set always runs Paxos.',
+      usage:
+        'The latest timestamp wins, as here, and each request chooses how many replicas must answer. This store is like the consistency level ONE; at QUORUM, the side without a majority fails. Each key lives on only some of the replicas. Its compare-and-set always runs Paxos.',
       sources: [
         {
           title: 'Dynamo, in Cassandra’s documentation',

@@ -12,14 +12,14 @@ import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts'
 
 function size(n: number, switches?: readonly string[]): SizeView {
   const quorum = quorumOf(n, switches);
-  const who = quorum === 1 ? 'Any one replica answers' : `Any ${quorum} replicas answer`;
+  const quorumText = quorum === 1 ? 'Any one replica answers' : `Any ${quorum} replicas answer`;
   return {
     figures: [
       { symbol: 'n', value: n, meaning: n === 1 ? 'seat' : 'seats' },
       { symbol: 'W', value: quorum, meaning: 'must store a write' },
       { symbol: 'R', value: quorum, meaning: 'must answer a read' },
     ],
-    text: `${who}. Of two writes to one key, the later stamp wins. Lies tolerated: none.`,
+    text: `${quorumText}. Of two writes to one key, the later stamp wins. Lies tolerated: none.`,
   };
 }
 
@@ -27,7 +27,7 @@ const terms: Terms = {
   ...crashTerms,
   roles: { ...crashTerms.roles, follower: 'replica' },
   eraMark: () => '',
-  stillLeads: null,
+  staleLeaderText: null,
   votedFor: null,
   logs: 'Copies',
   entry: 'write',
@@ -41,13 +41,13 @@ const terms: Terms = {
   size,
   faultsLeft: (alive, n, switches) => Math.max(0, alive - quorumOf(n, switches)),
   dots: [
-    { shape: 'request', heavy: false, means: 'Digests: do our copies differ?' },
-    { shape: 'request', heavy: true, means: 'Brings a write or a repair, or asks for a value' },
-    { shape: 'granted', heavy: false, means: 'Answer' },
+    { shape: 'request', heavy: false, meaning: 'Digests: do our copies differ?' },
+    { shape: 'request', heavy: true, meaning: 'Brings a write or a repair, or asks for a value' },
+    { shape: 'granted', heavy: false, meaning: 'Answer' },
   ],
   legend: { leader: null, candidate: null, follower: 'Replica: it takes writes by itself' },
   leaderTimers: [],
-  timers: { [heartbeatTimer]: { does: 'Compare with the next replica' } },
+  timers: { [heartbeatTimer]: { actionText: 'Compare with the next replica' } },
   countsCommands: false,
 };
 

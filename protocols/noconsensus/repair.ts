@@ -40,7 +40,7 @@ export function onDigests(step: StoreStep, from: ReplicaId, message: MessageOf<'
   // The search continues where the last one ended, so a bucket that always differs holds up no other.
   const cursor = cursors.get(from) ?? { bucket: 0, after: '' };
   const bucketOrder = message.digests.map((_, i) => (cursor.bucket + i) % bucketCount);
-  const bucket = bucketOrder.find((one) => message.digests[one] !== versions.digests[one]);
+  const bucket = bucketOrder.find((index) => message.digests[index] !== versions.digests[index]);
   if (bucket === undefined) return;
   const after = bucket === cursor.bucket ? cursor.after : '';
   const remaining = versionsIn(versions, bucket, after);

@@ -10,7 +10,7 @@ import { ancestorsMax, type Stamp, type Version } from './messages.ts';
 export const majoritiesSwitch: Switch = {
   name: 'majorities',
   title: 'Majorities',
-  gives: 'Writes and reads wait for a majority, so a read meets every answered write.',
+  benefit: 'Writes and reads wait for a majority, so a read meets every answered write.',
   costs: 'The smaller side of a partition waits, and the answers are still not linearizable.',
 };
 
@@ -77,7 +77,9 @@ export const isAncestor = (stamp: Stamp, { ancestors }: Version): boolean =>
 export function isConcurrent(loser: Version, winner: Version): boolean {
   if (isAncestor(loser, winner)) return false;
   const { ancestors } = winner;
-  return ancestors.length < ancestorsMax || ancestors.some((one) => compareStamps(loser, one) > 0);
+  return (
+    ancestors.length < ancestorsMax || ancestors.some((stamp) => compareStamps(loser, stamp) > 0)
+  );
 }
 
 /** What a planted bug may replace. */

@@ -90,9 +90,9 @@ export class Audit {
       const to = voters.findIndex((id) => effect.to.includes(id));
       return this.#checkSend(to, effect.message);
     });
-    const leading = role === 'leader' ? this.#checkLeading(term) : null;
+    const leaderBreach = role === 'leader' ? this.#checkLeading(term) : null;
     // A wrong commit may only follow from a wrong answer in the same step.
-    return [...sends, leading, ...commits].find((one) => one !== null) ?? null;
+    return [...sends, leaderBreach, ...commits].find((found) => found !== null) ?? null;
   }
 
   /**
@@ -235,9 +235,9 @@ export class Audit {
   }
 }
 
-const breach = (rule: Breach['rule'], facts: Partial<Breach> & { term: number }): Breach => ({
+const breach = (rule: Breach['rule'], details: Partial<Breach> & { term: number }): Breach => ({
   rule,
   index: 0,
   candidates: [],
-  ...facts,
+  ...details,
 });

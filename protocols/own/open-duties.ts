@@ -20,7 +20,7 @@ interface OpenDuty {
   readonly openedIn: number;
   misses: number;
   /** By timer: how long it has run since then, at least. */
-  readonly waited: Map<string, Ticks>;
+  readonly ticksByTimer: Map<string, Ticks>;
 }
 
 /** A duty is overdue when the file has missed it so often, and cannot fulfil it within so many ms. */
@@ -63,11 +63,11 @@ export class OpenDuties {
   /** The first overdue one in the order of `duties`. */
   get overdue(): Duty | null {
     const nextTimer = Math.min(...[...this.#timers.values()].map(({ min }) => min));
-    const overdue = [...this.#open.values()].filter(({ duty, misses, waited }) => {
+    const overdue = [...this.#open.values()].filter(({ duty, misses, ticksByTimer }) => {
       const [missesMin, graceTicks] = this.#limits[duty];
-      return misses >= missesMin && Math.max(0, ...waited.values()) + nextTimer >= graceTicks;
+      return misses >= missesMin && Math.max(0, ...ticksByTimer.values()) + nextTimer >= graceTicks;
     });
-    return duties.find((duty) => overdue.some((one) => one.duty === duty)) ?? null;
+    return duties.find((duty) => overdue.some((open) => open.duty === duty)) ?? null;
   }
 
   /** Call it first for each call of the file. Returns the timer that has caused the call, if one has. */
@@ -86,7 +86,12 @@ export class OpenDuties {
   /** Records that `duty` is due. It counts as missed until {@link close}. `peer` is 0 if it concerns none. */
   open(duty: Duty, peer = 0): void {
     const key = `${duty} ${peer}`;
-    const open = this.#open.get(key) ?? { duty, openedIn: this.call, misses: 0, waited: new Map() };
+    const open = this.#open.get(key) ?? {
+      duty,
+      openedIn: this.call,
+      misses: 0,
+      ticksByTimer: new Map(),
+    };
     open.misses++;
     this.#open.set(key, open);
   }
@@ -104,8 +109,9 @@ export class OpenDuties {
     const timer = this.#timers.get(name);
     if (!timer) return null;
     this.#timers.delete(name);
-    for (const { openedIn, waited } of this.#open.values()) {
-      if (openedIn <= timer.setInCall) waited.set(name, (waited.get(name) ?? 0) + timer.min);
+    for (const { openedIn, ticksByTimer } of this.#open.values()) {
+      if (openedIn <= timer.setInCall)
+        ticksByTimer.set(name, (ticksByTimer.get(name) ?? 0) + timer.min);
     }
     return timer;
   }

@@ -43,8 +43,8 @@ export const fieldWrite = (name: string, value: Json | undefined): Write => ({
   value: value === undefined ? [] : [value],
 });
 
-/** The writes that replace the log after `kept` entries. Records above the new length stay on the disk, and are ignored. */
-export const logWrites = (kept: number, added: readonly OwnEntry[]): Write[] => [
-  { type: 'put', key: 'log.length', value: kept + added.length },
-  ...added.map((value, i): Write => ({ type: 'put', key: `log.${kept + i + 1}`, value })),
+/** The writes that replace the log after `keptCount` entries. Records above the new length stay on the disk, and are ignored. */
+export const logWrites = (keptCount: number, added: readonly OwnEntry[]): Write[] => [
+  { type: 'put', key: 'log.length', value: keptCount + added.length },
+  ...added.map((value, i): Write => ({ type: 'put', key: `log.${keptCount + i + 1}`, value })),
 ];

@@ -92,16 +92,16 @@ export function describeIssue(report: unknown, issue: v.BaseIssue<unknown>): str
   const keys = issue.path?.map(({ key }) => key) ?? [];
   const last = keys.at(-1);
   if (last === undefined || (keys.length === 1 && last === 'type')) return tamperedText;
-  const place = describePath(report, keys);
+  const pathText = describePath(report, keys);
   const found = describeValue(issue.path?.at(-1)?.value, typeof last === 'number');
-  if (typeof last === 'number') return `Expected ${entry}, as ${place}, but it is ${found}.`;
+  if (typeof last === 'number') return `Expected ${entry}, as ${pathText}, but it is ${found}.`;
   const field = String(last).slice(0, 40);
   if (issue.expected === 'never') {
     const hint = /^(from|sender|\w+Id)$/.test(field)
       ? ' The receiver gets the sender as from.'
       : '';
-    return `There is no field ${field} in ${place}, and you cannot add one.${hint}`;
+    return `There is no field ${field} in ${pathText}, and you cannot add one.${hint}`;
   }
   const hint = field === 'entries' && issue.type === 'max_length' ? ' Send the rest later.' : '';
-  return `In ${place}, ${field} must be ${expectations[field] ?? wholeNumber}, but it is ${found}.${hint}`;
+  return `In ${pathText}, ${field} must be ${expectations[field] ?? wholeNumber}, but it is ${found}.${hint}`;
 }

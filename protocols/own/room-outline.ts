@@ -2,7 +2,10 @@
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { ProtocolOutline } from '#protocols/shared/contract/protocol.ts';
-import { placesSchema, type ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
+import {
+  voterIndicesSchema,
+  type ReplicaSummary,
+} from '#protocols/shared/contract/display/summary.ts';
 import type { OwnMessage } from './messages.ts';
 import { ownOutline, type OwnNote } from './protocol.ts';
 import type { OwnState } from './state.ts';
@@ -25,7 +28,7 @@ const breachSchema = v.strictObject({
   /** The index of the entry; 0 if the rule is about none. */
   index: integerSchema,
   /** The candidates that got the votes, by their places in the roster. */
-  candidates: placesSchema,
+  candidates: voterIndicesSchema,
 });
 export type Breach = v.InferOutput<typeof breachSchema>;
 

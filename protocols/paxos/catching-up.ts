@@ -78,19 +78,19 @@ export function fetchUpTo(paxos: Paxos, from: ReplicaId, upTo: number): void {
 function fetchFrom(paxos: Paxos, from: ReplicaId): void {
   const { decidedUpTo, incoming, fetchWindow } = paxos.state;
   const size = sizeToAsk(fetchWindow);
-  const of = incoming?.of ?? 0;
+  const snapshotSlot = incoming?.of ?? 0;
   const offset = incoming?.data.length ?? 0;
-  send(paxos, [from], { type: 'Fetch', slot: decidedUpTo + 1, of, offset, size });
+  send(paxos, [from], { type: 'Fetch', slot: decidedUpTo + 1, of: snapshotSlot, offset, size });
 }
 
 /** Sends one message with the decisions from the requested slot onwards, if there are any. Our addition to §2.3. */
 export function onFetch(paxos: Paxos, from: ReplicaId, message: Message<'Fetch'>): void {
   const { snapshot, decided, decidedUpTo } = paxos.state;
-  const { slot, of, offset, size } = message;
+  const { slot, of: snapshotSlot, offset, size } = message;
   if (slot > decidedUpTo) return;
   if (decided.has(slot)) return sendVotes(paxos, from, message);
   if (!snapshot) return;
-  const request = { after: slot - 1, snapshot: of, offset, size };
+  const request = { after: slot - 1, snapshot: snapshotSlot, offset, size };
   const served = serveChunk(paxos, from, request, { position: snapshot.slot, snapshot });
   if (!served) return;
   const index = served.snapshot.lastIncludedIndex;
@@ -142,19 +142,20 @@ export function onDecided(paxos: Paxos, from: ReplicaId, message: Message<'Decid
  */
 export function onSnapshot(paxos: Paxos, from: ReplicaId, chunk: Message<'Snapshot'>): void {
   const { state } = paxos;
-  const { of, index, offset } = chunk;
-  if (of <= state.decidedUpTo) return;
-  if (offset === 0 && state.incoming?.of !== of) state.incoming = { of, data: '', done: false };
+  const { of: snapshotSlot, index, offset } = chunk;
+  if (snapshotSlot <= state.decidedUpTo) return;
+  if (offset === 0 && state.incoming?.of !== snapshotSlot)
+    state.incoming = { of: snapshotSlot, data: '', done: false };
   const { incoming } = state;
-  if (incoming?.of !== of) return;
+  if (incoming?.of !== snapshotSlot) return;
   const isNext = appendChunk(incoming, chunk);
   if (!isNext) return;
   resizeWindow(state.fetchWindow, sizeOf(chunk));
   if (incoming.done) {
     state.incoming = null;
-    if (!restoreSnapshot(paxos, of, index, incoming.data)) return;
+    if (!restoreSnapshot(paxos, snapshotSlot, index, incoming.data)) return;
     persistSnapshot(paxos);
-    note(paxos, { note: 'snapshotRestored', lastIncludedIndex: of, from });
+    note(paxos, { note: 'snapshotRestored', lastIncludedIndex: snapshotSlot, from });
     // Slots above the snapshot may be decided already.
     learn(paxos, []);
   }

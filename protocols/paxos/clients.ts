@@ -107,7 +107,7 @@ export function removeQueued({ state, context }: Paxos, request: ClientRequest):
   const key = queueKey(state.self, context.service.quotaOf(request.client));
   const requests = state.queues.get(key)?.requests ?? [];
   const index = requests.findIndex(
-    (one) => one.seq === request.seq && one.client === request.client,
+    (other) => other.seq === request.seq && other.client === request.client,
   );
   if (index < 0) return;
   requests.splice(index, 1);

@@ -50,15 +50,15 @@ function resolveContention(paxos: Paxos, { slot, value }: Vote): void {
     : state.activeTimers.has(timers.retry);
   if (isSame(state.fastProposal?.value, value)) state.fastProposal = null;
   removePending(paxos, value);
-  const wanted = state.pendingValues.get(state.self);
-  if (wanted && hasContended) {
+  const ownValue = state.pendingValues.get(state.self);
+  if (ownValue && hasContended) {
     note(paxos, {
       note: 'slotLost',
       slot,
-      wanted: summarizeValue(wanted),
+      wanted: summarizeValue(ownValue),
       value: summarizeValue(value),
     });
-    askForHelp(paxos, slot, wanted);
+    askForHelp(paxos, slot, ownValue);
   }
   forgetVotes(state, slot);
   endProposals(paxos, slot);

@@ -43,7 +43,7 @@ export function proposeNextFast(paxos: Paxos, slot: number): void {
     if (vote) lowerVotes.push(vote);
   }
   const value = [...state.pendingValues.values()].find(
-    (wanted) => rules.votesFor(wanted, lowerVotes) === 0,
+    (candidate) => rules.votesFor(candidate, lowerVotes) === 0,
   );
   if (value) proposeFast(paxos, voteFor(slot, promisedIn(paxos, slot), value));
 }

@@ -32,7 +32,8 @@ export const paxosGuide: Guide = {
   uses: [
     {
       system: 'Apache Cassandra',
-      how: 'Its lightweight transactions run an extended Paxos without a leader, for a compare-and-set.',
+      usage:
+        'Its lightweight transactions run an extended Paxos without a leader, for a compare-and-set.',
       sources: [
         {
           title: 'Guarantees',
@@ -54,7 +55,8 @@ export const multiPaxosGuide: Guide = {
   uses: [
     {
       system: 'Spanner',
-      how: 'Google’s database replicates its splits with Paxos. Each group of replicas elects a leader, which handles the writes.',
+      usage:
+        'Google’s database replicates its splits with Paxos. Each group of replicas elects a leader, which handles the writes.',
       sources: [
         {
           title: 'Replication in Spanner',
@@ -64,7 +66,8 @@ export const multiPaxosGuide: Guide = {
     },
     {
       system: 'Chubby',
-      how: 'Google’s lock service keeps its database in a Multi-Paxos log. Its makers report how much the papers left open.',
+      usage:
+        'Google’s lock service keeps its database in a Multi-Paxos log. Its makers report how much the papers left open.',
       sources: [
         {
           title: 'Paxos Made Live',
@@ -90,7 +93,8 @@ export const fastPaxosGuide: Guide = {
   uses: [
     {
       system: 'Rapid',
-      how: 'This membership service from research agrees on each change of its members with Fast Paxos.',
+      usage:
+        'This membership service from research agrees on each change of its members with Fast Paxos.',
       sources: [
         {
           title: 'Stable and Consistent Membership at Scale with Rapid',

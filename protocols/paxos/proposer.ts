@@ -50,10 +50,10 @@ function prepare(paxos: Paxos): void {
   // §2.5: its own promise is on the disk first, so it never uses this ballot again, not even after a crash.
   if (ballot > promisedIn(paxos, slot)) promise(paxos, slot, ballot);
   send(paxos, state.voters, { type: 'Prepare', ballot, slot });
-  const wanted = oldestPending(state) ?? noop;
+  const ownValue = oldestPending(state) ?? noop;
   state.idleSince = state.polls;
-  recordAction(paxos, 'want', voteFor(slot, ballot, wanted));
-  note(paxos, { note: 'prepared', slot, ballot, wanted: summarizeValue(wanted) });
+  recordAction(paxos, 'want', voteFor(slot, ballot, ownValue));
+  note(paxos, { note: 'prepared', slot, ballot, wanted: summarizeValue(ownValue) });
   armPhaseTimeout(paxos);
 }
 
@@ -89,14 +89,14 @@ export function proposeIfPromised(paxos: Paxos, proposer: Proposer): void {
   if (promises.length < rules.classicQuorum(state.voters.length)) return;
 
   const highest = pickReported(paxos, promises, slot);
-  const wanted = oldestPending(state) ?? noop;
-  const value = highest ? highest.value : wanted;
-  if (highest && !isSame(value, wanted)) {
+  const ownValue = oldestPending(state) ?? noop;
+  const value = highest ? highest.value : ownValue;
+  if (highest && !isSame(value, ownValue)) {
     note(paxos, {
       note: 'inherited',
       slot,
       ballot,
-      wanted: summarizeValue(wanted),
+      wanted: summarizeValue(ownValue),
       value: summarizeValue(value),
       acceptedIn: highest.ballot,
     });

@@ -50,11 +50,11 @@ const messageCaptions: Readonly<Record<string, string>> = {
   Vote: 'tells you its vote',
 };
 
-const legendEntry = (message: string, letters: string, means: string): LetterMeaning => ({
+const legendEntry = (message: string, letters: string, meaning: string): LetterMeaning => ({
   message,
   letters,
   name: message,
-  means,
+  meaning,
 });
 
 const multiTerms: Terms = {
@@ -68,7 +68,7 @@ const multiTerms: Terms = {
   entries: 'slots',
   countsCommands: false,
   leads: (name, ballot) => `${name} leads ballot ${ballot}`,
-  stillLeads: (name, ballot) => `${name} still believes it leads ballot ${ballot}`,
+  staleLeaderText: (name, ballot) => `${name} still believes it leads ballot ${ballot}`,
   votes: (votes, quorum) => `${votes} of ${quorum} have answered`,
   votedFor: 'Promised to',
   votesFor: 'Answered it',
@@ -77,7 +77,7 @@ const multiTerms: Terms = {
   emptyLog: 'No slot is used yet.',
   position: (index) => `command ${index}`,
   executed: (index, command) => `Decided and executed: ${command} (command ${index})`,
-  executedMany: (count, upTo) =>
+  executedText: (count, upTo) =>
     `${count === 1 ? '1 command is' : `${count} commands are`} decided and executed, up to ${upTo}`,
   onDisk: 'its promises and its votes',
   letters: [
@@ -87,27 +87,27 @@ const multiTerms: Terms = {
     legendEntry('Accepted', '2b', 'an acceptor has accepted it'),
   ],
   dots: [
-    { shape: 'request', heavy: false, means: 'Heartbeat, or a question for decisions' },
-    { shape: 'request', heavy: true, means: 'Brings a decision, a snapshot or a command' },
-    { shape: 'granted', heavy: false, means: 'Answer: yes' },
-    { shape: 'refused', heavy: true, means: 'Answer: it has promised a higher ballot' },
+    { shape: 'request', heavy: false, meaning: 'Heartbeat, or a question for decisions' },
+    { shape: 'request', heavy: true, meaning: 'Brings a decision, a snapshot or a command' },
+    { shape: 'granted', heavy: false, meaning: 'Answer: yes' },
+    { shape: 'refused', heavy: true, meaning: 'Answer: it has promised a higher ballot' },
   ],
   legend: { ...crashTerms.legend, leader: 'Leader, with its ballot' },
   says: ({ name }) => messageCaptions[name],
   timers: {
-    [timers.election]: { does: 'Begin a ballot', after: [timers.lease, timers.leaderHeard] },
-    [timers.lease]: { does: 'End the lease' },
-    [timers.leaderHeard]: { does: 'Allow an election', after: [timers.lease] },
-    [timers.heartbeat]: { does: 'Send a heartbeat' },
-    [timers.commitNews]: { does: 'Announce the decision' },
-    [timers.checkQuorum]: { does: 'Check the majority' },
-    [timers.retry]: { does: 'Propose again' },
-    [timers.poll]: { does: 'Ask what is decided' },
-    [timers.help]: { does: 'Stop waiting for help' },
-    [timers.forward]: { does: 'Forward more commands' },
-    [timers.answers]: { does: 'Reset the answer quota' },
-    [timers.fetch]: { does: 'Stop waiting for decisions' },
-    [transfersTimer]: { does: 'Check the transfers of state' },
+    [timers.election]: { actionText: 'Begin a ballot', after: [timers.lease, timers.leaderHeard] },
+    [timers.lease]: { actionText: 'End the lease' },
+    [timers.leaderHeard]: { actionText: 'Allow an election', after: [timers.lease] },
+    [timers.heartbeat]: { actionText: 'Send a heartbeat' },
+    [timers.commitNews]: { actionText: 'Announce the decision' },
+    [timers.checkQuorum]: { actionText: 'Check the majority' },
+    [timers.retry]: { actionText: 'Propose again' },
+    [timers.poll]: { actionText: 'Ask what is decided' },
+    [timers.help]: { actionText: 'Stop waiting for help' },
+    [timers.forward]: { actionText: 'Forward more commands' },
+    [timers.answers]: { actionText: 'Reset the answer quota' },
+    [timers.fetch]: { actionText: 'Stop waiting for decisions' },
+    [transfersTimer]: { actionText: 'Check the transfers of state' },
   },
 };
 
@@ -228,7 +228,7 @@ export const fastPaxos = protocolOf(
       {
         name: uncoordinated,
         title: 'Uncoordinated recovery',
-        gives: 'After a collision the acceptors vote again by themselves, which saves one delay.',
+        benefit: 'After a collision the acceptors vote again by themselves, which saves one delay.',
         costs: 'All tell their second vote to all, and they may collide again.',
       },
     ],

@@ -1,11 +1,11 @@
 /** Why a Paxos replica refuses or gives up something: the purpose of each rule, in plain words. */
-import type { Why } from '#protocols/shared/contract/display/events.ts';
+import type { Rationale } from '#protocols/shared/contract/display/events.ts';
 import { sharedReasons } from '#protocols/shared/contract/display/reasons.ts';
 
 const valueLesson = 'whose-value-wins';
 const duelLesson = 'two-stubborn-proposers';
 
-export const reasons: Readonly<Record<string, Why>> = {
+export const reasons: Readonly<Record<string, Rationale>> = {
   ...sharedReasons,
   inherited: {
     lesson: valueLesson,

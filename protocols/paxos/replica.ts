@@ -152,6 +152,6 @@ function onWake(paxos: Paxos, variant: PaxosVariant, elapsedTicks: Ticks): void 
 function onRequest(paxos: Paxos, messages: readonly ClientMessage[]): void {
   const queries = messages.filter(isQuery);
   if (queries.length > 0) onQueries(paxos, queries);
-  const requests = messages.filter((one): one is ClientRequest => !isQuery(one));
+  const requests = messages.filter((message): message is ClientRequest => !isQuery(message));
   acceptRequests(paxos, paxos.state.self, requests);
 }

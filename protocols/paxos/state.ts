@@ -107,6 +107,7 @@ export interface Snapshot extends LogSnapshot {
 
 /** A promise, vote or proposal of this replica, kept only for the ballot diagram. */
 export interface BallotAction {
+  /** The kind of action; `want` is a proposal. */
   readonly did: 'promise' | 'accept' | 'want';
   /** Of a promise, only slot and ballot count. */
   readonly vote: Vote;

@@ -186,7 +186,7 @@ interface Formula {
   readonly title: string;
   readonly text: string;
   /** How many messages of each name one decision takes, for each of the n − 1 other replicas. */
-  perOther(n: number): Record<string, number>;
+  perPeer(n: number): Record<string, number>;
 }
 
 /**
@@ -235,11 +235,11 @@ function countsOf(
       { id: 'fetch', title: 'catching up' },
       { id: 'client', title: 'forwarded for clients' },
     ],
-    formulas: formulas.map(({ title, text, perOther }) => ({
+    formulas: formulas.map(({ title, text, perPeer }) => ({
       title,
       text,
       perDecision: (n) =>
-        Object.fromEntries(Object.entries(perOther(n)).map(([id, k]) => [id, k * (n - 1)])),
+        Object.fromEntries(Object.entries(perPeer(n)).map(([id, k]) => [id, k * (n - 1)])),
     })),
     decided: ({ commitIndex }) => commitIndex,
     sorter,
@@ -255,20 +255,20 @@ export const singleCounts = countsOf(
     {
       title: 'without a rival',
       text: '5(n − 1)',
-      perOther: () => ({ Prepare: 1, Promise: 1, ...pipelinedCounts, Decided: 1 }),
+      perPeer: () => ({ Prepare: 1, Promise: 1, ...pipelinedCounts, Decided: 1 }),
     },
   ],
 );
 
 export const multiCounts = countsOf({ ...phaseTwo, Commit: 'news of the decision' }, [
-  { title: 'by itself', text: '3(n − 1)', perOther: () => ({ ...pipelinedCounts, Commit: 1 }) },
-  { title: 'in a stream', text: '2(n − 1)', perOther: () => pipelinedCounts },
+  { title: 'by itself', text: '3(n − 1)', perPeer: () => ({ ...pipelinedCounts, Commit: 1 }) },
+  { title: 'in a stream', text: '2(n − 1)', perPeer: () => pipelinedCounts },
 ]);
 
 export const fastCounts = countsOf({ Propose: 'proposals', Vote: 'votes, from all to all' }, [
   {
     title: 'without a collision',
     text: '(n − 1)(n + 1)',
-    perOther: (n) => ({ Propose: 1, Vote: n }),
+    perPeer: (n) => ({ Propose: 1, Vote: n }),
   },
 ]);

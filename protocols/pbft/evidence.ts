@@ -323,7 +323,7 @@ export const pbftAccountability: Accountability<PbftStatement> = {
     certificates.filter(([first]) => first?.body.kind === 'COMMIT' && first.body.n === n),
   certificateProblem,
   conflictOf,
-  whoLied,
+  findCulprits,
 };
 
 /** A key for detecting equivocation: an honest replica signs only one statement for each key (PI7). */
@@ -376,20 +376,20 @@ function conflictOf(
 type Statements = readonly Signed<PbftStatement>[];
 
 /** Names the culprits behind two contradicting commit certificates. The README's "After a fork" lists the cases. */
-function whoLied(
+function findCulprits(
   certificates: readonly [DecisionCertificate<PbftStatement>, DecisionCertificate<PbftStatement>],
   transcript: Iterable<Signed<PbftStatement>>,
   verification: VerificationContext,
 ): ForkVerdict<PbftStatement> {
-  const [one, another] = certificates;
-  const [earlier, later] = viewOf(one) <= viewOf(another) ? [one, another] : [another, one];
+  const [left, right] = certificates;
+  const [earlier, later] = viewOf(left) <= viewOf(right) ? [left, right] : [right, left];
   const decided = earlier[0]?.body;
   const other = later[0]?.body;
   if (decided?.kind !== 'COMMIT' || other?.kind !== 'COMMIT') {
-    return cannotTell(new FoundEvidence(verification), 'these are no commit certificates');
+    return inconclusive(new FoundEvidence(verification), 'these are no commit certificates');
   }
   if (decided.n !== other.n || decided.digest === other.digest) {
-    return cannotTell(
+    return inconclusive(
       new FoundEvidence(verification),
       'the two certificates do not contradict each other',
     );
@@ -399,7 +399,7 @@ function whoLied(
     for (const [a, b] of pairsBySigner(earlier, later)) findings.add([a, b]);
     return findings.verdict(`both certificates are of view ${decided.view}`, 'too few signed both');
   }
-  return whoLiedAcrossViews(
+  return culpritsAcrossViews(
     { earlier, decided, laterView: other.view, transcript: [...transcript] },
     findings,
   );
@@ -414,7 +414,7 @@ interface CrossViewFork {
 }
 
 /** Searches the NEW-VIEWs after the earlier decision for those that drop it, and convicts the signers behind them. */
-function whoLiedAcrossViews(
+function culpritsAcrossViews(
   { earlier, decided, laterView, transcript }: CrossViewFork,
   findings: FoundEvidence,
 ) {
@@ -437,7 +437,10 @@ function whoLiedAcrossViews(
   }
   const first = droppingViews.find((newView) => !findings.isInvalid(newView)) ?? droppingViews[0];
   if (!first) {
-    return cannotTell(findings, `no NEW-VIEW after view ${view} is known that gives up slot ${n}`);
+    return inconclusive(
+      findings,
+      `no NEW-VIEW after view ${view} is known that gives up slot ${n}`,
+    );
   }
   const cause = `the NEW-VIEW of view ${first.body.view} gives up slot ${n}, committed in view ${view}`;
   const verdict = findings.verdict(cause, `${cause}, but this convicts too few replicas`);
@@ -501,12 +504,12 @@ class FoundEvidence {
   verdict(because: string, ifTooFew: string): ForkVerdict<PbftStatement> {
     const threshold = faultsTolerated(this.#verification.voters.length) + 1;
     const { evidence } = this;
-    if (evidence.length < threshold) return cannotTell(this, ifTooFew);
+    if (evidence.length < threshold) return inconclusive(this, ifTooFew);
     return { verdict: 'liars', evidence, because };
   }
 }
 
-function cannotTell({ evidence }: FoundEvidence, because: string): ForkVerdict<PbftStatement> {
+function inconclusive({ evidence }: FoundEvidence, because: string): ForkVerdict<PbftStatement> {
   return { verdict: 'cannot tell', evidence, because };
 }
 

@@ -16,7 +16,8 @@ export const pbftGuide: Guide = {
   uses: [
     {
       system: 'Besu',
-      how: 'This Ethereum client offers QBFT for private networks. QBFT descends from PBFT through Istanbul BFT, and keeps the three phases.',
+      usage:
+        'This Ethereum client offers QBFT for private networks. QBFT descends from PBFT through Istanbul BFT, and keeps the three phases.',
       sources: [
         {
           title: 'QBFT in Besu',
@@ -27,7 +28,8 @@ export const pbftGuide: Guide = {
     },
     {
       system: 'Hyperledger Fabric',
-      how: 'Since version 3.0 it can order transactions with SmartBFT instead of Raft. SmartBFT descends from PBFT through BFT-SMaRt.',
+      usage:
+        'Since version 3.0 it can order transactions with SmartBFT instead of Raft. SmartBFT descends from PBFT through BFT-SMaRt.',
       sources: [
         {
           title: 'Release notes of Fabric 3.0',

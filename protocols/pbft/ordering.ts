@@ -333,8 +333,8 @@ function becomePrepared(pbft: Pbft, slot: Slot, prePrepare: Signed<PrePrepare>):
   effects.push({ type: 'persist', writes: [preparedWrite(slot.prepared)] });
   sendCommit(pbft, prePrepare.body);
   const { view, n } = prePrepare.body;
-  const agreeing = prepares.length + 1;
-  effects.push({ type: 'note', note: { note: 'prepared', view, n, agreeing } });
+  const voteCount = prepares.length + 1;
+  effects.push({ type: 'note', note: { note: 'prepared', view, n, agreeing: voteCount } });
   executeTentatively(pbft);
 }
 

@@ -75,7 +75,7 @@ export function disarmRequest({ state, effects }: Pbft): void {
  */
 export function updateRequestTimer(pbft: Pbft): void {
   const { state, rules } = pbft;
-  if (rules.isAwaitedDone(state)) disarmRequest(pbft);
+  if (rules.isAwaitedExecuted(state)) disarmRequest(pbft);
   const isBackup = state.active && primaryOf(state.view, state.setting) !== state.self;
   if (!isBackup || state.stopped !== null) return disarmRequest(pbft);
   if (state.awaitedRequest !== null) return;

@@ -32,43 +32,43 @@ const letters: readonly LetterMeaning[] = [
     message: 'PRE-PREPARE',
     letters: 'PP',
     name: 'pre-prepare',
-    means: 'the primary proposes a batch for a slot',
+    meaning: 'the primary proposes a batch for a slot',
   },
   {
     message: 'PREPARE',
     letters: 'P',
     name: 'prepare',
-    means: 'a backup accepts only that proposal',
+    meaning: 'a backup accepts only that proposal',
   },
   {
     message: 'COMMIT',
     letters: 'C',
     name: 'commit',
-    means: 'its sender saw a quorum for the proposal',
+    meaning: 'its sender saw a quorum for the proposal',
   },
   {
     message: 'VIEW-CHANGE',
     letters: 'VC',
     name: 'view-change',
-    means: 'its sender asks for the next view',
+    meaning: 'its sender asks for the next view',
   },
   {
     message: 'NEW-VIEW',
     letters: 'NV',
     name: 'new-view',
-    means: 'the new primary begins its view',
+    meaning: 'the new primary begins its view',
   },
   {
     message: 'CHECKPOINT',
     letters: 'CP',
     name: 'checkpoint',
-    means: 'the state after a slot; older votes can go',
+    meaning: 'the state after a slot; older votes can go',
   },
   {
     message: 'COMPLAINT',
     letters: 'CT',
     name: 'complaint',
-    means: 'with the option Complaints: its sender has waited too long',
+    meaning: 'with the option Complaints: its sender has waited too long',
   },
 ];
 
@@ -86,7 +86,7 @@ const terms: Terms = {
   emptyLog: 'No slot is used yet. Write something, and watch the replicas agree.',
   position: (index) => `command ${index}`,
   executed: (index, command) => `Committed and executed: ${command} (command ${index})`,
-  executedMany: (count, upTo) =>
+  executedText: (count, upTo) =>
     `${count === 1 ? '1 command is' : `${count} commands are`} committed and executed, up to ${upTo}`,
   onDisk: 'its view, its votes and its slots',
   withoutLeader: (withinMs) => `Commands wait up to about ${seconds(withinMs)} for a new primary.`,
@@ -109,10 +109,10 @@ const terms: Terms = {
     })[name],
   leaderTimers: [timers.request, timers.newView],
   timers: {
-    [timers.request]: { does: 'Suspect the primary' },
-    [timers.newView]: { does: 'Ask for the next view' },
-    [timers.status]: { does: 'Ask for what is missing' },
-    [timers.answers]: { does: 'Reset the answer quota' },
+    [timers.request]: { actionText: 'Suspect the primary' },
+    [timers.newView]: { actionText: 'Ask for the next view' },
+    [timers.status]: { actionText: 'Ask for what is missing' },
+    [timers.answers]: { actionText: 'Reset the answer quota' },
   },
 };
 
@@ -136,7 +136,7 @@ export const pbft: Protocol<PbftMessage, PbftState, PbftNote> = {
   quorum: byzantineQuorum,
   switches,
   backupsWatchRequests: true,
-  leavesViewsForGood: true,
+  neverRejoinsView: true,
   waitTicks,
   repliesNeeded,
   reads,

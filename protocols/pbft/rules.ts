@@ -378,7 +378,7 @@ export function backoffFactor({ failedViewChanges, setting }: PbftState): number
 }
 
 /** The timer runs for one request, and stops only when that request executes (P14). */
-export function isAwaitedDone({ awaitedRequest, requests }: PbftState): boolean {
+export function isAwaitedExecuted({ awaitedRequest, requests }: PbftState): boolean {
   return awaitedRequest !== null && !requests.has(awaitedRequest);
 }
 

@@ -10,7 +10,7 @@ import { type SlotSetting, statementBytesMax } from '#protocols/shared/slots/set
 const tentative: Switch = {
   name: 'tentative-execution',
   title: 'Tentative execution',
-  gives: 'Replicas answer once a slot is prepared, before it commits: one message delay less.',
+  benefit: 'Replicas answer once a slot is prepared, before it commits: one message delay less.',
   costs:
     'A client needs 2f + 1 such answers instead of f + 1, and a view change may undo the newest batch.',
 };
@@ -18,7 +18,7 @@ const tentative: Switch = {
 const readOnly: Switch = {
   name: 'read-only',
   title: 'Read-only requests',
-  gives: 'A read is not ordered: every replica answers at once from its committed state.',
+  benefit: 'A read is not ordered: every replica answers at once from its committed state.',
   costs:
     'Clients need 2f + 1 equal answers, for writes too. A primary that leaves out f replicas can make them wait.',
 };
@@ -27,7 +27,7 @@ const readOnly: Switch = {
 const complaints: Switch = {
   name: 'complaints',
   title: 'Complaints',
-  gives:
+  benefit:
     'A backup that has waited too long complains, and keeps voting until f + 1 replicas complain.',
   costs: 'A view change takes one more round of signed messages.',
   isOnInRooms: true,

@@ -17,7 +17,7 @@ import {
   type Frozen,
   logTailMax,
   type MessageSummary,
-  placesSchema,
+  voterIndicesSchema,
   type ReplicaSummary,
   shortDigestSchema,
   writerOf,
@@ -35,13 +35,13 @@ import { quorumOf } from '#protocols/shared/slots/setting.ts';
 
 const votesSchema = v.strictObject({
   /** Votes that match the proposal and count towards the quorum. */
-  counted: placesSchema,
+  counted: voterIndicesSchema,
   /** Votes that arrived before their proposal, or belong to a view not entered yet. */
-  early: placesSchema,
+  early: voterIndicesSchema,
   /** Votes that arrived after the quorum. Their signatures are not verified. */
-  late: placesSchema,
+  late: voterIndicesSchema,
   /** Votes for another digest than the proposal of the same view. */
-  conflicting: placesSchema,
+  conflicting: voterIndicesSchema,
 });
 
 /** The votes of one phase that a replica holds for a slot, as the voters' roster indices. */
@@ -224,9 +224,9 @@ type CountedEvent =
   | 'view change';
 
 /** The expected message counts for `n` voters. All are up, except the old primary in a view change. */
-export function messagesPer(occasion: CountedEvent, n: number): MessageCounts<PbftMessage> {
+export function messagesPer(event: CountedEvent, n: number): MessageCounts<PbftMessage> {
   const others = n - 1;
-  switch (occasion) {
+  switch (event) {
     case 'decision':
       return { 'PRE-PREPARE': others, PREPARE: others * others, COMMIT: n * others };
     case 'checkpoint':

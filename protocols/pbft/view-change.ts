@@ -314,7 +314,7 @@ export function fetchMissing({ state, effects }: Pbft): void {
 export function requeueRequests(pbft: Pbft): void {
   const { state } = pbft;
   const openSlots = state.slots.values().filter(({ n }) => n > state.executed);
-  const unproposed = [...state.requests.inTurn(openSlots.map(proposedIn))];
+  const unproposed = [...state.requests.roundRobin(openSlots.map(proposedIn))];
   state.queue = new RequestPool();
   if (!isActivePrimary(state)) return forwardToPrimary(pbft, unproposed);
   for (const request of unproposed) state.queue.add(request, pbft.context.service);

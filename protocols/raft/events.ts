@@ -67,7 +67,7 @@ const events = {
     'election',
     { term: number, votes: replicas() },
     '{who} leads term {term}, elected by {votes}',
-    { rule: 'R8', sumsUp: election, leads: 'term' },
+    { rule: 'R8', groupLabel: election, leads: 'term' },
   ),
   /** `term`: the term in which it is now a follower. */
   steppedDown: event(
@@ -325,7 +325,7 @@ const statusByTargetNote: StatusByNote = {
   },
 };
 
-export function turnOf(
+export function requestProgressOf(
   note: RaftNote,
   from: ReplicaId,
   { of, operation }: LeaderRequest,

@@ -22,12 +22,13 @@ export const raftGuide: Guide = {
   uses: [
     {
       system: 'etcd',
-      how: 'Keeps its keys and values in a Raft log. Kubernetes stores its state in etcd.',
+      usage: 'Keeps its keys and values in a Raft log. Kubernetes stores its state in etcd.',
       sources: [{ title: 'etcd’s Raft library', url: 'https://github.com/etcd-io/raft' }],
     },
     {
       system: 'Consul',
-      how: 'Its servers replicate their state with Raft. Its agents also use gossip, which is not consensus.',
+      usage:
+        'Its servers replicate their state with Raft. Its agents also use gossip, which is not consensus.',
       sources: [
         {
           title: 'Consensus in Consul',
@@ -37,7 +38,7 @@ export const raftGuide: Guide = {
     },
     {
       system: 'CockroachDB',
-      how: 'Divides its data into ranges, and runs one Raft group for each range.',
+      usage: 'Divides its data into ranges, and runs one Raft group for each range.',
       sources: [
         {
           title: 'Replication Layer',
@@ -47,7 +48,8 @@ export const raftGuide: Guide = {
     },
     {
       system: 'Apache Kafka (KRaft)',
-      how: 'Keeps its metadata with a variant of Raft, in which followers pull entries from the leader. The messages of topics are replicated by another protocol.',
+      usage:
+        'Keeps its metadata with a variant of Raft, in which followers pull entries from the leader. The messages of topics are replicated by another protocol.',
       sources: [
         {
           title: 'KIP-595',
@@ -57,7 +59,8 @@ export const raftGuide: Guide = {
     },
     {
       system: 'Hyperledger Fabric',
-      how: 'Has ordered transactions with etcd’s Raft library since version 1.4.1. Version 3 adds an ordering service that tolerates liars.',
+      usage:
+        'Has ordered transactions with etcd’s Raft library since version 1.4.1. Version 3 adds an ordering service that tolerates liars.',
       sources: [
         {
           title: 'The Ordering Service',

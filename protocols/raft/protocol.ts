@@ -9,7 +9,7 @@ import type { Protocol } from '#protocols/shared/contract/protocol.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import { crashTerms } from '#protocols/shared/contract/display/terms.ts';
 import { logReads } from '#protocols/shared/log/messages.ts';
-import { raftEvents, type RaftNote, turnOf } from './events.ts';
+import { raftEvents, type RaftNote, requestProgressOf } from './events.ts';
 import { codec, messageSchema, type RaftMessage } from './messages.ts';
 import { createReplica } from './replica.ts';
 import { type RaftState, timers } from './state.ts';
@@ -36,13 +36,16 @@ export const raft: Protocol<RaftMessage, RaftState, RaftNote> = {
         ForwardReplies: 'answers a command',
       })[name],
     timers: {
-      [timers.election]: { does: 'Stand for election', after: [timers.lease, timers.leaderHeard] },
-      [timers.heartbeat]: { does: 'Send a heartbeat' },
-      [timers.commitNews]: { does: 'Announce the commit' },
-      [timers.leaderHeard]: { does: 'Allow an election', after: [timers.lease] },
-      [timers.checkQuorum]: { does: 'Check the majority' },
-      [timers.transfer]: { does: 'Give up the transfer' },
-      [timers.lease]: { does: 'End the lease' },
+      [timers.election]: {
+        actionText: 'Stand for election',
+        after: [timers.lease, timers.leaderHeard],
+      },
+      [timers.heartbeat]: { actionText: 'Send a heartbeat' },
+      [timers.commitNews]: { actionText: 'Announce the commit' },
+      [timers.leaderHeard]: { actionText: 'Allow an election', after: [timers.lease] },
+      [timers.checkQuorum]: { actionText: 'Check the majority' },
+      [timers.transfer]: { actionText: 'Give up the transfer' },
+      [timers.lease]: { actionText: 'End the lease' },
     },
   },
   version: 4,
@@ -51,7 +54,7 @@ export const raft: Protocol<RaftMessage, RaftState, RaftNote> = {
   counts,
   clientMessage: v.union([clientRequestSchema, clientQuerySchema(logReads)]),
   events: raftEvents,
-  turnOf,
+  requestProgressOf,
   // The links prove who the sender is. Without signatures there is no evidence against a Byzantine replica.
   signed: false,
   accountability: null,

@@ -1,19 +1,19 @@
 /** Why a Raft replica refuses, removes or gives up something: the purpose of each rule, in plain words. */
-import type { Reasons, Why } from '#protocols/shared/contract/display/events.ts';
+import type { Reasons, Rationale } from '#protocols/shared/contract/display/events.ts';
 import { sharedReasons } from '#protocols/shared/contract/display/reasons.ts';
 import type { RaftNote } from './events.ts';
 
-const oldTerm: Why = {
+const oldTerm: Rationale = {
   lesson: 'who-takes-over',
   text: 'The newer term always wins. A replica with an older term has missed an election, so it may also have missed committed entries.',
 };
 
-const noMajority: Why = {
+const noMajority: Rationale = {
   lesson: 'two-are-left',
   text: 'A leader needs the votes of more than half of all replicas. With fewer, two groups could each elect their own leader in the same term.',
 };
 
-const protocolViolation: Why = {
+const protocolViolation: Rationale = {
   lesson: 'one-liar',
   text: 'No correct Raft replica sends such a message. Its sender lies or has a bug, and Raft tolerates neither.',
 };

@@ -158,7 +158,7 @@ function onStart(raft: Raft, durable: DurableState): void {
   armElection(raft);
   // Refuse votes for one election timeout: a leader's lease may rest on a heartbeat acknowledged before the crash (R24,
   // R39).
-  if (durable.has('term')) stickToLeader(raft);
+  if (durable.has('term')) markLeaderHeard(raft);
 }
 
 /** Passes a message of another replica to its handler (Figure 2). A stopped replica only refuses clients. */
@@ -213,7 +213,7 @@ function onWake(raft: Raft, elapsedTicks: Ticks): void {
   endLease(raft);
 }
 
-function stickToLeader(raft: Raft): void {
+function markLeaderHeard(raft: Raft): void {
   raft.state.heardLeader = true;
   armLeaderHeard(raft);
 }

@@ -190,9 +190,9 @@ export const counts: Counts<RaftMessage> = {
         const { AppendEntries = 0, AppendEntriesResponse = 0 } = messagesPer('lone command', n);
         const { append, answer } = pipelinedCounts(n);
         // A single command needs extra messages for the commit notification (R20).
-        const news = AppendEntries - append;
-        const newsAnswer = AppendEntriesResponse - answer;
-        return { append, answer, news, newsAnswer };
+        const commitNotices = AppendEntries - append;
+        const noticeAcks = AppendEntriesResponse - answer;
+        return { append, answer, news: commitNotices, newsAnswer: noticeAcks };
       },
     },
     { title: 'in a stream', text: '2(n − 1)', perDecision: pipelinedCounts },

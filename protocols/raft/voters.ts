@@ -42,8 +42,8 @@ export function isQuorum(tally: ReadonlySet<ReplicaId>, configuration: Configura
 export function quorumsIntersect(a: Configuration, b: Configuration): boolean {
   return voterSetsOf(a).some((x) =>
     voterSetsOf(b).some((y) => {
-      const together = new Set([...x, ...y]).size;
-      return majority(x.length) + majority(y.length) > together;
+      const unionSize = new Set([...x, ...y]).size;
+      return majority(x.length) + majority(y.length) > unionSize;
     }),
   );
 }

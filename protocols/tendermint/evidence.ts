@@ -186,7 +186,7 @@ function conflictOf(
  * With at most 2f Byzantine replicas, an honest replica has each of these proofs. The two proofs of round r may be at
  * two replicas, so a replica that cannot tell shows the others what it has of that round.
  */
-function whoLied(
+function findCulprits(
   certificates: readonly [
     DecisionCertificate<TendermintStatement>,
     DecisionCertificate<TendermintStatement>,
@@ -290,7 +290,7 @@ export const tendermintAccountability: Accountability<TendermintStatement> = {
     const act = body.kind === 'PROPOSAL' ? 'proposal' : 'vote';
     return { act, place: roundLabel(body), digest: shortDigest(body.digest) };
   },
-  wordsFor: (body) =>
+  describeBody: (body) =>
     body.kind !== 'CHECKPOINT' && body.digest === null
       ? `for nothing (nil) in ${roundLabel(body)}`
       : null,
@@ -307,5 +307,5 @@ export const tendermintAccountability: Accountability<TendermintStatement> = {
       ? null
       : 'it is not a quorum of equal PRECOMMITs for a value',
   conflictOf,
-  whoLied,
+  findCulprits,
 };

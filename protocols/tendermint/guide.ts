@@ -13,7 +13,8 @@ export const tendermintGuide: Guide = {
   uses: [
     {
       system: 'CometBFT',
-      how: 'This fork of Tendermint Core is the consensus engine of blockchains that are built with the Cosmos SDK. Votes are weighted by voting power.',
+      usage:
+        'This fork of Tendermint Core is the consensus engine of blockchains that are built with the Cosmos SDK. Votes are weighted by voting power.',
       sources: [{ title: 'CometBFT', url: 'https://github.com/cometbft/cometbft' }],
     },
   ],

@@ -28,7 +28,7 @@ const terms: Terms = {
   firstEra: 1,
   eraMark: (height) => `h${height}`,
   leads: (name, height) => `${name} is the proposer for height ${height}`,
-  stillLeads: null,
+  staleLeaderText: null,
   votes: (votes, quorum) => `${votes} of ${quorum} votes`,
   leaderKnown: 'Proposer of its round',
   votedFor: null,
@@ -43,7 +43,7 @@ const terms: Terms = {
   emptyLog: 'Nothing is committed yet. Write something, and watch the replicas vote.',
   position: (index) => `command ${index}`,
   executed: (index, command) => `Committed and executed: ${command} (command ${index})`,
-  executedMany: (count, upTo) =>
+  executedText: (count, upTo) =>
     `${count === 1 ? '1 command is' : `${count} commands are`} committed and executed, up to ${upTo}`,
   changes: 'Rounds',
   change: 'round',
@@ -56,25 +56,25 @@ const terms: Terms = {
       message: 'PROPOSAL',
       letters: 'P',
       name: 'proposal',
-      means: 'the proposer of a round offers a value',
+      meaning: 'the proposer of a round offers a value',
     },
     {
       message: 'PREVOTE',
       letters: 'PV',
       name: 'prevote',
-      means: 'the first vote: for the proposal, or for nothing (nil)',
+      meaning: 'the first vote: for the proposal, or for nothing (nil)',
     },
     {
       message: 'PRECOMMIT',
       letters: 'PC',
       name: 'precommit',
-      means: 'the second vote: its sender is locked on the value, or votes nil',
+      meaning: 'the second vote: its sender is locked on the value, or votes nil',
     },
     {
       message: 'CHECKPOINT',
       letters: 'CP',
       name: 'checkpoint',
-      means: 'the state after a height; older decisions can go',
+      meaning: 'the state after a height; older decisions can go',
     },
   ],
   legend: {
@@ -94,11 +94,11 @@ const terms: Terms = {
     })[name],
   leaderTimers: steps,
   timers: {
-    propose: { does: 'Prevote nil' },
-    prevote: { does: 'Precommit nil' },
-    precommit: { does: 'Begin the next round' },
-    [statusTimer]: { does: 'Ask for what is missing' },
-    [answersTimer]: { does: 'Reset the answer quota' },
+    propose: { actionText: 'Prevote nil' },
+    prevote: { actionText: 'Precommit nil' },
+    precommit: { actionText: 'Begin the next round' },
+    [statusTimer]: { actionText: 'Ask for what is missing' },
+    [answersTimer]: { actionText: 'Reset the answer quota' },
   },
 };
 

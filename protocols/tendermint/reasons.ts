@@ -1,5 +1,5 @@
 /** Why a Tendermint replica refuses or gives up something: the purpose of each rule, in plain words. */
-import type { Reasons, Why } from '#protocols/shared/contract/display/events.ts';
+import type { Reasons, Rationale } from '#protocols/shared/contract/display/events.ts';
 import {
   byzantineReasons,
   equivocationReason,
@@ -7,7 +7,7 @@ import {
 } from '#protocols/shared/contract/display/reasons.ts';
 import type { TendermintNote } from './events.ts';
 
-const lockReason = (text: string): Why => ({ lesson: 'locked-in', text });
+const lockReason = (text: string): Rationale => ({ lesson: 'locked-in', text });
 
 export const reasons: Reasons<TendermintNote> = {
   ...byzantineReasons,

@@ -206,11 +206,11 @@ export function summarizeMessage(message: TendermintMessage): MessageSummary {
  * proposer` 2(n − 1)². Measured numbers must equal these exactly.
  */
 export function messagesPer(
-  occasion: 'decision' | 'dead proposer',
+  event: 'decision' | 'dead proposer',
   n: number,
 ): MessageCounts<TendermintMessage> {
   const others = n - 1;
-  return occasion === 'decision'
+  return event === 'decision'
     ? { PROPOSAL: others, PREVOTE: n * others, PRECOMMIT: n * others }
     : { PREVOTE: others * others, PRECOMMIT: others * others };
 }

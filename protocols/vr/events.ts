@@ -59,7 +59,7 @@ const events = {
     'election',
     { view: number, offered: replicas(), winner: replica, op: operations },
     '{who} starts view {view}. It compared the logs of {offered}, and chose that of {winner}, with {op}',
-    { rule: 'VR9', sumsUp: viewChange, leads: 'view' },
+    { rule: 'VR9', groupLabel: viewChange, leads: 'view' },
   ),
   viewJoined: event(
     'plain',
@@ -122,7 +122,7 @@ const events = {
 export const vrEvents = eventTable(events, reasons);
 export type VrNote = NoteOf<typeof events>;
 
-export function turnOf(
+export function requestProgressOf(
   { note }: VrNote,
   from: ReplicaId,
   { of }: LeaderRequest,

@@ -18,7 +18,8 @@ export const vrGuide: Guide = {
   uses: [
     {
       system: 'TigerBeetle',
-      how: 'This database for financial transactions runs a variant that keeps its log on disks, and repairs damaged entries from other replicas.',
+      usage:
+        'This database for financial transactions runs a variant that keeps its log on disks, and repairs damaged entries from other replicas.',
       sources: [
         {
           title: 'VSR in TigerBeetle',

@@ -25,7 +25,7 @@ const commit = integerSchema;
 /** Counts the primary's heartbeats in its view; the answer returns it. 0 in other messages. */
 const round = integerSchema;
 /** The wire field for the highest incarnation of each replica that the sender knows, in roster order (VR19). */
-const lives = v.pipe(v.array(integerSchema), v.maxLength(limits.votersMax));
+const incarnations = v.pipe(v.array(integerSchema), v.maxLength(limits.votersMax));
 
 const messageOf = <T extends string, E extends v.ObjectEntries>(type: T, entries: E) =>
   v.strictObject({ type: v.literal(type), ...entries });
@@ -38,13 +38,19 @@ const ownSchemas = [
   messageOf('Commit', { view, op, commit, round }),
   // Unless it has `entered` the view, the sender only wants it, and is still in the view before (VR12).
   messageOf('StartViewChange', { view, entered: v.boolean() }),
-  messageOf('DoViewChange', { view, lastNormal: view, log: partSchema, lives }),
+  messageOf('DoViewChange', { view, lastNormal: view, log: partSchema, lives: incarnations }),
   messageOf('StartView', { view, log: partSchema }),
+  /** `wanted` is the requested part of the log. */
   messageOf('GetState', { view, wanted: partRequestSchema }),
   messageOf('NewState', { view, log: partSchema }),
-  messageOf('Recovery', { nonce: integerSchema, lives }),
+  messageOf('Recovery', { nonce: integerSchema, lives: incarnations }),
   // Only the primary sends its log.
-  messageOf('RecoveryResponse', { view, nonce: integerSchema, log: v.nullable(partSchema), lives }),
+  messageOf('RecoveryResponse', {
+    view,
+    nonce: integerSchema,
+    log: v.nullable(partSchema),
+    lives: incarnations,
+  }),
 ] as const;
 
 type OwnMessage = Frozen<v.InferOutput<(typeof ownSchemas)[number]>>;

@@ -12,7 +12,7 @@ import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { crashTerms, type Terms, viewTerms } from '#protocols/shared/contract/display/terms.ts';
 import { seconds } from '#protocols/shared/contract/display/words.ts';
 import { transfersTimer } from '#protocols/shared/log/transfers.ts';
-import { turnOf, vrEvents, type VrNote } from './events.ts';
+import { requestProgressOf, vrEvents, type VrNote } from './events.ts';
 import { codec, messageSchema, type VrMessage } from './messages.ts';
 import { createReplica } from './replica.ts';
 import { memoryOnly, timers, type VrState } from './state.ts';
@@ -30,7 +30,7 @@ const terms: Terms = {
   entries: 'operations',
   emptyLog: 'No operation yet.',
   position: (index) => `operation ${index}`,
-  executedMany: (count, upTo) =>
+  executedText: (count, upTo) =>
     `${count === 1 ? '1 operation is' : `${count} operations are`} committed, up to ${upTo}`,
   onDisk: 'its view and its log, unless the room runs in memory only',
   withoutLeader: (withinMs) => `A new primary within about ${seconds(withinMs)}.`,
@@ -39,21 +39,21 @@ const terms: Terms = {
       message: 'StartViewChange',
       letters: 'VC',
       name: 'start view change',
-      means: 'its sender asks for the next view',
+      meaning: 'its sender asks for the next view',
     },
     {
       message: 'DoViewChange',
       letters: 'DV',
       name: 'do view change',
-      means: 'offers a log to the new primary',
+      meaning: 'offers a log to the new primary',
     },
-    { message: 'StartView', letters: 'SV', name: 'start view', means: 'brings the chosen log' },
+    { message: 'StartView', letters: 'SV', name: 'start view', meaning: 'brings the chosen log' },
   ],
   dots: [
-    { shape: 'request', heavy: false, means: 'Commit: a heartbeat, in the colour of its view' },
-    { shape: 'request', heavy: true, means: 'Brings operations or a command, or asks for a log' },
-    { shape: 'granted', heavy: false, means: 'Answer: yes' },
-    { shape: 'refused', heavy: false, means: 'Answer: no' },
+    { shape: 'request', heavy: false, meaning: 'Commit: a heartbeat, in the colour of its view' },
+    { shape: 'request', heavy: true, meaning: 'Brings operations or a command, or asks for a log' },
+    { shape: 'granted', heavy: false, meaning: 'Answer: yes' },
+    { shape: 'refused', heavy: false, meaning: 'Answer: no' },
   ],
   legend: {
     leader: 'Primary: orders the operations of its view, v3',
@@ -77,12 +77,12 @@ const terms: Terms = {
     })[name],
   leaderTimers: [timers.patience],
   timers: {
-    [timers.patience]: { does: 'Ask for the next view' },
-    [timers.repeat]: { does: 'Send again' },
-    [timers.heartbeat]: { does: 'Send a heartbeat' },
-    [timers.commitNews]: { does: 'Announce the commit' },
-    [timers.checkQuorum]: { does: 'Check the majority' },
-    [transfersTimer]: { does: 'Check the transfers of state' },
+    [timers.patience]: { actionText: 'Ask for the next view' },
+    [timers.repeat]: { actionText: 'Send again' },
+    [timers.heartbeat]: { actionText: 'Send a heartbeat' },
+    [timers.commitNews]: { actionText: 'Announce the commit' },
+    [timers.checkQuorum]: { actionText: 'Check the majority' },
+    [transfersTimer]: { actionText: 'Check the transfers of state' },
   },
 };
 
@@ -106,7 +106,7 @@ export const vr: Protocol<VrMessage, VrState, VrNote> = {
   counts,
   clientMessage: v.union([clientRequestSchema, clientQuerySchema(reads)]),
   events: vrEvents,
-  turnOf,
+  requestProgressOf,
   signed: false,
   accountability: null,
   votersMin: 1,

@@ -155,8 +155,8 @@ function onReceive(vr: Vr, from: ReplicaId, message: VrMessage): void {
     const isCurrent = mergeIncarnations(vr, from, message.lives);
     if (!isCurrent) return;
   }
-  const takesPart = role.name !== 'recovering' && role.name !== 'stopped';
-  if (!takesPart && viewMessageTypes.has(message.type)) return;
+  const isParticipating = role.name !== 'recovering' && role.name !== 'stopped';
+  if (!isParticipating && viewMessageTypes.has(message.type)) return;
   switch (message.type) {
     case 'Prepare':
       return onPrepare(vr, from, message);

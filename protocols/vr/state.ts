@@ -103,7 +103,8 @@ export interface Vr extends LogCore {
 export const memoryOnly: Switch = {
   name: 'memory-only',
   title: 'Memory only',
-  gives: 'No replica waits for a disk. After a crash, a replica gets its log back from the others.',
+  benefit:
+    'No replica waits for a disk. After a crash, a replica gets its log back from the others.',
   costs: 'If half of the replicas or more are without memory at once, the cluster stops for good.',
   isDiskless: true,
 };

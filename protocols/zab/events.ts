@@ -71,7 +71,7 @@ const events = {
     'election',
     { epoch, last },
     '{who} leads epoch {epoch}: a majority holds its history of {last}',
-    { rule: 'ZB5', sumsUp: step.stepOf, leads: 'epoch' },
+    { rule: 'ZB5', groupLabel: step.stepOf, leads: 'epoch' },
   ),
   ...logEvents('leader'),
 };

@@ -25,7 +25,8 @@ export const zabGuide: Guide = {
   uses: [
     {
       system: 'Apache ZooKeeper',
-      how: 'Zab was made for it, and orders all its writes. Each server answers reads by itself, so a read can be stale.',
+      usage:
+        'Zab was made for it, and orders all its writes. Each server answers reads by itself, so a read can be stale.',
       sources: [
         {
           title: 'ZooKeeper Internals',

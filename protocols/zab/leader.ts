@@ -36,7 +36,7 @@ import {
 /** The elected replica becomes the prospective leader, and counts as its own first follower. */
 export function beginDiscovery(zab: Zab): void {
   const { state } = zab;
-  const prospect: ProspectiveLeader = {
+  const prospective: ProspectiveLeader = {
     name: 'prospect',
     acceptedEpochs: new Map(),
     lastZxids: new Map(),
@@ -44,11 +44,11 @@ export function beginDiscovery(zab: Zab): void {
     acks: new Map(),
     recentActive: new Set(),
   };
-  changeRole(zab, prospect);
+  changeRole(zab, prospective);
   armTimer(zab, 'quorum');
   note(zab, { note: 'elected', label: state.currentEpoch, last: lastIndexOf(state.log) });
   const info = { type: 'FollowerInfo', acceptedEpoch: state.currentTerm } as const;
-  onFollowerInfo(zab, prospect, state.self, info);
+  onFollowerInfo(zab, prospective, state.self, info);
 }
 
 /** A leader chooses its epoch once it knows the accepted epochs of a majority. */
@@ -124,9 +124,9 @@ function synchronise(zab: Zab, to: ReplicaId, lastZxid: LogPosition): void {
 }
 
 /** Sends one part of its history, unless the follower has used up its rate limit. */
-function sendHistory(zab: Zab, to: ReplicaId, wanted: PartRequest): void {
+function sendHistory(zab: Zab, to: ReplicaId, request: PartRequest): void {
   const { currentTerm: epoch, log } = zab.state;
-  const part = partFor(zab, to, wanted);
+  const part = partFor(zab, to, request);
   if (!part) return;
   send(zab, [to], { type: 'NewLeader', epoch, afterEpoch: termAt(log, part.after) ?? 0, part });
 }
@@ -145,16 +145,16 @@ export function onGetHistory(
 }
 
 /** §IV, step ℓ.2.2: a majority holds its history, so all of it is committed, and it begins to serve (ZB5, ZB9). */
-function becomeLeader(zab: Zab, prospect: ProspectiveLeader): void {
+function becomeLeader(zab: Zab, prospective: ProspectiveLeader): void {
   const { state } = zab;
   const epoch = state.currentTerm;
   const commit = lastIndexOf(state.log);
-  state.role = { ...prospect, ...initialLeaderRole() };
+  state.role = { ...prospective, ...initialLeaderRole() };
   state.phase = 'broadcast';
   state.leaderId = state.self;
   note(zab, { note: 'established', epoch, last: commit });
   commitUpTo(zab, commit);
-  const followers = zab.others.filter((id) => prospect.acks.has(id));
+  const followers = zab.others.filter((id) => prospective.acks.has(id));
   send(zab, followers, { type: 'UpToDate', epoch, commit });
   armTimer(zab, 'heartbeat');
 }

@@ -42,6 +42,7 @@ export const messageSchema = v.variant('type', [
 
   // ZooKeeper's DIFF, TRUNC and SNAP are all a `part`. `afterEpoch` is the epoch of the zxid at `part.after`.
   message('NewLeader', { epoch: count, afterEpoch: count, part: partSchema }),
+  /** `wanted` is the requested part of the log. */
   message('GetHistory', { epoch: count, wanted: partRequestSchema }),
   message('AckNewLeader', { epoch: count, index: count }),
   message('UpToDate', { epoch: count, commit: count }),

@@ -24,23 +24,23 @@ const terms: Terms = {
   eras: 'epochs',
   // A room has epochs too, and shows their number beside this one.
   leads: (name, epoch) => `${name} leads Zab’s epoch ${epoch}`,
-  stillLeads: (name, epoch) => `${name} still believes it leads Zab’s epoch ${epoch}`,
+  staleLeaderText: (name, epoch) => `${name} still believes it leads Zab’s epoch ${epoch}`,
   onDisk: 'its promise, its log and the label of the log',
   pace: ({ heartbeatTicks, electionTicksMin }) =>
     `Ping every ${heartbeatTicks} ms, election after ${seconds(electionTicksMin)}.`,
   dots: [
-    { shape: 'request', heavy: false, means: 'Ping or commit, in the colour of its epoch' },
-    { shape: 'request', heavy: true, means: 'Brings a vote, an epoch, a history or a command' },
-    { shape: 'granted', heavy: false, means: 'Acknowledgement' },
+    { shape: 'request', heavy: false, meaning: 'Ping or commit, in the colour of its epoch' },
+    { shape: 'request', heavy: true, meaning: 'Brings a vote, an epoch, a history or a command' },
+    { shape: 'granted', heavy: false, meaning: 'Acknowledgement' },
   ],
   legend: { ...crashTerms.legend, leader: 'Leader, with its epoch' },
   timers: {
-    election: { does: 'Look for a leader' },
-    quiet: { does: 'End the election' },
-    retry: { does: 'Ask again' },
-    heartbeat: { does: 'Send a ping' },
-    quorum: { does: 'Check the majority' },
-    [transfersTimer]: { does: 'Check the transfers of state' },
+    election: { actionText: 'Look for a leader' },
+    quiet: { actionText: 'End the election' },
+    retry: { actionText: 'Ask again' },
+    heartbeat: { actionText: 'Send a ping' },
+    quorum: { actionText: 'Check the majority' },
+    [transfersTimer]: { actionText: 'Check the transfers of state' },
   },
 };
 

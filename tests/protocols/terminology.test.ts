@@ -63,7 +63,7 @@ const question: RequestVote = { type: 'RequestVote', term: 1, ...candidate };
 
 const wordsOf = (message: RaftMessage): string | undefined => {
   const { shape, heavy } = raft.summarizeMessage(message);
-  return raft.terms.dots.find((dot) => dot.shape === shape && dot.heavy === heavy)?.means;
+  return raft.terms.dots.find((dot) => dot.shape === shape && dot.heavy === heavy)?.meaning;
 };
 
 test('a square asks for a vote or brings entries', () => {

@@ -114,7 +114,7 @@ test.each([
 test('a lie that waits for the next view, and says that it waits for a command, is found', async () => {
   const plan = '1 pbft wifi -complaints; Ana, Ben, Cleo, Dan; cut 3 0 500, write 3 0 8000';
   expect((await play(plan)).failure).toBeNull();
-  vi.spyOn(pbft, 'leavesViewsForGood', 'get').mockReturnValue(undefined as never);
+  vi.spyOn(pbft, 'neverRejoinsView', 'get').mockReturnValue(undefined as never);
   expect((await play(plan)).failure?.message).toMatch(/^first lie: .* waits for the next command$/);
 });
 

@@ -25,29 +25,29 @@ const thresholds = (overrides: (n: number, f: number) => Partial<Thresholds>) =>
 
 const safety = { breaks: 'safety', scripts: [] } as const;
 const liveness = { breaks: 'liveness', scripts: [] } as const;
-const withLiars = { ...safety, switches: [byzantineSwitch] };
+const byzantineSafety = { ...safety, switches: [byzantineSwitch] };
 
 export const bugs: readonly BenOrBug[] = [
   {
     name: 'crash-thresholds-for-liars',
     title: 'The thresholds for crashes are used against liars',
     seenIn: 'BO2, BO3; the paper has two protocols, which are easily confused',
-    ...withLiars,
+    ...byzantineSafety,
     ...thresholds((n, f) => ({ propose: majority(n), adopt: 1, decide: f + 1 })),
   },
   {
     name: 'decides-at-f-plus-one',
     title: 'Against liars, f + 1 proposals decide',
     seenIn: 'BO3',
-    ...withLiars,
+    ...byzantineSafety,
     ...thresholds((_, f) => ({ decide: f + 1 })),
   },
   {
     name: 'one-announcement-believed',
     title: 'Against liars, one DECIDED is believed',
     seenIn: 'BO6',
-    ...withLiars,
-    ...thresholds(() => ({ believe: 1 })),
+    ...byzantineSafety,
+    ...thresholds(() => ({ acceptDecision: 1 })),
   },
   {
     name: 'waits-for-all',

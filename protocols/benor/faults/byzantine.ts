@@ -39,9 +39,9 @@ const equivocate =
     const others = victimsOf({ ...behaviour, to: null }, liar);
     return editSends<BenOrMessage, BenOrNote>(others, (message, to) => {
       if (message.type !== type) return send(to, message);
-      const [inHalf, rest] = split(to, half);
+      const [targeted, rest] = split(to, half);
       return [
-        ...send<BenOrMessage, BenOrNote>(inHalf, withFields(message, { value: 1 })),
+        ...send<BenOrMessage, BenOrNote>(targeted, withFields(message, { value: 1 })),
         ...send<BenOrMessage, BenOrNote>(rest, withFields(message, { value: 0 })),
       ];
     });
@@ -114,7 +114,7 @@ const lies: readonly LieKind[] = [
         if (message.type !== 'REPORT' || value === null) return send(to, message);
         const statement = toBeSigned(liar.self, { kind: 'DECIDED', instance, value } as const);
         const announcement: BenOrMessage = { type: 'DECIDED', statement, saw: [] };
-        return [announcement, message].flatMap((one) => send(to, one));
+        return [announcement, message].flatMap((outgoing) => send(to, outgoing));
       }),
   },
 ];
@@ -133,9 +133,12 @@ const mutator: Mutator<BenOrMessage> = {
     return all.map((fields) => withFields(message, fields));
   },
   withHugeView(message) {
-    const huge = limits.integerMax - 2;
-    if (message.type === 'STATUS') return { ...message, phase: huge };
-    return withFields(message, message.type === 'DECIDED' ? { instance: huge } : { phase: huge });
+    const hugeNumber = limits.integerMax - 2;
+    if (message.type === 'STATUS') return { ...message, phase: hugeNumber };
+    return withFields(
+      message,
+      message.type === 'DECIDED' ? { instance: hugeNumber } : { phase: hugeNumber },
+    );
   },
   forge,
   corrupt: () => null,

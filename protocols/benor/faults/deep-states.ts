@@ -11,12 +11,12 @@ export const deepStates: readonly DeepState<BenOrState, BenOrNote>[] = [
   {
     title: 'a coin flipped',
     isReachedBy: (note) => note.note === 'flipped',
-    existsWith: (switches) => !switches.includes('toss-by-hand'),
+    isReachableWith: (switches) => !switches.includes('toss-by-hand'),
   },
   {
     title: 'a decision in phase 3 or later',
     isReachedBy: (note) => note.note === 'instanceDecided' && note.phase >= 3,
-    existsWith: (switches) => !switches.includes('toss-by-hand'),
+    isReachableWith: (switches) => !switches.includes('toss-by-hand'),
   },
   {
     title: 'a recovery from a disk with votes',

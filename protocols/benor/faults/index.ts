@@ -35,7 +35,7 @@ export const benOrHarness = harnessOf<BenOrMessage, BenOrState, BenOrNote>(benOr
     genericLie.twin,
     genericLie.amnesia,
   ],
-  plots: [
+  lieCombos: [
     [benOrLie.equivocateReport, benOrLie.equivocateProposal],
     [benOrLie.equivocateReport, benOrLie.equivocateProposal, benOrLie.forgeDecision],
     [benOrLie.proposeWithoutQuorum, benOrLie.biasCoin],

@@ -101,14 +101,14 @@ export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrN
     const instance = this.#instance(number);
     const values = instance[kind].get(phase) ?? new Set();
     instance[kind].set(phase, values.add(value));
-    const where = `in phase ${phase} of instance ${number}`;
+    const position = `in phase ${phase} of instance ${number}`;
     if (kind === 'PROPOSAL' && values.has(0) && values.has(1)) {
-      violations.push({ id: 'BOI3', text: `both values were proposed ${where}` });
+      violations.push({ id: 'BOI3', text: `both values were proposed ${position}` });
     }
     checkAfterDecision(instance, number, violations);
     // All hear enough proposals in the phase after the first decision, and then vote in one more (BOI7).
     if (instance.decided && phase > instance.decided.phase + 2) {
-      const text = `a replica still votes ${where}, after a decision in phase ${instance.decided.phase}`;
+      const text = `a replica still votes ${position}, after a decision in phase ${instance.decided.phase}`;
       violations.push({ id: 'BOI7', text });
     }
     return violations;
@@ -119,20 +119,22 @@ export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrN
     violations: Violation[],
   ): void {
     const { self, open } = series;
-    const where = `in phase ${ownVotes.length} of instance ${open.instance}`;
+    const position = `in phase ${ownVotes.length} of instance ${open.instance}`;
     const tally =
       tallies.get(open.instance)?.get(ownVotes.length)?.PROPOSAL ?? new Map<never, never>();
     const others = [...tally].filter(([id]) => id !== self).slice(0, thresholds.wait - 1);
     const values = [ownVotes.at(-1)?.[1], ...others.map(([, { body }]) => body.value)];
-    const topCount = Math.max(...[0, 1].map((bit) => values.filter((one) => one === bit).length));
+    const topCount = Math.max(
+      ...[0, 1].map((bit) => values.filter((value) => value === bit).length),
+    );
     if (values.length < thresholds.wait || topCount >= thresholds.adopt) {
-      const text = `${self} flips after ${values.length} proposals, ${topCount} for a value, ${where}`;
+      const text = `${self} flips after ${values.length} proposals, ${topCount} for a value, ${position}`;
       violations.push({ id: 'BOI6', text });
     }
-    if (this.#flipped.get(self) === where) {
-      violations.push({ id: 'BOI6', text: `${self} flips twice ${where}` });
+    if (this.#flipped.get(self) === position) {
+      violations.push({ id: 'BOI6', text: `${self} flips twice ${position}` });
     }
-    this.#flipped.set(self, where);
+    this.#flipped.set(self, position);
   }
 }
 
@@ -141,7 +143,7 @@ function checkAfterDecision(instance: Instance, number: number, violations: Viol
   if (!instance.decided) return;
   const { phase, value } = instance.decided;
   for (const kind of ['REPORT', 'PROPOSAL'] as const) {
-    if ([...(instance[kind].get(phase + 1) ?? [])].every((one) => one === value)) continue;
+    if ([...(instance[kind].get(phase + 1) ?? [])].every((voted) => voted === value)) continue;
     const text = `${value} was decided in phase ${phase} of instance ${number}, but a ${kind} of the next phase differs`;
     violations.push({ id: 'BOI4', text });
   }

@@ -3,18 +3,21 @@ import type { Violation } from '#protocols/shared/checking/checker.ts';
 import { findLasso } from '#protocols/shared/checking/lasso.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { BenOrReplica } from '../replica.ts';
-import { Lockstep, splitter } from './lockstep.ts';
+import { Lockstep, splitVoteOrder } from './lockstep.ts';
 
 /** Three replicas against the splitter. All their flips agree, which is the best luck that they can have. */
 export function findLivelock(create: (context: ReplicaContext) => BenOrReplica): Violation | null {
   const run = new Lockstep(create, [0, 0, 1], () => 0);
   const lasso = findLasso(() => {
-    run.exchange(splitter);
-    run.exchange(splitter);
+    run.exchange(splitVoteOrder);
+    run.exchange(splitVoteOrder);
     // At the start of a phase, the values determine everything that follows.
     return run.decisions.size > 0 ? null : run.votes.join();
   }, 9);
   if (!lasso) return null;
-  const when = lasso.loop === 1 ? 'in every phase' : `after ${lasso.loop} phases`;
-  return { id: 'I17', text: `stuck: the same values return ${when}, and every message arrives` };
+  const periodText = lasso.loop === 1 ? 'in every phase' : `after ${lasso.loop} phases`;
+  return {
+    id: 'I17',
+    text: `stuck: the same values return ${periodText}, and every message arrives`,
+  };
 }

@@ -12,7 +12,7 @@ import type { BenOrReplica } from '../replica.ts';
 export type DeliveryOrder = (index: number, votes: readonly (Bit | null)[]) => readonly number[];
 
 /** Everybody first hears the replicas that disagree with it most. */
-export const splitter: DeliveryOrder = (index, votes) => {
+export const splitVoteOrder: DeliveryOrder = (index, votes) => {
   const others = votes.map((_, i) => i).filter((i) => i !== index);
   const differing = others.find((i) => votes[i] !== votes[index]);
   return differing === undefined ? others : [differing, ...others.filter((i) => i !== differing)];

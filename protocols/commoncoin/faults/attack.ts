@@ -85,7 +85,7 @@ export class Attack {
     switches: readonly string[] = [],
   ) {
     this.cluster = new Cluster({ create, switches, coinOf: ({ round }) => coinOf(round) });
-    this.cluster.turn(liar, attackBehaviour);
+    this.cluster.makeByzantine(liar, attackBehaviour);
     inputs.forEach((value, i) => this.cluster.propose(i, value));
   }
 

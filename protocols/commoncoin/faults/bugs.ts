@@ -10,7 +10,7 @@ import type { CoinMessage } from '../messages.ts';
 import { createReplica, type CoinEffect, type CoinReplica } from '../replica.ts';
 import type { Rules } from '../rules.ts';
 import type { CoinState } from '../state.ts';
-import { aloneWithTea } from './schedules.ts';
+import { soleValueScript } from './schedules.ts';
 
 type CoinBug = Bug<CoinMessage, CoinState, CoinNote>;
 type BugDescription = Pick<CoinBug, 'name' | 'title' | 'seenIn'> & Partial<CoinBug>;
@@ -114,7 +114,7 @@ export const bugs: readonly CoinBug[] = [
       name: 'decides-without-coin',
       title: 'A replica decides the only value that is left, whatever the coin shows',
       seenIn: 'CC8 without its comparison',
-      scripts: [aloneWithTea],
+      scripts: [soleValueScript],
     },
     { decides: (union) => union.length === 1 },
   ),

@@ -40,10 +40,10 @@ function oppositeVote(body: AgreementStatement): AgreementStatement {
   return body.kind === 'COIN' ? body : { ...body, value: otherThan(body.value) };
 }
 
-const forecastOf = (safe: string, beyond: string) => (room: ClusterCounts) =>
-  room.liars <= room.f ? safe : beyond;
+const forecastOf = (ifTolerated: string, ifTooMany: string) => (room: ClusterCounts) =>
+  room.liars <= room.f ? ifTolerated : ifTooMany;
 
-const bothValues: LieKind = {
+const voteBothValues: LieKind = {
   id: coinLie.bothValues,
   title: 'Speak for tea and for soup',
   waitsFor: 'command',
@@ -204,7 +204,7 @@ const mutator: Mutator<CoinMessage> = {
   withoutClient: (message) => message,
 };
 
-const generic = [
+const genericLies = [
   ...omissionLies,
   ...timingLies,
   ...contentLies(mutator as Mutator<unknown>),
@@ -212,13 +212,13 @@ const generic = [
 ];
 
 export const behaviours: readonly LieKind[] = [
-  bothValues,
+  voteBothValues,
   splitVotes,
   falseShare,
   withholdShare,
   peekAtCoin,
   falseDecision,
   // This protocol has no state transfer, so the lie that corrupts one is left out.
-  ...(generic.filter(({ id }) => id !== genericLie.corruptState) as LieKind[]),
+  ...(genericLies.filter(({ id }) => id !== genericLie.corruptState) as LieKind[]),
   ...tampering<CoinMessage, CoinState, CoinNote>(),
 ];

@@ -71,7 +71,7 @@ export class Cluster {
     this.step(i, { type: 'start', durable, incarnation: 1 });
   }
 
-  turn(i: number, behaviour: Behaviour): void {
+  makeByzantine(i: number, behaviour: Behaviour): void {
     const kind = behaviours.find(({ id }) => id === behaviour.what);
     if (!kind) throw new Error(`no such lie: ${behaviour.what}`);
     const baseContext = this.#contextOf(i);

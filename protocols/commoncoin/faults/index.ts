@@ -35,7 +35,7 @@ export const coinHarness = harnessOf<CoinMessage, CoinState, CoinNote>(commonCoi
     genericLie.amnesia,
   ],
   firstLies: { leader: coinLie.splitVotes, other: coinLie.splitVotes },
-  plots: [
+  lieCombos: [
     [coinLie.bothValues, coinLie.splitVotes],
     [coinLie.peekAtCoin],
     [coinLie.bothValues, coinLie.splitVotes, coinLie.withholdShare],

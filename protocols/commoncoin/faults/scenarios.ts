@@ -1,6 +1,6 @@
 /** Captioned scenarios of the agreement. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
 import type { Scenario, CaptionedStop } from '#protocols/shared/checking/scenario.ts';
-import { aloneWithTea, attack, falseShare, partTicks } from './schedules.ts';
+import { soleValueScript, attack, falseShare, partTicks } from './schedules.ts';
 
 const captionAfter = (parts: number, title: string, text: string): CaptionedStop => ({
   at: parts * partTicks,
@@ -8,7 +8,7 @@ const captionAfter = (parts: number, title: string, text: string): CaptionedStop
   text,
 });
 
-const onlyTea = captionAfter(
+const soleValueStop = captionAfter(
   1,
   'Only tea',
   'Ana, Ben and Eva have heard only of tea so far. Ana has three CONF messages for tea alone. Can she decide tea?',
@@ -79,16 +79,16 @@ export const scenarios: readonly Scenario[] = [
   },
   {
     name: 'only-tea-is-left',
-    title: aloneWithTea.title,
+    title: soleValueScript.title,
     intro: 'Ana and Ben want tea, Eva and Ida want soup. Nobody lies.',
-    script: { ...aloneWithTea, bug: 'decides-without-coin' },
+    script: { ...soleValueScript, bug: 'decides-without-coin' },
     showsPicture: true,
     versions: [
       {
         title: 'Decide at once',
         bug: 'decides-without-coin',
         stops: [
-          onlyTea,
+          soleValueStop,
           captionAfter(
             2,
             'The coin',
@@ -105,7 +105,7 @@ export const scenarios: readonly Scenario[] = [
         title: 'Only if the coin agrees',
         bug: null,
         stops: [
-          onlyTea,
+          soleValueStop,
           captionAfter(
             2,
             'The coin',

@@ -47,9 +47,9 @@ function scriptOf(
   first: readonly ScriptAction[],
   parts: readonly ScriptAction[][][],
 ): Script {
-  const steps = parts.flatMap((moments, part) => {
-    const spacing = Math.floor(partTicks / (moments.length + 1));
-    return moments.flatMap((actions, i) =>
+  const steps = parts.flatMap((moveGroups, part) => {
+    const spacing = Math.floor(partTicks / (moveGroups.length + 1));
+    return moveGroups.flatMap((actions, i) =>
       stepsAt(part * partTicks + (i + 1) * spacing, ...actions),
     );
   });
@@ -87,7 +87,7 @@ const exchange = (all: readonly number[], kind: string, value?: Bit): Move[] =>
   );
 
 /** Ana and Ben want tea, Eva and Ida soup. Ana ends the round with tea alone, the others with both values. */
-export const onlyAnaHasTea: readonly Move[][] = [
+export const leaveSoleValue: readonly Move[][] = [
   [
     ...exchange([eva, ben, ana], 'BVAL', 0),
     ...exchange([ana, ben, eva], 'AUX'),
@@ -104,11 +104,11 @@ export const onlyAnaHasTea: readonly Move[][] = [
 ];
 
 /** Nobody lies, and the coin shows soup. */
-export const aloneWithTea = scriptOf(
+export const soleValueScript = scriptOf(
   'Only tea is left: why not decide it?',
   proposeAll([0, 0, 1, 1]),
   [
-    ...onlyAnaHasTea.map(oneByOne),
+    ...leaveSoleValue.map(oneByOne),
     [[{ type: 'cut', from: [ana], to: [ben, eva, ida], bothWays: true }, { type: 'unfreeze' }]],
   ],
 );

@@ -11,21 +11,21 @@ import { generalsLie } from './lie-ids.ts';
 
 type GeneralsBug = Bug<OrderMessage, GeneralsState, GeneralsNote>;
 
-interface Mistake extends Pick<GeneralsBug, 'name' | 'title' | 'seenIn' | 'switches'> {
+interface BugSpec extends Pick<GeneralsBug, 'name' | 'title' | 'seenIn' | 'switches'> {
   readonly overrides: Partial<Rules>;
   /** The size of a cluster, and the lies that show the mistake there. Only a liar's links are slow. */
   readonly trigger: readonly [number, ...ScriptAction[]];
 }
 
-export const mistakes: readonly Mistake[] = [
+export const bugSpecs: readonly BugSpec[] = [
   {
     name: 'silence-repeats',
     title: 'Silence counts as the order that was heard last',
     seenIn: 'BG3',
     overrides: {
-      orderOn: (path, heard) =>
-        heard.find((entry) => entry.path === path)?.order ??
-        heard.findLast(({ order }) => order !== null)?.order ??
+      orderOn: (path, received) =>
+        received.find((entry) => entry.path === path)?.order ??
+        received.findLast(({ order }) => order !== null)?.order ??
         retreat,
     },
     trigger: [
@@ -132,7 +132,7 @@ export const mistakes: readonly Mistake[] = [
   },
 ];
 
-export const bugs = mistakes.map(({ overrides, trigger, ...mistake }): GeneralsBug => {
+export const bugs = bugSpecs.map(({ overrides, trigger, ...mistake }): GeneralsBug => {
   const [nodes, ...lies] = trigger;
   return {
     ...mistake,

@@ -8,7 +8,7 @@ export const deepStates: readonly DeepState<GeneralsState, GeneralsNote>[] = [
   {
     title: 'a silence counted as retreat',
     isReachedBy: (note) => note.note === 'silence',
-    existsWith: (enabled) => !settingOf(enabled).isSigned,
+    isReachableWith: (enabled) => !settingOf(enabled).isSigned,
   },
   {
     title: 'a third order decided',

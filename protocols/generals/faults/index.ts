@@ -19,7 +19,7 @@ export const generalsHarness = harnessOf(generals, {
   milestoneOf: (note) => milestoneOf(note),
   messageNames: ['ATTACK', 'RETREAT'],
   deepStates,
-  plots: [
+  lieCombos: [
     [generalsLie.collude],
     [generalsLie.collude, generalsLie.sendLate],
     [generalsLie.equivocate, generalsLie.sendLate],

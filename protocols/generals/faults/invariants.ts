@@ -3,7 +3,7 @@ import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/chec
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
 import { keyOf } from '../durable.ts';
-import { wordFor, type GeneralsNote } from '../events.ts';
+import { orderName, type GeneralsNote } from '../events.ts';
 import type { OrderMessage } from '../messages.ts';
 import { commander, valueOf, type Order, type General } from '../rules.ts';
 import type { GeneralsState, Instance } from '../state.ts';
@@ -12,7 +12,7 @@ import { TerminationChecker } from './termination.ts';
 type Effects = readonly Effect<OrderMessage, GeneralsNote>[];
 
 interface DecisionRecord {
-  readonly by: ReplicaId;
+  readonly decider: ReplicaId;
   readonly instance: Instance;
 }
 
@@ -76,14 +76,16 @@ export class GeneralsInvariants implements Checker<OrderMessage, GeneralsState, 
   *#checkDecision(state: GeneralsState, instance: Instance): Iterable<Violation> {
     const { self, voters, isSigned } = state;
     const { number } = instance;
-    const describe = (who: ReplicaId, { decision }: Instance) =>
-      `${who} decided ${wordFor(decision as Order)}`;
-    const others = (this.#decided.get(number) ?? []).filter(({ by }) => !this.#faulty.has(by));
-    this.#decided.set(number, [...others, { by: self, instance }]);
+    const describe = (general: ReplicaId, { decision }: Instance) =>
+      `${general} decided ${orderName(decision as Order)}`;
+    const others = (this.#decided.get(number) ?? []).filter(
+      ({ decider }) => !this.#faulty.has(decider),
+    );
+    this.#decided.set(number, [...others, { decider: self, instance }]);
     const commanderId = voters[commander] as ReplicaId;
     const ordered = this.#orders.get(number);
     if (!this.#faulty.has(commanderId) && ordered !== instance.decision) {
-      const order = ordered === undefined ? 'nothing' : wordFor(ordered);
+      const order = ordered === undefined ? 'nothing' : orderName(ordered);
       yield {
         id: 'BGI2',
         text: `${describe(self, instance)}, but the honest ${commanderId} ordered ${order}`,
@@ -93,10 +95,10 @@ export class GeneralsInvariants implements Checker<OrderMessage, GeneralsState, 
       if (other.instance.decision !== instance.decision) {
         yield {
           id: 'BGI1',
-          text: `${describe(self, instance)}, but ${describe(other.by, other.instance)}`,
+          text: `${describe(self, instance)}, but ${describe(other.decider, other.instance)}`,
         };
       } else if (isSigned && ordersIn(other.instance) !== ordersIn(instance)) {
-        yield { id: 'BGI5', text: `${self} and ${other.by} know different signed orders` };
+        yield { id: 'BGI5', text: `${self} and ${other.decider} know different signed orders` };
       } else if (!isSigned) yield* this.#checkValues(state, instance, other);
     }
   }
@@ -107,12 +109,12 @@ export class GeneralsInvariants implements Checker<OrderMessage, GeneralsState, 
     instance: Instance,
     other: DecisionRecord,
   ) {
-    const peer: General = { ...general, self: voters.indexOf(other.by) };
+    const peer: General = { ...general, self: voters.indexOf(other.decider) };
     const ownOrder = instance.heard.find(({ path }) => path === `${commander}`)?.order ?? 0;
     const isWithinBound = this.#faulty.size <= general.m && general.n > 3 * general.m;
     if (!isWithinBound || general.m === 0) return;
     if (valueOf(`${commander}${general.self}`, other.instance.heard, peer) === ownOrder) return;
-    yield { id: 'BGI3', text: `${other.by} is wrong about what ${self} heard` };
+    yield { id: 'BGI3', text: `${other.decider} is wrong about what ${self} heard` };
   }
 }
 

@@ -21,7 +21,7 @@ export interface SentOrder {
   readonly order: Order;
 }
 
-export interface Situation {
+export interface LockstepSetup {
   readonly n: number;
   readonly switches?: readonly string[];
   readonly order: Order;
@@ -40,10 +40,10 @@ export interface Result {
   /** Those of `messages` with a false signature. A host refuses them before its core sees them. */
   readonly forged: readonly SentOrder[];
   /** The violated condition. IC1: loyal lieutenants disagree. IC2: they disobey a loyal commander. */
-  readonly broken: 'IC1' | 'IC2' | null;
+  readonly violated: 'IC1' | 'IC2' | null;
 }
 
-export function play(situation: Situation): Result {
+export function play(situation: LockstepSetup): Result {
   const { n, switches = [], order, liars, lie } = situation;
   const voters = Array.from({ length: n }, (_, i) => `${i}` as ReplicaId);
   const context = { voters, switches, timing: profiles.fast };
@@ -61,7 +61,7 @@ export function play(situation: Situation): Result {
   function send(from: number, to: number, honest: OrderMessage): void {
     const sent = { path: honest.path.join(''), to, order: honest.order };
     for (const value of liars.includes(from) ? lie(sent) : [sent.order]) {
-      const chain = honest.chain.map((one) => ({ ...one, body: { ...one.body, order: value } }));
+      const chain = honest.chain.map((item) => ({ ...item, body: { ...item.body, order: value } }));
       const texts = chain.map(({ signer, body }) => signer + canonical(body));
       if (!liars.includes(from)) signed.add(texts.at(-1) ?? '');
       messages.push({ ...sent, order: value });
@@ -91,23 +91,26 @@ export function play(situation: Situation): Result {
   }
 
   const instances = generals.map(({ state }) => state.instances[0]);
-  const decisions = instances.map((one) => one?.decision ?? null);
-  const heard = instances.map((one) => one?.heard ?? []);
-  return { decisions, heard, messages, forged, broken: conditionBroken(situation, decisions) };
+  const decisions = instances.map((item) => item?.decision ?? null);
+  const heard = instances.map((item) => item?.heard ?? []);
+  return { decisions, heard, messages, forged, violated: violatedCondition(situation, decisions) };
 }
 
-function conditionBroken(situation: Situation, decisions: Result['decisions']): Result['broken'] {
+function violatedCondition(
+  situation: LockstepSetup,
+  decisions: Result['decisions'],
+): Result['violated'] {
   const { liars, order } = situation;
   const honest = decisions.filter((_, i) => i !== commander && !liars.includes(i));
-  if (!liars.includes(commander) && honest.some((one) => one !== order)) return 'IC2';
+  if (!liars.includes(commander) && honest.some((item) => item !== order)) return 'IC2';
   return new Set(honest).size > 1 ? 'IC1' : null;
 }
 
 /** Enumerates all runs: both orders, and every choice from `options` for each message of a traitor. */
-export function* situationsOf(
-  base: Pick<Situation, 'n' | 'switches' | 'liars' | 'rules'>,
+export function* lockstepSetups(
+  base: Pick<LockstepSetup, 'n' | 'switches' | 'liars' | 'rules'>,
   options: readonly (readonly Order[])[],
-): Generator<Situation> {
+): Generator<LockstepSetup> {
   const keyOf = ({ path, to }: SentOrder): string => `${path} ${to}`;
   const all = play({ ...base, order: 0, lie: ({ order }) => [order] }).messages;
   const keys = all.filter(({ path }) => base.liars.includes(Number(path.at(-1)))).map(keyOf);

@@ -18,12 +18,12 @@ export const leo = 4;
 
 export const lie = (
   machine: number,
-  what: string,
+  lieId: string,
   overrides: Partial<Behaviour> = {},
 ): ScriptAction => ({
   type: 'turn',
   machine,
-  behaviour: { what, to: null, with: [], when: null, ...overrides },
+  behaviour: { what: lieId, to: null, with: [], when: null, ...overrides },
 });
 
 /** After the `faults`, the commander orders the attack at tick 100. */

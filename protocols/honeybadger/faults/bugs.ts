@@ -8,7 +8,7 @@ import type { BadgerMessage } from '../messages.ts';
 import { createReplica } from '../replica.ts';
 import * as honest from '../rules.ts';
 import type { BadgerState } from '../state.ts';
-import { batchForTwo, differentDeliveries, oneIsDown, twoBatches } from './schedules.ts';
+import { partialBroadcast, differentDeliveries, oneIsDown, twoBatches } from './schedules.ts';
 
 type BadgerBug = Bug<BadgerMessage, BadgerState, BadgerNote>;
 
@@ -32,7 +32,7 @@ export const bugs: readonly BadgerBug[] = [
       breaks: 'liveness',
     },
     { readyFor: ({ echoes }, n) => honest.digestWithVotes(byzantineQuorum(n), echoes) },
-    batchForTwo,
+    partialBroadcast,
   ),
   bug(
     {

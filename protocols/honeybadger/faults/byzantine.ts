@@ -150,7 +150,7 @@ const noEcho: LieKind = {
 /** The generator of G1: a well-formed share of nobody's key. */
 const share =
   '97f1d3a73197d7942695638c4fa9ac0fc3688c4f9774b905a14e3a3f171bac586c55e83ff97a1aeffb3af00adb22c6bb';
-const falsified = <S extends Signed>(signed: S): S => ({
+const withFalseShare = <S extends Signed>(signed: S): S => ({
   ...signed,
   signature: notYetSigned,
   share,
@@ -167,12 +167,15 @@ const falseShares: LieKind = {
       if (message.type === 'SHARES') {
         // Another lie may pass on the shares of others, which the liar cannot sign.
         const shares = message.shares.map((signed) =>
-          signed.signer === liar.self ? falsified(signed) : signed,
+          signed.signer === liar.self ? withFalseShare(signed) : signed,
         );
         return send(to, { ...message, shares });
       }
       const isCoin = message.type === 'COIN' && isOwn(message, liar.self);
-      return send(to, isCoin ? { ...message, statement: falsified(message.statement) } : message);
+      return send(
+        to,
+        isCoin ? { ...message, statement: withFalseShare(message.statement) } : message,
+      );
     }),
 };
 

@@ -39,7 +39,7 @@ export const badgerHarness = harnessOf(honeyBadger, {
     genericLie.twin,
     genericLie.amnesia,
   ],
-  plots: [
+  lieCombos: [
     [badgerLie.equivocate, badgerLie.splitVotes],
     [badgerLie.batchToSome, badgerLie.noEcho, badgerLie.falseShares],
   ],

@@ -15,11 +15,11 @@ export const write = (at: number, client: number, value: string, key = 'lunch'):
   command: { op: 'put', key, value },
 });
 
-export const lie = (machine: number, what: string, to: number[] | null = null): ScriptStep => ({
+export const lie = (machine: number, lieId: string, to: number[] | null = null): ScriptStep => ({
   type: 'turn',
   at: 0,
   machine,
-  behaviour: { what, to, with: [], when: null },
+  behaviour: { what: lieId, to, with: [], when: null },
 });
 
 /** Messages from one machine to others wait until tick `ticks`. */
@@ -58,7 +58,7 @@ export const twoBatches = healingScript(
 );
 
 /** Only one honest replica gets three READYs, so the others cannot learn the slot from f + 1 reports (HBS4, HBR14). */
-export const batchForTwo = scriptOf(
+export const partialBroadcast = scriptOf(
   'a proposer sends its batch to two of the three others, and its READY to one',
   [
     lie(0, genericLie.silentToSome, [3]),

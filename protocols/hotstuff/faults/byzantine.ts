@@ -123,7 +123,7 @@ function batchBelow({ justify }: Block, { state }: Liar): Batch {
 
 /** A copy of the block with another batch, if the liar knows one. */
 function otherBlock(block: Block, liar: Liar): Block {
-  const batch = otherBatch(block.batch, liar.state.requests.inTurn());
+  const batch = otherBatch(block.batch, liar.state.requests.roundRobin());
   return {
     ...block,
     batch: batch.length + block.batch.length > 0 ? batch : batchBelow(block, liar),
@@ -145,9 +145,9 @@ const equivocate: LieKind = {
     const accomplices = accomplicesOf(behaviour, liar);
     const { self, state, timing } = liar;
     const isIdle = (): boolean => currentLeader(state) === self && state.requests.size === 0;
-    const awaitTwo = awaitTwoCommands<HotStuffMessage, HotStuffNote>(timing, isIdle);
+    const awaitCommands = awaitTwoCommands<HotStuffMessage, HotStuffNote>(timing, isIdle);
     return (event, step) =>
-      awaitTwo(event, step).flatMap((effect) => {
+      awaitCommands(event, step).flatMap((effect) => {
         if (effect.type !== 'send' || !isProposal(effect.message, liar)) return [effect];
         const other = withBlock(effect.message, otherBlock(effect.message.block, liar), liar);
         const [first, second] = audiences(effect.to, victims, accomplices);
@@ -579,7 +579,7 @@ const voteTwice: LieKind = twoVotes(hotStuffLie.voteTwice, ['E2'], (message, { s
 });
 
 /** Lies that colluding replicas combine: for forks in one view or across views, as twins, and to stall every view. */
-export const hotStuffPlots: readonly (readonly string[])[] = [
+export const hotStuffLieCombos: readonly (readonly string[])[] = [
   [hotStuffLie.equivocate, hotStuffLie.voteForBoth],
   [hotStuffLie.voteAgainstLock, hotStuffLie.staleCertificate, hotStuffLie.falseTimeout],
   [

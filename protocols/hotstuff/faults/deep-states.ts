@@ -24,14 +24,14 @@ export const deepStates: readonly DeepState<HotStuffState, HotStuffNote>[] = [
   },
 ];
 
-const chunkLabel = (height: number, piece: number) =>
-  `FETCH-STATE with height ${height}, piece ${piece}`;
+const chunkLabel = (height: number, chunkIndex: number) =>
+  `FETCH-STATE with height ${height}, piece ${chunkIndex}`;
 
 export const echoRules: readonly EchoRule<HotStuffMessage>[] = [
   {
     inRequest: (message) =>
       message.type === 'FETCH-STATE'
-        ? message.pieces.map((piece) => chunkLabel(message.height, piece))
+        ? message.pieces.map((chunkIndex) => chunkLabel(message.height, chunkIndex))
         : [],
     inReply: (message) =>
       message.type === 'DATA' ? chunkLabel(message.height, message.piece) : null,

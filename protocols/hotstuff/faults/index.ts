@@ -6,7 +6,7 @@ import { harnessOf, type Milestone, type TestHarness } from '#protocols/shared/c
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import * as basicRules from '../basic.ts';
 import { basicBugs, bugs, type HotStuffBug, paperPacemakerVariant } from './bugs.ts';
-import { type FirstVote, hotStuffBehaviours, hotStuffPlots } from './byzantine.ts';
+import { type FirstVote, hotStuffBehaviours, hotStuffLieCombos } from './byzantine.ts';
 import { digestOf, voteBodies } from '../certificates.ts';
 import * as chainedRules from '../chained.ts';
 import { deepStates, echoRules } from './deep-states.ts';
@@ -81,7 +81,7 @@ function harnessWith(
       const block = v.safeParse(blockSchema, value);
       return block.success ? digestOf(block.output, setting) : null;
     },
-    plots: hotStuffPlots,
+    lieCombos: hotStuffLieCombos,
     // Each Byzantine replica can stall the view that it leads until that view times out.
     answerTimeoutsMax: (failed) => 5 + 6 * failed,
     backsOff: true,

@@ -138,8 +138,8 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
     );
     const areVoters = [...signers].every((signer) => setting.voters.includes(signer));
     if (signers.size < quorumOf(setting) || !matching || !areVoters) {
-      const flaw = matching ? 'too few voters signed it' : 'its votes are for something else';
-      this.#fail('CI6', `${self} accepted a certificate for view ${view}, but ${flaw}`);
+      const defect = matching ? 'too few voters signed it' : 'its votes are for something else';
+      this.#fail('CI6', `${self} accepted a certificate for view ${view}, but ${defect}`);
     }
   }
 

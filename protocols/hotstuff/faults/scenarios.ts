@@ -20,10 +20,10 @@ const putColour = (at: number, value: string): ScriptStep => ({
 const write = (client: number, value: string) =>
   ({ type: 'request', client, command: { op: 'put', key: 'x', value } }) as const;
 
-const startLie = (what: string): ScriptAction => ({
+const startLie = (lieId: string): ScriptAction => ({
   type: 'turn',
   machine: 1,
-  behaviour: { what, to: null, with: [], when: null },
+  behaviour: { what: lieId, to: null, with: [], when: null },
 });
 
 /** These replicas give up their view; by default all that still run. */

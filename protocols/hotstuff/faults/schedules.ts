@@ -18,12 +18,12 @@ const putSteps = (at: number, client: number, count: number): ScriptStep[] =>
     command: { op: 'put', key: 'k', value: `${client}.${i}` },
   }));
 
-/** From tick `at` on, `machine` tells the lie `what` to everybody. */
-const startLie = (at: number, machine: number, what: string): ScriptStep => ({
+/** From tick `at` on, `machine` tells the lie `lieId` to everybody. */
+const startLie = (at: number, machine: number, lieId: string): ScriptStep => ({
   type: 'turn',
   at,
   machine,
-  behaviour: { what, to: null, with: [], when: null },
+  behaviour: { what: lieId, to: null, with: [], when: null },
 });
 
 /** Machine 0 shows invalid certificates, one kind after the other. */

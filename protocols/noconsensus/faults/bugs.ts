@@ -75,7 +75,7 @@ const readsOwnCopy = withStep(({ step }) => (event) => {
 });
 
 /** A buggy replica that drops its own acknowledgement, so a client waits while its replica is cut off. */
-const waitsForAnother = withStep(({ state: { self }, step }) => (event) => {
+const dropsOwnAck = withStep(({ state: { self }, step }) => (event) => {
   const isOwn = event.type === 'receive' && event.from === self;
   return isOwn ? [] : step(event);
 });
@@ -151,7 +151,7 @@ export const bugs: readonly StoreBug[] = [
     title: 'With W = 1, a write still waits for another replica',
     seenIn: 'leaves out “its own included” in NC4',
     breaks: 'safety',
-    create: waitsForAnother,
+    create: dropsOwnAck,
     scripts: [],
   },
 ];

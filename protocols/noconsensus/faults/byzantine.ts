@@ -24,7 +24,7 @@ const tamperWith =
     );
 
 /** Confirms the writes of replicas and the puts of clients, without a step. */
-const storingNothing: LieKind['begin'] = () => (event, step) => {
+const ackWithoutStoring: LieKind['begin'] = () => (event, step) => {
   if (event.type === 'receive' && event.message.type === 'Write') {
     const { client, seq } = event.message.version;
     return send([event.from], { type: 'Written', client, seq });
@@ -48,7 +48,7 @@ export const behaviours: readonly LieKind[] = [
     forecast: () =>
       'A put that you get from a client vanishes. A later repair brings you the writes of the others.',
     convictedBy: [],
-    begin: storingNothing,
+    begin: ackWithoutStoring,
   },
   {
     id: storeLie.futureTimestamps,

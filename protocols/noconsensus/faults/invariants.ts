@@ -143,7 +143,7 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
     const minStamp = this.#minStamps.get(requestIdOf(request));
     if (!minStamp || 2 * quorum <= voters.length || this.#liars.size > 0) return;
     const versions = this.#versions.get(request.command.key) ?? [];
-    if (versions.findLast((one) => one.value === value && !isBelow(one, minStamp))) return;
+    if (versions.findLast((other) => other.value === value && !isBelow(other, minStamp))) return;
     yield {
       id: 'NCI6',
       text: `${requestIdOf(request)} misses the answered write ${requestIdOf(minStamp)}`,

@@ -1,7 +1,7 @@
 /** Captioned scenarios of the store. `tests/protocols/noconsensus/scenarios.test.ts` checks what they say. */
 import type { Scenario, CaptionedStop } from '#protocols/shared/checking/scenario.ts';
 import {
-  chat,
+  conflictFreeChat,
   clockAhead,
   nonMonotonicRead,
   conflictingCas,
@@ -102,7 +102,7 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'chat',
     title: 'A chat loses nothing',
-    script: chat,
+    script: conflictFreeChat,
     versions: singleVersion(
       {
         at: 90,

@@ -17,12 +17,12 @@ const request = (client: number, command: Command): ScriptAction => ({
 const put = (client: number, key: string, value: string) =>
   request(client, { op: 'put', key, value });
 const getLunch = (client: number) => request(client, { op: 'get', key: 'lunch' });
-const buy = (client: number, value: string) =>
+const buyCar = (client: number, value: string) =>
   request(client, { op: 'cas', key: 'car', expected: 'for sale', value });
 
-const sides = { from: [0, 1], to: [2, 3, 4] };
-const split: ScriptAction = { type: 'cut', ...sides, bothWays: true };
-const reconnect: ScriptAction = { type: 'mend', ...sides };
+const partitionSides = { from: [0, 1], to: [2, 3, 4] };
+const split: ScriptAction = { type: 'cut', ...partitionSides, bothWays: true };
+const reconnect: ScriptAction = { type: 'mend', ...partitionSides };
 const withMajorities = { switches: [majoritiesSwitch.name] };
 
 function scriptOf(
@@ -59,8 +59,8 @@ export const conflictingWrites = scriptOf('Both sides of a partition write the l
 export const conflictingCas = scriptOf('Both sides of a partition buy the one car', {
   10: [put(0, 'car', 'for sale')],
   30: [split],
-  40: [buy(0, 'sold to S1')],
-  60: [buy(2, 'sold to S3')],
+  40: [buyCar(0, 'sold to S1')],
+  60: [buyCar(2, 'sold to S3')],
   100: [reconnect],
 });
 
@@ -77,17 +77,17 @@ export const smallerSideWaits = scriptOf(
   'With majorities, the smaller side of a partition waits',
   {
     ...writesOnBothSides,
-    10: sides.from.map((machine) => ({
+    10: partitionSides.from.map((machine) => ({
       type: 'link',
       machine,
-      peers: sides.to,
+      peers: partitionSides.to,
       cut: 'both',
       faults: null,
     })),
-    1_000: sides.from.map((machine) => ({
+    1_000: partitionSides.from.map((machine) => ({
       type: 'link',
       machine,
-      peers: sides.to,
+      peers: partitionSides.to,
       cut: null,
       faults: null,
     })),
@@ -109,7 +109,7 @@ export const nonMonotonicRead = scriptOf(
 );
 
 /** Each chat line's key is its writer and line number, so no writes conflict (NCS5). */
-export const chat = scriptOf('Each line of a chat has its own key', {
+export const conflictFreeChat = scriptOf('Each line of a chat has its own key', {
   10: [split],
   20: [put(0, 'S1/1', 'hello'), put(2, 'S3/1', 'anybody?')],
   40: [put(1, 'S2/1', 'lunch?'), put(2, 'S3/2', 'I am here')],

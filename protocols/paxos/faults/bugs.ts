@@ -25,7 +25,7 @@ interface BugSpec extends Pick<PaxosBug, 'name' | 'title' | 'seenIn'> {
 }
 
 /** Returns `rules` with the snapshot interval that the simulation configures. */
-export function compacting(
+export function withCompaction(
   rules: honest.Rules,
   { every, kept }: ScriptWorld['snapshots'],
 ): honest.Rules {
@@ -41,7 +41,7 @@ const withoutWrites =
     effects.map((effect) => {
       if (effect.type !== 'persist') return effect;
       const writes = effect.writes.filter(
-        (one) => one.type !== 'put' || !one.key.startsWith(prefix),
+        (write) => write.type !== 'put' || !write.key.startsWith(prefix),
       );
       return { ...effect, writes };
     });
@@ -270,7 +270,7 @@ export function bugsOf(protocol: string): PaxosBug[] {
     breaks: breaks ?? 'safety',
     scripts: bugScripts[words.name] ?? [],
     create(context, snapshots) {
-      const buggyRules = compacting({ ...honest, ...rules }, snapshots);
+      const buggyRules = withCompaction({ ...honest, ...rules }, snapshots);
       const replica = createReplica(context, settingOf(protocol, context), buggyRules);
       if (!edit) return replica;
       return { state: replica.state, step: (event) => edit(replica.step(event), replica) };

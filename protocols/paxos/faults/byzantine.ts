@@ -14,9 +14,9 @@ import { paxosLie } from './lie-ids.ts';
 type LieKind = BehaviourKind<PaxosMessage, PaxosState, PaxosNote>;
 type LieInfo = Pick<LieKind, 'id' | 'title' | 'waitsFor' | 'targetsHalf'>;
 
-function lie(about: LieInfo, effect: string, begin: LieKind['begin']): LieKind {
+function lie(info: LieInfo, effect: string, begin: LieKind['begin']): LieKind {
   const forecast = () => `${effect} Paxos tolerates no liar: one is enough.`;
-  return { ...about, forecast, convictedBy: [], begin };
+  return { ...info, forecast, convictedBy: [], begin };
 }
 
 /** A command that nobody has asked for. */

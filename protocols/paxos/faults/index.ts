@@ -6,7 +6,7 @@ import { messageSchema } from '../messages.ts';
 import { settingOf, type PaxosProtocol } from '../protocol.ts';
 import { createReplica } from '../replica.ts';
 import * as rules from '../rules.ts';
-import { bugsOf, compacting } from './bugs.ts';
+import { bugsOf, withCompaction } from './bugs.ts';
 import { paxosBehaviours } from './byzantine.ts';
 import { deepStatesOf, echoRules } from './deep-states.ts';
 import { PaxosInvariants } from './invariants.ts';
@@ -23,7 +23,7 @@ export function paxosHarness(protocol: PaxosProtocol) {
   const { name } = protocol;
   return harnessOf(protocol, {
     create: (context, snapshots) =>
-      createReplica(context, settingOf(name, context), compacting(rules, snapshots)),
+      createReplica(context, settingOf(name, context), withCompaction(rules, snapshots)),
     messageNames: [...typesIn(messageSchema), 'Heartbeat', 'HeartbeatResponse'],
     proposals: ['Accept', 'Propose'],
     fetchMessages: ['Fetch'],

@@ -160,7 +160,7 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
       const vote = write.value as unknown as Vote;
       // A decision is written like a vote, and followed by the number of decided slots.
       const upTo = writes.findLast(
-        (one, k) => k > i && one.type === 'put' && one.key === 'decided',
+        (other, k) => k > i && other.type === 'put' && other.key === 'decided',
       );
       if (upTo?.type === 'put' && vote.slot <= (upTo.value as number)) continue;
       incarnation.pending.push(vote);
@@ -213,7 +213,9 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
       if (history.chosen && !isSame(history.chosen.value, vote.value)) {
         return this.#fail('SPI1', `two values are chosen in slot ${slot}`);
       }
-      const isInvented = vote.value.requests.some((one) => !this.#requested.has(requestKey(one)));
+      const isInvented = vote.value.requests.some(
+        (other) => !this.#requested.has(requestKey(other)),
+      );
       if (isInvented && !this.#hasLiar) this.#fail('SPI2', `nobody asked for slot ${slot}`);
       if (!history.chosen || isBefore(vote, history.chosen)) history.chosen = vote;
     }
@@ -223,7 +225,7 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
   /** The paper's P2a: every vote after the `chosen` one has its value. */
   #checkLaterVotes(state: Readonly<PaxosState>, chosen: Vote, allVotes: readonly Vote[]): void {
     const conflict = allVotes.find(
-      (one) => isBefore(chosen, one) && !isSame(one.value, chosen.value),
+      (other) => isBefore(chosen, other) && !isSame(other.value, chosen.value),
     );
     if (!conflict) return;
     const isNoop = conflict.value.requests.length === 0;
@@ -283,7 +285,7 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
   #checkSafeValue({ voters }: Readonly<PaxosState>, proposal: Omit<Vote, 'step'>): void {
     const { slot, ballot, value } = proposal;
     const { votes } = this.#history(slot);
-    const lastVotes = voters.map((id) => votes.get(id)?.findLast((one) => one.ballot < ballot));
+    const lastVotes = voters.map((id) => votes.get(id)?.findLast((other) => other.ballot < ballot));
     let highestWithValue = 0;
     for (const vote of lastVotes) {
       if (vote && isSame(vote.value, value))

@@ -23,10 +23,10 @@ const dropAll: ScriptAction = { type: 'dropAll' };
 
 /** The oldest packet from `from` to each of `to` arrives. */
 export const deliver = (from: number, ...to: number[]): ScriptAction[] =>
-  to.map((one) => ({ type: 'deliver', from, to: one, nth: 0 }));
+  to.map((receiver) => ({ type: 'deliver', from, to: receiver, nth: 0 }));
 /** The oldest packet from each of `from` arrives at `to`. */
 export const deliverTo = (to: number, ...from: number[]): ScriptAction[] =>
-  from.flatMap((one) => deliver(one, to));
+  from.flatMap((receiver) => deliver(receiver, to));
 /** The machine crashes with its client, and all packets are lost. */
 const crashWithClient = (machine: number): ScriptAction[] => [
   { type: 'crash', machine, write: 'lost' },

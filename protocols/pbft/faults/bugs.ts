@@ -24,7 +24,7 @@ import {
   checkpointTwice,
   falseCheckpoint,
   falseNewView,
-  viewLeap,
+  viewChangeSpam,
   preparedByOne,
   preparedTwoViewsAgo,
   prepareTwice,
@@ -391,7 +391,7 @@ const viewChangeBugs: readonly PbftBug[] = [
         return Math.max(...higher.map(({ body }) => body.view));
       },
     },
-    [viewLeap],
+    [viewChangeSpam],
   ),
   bug(
     {
@@ -469,7 +469,7 @@ const timerBugs: readonly PbftBug[] = [
       seenIn: 'P14; classic mistake 9',
       breaks: 'liveness',
     },
-    { isAwaitedDone: ({ awaitedRequest }) => awaitedRequest !== null },
+    { isAwaitedExecuted: ({ awaitedRequest }) => awaitedRequest !== null },
   ),
   bug(
     {

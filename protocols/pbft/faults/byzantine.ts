@@ -135,12 +135,12 @@ const equivocate: LieKind = {
     const accomplices = accomplicesOf(behaviour, liar);
     const { state, timing } = liar;
     const isIdle = (): boolean => isActivePrimary(state) && state.requests.size === 0;
-    const awaitTwo = awaitTwoCommands<PbftMessage, PbftNote>(timing, isIdle);
+    const awaitCommands = awaitTwoCommands<PbftMessage, PbftNote>(timing, isIdle);
     return (event, step) =>
-      awaitTwo(event, step).flatMap((effect) => {
+      awaitCommands(event, step).flatMap((effect) => {
         if (effect.type !== 'send' || !isProposal(effect.message, liar)) return [effect];
         const { batch } = effect.message;
-        const other = withBatch(effect.message, otherBatch(batch, state.requests.inTurn()));
+        const other = withBatch(effect.message, otherBatch(batch, state.requests.roundRobin()));
         const [first, second] = audiences(effect.to, victims, accomplices);
         return [{ ...effect, to: first }, ...send<PbftMessage, PbftNote>(second, other)];
       });
@@ -672,7 +672,7 @@ const clientLies: readonly LieKind[] = [readOnlyAttack, falseTentativeReply];
  * Lies that colluding replicas combine: for a fork in one view, for forks across views, as twins, and for view changes
  * without end.
  */
-export const pbftPlots: readonly (readonly string[])[] = [
+export const pbftLieCombos: readonly (readonly string[])[] = [
   [pbftLie.equivocate, pbftLie.voteForBoth],
   [pbftLie.proposeToSome, pbftLie.hidePrepared],
   [pbftLie.equivocate, pbftLie.voteForBoth, pbftLie.hidePrepared],

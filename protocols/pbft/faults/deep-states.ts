@@ -12,22 +12,22 @@ export const deepStates: readonly DeepState<PbftState, PbftNote>[] = [
   {
     title: 'a view change that fails, and another after it',
     isReachedBy: (note) => note.note === 'viewChangeStarted' && note.reason === 'new-view-late',
-    existsWith: (enabled) => !enabled.includes('complaints'),
+    isReachableWith: (enabled) => !enabled.includes('complaints'),
   },
   {
     title: 'a complaint about a view that does not begin',
     isReachedBy: (note) => note.note === 'complained' && note.reason === 'new-view-late',
-    existsWith: (enabled) => enabled.includes('complaints'),
+    isReachableWith: (enabled) => enabled.includes('complaints'),
   },
   {
     title: 'a complaint withdrawn',
     isReachedBy: (note) => note.note === 'complaintWithdrawn',
-    existsWith: (enabled) => enabled.includes('complaints'),
+    isReachableWith: (enabled) => enabled.includes('complaints'),
   },
   {
     title: 'a tentative execution rolled back',
     isReachedBy: (note) => note.note === 'rolledBack',
-    existsWith: (enabled) => enabled.includes('tentative-execution'),
+    isReachableWith: (enabled) => enabled.includes('tentative-execution'),
   },
   stateInstalled,
   {

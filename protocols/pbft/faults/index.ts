@@ -5,7 +5,7 @@ import { harnessOf, type Milestone } from '#protocols/shared/checking/harness.ts
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import { chunkEcho, slotMilestoneOf } from '#protocols/shared/slots/faults.ts';
 import { bugs } from './bugs.ts';
-import { pbftBehaviours, pbftPlots } from './byzantine.ts';
+import { pbftBehaviours, pbftLieCombos } from './byzantine.ts';
 import type { PbftNote } from '../events.ts';
 import { deepStates } from './deep-states.ts';
 import { ClusterInvariants } from './invariants.ts';
@@ -37,7 +37,7 @@ export const pbftHarness = harnessOf(pbft, {
     ...genericCards,
   ],
   firstLies: { leader: pbftLie.equivocateInAnyRole, other: pbftLie.voteTwice },
-  plots: pbftPlots,
+  lieCombos: pbftLieCombos,
   // Each Byzantine replica can stall the view that it leads until that view times out.
   answerTimeoutsMax: (failed) => 5 + 6 * failed,
   backsOff: true,

@@ -28,16 +28,16 @@ const scriptOf = (title: string, steps: readonly ScriptStep[]): Script => ({
 
 const startLie = (
   machine: number,
-  what: string,
+  lieId: string,
   to: number[] | null,
   accomplices: number[] = [],
 ): ScriptAction => ({
   type: 'turn',
   machine,
-  behaviour: { what, to, with: accomplices, when: null },
+  behaviour: { what: lieId, to, with: accomplices, when: null },
 });
 
-const cut = (machine: number, to: number[]): ScriptAction => ({
+const cutLink = (machine: number, to: number[]): ScriptAction => ({
   type: 'cut',
   from: [machine],
   to,
@@ -128,10 +128,10 @@ export const scenarios: readonly Scenario[] = [
         startLie(1, pbftLie.voteForBoth, null, [0]),
         startLie(0, pbftLie.voteForBoth, null, [1]),
         startLie(0, pbftLie.proposeToSome, [1, 3]),
-        cut(2, [3]),
+        cutLink(2, [3]),
       ),
       putColour(10, 'teal', 2),
-      ...stepsAt(40, cut(2, [0, 1]), { type: 'vanish', client: 2 }),
+      ...stepsAt(40, cutLink(2, [0, 1]), { type: 'vanish', client: 2 }),
       putColour(50, 'plum', 3),
     ]),
     versions: [

@@ -20,12 +20,12 @@ const putSteps = (at: number, client: number, count = 1): ScriptStep[] =>
     command: { op: 'put', key: 'k', value: `${client}.${i}` },
   }));
 
-/** `machine` tells the lie `what` from the beginning, to everybody. */
-const startLie = (machine: number, what: string): ScriptStep => ({
+/** `machine` tells the lie `lieId` from the beginning, to everybody. */
+const startLie = (machine: number, lieId: string): ScriptStep => ({
   type: 'turn',
   at: 0,
   machine,
-  behaviour: { what, to: null, with: [], when: null },
+  behaviour: { what: lieId, to: null, with: [], when: null },
 });
 
 const isolate = (machine: number, at: number): ScriptStep => ({
@@ -147,7 +147,7 @@ export const manyGoodViews: Script = {
 // Schedules in which one machine lies. The honest rules refuse the lie; without the check it is accepted.
 
 /** While honest machines still move to view 1, a liar asks for view 2, 3, 4 and so on. */
-export const viewLeap: Script = {
+export const viewChangeSpam: Script = {
   title: 'the primary is cut off, and one replica asks for ever later views',
   protocol: 'pbft',
   bug: 'joins-largest-view',

@@ -181,7 +181,7 @@ export const oldAcknowledgement: Script = {
 
 // Schedules for bugs about membership changes.
 
-const allThree = [0, 1, 2];
+const allMachines = [0, 1, 2];
 
 /** The leader is asked for the second change before any replica has acknowledged the first. */
 export const overlappingChanges: Script = {
@@ -190,8 +190,8 @@ export const overlappingChanges: Script = {
   bug: 'changes-overlap',
   world: quietWorld,
   steps: [1_000, 1_001].flatMap((at) =>
-    allThree.map((machine) => {
-      const voters = at === 1_000 ? [0, 1] : allThree;
+    allMachines.map((machine) => {
+      const voters = at === 1_000 ? [0, 1] : allMachines;
       return { type: 'membership', at, machine, voters, learners: [] } as const;
     }),
   ),
@@ -236,16 +236,16 @@ export const commitNoticeLost: Script = {
   world: quietWorld,
   steps: [
     { type: 'request', at: 1_000, client: 0, command: { op: 'put', key: 'k', value: '1' } },
-    { type: 'cut', at: 1_012, from: allThree, to: allThree, bothWays: true },
-    { type: 'mend', at: 1_022, from: allThree, to: allThree },
-    { type: 'heal', at: 1_100, core: allThree },
+    { type: 'cut', at: 1_012, from: allMachines, to: allMachines, bothWays: true },
+    { type: 'mend', at: 1_022, from: allMachines, to: allMachines },
+    { type: 'heal', at: 1_100, core: allMachines },
   ],
   until: 1_100,
 };
 
 /** Machine 2 hears nobody. Its fast clock makes it ask for votes three times as often as it should. */
 const disruptiveCandidate = (at: number): ScriptStep[] => [
-  { type: 'cut', at: 1_500, from: allThree, to: allThree, bothWays: true },
+  { type: 'cut', at: 1_500, from: allMachines, to: allMachines, bothWays: true },
   { type: 'drift', at: 1_500, machine: 2, millionths: 2_000_000 },
   { type: 'mend', at, from: [2], to: [0, 1] },
   { type: 'cut', at, from: [0, 1], to: [2], bothWays: false },
@@ -285,7 +285,7 @@ export const cutOffFromLeader: Script = {
     ...electFirst(0),
     { type: 'crash', at: 1_500, machine: 4, write: 'lost' },
     { type: 'cut', at: 1_500, from: [0], to: [3], bothWays: true },
-    { type: 'heal', at: 1_500, core: allThree },
+    { type: 'heal', at: 1_500, core: allMachines },
   ],
   until: 1_500,
 };
@@ -302,7 +302,7 @@ export const leftUncommitted: Script = {
     { type: 'request', at: 1_000, client: 0, command: { op: 'put', key: 'k', value: '1' } },
     { type: 'vanish', at: 1_010, client: 0 },
     { type: 'crash', at: 1_010, machine: 0, write: 'kept' },
-    { type: 'heal', at: 1_020, core: allThree },
+    { type: 'heal', at: 1_020, core: allMachines },
   ],
   until: 1_020,
 };

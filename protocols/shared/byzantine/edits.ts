@@ -8,7 +8,7 @@ type Roster = Pick<LiarContext<unknown, unknown, unknown>, 'voters' | 'self'>;
 
 /** The victims: the members in `to`, or all others. Never the liar itself, whose own copy must stay correct. */
 export function victimsOf({ to }: Behaviour, { voters, self }: Roster): ReplicaId[] {
-  return voters.filter((id, place) => id !== self && (to === null || to.includes(place)));
+  return voters.filter((id, index) => id !== self && (to === null || to.includes(index)));
 }
 
 /**
@@ -18,8 +18,8 @@ export function victimsOf({ to }: Behaviour, { voters, self }: Roster): ReplicaI
 export function halfOf(behaviour: Behaviour, roster: Roster): ReplicaId[] {
   const victims = victimsOf(behaviour, roster);
   if (behaviour.to !== null) return victims;
-  const odd = victims.filter((id) => roster.voters.indexOf(id) % 2 === 1);
-  return odd.length > 0 ? odd : victims.slice(-1);
+  const oddVictims = victims.filter((id) => roster.voters.indexOf(id) % 2 === 1);
+  return oddVictims.length > 0 ? oddVictims : victims.slice(-1);
 }
 
 /** Splits `to` into the receivers of the first version of a message and of the second. Accomplices get both. */
@@ -36,8 +36,8 @@ export function audiences(
 }
 
 /** The other Byzantine replicas that collude with this liar. */
-export function accomplicesOf({ with: places }: Behaviour, { voters, self }: Roster): ReplicaId[] {
-  return voters.filter((id, place) => id !== self && places.includes(place));
+export function accomplicesOf({ with: indices }: Behaviour, { voters, self }: Roster): ReplicaId[] {
+  return voters.filter((id, index) => id !== self && indices.includes(index));
 }
 
 /** Passes every honest message to victims through `edit`. Messages to others and to itself stay unchanged. */
@@ -55,10 +55,10 @@ export function editSend<M, N>(
   edit: (message: M, to: readonly ReplicaId[]) => readonly Effect<M, N>[],
 ): readonly Effect<M, N>[] {
   if (!isSend(effect) || isMalformed(effect.message)) return [effect];
-  const [targeted, spared] = split(effect.to, victims);
+  const [targeted, untargeted] = split(effect.to, victims);
   if (targeted.length === 0) return [effect];
   const edited = edit(effect.message, targeted);
-  return spared.length > 0 ? [{ ...effect, to: spared }, ...edited] : edited;
+  return untargeted.length > 0 ? [{ ...effect, to: untargeted }, ...edited] : edited;
 }
 
 const malformed = new WeakSet<object>();

@@ -11,8 +11,8 @@ export interface Mutator<M> {
   mutations(message: M, received: readonly M[], self: ReplicaId): readonly M[];
   /** The message with a view or term so large that no honest replica reaches it. */
   withHugeView(message: M, self: ReplicaId): M;
-  /** The message in the name of `as`, with an invalid signature; `null` if only the link identifies the sender. */
-  forge(message: M, as: ReplicaId): M | null;
+  /** The message in the name of `signer`, with an invalid signature; `null` if only the link identifies the sender. */
+  forge(message: M, signer: ReplicaId): M | null;
   /** The message with a corrupted chunk of state; `null` if it carries none. */
   corrupt(message: M): M | null;
   /** The message without the requests of `client`; `null` if nothing is left. */
@@ -30,10 +30,10 @@ export function isOwn(message: object, self: ReplicaId): boolean {
   return 'statement' in message && (message.statement as Signed).signer === self;
 }
 
-/** The message in the name of `as`, with an invalid signature: {@link Mutator.forge} for signed statements. */
-export function forge<M extends object>(message: M, as: ReplicaId): M | null {
+/** The message in the name of `signer`, with an invalid signature: {@link Mutator.forge} for signed statements. */
+export function forge<M extends object>(message: M, signer: ReplicaId): M | null {
   if (!('statement' in message)) return null;
-  const statement = { ...(message.statement as Signed), signer: as, signature: falseSignature };
+  const statement = { ...(message.statement as Signed), signer, signature: falseSignature };
   return { ...message, statement };
 }
 

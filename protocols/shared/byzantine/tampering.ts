@@ -40,8 +40,8 @@ const lies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
       let sentCount = 0;
       const edit = editSends<unknown, unknown>(victimsOf(behaviour, liar), (message, to) => {
         // The changed message comes first, in case the receiver keeps only the first. Every other one has no true copy.
-        const changed = send(to, forger.changed(message));
-        return sentCount++ % 2 === 0 ? [...changed, ...send(to, message)] : changed;
+        const nextMutation = send(to, forger.nextMutation(message));
+        return sentCount++ % 2 === 0 ? [...nextMutation, ...send(to, message)] : nextMutation;
       });
       return (event, step) => {
         if (event.type === 'receive') forger.remember(event.message);
@@ -61,7 +61,7 @@ const lies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
       let sentCount = 0;
       return relayCopies(liar.self, victimsOf(behaviour, liar), (message) => {
         forger.remember(message);
-        return sentCount++ % 2 === 0 ? message : forger.changed(message);
+        return sentCount++ % 2 === 0 ? message : forger.nextMutation(message);
       });
     },
   },
@@ -129,7 +129,7 @@ class Forger {
   }
 
   /** A copy of `message` with one field changed. The next copy of this type changes the next field. */
-  changed(message: unknown): unknown {
+  nextMutation(message: unknown): unknown {
     const { type } = message as { readonly type: unknown };
     const copyCount = this.#copyCounts.get(type) ?? 0;
     this.#copyCounts.set(type, copyCount + 1);

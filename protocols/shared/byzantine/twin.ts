@@ -48,17 +48,17 @@ export const twinLies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
  *
  * @param secondPeers replicas that talk to the second twin; all others talk to the first
  * @param accomplices replicas that talk to both
- * @param understands whether a twin in this state can use a message of an accomplice; if not, it is meant for the other
+ * @param canHandle whether a twin in this state can use a message of an accomplice; if not, it is meant for the other
  * twin
  */
 export function twin(
   liar: Context,
   secondPeers: readonly ReplicaId[],
   accomplices: readonly ReplicaId[],
-  understands: (state: unknown, message: unknown) => boolean = () => true,
+  canHandle: (state: unknown, message: unknown) => boolean = () => true,
 ): Lie<unknown, unknown> {
   const { self } = liar;
-  const talksTo = (side: Twin, id: ReplicaId): boolean =>
+  const isPeerOf = (side: Twin, id: ReplicaId): boolean =>
     id === self || accomplices.includes(id) || secondPeers.includes(id) === (side === 'second');
   const second = liar.createTwin();
   const reorder = createReorderer();
@@ -74,7 +74,7 @@ export function twin(
       if (side === 'second' && !isSend(effect)) return hostEffectsOfSecond(effect);
       if (!isSend(effect)) return [effect];
       if (effect.to.includes(self)) selfSenders.push(side);
-      const to = effect.to.filter((id) => talksTo(side, id));
+      const to = effect.to.filter((id) => isPeerOf(side, id));
       return to.length > 0 ? [{ ...effect, to }] : [];
     });
   return (event, step) => {
@@ -85,8 +85,8 @@ export function twin(
       if (event.type !== 'receive') return true;
       if (event.from === self) return selfSender === side;
       const { state } = side === 'first' ? liar : second;
-      const isForBoth = accomplices.includes(event.from);
-      return talksTo(side, event.from) && (!isForBoth || understands(state, event.message));
+      const isForBothTwins = accomplices.includes(event.from);
+      return isPeerOf(side, event.from) && (!isForBothTwins || canHandle(state, event.message));
     };
     const firstEffects =
       receives('first') && !isTwinTimeout(event) ? route(step(event), 'first') : [];
@@ -123,13 +123,13 @@ function eventOfSecond(
 
 /** Reverses the order of requests. A single request is held until the next one comes. */
 function createReorderer(): (requests: readonly ClientMessage[]) => readonly ClientMessage[] {
-  let held: ClientMessage | null = null;
+  let heldRequest: ClientMessage | null = null;
   return (requests) => {
     const reversed = [...requests].reverse();
-    if (held) reversed.push(held);
-    held = null;
+    if (heldRequest) reversed.push(heldRequest);
+    heldRequest = null;
     if (reversed.length > 1) return reversed;
-    held = reversed[0] ?? null;
+    heldRequest = reversed[0] ?? null;
     return [];
   };
 }

@@ -30,17 +30,19 @@ export function awaitTwoCommands<M extends Message, N>(
   isIdleLeader: () => boolean,
 ): Lie<M, N> {
   const ticks = Math.floor((electionTicksMin * 2) / 3);
-  const held: Event<M>[] = [];
+  const heldEvents: Event<M>[] = [];
   return (event, step) => {
-    const release = (): Effect<M, N>[] => held.splice(0).flatMap(splitOffFirst).flatMap(step);
+    const release = (): Effect<M, N>[] => heldEvents.splice(0).flatMap(splitOffFirst).flatMap(step);
     if (event.type === 'timeout' && event.timer === timer) return release();
     // After a sleep the timer is lost.
     if (event.type === 'wake') return [...step(event), ...release()];
     if (commandsIn(event).length === 0 || !isIdleLeader()) return step(event);
-    held.push(event);
-    const hasTwo = new Set(held.flatMap(commandsIn).map(requestKey)).size > 1;
+    heldEvents.push(event);
+    const hasTwo = new Set(heldEvents.flatMap(commandsIn).map(requestKey)).size > 1;
     if (hasTwo) return [{ type: 'cancelTimer', timer }, ...release()];
-    return held.length > 1 ? [] : [{ type: 'setTimer', timer, ticksMin: ticks, ticksMax: ticks }];
+    return heldEvents.length > 1
+      ? []
+      : [{ type: 'setTimer', timer, ticksMin: ticks, ticksMax: ticks }];
   };
 }
 

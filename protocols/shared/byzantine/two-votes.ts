@@ -35,8 +35,8 @@ export function twoVotes<M, S, N>(
         step(event).flatMap((effect) => {
           const other = isSend(effect) ? otherVote(effect.message, liar) : null;
           if (!isSend(effect) || other === null) return [effect];
-          const addressed = victims.filter((victim) => effect.to.includes(victim));
-          const witnesses = addressed.length > 0 ? addressed : victims.slice(0, 1);
+          const receivers = victims.filter((victim) => effect.to.includes(victim));
+          const witnesses = receivers.length > 0 ? receivers : victims.slice(0, 1);
           const to = [...new Set([...effect.to, ...witnesses])];
           return [{ ...effect, to }, ...send<M, N>(witnesses, other)];
         });
@@ -54,7 +54,9 @@ export function onceProposed<M, S, N>(
   return (liar) => {
     let hasProposed = false;
     return (_event, effects) =>
-      (hasProposed ||= effects.some((one) => isSend(one) && isProposal(one.message, liar)));
+      (hasProposed ||= effects.some(
+        (effect) => isSend(effect) && isProposal(effect.message, liar),
+      ));
   };
 }
 

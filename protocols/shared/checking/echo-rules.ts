@@ -24,8 +24,8 @@ export function echoRulesFor<M extends { readonly type: string }>() {
   ): EchoRule<M> => {
     const numbersOf = (message: object): string => {
       const values = message as Readonly<Record<string, unknown>>;
-      const named = fields.map((field) => `${field} ${JSON.stringify(values[field])}`);
-      return `${request} with ${named.join(', ')}`;
+      const fieldTexts = fields.map((field) => `${field} ${JSON.stringify(values[field])}`);
+      return `${request} with ${fieldTexts.join(', ')}`;
     };
     return {
       inRequest: (message) => (message.type === request ? [numbersOf(message)] : []),

@@ -32,7 +32,7 @@ export type Variant<M, S, N> = Pick<Bug<M, S, N>, 'name' | 'title' | 'create'>;
 
 /** The bug or variant of this name, if there is one. */
 export const variantNamed = ({ bugs, variants }: AnyHarness, name: string | null) =>
-  [...bugs, ...variants].find((one) => one.name === name);
+  [...bugs, ...variants].find((variant) => variant.name === name);
 
 /** A coverage goal: a rare state that short or fault-free runs never reach. A campaign counts the runs that reach it. */
 export interface DeepState<S, N> {
@@ -40,8 +40,8 @@ export interface DeepState<S, N> {
   readonly title: string;
   /** Whether an honest replica has reached it, if it reports `note` in a step that ends in `state`. */
   isReachedBy(note: N, state: Readonly<S>): boolean;
-  /** Whether it exists when the switches `on` are on. Absent: always. */
-  existsWith?(on: readonly string[]): boolean;
+  /** Whether it exists when the switches `enabled` are on. Absent: always. */
+  isReachableWith?(enabled: readonly string[]): boolean;
 }
 
 /** A harness whose messages, state and notes are opaque. */
@@ -79,11 +79,11 @@ export interface TestHarness<M, S, N> {
    */
   digestOf?(value: unknown, state: Readonly<S>): string | null;
   /** Lies that do more damage together: every liar uses all lies of one list. */
-  readonly plots: readonly (readonly string[])[];
+  readonly lieCombos: readonly (readonly string[])[];
   /** How many of `n` replicas may lie; 0 for a protocol that tolerates only crashes. */
-  liarsTolerated(n: number, on?: readonly string[]): number;
+  liarsTolerated(n: number, enabled?: readonly string[]): number;
   /** How many of `n` machines may fail permanently while the others make progress. */
-  faultsTolerated(n: number, on?: readonly string[]): number;
+  faultsTolerated(n: number, enabled?: readonly string[]): number;
   /** The timing assumption of the protocol. */
   readonly timing: TimingModel;
   /**
@@ -95,9 +95,9 @@ export interface TestHarness<M, S, N> {
   /** Whether its timeouts grow while nothing is decided. A client may then also wait as long as the faults had lasted. */
   readonly backsOff: boolean;
   /** For randomized protocols: an instance takes more phases than this with a probability below 10^-9. */
-  phasesMax?(n: number, on: readonly string[]): number;
-  /** Whether a crash erases a replica's state when the switches `on` are on. It then counts as failed until it has recovered. */
-  crashLosesState(on: readonly string[]): boolean;
+  phasesMax?(n: number, enabled: readonly string[]): number;
+  /** Whether a crash erases a replica's state when the switches `enabled` are on. It then counts as failed until it has recovered. */
+  crashLosesState(enabled: readonly string[]): boolean;
   /**
    * Which replicas must follow one leader after all faults have ended. `quorum`: a replica that gave up on a leader
    * alone may stay without one until others do the same, and only learn their decisions. `none`: the
@@ -125,13 +125,13 @@ export type Milestone =
   | { readonly type: 'leader' | 'snapshotTaken' | 'snapshotInstalled' }
   | { readonly type: 'membership' | 'decision'; readonly index: number };
 
-/** The names of the messages that replicas send with the switches `on`. A fault for any other would do nothing. */
+/** The names of the messages that replicas send with the switches `enabled`. A fault for any other would do nothing. */
 export function messageNamesWith(
   { protocol, messageNames }: AnyHarness,
-  on: readonly string[],
+  enabled: readonly string[],
 ): string[] {
   const unused = protocol.switches.flatMap(({ name, messages = [] }) =>
-    on.includes(name) ? [] : messages,
+    enabled.includes(name) ? [] : messages,
   );
   return messageNames.filter((name) => !unused.includes(name));
 }
@@ -154,9 +154,9 @@ export function harnessOf<M, S, N>(
     scenarios: [],
     behaviours: [],
     cards: [],
-    plots: [],
+    lieCombos: [],
     liarsTolerated: () => 0,
-    faultsTolerated: (n, on) => n - protocol.quorum(n, on),
+    faultsTolerated: (n, enabled) => n - protocol.quorum(n, enabled),
     timing: protocol.timing ?? 'partially synchronous',
     answerTimeoutsMax: (failed) => 5 + 3 * failed,
     backsOff: false,

@@ -42,8 +42,9 @@ export class Answers {
     const { ok, value } = result;
     const text = JSON.stringify([index, ok, ok ? null : result.error, value]);
     // A final answer stays final: a tentative one that arrives later was sent earlier.
-    const holdsFinal = this.#lastReplies.get(from)?.view === null;
-    if (tentative === null || !holdsFinal) this.#lastReplies.set(from, { text, view: tentative });
+    const hasFinalReply = this.#lastReplies.get(from)?.view === null;
+    if (tentative === null || !hasFinalReply)
+      this.#lastReplies.set(from, { text, view: tentative });
     const matching = [...this.#lastReplies.values()].filter((reply) => reply.text === text);
     const final = matching.filter(({ view }) => view === null).length;
     if (final >= needed.replies) return 'final';

@@ -166,13 +166,13 @@ export class Client {
   /** Reads `key` without a command in the log. For a read through the log, submit a `get`. */
   query(key: string, read: ReadMode): readonly ClientEffect[] {
     const { self: client, replicas, repliesNeeded } = this.#options;
-    const asksAll = read === 'quorum';
-    if (repliesNeeded > 1 && !asksAll) throw new Error('one answer proves nothing here');
+    const needsQuorum = read === 'quorum';
+    if (repliesNeeded > 1 && !needsQuorum) throw new Error('one answer proves nothing here');
     const query = this.#nextQuery++;
     const request = { client, query, key, read, minIndex: this.#highestIndex };
     const pending = newPending<ClientQuery>(request, this.target);
     this.#queries.set(query, pending);
-    const targets = asksAll ? replicas : [this.target];
+    const targets = needsQuorum ? replicas : [this.target];
     return this.#withTimer(targets.flatMap((replica) => this.#send(replica, [pending])));
   }
 
@@ -215,10 +215,10 @@ export class Client {
   /** The host knows that `replica` has crashed or is paused, so its requests go elsewhere at once. Our addition. */
   onUnavailable(replica: ReplicaId): readonly ClientEffect[] {
     this.#directory.markDown(replica);
-    const stranded = this.#allPending().filter(({ request, sentTo }) => {
+    const toResend = this.#allPending().filter(({ request, sentTo }) => {
       return sentTo === replica && !isQuorumRead(request);
     });
-    return this.#withTimer(this.#retry(stranded));
+    return this.#withTimer(this.#retry(toResend));
   }
 
   /** `replica` is back, and gets new commands again if it comes first in the order of preference. Our addition. */
@@ -332,8 +332,8 @@ export class Client {
       reply.type === 'refused' ? this.#pending.get(reply.seq) : this.#queries.get(reply.query);
     if (pending?.sentTo !== from) return;
     const { leader } = this.#directory;
-    const knowsOther = leader !== null && leader !== from;
-    if (!knowsOther || pending.redirected) {
+    const hintsOtherLeader = leader !== null && leader !== from;
+    if (!hintsOtherLeader || pending.redirected) {
       pending.age = timersPerRetry;
       return;
     }

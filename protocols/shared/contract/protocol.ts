@@ -99,7 +99,7 @@ export interface ProtocolOutline<M, S, N> {
   /** The events that its replicas report to screens. */
   readonly events: EventTable<N>;
   /** Whether a note of the replica `from` continues or ends an operator's request. Absent: leaders accept no such requests. */
-  turnOf?(note: N, from: ReplicaId, request: LeaderRequest): RequestProgress | null;
+  requestProgressOf?(note: N, from: ReplicaId, request: LeaderRequest): RequestProgress | null;
   /** Whether its replicas and clients sign their messages; if so, the host signs and verifies all of them. */
   readonly signed: boolean;
   /** How its signed statements can convict their signers; `null` if nothing is signed. */
@@ -107,8 +107,8 @@ export interface ProtocolOutline<M, S, N> {
   /** The fewest voters with all switches off; see `votersMinOf`. */
   readonly votersMin: number;
   readonly votersMax: number;
-  /** How many of `n` voters are needed to make progress when the switches `on` are on. */
-  quorum(n: number, on?: readonly string[]): number;
+  /** How many of `n` voters are needed to make progress when the switches `enabled` are on. */
+  quorum(n: number, enabled?: readonly string[]): number;
   /**
    * For rotating leaders: the longest time that timeouts delay a command during `outage`, which may be 0. Absent: a
    * failed leader is replaced within the longest election timeout.
@@ -121,18 +121,18 @@ export interface ProtocolOutline<M, S, N> {
   tailLatencyTicks?(timing: Timing): Ticks;
   /** Optimisations and other options that an epoch may turn on. */
   readonly switches: readonly Switch[];
-  /** Whether its replicas add aggregate signature shares when the switches `on` are on; absent: they never do. */
-  usesAggregates?(on: readonly string[]): boolean;
+  /** Whether its replicas add aggregate signature shares when the switches `enabled` are on; absent: they never do. */
+  usesAggregates?(enabled: readonly string[]): boolean;
   /** Whether its replicas need threshold keys (`kit/signatures/threshold.ts`). The tab that starts an epoch deals them. */
   readonly needsDealer?: true;
-  /** How many matching replies of distinct replicas a client waits for when the switches `on` are on. */
-  repliesNeeded(n: number, on: readonly string[]): number;
+  /** How many matching replies of distinct replicas a client waits for when the switches `enabled` are on. */
+  repliesNeeded(n: number, enabled: readonly string[]): number;
   /** Set if backups suspect a leader only over requests that they hold. A client without a reply then broadcasts. */
   readonly backupsWatchRequests?: true;
   /** Set if a replica that has left a view casts no vote until a later one begins, even if the others stay (P13). */
-  readonly leavesViewsForGood?: true;
-  /** The read modes that bypass the log when the switches `on` are on. */
-  reads(on: readonly string[]): readonly ReadMode[];
+  readonly neverRejoinsView?: true;
+  /** The read modes that bypass the log when the switches `enabled` are on. */
+  reads(enabled: readonly string[]): readonly ReadMode[];
   /** The operations that a person can ask of its replicas. */
   readonly operations: readonly OperatorRequest['type'][];
   /**

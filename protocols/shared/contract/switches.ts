@@ -6,7 +6,7 @@ export interface Switch {
   readonly name: string;
   readonly title: string;
   /** Its benefit and its cost, in one sentence each. */
-  readonly gives: string;
+  readonly benefit: string;
   readonly costs: string;
   /** The switches that cannot be on together with this one. They must name this one too. Absent: none. */
   readonly excludes?: readonly string[];
@@ -20,33 +20,36 @@ export interface Switch {
   readonly messages?: readonly string[];
 }
 
-/** The fewest voters of `protocol` when the switches `on` are on. */
+/** The fewest voters of `protocol` when the switches `enabled` are on. */
 export function votersMinOf(
   protocol: { readonly votersMin: number; readonly switches: readonly Switch[] },
-  on: readonly string[],
+  enabled: readonly string[],
 ): number {
-  const active = protocol.switches.filter(({ name }) => on.includes(name));
+  const active = protocol.switches.filter(({ name }) => enabled.includes(name));
   return Math.max(protocol.votersMin, ...active.map(({ votersMin = 0 }) => votersMin));
 }
 
-/** `on` with the switch `name` turned on or off. Turning it on turns off the switches that it excludes. */
+/** `enabled` with the switch `name` turned on or off. Turning it on turns off the switches that it excludes. */
 export function withSwitch(
-  on: readonly string[],
+  enabled: readonly string[],
   name: string,
   isOn: boolean,
   offered: readonly Switch[],
 ): string[] {
   const excluded = offered.find((option) => option.name === name)?.excludes ?? [];
-  const others = on.filter((other) => other !== name);
+  const others = enabled.filter((other) => other !== name);
   return isOn ? [...others.filter((other) => !excluded.includes(other)), name] : others;
 }
 
-/** Why the switches in `on` cannot all be on together, or `null`. Unknown names are ignored. */
-export function switchesProblem(on: readonly string[], offered: readonly Switch[]): string | null {
+/** Why the switches in `enabled` cannot all be on together, or `null`. Unknown names are ignored. */
+export function switchesProblem(
+  enabled: readonly string[],
+  offered: readonly Switch[],
+): string | null {
   for (const { name, title, excludes = [] } of offered) {
-    if (!on.includes(name)) continue;
+    if (!enabled.includes(name)) continue;
     const other = offered.find(
-      (option) => excludes.includes(option.name) && on.includes(option.name),
+      (option) => excludes.includes(option.name) && enabled.includes(option.name),
     );
     if (other) return `“${title}” and “${other.title}” exclude each other.`;
   }

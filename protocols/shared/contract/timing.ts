@@ -87,7 +87,7 @@ export const paceSchema = v.union([
 ]);
 
 /** A disk write plus delays of a busy page, in ms: what a broadcast takes in addition to the network. */
-const machineMs = 20;
+const localDelayMs = 20;
 /** Raft §5.6: the broadcast time should be an order of magnitude less than the election timeout. */
 const timeoutFactor = 10;
 
@@ -95,7 +95,7 @@ const timeoutFactor = 10;
 export function timingOf(pace: PaceChoice): Timing {
   if (typeof pace === 'string') return profiles[pace];
   const timeoutMin = profiles.fast.electionTicksMin;
-  const broadcast = timeoutFactor * (Math.min(pace.tripMs, tripMsMax) + machineMs);
+  const broadcast = timeoutFactor * (Math.min(pace.tripMs, tripMsMax) + localDelayMs);
   const electionTicksMin = Math.max(timeoutMin, Math.ceil(broadcast / 50) * 50);
   const electionTicksMax = 2 * electionTicksMin;
   return {

@@ -19,7 +19,7 @@ export function milestoneOf(note: AnyNote): Milestone | null {
 export class InstanceInvariants {
   readonly #ids: Readonly<Record<'agreement' | 'validity', string>>;
   readonly #inputs = new Map<number, Set<Bit>>();
-  readonly #decisions = new Map<number, { readonly by: ReplicaId; readonly value: Bit }>();
+  readonly #decisions = new Map<number, { readonly decider: ReplicaId; readonly value: Bit }>();
 
   /** @param ids the ids of the two invariants in the protocol's README */
   constructor(ids: Readonly<Record<'agreement' | 'validity', string>>) {
@@ -41,16 +41,19 @@ export class InstanceInvariants {
       }
       if (note.note !== 'instanceDecided') continue;
       const { instance, value } = note;
-      const first = this.#decisions.get(instance) ?? { by: self, value };
+      const first = this.#decisions.get(instance) ?? { decider: self, value };
       this.#decisions.set(instance, first);
-      const what = `${self} decided ${value} in instance ${instance}`;
+      const decisionText = `${self} decided ${value} in instance ${instance}`;
       if (first.value !== value) {
         violations.push({
           id: this.#ids.agreement,
-          text: `${what}, and ${first.by} ${first.value}`,
+          text: `${decisionText}, and ${first.decider} ${first.value}`,
         });
       } else if (!this.#inputs.get(instance)?.has(value)) {
-        violations.push({ id: this.#ids.validity, text: `${what}, which was no honest input` });
+        violations.push({
+          id: this.#ids.validity,
+          text: `${decisionText}, which was no honest input`,
+        });
       }
     }
   }

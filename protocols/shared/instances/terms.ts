@@ -17,7 +17,7 @@ export const instanceTerms = (era: string): Terms => ({
   era,
   eras: `${era}s`,
   eraMark: (phase) => (phase === 0 ? '–' : `${phase}`),
-  stillLeads: null,
+  staleLeaderText: null,
   votedFor: null,
   logs: 'Decisions',
   log: 'decisions',
@@ -32,7 +32,7 @@ export const instanceTerms = (era: string): Terms => ({
   onDisk: 'its input and everything that it has said',
   withoutLeader: () => '',
   pace: () => 'No timeout decides anything.',
-  dots: [{ shape: 'request', heavy: true, means: `A message, in the colour of its ${era}` }],
+  dots: [{ shape: 'request', heavy: true, meaning: `A message, in the colour of its ${era}` }],
   legend: { leader: null, candidate: null, follower: `A replica, with its ${era}` },
   leaderTimers: [],
 });

@@ -17,7 +17,7 @@ export function sizeOf(value: object): number {
 }
 
 /** The first of `items` that fit into `size` together; at least one, if there are any. */
-export function firstThatFit<T extends object>(items: readonly T[], size: number): readonly T[] {
+export function prefixWithin<T extends object>(items: readonly T[], size: number): readonly T[] {
   let sum = 0;
   for (const [i, item] of items.entries()) {
     sum += sizeOf(item);

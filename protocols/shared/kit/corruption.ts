@@ -4,9 +4,9 @@ import type { DurableState, Json } from '#protocols/shared/contract/replica.ts';
 
 class CorruptRecord extends Error {}
 
-/** The error message for a disk on which the record `what` is corrupt. */
-export function corruptionError(what: string): string {
-  return `the disk does not hold what this replica wrote: ${what}`;
+/** The error message for a disk on which the record `recordName` is corrupt. */
+export function corruptionError(recordName: string): string {
+  return `the disk does not hold what this replica wrote: ${recordName}`;
 }
 
 /** The result of `readAll`, or an error if a record on the disk is invalid. */

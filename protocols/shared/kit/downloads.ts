@@ -255,10 +255,10 @@ function takeFreeChunks<P>(
 /** The missing chunk with the fewest requests in flight, as a list of one; empty if the limit of duplicates is reached. */
 function takeDuplicate<P>(downloads: Downloads<P>, source: Source<P>): number[] {
   const { download } = source;
-  const duplicating = [...downloads.sources.values()].filter(
+  const duplicateSources = [...downloads.sources.values()].filter(
     (peer) => peer.download === download && peer.hasDuplicate,
   );
-  if (duplicating.length >= duplicatesMax) return [];
+  if (duplicateSources.length >= duplicatesMax) return [];
   source.hasDuplicate = true;
   const inFlight = inFlightOf(downloads, download);
   const requestCount = (chunk: number): number =>

@@ -21,7 +21,7 @@ export interface PeerRotation extends ProbeState {
   /** The size of this peer's full answers before the first timeout of its turn. */
   delivered: number;
   /** The turn was extended for the pending request. The next request goes to the next peer. */
-  isEnding: boolean;
+  isTurnEnding: boolean;
   /** The turns that have timed out since the timeout was last doubled; at most f. */
   failedAttempts: number;
   /** The length of the timeout, in retry periods. */
@@ -33,7 +33,7 @@ export function initialRotation(): PeerRotation {
   return {
     size: firstAnswerSize,
     delivered: 0,
-    isEnding: false,
+    isTurnEnding: false,
     failedAttempts: 0,
     timeoutPeriods: 1,
     requestId: 0,
@@ -43,7 +43,7 @@ export function initialRotation(): PeerRotation {
 
 export function startTurn(replica: Responder, rotation: PeerRotation): void {
   rotation.delivered = 0;
-  rotation.isEnding = false;
+  rotation.isTurnEnding = false;
   armFetch(replica, rotation);
 }
 
@@ -53,8 +53,8 @@ const growthFactor = 1.5;
 /** Records a reply with new history of this size, and grows the next request. Small replies say nothing about bandwidth. */
 export function countAnswer(rotation: PeerRotation, size: number): void {
   if (2 * size < firstAnswerSize) return;
-  if (!rotation.isEnding) rotation.delivered += size;
-  const provenSize = Math.floor(rotation.delivered * (rotation.isEnding ? growthFactor : 1));
+  if (!rotation.isTurnEnding) rotation.delivered += size;
+  const provenSize = Math.floor(rotation.delivered * (rotation.isTurnEnding ? growthFactor : 1));
   rotation.size = Math.min(Math.max(rotation.size, provenSize), limits.messageBytesMax);
 }
 
@@ -63,11 +63,11 @@ export function countAnswer(rotation: PeerRotation, size: number): void {
  * do not send the same data. Returns whether it did. If not, the next peer is asked for less.
  */
 export function extendTurn(replica: Responder, rotation: PeerRotation): boolean {
-  if (rotation.isEnding || (rotation.delivered === 0 && rotation.size === firstAnswerSize)) {
+  if (rotation.isTurnEnding || (rotation.delivered === 0 && rotation.size === firstAnswerSize)) {
     rotation.size = Math.max(Math.floor(rotation.size / 2), firstAnswerSize);
     return false;
   }
-  rotation.isEnding = true;
+  rotation.isTurnEnding = true;
   armFetch(replica, rotation);
   return true;
 }

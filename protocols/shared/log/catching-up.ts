@@ -8,7 +8,7 @@ import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Write } from '#protocols/shared/contract/replica.ts';
-import { firstAnswerSize, firstThatFit, sizeOf } from '#protocols/shared/kit/answer-sizes.ts';
+import { firstAnswerSize, prefixWithin, sizeOf } from '#protocols/shared/kit/answer-sizes.ts';
 import { replaceFrom } from './durable.ts';
 import { type FetchWindow, initialWindow, resizeWindow, sizeToAsk } from './fetch-window.ts';
 import {
@@ -36,6 +36,7 @@ export interface CatchUpPart {
   /** The index before `entries`, or the last index of the snapshot. */
   readonly after: number;
   readonly entries: readonly LogEntry[];
+  /** The snapshot chunk, if this part carries one in place of entries. */
   readonly piece: SnapshotChunk | null;
   /** The end of the sender's log, and its commit index. */
   readonly last: number;
@@ -124,7 +125,7 @@ export function partAfter(
   after: number,
   size = firstAnswerSize,
 ): CatchUpPart {
-  const entries = firstThatFit(entriesFrom(log, after + 1), size);
+  const entries = prefixWithin(entriesFrom(log, after + 1), size);
   return { after, entries, piece: null, last: lastIndexOf(log), commit: commitIndex };
 }
 
@@ -144,8 +145,8 @@ export function partFor(
   const newest = { position: snapshot.lastIncludedIndex, snapshot };
   const served = serveChunk(source, requester, request, newest);
   if (!served) return null;
-  const piece = { term: served.snapshot.lastIncludedTerm, ...served.piece };
-  return { after: served.position, entries: [], piece, last: lastIndexOf(log), commit };
+  const chunk = { term: served.snapshot.lastIncludedTerm, ...served.piece };
+  return { after: served.position, entries: [], piece: chunk, last: lastIndexOf(log), commit };
 }
 
 /** Takes a snapshot if one is due. The log keeps the entries that other replicas are about to copy. */
@@ -208,16 +209,16 @@ function appendBuffered(copy: LogCopy): void {
   }
 }
 
-function addChunk(copy: LogCopy, index: number, piece: SnapshotChunk): boolean {
+function addChunk(copy: LogCopy, index: number, chunk: SnapshotChunk): boolean {
   // Refuses an index so large that later entries would exceed the integer limit (K7).
   if (index > limits.integerMax / 2) return false;
-  if (piece.offset === 0 && index > endOfCopy(copy)) {
+  if (chunk.offset === 0 && index > endOfCopy(copy)) {
     copy.after = index;
     copy.entries = [];
-    copy.snapshot = { term: piece.term, data: '', done: false };
+    copy.snapshot = { term: chunk.term, data: '', done: false };
   }
   if (copy.snapshot === null || index !== copy.after) return false;
-  return appendChunk(copy.snapshot, piece);
+  return appendChunk(copy.snapshot, chunk);
 }
 
 /** Whether `copy` has all that the sender's log held when its first part was sent. */

@@ -40,6 +40,7 @@ const snapshotSchema = v.strictObject({
   configuration: configurationSchema,
   /** Where the log on the disk begins: at the snapshot's position, or before it. */
   base: logPositionSchema,
+  /** The number of chunks. */
   pieces: integerSchema,
 });
 

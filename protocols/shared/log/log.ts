@@ -55,7 +55,7 @@ export function configurationAt(
   indexed: readonly IndexedConfiguration[],
   index: number,
 ): IndexedConfiguration {
-  const found = indexed.findLast((one) => one.index <= index) ?? indexed[0];
+  const found = indexed.findLast((entry) => entry.index <= index) ?? indexed[0];
   if (!found) throw new Error('a log without a configuration');
   return found;
 }

@@ -21,18 +21,18 @@ import {
 export function onQueries(core: LogCore, queries: readonly ClientQuery[]): void {
   const { role, queries: waitingQueries } = core.state;
   if (role.name === 'stopped') return refuseQueries(core, queries, 'stopped-voting');
-  const arrived = queries.map((query): WaitingQuery => {
+  const newQueries = queries.map((query): WaitingQuery => {
     const { read, minIndex } = query;
     return { query, served: read, needsIndex: read !== 'local', requestId: null, index: minIndex };
   });
-  for (const waiting of arrived) {
+  for (const waiting of newQueries) {
     const key = `${waiting.query.client} ${waiting.query.query}`;
     waitingQueries.delete(key);
     waitingQueries.set(key, waiting);
   }
   if (waitingQueries.size > limits.queriesWaitingMax)
     refuseQueries(core, evictQueries(waitingQueries), 'overloaded');
-  askLeader(core, arrived);
+  askLeader(core, newQueries);
 }
 
 /** Too many queries wait, so the members that have the most lose their oldest (K11). Returns those. */

@@ -65,7 +65,7 @@ function forwardAgain(core: LogCore, requests: readonly ClientRequest[]): void {
   const { queued, inFlight } = core.state.open;
   const resent = requests.filter((request) => inFlight.has(request));
   if (requests.some((request) => queued.has(request))) {
-    const [first] = inFlight.inTurn();
+    const [first] = inFlight.roundRobin();
     if (first) resent.push(first.request);
   }
   forward(core, resent);
@@ -100,7 +100,7 @@ export function onForwardReplies(core: LogCore, message: ForwardReplies): void {
 /** Requeues the requests of this replica's own clients, which the former leader may never have ordered (R41). */
 export function queueAgain(core: LogCore): void {
   const { open, self } = core.state;
-  const all = [...open.inFlight.inTurn(), ...open.queued.inTurn()];
+  const all = [...open.inFlight.roundRobin(), ...open.queued.roundRobin()];
   const own = all.filter(({ contacts }) => contacts.includes(self));
   open.queued = new RequestPool();
   open.inFlight = new RequestPool();
@@ -129,7 +129,7 @@ function dequeueFairly(core: LogCore, countMax: number): ClientRequest[] {
   const { service } = core.context;
   const next: ClientRequest[] = [];
   const replies: Replies = new Map();
-  for (const pending of open.queued.inTurn()) {
+  for (const pending of open.queued.roundRobin()) {
     const outcome = service.outcomeOf(pending);
     if (outcome) {
       addReply(core, pending, outcome, replies);

@@ -83,8 +83,8 @@ export function serveChunk(
   const { position, snapshot } = snapshotInTransfer(source, requester, request) ?? newest;
   const { quota } = recordRequest(source, requester, { position, snapshot, idlePeriods: 0 });
   const offset = request.snapshot === position ? request.offset : 0;
-  const piece = chunkOf(snapshot.data, offset, Math.min(request.size, limits.fetchCharactersMax));
-  return maySendChunk(quota, position, piece) ? { position, snapshot, piece } : null;
+  const chunk = chunkOf(snapshot.data, offset, Math.min(request.size, limits.fetchCharactersMax));
+  return maySendChunk(quota, position, chunk) ? { position, snapshot, piece: chunk } : null;
 }
 
 /**

@@ -35,7 +35,7 @@ export class PollProgram implements Program<readonly string[], PollResult> {
     if (this.#keys.length === 0) return [{ type: 'clearTimer', timer: 'poll' }];
     const pendingKeys = new Set(this.#inFlight.values());
     const effects: ProgramEffect<PollResult>[] = [];
-    for (const key of this.#keys.filter((one) => !pendingKeys.has(one))) {
+    for (const key of this.#keys.filter((key) => !pendingKeys.has(key))) {
       this.#inFlight.set(++this.#lastId, key);
       effects.push({ type: 'send', id: this.#lastId, command: { op: 'get', key } });
     }

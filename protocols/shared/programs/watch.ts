@@ -81,7 +81,9 @@ export class ChangeFeed {
   }
 
   #release(index: number): WatchEvent[] {
-    const end = this.#uncommitted.findIndex((one) => one.type === 'load' || one.index > index);
+    const end = this.#uncommitted.findIndex(
+      (change) => change.type === 'load' || change.index > index,
+    );
     return this.#uncommitted.splice(0, end < 0 ? this.#uncommitted.length : end) as WatchEvent[];
   }
 

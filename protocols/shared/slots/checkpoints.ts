@@ -55,7 +55,7 @@ export function onCheckpoint(core: SlotsCore, checkpoint: Signed<Checkpoint>): v
 
 /** Notes that `id` claims checkpoint `n`. A replica that claims a later one than it has only loses help from others. */
 export function recordPeerCheckpoint(state: SlotState, id: ReplicaId, n: number): void {
-  state.reached.set(id, Math.max(n, state.reached.get(id) ?? 0));
+  state.peerCheckpoints.set(id, Math.max(n, state.peerCheckpoints.get(id) ?? 0));
   pruneDecisions(state);
 }
 
@@ -69,9 +69,9 @@ export function keepCheckpoint(state: SlotState, checkpoint: Signed<Checkpoint>)
   if (n % setting.checkpointEvery !== 0) return;
   if (bySlot.has(n)) return;
   if (!isNear(n, state)) {
-    const beyond = [...bySlot.keys()].filter((other) => !isNear(other, state));
-    if (beyond.some((other) => other > n)) return;
-    for (const other of beyond) bySlot.delete(other);
+    const farSlots = [...bySlot.keys()].filter((other) => !isNear(other, state));
+    if (farSlots.some((other) => other > n)) return;
+    for (const other of farSlots) bySlot.delete(other);
   }
   bySlot.set(n, checkpoint);
 }
@@ -135,11 +135,11 @@ export function awaitsCheckpoint(state: SlotState): boolean {
 
 /** f + 1 others, so at least one honest one, have executed slots beyond this replica's window (P12). */
 function hasFallenBehind({ checkpoints, stable, setting }: SlotState): boolean {
-  let beyond = 0;
+  let farSlots = 0;
   for (const bySlot of checkpoints.values()) {
-    if ([...bySlot.keys()].some((n) => n > stable.n + setting.window)) beyond++;
+    if ([...bySlot.keys()].some((n) => n > stable.n + setting.window)) farSlots++;
   }
-  return beyond >= weakQuorumOf(setting);
+  return farSlots >= weakQuorumOf(setting);
 }
 
 /**
@@ -186,11 +186,13 @@ function retainDecisions(core: SlotsCore, proof: CheckpointProof, snapshot: Snap
 
 /** Deletes old decisions once every other replica has reached the stable checkpoint, and the states that are of no use. */
 function pruneDecisions(state: SlotState): void {
-  const { self, setting, past, reached, stable, offered } = state;
-  const isBehind = (id: ReplicaId): boolean => id !== self && (reached.get(id) ?? 0) < stable.n;
+  const { self, setting, past, peerCheckpoints, stable, offered } = state;
+  const isBehind = (id: ReplicaId): boolean =>
+    id !== self && (peerCheckpoints.get(id) ?? 0) < stable.n;
   if (past[0].start !== stable && !setting.voters.some(isBehind))
     state.past = [segmentFrom(stable)];
   for (const [id, { proof }] of offered) {
-    if (proof.n < state.past[0].start.n || proof.n <= (reached.get(id) ?? 0)) offered.delete(id);
+    if (proof.n < state.past[0].start.n || proof.n <= (peerCheckpoints.get(id) ?? 0))
+      offered.delete(id);
   }
 }

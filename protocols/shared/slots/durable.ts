@@ -70,6 +70,7 @@ const stableSchema = v.strictObject({
   n: integerSchema,
   digest: digestSchema,
   checkpoints: v.array(signedSchema(checkpointSchema)),
+  /** The number of chunks. */
   pieces: v.pipe(integerSchema, v.maxValue(limits.stateChunksMax)),
 });
 

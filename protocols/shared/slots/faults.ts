@@ -115,7 +115,7 @@ export const chunkEcho: EchoRule<unknown> = {
   inRequest(received) {
     const message = received as SlotMessage;
     if (message.type !== 'FETCH') return [];
-    return message.pieces.map((piece) => `FETCH with n ${message.n}, piece ${piece}`);
+    return message.pieces.map((index) => `FETCH with n ${message.n}, piece ${index}`);
   },
   inReply(sent) {
     const message = sent as SlotMessage;

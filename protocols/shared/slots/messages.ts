@@ -31,6 +31,7 @@ export type SlotMessage =
   | {
       readonly type: 'STATE';
       readonly checkpoints: readonly Signed<Checkpoint>[];
+      /** The digest of each chunk. */
       readonly pieces: readonly string[];
     }
   /** The sender can give the decisions up to `executed`. It also ends each answer to a FETCH-DECIDED (K24). */
@@ -58,6 +59,7 @@ export interface FetchDecided {
 export interface Fetch {
   readonly type: 'FETCH';
   readonly n: number;
+  /** The indices of the chunks. */
   readonly pieces: readonly number[];
 }
 
@@ -65,6 +67,7 @@ export interface Fetch {
 export interface StateData {
   readonly type: 'DATA';
   readonly n: number;
+  /** The index of the chunk. */
   readonly piece: number;
   readonly data: string;
 }

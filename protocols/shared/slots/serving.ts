@@ -119,25 +119,25 @@ function offerState(core: SlotsCore, to: ReplicaId, after: number): void {
   if (!offer || !mayAnswer(core, to, `state ${offer.proof.n}`)) return;
   core.state.offered.set(to, offer);
   const { checkpoints } = offer.proof;
-  const pieces = offer.snapshot.chunkDigests;
-  sendAnswer<SlotMessage>(core, to, { type: 'STATE', checkpoints, pieces });
+  const digests = offer.snapshot.chunkDigests;
+  sendAnswer<SlotMessage>(core, to, { type: 'STATE', checkpoints, pieces: digests });
 }
 
 /**
  * Sends chunks of a state, or offers another state if it lacks that one. PBFT §4.3 asks for such a transfer; the
  * messages are ours (P12).
  */
-export function onFetch(core: SlotsCore, from: ReplicaId, { n, pieces }: Fetch): void {
+export function onFetch(core: SlotsCore, from: ReplicaId, { n, pieces: digests }: Fetch): void {
   const { state } = core;
   if (!state.setting.voters.includes(from)) return;
   const offer = stateFor(state, from, n - 1);
   if (offer?.proof.n !== n) return offerState(core, from, n);
   state.offered.set(from, offer);
-  const request = { by: from, checkpoint: n, wanted: pieces };
-  serveChunks<SlotMessage>(core, request, offer.snapshot, (piece, data) => ({
+  const request = { by: from, checkpoint: n, wanted: digests };
+  serveChunks<SlotMessage>(core, request, offer.snapshot, (index, data) => ({
     type: 'DATA',
     n,
-    piece,
+    piece: index,
     data,
   }));
 }

@@ -102,7 +102,7 @@ export interface SlotState<D = unknown> {
   /** For each replica the state that it fetches from this one. `past` has the decisions after it. */
   readonly offered: Map<ReplicaId, ProvenState>;
   /** For each other replica the last checkpoint that it claims to have. */
-  readonly reached: Map<ReplicaId, number>;
+  readonly peerCheckpoints: Map<ReplicaId, number>;
   /** Own checkpoints above `stable`. */
   readonly snapshots: Map<number, Snapshot>;
   /** Received CHECKPOINTs by signer and slot: those near the window, and each signer's highest beyond it (K11). */
@@ -178,7 +178,7 @@ export function initialSlotState<D>(self: ReplicaId, setting: SlotSetting): Slot
     stableSnapshot: null,
     past: [segmentFrom(genesis)],
     offered: new Map(),
-    reached: new Map(),
+    peerCheckpoints: new Map(),
     snapshots: new Map(),
     checkpoints: new Map(),
     proven: null,

@@ -130,7 +130,7 @@ export function onAhead(core: SlotsCore, from: ReplicaId, n: number): void {
   const isAwaited = from === transfer.peer || core.ordering.lacksProofs;
   if (!isAwaited || transfer.received === 0) return;
   countAnswer(state.rotation, transfer.received * fanOut(core));
-  if (state.rotation.isEnding) beginTurn(core, transfer, nextPeer(state, transfer));
+  if (state.rotation.isTurnEnding) beginTurn(core, transfer, nextPeer(state, transfer));
   askForDecisions(core, transfer, fanOut(core));
 }
 

@@ -11,7 +11,7 @@ import {
   farRounds,
   lateBatch,
   lateDecision,
-  lockOpens,
+  unlockByNewerProof,
   oldProof,
 } from './schedules.ts';
 
@@ -62,7 +62,7 @@ export const bugs: readonly TendermintBug[] = [
   safetyBug(
     ['lock-ignored', 'TM3, TM4, TMS3', 'A locked replica prevotes for any proposal.'],
     { isAllowedByLock: () => true },
-    lockOpens,
+    unlockByNewerProof,
   ),
   safetyBug(
     ['any-proof-unlocks', 'TM4, TMS5', 'Any proof opens a lock, however old it is.'],
@@ -81,12 +81,12 @@ export const bugs: readonly TendermintBug[] = [
       'When a lock moves to a new value, it keeps its old round.',
     ],
     { lockOn: ({ round, digest }, old) => ({ round: old?.round ?? round, digest }) },
-    lockOpens,
+    unlockByNewerProof,
   ),
   safetyBug(
     ['nil-drops-the-lock', 'TM9, TMS3', 'A replica that precommits nil drops its lock.'],
     { lockAfterNil: () => null },
-    lockOpens,
+    unlockByNewerProof,
   ),
   safetyBug(['quorum-too-small', 'TMS11', '2f equal votes count as a quorum.'], {
     quorum: (setting) => quorumOf(setting) - 1,
@@ -103,7 +103,7 @@ export const bugs: readonly TendermintBug[] = [
       'A prevote does not name the vr of its proposal, so an honest replica seems to forget its lock.',
     ],
     { prevoteFor: (proposal) => honest.prevoteFor({ ...proposal, validRound: null }) },
-    lockOpens,
+    unlockByNewerProof,
   ),
   livenessBug(
     [

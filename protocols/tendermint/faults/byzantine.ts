@@ -137,13 +137,13 @@ const equivocate: LieKind = {
     const { state, timing, self } = liar;
     const isIdle = (): boolean =>
       proposerOf(state.current.n, 0, liar) === self && state.requests.size === 0;
-    const awaitTwo = awaitTwoCommands<TendermintMessage, TendermintNote>(timing, isIdle);
+    const awaitCommands = awaitTwoCommands<TendermintMessage, TendermintNote>(timing, isIdle);
     return (event, step) =>
-      awaitTwo(event, step).flatMap((effect) => {
+      awaitCommands(event, step).flatMap((effect) => {
         if (effect.type !== 'send' || !isProposal(effect.message, liar)) return [effect];
         const other = withBatch(
           effect.message,
-          otherBatch(effect.message.batch, state.requests.inTurn()),
+          otherBatch(effect.message.batch, state.requests.roundRobin()),
         );
         const [first, second] = audiences(effect.to, victims, accomplices);
         return [...sendTo(first, effect.message), ...sendTo(second, other)];
@@ -243,7 +243,7 @@ const ignoreValidValue = editingLie(
     const isReproposal = isProposal(message, liar) && message.statement.body.validRound !== null;
     return sendTo(
       to,
-      isReproposal ? withBatch(message, firstBatch(liar.state.requests.inTurn())) : message,
+      isReproposal ? withBatch(message, firstBatch(liar.state.requests.roundRobin())) : message,
     );
   },
 );
@@ -332,7 +332,7 @@ const voteTwice: LieKind = twoVotes(tendermintLie.voteTwice, ['E2', 'E14'], (mes
 });
 
 /** Lies that colluding replicas combine: for forks in one round or across rounds, for hidden locks, and as twins. */
-export const plots: readonly (readonly string[])[] = [
+export const lieCombos: readonly (readonly string[])[] = [
   [tendermintLie.equivocate, tendermintLie.prevoteForBoth, tendermintLie.precommitForBoth],
   [tendermintLie.amnesia],
   [tendermintLie.amnesia, tendermintLie.ignoreValidValue],

@@ -9,7 +9,7 @@ import { tendermint } from '../protocol.ts';
 import { createReplica } from '../replica.ts';
 import * as rules from '../rules.ts';
 import { bugs } from './bugs.ts';
-import { behaviours, plots } from './byzantine.ts';
+import { behaviours, lieCombos } from './byzantine.ts';
 import { deepStates } from './deep-states.ts';
 import { ClusterInvariants } from './invariants.ts';
 import { findLivelock } from './livelock.ts';
@@ -37,7 +37,7 @@ export const tendermintHarness = harnessOf(tendermint, {
     ...genericCards,
   ],
   firstLies: { leader: tendermintLie.equivocateInAnyRole, other: tendermintLie.voteTwice },
-  plots,
+  lieCombos,
   // Each Byzantine replica can stall the round in which it proposes until that round times out.
   answerTimeoutsMax: (failed) => 5 + 6 * failed,
   backsOff: true,

@@ -1,6 +1,6 @@
 /** Captioned scenarios of Tendermint. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
 import type { Scenario, CaptionedStop } from '#protocols/shared/checking/scenario.ts';
-import { amnesia, deadProposer, lockOpens, oldProof } from './schedules.ts';
+import { amnesia, deadProposer, unlockByNewerProof, oldProof } from './schedules.ts';
 
 /** A caption that is shown after move number `move` of a schedule. */
 const captionAfter = (move: number, title: string, text: string): CaptionedStop => ({
@@ -30,7 +30,7 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'lock-opens',
     title: 'A locked replica refuses, and a newer proof opens its lock',
-    script: lockOpens,
+    script: unlockByNewerProof,
     showsPicture: true,
     versions: singleVersion(
       captionAfter(

@@ -52,15 +52,15 @@ const write = (client: number, value: string): ScriptAction => ({
 });
 const startLie = (
   machine: number,
-  what: string,
+  lieId: string,
   to: number[] | null = null,
   others: number[] = [],
 ): ScriptAction => ({
   type: 'turn',
   machine,
-  behaviour: { what, to, with: others, when: null },
+  behaviour: { what: lieId, to, with: others, when: null },
 });
-const cut = (from: number, to: number): ScriptAction => ({
+const cutLink = (from: number, to: number): ScriptAction => ({
   type: 'cut',
   from: [from],
   to: [to],
@@ -82,18 +82,18 @@ function onlyOneLocks(witness: number): Move[] {
   ];
 }
 
-/** Round 1: S2 proposes a new value. `locking` get the prevote of S4, and the other two precommit nil first. */
-function twoReplicasLock(locking: number, ...others: number[]): Move[] {
+/** Round 1: S2 proposes a new value. `lockingSeat` get the prevote of S4, and the other two precommit nil first. */
+function twoReplicasLock(lockingSeat: number, ...others: number[]): Move[] {
   const first = (from: number): ScriptAction[] =>
     deliver(from, ...allSeats.filter((to) => to !== from));
   return [
     first(S2),
-    [...first(S1), ...first(S2), ...first(S3), ...deliver(S4, locking), ...drop(S4, ...others)],
+    [...first(S1), ...first(S2), ...first(S3), ...deliver(S4, lockingSeat), ...drop(S4, ...others)],
     expireTimer('prevote', ...others),
   ];
 }
 
-export const lockOpens = manualSchedule(
+export const unlockByNewerProof = manualSchedule(
   'a locked replica refuses a new value, and a newer proof opens its lock',
   [
     ...onlyOneLocks(S1),
@@ -160,7 +160,7 @@ export const amnesia = manualSchedule('[TMS15] two liars forget their locks', [
   [
     startLie(S3, tendermintLie.amnesia, [S2], [S4]),
     startLie(S4, tendermintLie.amnesia, [S2], [S3]),
-    cut(S1, S2),
+    cutLink(S1, S2),
   ],
   [write(S1, 'pizza'), write(S2, 'soup')],
   deliverAll,

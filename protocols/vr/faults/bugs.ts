@@ -33,10 +33,10 @@ function truncatesFirst({ adoptsView }: { readonly adoptsView: boolean }): VrBug
     const step: typeof replica.step = (event) => {
       const effects = replica.step(event);
       const requestsState = effects.some(
-        (one) =>
-          one.type === 'note' &&
-          one.note.note === 'stateAsked' &&
-          one.note.reason === 'missed-start',
+        (effect) =>
+          effect.type === 'note' &&
+          effect.note.note === 'stateAsked' &&
+          effect.note.reason === 'missed-start',
       );
       if (!requestsState) return effects;
       const removal = truncationWrite(state.commitIndex + 1, lastIndexOf(state.log));

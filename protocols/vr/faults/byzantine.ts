@@ -47,7 +47,10 @@ const posingAsPrimary: LieKind['begin'] = (behaviour, liar) => (event, step) => 
   if (event.type !== 'receive' || event.message.type !== 'Prepare') return step(event);
   const { op } = event.message;
   const view = laterOwnView(liar.state);
-  const entries = falsifiedEntries(event.message.entries).map((one) => ({ ...one, term: view }));
+  const entries = falsifiedEntries(event.message.entries).map((entry) => ({
+    ...entry,
+    term: view,
+  }));
   const log = { ...noLog, after: op - entries.length, entries, last: op, commit: op };
   const victims = victimsOf(behaviour, liar).filter((id) => id !== event.from);
   return [...send<VrMessage, VrNote>(victims, { type: 'StartView', view, log }), ...step(event)];
@@ -151,8 +154,8 @@ const mutator: Mutator<VrMessage> = {
   forge: () => null,
   corrupt(message) {
     if (message.type !== 'NewState' || !message.log.piece) return null;
-    const piece = { ...message.log.piece, data: message.log.piece.data.replaceAll('1', '2') };
-    return { ...message, log: { ...message.log, piece } };
+    const chunk = { ...message.log.piece, data: message.log.piece.data.replaceAll('1', '2') };
+    return { ...message, log: { ...message.log, piece: chunk } };
   },
   withoutClient: withoutForwarded,
 };

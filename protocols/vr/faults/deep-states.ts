@@ -20,12 +20,12 @@ export const deepStates: readonly DeepState<VrState, VrNote>[] = [
   {
     title: 'a recovery from a disk with operations',
     isReachedBy: (note) => note.note === 'recovered' && note.op > 0,
-    existsWith: (switches) => !switches.includes(memoryOnly.name),
+    isReachableWith: (switches) => !switches.includes(memoryOnly.name),
   },
   {
     title: 'a recovery without a disk',
     isReachedBy: (note) => note.note === 'memoryRecovered',
-    existsWith: (switches) => switches.includes(memoryOnly.name),
+    isReachableWith: (switches) => switches.includes(memoryOnly.name),
   },
 ];
 

@@ -18,7 +18,7 @@ export const dropMessages = (
   from: number | null = null,
   to: number | null = null,
 ): ScriptAction => ({ type: 'filter', from, to, message });
-export const cut = (from: number[], to: number[]): ScriptAction => ({
+export const cutLinks = (from: number[], to: number[]): ScriptAction => ({
   type: 'cut',
   from,
   to,
@@ -35,7 +35,7 @@ export const suspectPrimary = (...machines: number[]): ScriptAction[] =>
   machines.map((machine) => ({ type: 'ring', machine, timer: timers.patience }));
 const handOver = (machine: number, to: number): ScriptAction => ({ type: 'transfer', machine, to });
 const removeClient = (client: number): ScriptAction => ({ type: 'vanish', client });
-const unfilter: ScriptAction = { type: 'unfilter' };
+const clearFilters: ScriptAction = { type: 'unfilter' };
 
 /** Client i sends its requests to machine i. */
 export function scriptOf(
@@ -62,12 +62,12 @@ export const longestLogLoses = scriptOf(
   'the longest log has an old label',
   {
     10: [write(0, 'bread')],
-    30: [cut([0], [1, 2, 3, 4]), write(0, 'pizza'), write(0, 'cake'), write(0, 'tea')],
+    30: [cutLinks([0], [1, 2, 3, 4]), write(0, 'pizza'), write(0, 'cake'), write(0, 'tea')],
     40: [removeClient(0), ...suspectPrimary(1, 2, 3, 4)],
-    70: [cut([4], [1]), dropMessages('Commit'), write(1, 'soup')],
+    70: [cutLinks([4], [1]), dropMessages('Commit'), write(1, 'soup')],
     110: [
       crash(1),
-      unfilter,
+      clearFilters,
       reconnect([0], [2, 3, 4]),
       dropMessages('DoViewChange', 3),
       ...suspectPrimary(2, 3, 4),
@@ -84,13 +84,13 @@ const missedStart = (title: string, extraActions: readonly ScriptAction[]): Scri
     30: [dropMessages('DoViewChange', 2), handOver(0, 1)],
     45: [crash(0), restart(0), ...extraActions],
     60: [write(1, 'cake')],
-    80: [cut([1], [0, 2]), removeClient(1), unfilter, ...suspectPrimary(0, 2)],
+    80: [cutLinks([1], [0, 2]), removeClient(1), clearFilters, ...suspectPrimary(0, 2)],
     110: [write(2, 'soup')],
   });
 
 export const oneMissesStartView = missedStart(
   'a replica hears of a view whose start it has missed',
-  [cut([1], [0])],
+  [cutLinks([1], [0])],
 );
 export const bothMissStartView = missedStart(
   'two replicas hear of a view whose start they have missed',
@@ -100,9 +100,9 @@ export const bothMissStartView = missedStart(
 export const figureEight = scriptOf(
   'an old operation is committed in a later view, beside a newer one',
   {
-    10: [cut([0], [1, 2]), write(0, 'pizza')],
+    10: [cutLinks([0], [1, 2]), write(0, 'pizza')],
     20: [removeClient(0), ...suspectPrimary(1, 2)],
-    40: [cut([1], [2]), write(1, 'soup')],
+    40: [cutLinks([1], [2]), write(1, 'soup')],
     50: [removeClient(1), reconnect([0], [2]), dropMessages('Commit'), ...suspectPrimary(2)],
     60: suspectPrimary(0),
     90: [crash(2), reconnect([0], [1]), ...suspectPrimary(0)],
@@ -113,7 +113,7 @@ export const figureEight = scriptOf(
 export const commitOnlyInOwnLog = scriptOf(
   'of the logs that the new primary compares, only its own has a committed operation',
   {
-    5: [cut([1], [0, 2]), dropMessages('Commit'), handOver(0, 2)],
+    5: [cutLinks([1], [0, 2]), dropMessages('Commit'), handOver(0, 2)],
     30: [write(2, 'pizza')],
     50: [crash(2), reconnect([0], [1]), ...suspectPrimary(0)],
     60: suspectPrimary(1),
@@ -133,7 +133,7 @@ export const retryInLog = scriptOf(
     10: [write(0, 'pizza')],
     20: [handOver(0, 1)],
     40: [{ type: 'retry', client: 0 }],
-    60: [unfilter],
+    60: [clearFilters],
     100: [{ type: 'retry', client: 0 }],
   },
 );
@@ -142,15 +142,15 @@ export const oldIncarnation = scriptOf(
   'a replica offers its log, crashes, recovers into the old view, and acknowledges more',
   {
     10: [
-      cut([1], [0, 3, 4]),
+      cutLinks([1], [0, 3, 4]),
       dropMessages('StartViewChange', 2),
       dropMessages('StartViewChange', 3, 4),
       dropMessages('StartViewChange', 4, 3),
       ...suspectPrimary(2, 3, 4),
     ],
-    20: [crash(2), cut([1], [2]), restart(2)],
-    60: [cut([4], [0, 2, 3]), write(0, 'pizza')],
-    80: [unfilter, reconnect([1], [4]), { type: 'ring', machine: 1, timer: timers.repeat }],
+    20: [crash(2), cutLinks([1], [2]), restart(2)],
+    60: [cutLinks([4], [0, 2, 3]), write(0, 'pizza')],
+    80: [clearFilters, reconnect([1], [4]), { type: 'ring', machine: 1, timer: timers.repeat }],
   },
   { nodes: 5, ...inMemory },
 );
@@ -158,10 +158,10 @@ export const oldIncarnation = scriptOf(
 export const oldPrimaryAnswers = scriptOf(
   'a recovering replica hears a deposed primary, and backups of the new one',
   {
-    10: [cut([0], [1, 2, 3, 4]), ...suspectPrimary(1, 2, 3, 4)],
-    30: [cut([1], [4]), write(1, 'pizza')],
-    50: [crash(2), cut([1], [2]), reconnect([0], [2]), restart(2)],
-    70: [cut([1, 3], [0, 2, 4]), reconnect([0], [4]), ...suspectPrimary(4)],
+    10: [cutLinks([0], [1, 2, 3, 4]), ...suspectPrimary(1, 2, 3, 4)],
+    30: [cutLinks([1], [4]), write(1, 'pizza')],
+    50: [crash(2), cutLinks([1], [2]), reconnect([0], [2]), restart(2)],
+    70: [cutLinks([1, 3], [0, 2, 4]), reconnect([0], [4]), ...suspectPrimary(4)],
     80: suspectPrimary(0, 2),
   },
   { nodes: 5, ...inMemory },
@@ -170,8 +170,14 @@ export const oldPrimaryAnswers = scriptOf(
 export const lateAcknowledgement = scriptOf(
   'an acknowledgement arrives when its primary leads again, with another log',
   {
-    10: [cut([0], [1, 2, 3]), { type: 'clog', from: 4, to: 0, ticks: 90 }, write(0, 'pizza')],
-    20: [removeClient(0), crash(0), restart(0), cut([4], [1, 2, 3]), ...suspectPrimary(1, 2, 3)],
+    10: [cutLinks([0], [1, 2, 3]), { type: 'clog', from: 4, to: 0, ticks: 90 }, write(0, 'pizza')],
+    20: [
+      removeClient(0),
+      crash(0),
+      restart(0),
+      cutLinks([4], [1, 2, 3]),
+      ...suspectPrimary(1, 2, 3),
+    ],
     40: [
       reconnect([0], [1, 2, 3]),
       dropMessages('StartViewChange', 0, 4),
@@ -180,8 +186,8 @@ export const lateAcknowledgement = scriptOf(
       dropMessages('Prepare', 0, 4),
     ],
     80: [handOver(1, 0)],
-    92: [cut([0, 1], [2, 3]), write(0, 'soup')],
-    110: [removeClient(0), cut([0, 1], [4]), reconnect([4], [2, 3]), ...suspectPrimary(2, 3)],
+    92: [cutLinks([0, 1], [2, 3]), write(0, 'soup')],
+    110: [removeClient(0), cutLinks([0, 1], [4]), reconnect([4], [2, 3]), ...suspectPrimary(2, 3)],
     120: [...suspectPrimary(4)],
     140: suspectPrimary(2, 3, 4),
   },
@@ -194,7 +200,7 @@ export const withoutDisks = scriptOf(
     10: [write(0, 'pizza')],
     40: [crash(2), restart(2)],
     80: [crash(1), crash(2), restart(1), restart(2), write(0, 'soup')],
-    1_900: [unfilter],
+    1_900: [clearFilters],
   },
   inMemory,
 );
@@ -206,6 +212,6 @@ export const earlyRead = scriptOf(
     10: [write(0, 'pizza')],
     30: [crash(0), dropMessages('PrepareOk'), ...suspectPrimary(1, 2)],
     45: [{ type: 'query', client: 2, key: 'lunch' }],
-    60: [unfilter],
+    60: [clearFilters],
   },
 );

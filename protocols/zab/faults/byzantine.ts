@@ -13,8 +13,8 @@ import { zabLie } from './lie-ids.ts';
 type LieKind = BehaviourKind<ZabMessage, ZabState, ZabNote>;
 type LieInfo = Pick<LieKind, 'id' | 'title' | 'waitsFor' | 'targetsHalf'>;
 
-const lie = (about: LieInfo, effect: string, begin: LieKind['begin']): LieKind => ({
-  ...about,
+const lie = (info: LieInfo, effect: string, begin: LieKind['begin']): LieKind => ({
+  ...info,
   begin,
   convictedBy: [],
   forecast: () => `${effect} Zab tolerates no liar: one is enough.`,
@@ -48,14 +48,19 @@ const lies: readonly LieKind[] = [
     (behaviour, liar) => {
       const history = { currentEpoch: limits.integerMax, lastZxid: { index: 0, term: 0 } };
       const worst = { ...history, currentEpoch: 0 };
-      const claimBest = editSends<ZabMessage, ZabNote>(victimsOf(behaviour, liar), (message, to) =>
-        send(to, message.type === 'Vote' ? { ...message, candidate: liar.self, history } : message),
+      const claimBestHistory = editSends<ZabMessage, ZabNote>(
+        victimsOf(behaviour, liar),
+        (message, to) =>
+          send(
+            to,
+            message.type === 'Vote' ? { ...message, candidate: liar.self, history } : message,
+          ),
       );
       // Its own replica must believe that nobody has a better history.
       return (event, step) => {
         if (event.type !== 'receive' || !('history' in event.message))
-          return claimBest(event, step);
-        return claimBest({ ...event, message: { ...event.message, history: worst } }, step);
+          return claimBestHistory(event, step);
+        return claimBestHistory({ ...event, message: { ...event.message, history: worst } }, step);
       };
     },
   ),
@@ -87,8 +92,8 @@ const mutator: Mutator<ZabMessage> = {
   forge: () => null,
   corrupt(message) {
     if (message.type !== 'NewLeader' || !message.part.piece) return null;
-    const piece = { ...message.part.piece, data: message.part.piece.data.replaceAll('1', '2') };
-    return { ...message, part: { ...message.part, piece } };
+    const chunk = { ...message.part.piece, data: message.part.piece.data.replaceAll('1', '2') };
+    return { ...message, part: { ...message.part, piece: chunk } };
   },
   withoutClient: withoutForwarded,
 };

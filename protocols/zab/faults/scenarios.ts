@@ -18,8 +18,8 @@ const S3 = 2;
 const S4 = 3;
 const S5 = 4;
 const followers = [S1, S3, S4];
-const toLeader = followers.map((one) => deliver(one, S2));
-const fromLeader = followers.map((one) => deliver(S2, one));
+const toLeader = followers.map((follower) => deliver(follower, S2));
+const fromLeader = followers.map((follower) => deliver(S2, follower));
 
 /** The stages of the scenario: each has a caption, and the moves that lead to it. */
 const stages: readonly (readonly [title: string, text: string, ...moves: Move[]])[] = [
@@ -69,7 +69,8 @@ const stages: readonly (readonly [title: string, text: string, ...moves: Move[]]
   ],
 ];
 
-const movesOf = (played: typeof stages): Move[] => played.flatMap(([, , ...moves]) => moves);
+const movesOf = (playedStages: typeof stages): Move[] =>
+  playedStages.flatMap(([, , ...moves]) => moves);
 const title = 'Four phases: first equal logs, then new commands';
 
 export const scenarios: readonly Scenario[] = [

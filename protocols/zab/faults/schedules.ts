@@ -40,7 +40,7 @@ const dropMessages = (message: string): ScriptAction => ({
   to: null,
   message,
 });
-const unfilter: ScriptAction = { type: 'unfilter' };
+const clearFilters: ScriptAction = { type: 'unfilter' };
 const hold = (from: number, to: number, nth = 0): ScriptAction => ({ type: 'hold', from, to, nth });
 
 const S1 = 0;
@@ -114,7 +114,11 @@ export const staleElection = manualScript(
 export const twoProspectiveLeaders = manualScript('[ZBS4] two replicas propose the same epoch', 3, [
   dropMessages('NewEpoch'),
   ...restartOnly(S1, S3),
-  [unfilter, dropMessages('NewLeader'), { type: 'cut', from: [S1, S2], to: [S3], bothWays: true }],
+  [
+    clearFilters,
+    dropMessages('NewLeader'),
+    { type: 'cut', from: [S1, S2], to: [S3], bothWays: true },
+  ],
   [crash(S1), restart(S1), restart(S2)],
   ...elect(S1, S2),
   [
@@ -134,7 +138,7 @@ export const higherEpoch = manualScript(
     ...restartOnly(S1, S3),
     ...restartOnly(S1, S3),
     ...restartOnly(S1, S3),
-    unfilter,
+    clearFilters,
     ...restartOnly(S1, S2),
     restart(S3),
     fireTimer('heartbeat', S2),

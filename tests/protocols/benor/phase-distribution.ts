@@ -2,7 +2,7 @@
 import { lastPhaseChances } from '#protocols/benor/probabilities.ts';
 import { createReplica } from '#protocols/benor/replica.ts';
 import { honestRules } from '#protocols/benor/rules.ts';
-import { Lockstep, splitter, type DeliveryOrder } from '#protocols/benor/faults/lockstep.ts';
+import { Lockstep, splitVoteOrder, type DeliveryOrder } from '#protocols/benor/faults/lockstep.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 
@@ -45,7 +45,7 @@ export function samplePhaseDistribution(
   for (let i = 0; i < runs; i++) {
     const run = new Lockstep((context) => createReplica(context, rules), inputs, flip);
     if (network === 'past') while (new Set(run.votes).size > 1) run.delayOneReplica();
-    while (!run.isOver) run.exchange(network === 'fair' ? fair : splitter);
+    while (!run.isOver) run.exchange(network === 'fair' ? fair : splitVoteOrder);
     const last = Math.max(...[...run.decisions.values()].map(({ phase }) => phase));
     counts[last - 1] = (counts[last - 1] ?? 0) + 1;
   }

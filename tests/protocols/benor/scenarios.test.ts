@@ -144,7 +144,7 @@ describe('scenarios', () => {
     expect(play(6, attack(6), byzantine).all('instanceDecided').slice(0, 5)).toEqual(
       Array(5).fill('0@1'),
     );
-    const plotting = { ...harness, plots: [['OL1', 'OL2']] };
+    const plotting = { ...harness, lieCombos: [['OL1', 'OL2']] };
     const plan = {
       nodes: 6,
       mode: 'safety',

@@ -213,7 +213,7 @@ describe('[E2] evidence', () => {
   });
 
   test('screens name a statement in words', () => {
-    expect([proposal, decided].map((body) => accountability.wordsFor?.(body))).toEqual([
+    expect([proposal, decided].map((body) => accountability.describeBody?.(body))).toEqual([
       'nothing in phase 3 of instance 2',
       'tea in instance 2',
     ]);

@@ -430,7 +430,7 @@ describe('messages', () => {
   test('evidence knows double votes and false shares, and says statements in words', () => {
     expect(accountability.kinds.map(({ id }) => id)).toEqual(['E2', 'E17']);
     const bodies = [share(2, 3), bothValues, vote('AUX', 1, 2, 3)];
-    expect(bodies.map((body) => accountability.wordsFor?.(body))).toEqual([
+    expect(bodies.map((body) => accountability.describeBody?.(body))).toEqual([
       'a share for round 3 of instance 2',
       'tea and soup in round 3 of instance 2',
       'soup in round 3 of instance 2',

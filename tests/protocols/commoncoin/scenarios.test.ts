@@ -1,11 +1,11 @@
 /** The scenarios of the README on real cores. The test chooses each message that arrives, and each coin. */
 import { afterEach, describe, expect, test } from 'vitest';
 import { createReplica } from '#protocols/commoncoin/replica.ts';
-import { fixedCoins, sharesByHand, withoutConf } from '#protocols/commoncoin/setting.ts';
+import { fixedCoins, manualShares, withoutConf } from '#protocols/commoncoin/setting.ts';
 import { timers } from '#protocols/commoncoin/state.ts';
 import { Attack, coinSeries, lassoOf } from '#protocols/commoncoin/faults/attack.ts';
 import { Cluster, type Options, type Packet } from '#protocols/commoncoin/faults/cluster.ts';
-import { onlyAnaHasTea } from '#protocols/commoncoin/faults/schedules.ts';
+import { leaveSoleValue } from '#protocols/commoncoin/faults/schedules.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { messageOf, type AgreementStatement } from '#protocols/shared/kit/agreement/messages.ts';
@@ -106,7 +106,7 @@ test('[CCS2] all want 1, and the coins show 0, 0, 1: they decide in the third ro
 
 test('[CCS3] a value that only the liar sends is never accepted', () => {
   const cluster = clusterOf([1, 1, 1], [0, 1]);
-  cluster.turn(3, lie('CL1'));
+  cluster.makeByzantine(3, lie('CL1'));
   cluster.propose(3, 0);
   flow(cluster);
   for (const i of [0, 1, 2]) {
@@ -146,7 +146,7 @@ describe('[CCS4] a replica that is three rounds behind', () => {
 
 test('[CCS5] [CL4] the coin opens although the liar keeps its share, and an honest one is lost', () => {
   const cluster = clusterOf([1, 1, 1, 1], [1]);
-  cluster.turn(3, lie('CL4'));
+  cluster.makeByzantine(3, lie('CL4'));
   flow(cluster, ({ from, message }) => from !== 0 || message.type !== 'COIN');
   for (const i of [0, 1, 2]) expect(cluster.coinsKnownTo(i).get(1)).toBe(1);
 });
@@ -158,7 +158,8 @@ test('[CCS6] [CCI3] in any order and with any lie, all accept the same values an
     const switches = seed % 5 === 0 ? [fixedCoins.name] : [];
     const cluster = clusterOf([], [], { n, switches, coinOf: ({ round }) => seeded(seed)(round) });
     const liars = n < 7 ? 1 : 2;
-    for (let i = 0; i < liars; i++) cluster.turn(i, lie(`CL${random.pick([1, 2, 4, 5, 6])}`));
+    for (let i = 0; i < liars; i++)
+      cluster.makeByzantine(i, lie(`CL${random.pick([1, 2, 4, 5, 6])}`));
     for (let i = 0; i < n; i++) cluster.propose(i, random.between(0, 1) as Bit);
     shuffle(cluster, random);
     const values = decisions(cluster)
@@ -181,7 +182,7 @@ test('[CCI3] a value that one replica accepts with the liar’s help reaches all
 
 test('[CC9] one replica has decided and stopped, one has crashed: its DECIDED lets the other two go on', () => {
   const cluster = clusterOf([0, 0, 1, 1], [0]);
-  cluster.pick(onlyAnaHasTea.flat());
+  cluster.pick(leaveSoleValue.flat());
   expect(decisions(cluster)).toEqual(['0 in 1', '-', '-', '-']);
   flow(cluster, without(3));
   expect(decisions(cluster)).toEqual(['0 in 1', '0 in 2', '0 in 2', '-']);
@@ -260,7 +261,7 @@ test('[CC11] with fixed coins, equal inputs are decided by round 2 without any s
 });
 
 test('[CC7] by hand, f shares open nothing, not even after an AGAIN, and f + 1 open the coin for all', () => {
-  const cluster = clusterOf([1, 1, 1, 1], [1], { switches: [sharesByHand.name] });
+  const cluster = clusterOf([1, 1, 1, 1], [1], { switches: [manualShares.name] });
   const give = (i: number) => cluster.step(i, { type: 'operate', operation: { type: 'toss' } });
   give(2);
   flow(cluster);

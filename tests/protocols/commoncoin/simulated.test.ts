@@ -98,14 +98,16 @@ test.each([
   ['CL5', ['E2']],
   ['CL6', ['E2']],
 ])('[%s] one liar of four changes no decision, and leaves the evidence %j', (what, kinds) => {
-  const turn: ScriptAction = {
+  const makeByzantine: ScriptAction = {
     type: 'turn',
     machine: 0,
     behaviour: { what, to: null, with: [], when: null },
   };
   const steps = [0, 1, 2, 3].flatMap((i) => stepsAt(2_000 * i, ...proposing([0, 1, 0, 1])));
   const network = { ...quietWorld.network, delayMean: 5 };
-  const { commits, lies, forensics } = play([...stepsAt(0, turn), ...steps], 8_000, { network });
+  const { commits, lies, forensics } = play([...stepsAt(0, makeByzantine), ...steps], 8_000, {
+    network,
+  });
   expect(commits).toBe(4);
   expect(lies[what]).toBeGreaterThan(0);
   expect(Object.keys(present(forensics).evidence)).toEqual(kinds);

@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { attack, retreat, type Order } from '#protocols/generals/rules.ts';
 import { counts } from '#protocols/generals/summary.ts';
-import { mistakes } from '#protocols/generals/faults/bugs.ts';
-import { play, situationsOf, type Situation } from '#protocols/generals/faults/lockstep.ts';
+import { bugSpecs } from '#protocols/generals/faults/bugs.ts';
+import { play, lockstepSetups, type LockstepSetup } from '#protocols/generals/faults/lockstep.ts';
 import { subsetsOf } from '#runtime/simulator/faults/healing.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import {
@@ -16,18 +16,18 @@ import { bySuiteSize } from '../../setup/suite-size.ts';
 
 const words: Order[][] = [[retreat], [attack]];
 const orSilence = [...words, []];
-type Base = Pick<Situation, 'n' | 'switches' | 'rules'>;
+type Base = Pick<LockstepSetup, 'n' | 'switches' | 'rules'>;
 
 const generals = (n: number) => Array.from({ length: n }, (_, i) => i);
 /** All situations with so many liars anywhere. */
-const everywhere = (base: Base, count: number, said = words): Situation[] =>
+const everywhere = (base: Base, count: number, said = words): LockstepSetup[] =>
   subsetsOf(generals(base.n), count).flatMap((liars) => [
-    ...situationsOf({ ...base, liars }, said),
+    ...lockstepSetups({ ...base, liars }, said),
   ]);
-const broken = (all: readonly Situation[]) => all.flatMap((one) => play(one).broken ?? []);
+const violated = (all: readonly LockstepSetup[]) => all.flatMap((one) => play(one).violated ?? []);
 
 /** Two liars who say something random each time. */
-function drawn(base: Base, runs: number, said = words): Situation[] {
+function drawn(base: Base, runs: number, said = words): LockstepSetup[] {
   const random = new SeededRandom(base.n, 'generals');
   return Array.from({ length: runs }, () => ({
     ...base,
@@ -41,8 +41,8 @@ describe('oral orders', () => {
   test('[BGS1] three generals fail in 2 of 16 worlds: a lieutenant turns an attack into a tie', () => {
     const all = everywhere({ n: 3 }, 1);
     expect(all).toHaveLength(16);
-    const failed = all.filter((one) => play(one).broken);
-    expect(broken(failed)).toEqual(['IC2', 'IC2']);
+    const failed = all.filter((one) => play(one).violated);
+    expect(violated(failed)).toEqual(['IC2', 'IC2']);
     expect(failed.map(({ order }) => order)).toEqual([attack, attack]);
   });
 
@@ -57,13 +57,13 @@ describe('oral orders', () => {
   test('[BGS3] [BG3] [BG4] with silence, four generals agree in 94 of 108 worlds, and never begin in 14', () => {
     const all = everywhere({ n: 4 }, 1, orSilence);
     expect(all).toHaveLength(108);
-    expect(broken(all)).toEqual([]);
+    expect(violated(all)).toEqual([]);
     expect(all.filter((one) => play(one).decisions.includes(null))).toHaveLength(14);
   });
 
   test('[BGS3] [BG7] nobody begins only if the commander speaks to fewer than two', () => {
     for (const { decisions, messages } of nonEmpty(
-      [...situationsOf({ n: 4, liars: [0] }, orSilence)].map(play),
+      [...lockstepSetups({ n: 4, liars: [0] }, orSilence)].map(play),
     )) {
       const told = messages.filter(({ path }) => path === '0').length;
       expect(decisions.slice(1).map((one) => one !== null)).toEqual(Array(3).fill(told >= 2));
@@ -71,31 +71,31 @@ describe('oral orders', () => {
   });
 
   test('[BGS3] without its own copy, a lieutenant fails in 15 of 40 worlds', () => {
-    const rules = mistakes.find(({ name }) => name === 'own-copy-left-out')?.overrides ?? {};
+    const rules = bugSpecs.find(({ name }) => name === 'own-copy-left-out')?.overrides ?? {};
     const all = everywhere({ n: 4, rules }, 1);
-    expect([broken(all).length, all.length]).toEqual([15, 40]);
+    expect([violated(all).length, all.length]).toEqual([15, 40]);
   });
 
   test('[BGS4] without reports, a lying commander splits four generals', () => {
-    const all = [...situationsOf({ n: 4, liars: [0], rules: { relayDepthFor: () => 0 } }, words)];
-    expect(broken(all)).toEqual(Array(12).fill('IC1'));
+    const all = [...lockstepSetups({ n: 4, liars: [0], rules: { relayDepthFor: () => 0 } }, words)];
+    expect(violated(all)).toEqual(Array(12).fill('IC1'));
   });
 
   test('[BGS5] two lying lieutenants of four generals win in 24 of 96 worlds', () => {
     const all = everywhere({ n: 4 }, 2);
     const lieutenants = all.filter(({ liars }) => !liars.includes(0));
-    expect([broken(lieutenants).length, lieutenants.length]).toEqual([24, 96]);
-    expect(broken(all).length / all.length).toBe(1 / 4);
+    expect([violated(lieutenants).length, lieutenants.length]).toEqual([24, 96]);
+    expect(violated(all).length / all.length).toBe(1 / 4);
   });
 
   test('[BGS6] [BG2] two liars defeat six generals in a quarter of drawn runs, and seven never', () => {
     const switches = ['two-liars'];
-    expect(broken(drawn({ n: 6, switches }, 400, orSilence)).length / 400).toBeCloseTo(
+    expect(violated(drawn({ n: 6, switches }, 400, orSilence)).length / 400).toBeCloseTo(
       10_613 / 40_000,
       1,
     );
     expect(
-      broken(drawn({ n: 7, switches }, bySuiteSize({ quick: 30, full: 300 }), orSilence)),
+      violated(drawn({ n: 7, switches }, bySuiteSize({ quick: 30, full: 300 }), orSilence)),
     ).toEqual([]);
   });
 });
@@ -104,13 +104,13 @@ describe('signed orders', () => {
   const orBoth = [...orSilence, [retreat, attack] as Order[]];
 
   test.each([3, 4])('[BGS7] [BG5] [BG6] %i generals tolerate whatever one liar says', (n) => {
-    expect(broken(everywhere({ n, switches: ['signed'] }, 1, orBoth))).toEqual([]);
+    expect(violated(everywhere({ n, switches: ['signed'] }, 1, orBoth))).toEqual([]);
   });
 
   test('[BGS8] two liars of four need three rounds', () => {
-    expect(broken(everywhere({ n: 4, switches: ['signed'] }, 2))).toContain('IC1');
+    expect(violated(everywhere({ n: 4, switches: ['signed'] }, 2))).toContain('IC1');
     expect(
-      broken(
+      violated(
         drawn(
           { n: 4, switches: ['signed', 'two-liars'] },
           bySuiteSize({ quick: 200, full: 2_000 }),

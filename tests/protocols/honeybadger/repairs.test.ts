@@ -32,7 +32,7 @@ const upTo = (last: number, first = 1) =>
 const proofOf = (n: number, digest: string) =>
   ({ type: 'STABLE', checkpoints: [1, 2, 3].map((by) => checkpoint(r(by), n, digest)) }) as const;
 /** The first timeout notices the last progress, and the second that there was no more. */
-const waitInVain = (bench: BadgerTestBench) =>
+const waitUnanswered = (bench: BadgerTestBench) =>
   [bench.timeout('repeat'), bench.timeout('repeat')].flat();
 
 const fetchAfter = (executed: number) =>
@@ -74,7 +74,7 @@ describe('[HBR12] the timer', () => {
     bench.decide(at(1, 2), 0);
     bench.decide(at(1, 3), 1);
     const lacks = { undelivered: [100, 103], running: [100, 101], asksBack: true };
-    expect(messagesIn(waitInVain(bench), 'STATUS')).toEqual([statusMessage(lacks)]);
+    expect(messagesIn(waitUnanswered(bench), 'STATUS')).toEqual([statusMessage(lacks)]);
     bench.request(1);
     expect(messagesIn(bench.timeout('repeat'), 'STATUS')).toMatchObject([{ hasRequests: true }]);
   });
@@ -82,9 +82,9 @@ describe('[HBR12] the timer', () => {
   test('after a slot, asks only the replicas that it has not heard in it, and then stops', () => {
     const bench = new BadgerTestBench();
     bench.runSlot();
-    expect(waitInVain(bench)).toEqual([]);
+    expect(waitUnanswered(bench)).toEqual([]);
     for (const place of [0, 1, 2, 3]) bench.decide(at(2, place), 0);
-    const effects = waitInVain(bench);
+    const effects = waitUnanswered(bench);
     expect([sentLines(effects), noteEffectsIn(effects)]).toEqual([['STATUS 3'], []]);
     expect(messagesIn(effects, 'STATUS')).toMatchObject([{ asksBack: true }]);
     bench.receive(3, statusMessage({ executed: 2 }));
@@ -218,7 +218,7 @@ describe('[HBR14] a replica that is behind', () => {
   test('does not wait for the long timer of its time away', () => {
     const bench = new BadgerTestBench();
     bench.receive(1, valMessage(one, []));
-    waitInVain(bench);
+    waitUnanswered(bench);
     expect(timersIn(bench.receiveEach([1, 2], inSlot(9)), 'repeat')).toEqual([150]);
   });
 

@@ -130,7 +130,7 @@ describe('[V2] forensics, by aggregates alone', () => {
     );
   const named = (first: Signed<Vote>[], second: Signed<Vote>[]) =>
     rules
-      .whoLied([first, second], [], { ...verification, isSigned: () => true })
+      .findCulprits([first, second], [], { ...verification, isSigned: () => true })
       .evidence.map(({ kind, accused }) => `${kind} ${Number(`0x${accused}`)}`)
       .sort();
 
@@ -151,15 +151,15 @@ describe('[V2] forensics, by aggregates alone', () => {
 
   test('[E11] compares a timeout with the bitmap of a certificate', () => {
     const watch = rules.createWatch(verification);
-    for (const statement of shownBy([0, 2, 3], voteFor(7, 'a'))) watch.see(statement);
-    const found = timeouts([2], timeout(8, 3)).flatMap((lie) => watch.see(lie));
+    for (const statement of shownBy([0, 2, 3], voteFor(7, 'a'))) watch.addVerified(statement);
+    const found = timeouts([2], timeout(8, 3)).flatMap((lie) => watch.addVerified(lie));
     expect(found.map(({ kind, accused }) => [kind, accused])).toEqual([['E11', r(2)]]);
   });
 
   test('certificates that name no signers convict nobody', () => {
     const a = voteFor(7, 'a');
     const b = voteFor(7, 'b');
-    const { verdict } = rules.whoLied([[], []], [], verification);
+    const { verdict } = rules.findCulprits([[], []], [], verification);
     expect(verdict).toBe('cannot tell');
     expect(rules.conflictOf(shownBy([0, 2, 3], a), shownBy([0, 1, 2], b))).toBe('view 7');
   });

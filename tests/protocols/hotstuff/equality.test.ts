@@ -55,7 +55,7 @@ test.each<[string, HotStuffStatement, HotStuffStatement, HotStuffStatement]>([
   ],
 ])('[E2] %s does not hide two votes that come after it', (_what, ...bodies) => {
   const watch = accountabilityOf(threeChain).createWatch(verificationContextOf(4));
-  const found = bodies.flatMap((body) => watch.see(signedBy(1, body)));
+  const found = bodies.flatMap((body) => watch.addVerified(signedBy(1, body)));
   expect(found.map(({ kind }) => kind)).toContain('E2');
 });
 

@@ -70,7 +70,7 @@ test('[HB1] [E1] one of four proposes two blocks: every honest replica sees both
   });
   const told = cluster.sent.flatMap(({ to, message }) =>
     to === r(0) && (message.type === 'PROPOSAL' || message.type === 'HEARD')
-      ? watch.see(message.statement)
+      ? watch.addVerified(message.statement)
       : [],
   );
   expect(new Set(told.map(({ kind, accused }) => `${kind} ${accused}`))).toEqual(

@@ -29,7 +29,7 @@ function reported(
   epoch = verification,
 ): string[] {
   const watch = rules.createWatch(epoch);
-  const found = parts.flatMap((part) => watch.see(part));
+  const found = parts.flatMap((part) => watch.addVerified(part));
   for (const evidence of found) {
     expect(evidenceProblem(rules, evidence, epoch)).toBeNull();
     const crossed = JSON.parse(JSON.stringify(evidence)) as unknown;
@@ -226,7 +226,7 @@ describe('evidence from outside', () => {
   const [good] = parts.flatMap(
     (
       (watch) => (part: Part) =>
-        watch.see(part)
+        watch.addVerified(part)
     )(chained.createWatch(verification)),
   );
   if (!good) throw new Error('no evidence');
@@ -259,11 +259,11 @@ describe('evidence from outside', () => {
 
 test('[K11] a watch is bounded, and a liar displaces only its own statements', () => {
   const watch = chained.createWatch(verification);
-  watch.see(signedBy(1, vote(1, 'a')));
-  watch.see(signedBy(2, vote(1, 'a')));
+  watch.addVerified(signedBy(1, vote(1, 'a')));
+  watch.addVerified(signedBy(2, vote(1, 'a')));
   for (let view = 2; view < limits.statementsWatchedMax + 10; view++) {
-    watch.see(signedBy(2, vote(view, 'a')));
+    watch.addVerified(signedBy(2, vote(view, 'a')));
   }
-  expect(watch.see(signedBy(1, vote(1, 'b')))).toHaveLength(1);
-  expect(watch.see(signedBy(2, vote(1, 'b')))).toHaveLength(0);
+  expect(watch.addVerified(signedBy(1, vote(1, 'b')))).toHaveLength(1);
+  expect(watch.addVerified(signedBy(2, vote(1, 'b')))).toHaveLength(0);
 });

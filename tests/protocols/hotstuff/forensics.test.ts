@@ -30,7 +30,7 @@ function judge(rules: Rules, { certificates, atHand = [], n = 4 }: Case) {
   for (const certificate of certificates) {
     expect(rules.certificateProblem(certificate, verification)).toBeNull();
   }
-  const verdict = rules.whoLied(certificates, atHand, verification);
+  const verdict = rules.findCulprits(certificates, atHand, verification);
   for (const evidence of verdict.evidence) {
     expect(evidenceProblem(rules, evidence, verification)).toBeNull();
   }

@@ -25,7 +25,7 @@ function overheard(name: ProtocolName, seed: number, nodes: number) {
   const found: Evidence[] = [];
   for (const order of [said, said.toReversed()]) {
     const watch = rules.createWatch(verificationContextOf(nodes));
-    for (const statement of order) found.push(...watch.see(statement));
+    for (const statement of order) found.push(...watch.addVerified(statement));
   }
   return { violation, faults, statements: said.length, found };
 }

@@ -87,8 +87,14 @@ test('[NCS4] with majorities, a read finds the new value and a later one the old
 });
 
 test('[NCS5] a chat whose lines have their own keys loses nothing', () => {
-  expect(atStop(schedules.chat, 0).copies('S1/1')).toEqual(['hello', 'hello', null, null, null]);
-  const { copies, losses } = atStop(schedules.chat, 1);
+  expect(atStop(schedules.conflictFreeChat, 0).copies('S1/1')).toEqual([
+    'hello',
+    'hello',
+    null,
+    null,
+    null,
+  ]);
+  const { copies, losses } = atStop(schedules.conflictFreeChat, 1);
   expect(['S1/1', 'S2/1', 'S3/1', 'S3/2'].map(copies)).toEqual(
     ['hello', 'lunch?', 'anybody?', 'I am here'].map(five),
   );
@@ -102,7 +108,7 @@ test('[NC2] a client whose clock is behind gets its acknowledgement, and its lat
     { type: 'request', at: 500, client: 1, command: put('lunch', 'pizza') },
   ];
   const world = { ...quietWorld, clients: 2 };
-  const { answers, copies } = playedTo({ ...schedules.chat, world, steps }, 1_000);
+  const { answers, copies } = playedTo({ ...schedules.conflictFreeChat, world, steps }, 1_000);
   expect(answers).toEqual([ok('soup'), ok('pizza')]);
   expect(copies('lunch')).toEqual(['soup', 'soup', 'soup']);
 });

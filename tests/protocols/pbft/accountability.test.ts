@@ -113,7 +113,9 @@ test('a watch finds a contradiction after other statements of the same kind', ()
   ];
   const lies = [checkpoint(8, 'b'), viewChange(1, { prepared: [seen] })];
   expect(
-    [...honest, ...lies].flatMap((body) => watch.see(signedBy(3, body))).map(({ kind }) => kind),
+    [...honest, ...lies]
+      .flatMap((body) => watch.addVerified(signedBy(3, body)))
+      .map(({ kind }) => kind),
   ).toEqual(['E3', 'E8']);
 });
 
@@ -187,7 +189,7 @@ describe('certificates', () => {
       [other, decided],
     ] as const) {
       expect(accountability.conflictOf(...pair)).toBeNull();
-      expect(accountability.whoLied(pair, [], verification)).toMatchObject({
+      expect(accountability.findCulprits(pair, [], verification)).toMatchObject({
         evidence: [],
         because: expect.stringMatching(/^the(se| two)/),
       });
@@ -202,7 +204,8 @@ describe('certificates', () => {
     const pair = [of(commit(1, 1, 'a')), of(commit(3, 1, 'b'))] as const;
     const dropping = (view: number) =>
       signedBy(view % 4, newView(view, of(viewChange(view)) as typeof V));
-    const verdictWith = (...atHand: Part[]) => accountability.whoLied(pair, atHand, verification);
+    const verdictWith = (...atHand: Part[]) =>
+      accountability.findCulprits(pair, atHand, verification);
 
     test('rest on the first NEW-VIEW after the first that gives up the slot', () => {
       expect(verdictWith(dropping(3), dropping(2))).toMatchObject({

@@ -173,7 +173,7 @@ test('a STATUS that asks all wants a STATUS back, and only a CHECKPOINT tells a 
   bench.request(1);
   expect(sentOfType(bench.timeout('status'), 'STATUS')).toEqual([statusMessage({ reply: false })]);
   bench.step({ type: 'unverified', from: r(3), message: messageWith(commit(r(3), 0, 16, [])) });
-  expect(bench.state.reached.size).toBe(0);
+  expect(bench.state.peerCheckpoints.size).toBe(0);
 });
 
 describe('[P7] the PREPAREs that are still wanted', () => {

@@ -31,7 +31,7 @@ const verification = verificationContextOf(4);
 /** The evidence that a watch finds when it sees `parts` in this order. */
 function watched(...parts: Part[]): Evidence<PbftStatement>[] {
   const watch = pbft.createWatch(verification);
-  return parts.flatMap((part) => watch.see(part));
+  return parts.flatMap((part) => watch.addVerified(part));
 }
 
 /** Kinds and accused, as `E2 1`. */
@@ -220,17 +220,17 @@ describe('evidence from outside', () => {
 
 test('a watch is bounded, and a liar can displace only its own statements', () => {
   const watch = pbft.createWatch(verification);
-  watch.see(signedBy(1, commit(0, 1, 'a')));
-  watch.see(signedBy(2, commit(0, 1, 'a')));
+  watch.addVerified(signedBy(1, commit(0, 1, 'a')));
+  watch.addVerified(signedBy(2, commit(0, 1, 'a')));
   for (let n = 2; n < limits.statementsWatchedMax + 10; n++)
-    watch.see(signedBy(2, commit(0, n, 'a')));
-  expect(watch.see(signedBy(1, commit(0, 1, 'b')))).toHaveLength(1);
-  expect(watch.see(signedBy(2, commit(0, 1, 'b')))).toHaveLength(0);
+    watch.addVerified(signedBy(2, commit(0, n, 'a')));
+  expect(watch.addVerified(signedBy(1, commit(0, 1, 'b')))).toHaveLength(1);
+  expect(watch.addVerified(signedBy(2, commit(0, 1, 'b')))).toHaveLength(0);
   let reported = 0;
   for (let n = 1; n < 100; n++) {
     reported +=
-      watch.see(signedBy(3, commit(0, n, 'a'))).length +
-      watch.see(signedBy(3, commit(0, n, 'b'))).length;
+      watch.addVerified(signedBy(3, commit(0, n, 'a'))).length +
+      watch.addVerified(signedBy(3, commit(0, n, 'b'))).length;
   }
   expect(reported).toBe(limits.evidencePerMemberMax);
 });

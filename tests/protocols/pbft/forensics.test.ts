@@ -30,7 +30,7 @@ function judge(
   for (const votes of [first, second]) {
     expect(pbft.certificateProblem(votes, verification)).toBeNull();
   }
-  const verdict = pbft.whoLied([first, second], atHand, verification);
+  const verdict = pbft.findCulprits([first, second], atHand, verification);
   for (const evidence of verdict.evidence) {
     expect(evidenceProblem(pbft, evidence, verification)).toBeNull();
   }

@@ -122,7 +122,7 @@ test('[V1] the statements of an honest replica are never evidence against it, in
           .sort((a, b) => a.at - b.at);
         for (const { statement } of shuffled) {
           statements++;
-          for (const { accused } of watch.see(statement)) {
+          for (const { accused } of watch.addVerified(statement)) {
             expect(accused).not.toBe(r(honest));
             liars++;
           }

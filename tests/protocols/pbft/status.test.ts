@@ -181,7 +181,10 @@ test('an unverified message counts for nothing; a CHECKPOINT shows how far its s
     from: r(3),
     message: messageWith(checkpoint(r(3), 16, unknownDigest)),
   });
-  expect([[...bench.state.reached], bench.state.peerProgress.size]).toEqual([[[r(3), 16]], 0]);
+  expect([[...bench.state.peerCheckpoints], bench.state.peerProgress.size]).toEqual([
+    [[r(3), 16]],
+    0,
+  ]);
 });
 
 describe('a STATUS', () => {
@@ -323,7 +326,7 @@ test('a replica that stopped signing cancels its timers, and no event brings a m
     bench.receive(statusMessage()),
     bench.step(late),
   ];
-  expect([effects.flat(), bench.state.reached.has(r(3))]).toEqual([[], false]);
+  expect([effects.flat(), bench.state.peerCheckpoints.has(r(3))]).toEqual([[], false]);
   expect(
     stoppedBench()
       .request(5)

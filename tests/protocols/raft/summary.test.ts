@@ -216,7 +216,7 @@ describe('a person’s request to the leader', () => {
     [{ type: 'toss' }, { note: 'becameLeader' }, null, null],
   ])('%j after %j: %s, %s', (operation, note, ofAsked, ofOther) => {
     const turns = [ana, ben].map((from) =>
-      raft.turnOf?.(note as RaftNote, from, { of: ana, operation }),
+      raft.requestProgressOf?.(note as RaftNote, from, { of: ana, operation }),
     );
     expect(turns).toEqual([ofAsked, ofOther]);
   });

@@ -80,12 +80,12 @@ describe('positions', () => {
       emptyStatusMessage,
     ];
     for (const message of messages) bench.step({ type: 'unverified', from: r(1), message });
-    const { peerHeights, reached, current } = bench.state;
-    expect([[...peerHeights], [...reached], current.rounds.get(0)?.precommits.size]).toEqual([
-      [[r(1), 1]],
-      [[r(1), 16]],
-      0,
-    ]);
+    const { peerHeights, peerCheckpoints, current } = bench.state;
+    expect([
+      [...peerHeights],
+      [...peerCheckpoints],
+      current.rounds.get(0)?.precommits.size,
+    ]).toEqual([[[r(1), 1]], [[r(1), 16]], 0]);
   });
 });
 

@@ -15,14 +15,16 @@ const verification = verificationContextOf(4);
 
 function kindsFound(parts: Parts): string[] {
   const watch = rules.createWatch(verification);
-  const found = parts.flatMap((part) => watch.see(part));
+  const found = parts.flatMap((part) => watch.addVerified(part));
   for (const evidence of found) expect(evidenceProblem(rules, evidence, verification)).toBeNull();
   return found.map(({ kind }) => kind);
 }
 
 test('a vote for nothing has words for the screen, and a vote for a value has its subject', () => {
-  expect(rules.wordsFor?.(prevote(1, 2, null).body)).toBe('for nothing (nil) in height 1, round 2');
-  expect(rules.wordsFor?.(prevote(1, 2, A).body)).toBeNull();
+  expect(rules.describeBody?.(prevote(1, 2, null).body)).toBe(
+    'for nothing (nil) in height 1, round 2',
+  );
+  expect(rules.describeBody?.(prevote(1, 2, A).body)).toBeNull();
 });
 
 const forged = proofOf(0, A).map((vote) => ({ ...vote, signature: 'f'.repeat(128) }));
@@ -70,7 +72,7 @@ test('vr is part of the signed bytes', () => {
 describe('after a fork: replica 0 has decided A in round 0, and replica 1 has decided B', () => {
   const first = [0, 2, 3].map((i) => precommit(i, 0, A));
   function named(round: number, atHand: Parts) {
-    const verdict = rules.whoLied(
+    const verdict = rules.findCulprits(
       [[1, 2, 3].map((i) => precommit(i, round, B)), first],
       atHand,
       verification,
@@ -215,7 +217,7 @@ describe('certificates', () => {
   });
 
   test('two that do not conflict name nobody', () => {
-    const verdict = rules.whoLied(
+    const verdict = rules.findCulprits(
       [certificate(A), certificate(A, 1, 1)],
       [prevote(0, 1, B), prevote(1, 1, B)],
       verification,
@@ -225,7 +227,7 @@ describe('certificates', () => {
 
   test('a verdict needs f + 1 liars, and says which rule they broke', () => {
     const judge = (round: number, atHand: Parts) =>
-      rules.whoLied([certificate(A), certificate(B, 1, round)], atHand, verification);
+      rules.findCulprits([certificate(A), certificate(B, 1, round)], atHand, verification);
     const few = judge(1, [
       prevote(0, 1, B),
       prevote(3, 0, B),
@@ -260,8 +262,11 @@ describe('certificates', () => {
     );
     const later = [0, 1].flatMap((i) => [prevote(i, 1, A), prevote(i, 1, null)]);
     expect(
-      rules.whoLied([certificate(A), certificate(B, 1, 1)], [...elsewhere, ...later], verification)
-        .evidence,
+      rules.findCulprits(
+        [certificate(A), certificate(B, 1, 1)],
+        [...elsewhere, ...later],
+        verification,
+      ).evidence,
     ).toEqual([]);
   });
 });

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { turnOf, type VrNote } from '#protocols/vr/events.ts';
+import { requestProgressOf, type VrNote } from '#protocols/vr/events.ts';
 import { codec, type VrMessage } from '#protocols/vr/messages.ts';
 import { vr } from '#protocols/vr/protocol.ts';
 import { counts, type Detail, detailSchema } from '#protocols/vr/summary.ts';
@@ -159,5 +159,5 @@ test.each([
   ['viewWanted', 0, null],
 ])('for a request to seat 0, the event %s of seat %i means: %s', (note, from, turn) => {
   const operation = { type: 'transferLeadership', to: r(1) } as const;
-  expect(turnOf({ note } as VrNote, r(from), { of: r(0), operation })).toBe(turn);
+  expect(requestProgressOf({ note } as VrNote, r(from), { of: r(0), operation })).toBe(turn);
 });

@@ -6,7 +6,7 @@ import { runScript } from '#runtime/simulator/run.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
 import {
   crash,
-  cut,
+  cutLinks,
   dropMessages,
   reconnect,
   restart,
@@ -23,10 +23,10 @@ test('[VRI5] a primary may start a view again with another log, if the first sta
   const script = scriptOf(
     'a view is started twice',
     {
-      100: [dropMessages('Prepare'), cut([2], [0, 1])],
+      100: [dropMessages('Prepare'), cutLinks([2], [0, 1])],
       160: [write(0, 'pizza')],
       190: [{ type: 'transfer', machine: 0, to: 1 }],
-      220: [crash(1), cut([0], [1, 2])],
+      220: [crash(1), cutLinks([0], [1, 2])],
       221: [reconnect([1], [2]), restart(1)],
       1_500: [write(1, 'soup')],
     },
@@ -52,7 +52,7 @@ test.each([
   };
   // Only S1 and the liar S3 get the command, and only S1 knows that it is committed. Then S2 takes over.
   const script = scriptOf(what, {
-    5: machine === 0 ? [turn] : [cut([0], [1]), dropMessages('Commit')],
+    5: machine === 0 ? [turn] : [cutLinks([0], [1]), dropMessages('Commit')],
     10: [write(0, 'pizza')],
     20: [turn, { type: 'query', client: 2, key: 'lunch' }],
     200: [crash(0), ...suspectPrimary(1, 2)],

@@ -123,7 +123,8 @@ describe('time', () => {
   }
 
   async function expire(room: SimulatedRoom, person: Person, does: string): Promise<void> {
-    const offered = () => person.view?.pendingSteps?.timers.find((timer) => timer.does === does);
+    const offered = () =>
+      person.view?.pendingSteps?.timers.find((timer) => timer.actionText === does);
     takeManualStep(sessionOf(person), (await waitFor(room, 3_000, offered)).expire);
   }
 

@@ -22,7 +22,7 @@ export function harnessWithOnlyLie(what: string, harness: AnyHarness): AnyHarnes
   const behaviours = harness.behaviours
     .filter(({ id }) => id === what)
     .map(({ isSkippedByRandomRuns: _isSkipped, ...lie }) => lie);
-  return { ...harness, plots: [], behaviours };
+  return { ...harness, lieCombos: [], behaviours };
 }
 
 /** Prints a line for each lie, and a command for each failure. Returns the exit status. */

@@ -169,7 +169,9 @@ describe('deep states', () => {
       (name) => {
         const its = harnessOf(name);
         const missing = new Set(
-          its.deepStates.filter((deep) => deep.existsWith?.([]) ?? true).map(({ title }) => title),
+          its.deepStates
+            .filter((deep) => deep.isReachableWith?.([]) ?? true)
+            .map(({ title }) => title),
         );
         expect(missing.size).toBeGreaterThan(0);
         for (let seed = 1; seed <= 200 && missing.size > 0; seed++) {

@@ -93,8 +93,8 @@ function checkRegister(
 ): KeyFinding {
   const steps = stepsOf(operations, initial.get(key) ?? null);
   // A short search finds most linearizations, and most violations that involve one value. So it runs first.
-  for (const effort of [slice.slice(16), slice]) {
-    const outcome = search(steps, effort);
+  for (const attemptBudget of [slice.slice(16), slice]) {
+    const outcome = search(steps, attemptBudget);
     const part = violationIn(steps, outcome, slice.slice(8));
     if (part) return smallestWitness(key, part, new Budget(stepsMax / 2));
     if (outcome.order === 'some') return 'some';

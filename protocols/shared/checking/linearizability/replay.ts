@@ -82,7 +82,7 @@ function admitCalls(
   deadlines: readonly number[],
 ) {
   const pending = [...from.pending];
-  let horizon = pending.reduce((least, i) => Math.min(least, deadlines[i] as number), Infinity);
+  let horizon = pending.reduce((min, i) => Math.min(min, deadlines[i] as number), Infinity);
   let { next } = from;
   for (; next < operations.length; next++) {
     if ((operations[next] as HistoryOperation).calledAt > horizon) break;
@@ -134,7 +134,9 @@ export function replayedWitness(
 ): Omit<ViolationWitness, 'key'> {
   const end = deadlineOf(unexplained);
   let remaining = history.filter((operation) => isRelevant(operation) && operation.calledAt <= end);
-  for (const read of remaining.filter((one) => onlyReads(one) && one !== unexplained).reverse()) {
+  for (const read of remaining
+    .filter((other) => onlyReads(other) && other !== unexplained)
+    .reverse()) {
     if (budget.isSpent) break;
     const reduced = remaining.filter((operation) => operation !== read);
     budget.spend(reduced.length);

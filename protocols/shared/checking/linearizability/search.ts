@@ -67,7 +67,7 @@ class Search {
   constructor(steps: readonly ModelStep[], budget: Budget) {
     const required = steps.filter(isRequired);
     const optional = pruneUnanswered(steps).filter((step) => !isRequired(step));
-    const values = 1 + steps.reduce((most, { reads, writes }) => Math.max(most, reads, writes), 0);
+    const values = 1 + steps.reduce((max, { reads, writes }) => Math.max(max, reads, writes), 0);
     this.#required = required;
     this.#optional = new OptionalMoves(optional, values, budget);
     this.#budget = budget;
@@ -185,7 +185,7 @@ class Search {
       this.#calls.restore(last);
       this.#answers.restore(last);
       this.#count(last, 1);
-      this.#bits[last >> 5] = this.#word(last >> 5) & ~(1 << (last & 31));
+      this.#bits[last >> 5] = this.#bitsetWord(last >> 5) & ~(1 << (last & 31));
       this.#linearizedCount--;
     }
     for (const kind of chains[chainIndex] as readonly number[]) this.#optional.release(kind);
@@ -196,7 +196,7 @@ class Search {
     this.#calls.remove(move);
     this.#answers.remove(move);
     this.#count(move, -1);
-    this.#bits[move >> 5] = this.#word(move >> 5) | (1 << (move & 31));
+    this.#bits[move >> 5] = this.#bitsetWord(move >> 5) | (1 << (move & 31));
     this.#linearizedCount++;
     linearized.push(move);
   }
@@ -259,10 +259,10 @@ class Search {
   }
 
   #isLinearized(move: number): boolean {
-    return (this.#word(move >> 5) & (1 << (move & 31))) !== 0;
+    return (this.#bitsetWord(move >> 5) & (1 << (move & 31))) !== 0;
   }
 
-  #word(index: number): number {
+  #bitsetWord(index: number): number {
     return this.#bits[index] as number;
   }
 
@@ -274,7 +274,7 @@ class Search {
     // All moves in earlier words are taken.
     let left = this.#linearizedCount - (first << 5);
     for (let index = first; left > 0; index++) {
-      const word = this.#word(index);
+      const word = this.#bitsetWord(index);
       key += ` ${word}`;
       left -= popCount(word);
     }

@@ -35,7 +35,7 @@ export function formatWitness(
     `→ ${answer}`,
   ]);
   const widths = rows.reduce<number[]>(
-    (most, row) => row.map((cell, i) => Math.max(most[i] ?? 0, cell.length)),
+    (max, row) => row.map((cell, i) => Math.max(max[i] ?? 0, cell.length)),
     [],
   );
   const lines = rows.map((row, i) => {

@@ -57,12 +57,12 @@ export function smallestWitness(
   }
   const last = remaining.filter(isRequired).reduce((a, b) => (b.answeredAt > a.answeredAt ? b : a));
   const rows = remaining.length > rowsMax ? mergeEqual(remaining) : [...remaining];
-  const shown = rows.sort((a, b) => endOf(a) - endOf(b)).splice(-rowsMax);
-  shown.sort((a, b) => a.operation.calledAt - b.operation.calledAt);
+  const shownRows = rows.sort((a, b) => endOf(a) - endOf(b)).splice(-rowsMax);
+  shownRows.sort((a, b) => a.operation.calledAt - b.operation.calledAt);
   return {
     key,
-    witness: shown.map(({ operation }) => operation),
-    times: shown.map(({ times }) => times),
+    witness: shownRows.map(({ operation }) => operation),
+    times: shownRows.map(({ times }) => times),
     others: rows.reduce((sum, { times }) => sum + times, 0),
     unexplained: last.operation,
   };
@@ -83,11 +83,15 @@ function violationNear(
   time: number,
   budget: Budget,
 ): readonly ModelStep[] | null {
-  const place = steps.filter(({ calledAt }) => calledAt <= time).length;
+  const position = steps.filter(({ calledAt }) => calledAt <= time).length;
   for (let radius = 1; radius < steps.length; radius *= 2) {
-    const near = prefixUntil(steps, steps[place + radius]?.calledAt ?? Infinity);
-    const begin = steps[place - radius]?.calledAt ?? 0;
-    const part = summarizeRange(near, 0, near.filter(({ calledAt }) => calledAt < begin).length);
+    const nearPrefix = prefixUntil(steps, steps[position + radius]?.calledAt ?? Infinity);
+    const begin = steps[position - radius]?.calledAt ?? 0;
+    const part = summarizeRange(
+      nearPrefix,
+      0,
+      nearPrefix.filter(({ calledAt }) => calledAt < begin).length,
+    );
     if (violates(part, budget)) return part;
   }
   return null;
@@ -131,8 +135,8 @@ function isSame(a: ModelStep, b: ModelStep | undefined): boolean {
 
 /** The prefix of the history up to `time`. Reads not answered by then are left out. */
 function prefixUntil(steps: readonly ModelStep[], time: number): ModelStep[] {
-  const begun = steps.filter(({ calledAt }) => calledAt <= time);
-  const known = begun.flatMap((step) => {
+  const invoked = steps.filter(({ calledAt }) => calledAt <= time);
+  const known = invoked.flatMap((step) => {
     if (step.answeredAt === null || step.answeredAt <= time) return step;
     return isReadStep(step) ? [] : { ...step, answeredAt: null };
   });
@@ -157,8 +161,10 @@ function summarizeRange(steps: readonly ModelStep[], start: number, end: number)
   const after = steps.slice(end);
   const readValues = new Set([...before, ...after].map(({ reads }) => reads));
   const writes = mergeEqual(steps.slice(start, end).flatMap(asBlindWrite));
-  const useful = writes.filter(({ writes }) => readValues.has(writes));
-  return pruneUnanswered([...before, ...useful, ...after].sort((a, b) => a.calledAt - b.calledAt));
+  const observedWrites = writes.filter(({ writes }) => readValues.has(writes));
+  return pruneUnanswered(
+    [...before, ...observedWrites, ...after].sort((a, b) => a.calledAt - b.calledAt),
+  );
 }
 
 /** Merges equal steps into one each. */

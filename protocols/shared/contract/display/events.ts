@@ -45,13 +45,13 @@ type Fields = Readonly<Record<string, Field<unknown>>>;
 type TextByValue = string | Readonly<Record<string, string>>;
 
 /** The answer to "Why?": what the rule is good for, and the id of the lesson that shows it. */
-export interface Why {
+export interface Rationale {
   readonly lesson: string;
   readonly text: string;
 }
 
 /** Explanations by event. A key with a reason, such as `voteRefused log-behind`, takes precedence over the bare event. */
-export type Reasons<N> = Readonly<Partial<Record<ReasonKey<N>, Why>>>;
+export type Reasons<N> = Readonly<Partial<Record<ReasonKey<N>, Rationale>>>;
 type ReasonKey<N> = N extends { readonly note: infer Name extends string }
   ? Name | (N extends { readonly reason: infer R extends string } ? `${Name} ${R}` : never)
   : never;
@@ -65,10 +65,10 @@ interface Options<F> {
   readonly rule?: TextByValue;
   /**
    * The larger activity that the event belongs to, such as `election {term}`. A list shows the event until another one
-   * names that activity in `sumsUp`.
+   * names that activity in `groupLabel`.
    */
   readonly stepOf?: TextByValue;
-  readonly sumsUp?: string;
+  readonly groupLabel?: string;
   /** The replica says that it leads the term or view in this field. Screens check that against the other replicas. */
   readonly leads?: F;
 }
@@ -156,13 +156,16 @@ export function oneOfField<const W extends Readonly<Record<string, Phrase>>>(
   };
 }
 
-export function flag(yes: Phrase, no: Phrase): Field<boolean> {
-  return { schema: v.boolean(), format: (value, _, fill) => fillPhrase(value ? yes : no, fill) };
+export function flag(ifTrue: Phrase, ifFalse: Phrase): Field<boolean> {
+  return {
+    schema: v.boolean(),
+    format: (value, _, fill) => fillPhrase(value ? ifTrue : ifFalse, fill),
+  };
 }
 
 /** A number and its noun: `count('one slot', '# slots')`. */
-export function countField(one: string, many: string, none = many): Field<number> {
-  const wording = (value: number): string => (value === 0 ? none : value === 1 ? one : many);
+export function countField(singular: string, plural: string, none = plural): Field<number> {
+  const wording = (value: number): string => (value === 0 ? none : value === 1 ? singular : plural);
   return { schema: integerSchema, format: (value) => wording(value).replace('#', String(value)) };
 }
 
@@ -225,7 +228,7 @@ export interface Folding {
   /** Equal for replicas that do the same; `null` if the sentence is not about what the replica does. */
   readonly action: string | null;
   readonly stepOf: string | null;
-  readonly sumsUp: string | null;
+  readonly groupLabel: string | null;
 }
 
 /** A line in the list of events. */
@@ -238,7 +241,7 @@ export interface EventSentence {
   readonly decision: string | null;
   /** The rule of the protocol's README that decided; `null`: none is named. */
   readonly rule: string | null;
-  readonly why: Why | null;
+  readonly why: Rationale | null;
   /** Whether the sentence is about the whole cluster. A screen then does not trust the report of a single replica. */
   readonly isOfCluster: boolean;
   /** The term or view that the replica says it leads; `null` for other events. */
@@ -260,7 +263,7 @@ const emptyContext: EventContext = { who: '' as ReplicaId, nameOf: () => '', wai
 
 export function eventTable<K extends EventKinds>(
   kinds: K,
-  reasons: Readonly<Partial<Record<string, Why>>> = {},
+  reasons: Readonly<Partial<Record<string, Rationale>>> = {},
 ): EventTable<NoteOf<K>> {
   const schemas = Object.entries(kinds).map(([note, { fields }]) => {
     const entries = Object.entries(fields).map(([name, { schema }]) => [name, schema] as const);
@@ -279,8 +282,8 @@ export function eventTable<K extends EventKinds>(
     const fill = (wording: string): string =>
       wording.replace(placeholders, (_, part: string | undefined, name: string) => {
         if (part === undefined) return format(name) ?? '';
-        const isComplete = [...part.matchAll(placeholders)].every(([, , inPart]) =>
-          format(inPart ?? ''),
+        const isComplete = [...part.matchAll(placeholders)].every(([, , fieldName]) =>
+          format(fieldName ?? ''),
         );
         return isComplete ? fill(part) : '';
       });
@@ -320,7 +323,7 @@ export function eventTable<K extends EventKinds>(
         who: context.nameOf(context.who),
         action: fillPhrase(action, formatterOf(note, { ...context, waited: '' }).fill),
         stepOf: textFor(kind.stepOf),
-        sumsUp: textFor(kind.sumsUp),
+        groupLabel: textFor(kind.groupLabel),
       },
     };
   }

@@ -17,7 +17,7 @@ export interface UseSource {
 export interface ProtocolUse {
   readonly system: string;
   /** What it runs, and how that differs. */
-  readonly how: string;
+  readonly usage: string;
   /** Sources for this claim, written by the makers of the system or of its variant. */
   readonly sources: readonly [UseSource, ...UseSource[]];
 }

@@ -1,12 +1,12 @@
 /** Answers to "Why?" that hold for several protocols. */
-import type { Why } from './events.ts';
+import type { Rationale } from './events.ts';
 
-export const unprovenReason: Why = {
+export const unprovenReason: Rationale = {
   lesson: 'find-the-liar',
   text: 'Any one replica may lie. So a replica checks every claim against signatures and digests, and refuses what they do not prove.',
 };
 
-export const equivocationReason: Why = {
+export const equivocationReason: Rationale = {
   lesson: 'find-the-liar',
   text: 'An honest replica signs only one proposal or vote for each place. If others accepted a second one, two different commands could both get a quorum.',
 };

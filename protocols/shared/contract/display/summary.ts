@@ -35,7 +35,7 @@ export const textSchema = (charactersMax: number) => v.pipe(v.string(), v.maxLen
  */
 export const shortDigestSchema = v.pipe(textSchema(16), v.regex(/^[0-9a-f]*$/));
 /** Replicas as their indices in the configuration. */
-export const placesSchema = v.pipe(v.array(integerSchema), v.maxLength(limits.votersMax));
+export const voterIndicesSchema = v.pipe(v.array(integerSchema), v.maxLength(limits.votersMax));
 /** Replica ids, at most both halves of a joint configuration. */
 export const idsSchema = v.pipe(v.array(replicaIdSchema), v.maxLength(2 * limits.votersMax));
 

@@ -26,18 +26,18 @@ export interface LetterMeaning {
   readonly message: string;
   readonly letters: string;
   readonly name: string;
-  readonly means: string;
+  readonly meaning: string;
 }
 
 /** What a dot without letters means, for the legend. */
 export interface DotMeaning extends Pick<MessageSummary, 'shape' | 'heavy'> {
-  readonly means: string;
+  readonly meaning: string;
 }
 
 /** A timer, for people who let it expire by hand. */
 export interface TimerMeaning {
   /** What the replica does when it expires: `Stand for election`. */
-  readonly does: string;
+  readonly actionText: string;
   /** Shorter timers that would have expired on all replicas by then, in this order. */
   readonly after?: readonly string[];
 }
@@ -54,7 +54,7 @@ export interface Terms {
   /** The sentence for the current leader: `Ana leads term 3`. */
   readonly leads: (name: string, era: number) => string;
   /** The sentence for a stale leader: `Ana still believes it leads term 2`. `null` if the leader rotates with each decision. */
-  readonly stillLeads: ((name: string, era: number) => string) | null;
+  readonly staleLeaderText: ((name: string, era: number) => string) | null;
   /** For a candidate, or for the next leader: `2 votes, 3 needed`. */
   readonly votes: (votes: number, quorum: number) => string;
   /** Labels on a replica's sheet; `null` for what the protocol does not have. */
@@ -78,7 +78,7 @@ export interface Terms {
   /** The line for one executed command: `Committed at 5: put x = 1`. */
   readonly executed: (index: number, command: string) => string;
   /** The line for many executed commands: `12 entries are committed, up to 17`. */
-  readonly executedMany: (count: number, upTo: number) => string;
+  readonly executedText: (count: number, upTo: number) => string;
   /** The name for leader changes, as an event filter and in front of one such event. */
   readonly changes: string;
   readonly change: string;
@@ -88,10 +88,10 @@ export interface Terms {
   readonly withoutLeader: (withinMs: number) => string;
   /** The timeouts of a pace, in words. */
   readonly pace: (timing: Timing) => string;
-  /** Describes the fault tolerance of `n` replicas when the switches `on` are on. */
-  readonly size: (n: number, on?: readonly string[]) => SizeView;
+  /** Describes the fault tolerance of `n` replicas when the switches `enabled` are on. */
+  readonly size: (n: number, enabled?: readonly string[]) => SizeView;
   /** How many more of `n` voters may fail when `alive` are left; never below 0. */
-  readonly faultsLeft: (alive: number, n: number, on?: readonly string[]) => number;
+  readonly faultsLeft: (alive: number, n: number, enabled?: readonly string[]) => number;
   /** The verb for the tolerated faults: `fail`, or `fail or lie`. */
   readonly faultVerb: string;
   /** The legend's entries for messages with letters, and for those without. */
@@ -111,8 +111,8 @@ export interface Terms {
   readonly countsCommands: boolean;
 }
 
-const pluralize = (count: number, one: string, more = `${one}s`): string =>
-  `${count} ${count === 1 ? one : more}`;
+const pluralize = (count: number, singular: string, plural = `${singular}s`): string =>
+  `${count} ${count === 1 ? singular : plural}`;
 
 export const crashTerms: Terms = {
   roles: {
@@ -126,7 +126,7 @@ export const crashTerms: Terms = {
   firstEra: 1,
   eraMark: (term) => `${term}`,
   leads: (name, term) => `${name} leads term ${term}`,
-  stillLeads: (name, term) => `${name} still believes it leads term ${term}`,
+  staleLeaderText: (name, term) => `${name} still believes it leads term ${term}`,
   votes: (votes, quorum) => `${pluralize(votes, 'vote')}, ${quorum} needed`,
   leaderKnown: 'Leader it knows',
   votedFor: 'Voted for',
@@ -141,7 +141,7 @@ export const crashTerms: Terms = {
   emptyLog: 'No entry yet.',
   position: (index) => `entry ${index}`,
   executed: (index, command) => `Committed at ${index}: ${command}`,
-  executedMany: (count, upTo) =>
+  executedText: (count, upTo) =>
     `${count === 1 ? '1 entry is' : `${count} entries are`} committed, up to ${upTo}`,
   changes: 'Elections',
   change: 'election',
@@ -154,14 +154,14 @@ export const crashTerms: Terms = {
   faultVerb: 'fail',
   letters: [],
   dots: [
-    { shape: 'request', heavy: false, means: 'Heartbeat, in the colour of its term' },
+    { shape: 'request', heavy: false, meaning: 'Heartbeat, in the colour of its term' },
     {
       shape: 'request',
       heavy: true,
-      means: 'Asks for a vote, or brings entries, a snapshot or a command',
+      meaning: 'Asks for a vote, or brings entries, a snapshot or a command',
     },
-    { shape: 'granted', heavy: false, means: 'Answer: yes' },
-    { shape: 'refused', heavy: false, means: 'Answer: no' },
+    { shape: 'granted', heavy: false, meaning: 'Answer: yes' },
+    { shape: 'refused', heavy: false, meaning: 'Answer: no' },
   ],
   legend: {
     leader: 'Leader, with its term',
@@ -176,7 +176,7 @@ export const crashTerms: Terms = {
 function crashSize(n: number): SizeView {
   const crashes = crashesTolerated(n);
   const needed = majority(n);
-  const evenRemark = n > 2 && n % 2 === 0 ? ' The last replica adds no fault tolerance.' : '';
+  const evenSizeRemark = n > 2 && n % 2 === 0 ? ' The last replica adds no fault tolerance.' : '';
   const tolerance =
     crashes === 0
       ? `${pluralize(n, 'replica')}: no crash is tolerated, all are needed.`
@@ -187,21 +187,21 @@ function crashSize(n: number): SizeView {
       { symbol: 'crashes', value: crashes, meaning: 'may be down or cut off' },
       { symbol: 'majority', value: needed, meaning: 'must have an entry' },
     ],
-    text: `${tolerance}${evenRemark} Lies tolerated: none.`,
+    text: `${tolerance}${evenSizeRemark} Lies tolerated: none.`,
   };
 }
 
 /** The dots of a protocol whose main messages have letters. */
 const otherDots: readonly DotMeaning[] = [
-  { shape: 'request', heavy: true, means: 'Passed on or fetched: commands, proofs, state' },
-  { shape: 'request', heavy: false, means: 'Reports what it has, or asks for what it lacks' },
+  { shape: 'request', heavy: true, meaning: 'Passed on or fetched: commands, proofs, state' },
+  { shape: 'request', heavy: false, meaning: 'Reports what it has, or asks for what it lacks' },
 ];
 
 /** The fewest seats that tolerate a fault. */
 const seatsMin = 4;
 
 /** How many more of `n` replicas may fail when `alive` are left; never below 0. */
-function byzantineSpare(alive: number, n: number): number {
+function byzantineFaultsLeft(alive: number, n: number): number {
   return Math.max(0, faultsTolerated(n) - (n - alive));
 }
 
@@ -223,15 +223,15 @@ const ordinals: Readonly<Record<number, string>> = { 5: 'fifth', 8: 'eighth', 11
 function sizeText(n: number, f: number, quorum: number): string {
   if (f === 0) {
     const missing = seatsMin - n;
-    const more = missing === 1 ? 'One more replica is' : `${missing} more replicas are`;
-    return `n = ${n} tolerates no fault. ${more} needed: n = 3f + 1 = ${seatsMin} tolerate f = 1.`;
+    const plural = missing === 1 ? 'One more replica is' : `${missing} more replicas are`;
+    return `n = ${n} tolerates no fault. ${plural} needed: n = 3f + 1 = ${seatsMin} tolerate f = 1.`;
   }
   const full = 3 * f + 1;
-  const who = f === 1 ? 'any one replica' : `any ${f} replicas`;
+  const faultyText = f === 1 ? 'any one replica' : `any ${f} replicas`;
   if (n > full) return surplusSeatsText(n, { f, quorum, full });
   const overlap = 2 * quorum - n;
   return (
-    `n = ${n} tolerates f = ${f}: ${who} may crash, be cut off or lie. ` +
+    `n = ${n} tolerates f = ${f}: ${faultyText} may crash, be cut off or lie. ` +
     `${quorum} must agree, because any two groups of ${quorum} share ${overlap} replicas, ` +
     `and at least one of them is honest.`
   );
@@ -252,7 +252,7 @@ function surplusSeatsText(
 /** Terms for protocols that tolerate f Byzantine replicas among 3f + 1 replicas. */
 export const byzantineTerms = {
   size: byzantineSize,
-  faultsLeft: byzantineSpare,
+  faultsLeft: byzantineFaultsLeft,
   faultVerb: 'fail or lie',
   dots: otherDots,
   countsCommands: false,
@@ -271,7 +271,7 @@ export const viewTerms = {
   firstEra: 0,
   eraMark: (view) => `v${view}`,
   leads: (name, view) => `${name} is the primary of view ${view}`,
-  stillLeads: (name, view) => `${name} still believes it is the primary of view ${view}`,
+  staleLeaderText: (name, view) => `${name} still believes it is the primary of view ${view}`,
   leaderKnown: 'Primary it follows',
   votedFor: null,
   votesFor: 'Who asks for this view',

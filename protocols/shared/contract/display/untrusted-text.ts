@@ -15,15 +15,17 @@ export type UntrustedTextKind = 'key' | 'value' | 'result' | 'words' | 'unknown'
 
 type Mark = UntrustedTextKind | 'writer';
 
-const marked = <T>(mark: Mark, schema: v.GenericSchema<unknown, T>): v.GenericSchema<unknown, T> =>
-  v.pipe(schema, v.metadata({ mark }));
+const withMark = <T>(
+  mark: Mark,
+  schema: v.GenericSchema<unknown, T>,
+): v.GenericSchema<unknown, T> => v.pipe(schema, v.metadata({ mark }));
 
 /** Marks a string, which may be nullable. The result accepts what `schema` accepts. */
 export const untrustedText = <T>(kind: UntrustedTextKind, schema: v.GenericSchema<unknown, T>) =>
-  marked(kind, schema);
+  withMark(kind, schema);
 
 /** Marks the id of the member who wrote the commands in the same object, at any depth. */
-export const writerId = <T>(schema: v.GenericSchema<unknown, T>) => marked('writer', schema);
+export const writerId = <T>(schema: v.GenericSchema<unknown, T>) => withMark('writer', schema);
 
 /** The mark of `schema` itself, not of its parts. */
 export const markOf = (schema: v.GenericSchema): Mark | undefined =>

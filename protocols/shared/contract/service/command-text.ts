@@ -46,8 +46,8 @@ export function shortenCommand(command: Command): Command {
   if (shortCommand(command).length <= entryCharactersMax) return command;
   let charactersLeft = entryCharactersMax - shortCommand(withTexts(command, () => '')).length;
   return withTexts(command, (text) => {
-    const kept = shorten(text, Math.max(1, charactersLeft));
-    charactersLeft -= kept.length;
-    return kept;
+    const shortened = shorten(text, Math.max(1, charactersLeft));
+    charactersLeft -= shortened.length;
+    return shortened;
   });
 }

@@ -144,7 +144,7 @@ interface Definition<C> {
 
 interface StoreDefinition<C> extends Definition<C> {
   /** What people type into the command bar. */
-  readonly typed: string;
+  readonly syntax: string;
   /** The label in the form's menu; by default the command's name. */
   readonly title?: string;
   /** One sentence that the command bar shows while somebody types the command. */
@@ -175,7 +175,7 @@ function refuse(error: StoreError, current: string | null): Execution {
 const definitions: Definitions = {
   put: {
     fields: { key: keyField, value: valueField },
-    typed: 'put {key} = {value}',
+    syntax: 'put {key} = {value}',
     short: 'put {key}={value}',
     long: 'put {key} = {value}',
     execute: ({ key, value }) => writeKey(key, value),
@@ -183,7 +183,7 @@ const definitions: Definitions = {
   },
   get: {
     fields: { key: keyField },
-    typed: 'get {key}',
+    syntax: 'get {key}',
     short: 'get {key}',
     long: 'get {key}',
     onlyReads: true,
@@ -196,7 +196,7 @@ const definitions: Definitions = {
       expected: oldValueField,
       value: { ...valueField, placeholder: 'new' },
     },
-    typed: 'cas {key} = {expected} -> {value}',
+    syntax: 'cas {key} = {expected} -> {value}',
     short: 'cas {key}: {expected} → {value}',
     long: 'cas {key}: {expected} → {value}',
     title: 'cas, compare and swap',
@@ -209,7 +209,7 @@ const definitions: Definitions = {
   },
   delete: {
     fields: { key: keyField },
-    typed: 'delete {key}',
+    syntax: 'delete {key}',
     short: 'delete {key}',
     long: 'delete {key}',
     execute: ({ key }, read) => ({
@@ -225,7 +225,7 @@ const definitions: Definitions = {
   },
   append: {
     fields: { key: keyField, value: { ...valueField, label: 'Text to add', placeholder: 'text' } },
-    typed: 'append {key} = {value}',
+    syntax: 'append {key} = {value}',
     short: 'append {key}={value}',
     long: 'append {key} = {value}',
     help: 'append adds the text to the end of the value.',
@@ -278,9 +278,9 @@ export function fieldIn(command: Command, name: string): unknown {
 }
 
 /** The keys or the values that `command` names. */
-export function textsIn(command: Command, holds: TextKind): string[] {
+export function textsIn(command: Command, textKind: TextKind): string[] {
   return fieldsOf(command.op)
-    .filter((field) => field.holds === holds)
+    .filter((field) => field.holds === textKind)
     .map(({ name }) => fieldIn(command, name))
     .filter((text) => typeof text === 'string');
 }
@@ -288,12 +288,12 @@ export function textsIn(command: Command, holds: TextKind): string[] {
 /** A copy of `command` in which each key and value is replaced, in the order of the fields. */
 export function withTexts<C extends Command>(
   command: C,
-  replace: (text: string, holds: TextKind) => string,
+  replace: (text: string, textKind: TextKind) => string,
 ): C {
   const copy: Record<string, unknown> = { ...command };
-  for (const { name, holds } of fieldsOf(command.op)) {
+  for (const { name, holds: textKind } of fieldsOf(command.op)) {
     const text = copy[name];
-    if (holds !== 'member' && typeof text === 'string') copy[name] = replace(text, holds);
+    if (textKind !== 'member' && typeof text === 'string') copy[name] = replace(text, textKind);
   }
   return copy as C;
 }

@@ -7,12 +7,12 @@
 const entryFrameBytes = 12;
 
 /** Any character but those that JSON writes as one byte. */
-const longCharacter = /[^ !#-[\]-~]/;
+const multiByteCharacter = /[^ !#-[\]-~]/;
 const encoder = new TextEncoder();
 
 /** The bytes of `text` as JSON, without the quotes. A control character takes up to six. */
 export const encodedBytesOf = (text: string): number =>
-  longCharacter.test(text) ? encoder.encode(JSON.stringify(text)).length - 2 : text.length;
+  multiByteCharacter.test(text) ? encoder.encode(JSON.stringify(text)).length - 2 : text.length;
 
 export const textBytesOf = (text: string): number =>
   Math.max(2 * text.length, encodedBytesOf(text));

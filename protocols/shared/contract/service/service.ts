@@ -93,8 +93,8 @@ export class Service {
     const session = this.#sessions.open(request.client);
     if (!session) return refuse(index, 'too-many-clients');
     this.#sessions.forgetBelow(session, Math.min(ackedBelow, seq));
-    const shortage = this.#sessions.makeRoom(session);
-    if (shortage) return refuse(index, shortage);
+    const quotaError = this.#sessions.makeRoom(session);
+    if (quotaError) return refuse(index, quotaError);
     const result = this.#run(command, session.owner, index);
     const lacksSpace = !result.ok && result.error === 'state-full';
     if (lacksSpace && session.owner.quota === commonQuota) {

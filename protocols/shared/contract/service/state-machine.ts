@@ -37,14 +37,14 @@ export const storeSnapshotSchema = v.strictObject({
 export type StoreSnapshot = v.InferOutput<typeof storeSnapshotSchema>;
 
 /** The bytes that members compete for. The rest is reserved for the common quota and for each grant's minimum. */
-const contestedBytes =
+const unreservedBytes =
   limits.stateBytesMax -
   limits.commonQuota.storeBytesMax -
   limits.grantsMax * limits.storeBytesReserved;
 
 /** The bytes that a member may hold, while all other members hold `usedByOthers`. */
 export const memberBytesMax = (usedByOthers: number): number =>
-  Math.max(limits.storeBytesReserved, (contestedBytes - usedByOthers) * limits.storeFractionMax);
+  Math.max(limits.storeBytesReserved, (unreservedBytes - usedByOthers) * limits.storeFractionMax);
 
 interface QuotaUsage {
   readonly quota: QuotaId;

@@ -325,10 +325,10 @@ function decide(party: Party, agreement: Agreement, body: Decided): void {
 function isLastRound(party: Party, agreement: Agreement): boolean {
   if (agreement.decided === null) return false;
   if (agreement.round >= agreement.decided.round) return true;
-  const deciding = [...agreement.rounds.values()].filter(
+  const decidingRounds = [...agreement.rounds.values()].filter(
     ({ union, coin }) => union && typeof coin === 'number' && party.rules.decides(union, coin),
   );
-  return deciding.length >= 2;
+  return decidingRounds.length >= 2;
 }
 
 /** Returns the round, and creates it if it is missing. A new round begins with the votes that DECIDEDs stand for. */
@@ -381,6 +381,7 @@ function persist({ emit }: Party, { instance, sent, isHalted }: Agreement): void
   emit({ type: 'persist', writes: [{ type: 'put', key: agreementKey(instance), value }] });
 }
 
+/** The stored record of an agreement. `said` holds the statements that this replica has sent. */
 const recordSchema = v.strictObject({ said: v.array(bodySchema), isHalted: v.boolean() });
 
 /**

@@ -9,12 +9,13 @@ import {
 } from '#protocols/shared/contract/display/events.ts';
 import { bitSchema, type Bit, type Instances } from '#protocols/shared/contract/instances.ts';
 
-/** @param words what people call the values 0 and 1 */
-export function agreementEvents(words: Instances['values']) {
-  const coin: Field<Bit> = { schema: bitSchema, format: (value) => words[value] };
+/** @param valueNames what people call the values 0 and 1 */
+export function agreementEvents(valueNames: Instances['values']) {
+  const coin: Field<Bit> = { schema: bitSchema, format: (value) => valueNames[value] };
   const values: Field<readonly Bit[]> = {
     schema: v.pipe(v.array(bitSchema), v.maxLength(2)),
-    format: (left) => (left.length === 1 ? `only ${words[left[0] as Bit]}` : words.join(' and ')),
+    format: (left) =>
+      left.length === 1 ? `only ${valueNames[left[0] as Bit]}` : valueNames.join(' and '),
   };
   const inRound = { instance: number, round: number };
   return {

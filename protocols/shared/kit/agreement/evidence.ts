@@ -23,8 +23,8 @@ export const doubleVote: EvidenceKind<Statement> = {
     if (!a || !b) return null;
     if (!isOfAgreement(a) || !isOfAgreement(b)) return null;
     if (topicOf(a) !== topicOf(b) || isSameStatement(a, b)) return null;
-    const where = a.kind === 'DECIDED' ? '' : `round ${a.round} of `;
-    return `signed two different ${a.kind} messages in ${where}agreement ${a.instance}`;
+    const roundText = a.kind === 'DECIDED' ? '' : `round ${a.round} of `;
+    return `signed two different ${a.kind} messages in ${roundText}agreement ${a.instance}`;
   },
 };
 

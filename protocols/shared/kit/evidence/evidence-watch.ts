@@ -24,7 +24,7 @@ export interface WatchRules<S extends Statement> {
   /** Which of the signer's statements on other topics may contradict this one: the small ones, the large ones, or none. */
   conflictsAmong(body: S): 'small' | 'large' | 'none';
   /** Whether a kept and a new statement may convict together: a cheap check of their bodies alone. */
-  mayConflict(kept: S, seen: S): boolean;
+  mayConflict(stored: S, seen: S): boolean;
 }
 
 interface SignerRecord<S extends Statement> {
@@ -56,13 +56,13 @@ export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
     }
   }
 
-  see(statement: Signed<S>): readonly Evidence<S>[] {
+  addVerified(statement: Signed<S>): readonly Evidence<S>[] {
     const found: Evidence<S>[] = [];
     for (const inner of this.#rules.statementsIn(statement)) this.#seeOne(inner, found);
     return found;
   }
 
-  hold(statement: Signed<S>): void {
+  addUnverified(statement: Signed<S>): void {
     const { topicOf, isLarge } = this.#rules;
     const { body, signer } = statement;
     const record = this.#records.get(signer);
@@ -101,16 +101,16 @@ export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
     if (!record) return;
     const { body } = statement;
     const topic = topicOf(body);
-    const kept = isLarge(body) ? record.large : record.small;
+    const stored = isLarge(body) ? record.large : record.small;
     this.#reviewUnverified(record, topic, statement);
-    const known = kept.get(topic);
+    const known = stored.get(topic);
     // A valid signature belongs to only one body.
     if (known?.body === body || known?.signature === statement.signature) return;
     if (known) {
       this.#tryToConvict(record, [known, statement], topic, found);
       return;
     }
-    kept.set(topic, statement);
+    stored.set(topic, statement);
     this.#tryToConvict(record, [statement], topic, found);
     const sizeClass = conflictsAmong(body);
     if (sizeClass === 'none') return;
@@ -130,10 +130,10 @@ export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
       if (this.#couldConvict(record, [statement, same], topic)) this.#suspects.push(same);
     }
     if (!this.#rules.isLarge(statement.body)) return;
-    for (const [other, held] of unverified) {
-      if (!this.#conflicts(record, statement, held)) continue;
+    for (const [other, stored] of unverified) {
+      if (!this.#conflicts(record, statement, stored)) continue;
       unverified.delete(other);
-      this.#suspects.push(held);
+      this.#suspects.push(stored);
     }
   }
 
@@ -182,7 +182,7 @@ export function withoutCertificates<S extends Statement>(
   protocol: Pick<Accountability<S>, 'statement' | 'kinds'> & Pick<WatchRules<S>, 'topicOf'>,
   watched = protocol.kinds,
 ): Accountability<S> {
-  const statementsIn = (one: Signed<S>) => [one];
+  const statementsIn = (statement: Signed<S>) => [statement];
   const rules: WatchRules<S> = {
     kinds: watched,
     statementsIn,
@@ -203,6 +203,6 @@ export function withoutCertificates<S extends Statement>(
     decisionOf: () => [],
     certificateProblem: () => because,
     conflictOf: () => null,
-    whoLied: () => ({ verdict: 'cannot tell', evidence: [], because }),
+    findCulprits: () => ({ verdict: 'cannot tell', evidence: [], because }),
   };
 }

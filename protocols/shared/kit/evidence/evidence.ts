@@ -50,10 +50,10 @@ export interface EvidenceKind<S extends Statement> {
 
 /** Receives every verified statement, nested ones too, and keeps a limited number that may convict later. */
 export interface EvidenceWatch<S extends Statement = Statement> {
-  see(statement: Signed<S>): readonly Evidence<S>[];
+  addVerified(statement: Signed<S>): readonly Evidence<S>[];
   /** Keeps a statement with an unchecked signature. It convicts nobody before it is verified and seen. */
-  hold(statement: Signed<S>): void;
-  /** Held statements that would convict if validly signed. Returned once: verify them and pass them to `see`. */
+  addUnverified(statement: Signed<S>): void;
+  /** Held statements that would convict if validly signed. Returned once: verify them and pass them to `addVerified`. */
   takeSuspects(): readonly Signed<S>[];
 }
 
@@ -114,7 +114,7 @@ export interface Accountability<S extends Statement = Statement> {
   /** `null` if the statement is neither a proposal nor a vote for one. */
   subjectOf(body: S): Subject | null;
   /** For statements that name no digest: what they say, in a few plain words. */
-  wordsFor?(body: S): string | null;
+  describeBody?(body: S): string | null;
   proposalsIn(summary: ReplicaSummary): readonly HeldProposal[];
   createWatch(verification: VerificationContext): EvidenceWatch<S>;
   /** What a quorum of equal votes decides, as a text equal for all of them; `null` if it is no final vote. */
@@ -134,7 +134,7 @@ export interface Accountability<S extends Statement = Statement> {
   /**
    * Who lied, given two contradicting certificates and one honest replica's statements. Never names an honest member.
    */
-  whoLied(
+  findCulprits(
     certificates: readonly [DecisionCertificate<S>, DecisionCertificate<S>],
     statements: Iterable<Signed<S>>,
     verification: VerificationContext,

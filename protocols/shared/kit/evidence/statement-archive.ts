@@ -20,14 +20,14 @@ export class StatementArchive {
    * Keeps a verified statement. Above {@link limits.statementsArchivedMax} the signer with the most loses its oldest.
    */
   addVerified(statement: Signed): void {
-    const held = this.#bySigner.get(statement.signer)?.get(statement.signature);
+    const stored = this.#bySigner.get(statement.signer)?.get(statement.signature);
     // An unchecked signature may be a copy of a valid one: it must not block the valid statement.
-    if (held && this.#unverified.has(held)) this.#drop(held);
+    if (stored && this.#unverified.has(stored)) this.#drop(stored);
     this.#keep(statement);
   }
 
   /** Keeps a statement with an unchecked signature, within the same limit. */
-  hold(statement: Signed): void {
+  addUnverified(statement: Signed): void {
     if (this.#keep(statement)) this.#unverified.add(statement);
   }
 
@@ -38,9 +38,9 @@ export class StatementArchive {
 
   /** Removes and returns all unverified statements: the caller verifies them and passes the valid ones to `addVerified`. */
   takeUnverified(): Signed[] {
-    const held = [...this.#unverified];
-    for (const statement of held) this.#drop(statement);
-    return held;
+    const stored = [...this.#unverified];
+    for (const statement of stored) this.#drop(statement);
+    return stored;
   }
 
   /** All verified statements, grouped by signer, in the order received. */

@@ -21,8 +21,8 @@ export type QuotaLookup = Pick<Service, 'quotaOf'>;
  */
 export function hasRoomInPool(quota: QuotaId, pending: number, total: number): boolean {
   if (quota === commonQuota) return pending < limits.commonQuota.requestsWaitingMax;
-  const leftByOthers = limits.requestsWaitingMax - (total - pending);
-  return pending === 0 || pending < leftByOthers * limits.poolFractionMax;
+  const freeCapacity = limits.requestsWaitingMax - (total - pending);
+  return pending === 0 || pending < freeCapacity * limits.poolFractionMax;
 }
 
 /** A request in the list of its quota. A deleted one keeps `next`, so that an iteration can go on from it. */
@@ -110,7 +110,7 @@ export class RequestPool<R extends RequestId = SignedRequest> {
    *
    * @param excluded batches whose requests are left out
    */
-  *inTurn(excluded: readonly (readonly RequestId[])[] = []): Generator<R> {
+  *roundRobin(excluded: readonly (readonly RequestId[])[] = []): Generator<R> {
     const leftOut = excluded.length > 0 && new Set(excluded.flat().map((id) => this.get(id)));
     const isSkipped = ({ request, isDeleted }: Entry<R>): boolean =>
       isDeleted || (leftOut && leftOut.has(request));
@@ -125,12 +125,12 @@ export class RequestPool<R extends RequestId = SignedRequest> {
     }
   }
 
-  /** {@link inTurn}, but deletes the requests that have an outcome: they executed, or their client gave them up. */
+  /** {@link roundRobin}, but deletes the requests that have an outcome: they executed, or their client gave them up. */
   *unanswered(
     service: OutcomeLookup,
     excluded: readonly (readonly RequestId[])[] = [],
   ): Generator<R> {
-    for (const request of this.inTurn(excluded)) {
+    for (const request of this.roundRobin(excluded)) {
       if (service.outcomeOf(request) === null) yield request;
       else this.delete(request);
     }
@@ -138,7 +138,7 @@ export class RequestPool<R extends RequestId = SignedRequest> {
 
   /** Deletes all requests that have an outcome. */
   deleteAnswered(service: OutcomeLookup): void {
-    for (const request of this.inTurn()) {
+    for (const request of this.roundRobin()) {
       if (service.outcomeOf(request) !== null) this.delete(request);
     }
   }

@@ -82,7 +82,7 @@ export function isAggregate(value: object): value is Aggregate {
 
 /** The voters that a bitmap names, in the order of the roster. */
 export function signersInBitmap(signers: number, voters: readonly MemberId[]): MemberId[] {
-  return voters.filter((_, place) => ((signers >>> place) & 1) === 1);
+  return voters.filter((_, index) => ((signers >>> index) & 1) === 1);
 }
 
 /** The bitmap that names these members. */

@@ -48,7 +48,7 @@ export interface ReplicaHostOptions {
   /** The key of `self`; `null` in a protocol whose replicas sign nothing. */
   readonly signer: Signer | null;
   /** Only for lies: the Sybil identity with this number, from 0. */
-  readonly madeUpSigner?: (key: number) => MaybePromise<Signer>;
+  readonly sybilSigner?: (key: number) => MaybePromise<Signer>;
   /** Runs the jobs that the core requests. */
   readonly answer?: (job: KeyJob) => MaybePromise<KeyAnswer>;
   /**

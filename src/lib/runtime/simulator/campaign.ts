@@ -60,7 +60,7 @@ export function countDeepStates(
   summaries: readonly RunSummary[],
 ): Record<string, number> {
   const titles = deepStates
-    .filter((deep) => deep.existsWith?.(on) ?? true)
+    .filter((deep) => deep.isReachableWith?.(on) ?? true)
     .map(({ title }) => title);
   if (protocol.isUnordered) titles.push(notLinearizableTitle);
   const runsOf = (title: string) =>

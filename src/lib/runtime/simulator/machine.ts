@@ -49,7 +49,7 @@ export interface SimulatedMachineContext {
   readonly keys: {
     readonly signer: Signer;
     readonly verifier: Verifier;
-    readonly madeUpSigner: (key: number) => Signer;
+    readonly sybilSigner: (key: number) => Signer;
   } | null;
   /** A message of a member was dropped. */
   readonly refused: (from: MemberId, why: string) => void;
@@ -140,7 +140,7 @@ export class SimulatedMachine {
       stallTicks,
       signer,
       ...(keys && {
-        madeUpSigner: keys.madeUpSigner,
+        sybilSigner: keys.sybilSigner,
         answer: createKeyJobRunner(keys.verifier, (share) => onStatement?.(share, 'falseShare')),
       }),
       onStatement: onStatement && ((statement) => onStatement(statement, 'verified')),

@@ -310,7 +310,7 @@ export class Simulation {
       keys: this.#keys && {
         signer: this.#keys.signerOf(self),
         verifier: this.#keys,
-        madeUpSigner: this.#keys.madeUpSigner,
+        sybilSigner: this.#keys.sybilSigner,
       },
       refused: () => this.counts.refused++,
       relevanceOf: (state, message) => harness.protocol.relevanceOf?.(state, message) ?? 'needed',

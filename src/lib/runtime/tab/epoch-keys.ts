@@ -54,7 +54,7 @@ export async function signerForEpoch(
 }
 
 /** For lies: signs under the Sybil identity with this number. It is no secret: all liars derive the same. */
-export async function madeUpSignerForEpoch(
+export async function sybilSignerForEpoch(
   key: number,
   epoch: EpochConfig,
   { crypto }: Platform,

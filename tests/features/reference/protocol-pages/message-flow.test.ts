@@ -38,9 +38,9 @@ describe.each(protocolNames)('%s', (name) => {
         expect(lanes).toEqual(expect.arrayContaining([from, to]));
         expect(from).not.toBe(flow.crashed);
       }
-      expect(messageMeaningsIn(flow, protocol, guide).filter(({ means }) => means === '')).toEqual(
-        [],
-      );
+      expect(
+        messageMeaningsIn(flow, protocol, guide).filter(({ meaning }) => meaning === ''),
+      ).toEqual([]);
       expect(scriptLinkOf(flow.script)).toMatch(/^#\/run\//);
     },
   );

@@ -121,7 +121,7 @@ describe.each(storeOps)('%s in the store', (op) => {
   const command = commandOf(op);
 
   test('can be typed', () => {
-    const line = definitionOf(op).typed.replace(/\{(\w+)\}/g, (_, name: string) =>
+    const line = definitionOf(op).syntax.replace(/\{(\w+)\}/g, (_, name: string) =>
       String(fieldIn(command, name)),
     );
     expect(parseCommand(line, ['log'])).toMatchObject({ ok: true, command });

@@ -6,7 +6,7 @@ import { nonEmpty } from '../../../setup/present.ts';
 const offer = (name: string, excludes: readonly string[] = []): Switch => ({
   name,
   title: name.toUpperCase(),
-  gives: '',
+  benefit: '',
   costs: '',
   excludes,
 });

@@ -34,30 +34,30 @@ function poolOf(names: string): RequestPool {
 
 describe('[K11] the order', () => {
   test('takes the oldest request of each member in turn', () => {
-    expect(namesOf(poolOf('a3 a1 a2 b1 c1 c2').inTurn())).toBe('a3 b1 c1 a1 c2 a2');
+    expect(namesOf(poolOf('a3 a1 a2 b1 c1 c2').roundRobin())).toBe('a3 b1 c1 a1 c2 a2');
   });
 
   test('gives a member with two sessions no more turns', () => {
-    expect(namesOf(poolOf("a1 a1' a2 a2' b1 b2").inTurn())).toBe("a1 b1 a1' b2 a2 a2'");
+    expect(namesOf(poolOf("a1 a1' a2 a2' b1 b2").roundRobin())).toBe("a1 b1 a1' b2 a2 a2'");
   });
 
   test('moves a member that was served behind the others, so that full batches reach everybody', () => {
     const pool = poolOf('a1 a2 b1 b2 c1');
     pool.delete(named('a1'));
     pool.add(named('c2'), quotas);
-    expect(namesOf(pool.inTurn())).toBe('b1 c1 a2 b2 c2');
+    expect(namesOf(pool.roundRobin())).toBe('b1 c1 a2 b2 c2');
   });
 
   test('puts a member that returns behind the others', () => {
     const pool = poolOf('a1 b1');
     pool.delete(named('a1'));
     for (const request of all('c1 a2')) pool.add(request, quotas);
-    expect(namesOf(pool.inTurn())).toBe('b1 c1 a2');
+    expect(namesOf(pool.roundRobin())).toBe('b1 c1 a2');
   });
 
   test('leaves out the requests of some batches, and their member keeps its turn', () => {
     const pool = poolOf('a1 a2 a3 b1 b2');
-    expect(namesOf(pool.inTurn([all('a1'), all('a2 z9')]))).toBe('a3 b1 b2');
+    expect(namesOf(pool.roundRobin([all('a1'), all('a2 z9')]))).toBe('a3 b1 b2');
   });
 });
 
@@ -79,7 +79,7 @@ describe('requests that have an outcome', () => {
   test('are deleted all at once', () => {
     const pool = poolOf('a1 a2 a3 b1');
     pool.deleteAnswered(service);
-    expect(namesOf(pool.inTurn())).toBe('a2');
+    expect(namesOf(pool.roundRobin())).toBe('a2');
   });
 });
 
@@ -112,7 +112,7 @@ describe('[K11] the room', () => {
     for (let key = 0; key < 4_096; key++) fill(pool, firstUngranted + key);
     expect(pool.size).toBe(limits.commonQuota.requestsWaitingMax);
     pool.add(named('a1'), quotas);
-    expect([...pool.inTurn()].findIndex(({ client }) => client === named('a1').client)).toBe(1);
+    expect([...pool.roundRobin()].findIndex(({ client }) => client === named('a1').client)).toBe(1);
   });
 
   test('[T10] of a latecomer is its own once it has a grant', () => {

@@ -2,7 +2,7 @@
 import type { Component } from 'svelte';
 import { describe, expect, test } from 'vitest';
 import { tossSwitch } from '#protocols/benor/setting.ts';
-import { sharesByHand } from '#protocols/commoncoin/setting.ts';
+import { manualShares } from '#protocols/commoncoin/setting.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { startedInstancesOf } from '#ui/cluster/model/consensus-instances.ts';
 import MyCoin from '#ui/cluster/protocols/benor/MyCoin.svelte';
@@ -123,7 +123,7 @@ test('Ben-Or: three people flip their coins, agree, and go on after a crash', ()
 if (isFullSize) {
   test('[CC7] [CL3] two true shares open the coin, also after a reload; a false one convicts; the run plays again', () =>
     inOrderedRoom(
-      { protocol: 'commoncoin', switches: [sharesByHand.name] },
+      { protocol: 'commoncoin', switches: [manualShares.name] },
       async (room, [ana, ben, cleo, dan]) => {
         await startLying(room, dan, { what: 'CL3' });
         for (const person of room.people) await choose(room, person, 'soup');

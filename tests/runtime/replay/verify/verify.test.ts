@@ -74,7 +74,7 @@ describe('a valid transcript', () => {
         precommit(i, 0),
         signedBySeat(i, { kind: 'PREVOTE', ...at(1), validRound: null } as const, context),
       ])
-      .flatMap((statement) => watch.see(statement));
+      .flatMap((statement) => watch.addVerified(statement));
     const certificates = [0, 1].map((round) => [round, 2, 3].map((i) => precommit(i, round)));
     const { forks, problems } = checkTranscript(
       buildTranscript({ of, certificates, evidence: forgotten }),

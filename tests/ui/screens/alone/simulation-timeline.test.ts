@@ -205,7 +205,7 @@ describe('by hand', () => {
       { type: 'crash', machine: 0, write: 'lost' },
     );
     const [stand] = pendingStepsAtMachine(frame, 2, frame.at, viewContextOf(timeline)).timers;
-    expect(stand?.does).toBe('Stand for election');
+    expect(stand?.actionText).toBe('Stand for election');
     expect(
       formatLogs(applyActions(timeline, ...(stand?.expire ?? []), { type: 'deliverAll' })),
     ).toBe('down: - | - | leads 2: -');

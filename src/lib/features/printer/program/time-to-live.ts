@@ -31,12 +31,12 @@ function longestWaitOf(protocol: AnyOutline, cluster: Cluster): Ticks {
   const { voters, timing, switches } = cluster;
   const down = voters.length - protocol.quorum(voters.length, switches);
   // A client that hears nothing asks the next replica. If replicas may lie, it asks all of them at once.
-  const askedInVain = protocol.repliesNeeded(voters.length, switches) > 1 ? 1 : down;
+  const unansweredTries = protocol.repliesNeeded(voters.length, switches) > 1 ? 1 : down;
   const leaderWaits = worstOutagesOf(cluster, down).map(
     (outage) => protocol.waitTicks?.(outage) ?? timing.electionTicksMax,
   );
   return (
-    askedInVain * silenceOf(timing) +
+    unansweredTries * silenceOf(timing) +
     Math.max(...leaderWaits) +
     flightsPerCommand * timing.flightTicks +
     (protocol.tailLatencyTicks?.(timing) ?? 0)

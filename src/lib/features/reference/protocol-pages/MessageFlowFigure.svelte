@@ -37,10 +37,10 @@
   {#key flow}
     <MessageFlowDiagram {flow} lanes={flowLanesOf(flow, protocol)} />
     <dl class="small">
-      {#each messageMeaningsIn(flow, protocol, guide) as { name, means } (name)}
+      {#each messageMeaningsIn(flow, protocol, guide) as { name, meaning } (name)}
         <div>
           <dt translate="no">{name}</dt>
-          <dd class="soft"><Text value={means} /></dd>
+          <dd class="soft"><Text value={meaning} /></dd>
         </div>
       {/each}
     </dl>

@@ -56,10 +56,10 @@
 <h2>Where it is used</h2>
 {#if uses.length > 0}
   <ul class="uses">
-    {#each uses as { system, how, sources } (system)}
+    {#each uses as { system, usage, sources } (system)}
       <li>
         <h3 translate="no">{system}</h3>
-        <p class="soft"><Text value={how} /></p>
+        <p class="soft"><Text value={usage} /></p>
         {#each sources as one (one.url)}
           <p class="source small soft"><Text value="Source:" /> {@render source(one)}</p>
         {/each}

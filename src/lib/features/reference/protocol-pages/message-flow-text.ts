@@ -37,17 +37,17 @@ export function messageMeaningsIn(
   { steps }: MessageFlow,
   { terms }: AnyProtocol,
   { messages: written = {} }: Guide,
-): { name: string; means: string }[] {
+): { name: string; meaning: string }[] {
   const meaningOf = ({ name, kind }: FlowMessage): string =>
     written[kind ?? name] ??
     written[name] ??
-    terms.letters.find(({ message }) => message === name)?.means ??
+    terms.letters.find(({ message }) => message === name)?.meaning ??
     sharedMeanings[name] ??
     '';
   const all = steps.flatMap(({ messages }) => messages);
   return [...new Set(all.map(({ name }) => name))].map((name) => {
     const meanings = all.filter((one) => one.name === name).map(meaningOf);
-    return { name, means: [...new Set(meanings)].join('; then ') };
+    return { name, meaning: [...new Set(meanings)].join('; then ') };
   });
 }
 
@@ -63,7 +63,7 @@ export function flowLanesOf(
   protocol: AnyProtocol,
 ): FlowLane[] {
   const { instances, terms } = protocol;
-  const takesTurns = !instances && terms.stillLeads === null;
+  const takesTurns = !instances && terms.staleLeaderText === null;
   const leads = takesTurns ? 'leads first' : terms.roles.leader;
   const replicas = names.map((_, place): FlowLane => {
     const party = ((leader ?? 0) + place) % names.length;

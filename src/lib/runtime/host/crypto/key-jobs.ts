@@ -13,7 +13,7 @@ import { isPromise, type MaybePromise, type Signer, type Verifier } from './sign
 
 /** @param receive gets the answer, at once or later; a crash in between loses it. */
 export function runCoreJob(
-  options: Pick<ReplicaHostOptions, 'answer' | 'signer' | 'madeUpSigner'>,
+  options: Pick<ReplicaHostOptions, 'answer' | 'signer' | 'sybilSigner'>,
   environment: Pick<HostEnvironment<unknown, unknown>, 'random'>,
   job: Job,
   receive: (arrival: { readonly type: 'answer'; readonly answer: JobResult }) => void,
@@ -32,13 +32,13 @@ export function runCoreJob(
 
 function signDrafts(
   { lie, drafts }: SignRequests,
-  { signer: own, madeUpSigner }: Pick<ReplicaHostOptions, 'signer' | 'madeUpSigner'>,
+  { signer: own, sybilSigner }: Pick<ReplicaHostOptions, 'signer' | 'sybilSigner'>,
 ): MaybePromise<RequestsSigned> {
-  if (!own || !madeUpSigner) throw new Error('this host cannot sign requests');
+  if (!own || !sybilSigner) throw new Error('this host cannot sign requests');
   const signed = drafts.map(({ key, nonce, ...request }) => {
     const sign = (signer: Signer) =>
       signer.signRequest({ client: clientId(signer.self, nonce), ...request });
-    const signer = key === 'own' ? own : madeUpSigner(key);
+    const signer = key === 'own' ? own : sybilSigner(key);
     return isPromise(signer) ? signer.then(sign) : sign(signer);
   });
   const answerOf = (requests: Batch): RequestsSigned => ({ type: 'requestsSigned', lie, requests });

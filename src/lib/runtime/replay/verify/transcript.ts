@@ -172,7 +172,7 @@ class TranscriptChecker {
     const watch = this.#rules.createWatch(this.#verification);
     for (const statement of this.#statements) {
       this.#spend();
-      for (const evidence of watch.see(statement)) this.#convict(evidence);
+      for (const evidence of watch.addVerified(statement)) this.#convict(evidence);
     }
     // A suspicious share is checked again alone before it counts against its signer.
     for (const statement of this.#falseShares()) {
@@ -282,7 +282,7 @@ class TranscriptChecker {
         if (what === null || reported.has(what)) continue;
         reported.add(what);
         const pair = [earlier.votes, later.votes] as const;
-        const verdict = this.#rules.whoLied(pair, atHand, this.#verification);
+        const verdict = this.#rules.findCulprits(pair, atHand, this.#verification);
         forks.push({ what, lines: [earlier.line, later.line], verdict });
       }
     }

@@ -275,7 +275,7 @@ export class EvidenceArchive {
       const offered = this.convictions.flatMap(({ parts }): readonly Signed[] => parts);
       const available = [...statements, ...offered, ...this.#grounds];
       const [first, second] = sides;
-      const verdict = rules.whoLied(
+      const verdict = rules.findCulprits(
         [first.votes, second.votes],
         available,
         verificationContextOf(genesis),

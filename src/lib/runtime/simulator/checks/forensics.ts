@@ -110,10 +110,10 @@ export class SimulatedForensics {
   }
 
   /** `self` accepted `statement` without verifying it, because it came after the decision. */
-  hold(self: ReplicaId, statement: Signed): void {
+  addUnverified(self: ReplicaId, statement: Signed): void {
     if (this.isLiar(self)) return;
-    this.#transcriptOf(self).archive.hold(statement);
-    this.#watch.hold(statement);
+    this.#transcriptOf(self).archive.addUnverified(statement);
+    this.#watch.addUnverified(statement);
     this.#verifySuspects();
   }
 
@@ -147,7 +147,7 @@ export class SimulatedForensics {
   #see(statement: Signed): void {
     if (this.#seen.has(statement)) return;
     this.#seen.add(statement);
-    this.evidence.push(...this.#watch.see(statement));
+    this.evidence.push(...this.#watch.addVerified(statement));
   }
 
   #verifySuspects(): void {
@@ -195,7 +195,7 @@ export class SimulatedForensics {
           if (this.#verification.isSigned(held)) archive.addVerified(held);
         }
         const atHand = [...archive.statements(), ...shown];
-        return this.#rules.whoLied([earlier.votes, later.votes], atHand, this.#verification);
+        return this.#rules.findCulprits([earlier.votes, later.votes], atHand, this.#verification);
       });
     const verdicts = verdictsWith(verdictsWith([]).flatMap(({ grounds = [] }) => grounds));
     return verdicts.reduce((most, other) =>

@@ -44,7 +44,7 @@ export function drawLiarPlan(
   harness: AnyHarness,
   { seed, nodes, count, switches }: Counts,
 ): LiarPlan {
-  const { plots, liarsTolerated } = harness;
+  const { lieCombos, liarsTolerated } = harness;
   const behaviours = liesForRandomRuns(harness);
   const random = new SeededRandom(seed, 'conspiracy');
   const all = Array.from({ length: nodes }, (_, i) => i);
@@ -64,18 +64,19 @@ export function drawLiarPlan(
     behaviour: { what: lie.what, to: lie.to, with: accomplices(machine), when: null },
   });
   const oftenPerMille = isBeyond ? plotBeyondPerMille : plotPerMille;
-  const plot = plots.length > 0 && random.chance(oftenPerMille) ? random.pick(plots) : null;
+  const combo =
+    lieCombos.length > 0 && random.chance(oftenPerMille) ? random.pick(lieCombos) : null;
   // Cooperating liars start at the same time and choose the same victims.
   const agreed = { at: time(), to: isBeyond ? halfOf(honest, random) : some() };
   const turns = liars.flatMap((machine) => {
-    if (plot) return plot.map((what) => turnOf(machine, { ...agreed, what }));
+    if (combo) return combo.map((what) => turnOf(machine, { ...agreed, what }));
     const lies = random.chance(twoLiesPerMille) ? 2 : 1;
     return Array.from({ length: lies }, () => {
       const to = random.chance(toSomePerMille) ? some() : null;
       return turnOf(machine, { at: time(), what: random.pick(behaviours).id, to });
     });
   });
-  if (plot && isBeyond && random.chance(apartPerMille)) {
+  if (combo && isBeyond && random.chance(apartPerMille)) {
     const to = honest.filter((machine) => !agreed.to.includes(machine));
     turns.push({ type: 'cut', at: agreed.at, from: agreed.to, to, bothWays: true });
   }

@@ -59,7 +59,7 @@ export class ScriptPlayback {
     const rules = options.hasForensics ? options.harness.protocol.accountability : null;
     const onStatement: SimulationOptions['onStatement'] = (self, statement, status) => {
       if (status === 'verified') this.forensics?.addVerified(self, statement);
-      else if (status === 'unverified') this.forensics?.hold(self, statement);
+      else if (status === 'unverified') this.forensics?.addUnverified(self, statement);
       else this.forensics?.refuseShare(self, statement);
     };
     this.simulation = new Simulation(rules ? { ...options, onStatement } : options);

@@ -112,7 +112,7 @@ export class SymbolicKeys implements Verifier {
   }
 
   /** For lies: signs as a member that is no replica and no client. */
-  readonly madeUpSigner = (key: number): Signer =>
+  readonly sybilSigner = (key: number): Signer =>
     this.signerOf(`f${key.toString(16).padStart(31, '0')}` as MemberId);
 
   verify(statement: Signed): boolean {

@@ -61,8 +61,8 @@ export class EvidencePool {
   readonly accepted = (statement: Signed, status: SignatureStatus): void => {
     if (status === 'verified') this.#addVerified(statement);
     else {
-      this.#archive.hold(statement);
-      this.#watch.hold(statement);
+      this.#archive.addUnverified(statement);
+      this.#watch.addUnverified(statement);
     }
     for (const suspect of this.#watch.takeSuspects()) void this.#verify(suspect);
   };
@@ -105,7 +105,7 @@ export class EvidencePool {
 
   #addVerified(statement: Signed): void {
     this.#archive.addVerified(statement);
-    this.#report(this.#watch.see(statement));
+    this.#report(this.#watch.addVerified(statement));
   }
 
   #report(all: readonly Evidence[]): void {

@@ -36,7 +36,7 @@ import type { FrameSection } from '#runtime/mesh/transport.ts';
 import { isChunkLoadFailure } from '#runtime/version/missing-chunks.ts';
 import { loadCoreFactory, type CoreFactory } from './core-factory.ts';
 import { readDurableState, SeatDisk } from '../storage/disk.ts';
-import { madeUpSignerForEpoch, signerForEpoch, verifierForEpoch } from '../epoch-keys.ts';
+import { sybilSignerForEpoch, signerForEpoch, verifierForEpoch } from '../epoch-keys.ts';
 import { persistStatements } from './evidence-store.ts';
 import { ReplicaRecorder } from './recorder.ts';
 import { Poller } from './poller.ts';
@@ -226,7 +226,7 @@ export class ReplicaProcess {
       stallTicks: epoch.timing.electionTicksMin,
       signer,
       ...(verifier && {
-        madeUpSigner: (key) => madeUpSignerForEpoch(key, epoch, this.#platform),
+        sybilSigner: (key) => sybilSignerForEpoch(key, epoch, this.#platform),
         answer: createKeyJobRunner(verifier, (share) => void pool?.shareRefused(share)),
       }),
       onStatement: listeners?.signed ?? null,

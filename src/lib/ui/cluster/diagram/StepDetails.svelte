@@ -29,9 +29,9 @@
 
   const meaning = (message: MessageSummary) =>
     room.screen.terms.letters.find((one) => one.message === context.filterText(message.name))
-      ?.means ??
+      ?.meaning ??
     room.screen.terms.dots.find((dot) => dot.shape === message.shape && dot.heavy === message.heavy)
-      ?.means ??
+      ?.meaning ??
     '';
   const about = ({ name, term }: MessageSummary) =>
     context.filterText(term === null ? name : `${name}, ${room.screen.terms.era} ${term}`);

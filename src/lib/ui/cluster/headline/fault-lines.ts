@@ -1,5 +1,5 @@
 /** Headlines for faults without malice: crashes, cuts, elections, slow links, clocks and disks. `null`: not the case. */
-import type { Why } from '#protocols/shared/contract/display/events.ts';
+import type { Rationale } from '#protocols/shared/contract/display/events.ts';
 import { bidiIsolate } from '#protocols/shared/contract/display/words.ts';
 import { deviceFaults } from '#ui/cluster/model/seat-text.ts';
 import { isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
@@ -30,7 +30,7 @@ import { laggardsOf, leftAloneOf, type Situation } from './situation.ts';
 import { whys } from './whys.ts';
 
 /** `usual`, unless the protocol does without quorums. */
-export function quorumWhy({ protocol }: Situation, usual: Why = whys.quorum): Why {
+export function quorumWhy({ protocol }: Situation, usual: Rationale = whys.quorum): Rationale {
   if (protocol.isUnordered) return whys.unordered;
   return protocol.timing === 'synchronous' ? whys.synchronous : usual;
 }
@@ -147,11 +147,11 @@ function partitionOutcomeOf(situation: Situation, able: readonly Side[], open: r
 /** Who leads `side`, which can commit, and what has become of a leader on another side. */
 function leadersSentence(situation: Situation, side: Side): string {
   const { leader, formerLeader, up, you, protocol } = situation;
-  const { stillLeads, roles } = protocol.terms;
-  if (!stillLeads || leadershipOf(protocol) !== 'stable') return '';
+  const { staleLeaderText, roles } = protocol.terms;
+  if (!staleLeaderText || leadershipOf(protocol) !== 'stable') return '';
   const deposed = up.find((seat) => !side.includes(seat) && seat.summary?.role === 'leader');
   const name = deposed && (deposed === you ? 'Your replica' : bidiIsolate(deposed.name));
-  const belief = name && `${stillLeads(name, deposed.summary?.term ?? 0)}.`;
+  const belief = name && `${staleLeaderText(name, deposed.summary?.term ?? 0)}.`;
   if (!leader) return sentences(`That side needs a new ${roles.leader} first.`, belief);
   if (belief || !formerLeader) return sentences(`${leads(situation, leader)} that side.`, belief);
   const former = `${clause(situation, [formerLeader], ['led', 'led'])} before.`;

@@ -1,5 +1,5 @@
 /** The words for one situation. headline.ts chooses among them. */
-import type { Why } from '#protocols/shared/contract/display/events.ts';
+import type { Rationale } from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 
 export type HeadlineTopic =
@@ -35,7 +35,7 @@ export interface HeadlineLine {
   /** `grey`: this screen does not know. */
   readonly tone: 'plain' | 'warning' | 'fail' | 'grey';
   /** The answer to "Why?". */
-  readonly why: Why;
+  readonly why: Rationale;
   /** The seats whose files it blames. */
   readonly blamed?: readonly ReplicaId[];
 }

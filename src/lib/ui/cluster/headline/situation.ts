@@ -163,7 +163,7 @@ export function laggardsOf(situation: Situation): readonly SeatView[] {
 export function leftAloneOf(situation: Situation): readonly SeatView[] {
   const { protocol, picture, leader, up } = situation;
   const view = leader?.summary?.term;
-  if (!protocol.leavesViewsForGood || view === undefined) return [];
+  if (!protocol.neverRejoinsView || view === undefined) return [];
   const hasLeft = ({ summary }: SeatView) => summary?.role === 'candidate' && summary.term > view;
   // In every view change, one replica is the first.
   const before = (pictureBefore(situation, aloneMs) ?? picture).seats.filter(hasLeft);

@@ -1,5 +1,5 @@
 /** The answers to "Why?" below a headline. Each holds for every protocol that can show its headline. */
-import type { Why } from '#protocols/shared/contract/display/events.ts';
+import type { Rationale } from '#protocols/shared/contract/display/events.ts';
 
 export const whys = {
   quorum: {
@@ -66,4 +66,4 @@ export const whys = {
     lesson: 'who-counts',
     text: 'The next cluster starts with the data of this one. So this one must first agree on its last command, and that needs a quorum like any other commit.',
   },
-} as const satisfies Record<string, Why>;
+} as const satisfies Record<string, Rationale>;

@@ -47,7 +47,7 @@ export function suspendedLieText(
   { summary }: SeatView,
   { terms }: AnyOutline,
 ): string | null {
-  if (!summary || !terms.stillLeads) return null;
+  if (!summary || !terms.staleLeaderText) return null;
   if (summary.role === 'leader')
     return waitsFor === 'following' ? 'Your lie waits while you lead.' : null;
   return waitsFor === 'leading' || waitsFor === 'taking over'
@@ -67,7 +67,7 @@ function obstacleText({ needsOwnVote }: LieDescription, situation: LiarSituation
   if (condition !== 'running') return 'your replica to run';
   if (summary?.assumptionBroken || summary?.isRecovering) return 'your replica to vote again';
   if (seats.length > 1 && sideOf(situation).length === 1) return 'a link to the others';
-  const hasLeftView = protocol.leavesViewsForGood && summary?.role === 'candidate';
+  const hasLeftView = protocol.neverRejoinsView && summary?.role === 'candidate';
   return needsOwnVote && hasLeftView ? 'the next view' : null;
 }
 

@@ -1,5 +1,5 @@
 /** Answers to "Why?" for what a screen shows of any protocol. The answers for events are in each protocol's folder. */
-import type { Why } from '#protocols/shared/contract/display/events.ts';
+import type { Rationale } from '#protocols/shared/contract/display/events.ts';
 import { bidiIsolate } from '#protocols/shared/contract/display/words.ts';
 import { isBuiltIn, type RoomProtocolName } from '#protocols/registry.ts';
 import {
@@ -14,7 +14,7 @@ export function explainPendingCommand(
   seats: readonly SeatView[],
   quorum: number,
   protocol: RoomProtocolName,
-): Why {
+): Rationale {
   const heard = seats.filter(
     (seat) => isVotingNow(seat) || (seat.membership === 'leaving' && isSeatAlive(seat)),
   );
@@ -41,13 +41,13 @@ export function explainPendingCommand(
   return { lesson: 'no-answer-yet', text };
 }
 
-export const duplicateCommandExplanation: Why = {
+export const duplicateCommandExplanation: Rationale = {
   lesson: 'no-answer-yet',
   text: 'A client that gets no answer in time sends its command again. The replicas know the copy by its serial number, and execute the command only once. If people sent the same words twice, these are two commands, and both count.',
 };
 
 /** Why a cluster tolerates `f` liars and no more. */
-export function explainFaultTolerance(f: number): Why {
+export function explainFaultTolerance(f: number): Rationale {
   const text =
     f === 0
       ? 'These replicas and their clients believe what they are told, so one liar can cause wrong answers. To tolerate a liar, you need at least four replicas and a protocol that checks every claim.'

@@ -29,8 +29,8 @@ export const partitionSideWith = (
   partitionSidesOf(seats).find((side) => side.some((seat) => seat.id === id));
 
 /** A side is named after its leader. If leaders take turns, or it has none, after its first replica. */
-export function sideNameOf(side: readonly SeatView[], { stillLeads }: Terms): string {
-  return ((stillLeads ? side.find(isLeading) : undefined) ?? side[0])?.name ?? '';
+export function sideNameOf(side: readonly SeatView[], { staleLeaderText }: Terms): string {
+  return ((staleLeaderText ? side.find(isLeading) : undefined) ?? side[0])?.name ?? '';
 }
 
 /**

@@ -194,7 +194,7 @@ export function milestonesOf(run: StageHistory): readonly TimelineMilestone[] {
   const marked = run.events.flatMap(
     ({ tone, moment, about, text }): TimelineMilestone | readonly [] => {
       if (tone === 'plain' || tone === 'commit') return [];
-      if (tone === 'election' && protocolTermsAt(run, moment).stillLeads) return [];
+      if (tone === 'election' && protocolTermsAt(run, moment).staleLeaderText) return [];
       const isOne = moment - (last.get(tone) ?? -Infinity) < burstMs;
       last.set(tone, moment);
       return isOne
@@ -208,7 +208,9 @@ export function milestonesOf(run: StageHistory): readonly TimelineMilestone[] {
           };
     },
   );
-  const elected = leaderships(run).filter(({ moment }) => protocolTermsAt(run, moment).stillLeads);
+  const elected = leaderships(run).filter(
+    ({ moment }) => protocolTermsAt(run, moment).staleLeaderText,
+  );
   return [...elected, ...marked].sort((a, b) => a.moment - b.moment);
 }
 

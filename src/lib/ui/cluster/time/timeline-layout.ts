@@ -112,7 +112,7 @@ export function leaderBandsOf(run: StageHistory, frame: TimelineWindow): readonl
       .filter((seat) => isConfirmedLeader(seats, seat) || hasOutdatedTerm(seats, seat));
     const eras = [...new Set(leading.map(({ summary }) => summary?.term ?? 0))]
       .sort((a, b) => b - a)
-      .slice(0, terms.stillLeads ? 2 : 1);
+      .slice(0, terms.staleLeaderText ? 2 : 1);
     // An exact picture holds until the next one. A live screen shows what happened since the last one.
     const [since, until] = run.isExact
       ? [at, moments[i + 1]?.at ?? run.end]

@@ -79,7 +79,7 @@ const markTextsIn = memoized(({ seats, header }): readonly string[] => {
     if (tone === 'fail' || seat.condition === 'crashed' || seat.condition === 'paused') {
       return `${seat.name} ${text}`;
     }
-    const leads = screen.terms.stillLeads && isLeading(seat) && isConfirmedLeader(seats, seat);
+    const leads = screen.terms.staleLeaderText && isLeading(seat) && isConfirmedLeader(seats, seat);
     return leads ? `${seat.name} leads` : [];
   });
   return partitionSidesOf(seats).length > 1 ? ['Links cut', ...texts] : texts;

@@ -34,7 +34,7 @@ function roleOf(seat: SeatView, seats: readonly SeatView[], screen: ProtocolUi):
     const isReplaced = seats.some(
       (one) => (one.summary?.term ?? 0) > summary.term && isConfirmedLeader(seats, one),
     );
-    return terms.stillLeads && isReplaced ? 'thinks it leads' : 'leads';
+    return terms.staleLeaderText && isReplaced ? 'thinks it leads' : 'leads';
   }
   if (summary.role === 'candidate') {
     return terms.votedFor === null && terms.era === 'view'

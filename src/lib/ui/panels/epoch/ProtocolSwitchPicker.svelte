@@ -30,7 +30,7 @@
 {#if shown.length > 0}
   <fieldset class="cards">
     <legend><Text value="Options of {title}" /></legend>
-    {#each shown as { name, title, gives, costs, excludes = [] } (name)}
+    {#each shown as { name, title, benefit, costs, excludes = [] } (name)}
       <label class:chosen={chosen.includes(name)}>
         {#if !fixed}<input
             type="checkbox"
@@ -39,7 +39,7 @@
           />{/if}
         <span>
           <strong><Text value="{title}." /></strong>
-          <Text value={gives} />
+          <Text value={benefit} />
           <span class="soft">
             <Text value="{costs}{!fixed && excludes.length > 0 ? ` ${notWith(excludes)}` : ''}" />
           </span>

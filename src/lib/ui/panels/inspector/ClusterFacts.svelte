@@ -32,7 +32,7 @@
     {/if}
     {#each switches.filter(({ name }) => header.switches.includes(name)) as one (one.name)}
       <dt><Text value={one.title} /></dt>
-      <dd><Text value="On. {one.gives}" /></dd>
+      <dd><Text value="On. {one.benefit}" /></dd>
     {/each}
     {@render children?.()}
   </dl>

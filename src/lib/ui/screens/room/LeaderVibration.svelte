@@ -14,7 +14,9 @@
   const self = $derived(mine?.id);
   /** The term or view that it leads; `null` also if the leader changes with every decision. */
   const era = $derived(
-    mine?.summary?.role === 'leader' && room.screen.terms.stillLeads ? mine.summary.term : null,
+    mine?.summary?.role === 'leader' && room.screen.terms.staleLeaderText
+      ? mine.summary.term
+      : null,
   );
 
   let watched: typeof self;

@@ -1,6 +1,6 @@
 /** The picture of Tendermint, at the stops of its scenarios. */
 import { expect, test } from 'vitest';
-import { amnesia, lockOpens, oldProof } from '#protocols/tendermint/faults/schedules.ts';
+import { amnesia, unlockByNewerProof, oldProof } from '#protocols/tendermint/faults/schedules.ts';
 import type { Script } from '#protocols/shared/checking/schedule.ts';
 import { tendermintProgressOf } from '#ui/cluster/protocols/tendermint/progress.ts';
 import {
@@ -33,10 +33,10 @@ const rowsOf = ({ rows }: RoundGrid): string[] =>
   );
 
 test('a locked replica refuses a new value, and a newer proof opens its lock', async () => {
-  expect((await tableAt(lockOpens, 990)).text).toBe(
+  expect((await tableAt(unlockByNewerProof, 990)).text).toBe(
     'S1 is locked on pizza since round 0. S2 shows no proof, so S1 must prevote nil.',
   );
-  const table = await tableAt(lockOpens, 1_590);
+  const table = await tableAt(unlockByNewerProof, 1_590);
   expect(rowsOf(table)).toEqual([
     'pizza pizza locks | pizza nil | pizza nil | nil nil got no proposal',
     'nil nil refuses: locked | soup nil | soup soup locks | soup soup locks',
@@ -56,7 +56,7 @@ test('an older proof opens no lock', async () => {
 });
 
 test('a decided height stays until something happens in the next', async () => {
-  const { height, text, rows } = await tableAt(lockOpens, 1_690);
+  const { height, text, rows } = await tableAt(unlockByNewerProof, 1_690);
   expect([height, rows.map(({ outcome }) => outcome)]).toEqual([
     1,
     ['no decision', 'no decision', 'decided'],
@@ -73,7 +73,7 @@ test('a fork shows both decisions, and the votes against a lock', async () => {
 });
 
 test('a node of the ring counts the votes of its step', async () => {
-  const seats = await seatsAt(lockOpens, 790);
+  const seats = await seatsAt(unlockByNewerProof, 790);
   expect(seats.map(({ summary }) => summary && tendermintProgressOf(summary)?.brief)).toEqual([
     'PC 1/3',
     'PV 2/3',

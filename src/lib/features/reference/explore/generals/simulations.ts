@@ -1,6 +1,6 @@
 /** The page "Three generals". Real cores play every world in it. */
 import { list } from '#protocols/shared/contract/display/words.ts';
-import { wordFor } from '#protocols/generals/events.ts';
+import { orderName } from '#protocols/generals/events.ts';
 import {
   attack,
   commander,
@@ -12,9 +12,9 @@ import {
 import { signedOrders } from '#protocols/generals/setting.ts';
 import {
   play,
-  situationsOf,
+  lockstepSetups,
   type Result,
-  type Situation,
+  type LockstepSetup,
 } from '#protocols/generals/faults/lockstep.ts';
 
 export const generalNames = ['Ana', 'Ben', 'Eva', 'Ida', 'Leo', 'Max', 'Noa', 'Uma', 'Zoe', 'Kim'];
@@ -53,7 +53,7 @@ export function generalsCasesOf(
     order: attack,
     rules: setup === 'three' && answer === 'attack' ? following((own) => own) : {},
   } as const;
-  const situations: Situation[] = [
+  const situations: LockstepSetup[] = [
     { ...base, liars: [ben], lie: () => [retreat] },
     { ...base, liars: [commander], lie: ({ to }) => [to === ben ? retreat : attack] },
   ];
@@ -65,27 +65,30 @@ export function generalsCasesOf(
       liar: generalNames[situation.liars[0] ?? 0] ?? '',
       hidden: messages
         .filter(({ path, to }) => path.length === 1 && to !== you)
-        .map(({ to, order }) => ({ to: generalNames[to] ?? '', order: wordFor(order) })),
+        .map(({ to, order }) => ({ to: generalNames[to] ?? '', order: orderName(order) })),
       seen: messages
         .filter(({ to }) => to === you)
         .map(({ path, order }) => ({ path, order, isForged: isForged(path) })),
-      isRight: result.broken === null,
+      isRight: result.violated === null,
       ...verdictOn(situation, result),
     };
   });
 }
 
-function verdictOn({ liars, switches = [] }: Situation, { decisions, broken, forged }: Result) {
+function verdictOn(
+  { liars, switches = [] }: LockstepSetup,
+  { decisions, violated, forged }: Result,
+) {
   const own = decisions[you] ?? retreat;
   const honest = decisions.flatMap((_, i) => (i === commander || liars.includes(i) ? [] : i));
   const others = honest
     .filter((i) => i !== you && decisions[i] === own)
     .map((i) => generalNames[i] ?? '');
-  const does = `${list(['You', ...others])} ${wordFor(own)}`;
-  if (broken === 'IC1') {
+  const does = `${list(['You', ...others])} ${orderName(own)}`;
+  if (violated === 'IC1') {
     return { outcome: `${does} alone.`, why: 'Ben follows the same rule, and does the opposite.' };
   }
-  if (broken === 'IC2') {
+  if (violated === 'IC2') {
     return { outcome: `${does}, and Ana attacks alone.`, why: 'She was honest. You did not obey.' };
   }
   const isSigned = switches.length > 0;
@@ -106,7 +109,7 @@ const cases = [
   [retreat, attack],
   [retreat, retreat],
 ] as const;
-export const orderCaseLabels = cases.map((orders) => orders.map(wordFor));
+export const orderCaseLabels = cases.map((orders) => orders.map(orderName));
 
 export interface LieutenantRuleResult {
   /** By case. */
@@ -122,16 +125,16 @@ export function tryAllLieutenantRules(): readonly LieutenantRuleResult[] {
   return Array.from({ length: 16 }, (_, number) => {
     const rule: Rule = (own, reported) => (((15 - number) >> (2 * own + reported)) & 1) as Order;
     const situations = [1, 2, commander].flatMap((liar) => [
-      ...situationsOf({ n: 3, liars: [liar], rules: following(rule) }, [[retreat], [attack]]),
+      ...lockstepSetups({ n: 3, liars: [liar], rules: following(rule) }, [[retreat], [attack]]),
     ]);
-    const failed = situations.filter((one) => play(one).broken !== null);
+    const failed = situations.filter((one) => play(one).violated !== null);
     const [first] = failed;
     const how = !first
       ? ''
       : first.liars.includes(commander)
         ? 'a lying Ana splits you'
-        : `disobeys an honest “${wordFor(first.order)}”`;
-    const does = cases.map(([own, reported]) => wordFor(rule(own, reported)));
+        : `disobeys an honest “${orderName(first.order)}”`;
+    const does = cases.map(([own, reported]) => orderName(rule(own, reported)));
     return { does, failures: failed.length, worlds: situations.length, how };
   });
 }
@@ -163,6 +166,6 @@ export function oralMessagesCostOf(m: number): OralMessagesCost {
     messages: messages.length,
     heard: own,
     liars: liars.map((i) => generalNames[i] ?? ''),
-    decision: wordFor(decisions[you] ?? retreat),
+    decision: orderName(decisions[you] ?? retreat),
   };
 }

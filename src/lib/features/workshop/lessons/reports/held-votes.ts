@@ -3,7 +3,7 @@
  * picture takes what a liar has said from these: from its victims, never from the liar.
  */
 import { detailOf as coinDetailOf } from '#protocols/commoncoin/summary.ts';
-import { wordFor } from '#protocols/generals/events.ts';
+import { orderName } from '#protocols/generals/events.ts';
 import { generalsOn } from '#protocols/generals/rules.ts';
 import { detailOf as generalsDetailOf } from '#protocols/generals/summary.ts';
 import { treeOf } from '#protocols/hotstuff/summary.ts';
@@ -37,7 +37,7 @@ function ordersOf(summary: ReplicaSummary): VotingState {
   const heldVotes = generalsDetailOf(summary).heard.flatMap(({ path, order }) =>
     order === null || path === ''
       ? []
-      : { round: path.length, value: wordFor(order), from: generalsOn(path).slice(-1) },
+      : { round: path.length, value: orderName(order), from: generalsOn(path).slice(-1) },
   );
   return { heldVotes, lock: null };
 }

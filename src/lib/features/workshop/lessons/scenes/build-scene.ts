@@ -136,7 +136,7 @@ function seatsIn(seated: readonly SeatedReplica[], sources: Sources): readonly S
   // Where every decision may have another leader, a crown would tell nothing. A review shows an earlier moment.
   const hasLeader =
     !lessonStepOf(lesson, run).isReview &&
-    protocolNamed(lessonClusterOf(lesson, run).protocol).terms.stillLeads !== null;
+    protocolNamed(lessonClusterOf(lesson, run).protocol).terms.staleLeaderText !== null;
   const sides = distance
     ? seated.map(({ replica }) => Number(distance.far.includes(replica)))
     : sideNumbers(seated);

@@ -118,8 +118,8 @@ function startingScene(lesson: Lesson, run: LessonRun): ClusterScene {
 
 /** A protocol with views needs no election for its first one. */
 function startsWithLeader(cluster: LessonCluster): boolean {
-  const { stillLeads, era } = protocolNamed(cluster.protocol).terms;
-  return electsFirstLeader(cluster) || (stillLeads !== null && era === 'view');
+  const { staleLeaderText, era } = protocolNamed(cluster.protocol).terms;
+  return electsFirstLeader(cluster) || (staleLeaderText !== null && era === 'view');
 }
 
 function withPlan(

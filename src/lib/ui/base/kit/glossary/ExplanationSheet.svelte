@@ -1,14 +1,14 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { Why } from '#protocols/shared/contract/display/events.ts';
+  import type { Rationale } from '#protocols/shared/contract/display/events.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import Icon from '../graphics/Icon.svelte';
   import Sheet from '../overlays/Sheet.svelte';
   import { getLessonTitleLoader } from './lesson-titles.ts';
 
   /** The meaning of a word or the reason for an event, and the lesson that shows it. */
-  interface Props extends Pick<Why, 'text'> {
-    readonly lesson: Why['lesson'] | null;
+  interface Props extends Pick<Rationale, 'text'> {
+    readonly lesson: Rationale['lesson'] | null;
     readonly title: string;
     /** The sentence that is explained. */
     readonly about?: string;

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { Why } from '#protocols/shared/contract/display/events.ts';
+  import type { Rationale } from '#protocols/shared/contract/display/events.ts';
   import { createExplanationOpener } from './open-explanation.ts';
 
   /** Stands after the sentence `about`, and gives its reason. */
-  const { about, why }: { readonly about: string; readonly why: Why } = $props();
+  const { about, why }: { readonly about: string; readonly why: Rationale } = $props();
   const explain = createExplanationOpener();
 
   function onclick(event: Event) {

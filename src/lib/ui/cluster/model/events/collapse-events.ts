@@ -17,7 +17,7 @@ export function collapseEvents(lines: readonly EventLogLine[]): EventLogLine[] {
 
 /** Leaves out the steps that another line sums up. Replicas that do the same share one line. */
 function foldStretch(lines: readonly EventLogLine[]): EventLogLine[] {
-  const summed = new Set(lines.map(({ folding }) => folding?.sumsUp));
+  const summed = new Set(lines.map(({ folding }) => folding?.groupLabel));
   const groups = new Map<string | number, { first: EventLogLine; names: Set<string> }>();
   for (const line of lines) {
     const { who = '', action, stepOf } = line.folding ?? {};

@@ -93,7 +93,7 @@ export class CommitLogger {
   #logCommits(upTo: number, terms: Terms): boolean {
     const first = this.loggedUpTo + 1;
     const now = this.#eventLog.now();
-    const many = (from: number): string => terms.executedMany(upTo - from + 1, upTo);
+    const many = (from: number): string => terms.executedText(upTo - from + 1, upTo);
     const burst = this.#burst;
     if (now - burst.since < burstMs && this.#eventLog.replaceNewest(burst.id, many(burst.first)))
       return true;

@@ -102,8 +102,8 @@ export class EventLogger {
     const on = protocolNamed(genesis.protocol).switches.filter(({ name }) =>
       genesis.switches.includes(name),
     );
-    for (const { title, gives, costs } of on) {
-      this.#eventLog.add(`${title} is on. ${gives} ${costs}`, 'room', []);
+    for (const { title, benefit, costs } of on) {
+      this.#eventLog.add(`${title} is on. ${benefit} ${costs}`, 'room', []);
     }
     if (genesis.bug) {
       const lab = `This cluster is a lab: every replica has the bug “${genesis.bug}”`;

@@ -117,7 +117,7 @@ function statementOf(
   const { body, signer, signature, share } = statement;
   const { accountability } = protocolNamed(genesis.protocol);
   const subject = accountability?.subjectOf(body) ?? null;
-  const words = accountability?.wordsFor?.(body) ?? null;
+  const words = accountability?.describeBody?.(body) ?? null;
   const report = subject && reports[proposalKey(subject)];
   const receivers = subject?.act === 'proposal' ? (report?.receivers ?? []) : [];
   const to = genesis.roster.filter(({ id }) => id !== signer && receivers.includes(id));

@@ -22,8 +22,8 @@ export class LeaderRequestStatus {
     this.#name = name;
   }
 
-  addCut({ updates, steps }: ConsistentCut, { events, turnOf }: AnyOutline): void {
-    if (!turnOf) return;
+  addCut({ updates, steps }: ConsistentCut, { events, requestProgressOf }: AnyOutline): void {
+    if (!requestProgressOf) return;
     for (const step of steps) {
       const { from, event } = step;
       if (event.cause.type === 'operate' && this.#isOurs(from)) {
@@ -32,7 +32,7 @@ export class LeaderRequestStatus {
       }
       for (const effect of event.effects) {
         if (!this.#open || effect.type !== 'note') continue;
-        const turn = turnOf(effect.note, from, this.#open);
+        const turn = requestProgressOf(effect.note, from, this.#open);
         if (turn === null) continue;
         this.text =
           events.describe(effect.note, eventCircumstancesOf(step, this.#name))?.text ?? this.text;

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { wordFor } from '#protocols/generals/events.ts';
+  import { orderName } from '#protocols/generals/events.ts';
   import { settingOf } from '#protocols/generals/setting.ts';
   import { detailOf } from '#protocols/generals/summary.ts';
   import { eraColour } from '#ui/base/kit/graphics/colours.ts';
@@ -69,7 +69,7 @@
                 />{/if}
             </td>
           {/each}
-          <td><b>{decision === null ? '…' : wordFor(decision)}</b></td>
+          <td><b>{decision === null ? '…' : orderName(decision)}</b></td>
         </tr>
       {/each}
     </ReplicaTable>

@@ -1,10 +1,10 @@
 /** What a general heard, in words. */
 import { seconds } from '#protocols/shared/contract/display/words.ts';
-import { wordFor } from '#protocols/generals/events.ts';
+import { orderName } from '#protocols/generals/events.ts';
 import { generalsOn, type ReceivedOrder } from '#protocols/generals/rules.ts';
 
 export const orderLabel = ({ order }: Pick<ReceivedOrder, 'order'>): string =>
-  order === null ? 'nothing' : wordFor(order);
+  order === null ? 'nothing' : orderName(order);
 
 export const namesOnPath = (path: string, names: readonly string[]): string[] =>
   generalsOn(path).map((place) => names[place] ?? '?');
@@ -16,7 +16,7 @@ export function quoteRelayedOrder(
 ): string {
   if (order === null) return 'Nothing came in time.';
   const before = namesOnPath(path, names).slice(0, -1).toReversed();
-  const text = before.map((name) => `${name} said: `).join('') + wordFor(order);
+  const text = before.map((name) => `${name} said: `).join('') + orderName(order);
   return `“${text.charAt(0).toUpperCase()}${text.slice(1)}.”`;
 }
 

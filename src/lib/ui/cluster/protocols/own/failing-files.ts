@@ -1,6 +1,6 @@
 /** Whose file does not do what. A seat is named only for what it reports of itself, and only in our words (T4). */
 import { type Duty, findingsIn } from '#protocols/own/room-outline.ts';
-import type { Why } from '#protocols/shared/contract/display/events.ts';
+import type { Rationale } from '#protocols/shared/contract/display/events.ts';
 import { isSeatAlive, type SeatView } from '#ui/cluster/model/seat-view.ts';
 
 interface Failure {
@@ -124,7 +124,7 @@ export function blockingFileOf(
 }
 
 /** It follows the sentence that names the file. */
-export function explainFailingFile({ seat, rule }: FailingFile): Why {
+export function explainFailingFile({ seat, rule }: FailingFile): Rationale {
   const remedy = seat.mine
     ? 'You can edit your file, or use the sample.'
     : 'The file’s author can edit it, or a facilitator can give that seat the sample.';

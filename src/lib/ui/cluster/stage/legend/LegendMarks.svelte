@@ -18,7 +18,7 @@
 {/snippet}
 
 <ul>
-  {#each terms.dots as dot (dot.means)}
+  {#each terms.dots as dot (dot.meaning)}
     <li>
       <svg viewBox="-12 -12 24 24" class="dot {dot.shape}" aria-hidden="true">
         {#if dot.heavy}<rect
@@ -36,7 +36,7 @@
         {#if dot.shape === 'granted'}<path d="M-3.5 0H3.5M0-3.5V3.5" />{/if}
         {#if dot.shape === 'refused'}<path d="M-3.5 0H3.5" />{/if}
       </svg>
-      <Text value={dot.means} />
+      <Text value={dot.meaning} />
     </li>
   {/each}
   <li>

@@ -12,9 +12,9 @@
   <section>
     <h3>Messages</h3>
     <dl>
-      {#each terms.letters as { letters, name, means } (letters)}
+      {#each terms.letters as { letters, name, meaning } (letters)}
         <dt><b style:background={eraColour(3, terms.firstEra)}><Text value={letters} /></b></dt>
-        <dd><strong><Text value={name} /></strong><Text value=": {means}" /></dd>
+        <dd><strong><Text value={name} /></strong><Text value=": {meaning}" /></dd>
       {/each}
     </dl>
   </section>

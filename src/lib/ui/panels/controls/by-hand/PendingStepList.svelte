@@ -87,11 +87,11 @@
   {#each waiting.timers as timer, i (timer.name)}
     <button
       type="button"
-      aria-label="Let it expire: {timer.does}"
+      aria-label="Let it expire: {timer.actionText}"
       aria-describedby="{listId}-{i}"
       onclick={() => onStep(timer.expire)}
     >
-      <Text value={timer.does} />
+      <Text value={timer.actionText} />
       <span id="{listId}-{i}" class="number soft"><Text value={timer.note} /></span>
     </button>
   {/each}

@@ -39,7 +39,7 @@ export interface PendingTimerView<Step> {
   /** As the protocol calls it; empty for the timer of the client. */
   readonly name: string;
   /** What happens when it expires: `Stand for election`. */
-  readonly does: string;
+  readonly actionText: string;
   /** `in 1.2 s`. */
   readonly note: string;
   readonly expire: Step;
@@ -71,7 +71,7 @@ export function describePendingMessages(
 
 /** What a replica does when the timer expires: `Stand for election`. */
 export function timerActionText(terms: Terms, timer: string): string {
-  return terms.timers[timer]?.does ?? `Timer “${timer}”`;
+  return terms.timers[timer]?.actionText ?? `Timer “${timer}”`;
 }
 
 export function replicaTimerView<Step>(
@@ -82,7 +82,7 @@ export function replicaTimerView<Step>(
 ): PendingTimerView<Step> {
   return {
     name: timer,
-    does: timerActionText(terms, timer),
+    actionText: timerActionText(terms, timer),
     note: `in ${formatLatency(leftMs)}`,
     expire,
   };
@@ -90,5 +90,5 @@ export function replicaTimerView<Step>(
 
 /** The timer of a client that has commands without an answer. */
 export function clientTimerView<Step>(expire: Step): PendingTimerView<Step> {
-  return { name: '', does: 'Send commands again', note: 'client', expire };
+  return { name: '', actionText: 'Send commands again', note: 'client', expire };
 }

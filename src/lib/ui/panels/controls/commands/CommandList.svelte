@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Why as Reason } from '#protocols/shared/contract/display/events.ts';
+  import type { Rationale as Reason } from '#protocols/shared/contract/display/events.ts';
   import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-history.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';

@@ -31,7 +31,7 @@ export function sampleCommandsFor(readModes: readonly Served[]): readonly string
 export function commandUsageOf(op: StoreCommand['op']): string {
   const wordFor = (name: string): string =>
     fieldsOf(op).find((field) => field.name === name)?.placeholder ?? name;
-  const { head, fields } = parseTemplate(definitionOf(op).typed);
+  const { head, fields } = parseTemplate(definitionOf(op).syntax);
   return head + fields.map(({ name, after }) => wordFor(name) + after).join('');
 }
 
@@ -70,7 +70,7 @@ function parseGet(rest: string, readModes: readonly Served[]): ParsedCommand {
 function fieldTexts(op: StoreCommand['op'], operands: string): CommandFieldValues | null {
   const texts: Record<string, string> = {};
   let rest = operands;
-  for (const { name, after } of parseTemplate(definitionOf(op).typed).fields) {
+  for (const { name, after } of parseTemplate(definitionOf(op).syntax).fields) {
     // A sign such as `=` needs no spaces around it, but a word does.
     const separator = /^ [^\w ]+ $/.test(after) ? after.trim() : after;
     const end = separator === '' ? rest.length : rest.indexOf(separator);

@@ -80,11 +80,11 @@ export function protocolNamed(name: RoomProtocolName): AnyOutline {
   return outlines[name];
 }
 
-/** The smallest cluster size that tolerates one faulty replica, with the switches in `on` enabled. */
-export function seatsForOneFault(name: RoomProtocolName, on: readonly string[] = []): number {
+/** The smallest cluster size that tolerates one faulty replica, with the switches in `enabled` enabled. */
+export function seatsForOneFault(name: RoomProtocolName, enabled: readonly string[] = []): number {
   const protocol = protocolNamed(name);
-  let seats = votersMinOf(protocol, on);
-  while (protocol.quorum(seats, on) >= seats) seats++;
+  let seats = votersMinOf(protocol, enabled);
+  while (protocol.quorum(seats, enabled) >= seats) seats++;
   return seats;
 }
 

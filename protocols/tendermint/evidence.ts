@@ -188,7 +188,7 @@ function conflictOf(
  * With at most 2f Byzantine replicas, some honest replica has each of these proofs. Different replicas may hold the two
  * proofs of round r, so a replica without a verdict shares its proof of that round.
  */
-function whoLied(
+function findCulprits(
   certificates: readonly [
     DecisionCertificate<TendermintStatement>,
     DecisionCertificate<TendermintStatement>,
@@ -292,7 +292,7 @@ export const tendermintAccountability: Accountability<TendermintStatement> = {
     const act = body.kind === 'PROPOSAL' ? 'proposal' : 'vote';
     return { act, place: roundLabel(body), digest: shortDigest(body.digest) };
   },
-  wordsFor: (body) =>
+  describeBody: (body) =>
     body.kind !== 'CHECKPOINT' && body.digest === null
       ? `for nothing (nil) in ${roundLabel(body)}`
       : null,
@@ -309,5 +309,5 @@ export const tendermintAccountability: Accountability<TendermintStatement> = {
       ? null
       : 'it is not a quorum of equal PRECOMMITs for a value',
   conflictOf,
-  whoLied,
+  findCulprits,
 };

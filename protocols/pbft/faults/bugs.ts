@@ -24,7 +24,7 @@ import {
   checkpointTwice,
   falseCheckpoint,
   falseNewView,
-  viewLeap,
+  viewChangeSpam,
   preparedByOne,
   preparedTwoViewsAgo,
   prepareTwice,
@@ -392,7 +392,7 @@ const viewChangeBugs: readonly PbftBug[] = [
         return Math.max(...higher.map(({ body }) => body.view));
       },
     },
-    [viewLeap],
+    [viewChangeSpam],
   ),
   bug(
     {
@@ -470,7 +470,7 @@ const timerBugs: readonly PbftBug[] = [
       seenIn: 'P14; classic mistake 9',
       breaks: 'liveness',
     },
-    { isAwaitedDone: ({ awaitedRequest }) => awaitedRequest !== null },
+    { isAwaitedExecuted: ({ awaitedRequest }) => awaitedRequest !== null },
   ),
   bug(
     {

@@ -34,12 +34,12 @@ function longestWaitOf(protocol: AnyOutline, cluster: Cluster): Ticks {
   const { voters, timing, switches } = cluster;
   const down = voters.length - protocol.quorum(voters.length, switches);
   // After a timeout, a client tries the next replica. Under a BFT protocol, it then tries all of them at once.
-  const askedInVain = protocol.repliesNeeded(voters.length, switches) > 1 ? 1 : down;
+  const unansweredTries = protocol.repliesNeeded(voters.length, switches) > 1 ? 1 : down;
   const leaderWaits = worstOutagesOf(cluster, down).map(
     (outage) => protocol.waitTicks?.(outage) ?? timing.electionTicksMax,
   );
   return (
-    askedInVain * silenceOf(timing) +
+    unansweredTries * silenceOf(timing) +
     Math.max(...leaderWaits) +
     flightsPerCommand * timing.flightTicks +
     (protocol.tailLatencyTicks?.(timing) ?? 0)

@@ -112,7 +112,7 @@ export class SymbolicKeys implements Verifier {
   }
 
   /** Returns the signer of a Sybil identity, which is neither a replica nor a client. Only lies use it. */
-  readonly madeUpSigner = (key: number): Signer =>
+  readonly sybilSigner = (key: number): Signer =>
     this.signerOf(`f${key.toString(16).padStart(31, '0')}` as MemberId);
 
   verify(statement: Signed): boolean {

@@ -1,5 +1,5 @@
 /** The types of a candidate headline, which describes one situation. headline.ts chooses among the candidates. */
-import type { Why } from '#protocols/shared/contract/display/events.ts';
+import type { Rationale } from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 
 export type HeadlineTopic =
@@ -35,7 +35,7 @@ export interface HeadlineLine {
   /** The colour of the statement. `grey` means that this screen lacks information. */
   readonly tone: 'plain' | 'warning' | 'fail' | 'grey';
   /** The answer to "Why?". */
-  readonly why: Why;
+  readonly why: Rationale;
   /** The seats whose students' files this headline blames. */
   readonly blamed?: readonly ReplicaId[];
 }

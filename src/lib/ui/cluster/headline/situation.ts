@@ -163,7 +163,7 @@ export function laggardsOf(situation: Situation): readonly SeatView[] {
 export function leftAloneOf(situation: Situation): readonly SeatView[] {
   const { protocol, picture, leader, up } = situation;
   const view = leader?.summary?.term;
-  if (!protocol.leavesViewsForGood || view === undefined) return [];
+  if (!protocol.neverRejoinsView || view === undefined) return [];
   const hasLeft = ({ summary }: SeatView) => summary?.role === 'candidate' && summary.term > view;
   // Some replica is always the first in a view change, so count only those that had left `aloneMs` ago.
   const before = (pictureBefore(situation, aloneMs) ?? picture).seats.filter(hasLeft);

@@ -17,7 +17,9 @@
    * decision.
    */
   const era = $derived(
-    mine?.summary?.role === 'leader' && room.screen.terms.stillLeads ? mine.summary.term : null,
+    mine?.summary?.role === 'leader' && room.screen.terms.staleLeaderText
+      ? mine.summary.term
+      : null,
   );
 
   let watched: typeof self;

@@ -136,7 +136,7 @@ function seatsIn(seated: readonly SeatedReplica[], sources: Sources): readonly S
   // Mark no leader if every decision may have another one, or in a review, which shows an earlier moment.
   const hasLeader =
     !lessonStepOf(lesson, run).isReview &&
-    protocolNamed(lessonClusterOf(lesson, run).protocol).terms.stillLeads !== null;
+    protocolNamed(lessonClusterOf(lesson, run).protocol).terms.staleLeaderText !== null;
   const sides = distance
     ? seated.map(({ replica }) => Number(distance.far.includes(replica)))
     : sideNumbers(seated);

@@ -118,8 +118,8 @@ function startingScene(lesson: Lesson, run: LessonRun): ClusterScene {
 
 /** Whether L leads when the cluster starts. A protocol with views has its first leader without an election. */
 function startsWithLeader(cluster: LessonCluster): boolean {
-  const { stillLeads, era } = protocolNamed(cluster.protocol).terms;
-  return electsFirstLeader(cluster) || (stillLeads !== null && era === 'view');
+  const { staleLeaderText, era } = protocolNamed(cluster.protocol).terms;
+  return electsFirstLeader(cluster) || (staleLeaderText !== null && era === 'view');
 }
 
 function withPlan(

@@ -1,9 +1,9 @@
 <script lang="ts">
-  import type { Why } from '#protocols/shared/contract/display/events.ts';
+  import type { Rationale } from '#protocols/shared/contract/display/events.ts';
   import { createExplanationOpener } from './open-explanation.ts';
 
   /** The “Why?” button after the sentence `about`. It opens the explanation `why`. */
-  const { about, why }: { readonly about: string; readonly why: Why } = $props();
+  const { about, why }: { readonly about: string; readonly why: Rationale } = $props();
   const explain = createExplanationOpener();
 
   function onclick(event: Event) {

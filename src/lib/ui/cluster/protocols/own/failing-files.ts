@@ -1,6 +1,6 @@
 /** Describes how students' files fail. A seat is blamed only on its own report, and only with fixed texts (T4). */
 import { type Duty, findingsIn } from '#protocols/own/room-outline.ts';
-import type { Why } from '#protocols/shared/contract/display/events.ts';
+import type { Rationale } from '#protocols/shared/contract/display/events.ts';
 import { isSeatAlive, type SeatView } from '#ui/cluster/model/seat-view.ts';
 
 interface Failure {
@@ -124,7 +124,7 @@ export function blockingFileOf(
 }
 
 /** Gives the missed rule and a remedy. The text is shown after the sentence that names the failing file. */
-export function explainFailingFile({ seat, rule }: FailingFile): Why {
+export function explainFailingFile({ seat, rule }: FailingFile): Rationale {
   const remedy = seat.mine
     ? 'You can edit your file, or use the sample.'
     : 'The file’s author can edit it, or a facilitator can give that seat the sample.';

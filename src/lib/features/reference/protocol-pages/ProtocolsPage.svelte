@@ -33,15 +33,15 @@
     Each protocol gets the same commands and the same fault. Your browser measures what follows.
   </p>
   <ul class="presets">
-    {#each comparisonPresets as { title, nodes, protocols } (title)}
+    {#each comparisonPresets as { title, ...choice } (title)}
       <li>
         <a
           class="surface stack tight"
-          href={comparisonAddress({ fault: comparisonFaults[0], nodes, protocols })}
+          href={comparisonAddress({ fault: comparisonFaults[0], ...choice })}
         >
           <strong class="row spread"><Text value={title} /><Icon name="right" size={18} /></strong>
           <span class="soft" translate="no">
-            {protocols.map((name) => protocolNamed(name).title).join(', ')}
+            {choice.protocols.map((name) => protocolNamed(name).title).join(', ')}
           </span>
         </a>
       </li>

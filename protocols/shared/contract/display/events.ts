@@ -264,15 +264,17 @@ export interface EventTable<N> {
 const placeholders = /\[([^\]]*)\]|\{(\w+)\}/g;
 const emptyContext: EventContext = { who: '' as ReplicaId, nameOf: () => '', waited: '' };
 
+function noteSchemasOf(kinds: EventKinds) {
+  return Object.entries(kinds).map(([note, { fields }]) => {
+    const entries = Object.entries(fields).map(([name, { schema }]) => [name, schema] as const);
+    return v.strictObject({ note: v.literal(note), ...Object.fromEntries(entries) });
+  });
+}
+
 export function eventTable<K extends EventKinds>(
   kinds: K,
   reasons: Readonly<Partial<Record<string, Rationale>>> = {},
 ): EventTable<NoteOf<K>> {
-  const schemas = Object.entries(kinds).map(([note, { fields }]) => {
-    const entries = Object.entries(fields).map(([name, { schema }]) => [name, schema] as const);
-    return v.strictObject({ note: v.literal(note), ...Object.fromEntries(entries) });
-  });
-
   /** Puts the fields of `note` into words. */
   function formatterOf(note: NoteOf<K>, { who, nameOf, waited }: EventContext) {
     const { fields } = kinds[note.note] as EventKind<Fields>;
@@ -332,7 +334,7 @@ export function eventTable<K extends EventKinds>(
   }
 
   return {
-    schema: v.variant('note', schemas as never),
+    schema: v.variant('note', noteSchemasOf(kinds) as never),
     describe,
     isRoutine: (note) => {
       const { decision, sentence } = kinds[note.note] as EventKind<Fields>;

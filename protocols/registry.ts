@@ -102,7 +102,7 @@ export interface Family<Name = ProtocolName> {
   readonly title: string;
   /** One sentence that says when to choose this protocol. */
   readonly promise: string;
-  /** Whether its replicas sign their messages, as those of BFT protocols do. */
+  /** Whether the protocol's replicas sign their messages, as those of BFT protocols do. */
   readonly signed: boolean;
   readonly hasClients: boolean;
   readonly hasLog: boolean;
@@ -150,7 +150,7 @@ export const roomFamilies: readonly Family<RoomProtocolName>[] = [
   ...familiesOf(['own']),
 ];
 
-/** The family that `name` is a form of. */
+/** The protocol family that the variant `name` belongs to. */
 export function familyOf(name: ProtocolName): Family;
 export function familyOf(name: RoomProtocolName): Family<RoomProtocolName>;
 export function familyOf(name: RoomProtocolName): Family<RoomProtocolName> | undefined {

@@ -1,4 +1,4 @@
-/** What the terminal shows to the person who has started the server. */
+/** The banner that the server prints in the terminal at its start. */
 import { renderUnicodeCompact } from 'uqr';
 import { addressWarning, describeInterface, type LanAddress } from './rules/lan-address.ts';
 

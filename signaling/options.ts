@@ -10,9 +10,9 @@ import type { TlsFiles } from './network/tls.ts';
 import { resolveTypedPath } from './typed-path.ts';
 
 export interface ServerOptions {
-  /** `undefined`: the first free one from 3000. */
+  /** The port to listen on; `undefined` for the first free port from 3000. */
   readonly port: number | undefined;
-  /** `undefined`: all addresses. */
+  /** The address to listen on; `undefined` for all addresses. */
   readonly host: string | undefined;
   /** `null`: no STUN server. */
   readonly stunPort: number | null;

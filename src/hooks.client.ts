@@ -18,7 +18,7 @@ function refuseFrame(): Promise<never> {
   link.target = '_blank';
   link.textContent = 'Open Synod';
   document.body.replaceChildren('This page does not run inside another page. ', link);
-  // The router waits for this, and so never starts.
+  // The router awaits this promise, which never resolves, so the app never starts.
   return new Promise(() => undefined);
 }
 

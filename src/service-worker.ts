@@ -25,7 +25,7 @@ worker.addEventListener('install', (event) => {
 
 worker.addEventListener('activate', (event) => event.waitUntil(worker.clients.claim()));
 
-// A page says its version soon after it has opened.
+// Each page posts its version soon after it opens. If that is this worker's version, delete unused copies.
 worker.addEventListener('message', (event) => {
   if (event.data === version) event.waitUntil(dropUnusedCopies());
 });
@@ -46,7 +46,7 @@ async function copyBuild(): Promise<void> {
   const listing = await download(`${scope}_app/files.json`);
   const build = (await listing.json()) as { version: string; files: string[] };
   const page = await download(scope);
-  // During an upgrade, a host may serve files of two versions.
+  // Check both versions, because during an upgrade the server may serve a mix of old and new files.
   if (build.version !== version || !(await page.clone().text()).includes(version)) {
     throw new Error(`The site does not serve version ${version}.`);
   }

@@ -1,6 +1,6 @@
 /**
- * How many phases an instance takes, by calculation. The network is *fair*: in each step, a replica hears itself and
- * n − f − 1 others, drawn evenly.
+ * Calculates how many phases an instance takes. It assumes a *fair* network: in each step, a replica counts its own
+ * vote and those of n − f − 1 others, chosen uniformly at random.
  */
 import type { Thresholds } from './rules.ts';
 
@@ -44,7 +44,7 @@ interface PhaseOutcome {
   readonly noneDecides: Distribution;
 }
 
-/** One phase in which `majoritySize` of `n` replicas report the same value. */
+/** The outcome probabilities of one phase in which `majoritySize` of `n` replicas report the same value. */
 function phaseOutcome(n: number, majoritySize: number, thresholds: Thresholds): PhaseOutcome {
   const { wait, propose, adopt, decide } = thresholds;
   const proposers = convolve(
@@ -98,7 +98,7 @@ export function lastPhaseChances(
 /** The chance that n flips differ, which lets the *splitter* (a scheduler that shows everybody both values) continue. */
 export const splitterSurvives = (n: number): number => 1 - 2 ** (1 - n);
 
-/** The mean phase of the decision against the splitter. Other schedules last longer. */
+/** The expected decision phase if the scheduler shows everybody both values. Other schedules last longer. */
 export const splitterMean = (n: number): number => 1 + 2 ** (n - 1);
 
 /**

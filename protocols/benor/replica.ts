@@ -48,7 +48,7 @@ export type BenOrReplica = Replica<BenOrMessage, BenOrState, BenOrNote>;
 
 /** One STATUS is answered with the votes of at most this many phases (BO8, K11). */
 const phasesResent = 4;
-/** How often a replica gets the same answer in one period (BO8). An honest one asks again after a restart or a sleep. */
+/** How often a peer may get the same response per rate-limit period (BO8). It may ask again after a restart or sleep. */
 const answersMax = 2;
 
 export function createReplica(context: ReplicaContext, rules: Rules = honestRules): BenOrReplica {
@@ -101,7 +101,7 @@ function handle(benOr: BenOr, event: Event<BenOrMessage>): void {
   }
 }
 
-/** Sets the timers again after a sleep, and asks for what it has missed. Our addition (K13). */
+/** After the tab has slept, restarts the timers and asks the peers for missed messages. Our addition (K13). */
 function onWake(benOr: BenOr): void {
   benOr.state.answered.clear();
   if (benOr.state.step === 'toss') setTossTimer(benOr);
@@ -152,7 +152,7 @@ function onReceive(benOr: BenOr, from: ReplicaId, message: BenOrMessage): void {
   else onVote(benOr, message.statement as Signed<Vote>);
 }
 
-/** Tells the others its instance and phase, so that they repeat what it may have lost (BO8). */
+/** Sends this replica's instance and phase to its peers, so that they retransmit lost messages (BO8). */
 function sendStatus(benOr: BenOr): void {
   const { state, effects } = benOr;
   const message = { type: 'STATUS', ...positionOf(state) } as const;
@@ -161,8 +161,8 @@ function sendStatus(benOr: BenOr): void {
 }
 
 /**
- * Repeats the decisions that `from` lacks, and its own votes from its phase on. Our addition: the paper's links lose
- * nothing (BO8).
+ * Resends the decisions that `from` lacks, and this replica's votes from the phase of `from` on. Our addition: the
+ * paper's links lose nothing (BO8).
  */
 function onStatus(benOr: BenOr, from: ReplicaId, status: Status): void {
   const { instance, phase } = status;
@@ -179,7 +179,7 @@ function onStatus(benOr: BenOr, from: ReplicaId, status: Status): void {
   }
 }
 
-/** Whether `to` may get this answer once more in this period (K11). */
+/** Whether the rate limit allows sending the response `id` to `to` once more (K11). */
 function mayResend({ state, context, effects }: BenOr, to: ReplicaId, id: string): boolean {
   const responder = { self: state.series.self, setting: state.series, answered: state.answered };
   return mayAnswer({ state: responder, context, effects }, to, id, answersMax);

@@ -88,8 +88,8 @@ export function outcomeOf(proposals: readonly (Bit | null)[], thresholds: Thresh
 }
 
 /**
- * The last phase of a replica that heard enough proposals to decide in `phase` (BO6). Every honest replica begins the
- * next phase with that value, and decides there, so nobody needs later votes.
+ * The last phase in which a replica votes after deciding by proposals in `phase` (BO6). Every honest replica begins the
+ * next phase with the decided value, and decides there, so nobody needs later votes.
  */
 export const lastPhaseAfter = (phase: number): number => phase + 1;
 
@@ -97,8 +97,8 @@ export const lastPhaseAfter = (phase: number): number => phase + 1;
 export const nextValue = (_reports: readonly Bit[]): Bit | 'flip' => 'flip';
 
 /**
- * BO4 without a coin: the replica takes the last report that it counted. This is as safe as a flip. But it is
- * deterministic, so some order of messages never lets it decide (Fischer, Lynch and Paterson, 1985).
+ * Chooses the next value without a coin (BO4): the replica takes the last report that it counted. This is as safe as a
+ * flip. But it is deterministic, so some order of messages never lets it decide (Fischer, Lynch and Paterson, 1985).
  */
 export const nextValueWithoutCoin: typeof nextValue = (reports) => reports.at(-1) ?? 0;
 

@@ -20,7 +20,7 @@ export type Tallies = Readonly<Record<Vote['kind'], Tally>>;
 /** A replica's own votes in one phase; the proposal is absent until it is made. */
 export type OwnVotes = readonly [report: Bit] | readonly [report: Bit, proposal: Bit | null];
 
-/** Decided instances that a replica remembers for the histogram. */
+/** How many decided instances a replica remembers for the histogram. */
 export const resultsMax = 48;
 
 /** Phase counts for the histogram on the screens. The protocol never reads them. */

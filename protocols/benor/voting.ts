@@ -177,13 +177,13 @@ function chooseByCoin(benOr: BenOr): void {
   setStatusTimer(benOr);
 }
 
-/** Starts the time that a user has to flip the coin by hand. */
+/** Starts the timer that limits how long the user may take to flip the coin by hand. */
 export function setTossTimer({ context, effects }: BenOr): void {
   const ticks = 3 * context.timing.electionTicksMax;
   effects.push({ type: 'setTimer', timer: timers.toss, ticksMin: ticks, ticksMax: ticks });
 }
 
-/** The user flips the coin, or has taken too long. */
+/** Asks the host for a random bit, once the user has flipped the coin or the timer for that has expired. */
 export function tossCoin(benOr: BenOr): void {
   if (benOr.state.step !== 'toss') return;
   benOr.effects.push({ type: 'cancelTimer', timer: timers.toss });

@@ -1,4 +1,4 @@
-/** What a replica tells the screens. */
+/** The events that a replica of the common-coin agreement reports to the screens. */
 import { eventTable, type NoteOf } from '#protocols/shared/contract/display/events.ts';
 import { instanceEvents } from '#protocols/shared/instances/events.ts';
 import { agreementEvents } from '#protocols/shared/kit/agreement/events.ts';

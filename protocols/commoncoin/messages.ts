@@ -1,4 +1,4 @@
-/** The messages of the agreements, and one that asks for lost ones. */
+/** The messages of the agreement, and the request to retransmit lost ones. */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import {

@@ -56,7 +56,7 @@ export function createReplica(context: ReplicaContext, rules: Rules = honestRule
     self: context.self,
     voters: context.voters,
     effects: [],
-    // Copied, because in a bundle every read from a module's namespace calls a getter.
+    // The rules are copied, because in a bundle every read from a module's namespace calls a getter.
     rules: { ...rules },
     hasConfPhase: rules.hasConfPhase(state.switches),
     fixesCoins: state.switches.includes(fixedCoins.name),

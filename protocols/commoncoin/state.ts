@@ -14,7 +14,7 @@ export interface CoinState extends Series {
   readonly agreements: Map<number, Agreement>;
   /** Whether this replica has signed a new statement since its retransmission timer last expired. */
   hasSigned: boolean;
-  /** How often it has answered each peer's AGAIN since that timer last expired, for the rate limit. */
+  /** How many resend requests (AGAIN) of each peer were served since the last timeout, for the rate limit. */
   readonly resendCounts: Map<ReplicaId, number>;
   /** The last coin whose share the user has released by hand. */
   releasedCoin: CoinName | null;

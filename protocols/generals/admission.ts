@@ -1,6 +1,7 @@
 /**
- * Which instances a general begins, and which it forgets. A lying commander can give any number of orders. A lieutenant
- * must stay bounded (K11), and must still finish every instance that another loyal lieutenant finishes (IC1).
+ * Admission control: decides which instances a general begins, and which it deletes. A Byzantine commander can give any
+ * number of orders. A lieutenant must bound its memory (K11), and must still finish every instance that another loyal
+ * lieutenant finishes (IC1).
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { pruneWrites } from './durable.ts';

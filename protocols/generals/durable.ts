@@ -16,7 +16,7 @@ export const pruneWrites = (number: number): Write[] => [
   { type: 'deleteRange', from: keyOf(0), to: keyOf(number + 1) },
 ];
 
-/** Puts what is on the disk into the state. */
+/** Restores the general's state from its disk after a restart. */
 export function recover(state: GeneralsState, durable: DurableState): void {
   for (const [key, value] of durable) {
     if (key === 'forgotten') {

@@ -1,4 +1,4 @@
-/** What a general reports to screens. */
+/** The events that a general reports to the screens. */
 import {
   event,
   eventTable,

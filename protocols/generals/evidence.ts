@@ -1,4 +1,4 @@
-/** What proves that a commander lied. Oral orders carry no statements, so they convict nobody. */
+/** Evidence that a commander equivocated. Oral orders are unsigned, so they convict nobody. */
 import { withoutCertificates } from '#protocols/shared/kit/evidence/evidence-watch.ts';
 import type { Accountability, EvidenceKind } from '#protocols/shared/kit/evidence/evidence.ts';
 import { orderName } from './events.ts';

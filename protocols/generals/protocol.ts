@@ -72,7 +72,7 @@ export const generals: Protocol<OrderMessage, GeneralsState, GeneralsNote> = {
   counts,
   clientMessage: signedRequestSchema,
   events: generalsEvents,
-  // This affects only SM(m): oral orders contain no statements, so the host signs nothing in them.
+  // Signing affects only SM(m): oral orders contain no statements, so the host signs nothing in them.
   signed: true,
   accountability,
   // Three generals are too few for oral orders. They are allowed in order to show this impossibility.

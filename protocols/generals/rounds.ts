@@ -34,12 +34,12 @@ export function receiveOrder(context: Context, instance: Instance, message: Orde
   note(context, { note: 'heard', ...fields });
   const first = instance.heard.length;
   instance.heard.push({ path, order, chain });
-  // Nothing else can come in round 1, so there is no reason to wait for its end.
+  // Oral round 1 has only the commander's message, so the round can end without waiting for its timer.
   if (!context.state.isSigned && path.length === 1) return endRound(context, instance, first);
   persistAndRelay(context, instance, first);
 }
 
-/** A general keeps each signed order once, and one oral order for each path. */
+/** Whether the order is a duplicate. A general keeps each signed order once, and one oral order per path. */
 function isKnown(context: Context, instance: Instance, path: Path, order: Order): boolean {
   if (context.state.isSigned) return !context.rules.isNewOrder(order, instance.heard);
   return instance.heard.some((entry) => entry.path === path && entry.order !== null);
@@ -115,8 +115,8 @@ function mayStartTimer(context: Context, instance: Instance): boolean {
 }
 
 /**
- * Sends the orders from `heard[first]` on to all who are not on their paths (§3 and §4, step 2; BG2, BG5). An order is
- * relayed as soon as it is known, since it cannot change any more.
+ * Relays `heard[first]` and all later orders, each to the generals that are not on its path (§3 and §4, step 2; BG2,
+ * BG5). An order is relayed as soon as it is known, since it cannot change any more.
  */
 export function relayOrders(context: Context, instance: Instance, first: number): void {
   const { state, rules, effects } = context;

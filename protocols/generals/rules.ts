@@ -105,7 +105,7 @@ export const witnessesNeeded = ({ n, m }: General): number => Math.min(m + 1, n 
  */
 export const sendersNeeded = ({ n, m }: General): number => n - m;
 
-/** How far a general is in one instance. */
+/** A general's progress in one instance. */
 export interface InstanceStatus {
   readonly number: number;
   /** The round timer; `null` while none runs. */

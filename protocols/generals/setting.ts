@@ -1,4 +1,4 @@
-/** What all generals agree on beforehand, and the arithmetic that follows from it. */
+/** The configuration that all generals share, and the fault bounds and round lengths derived from it. */
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { Switch } from '#protocols/shared/contract/switches.ts';
 import { delayBoundOf, type Timing } from '#protocols/shared/contract/timing.ts';
@@ -46,6 +46,6 @@ export function traitorsTolerated(n: number, enabled: readonly string[] = []): n
 export const roundTicks = ({ timing, isSigned }: { timing: Timing; isSigned: boolean }): Ticks =>
   (isSigned ? 2 : 4) * delayBoundOf(timing);
 
-/** Oral messages of round k: (n − 1)(n − 2) … (n − k). */
+/** The number of oral messages in round k: (n − 1)(n − 2) … (n − k). */
 export const messagesIn = (round: number, n: number): number =>
   round === 0 ? 1 : Math.max(0, n - round) * messagesIn(round - 1, n);

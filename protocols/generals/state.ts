@@ -46,7 +46,7 @@ export interface GeneralsState {
   readonly quotaPaths: Map<number, Path>;
 }
 
-/** What the handlers of one general share. */
+/** The context that every handler of a general receives. */
 export interface Context {
   readonly state: GeneralsState;
   readonly rules: Rules;

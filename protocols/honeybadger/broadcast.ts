@@ -135,7 +135,7 @@ function deliver(badger: Badger, proposal: Proposal, batch: SignedPayload): void
   slotAt(badger.state, proposal.n).delivered.push(proposal);
 }
 
-/** Sends its ECHO and its READY again, unchanged. */
+/** Retransmits this replica's ECHO and READY for `proposal`, unchanged. */
 export function resendVotes(badger: Badger, proposal: Proposal, to: readonly ReplicaId[]): void {
   sendEcho(badger, proposal, to);
   sendReady(badger, proposal, to);

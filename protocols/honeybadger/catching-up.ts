@@ -30,7 +30,7 @@ export function sendToSubscribers(badger: Badger): void {
   for (const id of subscribers.keys()) sendDecision(badger, id, executed);
 }
 
-/** Renews the quota of answers, and stops sending slots to replicas that no longer ask. Our addition (K11, HBR14). */
+/** Resets the rate limit on responses, and expires subscribers that no longer ask for slots. Our addition (K11, HBR14). */
 export function onPeriodEnd(state: BadgerState): void {
   state.answered.clear();
   for (const [id, periods] of state.subscribers) {

@@ -50,7 +50,7 @@ export function deleteAgreementsWrite(n: number): Write {
 
 type RecoveredState = { readonly ok: true; readonly stored: StoredSlotState };
 
-/** Puts what is on the disk into the state. */
+/** Restores the replica's state from its disk after a restart. */
 export function recover(
   badger: Badger,
   durable: DurableState,

@@ -90,7 +90,7 @@ export interface Status {
   readonly undelivered: readonly number[];
   /** The agreements up to slot `executed + 1` in which the sender has not halted. */
   readonly running: readonly number[];
-  /** Whether requests wait at the sender. It may have proposed an empty batch before they came (HBR10). */
+  /** Whether the sender has pending requests. It may have proposed an empty batch before they arrived (HBR10). */
   readonly hasRequests: boolean;
   /** Whether the receiver should answer with its own STATUS. */
   readonly asksBack: boolean;

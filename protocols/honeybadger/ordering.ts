@@ -62,7 +62,7 @@ export function beginSlot(badger: Badger): void {
   effects.push({ type: 'ask', job: { type: 'flip', below: 2 ** 32 } });
 }
 
-/** Draws its own batch with the random number that the host has returned (Figure 1, step 1; HBR1). */
+/** Samples this replica's batch from the pending requests, with the host's random seed (Figure 1, step 1; HBR1). */
 export function onRandomSeed(badger: Badger, seed: number): void {
   const { state, rules } = badger;
   const slot = state.slots.get(state.executed + 1);

@@ -10,8 +10,8 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 export const pauseTimer = 'pause';
 
 /**
- * After `slot` is executed: ends the pause of each proposer that brought a command. If the slot stayed empty, it
- * lengthens the pause of each other replica that wanted it.
+ * Updates the rate limit on empty slots after `slot` has executed. A proposer whose command executed is no longer
+ * limited. If the slot was empty, this replica ignores the slot requests of each peer that wanted it for longer.
  */
 export function updatePauses(badger: Badger, slot: Slot): void {
   const { state, rules } = badger;
@@ -38,7 +38,7 @@ function countEmptySlot(badger: Badger, id: ReplicaId): void {
   pauses.set(id, periods);
 }
 
-/** Shortens every pause by one period, and ends those that are over. Our addition (HBR15). */
+/** Counts down the periods for which each rate-limited peer may not start a slot. Our addition (HBR15). */
 export function onPauseTimeout(badger: Badger): void {
   const { pauses } = badger.state;
   for (const [id, periods] of pauses) {

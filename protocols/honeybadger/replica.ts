@@ -129,7 +129,7 @@ function orderingOf(badger: () => Badger): Ordering<Decision> {
     bytesOf: (parts) => slotBytes + bytesOfBatch(parts.flatMap(({ requests }) => requests)),
     forget(n) {
       const { state, effects } = badger();
-      // Screens still show slot `n`.
+      // Slot `n` itself is kept, because screens still show it.
       for (const key of state.slots.keys()) if (key < n) state.slots.delete(key);
       effects.push({ type: 'persist', writes: [deleteAgreementsWrite(n)] });
     },
@@ -263,9 +263,7 @@ function updateProposal(
   advanceSlot(badger, slotAt(badger.state, proposal.n));
 }
 
-/**
- * Goes on with what the host has computed: a coin, a random number, a ciphertext or a batch (Figure 1, steps 1 to 3).
- */
+/** Handles the result of a host job: a coin, a random number, a ciphertext or a batch (Figure 1, steps 1 to 3). */
 function onAnswer(badger: Badger, answer: JobResult): void {
   const { state, party } = badger;
   const coin = coinNameIn(answer);

@@ -29,7 +29,7 @@ import {
 
 export const resendTimer = 'repeat';
 
-/** How often the timer doubles at most while there is no progress. */
+/** Caps the exponential backoff of the retransmission timer while there is no progress. */
 const doublingsMax = 3;
 /**
  * The most resends of one message to a peer per rate-limit period. An honest peer asks when it falls behind, and on its
@@ -94,7 +94,7 @@ export function askIfBehind(badger: Badger): void {
   sendStatus(badger, othersThan(state), 'tell');
 }
 
-/** Sends how far this replica is and what it lacks (HBR12). With `ask`, the receivers answer with their own STATUS. */
+/** Sends this replica's progress and what it lacks (HBR12). With `ask`, the receivers reply with their own STATUS. */
 export function sendStatus(
   badger: Badger,
   to: readonly ReplicaId[],
@@ -115,7 +115,7 @@ export function sendStatus(
   });
 }
 
-/** Notes how far `from` is, and sends it what it lacks. Our addition (HBR12, HBR14). */
+/** Records the progress of `from`, and retransmits the messages that it lacks. Our addition (HBR12, HBR14). */
 export function onStatus(badger: Badger, from: ReplicaId, status: Status): void {
   const { state } = badger;
   raiseSlot(state.peerSlots, from, status.executed);

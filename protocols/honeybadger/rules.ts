@@ -21,12 +21,12 @@ export * from '#protocols/shared/slots/rules.ts';
 
 export type Rules = typeof import('./rules.ts');
 
-// A replica's own batch.
+// The rules for choosing the batch that a replica proposes.
 
 /** The size limit of a batch: its hex ciphertext is twice as long, and must fit one message. Any single request fits. */
 const batchBytesMax = limits.messageBytesMax / 4;
 
-/** Whether all waiting requests fit one batch, so that there is nothing to draw (HBR1). */
+/** Whether all pending requests fit into one batch, so that no random sample is needed (HBR1). */
 export function fitsOneBatch(waiting: Batch, { requestsPerSlot, voters }: Setting): boolean {
   const countMax = Math.ceil(requestsPerSlot / voters.length);
   return waiting.length <= countMax && bytesOfBatch(waiting) <= batchBytesMax;
@@ -71,7 +71,10 @@ export function hasWork(state: BadgerState): boolean {
 
 const pausePeriodsMax = 64;
 
-/** The length of a pause, in periods. The first empty slot costs none, since an honest batch can be left out (HBR15). */
+/**
+ * For how many periods a peer may start no slot after causing `emptySlots` empty ones. The first is free, since an
+ * honest batch can be left out (HBR15).
+ */
 export function pauseAfter(emptySlots: number): number {
   return emptySlots < 2 ? 0 : Math.min(2 ** (emptySlots - 2), pausePeriodsMax);
 }

@@ -1,4 +1,4 @@
-/** What all replicas of one cluster agree on beforehand. */
+/** The configuration that all replicas of one cluster share. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Switch } from '#protocols/shared/contract/switches.ts';

@@ -22,7 +22,7 @@ import {
 import type { Rules } from './rules.ts';
 import type { Setting } from './setting.ts';
 
-/** The content of a VAL. */
+/** A proposer's batch with its digest and signature, as a VAL message carries it. */
 export interface SignedPayload {
   readonly digest: string;
   readonly payload: Payload;
@@ -88,7 +88,7 @@ export interface BadgerState extends SlotState<Decision> {
   readonly peerSlots: Map<ReplicaId, number>;
   /** For each peer, the highest slot for which this replica has missed or dropped its messages (HBR12). */
   readonly missedSlots: Map<ReplicaId, number>;
-  /** The progress when the retransmission timer was set; `null` if it does not run (HBR12). */
+  /** The replica's progress when the retransmission timer was set, to detect a stall; `null` if no timer runs (HBR12). */
   progressAtTimer: string | null;
   /** How often in a row the retransmission timer expired without progress. */
   idleTimeouts: number;
@@ -97,7 +97,7 @@ export interface BadgerState extends SlotState<Decision> {
   readonly reports: Map<number, (ReportedPart | undefined)[]>;
   /** The requests of slots after `executed`, from f + 1 others or from the disk. */
   readonly learnedBatches: Map<number, Batch>;
-  /** `executed` when this replica last asked because it was behind; `null`: it may ask at once. */
+  /** The value of `executed` at this replica's last catch-up request; `null` if it may ask again at once. */
   lastAskedSlot: number | null;
   /** The replicas that are behind and get each new slot, and for how many more periods (HBR14). */
   readonly subscribers: Map<ReplicaId, number>;
@@ -112,11 +112,11 @@ export interface BadgerState extends SlotState<Decision> {
 
 export type BadgerEffect = Effect<BadgerMessage, BadgerNote>;
 
-/** What the handlers of one replica share. */
+/** The context that every handler of a HoneyBadger replica receives. */
 export interface Badger extends SlotsCore<Decision> {
   readonly state: BadgerState;
   readonly rules: Rules;
-  /** This replica, as its agreements see it. */
+  /** The interface through which the binary agreements use this replica. */
   readonly party: Party;
   /** Effects of the event that is being handled, in order. */
   effects: BadgerEffect[];

@@ -30,7 +30,7 @@ const bit = v.nullable(v.picklist([0, 1]));
 const proposalSchema = v.strictObject({
   /** The digest of the batch that the replica holds; empty if it has none. */
   digest: shortDigestSchema,
-  /** Whether the proposer itself has sent that batch. */
+  /** Whether the replica received the batch from the proposer itself. */
   isReceived: v.boolean(),
   echoes: integerSchema,
   readies: integerSchema,
@@ -41,7 +41,7 @@ const proposalSchema = v.strictObject({
   output: bit,
   shares: integerSchema,
   isSealed: v.boolean(),
-  /** The commands in short; `null` as long as the replica cannot read them. */
+  /** A summary of the batch's commands; `null` as long as the replica cannot read them. */
   batch: v.nullable(batchSummarySchema),
 });
 export type ProposalSummary = Frozen<v.InferOutput<typeof proposalSchema>>;

@@ -277,7 +277,7 @@ function switchPeer(hotStuff: HotStuff, fetching: BlockFetch, peer: ReplicaId): 
   startTurn(hotStuff, state.rotation);
 }
 
-/** Requests blocks even during a state transfer: perhaps only a Byzantine replica offers that state. */
+/** Requests the missing blocks, even during a state transfer: perhaps only a Byzantine replica offers that state. */
 function askForBlocks(hotStuff: HotStuff, fetching: BlockFetch, above: number): void {
   const { state } = hotStuff;
   const missing = missingBlockQC(state);
@@ -317,7 +317,7 @@ export function onProbe(hotStuff: HotStuff, from: ReplicaId, probe: Probe): void
   if (isLost && fetching && isIdle(fetching.downloads)) askNextPeer(hotStuff, fetching);
 }
 
-/** The missing block may be on another branch, so each further failure asks from a lower height (C13). */
+/** Asks the next peer for blocks, from a lower height after each failure: they may be on another branch (C13). */
 function askNextPeer(hotStuff: HotStuff, fetching: BlockFetch): void {
   const { state } = hotStuff;
   const lowerHeight = fetching.above - Math.floor(2 ** (fetching.failures - 1));

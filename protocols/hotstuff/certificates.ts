@@ -215,7 +215,7 @@ export function votesMatch(a: Vote, b: Vote): boolean {
   return a.justifyView === b.justifyView && a.lockView === b.lockView;
 }
 
-/** The vote that the first statement of a certificate gives; `null` if that is no vote. */
+/** The body of a certificate's first statement; `null` if that statement is not a vote. */
 export function voteOf([first]: Votes): Vote | null {
   return first?.body.kind === 'VOTE' ? first.body : null;
 }
@@ -249,7 +249,7 @@ function writeBlock(out: Writer, block: Block, roster: Roster): void {
   const { view, height, proposer, justify, batch } = block;
   integerBlock.write(out, view);
   integerBlock.write(out, height);
-  // 0 for a proposer that is not on the roster. No replica votes for such a block.
+  // A proposer that is not on the roster is encoded as 0. No replica votes for such a block.
   integerBlock.write(out, 1 + (roster.voterIndex.get(proposer) ?? -1));
   integerBlock.write(out, justify.view);
   writeHex(out, justify.block);
@@ -276,7 +276,7 @@ export interface Node {
   readonly height: number;
   /** The block's content; `null` for the genesis, and for a node that was restored from a snapshot. */
   readonly block: Block | null;
-  /** `null` for the root, the lowest block that is kept. */
+  /** The parent node; `null` for the root, the lowest block that is kept. */
   parent: Node | null;
   /** View of the block's certificate; 0 for genesis. */
   readonly justifyView: number;
@@ -284,7 +284,7 @@ export interface Node {
   readonly committedHeight: number;
   /** Height of the last block up to here that has commands; 0 for none. */
   readonly commandHeight: number;
-  /** For screens: the block came with its signed proposal, and was not fetched. */
+  /** Set if the block arrived in a signed proposal, and was not fetched. It is kept for the screens. */
   heard?: true;
 }
 

@@ -104,16 +104,16 @@ const stableSchema = v.strictObject({
 export interface RecoveredState {
   readonly ok: true;
   readonly stable: StableCheckpoint | null;
-  /** `null` if the replica has never voted or timed out. */
+  /** The stored vote, lock and highest certificates; `null` if the replica has never voted or timed out. */
   readonly safety: SafetyRecord | null;
   readonly proposal: Proposal | null;
   /** The stored blocks with their digests, by ascending height. */
   readonly blocks: readonly { readonly block: Block; readonly digest: string }[];
-  /** Why it stopped before it crashed, or `null`. */
+  /** The reason why the replica stopped signing before its crash; `null` if it did not stop. */
   readonly stopped: string | null;
 }
 
-/** Reads back what the writes above left. */
+/** Reads the replica's records from its disk after a restart. Returns an error if they are corrupt. */
 export function recover(durable: DurableState): RecoveredState | { ok: false; error: string } {
   return tryRecover(() => readAll(durable));
 }

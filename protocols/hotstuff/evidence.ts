@@ -150,7 +150,7 @@ function falseTimeout({ length }: CommitRule): Offence {
   };
 }
 
-/** If one statement is a timeout that hides a certificate which the other proves known: the view of that certificate. */
+/** The view of a certificate that a timeout hides, if the other statement proves that the signer knew it. */
 function hiddenQCView(a: HotStuffStatement, b: HotStuffStatement): number | null {
   return viewHiddenBy(a, b) ?? viewHiddenBy(b, a);
 }

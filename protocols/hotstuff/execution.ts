@@ -19,7 +19,7 @@ import { applyRequest } from '#protocols/shared/kit/requests/signed-requests.ts'
 
 // A block's digest covers all its ancestors, so two replicas can compare their histories by one digest (C1).
 
-/** At most this many blocks are reported: the newest. */
+/** The maximum number of executed blocks in a report. Older blocks are left out. */
 const blocksReportedMax = 1_024;
 
 /** Executed blocks above height `n`, ascending. */
@@ -107,7 +107,7 @@ function prune({ state, rules }: HotStuff): void {
   for (const [digest, node] of state.nodes) {
     const { parent } = node;
     if (node === root || parent === root || parent?.parent) continue;
-    // Its children come later in this loop, and are deleted too.
+    // The node's children come later in this loop. They see the cleared link, and are deleted too.
     node.parent = null;
     state.nodes.delete(digest);
   }
@@ -136,7 +136,7 @@ export function commit(hotStuff: HotStuff, node: Node): void {
   if (state.head) stabilizeCheckpoint(hotStuff, state.head, state.highQC);
 }
 
-/** Two conflicting blocks are committed only if more than f replicas lied (H7). */
+/** Stops the replica, because two conflicting commits prove that more than f replicas are Byzantine (H7). */
 function stopForConflict(hotStuff: HotStuff, { height }: Node): void {
   stopSigning(
     hotStuff,

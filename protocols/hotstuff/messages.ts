@@ -85,7 +85,7 @@ export interface Block {
   readonly batch: Batch;
 }
 
-/** Brings a replica to the sender's view in one step (C23). */
+/** The certificates that let a lagging replica jump to the sender's view (C23). */
 export interface SyncInfo {
   /** The highest certificate of the first phase: new blocks extend its block. */
   readonly highQC: Certificate;
@@ -115,7 +115,7 @@ export type HotStuffMessage =
       readonly type: 'TIMEOUT';
       readonly statement: Signed<Timeout>;
       readonly sync: SyncInfo;
-      /** The sender's last vote: the leader it went to may be gone (C27). */
+      /** The sender's last vote, repeated here because the leader that received it may have crashed (C27). */
       readonly vote: Signed<Vote> | null;
     }
   | {

@@ -107,7 +107,7 @@ export function onProposal(hotStuff: HotStuff, message: ProposalMessage): void {
   if (decided) learnCertificate(hotStuff, decided);
   learnCertificate(hotStuff, block.justify);
   if (tc) learnTimeouts(hotStuff, tc, endedView);
-  // A block of a view that is over matters only if it is the certified one, and missing here.
+  // A block of an earlier view is processed only if it is the certified block that this replica lacks.
   const isMissing = missingBlockQC(state)?.block === statement.body.block;
   if (block.view === state.view || isMissing) processProposal(hotStuff, message);
 }

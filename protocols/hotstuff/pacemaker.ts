@@ -245,7 +245,7 @@ export function onLaggardsTimeout(hotStuff: HotStuff): void {
   const { state } = hotStuff;
   state.awaitsLaggards = false;
   const lagging = laggards(state);
-  // If the chain is active again, its normal messages bring these replicas up to date.
+  // Poll lagging replicas only while the chain is idle. Otherwise normal messages bring them up to date.
   if (state.timedView === null && lagging.length > 0) sendSync(hotStuff, lagging, true);
 }
 

@@ -162,10 +162,10 @@ const sharedTerms: Omit<Terms, 'letters'> = {
   },
 };
 
-/** The words on screens for chained HotStuff and Jolteon. */
+/** The terminology that screens use for chained HotStuff and Jolteon. */
 const chainTerms: Terms = { ...sharedTerms, letters: chainLetters };
 
-/** The words on screens for basic HotStuff. */
+/** The terminology that screens use for basic HotStuff. */
 const phaseTerms: Terms = { ...sharedTerms, letters: phaseLetters };
 
 export type HotStuffProtocol = Protocol<HotStuffMessage, HotStuffState, HotStuffNote>;
@@ -173,7 +173,7 @@ export type HotStuffProtocol = Protocol<HotStuffMessage, HotStuffState, HotStuff
 /** What differs between the three variants. */
 interface VariantOptions {
   readonly rules: Rules;
-  /** How certificates commit, for forensics. */
+  /** The variant's commit rule, which the search for culprits after a fork needs. */
   readonly chain: CommitRule;
   /** Defaults to the message counts of the chained variants. */
   readonly counts?: Counts<HotStuffMessage>;

@@ -53,7 +53,7 @@ import { endedView, type HotStuff, type HotStuffState, initialState, note } from
 
 type ReceiveEvent = Extract<Event<HotStuffMessage>, { type: 'receive' }>;
 
-/** `rules` choose the variant of HotStuff; `options` override the switches. */
+/** Creates a replica. `rules` select the variant of HotStuff, and `options` override the switches. */
 export function createReplica(
   context: ReplicaContext,
   rules: Rules,
@@ -65,7 +65,7 @@ export function createReplica(
     certificates: certificateFormOf(switches),
   };
   const state = initialState(context, settingOf(voters, { ...fromSwitches, ...options }));
-  // Copied, since in a bundle each access to a module's namespace calls a getter.
+  // The rules are copied, because in a bundle each access to a module's namespace calls a getter.
   const hotStuff: HotStuff = { state, context, rules: { ...rules }, effects: [] };
   let started = false;
   return {
@@ -230,7 +230,7 @@ function restoreTree(hotStuff: HotStuff, { safety, proposal, blocks }: Recovered
   state.proposedView = proposal?.view ?? 0;
 }
 
-/** Repeats the block, the vote and the timeout of the view that it was in. */
+/** After a restart, resends this replica's last proposal, vote and timeout, if they are still current. */
 function resendStatements(hotStuff: HotStuff, { proposal }: RecoveredState): void {
   const { state } = hotStuff;
   const { view, vote, timeout, nodes } = state;

@@ -44,18 +44,18 @@ export interface LockedBlock {
   readonly block: string;
 }
 
-/** What a block proves about its branch. */
+/** Two heights of a block's branch: its last block with commands, and its last block that is proven committed. */
 export type BranchHeights = Pick<Node, 'commandHeight' | 'committedHeight'>;
 
-/** What makes one variant differ from another. */
+/** The rules in which the variants of HotStuff differ. */
 export interface VariantRules {
   /** The voting phases, in order. A block's `justify` is a certificate of the first phase. */
   readonly phases: readonly [Phase, ...Phase[]];
   /** Whether to vote for `node`, whose proposal showed `tc`. The view is the current one and its leader proposed it. */
   mayVote(node: Node, tc: TimeoutCertificate | null, state: HotStuffState): boolean;
-  /** What a certificate of `phase` for `certified` locks; `null` if nothing. */
+  /** The block that becomes locked when `certified` gets a certificate of `phase`; `null` if none does. */
   lockedBy(certified: Node, phase: Phase): LockedBlock | null;
-  /** What a certificate of `phase` for `certified` commits, with all its ancestors; `null` if nothing. */
+  /** The block that commits, with its ancestors, when `certified` gets a certificate of `phase`; `null` if none does. */
   committedBy(certified: Node, phase: Phase): Node | null;
   /** Whether the leader has received enough NEW-VIEW messages to propose in the current view. */
   mayPropose(state: HotStuffState): boolean;
@@ -189,8 +189,8 @@ export interface ViewProof {
 }
 
 /**
- * The signature covers this block and what comes with it, the certificate is valid, and the previous view has ended, by
- * that certificate or by timeouts (C8, E12). Returns the first condition that fails, or `null`.
+ * Checks that the signature covers the block and its proofs, that the certificate is valid, and that this certificate
+ * or a TC has ended the previous view (C8, E12). Returns the first condition that fails, or `null`.
  */
 export function reasonToRefuseProposal(
   { body }: Signed<Proposal>,
@@ -304,10 +304,7 @@ export type Rotation =
 
 type LeaderSetting = Pick<Setting, 'voters' | 'rotation'>;
 
-/**
- * The leader of `view`. `certified` is the block of the view before if its certificate is what begins `view`, and
- * `null` if timeouts do.
- */
+/** The leader of `view`. `certified` is the previous view's block if its QC ended that view; `null` if a TC did. */
 export function leaderOf(view: number, certified: Node | null, setting: LeaderSetting): ReplicaId {
   const { voters, rotation } = setting;
   if (rotation.type === 'round-robin') {
@@ -342,7 +339,7 @@ function lastProposers(tip: Node, count: number): ReplicaId[] {
   return proposers;
 }
 
-// What a replica vouches for, which states it accepts from others, and what it may delete (C14, C15).
+// The rules of checkpoints, state transfer and pruning (C14, C15).
 
 /** A vote vouches for the checkpoint that the block names, so the voter must have the same one (C15). */
 export function mayVouchFor({ block }: Node, { checkpoints }: HotStuffState): boolean {

@@ -1,4 +1,4 @@
-/** What all replicas of one cluster agree on beforehand, and the arithmetic that follows from it. */
+/** The configuration that all replicas of one cluster share, and the quorum sizes derived from it. */
 import type { ScriptWorld } from '#protocols/shared/checking/schedule.ts';
 import { byzantineQuorum, faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -20,7 +20,7 @@ import {
 import { parseSlices } from '#protocols/shared/kit/encoding/slices.ts';
 import type { Node } from './certificates.ts';
 
-// What an epoch of HotStuff may turn on: who leads which view (C28), and the form of certificates.
+// The optional features (switches) of HotStuff: the leader rotation (C28), and the form of certificates.
 
 /** The number of consecutive views that a steady leader leads. */
 const viewsPerLeader = 4;
@@ -130,12 +130,12 @@ export interface Snapshot extends ChunkedState {
   readonly digest: string;
 }
 
-/** Covers the digests of all chunks of a state, so that each chunk can be checked as it arrives (C15). */
+/** Hashes the digests of all chunks of a state, so that each chunk can be verified as it arrives (C15). */
 export function stateDigest(chunkDigests: readonly string[]): string {
   return sha256Hex(`synod/hotstuff/state/1 ${chunkDigests.join(' ')}`);
 }
 
-/** The state once `node` is executed, `index` commands in all. It is the same on all replicas. */
+/** Takes a snapshot after `node`, when `index` commands have executed. All replicas get the same snapshot. */
 export function snapshotOf(node: Node, index: number, service: Service): Snapshot {
   const { digest: block, height, view, justifyView, commandHeight } = node;
   const state: CheckpointState = {

@@ -91,7 +91,7 @@ export interface HotStuffState {
   lock: LockedBlock;
   /** Durable. The last timeout that this replica signed. */
   timeout: Timeout | null;
-  /** Durable. View of its last proposal; 0 before the first. */
+  /** Durable. The view of this replica's last proposal; 0 if it has made none. */
   proposedView: number;
 
   /** The block tree, by digest. It holds a block only together with all its ancestors down to `root`. */
@@ -100,7 +100,7 @@ export interface HotStuffState {
   readonly newestBlocks: Node[];
   /** The last {@link tcsMax} timeout certificates that moved this replica to a new view, for screens. */
   readonly newestTCs: TimeoutCertificate[];
-  /** The lowest block that is kept; committed. */
+  /** The root of the block tree: the lowest block that is not pruned. It is always committed. */
   root: Node;
   /** The last committed block. */
   committed: Node;
@@ -146,7 +146,7 @@ export interface HotStuffState {
   readonly peerViews: Map<ReplicaId, number>;
   /** Whether the timer for polling lagging replicas is running. */
   awaitsLaggards: boolean;
-  /** The view for which the timer runs; `null` if it does not. */
+  /** The view for which the view timer is running; `null` if it is stopped. */
   timedView: number | null;
   /** Views that ended in timeouts since the last commit (C25). */
   failedViews: number;
@@ -161,7 +161,7 @@ export interface HotStuffState {
 
 export type HotStuffEffect = Effect<HotStuffMessage, HotStuffNote>;
 
-/** What the handlers of one replica share. */
+/** The context that every handler of a HotStuff replica receives. */
 export interface HotStuff {
   readonly state: HotStuffState;
   readonly context: ReplicaContext;
@@ -253,7 +253,7 @@ export function viewEndingQC({ highQC, decided }: Pick<SyncInfo, 'highQC' | 'dec
   return decided ?? (endsView(highQC) ? highQC : null);
 }
 
-/** The block whose certificate began the current view: `null` if timeouts did, or it is not here. */
+/** The block whose QC began the current view; `null` if a TC began it, or if that block is missing. */
 export function viewEntryBlock(state: Readonly<HotStuffState>): Node | null {
   const endingQC = viewEndingQC(state);
   if (endingQC?.view !== state.view - 1) return null;

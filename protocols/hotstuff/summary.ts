@@ -50,7 +50,7 @@ const votesSummarySchema = v.strictObject({
   ...blockRefFields,
   signers: voterIndicesSchema,
 });
-/** Equal votes of several signers: a certificate, or what may become one. */
+/** A set of matching votes: a certificate, or the votes collected for one so far. */
 export type VotesSummary = Frozen<v.InferOutput<typeof votesSummarySchema>>;
 
 const blockSchema = v.strictObject({
@@ -67,7 +67,7 @@ const blockSchema = v.strictObject({
   batch: batchSummarySchema,
   /** The block's certificate of the latest phase that this replica holds; `null` if it holds none. */
   certificate: v.nullable(v.strictObject({ phase, signers: voterIndicesSchema })),
-  /** Committed, and so executed, by this replica. */
+  /** Whether this replica has committed and executed the block. */
   committed: v.boolean(),
   /** Set if the block came with its signed proposal, and was not fetched. */
   heard: v.exactOptional(v.literal(true)),
@@ -110,7 +110,7 @@ export const detailSchema = v.strictObject({
   resting: v.boolean(),
 });
 
-/** What one replica holds of the tree. */
+/** One replica's block tree, summarized for screens. */
 export type TreeSummary = Frozen<v.InferOutput<typeof detailSchema>>;
 
 /** The block tree in a HotStuff replica's summary. */
@@ -325,7 +325,7 @@ function pendingVotes(state: State): VotesSummary | null {
   return summarizeVotes(highest.body, signers, state);
 }
 
-/** A certificate of this phase and view, or of a later one, is known. */
+/** Whether the replica knows a certificate of the vote's phase, for the vote's view or a later one. */
 function isCertified({ phase, view }: Vote, { highQC, lock, decided }: State): boolean {
   if (phase === 'commit') return decided !== null && decided.view >= view;
   return (phase === 'pre-commit' ? lock : highQC).view >= view;
@@ -356,9 +356,9 @@ function timeoutsOf(timeouts: readonly Signed<Timeout>[], state: State): Timeout
 
 /** The occasions for which messages are counted. */
 type CountedEvent =
-  /** One block of the chain, whatever its batch: 2(n - 1). The next leader counts its own vote without a message. */
+  /** One block takes 2(n - 1) messages, whatever its batch. The next leader counts its own vote without a message. */
   | 'block'
-  /** One view of basic HotStuff: 8(n - 1), a NEW-VIEW to the next leader included. */
+  /** One view of basic HotStuff takes 8(n - 1) messages, including the NEW-VIEWs to the next leader. */
   | 'decision'
   /** All replicas give up on one view. */
   | 'timeout';

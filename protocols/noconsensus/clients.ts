@@ -1,4 +1,4 @@
-/** The replica that gets a request reads and writes for its client. Dynamo calls it the coordinator. */
+/** Handles client requests. The replica that receives one coordinates its reads and writes, as in Dynamo. */
 import type { Result, StampedRequest } from '#protocols/shared/contract/service/client.ts';
 import { executionOf } from '#protocols/shared/contract/service/commands.ts';
 import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -92,7 +92,7 @@ function resendToSilent(step: StoreStep, operation: Operation): void {
   } else send(step, silent, { type: 'Write', version: operation.version });
 }
 
-/** If too many operations wait, the oldest ends, and its client tries again (K11). */
+/** Records a pending operation. Above the limit, the oldest one is dropped, and its client retries (K11). */
 function addPending({ state: { operations }, effects }: StoreStep, operation: Operation): void {
   operations.set(requestIdOf(operation.request), operation);
   for (const [, oldest] of evictOldest(operations, limits.queriesWaitingMax)) {

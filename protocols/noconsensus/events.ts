@@ -18,7 +18,7 @@ const stampGapField: Field<number> = {
   format: (ms) => (ms === 0 ? 'has the same time, and wins the tie' : `is ${seconds(ms)} later`),
 };
 
-/** A `put`, or a `delete`. */
+/** An event field that shows a write: a `put` or a `delete`. */
 const write = commandsField();
 
 /** Two conflicting writes (NC9). The loser's timestamp has `time`, and the winner's `time` plus `stampGapField`. */

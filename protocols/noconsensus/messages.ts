@@ -31,10 +31,10 @@ const versions = v.pipe(v.array(versionSchema), v.maxLength(limits.entriesPerApp
 
 export const messageSchema = v.variant('type', [
   v.strictObject({ type: v.literal('Write'), version: versionSchema }),
-  /** The sender's disk has the version of that request, or a higher one. */
+  /** Acknowledges a `Write`: the sender's disk has the request's version, or a higher one. */
   v.strictObject({ type: v.literal('Written'), ...request }),
   v.strictObject({ type: v.literal('Read'), ...request, key: keyField.schema }),
-  /** `version` is `null` if the sender has never had the key. */
+  /** The response to a `Read`. `version` is `null` if the sender has never had the key. */
   v.strictObject({ type: v.literal('Found'), ...request, version: v.nullable(versionSchema) }),
   v.strictObject({
     type: v.literal('Digests'),

@@ -20,7 +20,7 @@ export function setHeartbeat({ effects, timing: { heartbeatTicks: ticks } }: Sto
   effects.push({ type: 'setTimer', timer: heartbeatTimer, ticksMin: ticks, ticksMax: ticks });
 }
 
-/** Sends its digests to the next replica in turn (Dynamo §4.7; NC7). */
+/** Starts anti-entropy: sends this replica's bucket digests to the next peer, round robin (Dynamo §4.7; NC7). */
 export function onHeartbeat(step: StoreStep): void {
   const { state } = step;
   const { self, voters, others } = state;
@@ -52,7 +52,7 @@ export function onDigests(step: StoreStep, from: ReplicaId, message: MessageOf<'
   send(step, [from], { type: 'Repair', bucket, after, upTo, versions: part });
 }
 
-/** Answers with its own versions of these keys that are higher or missing, and takes the others (Dynamo §4.7; NC7). */
+/** Merges a peer's versions of a key range, and replies with those that the peer lacks (Dynamo §4.7; NC7). */
 export function onRepair(step: StoreStep, from: ReplicaId, repair: MessageOf<'Repair'>): void {
   const { state, rules } = step;
   const { bucket, after, upTo, versions } = repair;

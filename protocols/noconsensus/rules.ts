@@ -73,7 +73,7 @@ export function ancestorsAfter(found: Version | undefined): readonly Stamp[] {
 export const isAncestor = (stamp: Stamp, { ancestors }: Version): boolean =>
   ancestors.some((ancestor) => compareStamps(ancestor, stamp) === 0);
 
-/** Whether `winner` was written without knowledge of `loser` (NC9). Beyond its last ancestors, nobody can tell. */
+/** Whether `winner` was written without knowledge of `loser` (NC9); `false` if too few ancestors are listed to tell. */
 export function isConcurrent(loser: Version, winner: Version): boolean {
   if (isAncestor(loser, winner)) return false;
   const { ancestors } = winner;
@@ -82,7 +82,7 @@ export function isConcurrent(loser: Version, winner: Version): boolean {
   );
 }
 
-/** What a planted bug may replace. */
+/** The rules that a planted bug may replace. */
 export interface Rules {
   readonly replaces: typeof replaces;
 }

@@ -1,4 +1,4 @@
-/** What screens get of a replica and of its messages. */
+/** Summaries of a replica and of its messages, for the screens. */
 import * as v from 'valibot';
 import {
   commandSchema,

@@ -41,7 +41,7 @@ function hashOf({ key, value, time, client, seq }: Version): number {
   return parseInt(hash.slice(0, digestDigits), 16);
 }
 
-/** Puts `version` in the place of the one that its key had. */
+/** Stores `version`, replacing the previous version of its key. */
 export function setVersion(versions: Versions, version: Version): void {
   const { key } = version;
   const stored = versions.byKey.get(key);

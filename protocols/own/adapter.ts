@@ -55,7 +55,7 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
     switch (event.type) {
       case 'start':
         this.state.records = new Map(event.durable);
-        // The seed of `Math.random` comes as an event, so a recording has it.
+        // Ask the host for the seed of `Math.random`. It arrives as an event, so a replay gets the same seed.
         return [{ type: 'ask', job: { type: 'flip', below: 2 ** 32 } }];
       case 'answer':
         if (event.answer.type === 'flipped') this.#start(event.answer.value);
@@ -83,7 +83,7 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
     return this.#effects;
   }
 
-  /** A replica that nobody closes is garbage-collected with its sandbox. */
+  /** Closes the student's file. A replica that is never closed is garbage-collected with its sandbox. */
   close(): void {
     this.#file?.close();
     this.#file = null;
@@ -140,8 +140,8 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
   }
 
   /**
-   * A client repeats a request until it is answered. If each copy became an entry, the log of a slow file would grow faster
-   * than the file can commit it.
+   * Passes a request to the student's file, unless the file has appended it already. If each retry of a client became
+   * an entry, the log of a slow file would grow faster than the file can commit it.
    */
   #propose(request: ClientRequest): void {
     const key = keyOf(request);

@@ -36,7 +36,7 @@ type AuditRecord = v.InferOutput<typeof recordSchema>;
 interface ReceivedMessage {
   readonly from: number;
   readonly message: OwnMessage;
-  /** For an `Append`: whether the log had the entry before its entries. */
+  /** For an `Append`: whether the log matched its `prevLogIndex` and `prevLogTerm`. */
   readonly logMatches: boolean;
   /** The commit index before the step. */
   readonly commitIndex: number;
@@ -58,7 +58,7 @@ export class Audit {
     this.#state = state;
   }
 
-  /** Call it before the replica gets `event`. */
+  /** Records `event` for the audit. It must be called before the replica handles the event. */
   before(event: Event<OwnMessage>): void {
     this.#received = null;
     if (event.type === 'start') this.#load(event.durable);
@@ -119,7 +119,7 @@ export class Audit {
     this.#record = { ...this.#record, ...change };
   }
 
-  // What may be committed
+  // Checks of the entries that the student's file commits
 
   #termAt(index: number): number | undefined {
     return termIn(this.#state.records, index);
@@ -171,7 +171,7 @@ export class Audit {
     return breach(isOnMajority ? 'earlier term' : 'no majority', { term, index });
   }
 
-  // What may be sent
+  // Checks of the messages that the student's file sends
 
   /** Checks an outgoing message against Raft's safety rules. A refusal promises nothing, so it always passes. */
   #checkSend(to: number, message: OwnMessage): Breach | null {
@@ -222,7 +222,7 @@ export class Audit {
   #checkAck(to: number, { term, matchIndex: index }: MessageOf<'Appended'>): Breach | null {
     if (this.#received?.from !== to) return null;
     const { message: append, logMatches, commitIndex } = this.#received;
-    // A file may acknowledge its committed entries without a look at the message.
+    // A student's file may acknowledge entries that it has committed, whatever the `Append` contains.
     if (append.type !== 'Append' || index <= commitIndex) return null;
     const { prevLogIndex, entries } = append;
     if (!logMatches && index >= prevLogIndex && prevLogIndex > commitIndex) {

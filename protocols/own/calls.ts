@@ -34,10 +34,10 @@ export interface FileStatus {
   readonly leader: number | null;
 }
 
-/** One use of the API, with its line. A repeated `commit` of the same command is left out. */
+/** One API call by a student's file, with its source line. A repeated `commit` of the same command is left out. */
 export type FileAction = { readonly line: number | null } & (
   | { readonly type: 'send'; readonly to: number; readonly message: OwnMessage }
-  /** Whole ms, with 1 <= `min` <= `max`. */
+  /** Sets a timer. `min` and `max` are whole milliseconds, with 1 <= `min` <= `max`. */
   | { readonly type: 'setTimer'; readonly name: string; readonly min: number; readonly max: number }
   | { readonly type: 'cancelTimer'; readonly name: string }
   | { readonly type: 'commit'; readonly index: number; readonly command: string | null }
@@ -65,7 +65,7 @@ export interface FileStep {
   readonly probes: readonly FileProbe[];
   /** The length of all texts that went into the sandbox and came out of it. */
   readonly characters: number;
-  /** If set, the incarnation has ended, and the step has only its prints and lines. */
+  /** The error that ended the incarnation, or `null`. A failed step has only its console output and executed lines. */
   readonly failure: FileFailure | null;
 }
 

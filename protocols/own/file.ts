@@ -74,7 +74,7 @@ interface FileState {
   readonly committed: (string | null)[];
   committedCharacters: number;
   status: FileStatus;
-  /** The line of the call of `disk`; `undefined` before it. */
+  /** The source line where the student's file called `disk()`; `undefined` until it has. */
   diskLine: number | null | undefined;
 }
 
@@ -100,7 +100,10 @@ const copyOf = (known: FileState): FileState => ({
   committed: [...known.committed],
 });
 
-/** @throws FileError if the file does not compile */
+/**
+ * Compiles a student's Raft file for the sandbox.
+ * @throws FileError if the file does not compile
+ */
 export function compileRaft(sandbox: Sandbox, source: string): CompiledRaft {
   const compiled = sandbox.compile(source, raftRuntime);
   const open = (setting: FileSetting): RunningFile =>
@@ -114,7 +117,7 @@ class SandboxedFile implements RunningFile {
   readonly #instance: FileIncarnation;
   readonly #state: FileState;
 
-  // What the current call has done.
+  // The outputs and counters of the current call into the student's file.
   #actions: FileAction[] = [];
   #logChanges: LogChange[] = [];
   #writes: Write[] = [];
@@ -200,7 +203,7 @@ class SandboxedFile implements RunningFile {
     throw new FileError(text, line);
   }
 
-  /** Blames the last line of this call that writes to the field. */
+  /** Throws an error about a stored field, at the last source line of this call that writes to that field. */
   #refuseField(name: string, text: string): never {
     const writingLines = this.#compiled.linesWriting(name);
     this.#refuse(text, writingLines.findLast((line) => this.#lines?.includes(line)) ?? null);

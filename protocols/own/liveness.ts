@@ -60,9 +60,9 @@ export class LivenessMonitor {
   #committed = 0;
   /** The lowest index whose commit is due but has not happened. */
   #commitDue = Infinity;
-  /** An answer must acknowledge at least this index. */
+  /** The lowest index that this follower must acknowledge to fulfil the duty `confirms`. */
   #ackDue = 0;
-  /** Follower progress by replica number; empty unless it leads. */
+  /** Each follower's progress, by replica number; empty unless this replica is the leader. */
   readonly #followers = new Map<number, Follower>();
   /** The peers whose latest response to this candidate, in its current term, granted the vote. */
   readonly #supporters = new Set<number>();
@@ -85,7 +85,7 @@ export class LivenessMonitor {
     this.#duties = new OpenDuties(timing);
   }
 
-  /** The most important duty that the file does not fulfil now. */
+  /** The most important action that Raft needs for progress and that the student's file has not taken in time. */
   get missed(): Duty | null {
     return this.#duties.overdue;
   }
@@ -140,7 +140,7 @@ export class LivenessMonitor {
     }
   }
 
-  /** A message of an old term creates no duty (§5.1). */
+  /** Records the actions that a received message requires. A message of an old term requires none (§5.1). */
   #onMessage(from: number, message: OwnMessage, step: FileStep): void {
     if (message.term < this.#lastStatus.term) return;
     switch (message.type) {
@@ -197,7 +197,7 @@ export class LivenessMonitor {
     if (++this.#stableCalls * heartbeatTicks >= 2 * electionTicksMax) this.#duties.close('waits');
   }
 
-  /** In a new term, the vote is free for a candidate whose log is up to date (§5.2, §5.4.1). */
+  /** In a new term, the replica must vote for a candidate whose log is up to date (§5.2, §5.4.1). */
   #onRequestVote({ term, lastLogIndex, lastLogTerm }: MessageOf<'RequestVote'>): void {
     const last = this.#lastIndex;
     const comparison = lastLogTerm - (this.#termAt(last) ?? 0) || lastLogIndex - last;
@@ -215,7 +215,7 @@ export class LivenessMonitor {
     if (votes >= majority(this.#state.voters.length)) this.#duties.open('leads');
   }
 
-  // A follower (§5.3)
+  // A follower's duties (§5.3)
 
   /** A follower answers, acknowledges the entries that follow its log, and commits what the leader has (§5.3). */
   #onAppend(from: number, append: MessageOf<'Append'>, step: FileStep): void {
@@ -255,9 +255,9 @@ export class LivenessMonitor {
     if (step.status.role !== 'leader') this.#restartWait();
   }
 
-  // A leader (§5.3)
+  // A leader's duties (§5.3)
 
-  /** A leader stores a command (§5.3), unless it has it already, or takes no more while its own entries wait. */
+  /** A leader must append a command (§5.3), unless its log has it already or entries of its term are uncommitted. */
   #onRequest(command: string, { status, logChanges }: FileStep): void {
     const last = this.#lastIndex;
     const isBusy = this.#committed < last && this.#termAt(last) === status.term;
@@ -268,13 +268,13 @@ export class LivenessMonitor {
     }
   }
 
-  /** An answer may ask for later or earlier entries, and may complete a majority (§5.3). */
+  /** A follower's response may require the leader to send later or earlier entries, or to commit (§5.3). */
   #onAppended(from: number, answer: MessageOf<'Appended'>): void {
     const follower = this.#followers.get(from);
     if (!follower) return;
     const expected = this.#expectedAfter(follower, answer);
     if (expected?.duty !== follower.expected?.duty) this.#setExpected(from, follower, expected);
-    // A flood of answers counts once for each Append.
+    // Only the first response to each Append counts, so a flood of responses cannot make the duty overdue.
     if (expected && !follower.isAnswered) this.#duties.open(expected.duty, from);
     follower.isAnswered = true;
     if (!answer.success) return;
@@ -332,7 +332,7 @@ export class LivenessMonitor {
     follower.isAnswered = false;
     if (leaderCommit < Math.min(this.#committed, end, latestAck)) duties.open('tells', to);
     else duties.close('tells', to);
-    // A false refusal can lead a correct file beyond the end of its log.
+    // A Byzantine follower's refusal can make a correct leader send a `prevLogIndex` beyond its log.
     if (prevLogIndex > this.#lastIndex) return;
     if (!this.#isFromLog(append)) duties.open('describes', to);
     else if (end > 0) duties.close('describes', to);

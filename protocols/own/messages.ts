@@ -9,7 +9,7 @@ const commandCharactersMax = 6 * (limits.keyCharactersMax + 2 * limits.valueChar
 export const ownCommandSchema = v.nullable(v.pipe(v.string(), v.maxLength(commandCharactersMax)));
 export const ownEntrySchema = v.strictObject({ term: integerSchema, command: ownCommandSchema });
 
-/** `api.d.ts` explains the fields. */
+/** The schema of the messages that students' files exchange. `api.d.ts` explains the fields. */
 export const ownMessageSchema = v.variant('type', [
   v.strictObject({
     type: v.literal('RequestVote'),

@@ -42,7 +42,7 @@ const limitsFor = ({ electionTicksMin, electionTicksMax }: Timing): Record<Duty,
   votes: [2, 0],
   // Seven equal timeouts in a row cannot be random, even for a file that counts in whole heartbeats.
   varies: [7, 0],
-  // A file that checks a flag whenever its timer expires needs two timeouts.
+  // A student's file may only check a flag when its election timer expires. It then needs two timeouts to campaign.
   stands: [1, 4 * electionTicksMax],
   // A file may back off: its timeout may grow with each failed election.
   standsAgain: [1, 20 * electionTicksMax],
@@ -70,7 +70,7 @@ export class OpenDuties {
     return duties.find((duty) => overdue.some((open) => open.duty === duty)) ?? null;
   }
 
-  /** Call it first for each call of the file. Returns the timer that has caused the call, if one has. */
+  /** Tracks the file's timers, and must run first for each call. Returns the timer that caused the call, or `null`. */
   advance(call: FileCall, actions: readonly FileAction[]): FileTimer | null {
     this.call++;
     const ended = call.type === 'timer' ? this.#endTimer(call.name) : null;

@@ -38,7 +38,7 @@ export const ownOutline: Omit<
   events: eventTable(events),
   signed: false,
   accountability: null,
-  // A file learns of its votes only by messages, so it cannot lead alone.
+  // A student's file counts votes only when a message arrives, so a single replica could never become leader.
   votersMin: 3,
   votersMax: limits.votersMax,
   quorum: majority,

@@ -23,7 +23,7 @@ const breachSchema = v.strictObject({
     'earlier term',
     'unconfirmed',
   ]),
-  /** The term of the message or of the commit. */
+  /** The term of the message or commit that broke the rule. */
   term: integerSchema,
   /** The index of the entry; 0 if the rule is about none. */
   index: integerSchema,

@@ -1,4 +1,4 @@
-/** The code that gives a Raft file the API of `api.d.ts`, inside the sandbox. `file.ts` checks all that it says. */
+/** The code inside the sandbox that gives a Raft file the API of `api.d.ts`. `file.ts` validates all its output. */
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { FileRuntime } from '#protocols/shared/contract/sandbox.ts';
 

@@ -26,7 +26,7 @@ export interface OwnState {
   records: Map<string, Json>;
 }
 
-/** A request as the opaque command that a file gets. */
+/** Encodes a client's request as the opaque command string that a student's file receives. */
 export const commandOf = (request: ClientRequest): string => JSON.stringify(request);
 
 /** Parses a command. An invalid one gives `null` and counts as a no-op, so one file cannot crash the others. */

@@ -67,7 +67,7 @@ export function promise(paxos: Paxos, slot: number, ballot: number): void {
   recordAction(paxos, 'promise', voteFor(slot, ballot, noop));
 }
 
-/** Each of `votes` replaces the last vote in its slot. All go to the disk in one write. */
+/** Accepts `votes`: each replaces the last vote in its slot. All are persisted in one write. */
 export function accept(paxos: Paxos, votes: readonly Vote[]): void {
   if (votes.length === 0) return;
   for (const vote of votes) {

@@ -31,7 +31,7 @@ export function onHigherBallot(paxos: Paxos, slot: number, higher: number): void
   armTimer(paxos, timers.retry, ticksMin, ticksMax);
 }
 
-/** §2.4: too few have answered, or the back-off is over. The next ballot begins at the end of this step (SP7). */
+/** §2.4: a phase or the back-off has timed out. The proposer begins its next ballot at the end of this step (SP7). */
 export function onRetryTimeout(paxos: Paxos): void {
   const { proposer } = paxos.state;
   if (proposer) giveUpBallot(paxos, proposer, null);
@@ -48,7 +48,7 @@ function giveUpBallot(paxos: Paxos, proposer: Proposer, higher: number | null): 
   note(paxos, { note: 'ballotLost', slot: proposer.slot, ballot: proposer.ballot, by: higher });
 }
 
-/** Starts the timeout of a phase. It grows with each lost ballot, so that slow links suffice in the end (SP7). */
+/** Starts the timeout of a phase. It grows with each lost ballot, until it is long enough for slow links (SP7). */
 export function armPhaseTimeout(paxos: Paxos): void {
   const { state, rules, context } = paxos;
   const { electionTicksMin } = context.timing;

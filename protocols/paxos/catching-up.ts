@@ -129,7 +129,7 @@ export function onDecided(paxos: Paxos, from: ReplicaId, message: Message<'Decid
     else state.fetchWindow = initialWindow();
   }
   if (state.incoming && state.incoming.of <= state.decidedUpTo) state.incoming = null;
-  // A repeated answer leads to no new request, or requests would multiply (K24).
+  // A duplicate response triggers no new Fetch, because requests would otherwise multiply (K24).
   const isRepeated = (message.votes.at(-1)?.slot ?? Infinity) <= previous;
   if (!isRepeated) fetchUpTo(paxos, from, message.decidedUpTo);
 }
@@ -168,7 +168,7 @@ function snapshotOf({ state }: Paxos, slot: number, index: number, data: string)
   return { slot, lastIncludedIndex: index, lastIncludedTerm: 0, configuration, data };
 }
 
-/** Loads the snapshot of `slot` and command `index`. `false` if no replica can have written it. */
+/** Restores a snapshot that covers the slots up to `slot` and the commands up to `index`; `false` if it is invalid. */
 export function restoreSnapshot(paxos: Paxos, slot: number, index: number, data: string): boolean {
   const { state } = paxos;
   if (index <= state.lastApplied) return false;

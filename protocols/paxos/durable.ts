@@ -46,7 +46,7 @@ export function persist({ state, effects }: Paxos, writes: Write[]): void {
   effects.push({ type: 'persist', writes });
 }
 
-/** The snapshot of `decidedUpTo` replaces the previous one, and the records of its slots. */
+/** Persists the snapshot at `decidedUpTo`, and deletes the previous snapshot and the slots that it covers. */
 export function persistSnapshot(paxos: Paxos): void {
   const { snapshot, decidedUpTo, lastApplied, unsavedDecisions } = paxos.state;
   const chunks = slicesOf(snapshot?.data ?? '', recordCharactersMax);

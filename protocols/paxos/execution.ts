@@ -19,7 +19,7 @@ import { summarizeValue } from './summary.ts';
 import { askForHelp, removePending, removeQueued } from './clients.ts';
 import { writerOf } from '#protocols/shared/contract/display/summary.ts';
 
-/** §2.3: these votes are chosen. Executes every slot that now follows without a gap. */
+/** §2.3: records the chosen votes, and executes every decided slot that now follows without a gap. */
 export function learn(paxos: Paxos, chosen: readonly Vote[]): void {
   const { state, rules } = paxos;
   const { decided, accepted } = state;
@@ -112,7 +112,7 @@ export function executeSlot(paxos: Paxos, { slot, value }: Vote, mode: 'answer' 
   }
 }
 
-/** A request may win two slots, and executes once (SP9). */
+/** Executes a request only once, even if it was decided in two slots (SP9). */
 function executeRequest(paxos: Paxos, request: ClientRequest): RequestOutcome {
   const { service } = paxos.context;
   const index = ++paxos.state.lastApplied;

@@ -113,7 +113,7 @@ function tallyOf(state: PaxosState, slot: number): Tally {
   return tally;
 }
 
-/** Returns all votes of the step of `vote`, one for each acceptor. */
+/** Adds `vote` to the tally, and returns all votes of the same step, one for each acceptor. */
 function addVote(tally: Tally, from: ReplicaId, vote: Vote): Vote[] {
   const byAcceptor = tally.steps[vote.step] ?? new Map<ReplicaId, Vote>();
   tally.steps[vote.step] = byAcceptor;
@@ -145,7 +145,7 @@ function voteOfNextStep({ state, rules }: Paxos, votes: readonly Vote[]): Vote {
   return { ...picked, step: picked.step + 1 };
 }
 
-/** A fast slot takes too long. The coordinator goes on to the next step if it has enough votes, or else asks for them. */
+/** Recovers a stalled fast slot. The coordinator begins the next step if it has a quorum of votes, or asks for votes. */
 export function repairSlot(paxos: Paxos, coordinator: MultiProposer, slot: number): void {
   const { state, rules } = paxos;
   const latestStep = state.tallies.get(slot)?.steps.at(-1);

@@ -82,14 +82,14 @@ export const messageSchema = v.variant('type', [
   message('Accepted', { ballot: int, slot: int, count: int, round: int, last: int }),
   /** The sender has `promised` a higher ballot than that of the Prepare or Accept. */
   message('Refused', { ballot: int, slot: int, promised: int }),
-  /** These votes are chosen. */
+  /** Announces the votes that were chosen in their slots. */
   message('Decided', { votes, decidedUpTo: int }),
   /**
    * Asks for the decided slots from `slot` on, as far as they fit into `size` (K24). The sender has `offset` characters of
    * the snapshot of slot `of`.
    */
   message('Fetch', { slot: int, of: int, offset: int, size: int }),
-  /** A chunk of the snapshot of slot `of` and command `index`. */
+  /** A chunk of the snapshot that covers the slots up to `of` and the commands up to `index`. */
   message('Snapshot', { of: countSchema, index: countSchema, ...chunkFields }),
   /** `value` has lost `slot` (SP10). Asks the receiver to propose it before its own next value. */
   message('Help', { slot: int, value }),

@@ -47,7 +47,7 @@ function prepare(paxos: Paxos): void {
   if (ballot === null) return;
 
   state.proposer = { phase: 'preparing', ballot, slot, reports: new Map(), proposal: null };
-  // §2.5: its own promise is on the disk first, so it never uses this ballot again, not even after a crash.
+  // §2.5: the proposer persists its own promise first, so it never reuses this ballot, even after a crash.
   if (ballot > promisedIn(paxos, slot)) promise(paxos, slot, ballot);
   send(paxos, state.voters, { type: 'Prepare', ballot, slot });
   const ownValue = oldestPending(state) ?? noop;

@@ -84,7 +84,10 @@ function handle(paxos: Paxos, variant: PaxosVariant, event: Event<PaxosMessage>)
   }
 }
 
-/** §2.5: promises and votes come back from the disk. A ballot does not, so a former leader needs a new one (MP11). */
+/**
+ * §2.5: restores promises and votes from disk. Its own ballot is not restored, so a former leader needs a new one
+ * (MP11).
+ */
 function onStart(paxos: Paxos, variant: PaxosVariant, durable: DurableState): void {
   const { state, context } = paxos;
   state.stopped = recover(paxos, durable);
@@ -99,7 +102,7 @@ function onStart(paxos: Paxos, variant: PaxosVariant, durable: DurableState): vo
   armRandomTimeout(paxos, variant.firstTimer);
 }
 
-/** Passes a voter's message to its handler. Learning (§2.3) and help are the same in all variants. */
+/** Passes a voter's message to its handler. All variants share the handlers for learning (§2.3) and for `Help`. */
 function onReceive(
   paxos: Paxos,
   variant: PaxosVariant,

@@ -1,4 +1,4 @@
-/** After a crash ("Paxos Made Simple", §2.5): the learner and the acceptor come back from the disk. */
+/** Restores the learner's and the acceptor's state from disk after a crash ("Paxos Made Simple", §2.5). */
 import type { DurableState } from '#protocols/shared/contract/replica.ts';
 import { corruptionError, tryRecover } from '#protocols/shared/kit/corruption.ts';
 import { restoreSnapshot } from './catching-up.ts';

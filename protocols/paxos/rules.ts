@@ -56,7 +56,7 @@ export function classicQuorum(n: number): number {
   return majority(n);
 }
 
-/** A promise for another ballot says nothing about what its acceptor has accepted since (SP3). */
+/** A promise counts only for its own ballot, because the acceptor may have accepted a value since then (SP3). */
 export function mayCountPromise(ballot: number, promisedFor: number): boolean {
   return promisedFor === ballot;
 }
@@ -146,7 +146,7 @@ export function nextToExecute(decided: NumberTable<Vote>, upTo: number): Vote | 
   return decided.get(upTo + 1);
 }
 
-/** Decided slots that stay in memory behind a snapshot, for replicas that are slightly behind. */
+/** How many decided slots stay in memory after a snapshot covers them, for replicas that lag slightly. */
 export const slotsKept: number = limits.slotsBehindSnapshot;
 
 // ── Fast steps ("Fast Paxos", §3) ────────────────────────────────────────────────────────────────────────────────────
@@ -156,7 +156,7 @@ export function fastQuorum(n: number): number {
   return Math.ceil((3 * n) / 4);
 }
 
-/** One vote in each step (FP2). In a fast step several values arrive, so the promise alone is not enough. */
+/** An acceptor votes once per step (FP2). Its promise alone cannot ensure that, since a fast step has several values. */
 export function mayVote(last: Vote | undefined, vote: Vote): boolean {
   return last === undefined || compareVotes(vote, last) > 0;
 }
@@ -178,7 +178,7 @@ function pickAmongValues(
   return mayBeChosen ?? lowest ?? null;
 }
 
-/** No value of this step can get `fastSize` votes any more (FP5). */
+/** Whether the votes have collided: no value of this step can reach `fastSize` votes any more (FP5). */
 export function isCollision(votes: readonly Vote[], n: number, fastSize: number): boolean {
   return votes.every(({ value }) => votesFor(value, votes) + n - votes.length < fastSize);
 }

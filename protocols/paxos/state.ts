@@ -20,7 +20,7 @@ import type { PaxosNote } from './events.ts';
 import type { PaxosMessage, Value, Vote } from './messages.ts';
 import type { Rules, Setting } from './rules.ts';
 
-/** The promise of one acceptor, as far as it has arrived. */
+/** One acceptor's promise, assembled from the chunks that have arrived so far. */
 export interface PromiseReport {
   /** The acceptor knows all slots up to here, and reports no votes for them. */
   readonly decidedUpTo: number;
@@ -63,7 +63,7 @@ export interface Proposer extends OwnBallot {
 
 /** A ballot for `slot` and all later slots. In phase 2, its replica is the leader. */
 export interface MultiProposer extends OwnBallot, LeaderRole {
-  /** The replicas that granted its pre-vote; once it leads, those that responded since the last quorum check. */
+  /** The replicas that granted the pre-vote; for a leader, those that responded since the last quorum check. */
   readonly responders: Set<ReplicaId>;
   /** The leader's proposals in slots that it has not executed; at most `limits.slotsUndecidedMax`. */
   readonly proposals: NumberTable<LeaderProposal>;
@@ -166,7 +166,7 @@ export interface PaxosState extends LogState {
   readonly queues: Map<string, Queue>;
   /** The values waiting for a slot, oldest first: this replica's own, and one per peer that asked for help (SP10). */
   readonly pendingValues: Map<ReplicaId, Value>;
-  /** The requests of its own clients that have not executed, oldest first; at most `limits.requestsWaitingMax`. */
+  /** The unexecuted requests of this replica's clients, oldest first; at most `limits.requestsWaitingMax`. */
   readonly unanswered: Map<string, ClientRequest>;
 
   // Only in Multi-Paxos and Fast Paxos.
@@ -249,9 +249,9 @@ export const timers = {
   retry: 'retry',
   /** Single-decree Paxos: on expiry, the replica asks a peer for missed decisions. */
   poll: 'poll',
-  /** While it runs, a Fetch is in flight. */
+  /** This timer runs while a Fetch is in flight. */
   fetch: 'fetch',
-  /** While it runs, the replica does not ask for help again (SP10). */
+  /** While this timer runs, the replica does not ask its peers again to propose its value (SP10). */
   help: 'help',
   /** On expiry, forwarded requests no longer count as in flight. */
   forward: 'forward',
@@ -265,7 +265,7 @@ export const timers = {
   lease: 'lease',
 } as const;
 
-/** Sets `timer`, or sets it again. The host draws the delay. */
+/** Starts or restarts `timer`. The host picks a random delay between `ticksMin` and `ticksMax`. */
 export function armTimer(paxos: Paxos, timer: string, ticksMin: Ticks, ticksMax = ticksMin): void {
   paxos.state.activeTimers.add(timer);
   armHostTimer(paxos, timer, ticksMin, ticksMax);
@@ -306,7 +306,7 @@ export function ownerOf({ voters }: PaxosState, ballot: number): ReplicaId {
   return voters[ballot % voters.length] as ReplicaId;
 }
 
-/** The replica at which the clients of `value` wait; `undefined` if a Byzantine replica has named an empty seat. */
+/** The replica that received the requests in `value`; `undefined` if a Byzantine replica gave an invalid index. */
 export function contactOf({ voters }: PaxosState, value: Value): ReplicaId | undefined {
   return voters[value.taker];
 }

@@ -91,7 +91,7 @@ function summarizeBallots(
   };
 }
 
-/** The last slots, as a screen shows a log. */
+/** Summarizes the newest slots as log entries for the screens. */
 function summarizeSlots(state: Readonly<PaxosState>, lastIndex: number): EntrySummary[] {
   const log: EntrySummary[] = [];
   for (let index = Math.max(1, lastIndex - logTailMax + 1); index <= lastIndex; index++) {
@@ -110,7 +110,7 @@ function roleOf(state: Readonly<PaxosState>): 'leader' | 'candidate' | 'follower
   return state.proposer || state.multiProposer ? 'candidate' : 'follower';
 }
 
-/** The replicas that have said yes in the current phase of its ballot. */
+/** The replicas that support this replica's ballot in its current phase: by pre-vote, promise or acceptance. */
 function supportersOf({ proposer, multiProposer }: Readonly<PaxosState>): ReplicaId[] {
   if (proposer) return [...(proposer.proposal?.acceptors ?? proposer.reports.keys())];
   if (!multiProposer) return [];

@@ -1,6 +1,6 @@
 /**
- * The switch `complaints` (P24 to P26): a replica that has waited too long says so, and keeps voting. This file sends and
- * keeps complaints. `view-change.ts` leaves the view once f + 1 of them agree.
+ * Complaints, an optional switch (P24 to P26): a replica that times out tells its peers, but keeps voting. This file
+ * sends and collects complaints. `view-change.ts` leaves the view once f + 1 of them agree.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { type Signed, toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';

@@ -66,7 +66,7 @@ export function preparedWrite(certificate: PreparedCertificate): Write {
   return putWrite(`prepared/${digits(certificate.prePrepare.body.n)}`, certificate);
 }
 
-/** For read-only requests: after a restart, no client may read an older state than before (§5.1). */
+/** Stores the last executed slot, so that read-only requests never see an older state after a restart (§5.1). */
 export function executedWrite(n: number): Write {
   return putWrite('executed', n);
 }
@@ -105,7 +105,7 @@ export interface RecoveredState extends StoredSlotState {
   readonly executed: number;
 }
 
-/** Reads what the writes above left on disk. */
+/** Reads the replica's records from its disk after a restart. Returns an error if they are corrupt. */
 export function recover(durable: DurableState): RecoveredState | { ok: false; error: string } {
   return tryRecover(() => readAll(durable));
 }

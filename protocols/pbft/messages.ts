@@ -58,7 +58,7 @@ export interface ViewChange {
   readonly kind: 'VIEW-CHANGE';
   /** The view the signer moves to. */
   readonly view: number;
-  /** Sequence number of its last stable checkpoint; 0 before the first. */
+  /** The sequence number of the signer's last stable checkpoint; 0 if it has none. */
   readonly stable: number;
   /** C: a quorum of checkpoints that proves `stable`; empty for 0. */
   readonly checkpoints: readonly Signed<Checkpoint>[];
@@ -126,7 +126,7 @@ export type PbftMessage =
 
 // Retransmission. These messages are unsigned, because the receiver can verify the statements and batches that it gets.
 
-/** Says what the sender has, so that others send what it lacks. The numbers are unsigned and have no other effect. */
+/** Reports the sender's progress, so that peers retransmit what it lacks. It is unsigned and has no other effect. */
 export interface Status {
   readonly type: 'STATUS';
   readonly view: number;
@@ -134,7 +134,7 @@ export interface Status {
   readonly active: boolean;
   readonly stable: number;
   readonly executed: number;
-  /** Slots above `executed` whose pre-prepare it accepted in `view`; `prepared`: those that also prepared there. */
+  /** The slots above `executed` that the sender has pre-prepared in `view`, and those that it has also prepared. */
   readonly prePrepared: readonly number[];
   readonly prepared: readonly number[];
   /** Only during a view change: the roster indices of the replicas whose VIEW-CHANGE for `view` the sender holds. */

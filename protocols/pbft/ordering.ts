@@ -268,7 +268,7 @@ export function onCommit(pbft: Pbft, commit: Signed<Commit>): void {
   else advanceSlot(pbft, slot);
 }
 
-/** Decides the slot if a quorum of commits proves it, without being in their view. */
+/** Decides the slot if a quorum of COMMITs proves it, although this replica has left their view. */
 function learnDecision(pbft: Pbft, { view, digest }: PrePrepare | Commit, slot: Slot): void {
   const batch = batchOf(slot, digest);
   const matching = [...slot.commits.values()].filter(

@@ -43,7 +43,10 @@ export function setViewTimer(pbft: Pbft, timer: string): void {
   });
 }
 
-/** Each absent primary in a row costs one timeout. There are at most f of them, so the timers do not double (P19). */
+/**
+ * The delay that an outage causes: one timeout per failed primary in a row. At most f fail, so there is no backoff
+ * (P19).
+ */
 export function waitTicks(outage: Outage): Ticks {
   return absentInARow(outage, outage.leader) * outage.timing.electionTicksMax;
 }
@@ -55,14 +58,14 @@ export function armNewView(pbft: Pbft): void {
   setViewTimer(pbft, timers.newView);
 }
 
-/** Ends the wait for the NEW-VIEW, if it runs (P19). */
+/** Cancels the timer that waits for the NEW-VIEW, if it is running (P19). */
 export function disarmNewView({ state, effects }: Pbft): void {
   if (!state.awaitsNewView) return;
   state.awaitsNewView = false;
   effects.push({ type: 'cancelTimer', timer: timers.newView });
 }
 
-/** Ends the wait for the awaited request, if it runs (P14). */
+/** Cancels the request timer, if it is running (P14). */
 export function disarmRequest({ state, effects }: Pbft): void {
   if (state.awaitedRequest === null) return;
   state.awaitedRequest = null;
@@ -131,7 +134,7 @@ function seesLaterView({ slots, view }: PbftState): boolean {
   return false;
 }
 
-/** The replicas that may be behind this one, judging by their messages. A complaint is such a sign (P26). */
+/** The peers that may lag behind this replica, judging by their reported progress or by a complaint (P26). */
 export function laggards(state: PbftState): ReplicaId[] {
   const { self, setting, peerProgress, complaints, view, active, executed } = state;
   if (!active) return [];

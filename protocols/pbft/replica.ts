@@ -102,7 +102,7 @@ export function createReplica(
   const genesis = { index: 0, history: emptyHistory };
   const initialSnapshot = setting.tentative ? snapshotOf(0, genesis, context.service, rules) : null;
   const state = initialState(context, setting, initialSnapshot);
-  // Copied for speed: in a bundle, each access to a module namespace calls a getter.
+  // The rules are copied for speed: in a bundle, each access to a module namespace calls a getter.
   const pbft: Pbft = {
     state,
     context,
@@ -130,7 +130,7 @@ export function createReplica(
   };
 }
 
-/** What the slot layer needs from PBFT. */
+/** The hooks through which the shared slot layer calls PBFT. */
 function orderingOf(state: PbftState, pbft: () => Pbft): Ordering<Decided> {
   const { slots } = state;
   return {
@@ -339,7 +339,7 @@ function restoreSlot(state: PbftState, recovered: RecoveredSlot): void {
   for (const [digest, batch] of batches) slot.batches.set(digest, batch);
   if (!state.active || prePrepare?.body.view !== state.view) return;
   state.lastProposed = Math.max(state.lastProposed, n);
-  // Its own pre-prepare counts once the host has signed it.
+  // A primary stores its own pre-prepare unsigned, and counts it only once the host has signed it.
   if (prePrepare.signature !== notYetSigned) slot.prePrepare = prePrepare;
 }
 
@@ -513,7 +513,7 @@ function recordProgress({ state }: Pbft, id: ReplicaId, view: number, n: number)
   if (!isLater) return;
   state.peerProgress.set(id, { view, n });
   if (state.idleTimeouts === 0 || n <= (existing?.n ?? 0)) return;
-  // The others make progress, so this replica asks at the normal rate again.
+  // A peer has made progress, so reset the backoff of the status timer.
   state.idleTimeouts = 0;
   state.progressAtTimer = null;
 }

@@ -430,7 +430,10 @@ export function isComplaintCertificate(
   );
 }
 
-/** A complaint stands only while the wait that caused it goes on (P26). Other progress does not end it. */
+/**
+ * Whether the replica still waits for the request or NEW-VIEW that it complained about. Other progress does not end a
+ * complaint (P26).
+ */
 export function isStillOverdue({ overdueWait, awaitedRequest, awaitsNewView }: PbftState): boolean {
   return overdueWait === 'new view' ? awaitsNewView : overdueWait === awaitedRequest;
 }

@@ -1,4 +1,4 @@
-/** What all replicas of one cluster agree on beforehand, and the arithmetic that follows from it. */
+/** The configuration that all replicas of one cluster share, and the values derived from it. */
 import type { ReadMode } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -36,7 +36,7 @@ const complaints: Switch = {
 
 export const switches: readonly Switch[] = [tentative, readOnly, complaints];
 
-/** The options that these names of switches turn on. */
+/** Converts the names of the enabled switches into PBFT's options. */
 export function optionsOf(
   names: readonly string[] = [],
 ): Pick<PbftOptions, 'tentative' | 'readOnly' | 'complaints'> {

@@ -65,14 +65,14 @@ export interface EarlyPrePrepare {
 export interface TentativeSlot {
   readonly n: number;
   readonly digest: string;
-  /** The results of its requests, in order. */
+  /** The results of the slot's requests, in order. */
   readonly outcomes: readonly RequestOutcome[];
 }
 
 /** A read that waits until the state is new enough. */
 export interface WaitingRead {
   readonly query: ClientQuery;
-  /** Every slot up to here must be executed first. */
+  /** The read is answered only after all slots up to this one have executed. */
   readonly minSlot: number;
 }
 
@@ -138,7 +138,7 @@ export interface PbftState extends SlotState<Decided> {
 
   /** The highest view and slot that each peer has reported. */
   readonly peerProgress: Map<ReplicaId, PeerProgress>;
-  /** The progress when the status timer was set; `null` if the timer does not run. */
+  /** The replica's progress when the status timer was set, to detect a stall; `null` if the timer is stopped. */
   progressAtTimer: string | null;
   /** How often in a row the status timer expired without progress. */
   idleTimeouts: number;
@@ -146,14 +146,17 @@ export interface PbftState extends SlotState<Decided> {
 
 export type PbftEffect = Effect<PbftMessage, PbftNote>;
 
-/** What the handlers of one replica share. */
+/** The context that every handler of a PBFT replica receives. */
 export interface Pbft extends SlotsCore<Decided> {
   readonly state: PbftState;
   readonly rules: Rules;
   effects: PbftEffect[];
 }
 
-/** @param initialSnapshot the state at the start of the epoch, if a rollback may need it */
+/**
+ * The state of a new replica, active in view 0.
+ * @param initialSnapshot the state at the start of the epoch, if a rollback may need it
+ */
 export function initialState(
   { self }: ReplicaContext,
   setting: Setting,

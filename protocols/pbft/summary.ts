@@ -131,7 +131,7 @@ function entryOf(slot: Slot, view: number): EntrySummary {
   };
 }
 
-/** The batch in short, or its digest if the batch is missing. */
+/** A summary of the batch, or its digest if the batch is missing. */
 function batchSummaryOf(slot: Slot, digest: string): BatchSummary {
   if (digest === '') return {};
   const batch = batchOf(slot, digest);

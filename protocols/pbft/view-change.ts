@@ -110,7 +110,7 @@ export function sendViewChange(pbft: Pbft, viewChange: ViewChange): void {
   sendToAll(pbft, ownViewChangeMessage(state, toBeSigned(state.self, viewChange)));
 }
 
-/** The complaints travel with each copy of the VIEW-CHANGE that they caused (P25). */
+/** Builds this replica's VIEW-CHANGE message, with the complaints that caused it, if any (P25). */
 export function ownViewChangeMessage(
   { complaintCertificate: complaints }: PbftState,
   statement: Signed<ViewChange>,

@@ -312,7 +312,7 @@ const statusByLeaderNote: StatusByNote = {
 /** How a note of the replica that got the request changes its status. Others' notes concern earlier requests. */
 const statusByTargetNote: StatusByNote = {
   changeMembership: {
-    // The usual reason is another change in progress: the user still wants to know when it ends.
+    // A refusal usually means that another change is in progress, and the user wants to know when that one ends.
     operationRefused: 'goes on',
     steppedDown: 'goes on',
     changeOverwritten: 'over',

@@ -238,7 +238,7 @@ function startTransfer(raft: Raft, to: ReplicaId): OperationRefusal | null {
   return null;
 }
 
-/** After every step: tells the target to stand once its log equals the leader's. Its election deposes this leader. */
+/** After every step: sends TimeoutNow to the successor once its log has caught up. Its election deposes this leader. */
 export function updateTransfer(raft: Raft, leader: Leader): void {
   const { state, effects } = raft;
   if (!leader.transfer) return;

@@ -105,7 +105,7 @@ function handle(raft: Raft, event: Event<RaftMessage>): void {
     case 'receive':
       return onReceive(raft, event.from, event.message);
     case 'unverified':
-      // Raft has no signatures.
+      // Raft has no signatures, so it ignores this event.
       return;
     case 'timeout':
       return onTimeout(raft, event.timer);
@@ -138,7 +138,7 @@ function onTimeout(raft: Raft, timer: string): void {
   }
 }
 
-/** Figure 2, State: term, vote and log come back from the disk; everything else is learnt again. */
+/** Figure 2, State: restores term, vote and log from the disk. The volatile state is rebuilt afterwards. */
 function onStart(raft: Raft, durable: DurableState): void {
   const { state, effects } = raft;
   const error = recover(raft, durable);

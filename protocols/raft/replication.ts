@@ -483,7 +483,7 @@ function noteInvalidAppend(
 // The hooks that the shared log layer calls on a leader: to order requests, and to confirm reads (dissertation §6.4).
 
 export const leaderHooks: LeaderHooks<Raft, Leader> = {
-  // Dissertation §3.10: the successor could never catch up with a log that keeps growing.
+  // Dissertation §3.10: requests wait during a transfer, or the successor could never catch up with the log.
   reasonToWait: ({ transfer }) => (transfer ? 'transferring' : null),
   order: appendAsLeader,
   mayGiveReadIndex: ({ state, rules }) => rules.mayGiveReadIndex(state),

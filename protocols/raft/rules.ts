@@ -116,7 +116,7 @@ export function restartsElectionTimer({ preVote }: RequestVote, voteGranted: boo
   return voteGranted && !preVote;
 }
 
-/** An answer of another term or kind belongs to another request (R9). A granted pre-vote names the next term. */
+/** Whether a response matches the current election in term and kind (R9). A granted pre-vote carries the next term. */
 export function mayCountVote(
   { term, voteGranted, preVote }: RequestVoteResponse,
   { role, currentTerm }: RaftState,

@@ -55,7 +55,7 @@ export function compactionIndex(raft: Raft): number {
 /** Chunks count as lost after this many heartbeat answers without progress: one may have overtaken the last chunk. */
 const stalledRoundsMax = 2;
 
-/** The entry at `nextIndex` is compacted: from now on `progress` tracks the leader's newest snapshot. */
+/** Switches a follower to receiving the leader's newest snapshot, because the entry at `nextIndex` is compacted. */
 export function switchToSnapshot(
   { state, effects }: Raft,
   to: ReplicaId,
@@ -104,7 +104,7 @@ export function onRefusalDuringTransfer(
   response: Extract<AppendEntriesResponse, { success: false }>,
 ): void {
   if (response.prevLogIndex !== progress.transfer?.snapshot.lastIncludedIndex) return;
-  // No chunk was sent while the follower was silent, so a newer snapshot may be sent instead.
+  // If no chunk has been sent yet, the transfer switches to the leader's newest snapshot.
   const isNewer = progress.transfer.snapshot !== raft.state.snapshot;
   if (progress.transfer.sentOffset === 0 && isNewer) switchToSnapshot(raft, from, progress);
   const { transfer } = progress;

@@ -66,7 +66,7 @@ export interface Leader extends LeaderRole {
   readonly recentActive: Set<ReplicaId>;
   /** The round that the running lease timer began with. The lease holds once that round is confirmed (R39). */
   leaseRound: number | null;
-  /** The target of a leadership transfer, and whether it was told to stand. */
+  /** The target of a leadership transfer, and whether TimeoutNow was sent to it. */
   transfer: { readonly to: ReplicaId; sentTimeoutNow: boolean } | null;
   /** Whether TimeoutNow was sent in this term. If so, a successor may win at any moment, and leases are unsafe. */
   hasSentTimeoutNow: boolean;
@@ -233,13 +233,13 @@ export const timers = {
   election: 'election',
   heartbeat: 'heartbeat',
   commitNews: 'commit news',
-  /** While it runs, a follower has heard its leader recently and does not help to depose it (R24). */
+  /** This timer runs after each message of the leader. Meanwhile a follower does not help to depose it (R24). */
   leaderHeard: 'leader heard',
-  /** A leader checks whether a majority still answers it (R25). */
+  /** When this timer expires, a leader checks whether a majority still responds (R25). */
   checkQuorum: 'check quorum',
   /** When this timer expires, the leader aborts its leadership transfer. */
   transfer: 'transfer',
-  /** A leader's lease ends (R39). */
+  /** When this timer expires, the leader's read lease ends (R39). */
   lease: 'lease',
 } as const;
 
@@ -262,7 +262,7 @@ export function armCommitNotice(raft: Raft): void {
   armTimer(raft, timers.commitNews, commitNoticeTicks);
 }
 
-/** Stickiness needs no clock, only a timer that every message of the leader restarts (R24). */
+/** Restarts the leader-stickiness timer. Every message of the leader does this, so no clock is needed (R24). */
 export function armLeaderHeard(raft: Raft): void {
   armElectionTimeout(raft, 'leaderHeard');
 }
@@ -305,7 +305,7 @@ export function adoptTerm(raft: Raft, term: number): void {
   }
 }
 
-/** Tells the sender of a request of an older term the current one, which makes it step down (R2). */
+/** Responds to a request of an older term with the current term, which makes its sender step down (R2). */
 export function refuseStale(
   { state, rules, effects }: Raft,
   from: ReplicaId,
@@ -345,7 +345,7 @@ function endLeadership(raft: Raft, { transfer }: Leader, reason: StepDownReason 
   for (const timer of ['heartbeat', 'checkQuorum', 'transfer', 'lease'] as const) {
     cancelTimer(raft, timer);
   }
-  // A target that was told to stand begins a newer term: the election shows the outcome of the transfer.
+  // A higher term after TimeoutNow is expected, so no abort is reported: the election shows the transfer's outcome.
   if (!transfer || (transfer.sentTimeoutNow && reason === 'higher-term')) return;
   const { currentTerm: term } = state;
   const note = { note: 'transferAborted', to: transfer.to, term, reason: 'stepped-down' } as const;

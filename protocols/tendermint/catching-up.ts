@@ -46,7 +46,7 @@ function raisePeerHeight(state: TendermintState, id: ReplicaId, n: number): bool
   return true;
 }
 
-/** Whether this replica waits for the others. While the timer of a step runs, that timer ends the wait. */
+/** Whether this replica is stalled until peers send something. A wait that a step timer will end does not count. */
 function awaitsPeers(tm: Tendermint): boolean {
   const { state } = tm;
   const { current, peerHeights, timerRounds, setting } = state;

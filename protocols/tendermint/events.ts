@@ -1,4 +1,4 @@
-/** What a Tendermint replica tells the screens: what it did, and why it refused something. */
+/** The events that a Tendermint replica reports to the screens: its actions, and its refusals with their reasons. */
 import {
   commandsField,
   countField,

@@ -55,7 +55,7 @@ function equivocationIn(parts: readonly Statement[]): [RoundStatement, RoundStat
   return isSame ? null : [a, b];
 }
 
-/** A proposal is on the disk before it is sent, and is repeated unchanged (TM18). */
+/** An honest proposer never equivocates: it persists its proposal first, and resends it unchanged (TM18). */
 const doubleProposal: Offence = {
   id: 'E1',
   title: 'two proposals for one round',
@@ -116,7 +116,7 @@ function breaksLock(prevote: Prevote, { height, round, digest }: Precommit): boo
   return (prevote.validRound ?? -1) < round;
 }
 
-/** A proposer repeats a value only with the proof that it has checked, signatures included (TM1). */
+/** An honest proposer re-proposes a value only with a proof that it has verified, signatures included (TM1). */
 const falseProof: Offence = {
   id: 'E15',
   title: 'a proposal with a false proof',

@@ -205,7 +205,7 @@ function onStart(tm: Tendermint, durable: DurableState): void {
   resendStatements(tm);
 }
 
-/** After a sleep, lets the timers start anew and repeats its statements. Our addition (K13). */
+/** After the host was suspended, resets the timers and resends the replica's statements. Our addition (K13). */
 function onWake(tm: Tendermint): void {
   cancelTimers(tm);
   tm.state.progressAtTimer = null;

@@ -197,7 +197,7 @@ export function sign(tm: Tendermint, body: RoundStatement): void {
   send(tm, setting.voters, messageOf(tm, body));
 }
 
-/** The statement with what travels beside it: the batch of a proposal, or the proof behind a precommit (TM14). */
+/** Wraps a statement in a message, with the batch for a proposal, or the proof of lock for a precommit (TM14). */
 function messageOf(tm: Tendermint, body: RoundStatement): TendermintMessage {
   const { self, current } = tm.state;
   switch (body.kind) {

@@ -26,7 +26,7 @@ export * from '#protocols/shared/slots/rules.ts';
 export type Rules = typeof import('./rules.ts');
 type Voters = Pick<SlotSetting, 'voters'>;
 
-/** The replicas take turns, with every height and every round. Heights count from 1, so the first replica begins. */
+/** The proposer rotates with every height and every round. The first voter proposes round 0 of height 1. */
 export function proposerOf(height: number, round: number, { voters }: Voters): ReplicaId {
   const { length } = voters;
   return voters[(((height - 1) % length) + (round % length)) % length] as ReplicaId;

@@ -102,7 +102,7 @@ export interface TendermintState extends SlotState<Decision> {
   /** For each step, the round for which its timer runs; `null` if it does not run. */
   readonly timerRounds: Record<Step, number | null>;
 
-  /** For each other replica the last height that it has decided or is locked in, by its own statements. */
+  /** For each peer, the last height at which it has decided or locked, according to its own statements. */
   readonly peerHeights: Map<ReplicaId, number>;
   /** This replica has asked for the decisions below this height. */
   requestedBelow: number;
@@ -114,7 +114,7 @@ export interface TendermintState extends SlotState<Decision> {
 
 export type TendermintEffect = Effect<TendermintMessage, TendermintNote>;
 
-/** What the handlers of one replica share. */
+/** The context that all handlers of one replica share. */
 export interface Tendermint extends SlotsCore<Decision> {
   readonly state: TendermintState;
   readonly rules: Rules;

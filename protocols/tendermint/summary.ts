@@ -215,9 +215,9 @@ export function messagesPer(
     : { PREVOTE: others * others, PRECOMMIT: others * others };
 }
 
-/** A height needs one round. The votes for nil and the messages of later rounds are counted separately. */
+/** Classifies messages for the message counts. Nil votes and the messages of extra rounds are counted separately. */
 class TendermintClassifier implements MessageClassifier<TendermintMessage> {
-  /** By type and receiver: the last height that had such a message. */
+  /** For each message type and receiver, the last height at which that message was sent. */
   readonly #sent = new Map<string, number>();
   #answersStatus = false;
 

@@ -86,7 +86,7 @@ const terms: Terms = {
   },
 };
 
-/** The backups wait the full timeout for their primary, and the shortest for each absent one after it (VR11). */
+/** Backups wait the longest timeout for a failed primary, then the shortest for each absent successor (VR11). */
 function waitTicks(outage: Outage): Ticks {
   const { electionTicksMin, electionTicksMax } = outage.timing;
   const absent = absentInARow(outage, outage.leader);

@@ -127,7 +127,7 @@ const viewsSchema = v.pipe(
   v.check(([view, lastNormal]) => lastNormal <= view),
 );
 
-/** A backup continues in its view, and a primary changes to the next (VR20). A view change goes on too (VR21). */
+/** Recovers from disk. A backup stays in its view, a primary moves to the next (VR20), a view change resumes (VR21). */
 function restartFromDisk(vr: Vr, durable: DurableState): void {
   const { state, rules } = vr;
   const views = durable.get('view');

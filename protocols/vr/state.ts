@@ -52,7 +52,7 @@ export interface ViewChanging {
   rankedOffers: readonly LogOffer[];
   /** The replicas whose log the new primary chose, but that did not respond when it fetched the rest (VR9). */
   readonly unreachable: Set<ReplicaId>;
-  /** Whether the primary of this view has been heard to take part in it (VR11). */
+  /** Whether a message has shown that the new primary takes part in this view change (VR11). */
   isPrimaryHeard: boolean;
 }
 
@@ -78,7 +78,7 @@ export interface VrState extends LogState {
    * write with the log.
    */
   lastNormal: number;
-  /** The replicas that have asked for the next view since this replica last heard its primary (VR12). */
+  /** The replicas that have asked for the next view since this replica's last message from its primary (VR12). */
   readonly nextViewVotes: Set<ReplicaId>;
   /** How many view changes failed despite a live primary since the last normal status. It drives backoff (VR11). */
   timedOutViews: number;

@@ -66,7 +66,7 @@ function roleOf({ role, self, nextViewVotes }: Readonly<VrState>): ReplicaSummar
   return role.name === 'leader' || role.name === 'stopped' ? role.name : 'follower';
 }
 
-/** The replicas that ask for the same view, or have offered it their logs. */
+/** The replicas that ask for the same next view as this replica, or have offered their logs to it. */
 function supportersOf({ role, self, nextViewVotes }: Readonly<VrState>): ReplicaId[] {
   if (nextViewVotes.has(self)) return [...nextViewVotes];
   return role.name === 'changing' ? [...new Set([self, ...role.offers.keys()])] : [];

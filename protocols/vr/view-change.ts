@@ -60,7 +60,7 @@ export function onStartViewChange(
   else if (viewOfSender === state.currentTerm) addVoteForNextView(vr, from);
 }
 
-/** `from` takes part in the change to the current view (VR11). If it is the new primary, it gets the full timeout. */
+/** If `from` is the new primary, records that it takes part in the view change, and gives it the full timeout (VR11). */
 function markIfPrimaryHeard(vr: Vr, from: ReplicaId): void {
   const { role, currentTerm: view, voters } = vr.state;
   if (role.name !== 'changing' || role.isPrimaryHeard) return;

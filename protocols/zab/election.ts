@@ -28,7 +28,7 @@ import {
 export function startElection(zab: Zab, reason: ReasonOf<ZabNote, 'looking'>): void {
   const { state } = zab;
   const looking = initialLooking();
-  // If its last election produced no established leader, it now votes for others only by invitation (ZB10).
+  // If the last election established no leader, this replica now votes for others only by invitation (ZB10).
   looking.needsInvitation = state.phase !== 'broadcast' && reason !== 'started';
   const { role } = state;
   if (reason === 'no-leader' && role.name === 'follower' && role.transfer)
@@ -89,7 +89,7 @@ function answerVote(zab: Zab, to: ReplicaId, peerVote: Message<'Vote'>): void {
   if (!peerVote.isAnswer) send(zab, [to], { type: 'Vote', ...zab.state.vote, isAnswer: true });
 }
 
-/** A replica joins the newest round, and repeats the best vote that it has heard in it (ZB0). */
+/** Counts a peer's vote. The replica joins the newest round, and adopts the best vote received in it (ZB0). */
 function countVote(zab: Zab, looking: Looking, from: ReplicaId, peerVote: Message<'Vote'>): void {
   const { state } = zab;
   const { round, candidate } = peerVote;
@@ -147,7 +147,7 @@ export function onInvitation(zab: Zab, from: ReplicaId, message: Message<'Invita
   if (state.vote.candidate === from) confirmMajority(zab, looking);
 }
 
-/** The followers of a candidate need not hear each other, so its invitation stands for their votes. */
+/** Takes a candidate's invitation as proof of its majority, since its followers may not reach each other. */
 function confirmMajority(zab: Zab, looking: Looking): void {
   if (!hasMajority(zab, looking)) armTimer(zab, 'quiet');
   looking.isMajorityConfirmed = true;
@@ -158,7 +158,7 @@ export function supportersOf({ vote }: ZabState, { votes }: Looking): ReplicaId[
   return [...votes.keys()].filter((id) => votes.get(id) === vote.candidate);
 }
 
-/** Whether its candidate has a majority, by votes or by invitation. */
+/** Whether this replica's candidate has a majority, as shown by votes or by an invitation. */
 export function hasMajority({ state, context }: Zab, looking: Looking): boolean {
   if (looking.isMajorityConfirmed) return true;
   return supportersOf(state, looking).length >= majority(context.voters.length);

@@ -1,4 +1,4 @@
-/** Phases 1 to 3 at a follower (§IV of the paper, the steps that begin with f). It hears only its own leader. */
+/** Phases 1 to 3 at a follower (§IV of the paper, the steps that begin with f). It handles only its leader's messages. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import {
   addPart,
@@ -108,7 +108,7 @@ export function resumeTransfer(zab: Zab, follower: Follower, message: Message<'N
   onNewLeader(zab, follower, message);
 }
 
-/** Up to this index, its log is known to equal the history of the leader that sent `message`. */
+/** The last index up to which this follower's log is known to match that of the leader that sent `message`. */
 function lastSharedIndex(state: ZabState, message: Message<'NewLeader'>): number {
   // A log with this `currentEpoch` is a prefix of the leader's, and was acknowledged: a late message must not shorten it.
   if (state.currentEpoch === message.epoch) return lastIndexOf(state.log);

@@ -56,7 +56,7 @@ function hasChosenEpoch({ context }: Zab, leader: ProspectiveLeader | Leader): b
   return isMajority(new Set(leader.acceptedEpochs.keys()), context.voters);
 }
 
-/** §IV, step ℓ.1.1: with the accepted epochs of a majority, it proposes a new epoch above all of them (ZB1). */
+/** §IV, step ℓ.1.1: once the leader knows the accepted epochs of a majority, it proposes a higher epoch (ZB1). */
 export function onFollowerInfo(
   zab: Zab,
   leader: ProspectiveLeader | Leader,
@@ -144,7 +144,7 @@ export function onGetHistory(
   sendHistory(zab, from, request.wanted);
 }
 
-/** §IV, step ℓ.2.2: a majority holds its history, so all of it is committed, and it begins to serve (ZB5, ZB9). */
+/** §IV, step ℓ.2.2: a majority holds the leader's history, so the leader commits it and starts to serve (ZB5, ZB9). */
 function becomeLeader(zab: Zab, prospective: ProspectiveLeader): void {
   const { state } = zab;
   const epoch = state.currentTerm;

@@ -21,7 +21,7 @@ import {
   logPositionSchema,
 } from '#protocols/shared/log/messages.ts';
 
-/** Enough to compare two histories. `currentEpoch` is the last epoch whose leader supplied the history. */
+/** The summary by which histories are compared. `currentEpoch` is the last epoch whose leader supplied the history. */
 const history = v.strictObject({ currentEpoch: count, lastZxid: logPositionSchema });
 export type History = Frozen<v.InferOutput<typeof history>>;
 

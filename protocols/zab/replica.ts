@@ -167,7 +167,7 @@ function onReceive(zab: Zab, from: ReplicaId, message: ZabMessage): void {
 type ToLeader = Message<'FollowerInfo' | 'AckEpoch' | 'GetHistory' | 'AckNewLeader' | 'Ack'>;
 
 function receiveAsLeader(zab: Zab, from: ReplicaId, message: ToLeader): void {
-  // The sender may have finalized the election before this replica, its candidate, did.
+  // The sender voted for this replica, and may have finalized the election first.
   if (message.type === 'FollowerInfo' && isWinning(zab)) beginDiscovery(zab);
   const { role } = zab.state;
   if (role.name !== 'prospect' && role.name !== 'leader') return;

@@ -25,7 +25,7 @@ export type Vote = Omit<Message<'Vote'>, 'type' | 'isAnswer'>;
 /** Phase 0; ZooKeeper calls this state LOOKING. */
 export interface Looking {
   readonly name: 'looking';
-  /** The candidate of each replica in this round, its own included. */
+  /** The candidate that each replica votes for in this round, including this replica. */
   readonly votes: Map<ReplicaId, ReplicaId>;
   /** Set after a failed election: the replica then votes for another candidate only on its invitation (ZB10). */
   needsInvitation: boolean;
@@ -147,7 +147,7 @@ export function armTimer({ context, effects }: Zab, timer: Timer): void {
   effects.push({ type: 'setTimer', timer, ticksMin: ticks, ticksMax: ticks });
 }
 
-/** Every role begins without timers, and without a leader for clients. */
+/** Switches to `role`. It cancels all timers, and clears the leader that clients are directed to. */
 export function changeRole({ state, effects }: Zab, role: ZabState['role']): void {
   for (const timer of timers) effects.push({ type: 'cancelTimer', timer });
   state.role = role;

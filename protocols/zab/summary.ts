@@ -28,7 +28,7 @@ export function summarize(state: Readonly<ZabState>): ReplicaSummary {
   };
 }
 
-/** The replicas that vote for this one, or have promised it its epoch. */
+/** The replicas that vote for this replica, or have promised to follow it in its new epoch. */
 function votesFor(state: Readonly<ZabState>): ReplicaId[] {
   const { role, vote, self } = state;
   if (role.name === 'looking' && vote.candidate === self) return supportersOf(state, role);

@@ -1,6 +1,4 @@
-/**
- * What the processes of one signaling server send each other. They trust each other, but still check what they read.
- */
+/** The messages between the processes of one signaling server. They trust each other, but still validate input. */
 import * as v from 'valibot';
 import { signedPolicySchema, shortIdsSchema, type RoomIdentity } from '../rules/signed-policy.ts';
 import type { DirectoryEvent } from '../rules/directory.ts';
@@ -77,7 +75,7 @@ const roomMessageSchema = v.variant('type', [
   v.strictObject({ type: v.literal('event'), event: directoryEventSchema }),
   /** The process `from` has subscribed, and requests the rooms with this code. */
   v.strictObject({ type: v.literal('ask'), from: processSchema }),
-  /** The answer: those rooms at the time of the request. Empty: the sender has none either. */
+  /** The reply to `ask`: the rooms with this code at the time of the request; empty if the sender has none. */
   v.strictObject({
     type: v.literal('state'),
     to: processSchema,

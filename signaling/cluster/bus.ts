@@ -11,7 +11,7 @@ export interface RoomBus {
   readonly status: BusStatus;
   /** To be called once, before anything else. */
   start(events: BusEvents): void;
-  /** Receives what is published on `topic`. `listening` is called once that has begun. */
+  /** Subscribes to `topic`. `listening` is called once the subscription is active. */
   listen(topic: string, receive: (text: string) => void, listening: () => void): void;
   leave(topic: string): void;
   /**
@@ -21,7 +21,7 @@ export interface RoomBus {
   publish(topic: string, text: string, reached?: (processes: number) => void): void;
   /** Sends `bytes` to one process; `reached` gets whether it is connected. */
   sendTo(process: string, bytes: Buffer, reached: (isReached: boolean) => void): void;
-  /** Notifies the others, and disconnects. */
+  /** Tells the other processes that this one is leaving, and disconnects. */
   close(): Promise<void>;
 }
 

@@ -29,7 +29,7 @@ const heartbeatChannel = `${prefix}processes`;
 const channelOf = (process: string): string => `${prefix}process/${process}`;
 const missedBeatsMax = 3;
 const reconnectMsMax = 2_000;
-/** Bytes on the way to Redis. More than this means that it does not keep up. */
+/** The limit on bytes queued for Redis. Exceeding it means that Redis does not keep up. */
 const pendingBytesMax = 64 * 1_048_576;
 /** Lost processes that are remembered, to notice their return. */
 const lostMax = 1_024;
@@ -92,7 +92,7 @@ export class RedisBus implements RoomBus {
       try {
         this.#receive(channel.toString('utf8'), message);
       } catch (error) {
-        // Otherwise the messages behind it in the same read would be lost.
+        // Do not rethrow, or the later messages of the same socket read would be lost.
         this.#log.error('Skipped a message of the bus after an internal error:', error);
       }
     });
@@ -108,7 +108,7 @@ export class RedisBus implements RoomBus {
   listen(topic: string, receive: (text: string) => void, listening: () => void): void {
     this.#topics.set(topic, receive);
     if (this.#state !== 'up') return listening();
-    // If the connection breaks meanwhile, all other processes are given up anyway.
+    // Continue even if this fails: when the connection breaks, all other processes count as lost anyway.
     this.#subscriber.subscribe(prefix + topic).then(listening, listening);
   }
 
@@ -169,7 +169,7 @@ export class RedisBus implements RoomBus {
     }
     if (this.#currentState() !== 'subscribing') return;
     this.#state = 'up';
-    // Topics that were added or left meanwhile.
+    // Catch up on the topics that were added or left while the subscription was pending.
     for (const topic of this.#topics.keys()) {
       if (!topics.includes(topic)) this.#subscriber.subscribe(prefix + topic).catch(noop);
     }

@@ -35,7 +35,7 @@ import { mergeRoomSnapshot, roomFromSnapshot, roomSnapshotOf } from './room-snap
 export interface ReplicationOptions {
   readonly directory: RoomDirectory;
   readonly bus: RoomBus;
-  /** Monotonic, in milliseconds. */
+  /** Reads a monotonic clock, in milliseconds. */
   readonly now: () => number;
   /** Starts a timer, and returns a function that cancels it. */
   readonly after: (ms: number, run: () => void) => () => void;
@@ -52,9 +52,9 @@ export interface ReplicationOptions {
   readonly isInUse: (code: string) => boolean;
 }
 
-/** This process has asked the others for their rooms with one code. */
+/** A pending request to the other processes for their rooms with one code. */
 interface SyncRequest {
-  /** Messages since we asked; `null`: our own request has not come back yet. */
+  /** The messages received after our request; `null` until the bus has delivered that request back to us. */
   buffered: RoomBusMessage[] | null;
   /** Answers to wait for; `null` while unknown. */
   expected: number | null;
@@ -152,7 +152,7 @@ export class RoomReplication {
       request.buffered = [];
       return this.#countAnswers(code, request);
     }
-    // The answers include everything that came before our request.
+    // Skip the messages that were ordered before our request: the snapshots in the answers include them.
     if (request.buffered === null) return;
     if (message.type !== 'state') return void request.buffered.push(message);
     if (message.to !== self) return;

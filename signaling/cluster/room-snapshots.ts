@@ -55,7 +55,7 @@ export function roomFromSnapshot(code: string, state: RoomSnapshot, now: number)
   room.newcomers = { ...state.newcomers };
   for (const present of state.present) addRoomMember(room, present);
   for (const guest of state.hall) addHallGuest(room, guest);
-  // In the sender's order, so that all processes forget the same name next.
+  // Reinsert the names in the snapshot's order, so that all processes evict the same name next.
   for (const [id, known] of state.known) {
     room.known.delete(id);
     room.known.set(id, known);

@@ -39,7 +39,7 @@ export const httpServerOptions = {
   requireHostHeader: false,
 } as const;
 
-/** Identifies a connection. The socket object cannot: with TLS, a request has another one than `connection`. */
+/** Identifies a connection by address and port. With TLS, a request and the `connection` event have different sockets. */
 const connectionKeyOf = ({ remoteAddress, remotePort }: Socket): string =>
   `${remoteAddress} ${remotePort}`;
 

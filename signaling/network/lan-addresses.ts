@@ -21,7 +21,7 @@ const kindsByName: readonly (readonly [RegExp, NetworkKind])[] = [
   [/^(en|eth|em\d|usb|bond|br\d)/i, 'physical'],
 ];
 
-/** Windows calls many of these just `Ethernet 2`, and WSL calls its own `eth0`. */
+/** Interface kinds by MAC prefix. Names are not enough: Windows often says `Ethernet 2`, and WSL says `eth0`. */
 const kindsByMac: readonly (readonly [RegExp, NetworkKind])[] = [
   // TAP-Windows, Cisco, Fortinet, GlobalProtect
   [/^(00:ff|00:05:9a|00:09:0f|02:50:41)/, 'vpn'],
@@ -67,7 +67,7 @@ export function rankAddresses(
 /** Reserved for documentation (RFC 5737), so only the default route leads there. */
 const routeProbeAddress = '203.0.113.1';
 
-/** Connecting a UDP socket chooses a route, and sends nothing. */
+/** Finds the source address of the default route. Connecting a UDP socket selects a route, but sends nothing. */
 async function findRoutedAddress(): Promise<string | null> {
   const socket = createSocket('udp4');
   try {
@@ -109,7 +109,7 @@ export const lanAddressesOf = (
     kind,
   }));
 
-/** Node has no event for a change of network, so we look this often. */
+/** The polling interval for network addresses, since Node has no event for a change of network. */
 const refreshMs = 3_000;
 
 export interface AddressWatcher {

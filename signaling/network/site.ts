@@ -1,4 +1,4 @@
-/** The built page, `/health`, `/metrics` and `/addresses`. */
+/** Serves the built page, `/health`, `/metrics` and `/addresses` over HTTP. */
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
@@ -38,7 +38,7 @@ const securityHeaders = {
   'Cross-Origin-Resource-Policy': 'same-origin',
   'Permissions-Policy': 'camera=(), microphone=(), geolocation=()',
 };
-/** Over plain HTTP, browsers ignore these, and complain. */
+/** The response headers for HTTPS. Over plain HTTP, browsers would ignore the extra ones and log a warning. */
 const httpsHeaders = {
   ...securityHeaders,
   // Half a year.
@@ -115,7 +115,7 @@ export function createSiteHandler({
   };
 }
 
-/** Safari plays a video only from a server that answers ranges. sirv would throw at one that ends before it starts. */
+/** Whether sirv can serve this `Range` header: it throws on a reversed range. Safari needs ranges to play video. */
 function isSimpleRange(range = ''): boolean {
   const [, first, last] = /^bytes=(\d{1,9})-([1-9]\d{0,8})?$/.exec(range) ?? [];
   return first !== undefined && Number(first) <= Number(last ?? first);
@@ -149,9 +149,9 @@ const clientWorkerPattern = /\/client\.worker\b[^/]*$/;
 /** The workers that can run a person's file also fetch and compile the sandbox. No policy allows `eval`. */
 const sandboxPolicy = `${webAssemblyPolicy}; connect-src 'self'`;
 export const sandboxWorkerPattern = /\/(replica|replay|step|judge|trial)\.worker\b[^/]*$/;
-/** The service worker copies our files. */
+/** The service worker may fetch only our own files, which it caches. */
 const serviceWorkerPolicy = "default-src 'none'; connect-src 'self'";
-/** The page has its policy in its `<head>`. This part works only as a header. */
+/** The page's Content Security Policy is in its `<head>`, but `frame-ancestors` works only as a header. */
 const pagePolicy = "frame-ancestors 'none'";
 
 /** Anybody may frame this document. The sandbox gives it an origin of its own, so it cannot reach keys or seats. */

@@ -10,7 +10,7 @@ import {
 } from '../rules/token-bucket.ts';
 
 export const socketQuotaLimits = {
-  /** A full room with a full hall, and some smaller rooms. */
+  /** Enough sockets for a full room with a full hall, and some smaller rooms. */
   perAddressMax: 2_048,
   /**
    * An address gets another socket only while it holds less than this fraction of the server's free capacity. So it
@@ -34,7 +34,7 @@ export interface SocketQuotaOptions<T> {
   readonly isInRoom: (holder: T) => boolean;
   /** Closes the socket of `holder`, which is in no room, at once. */
   readonly evict: (holder: T) => void;
-  /** Monotonic, in ms. */
+  /** Reads a monotonic clock, in ms. */
   readonly now: () => number;
 }
 

@@ -11,9 +11,9 @@ import { WebSocketServer, type WebSocket } from 'ws';
 import { signalingLimits } from '../rules/messages.ts';
 import { workCostsInBytes, type SocketMeter } from '../server/budgets.ts';
 
-/** The budgets are checked after each slice. It holds at most 85 frames. */
+/** A socket is read in slices of this size, at most 85 frames. Rate limits are checked after each slice. */
 const sliceBytes = 512;
-/** A turn ends after this cost: one relayed frame of the largest size, or 32 small ones. */
+/** The cost after which a socket yields to the next: one relayed frame of the largest size, or 32 small ones. */
 const turnCost = 16_384;
 /** Stops messages made of thousands of empty fragments. Browsers send ours in one or two. */
 const fragmentsMax = 32;
@@ -42,7 +42,7 @@ export class SocketScheduler {
   readonly #queues = new Map<string, (() => void)[]>();
   #isScheduled = false;
 
-  /** Completes the handshake, unless it is invalid. `opened` returns the meter that pays for the socket. */
+  /** Completes the WebSocket handshake, if it is valid. `opened` returns the meter that rate-limits the socket. */
   accept(upgrade: UpgradeRequest, opened: (socket: WebSocket) => SocketMeter): void {
     this.#handshake(upgrade, (socket) => {
       const meter = opened(socket);
@@ -71,7 +71,7 @@ export class SocketScheduler {
     this.#server.handleUpgrade(request, stream, head, (socket) => {
       // Without a listener, an unreadable frame would end the process. The close event follows.
       socket.on('error', () => undefined);
-      // `ws` would parse all that is unread when the connection breaks.
+      // Discard unread bytes when the connection closes, or `ws` would parse them all.
       stream.prependOnceListener('close', () => void stream.removeAllListeners('data').read());
       opened(socket);
     });

@@ -29,7 +29,7 @@ const senderPortMin = 1_024;
 const pruneEveryMs = 20_000;
 
 export interface StunServer {
-  /** Where it listens; `0.0.0.0` for all addresses. */
+  /** The address at which the STUN server listens; `0.0.0.0` for all addresses. */
   readonly address: string;
   readonly port: number;
   close(): void;
@@ -58,7 +58,7 @@ export function serveStunOn(socket: Socket): StunServer {
     try {
       socket.send(answer, from.port, from.address, () => undefined);
     } catch {
-      // The tab asks again.
+      // Ignore a failed send, because the browser retries its request.
     }
   });
   socket.on('error', () => undefined);

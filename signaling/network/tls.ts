@@ -10,7 +10,7 @@ import { httpServerOptions } from './connections.ts';
 export interface TlsFiles {
   /** The certificate, followed by those of its chain. */
   readonly cert: string;
-  /** Its private key, without a passphrase. */
+  /** The certificate's private key, without a passphrase. */
   readonly key: string;
 }
 

@@ -33,18 +33,18 @@ export const emptyRoomKeptMs = 30 * 60_000;
 export const roomsPerCodeMax = 8;
 
 export interface RoomDirectory {
-  /** By code and founder. */
+  /** All rooms, keyed by code and founder. */
   readonly rooms: Map<string, SignalingRoom>;
   /** The same rooms by their code alone. No list is empty. */
   readonly byCode: Map<string, readonly SignalingRoom[]>;
   readonly roomsMax: number;
-  /** Whether its rooms have halls. Only a server can pass on a hall's frames. */
+  /** Whether rooms may have halls. Only a server can relay a hall's frames. */
   readonly hasHalls: boolean;
 }
 
 interface EventBase extends RoomIdentity {
   readonly connection: ConnectionId;
-  /** By the clock of the process that has the connection, ms since 1970. */
+  /** The time of the event in ms since 1970, by the clock of the process that has the connection. */
   readonly at: number;
 }
 

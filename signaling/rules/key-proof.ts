@@ -14,7 +14,7 @@ import { keyProofText, type PresentMember } from './messages.ts';
 /** Whether an Ed25519 signature is valid. It may throw for a malformed key. */
 export type SignedTextVerifier = (signed: SignedText) => boolean;
 
-/** For a tab that hosts signaling. The server has a faster one. */
+/** Verifies a signature in JavaScript, for a tab that hosts signaling. The server has a faster verifier. */
 export const verifyWithNoble: SignedTextVerifier = ({ publicKey, text, signature }) =>
   ed25519.verify(hexToBytes(signature), utf8ToBytes(text), hexToBytes(publicKey));
 

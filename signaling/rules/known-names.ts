@@ -2,7 +2,7 @@
 import { nameSkeletonsOf } from './names.ts';
 
 export interface KnownName {
-  /** The first name of this key. It gets no other one in this room. */
+  /** The name with which this key first entered. The key cannot change its name in this room. */
   readonly name: string;
   /** `false`: the person has left or was expelled, and others may take the name. */
   readonly holdsName: boolean;

@@ -1,7 +1,7 @@
-/** What `/addresses` tells a page on the server's own machine. */
+/** The network addresses that `/addresses` reports to a page on the server's own machine. */
 import * as v from 'valibot';
 
-/** In the order in which guests are likely to reach them. */
+/** The kinds of network interfaces. Those that guests are most likely to reach come first. */
 export const networkKinds = ['wifi', 'physical', 'unknown', 'virtual', 'vpn', 'linkLocal'] as const;
 export type NetworkKind = (typeof networkKinds)[number];
 

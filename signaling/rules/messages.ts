@@ -113,7 +113,7 @@ export const linkedMembersSchema = v.pipe(
 /** The build of a tab, such as `0.4.0+5f0c2a91d7e4`. The server only compares versions, and shows them to nobody. */
 export const buildVersionSchema = v.pipe(v.string(), v.regex(/^[\w.+-]{0,64}$/));
 
-/** The fields of every entry. */
+/** The fields that all entry requests share: `create`, `join` and `resume`. */
 const entryFields = {
   member: memberSchema,
   proof: signatureSchema,
@@ -127,7 +127,7 @@ export const messageToServerSchema = v.variant('type', [
   v.strictObject({
     type: v.literal('join'),
     code: roomCodeSchema,
-    /** From the link. Absent if the code was typed: only such entries are slowed after wrong codes. */
+    /** The founder's id from the link. Absent for a typed code: only those requests are throttled after wrong codes. */
     founder: v.exactOptional(memberIdSchema),
     /** The sender has wiped its disk. At a locked door it waits for approval, and is not refused. */
     wiped: v.exactOptional(v.literal(true)),
@@ -232,7 +232,7 @@ export const messageToTabSchema = v.variant('type', [
     /** Whether the members of a room get a TURN server. */
     hasTurn: v.boolean(),
   }),
-  /** For members only, before `joined`, and again before the credentials expire. Replaces the previous one. */
+  /** TURN credentials, for members only. Sent before `joined`, and again to replace them before they expire. */
   v.strictObject({ type: v.literal('turn'), iceServers: iceServersSchema }),
   v.strictObject({
     type: v.literal('joined'),
@@ -251,7 +251,7 @@ export const messageToTabSchema = v.variant('type', [
     type: v.literal('inHall'),
     code: roomCodeSchema,
     founder: memberIdSchema,
-    /** As in `joined`. */
+    /** The current list of deputies, if it has ever changed, as in `joined`. */
     delegation: v.exactOptional(delegationSchema),
     /** Sent to a former member, as proof that a facilitator has moved it to the hall. */
     policy: v.exactOptional(signedPolicySchema),

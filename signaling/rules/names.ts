@@ -57,7 +57,7 @@ export const nameSchema = v.pipe(
 /** The error message for an invalid name. */
 export const nameRuleText = `A name has up to ${nameLimits.lettersMax} letters, of any script. Type yours.`;
 
-/** What somebody typed as a name; `null` if it cannot be one. */
+/** Cleans and validates a typed name; `null` if it is invalid. */
 export function parseName(typed: string): string | null {
   const name = v.safeParse(nameSchema, typed);
   return name.success ? name.output : null;
@@ -65,7 +65,7 @@ export function parseName(typed: string): string | null {
 
 /** Splits a name into what readers see as letters: a joined emoji or an accented vowel is one. */
 export function graphemesOf(name: string): string[] {
-  // Firefox has it since version 125.
+  // Firefox has `Intl.Segmenter` only since version 125.
   if (!('Segmenter' in Intl)) return [...name];
   return Array.from(new Intl.Segmenter().segment(name), ({ segment }) => segment);
 }

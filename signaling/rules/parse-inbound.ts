@@ -13,7 +13,7 @@ function hasPrototypeKey(value: unknown, depth = 0): boolean {
   return Object.values(value).some((inner) => hasPrototypeKey(inner, depth + 1));
 }
 
-/** The longest policy has some 600 values, and a batch of 128 guests some 640. */
+/** The most JSON values in one message. The longest policy has about 600, and a batch of 128 guests about 640. */
 const valuesMax = 1_024;
 
 /**

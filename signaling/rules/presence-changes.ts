@@ -7,7 +7,7 @@ export interface PresenceChanges<Person> {
   readonly left: string[];
 }
 
-/** No batch is empty, so there is none if nobody came or left. */
+/** Splits arrivals and departures into non-empty batches. Returns no batch if nobody came or left. */
 export function batchPresenceChanges<Person>({
   came,
   left,

@@ -77,7 +77,7 @@ export interface SignalingRoom extends RoomIdentity {
 /** Stops Sybil identities from filling the memory with the names of former members. */
 export const knownNamesMax = 4 * signalingLimits.membersPerRoomMax;
 
-/** Each hall guest raises the limit by two: its own name, and that of a former guest. */
+/** The limit on remembered names. Each hall guest raises it by two: its own name, and that of a former guest. */
 export const knownNamesMaxFor = (guests: number): number => knownNamesMax + 2 * guests;
 
 export function createRoom(

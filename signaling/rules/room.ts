@@ -40,7 +40,7 @@ const hallEntryCost = 1 / 16;
 const errorOf = { removed: 'removed', locked: 'room-locked' } as const;
 
 interface Entry {
-  /** Whether the tab says that it was in before. */
+  /** Whether the tab claims to have been in this room before. */
   readonly how: 'new' | 'returning';
   /** Whether the tab sent a policy. If so, it was a member and may still have links. */
   readonly followsPolicy?: boolean;
@@ -89,7 +89,7 @@ function decideEntry(
   const { member, connection, version } = arrival;
   const admission = admissionAt(room, arrival);
   if (admission === 'removed' || admission === 'locked') {
-    // A policy reveals the founder's id and who is on the list: strangers get none.
+    // Only returning tabs get the policy, because it reveals the founder's id and the door's lists.
     return errorOutput(
       connection,
       errorOf[admission],
@@ -188,7 +188,7 @@ function admitToHall(room: SignalingRoom, person: RoomPresence, now: number): Ro
   return [...outgoing, ...addHallGuest(room, person), { to: connection, message }];
 }
 
-/** What a member or a guest learns of its room. */
+/** The room's details that a member or a hall guest receives on entry. */
 function roomInfoOf({
   code,
   founder,

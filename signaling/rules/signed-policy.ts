@@ -19,17 +19,17 @@ import { isAcceptableKey, memberIdOf } from '#protocols/shared/contract/keys.ts'
 
 /** With these limits the longest policy has 53 kB, and fits into one message to the signaling server. */
 export const policyLimits = {
-  /** In a room that is split into groups, each facilitator keeps a link with everybody. */
+  /** Deputies are few, because in a room that is split into groups, each facilitator links with everybody. */
   deputiesMax: 4,
   /** Four times a full room: the list also has the people who have left. */
   admittedMax: 256,
-  /** A full hall, and a third more who have left. */
+  /** Enough for a full hall, plus a third more for guests who have left. */
   admittedGuestsMax: 2_000,
   /** Equals the most members that a room can have. */
   hallMembersMax: 64,
   /** Sybil identities can overflow any deny list. The door then switches to `allowListOnly`. */
   removedMax: 256,
-  /** The founder begins a new edition when a deputy has used up the numbers. */
+  /** The highest policy number. If a deputy reaches it, the founder starts a new edition of the delegation. */
   numberMax: 2 ** 32 - 1,
 } as const;
 
@@ -100,14 +100,14 @@ export const initialOpenDoor: Door = {
 
 export const signedPolicySchema = v.strictObject({
   delegation: delegationSchema,
-  /** Counts from 0 in each edition of the delegation. */
+  /** The policy's sequence number. It restarts at 0 in each edition of the delegation. */
   number: v.pipe(countSchema, v.maxValue(policyLimits.numberMax)),
   door: doorSchema,
   /** SHA-256 of the room config: all other settings of the facilitators. The server never sees them. */
   roomConfig: hexSchema(64),
   /** The public key of the founder or of a deputy. */
   signerKey: hexSchema(64),
-  /** That key's signature of {@link policyText}. */
+  /** The signature of {@link policyText} by `signerKey`. */
   signature: hexSchema(128),
 });
 export type SignedPolicy = v.InferOutput<typeof signedPolicySchema>;
@@ -172,7 +172,7 @@ export function policyOutranks(a: SignedPolicy, b: SignedPolicy | null): boolean
     a.delegation.edition - b.delegation.edition ||
     a.number - b.number ||
     Number(isByFounder(a)) - Number(isByFounder(b));
-  // Two deputies may sign at the same moment. All members must follow the same one.
+  // Break a tie by the text, so that all members pick the same policy when two deputies sign concurrently.
   return difference === 0 ? policyText(a) > policyText(b) : difference > 0;
 }
 

@@ -26,11 +26,11 @@ export const signalingRates = {
   entriesPerSocket: { burst: 12, perSecond: 0.5 },
   /** Allows four times a full room at once. Limits Sybil identities, each of which costs every tab a connection. */
   newcomersPerRoom: { burst: 256, perSecond: 2 },
-  /** 63 links with about ten messages each, twice. Stops a tab that floods its room. */
+  /** The burst lets a member set up 63 links twice, at about ten messages each. Stops a tab that floods its room. */
   messagesPerMember: { burst: 2_000, perSecond: 100 },
   /** Bytes from one member (budgets.ts). The burst allows a relayed snapshot of 4 MiB; a replica needs a few KiB/s. */
   bytesPerMember: { burst: 10 * 1_048_576, perSecond: 1_048_576 },
-  /** Eight members at their limit, or 64 that relay 12,000 small frames a second. Stops a room of flooders. */
+  /** Allows eight members at their own limit, or 64 that relay 12,000 small frames a second. Stops a room of flooders. */
   bytesPerRoom: { burst: 64 * 1_048_576, perSecond: 8 * 1_048_576 },
   /**
    * As fast as one room, because a whole room may share an address. The burst lets a full hall enter at once. Limits a
@@ -55,7 +55,7 @@ export const signalingRates = {
   bytesOfServer: { burst: 256 * 1_048_576, perSecond: 32 * 1_048_576 },
   /** Evictions of idle sockets (socket-quota.ts). The burst allows a full room at once; more counts as a flood. */
   evictionsPerAddress: { burst: 64, perSecond: 16 },
-  /** 1,500 browsers load a hundred files each. Stops requests in a loop. */
+  /** HTTP requests. The burst lets 1,500 browsers load a hundred files each. Stops requests in a loop. */
   requestsPerAddress: { burst: 150_000, perSecond: 500 },
   /** STUN: a full mesh of 64 in one conference asks some 8,000 times within seconds. Stops reflected floods. */
   bindingsPerAddress: { burst: 20_000, perSecond: 200 },

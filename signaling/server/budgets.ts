@@ -26,7 +26,7 @@ export const workCostsInBytes = {
   frame: 512,
   /** Parsing and validating a JSON message. */
   text: 1_024,
-  /** Stops sockets opened in a loop. */
+  /** Opening a socket. Stops a client that reconnects in a loop. */
   connection: 16_384,
   /** Verifying a signature and its public key. Stops CPU exhaustion by signatures. */
   signature: 65_536,

@@ -34,22 +34,22 @@ export interface ConnectedClient {
   readonly socket: WebSocket;
   readonly address: string;
   readonly counters: ServerCounters;
-  /** 32 hex digits, fresh for each connection: a proof cannot be used twice. */
+  /** The challenge that the tab signs: 32 hex digits, fresh for each connection, so a proof cannot be replayed. */
   readonly nonce: string;
   readonly meter: SocketMeter;
   readonly outbox: SocketOutbox;
   readonly entryBucket: TokenBucket;
   /** Batches the hall's arrivals and departures. Only facilitators receive them. */
   readonly hallUpdates: HallUpdateBatcher;
-  /** Called before it gets `joined` or `inHall`. */
+  /** Called before the client is sent `joined` or `inHall`. */
   readonly onJoined: (joined: JoinedMessage) => void;
-  /** When it connected, ms. */
+  /** The time at which the client connected, in ms. */
   readonly connectedAt: number;
-  /** The room that last let it in, or let it wait; `null` before the first one. */
+  /** The room that last admitted this client or put it on the waiting list; `null` if none has. */
   room: RoomIdentity | null;
   /** Whether an entry request is in progress. It may have to wait for another process. */
   entering: boolean;
-  /** When it last got TURN credentials, ms. */
+  /** The time at which the client last got TURN credentials, in ms. */
   turnIssuedAt: number;
   /** Time of the last sign of life, ms. */
   receivedAt: number;

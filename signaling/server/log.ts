@@ -8,7 +8,7 @@ type Fields = Readonly<Record<string, string | number | boolean>>;
 
 /** Log entries never contain a room's code, a name, a key or a token. Untrusted text belongs in `fields`. */
 export interface ServerLog {
-  /** Normal operation. Only the JSON log has it. */
+  /** Logs an event of normal operation. Only the JSON log records these events. */
   info(event: string, fields?: Fields): void;
   /** A sentence for the operator. */
   warn(message: string, fields?: Fields): void;

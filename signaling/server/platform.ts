@@ -5,7 +5,7 @@ import { SocketScheduler } from '../network/socket-scheduler.ts';
 export interface ServerPlatform {
   /** Monotonic, in ms: a change of the system clock must not disconnect everybody. */
   readonly now: () => number;
-  /** In ms since 1970. Several processes order their events by it. */
+  /** Reads the wall clock, in ms since 1970. Processes that share a room order their events by it. */
   readonly wallClock: () => number;
   /** Calls `run` once, after `ms`. Returns a function that cancels this. The timer keeps no process alive. */
   readonly after: (ms: number, run: () => void) => () => void;

@@ -10,7 +10,7 @@ import type { SignalingRoom } from '../rules/room-state.ts';
 export const roomsPerAddressMax = 512;
 
 export class RoomQuota {
-  /** By address, then by the room's key. */
+  /** The rooms that count against each address's quota, keyed by address and then by room key. */
   readonly #roomsByAddress = new Map<string, Map<string, RoomIdentity>>();
   readonly #counted = new Set<string>();
 
@@ -20,7 +20,7 @@ export class RoomQuota {
     private readonly drop: (room: SignalingRoom) => void,
   ) {}
 
-  /** Counts a room for `address`, unless it counts for one already. The room may not be in the directory yet. */
+  /** Charges a room to `address`, unless some address is charged for it already. It need not be in the directory yet. */
   add(address: string, { code, founder }: RoomIdentity): void {
     const key = roomDirectoryKey({ code, founder });
     if (this.#counted.has(key)) return;

@@ -69,7 +69,7 @@ export class RoomService {
   readonly #options: RoomServiceOptions;
   readonly #quota: RoomQuota;
   readonly #replication: RoomReplication;
-  /** By code: how many entries this process has published and not stepped yet. Never 0. */
+  /** For each room code: the number of entry events that this process has published but not yet applied. Never 0. */
   readonly #pendingEntries = new Map<string, number>();
 
   constructor(options: RoomServiceOptions) {

@@ -52,7 +52,7 @@ import { RoomService } from './room-service.ts';
 import { repeatEvery, nodePlatform, type ServerPlatform } from './platform.ts';
 
 export interface SignalingServerOptions {
-  /** The server whose upgrade requests for `/signal` it takes. */
+  /** The HTTP server whose upgrade requests for `/signal` are handled. */
   readonly server: Server;
   /** What to do with other upgrades: end them, or leave them to others on the same server (Vite's hot reload). */
   readonly otherUpgrades?: 'end' | 'leave';
@@ -83,7 +83,7 @@ export interface SignalingServerOptions {
 export interface SignalingServer {
   stats(): { rooms: number; connections: number; bus: BusStatus };
   readonly registry: Registry;
-  /** Closes all sockets, waits a second at most, and cuts the rest. */
+  /** Closes all sockets gracefully, and terminates those that are still open after one second. */
   close(): Promise<void>;
 }
 

@@ -5,6 +5,6 @@ import type { LayoutLoad } from './$types';
 export const load: LayoutLoad = async ({ route, url }) => {
   if (location.search !== momentQuery || route.id === '/moment/[at]') return;
   location.replace(location.pathname + url.hash);
-  // The router waits for this, and so never shows the route here.
+  // Never resolve, so that the router does not render the route before the page reloads.
   await new Promise(() => undefined);
 };

@@ -145,7 +145,7 @@ const mutator: Mutator<BenOrMessage> = {
   withoutClient: (message) => message,
 };
 
-/** The general lies, with the forecasts that hold here. */
+/** The generic lies that Ben-Or offers, with forecasts adapted to this protocol. */
 const genericForecasts: Readonly<Record<string, LieKind['forecast'] | null>> = {
   [genericLie.silentToAll]: ({ n, liars }) =>
     `It counts as crashed: ${n - liars} of ${n} still answer.`,

@@ -15,7 +15,7 @@ interface Instance {
   /** By phase: the values that honest replicas have reported and proposed. */
   readonly REPORT: Map<number, Set<Bit | null>>;
   readonly PROPOSAL: Map<number, Set<Bit | null>>;
-  /** The earliest decision by proposals. */
+  /** The earliest decision that a replica reached by counting proposals, with its phase. */
   decided: { readonly phase: number; readonly value: Bit } | null;
 }
 
@@ -25,7 +25,7 @@ export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrN
   readonly #instances = new Map<number, Instance>();
   /** The value of every message sent, by sender, instance, phase and kind. */
   readonly #sent = new Map<string, Bit | null>();
-  /** By replica: the last phase of an instance in which it asked for a flip since its start. */
+  /** The instance and phase of each replica's last coin flip, to detect a second one. A crash deletes the entry. */
   readonly #flipped = new Map<ReplicaId, string>();
 
   constructor(diskOf: DiskOf) {

@@ -11,7 +11,7 @@ export function findLivelock(create: (context: ReplicaContext) => BenOrReplica):
   const lasso = findLasso(() => {
     run.exchange(splitVoteOrder);
     run.exchange(splitVoteOrder);
-    // At the start of a phase, the values determine everything that follows.
+    // The replicas' values at the start of a phase determine the rest of the run, so a repeat proves a loop.
     return run.decisions.size > 0 ? null : run.votes.join();
   }, 9);
   if (!lasso) return null;

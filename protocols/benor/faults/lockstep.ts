@@ -1,4 +1,4 @@
-/** Real replicas that take each step together, while an adversary chooses whom each of them hears. */
+/** Runs real replicas in lockstep, while an adversary chooses whose votes each of them receives. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
@@ -8,7 +8,7 @@ import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { BenOrMessage, SignedMessage } from '../messages.ts';
 import type { BenOrReplica } from '../replica.ts';
 
-/** The order in which the replica at `index` hears the others. `votes` are those of this step, by replica index. */
+/** The order of senders whose votes reach the replica at `index`. `votes` has each replica's vote of this step. */
 export type DeliveryOrder = (index: number, votes: readonly (Bit | null)[]) => readonly number[];
 
 /** An adversarial delivery order: each replica first receives a vote that differs from its own, if there is one. */
@@ -53,7 +53,7 @@ export class Lockstep {
     return this.decisions.size === this.#replicas.length;
   }
 
-  /** One step of all replicas. An announcement arrives like a vote of the next step. */
+  /** Delivers one step's votes to all replicas in the given order. A DECIDED arrives like a vote of the next step. */
   exchange(order: DeliveryOrder): void {
     const steps = this.#sent.map(({ length }) => length - 1);
     const { votes } = this;
@@ -65,9 +65,10 @@ export class Lockstep {
   }
 
   /**
-   * For three replicas that do not agree: two of them that differ go on alone, until their flips are equal. Only then
-   * does the third take its steps. The adversary knows their value by now. If the third has the other one, it hears
-   * that again and keeps it. If not, it hears a different report and flips.
+   * An adversarial schedule for three replicas that disagree. Two with different values run alone until their coin
+   * flips are equal. Only then does the third take its steps, and the adversary knows the pair's value by now. If the
+   * third has the opposite value, it receives a report of that value and keeps it. Otherwise it receives a report that
+   * differs from its own, and flips its coin.
    */
   delayOneReplica(): void {
     const other = this.votes.findIndex((vote) => vote !== this.votes[0]);

@@ -1,4 +1,4 @@
-/** Schedules in which time stands still, and single votes are delivered by their content. */
+/** Schedules that freeze the clocks and deliver one vote at a time, selected by its content. */
 import {
   quietWorld,
   stepsAt,
@@ -13,7 +13,7 @@ import { benOrLie } from './lie-ids.ts';
 /** The script actions of one tick. */
 export type Move = ScriptAction | readonly ScriptAction[];
 
-/** One move every 100 ticks, from tick 100 on. */
+/** Builds a script that freezes the clocks, and then makes one move every 100 ticks, from tick 100 on. */
 export function manualScript(
   title: string,
   { nodes, switches = [] }: { readonly nodes: number; readonly switches?: string[] },
@@ -45,7 +45,7 @@ export const deliverVotes = (
     from === null ? [] : { type: 'pick', from, to, where: { type, phase }, fate: 'deliver' },
   );
 
-/** A phase of three replicas in which the first two hear the third, and the third hears the first. */
+/** One phase among three replicas: the first two get the third's votes, and the third gets the first's. */
 export const splitPhase = (phase: number): Move[] => [
   deliverVotes('REPORT', phase, [2, 2, 0]),
   deliverVotes('PROPOSAL', phase, [2, 2, 0]),
@@ -57,7 +57,7 @@ const lie = (id: string): ScriptAction => ({
   behaviour: { what: id, to: [1, 2, 3, 4], with: [], when: null },
 });
 
-/** S6 tells S1 tea, and the others soup. Nobody hears S1, and S1 does not hear S5. */
+/** S6 equivocates: tea to S1, soup to the others. All links from S1 are cut, and so is the link from S5 to S1. */
 export const oneLiarOfSix = manualScript(
   'One liar of six, and the thresholds for crashes',
   { nodes: 6, switches: [byzantineSwitch] },

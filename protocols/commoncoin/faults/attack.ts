@@ -106,7 +106,7 @@ export class Attack {
     const { cluster } = this;
     const round = ++this.round;
     cluster.pick(movesBeforeCoin(round, this.estimates[a] ?? 0));
-    // The adversary knows only what the liar's host has told it.
+    // The adversary knows the coin only if the Byzantine replica has had enough shares to reveal it.
     const coin = cluster.coinsKnownTo(liar).get(round);
     if (coin !== undefined) cluster.pick(movesAfterCoin(round, coin));
     cluster.pick(remainingMoves(round).flat());

@@ -34,7 +34,7 @@ const send = sendAny<CoinMessage, CoinNote>;
 const invalidShare =
   '97f1d3a73197d7942695638c4fa9ac0fc3688c4f9774b905a14e3a3f171bac586c55e83ff97a1aeffb3af00adb22c6bb';
 
-/** The same statement for the other value. */
+/** A copy of the vote with the opposite value. A coin share is returned unchanged. */
 function oppositeVote(body: AgreementStatement): AgreementStatement {
   if (body.kind === 'CONF') return { ...body, values: [otherThan(body.values[0] ?? 0)] };
   return body.kind === 'COIN' ? body : { ...body, value: otherThan(body.value) };
@@ -75,7 +75,7 @@ const splitVotes: LieKind = {
     editSends(halfOf(behaviour, liar), (message, to) => {
       if (message.type === 'AGAIN' || message.type === 'BVAL') return send(to, message);
       const other = messageOf(liar.self, oppositeVote(message.statement.body));
-      // Votes are not relayed. So the first victim also gets the true vote: too late to count, but it is evidence.
+      // Nobody relays votes, so one victim gets both. The true vote comes too late to count, but proves equivocation.
       return [...send(to, other), ...send(to.slice(0, 1), message)];
     }),
 };

@@ -98,7 +98,7 @@ export class Cluster {
     return this.#knownCoins[i] ?? new Map();
   }
 
-  /** Makes these moves in order, and skips those without a message. */
+  /** Delivers the message that each move selects, in order. A move that matches no message is skipped. */
   pick(moves: readonly Move[]): void {
     for (const move of moves) this.deliver((packet) => isPickedBy(move, packet));
   }

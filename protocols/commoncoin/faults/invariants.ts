@@ -117,7 +117,7 @@ export class CoinInvariants implements Checker<CoinMessage, CoinState, CoinNote>
     return observed;
   }
 
-  /** In one round, all honest replicas that have only one value have the same one (CCI4). */
+  /** Checks that honest replicas that are left with a single value in a round all have the same one (CCI4). */
   #checkSoleValue(id: RoundId, [value, other]: readonly Bit[], fail: Fail): void {
     if (value === undefined || other !== undefined) return;
     const round = this.#recordOf(id);

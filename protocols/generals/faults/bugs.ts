@@ -13,7 +13,7 @@ type GeneralsBug = Bug<OrderMessage, GeneralsState, GeneralsNote>;
 
 interface BugSpec extends Pick<GeneralsBug, 'name' | 'title' | 'seenIn' | 'switches'> {
   readonly overrides: Partial<Rules>;
-  /** The size of a cluster, and the lies that show the mistake there. Only a liar's links are slow. */
+  /** The cluster size and the script actions that trigger the bug. Only a liar's links are slow. */
   readonly trigger: readonly [number, ...ScriptAction[]];
 }
 

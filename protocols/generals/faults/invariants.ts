@@ -46,7 +46,7 @@ export class GeneralsInvariants implements Checker<OrderMessage, GeneralsState, 
     yield* this.#termination.check(state, effects, event);
   }
 
-  /** An order is on the disk before it is relayed (K2). */
+  /** Checks that an order is on the disk before it is relayed (K2). */
   *checkSent(self: ReplicaId, effect: Effects[number]): Iterable<Violation> {
     if (effect.type !== 'send') return;
     const { instance, path } = effect.message;
@@ -66,7 +66,7 @@ export class GeneralsInvariants implements Checker<OrderMessage, GeneralsState, 
     this.#faulty.add(self);
   }
 
-  /** A lieutenant relays each oral path once, and each signed order (BGI4). */
+  /** Checks that a lieutenant relays at most once for each oral path, or for each signed order (BGI4). */
   *#checkRelayedOnce({ self, isSigned }: GeneralsState, { instance, path, order }: OrderMessage) {
     const key = `${self} ${instance} ${isSigned ? order : path.join('')}`;
     if (this.#sent.has(key)) yield { id: 'BGI4', text: `${self} passes on an order twice` };

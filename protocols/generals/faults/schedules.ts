@@ -26,7 +26,7 @@ export const lie = (
   behaviour: { what: lieId, to: null, with: [], when: null, ...overrides },
 });
 
-/** After the `faults`, the commander orders the attack at tick 100. */
+/** Builds a script that injects `faults`, and then lets the commander order an attack at tick 100. */
 export function attackWith(
   title: string,
   nodes: number,

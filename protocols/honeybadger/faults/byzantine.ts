@@ -165,7 +165,7 @@ const falseShares: LieKind = {
   begin: (behaviour, liar) =>
     editSends(victimsOf(behaviour, liar), (message, to) => {
       if (message.type === 'SHARES') {
-        // Another lie may pass on the shares of others, which the liar cannot sign.
+        // Falsify only the liar's own shares. Another lie may relay those of other replicas, which it cannot sign.
         const shares = message.shares.map((signed) =>
           signed.signer === liar.self ? withFalseShare(signed) : signed,
         );

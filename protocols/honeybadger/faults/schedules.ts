@@ -32,7 +32,7 @@ export const fixedDelay = {
   network: { ...quietWorld.network, delayMin: 100 },
 } as const;
 
-/** Four replicas with a client each. */
+/** Builds a script for four replicas with one client each. */
 export const scriptOf = (
   title: string,
   steps: ScriptStep[],

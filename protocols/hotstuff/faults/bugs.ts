@@ -38,7 +38,7 @@ function bug(
   };
 }
 
-/** The honest protocol with each effect changed by the mistake; `null` drops the effect. */
+/** Builds a planted bug that passes each honest effect through `change`. A result of `null` drops the effect. */
 function effectBug(
   description: BugDescription,
   change: (effect: HotStuffEffect) => HotStuffEffect | null,
@@ -261,7 +261,7 @@ const phaseBugs: readonly HotStuffBug[] = [
   ),
 ];
 
-// Planted bugs about the state that replaces old blocks, and about which blocks it replaces (C14, C15).
+// Planted bugs in checkpoints, state transfer and the pruning of old blocks (C14, C15).
 
 const stateBugs: readonly HotStuffBug[] = [
   bug(
@@ -305,7 +305,7 @@ const stateBugs: readonly HotStuffBug[] = [
   ),
 ];
 
-// Planted bugs about what a replica signs, when, and what it stores of that (C3, C9, C11, K2).
+// Planted bugs in signing and persisting a replica's statements (C3, C9, C11, K2).
 
 /** Changes what is written under `key`, or drops the write if `change` returns `null`. */
 function editWrite(key: string, change: (value: Json) => Json | null) {
@@ -375,7 +375,7 @@ const votingBugs: readonly HotStuffBug[] = [
 
 // Planted bugs about giving up views, and about how long to wait (C13, C22, C25, C27).
 
-/** With more doublings, the timeout would be no valid number of ticks. */
+/** Caps the backoff, because a longer timeout would not be a valid number of ticks. */
 const doublingsMax = 32;
 
 function withoutVote(effect: HotStuffEffect): HotStuffEffect {

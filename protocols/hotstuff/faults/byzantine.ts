@@ -104,7 +104,7 @@ function isProposal(message: HotStuffMessage, { self }: Liar): message is Propos
   return message.type === 'PROPOSAL' && isOwn(message, self);
 }
 
-/** The same proposal with another block. */
+/** A copy of the proposal that proposes `block` instead. */
 function withBlock(
   message: ProposalMessage,
   block: Block,
@@ -157,7 +157,7 @@ const equivocate: LieKind = {
   },
 };
 
-/** Replaces each block that it proposes, for the replicas that it lies to. */
+/** Builds a lie in which the leader sends its victims a changed copy of each block that it proposes. */
 function blockLie(
   id: string,
   title: string,
@@ -341,7 +341,7 @@ const invalidShare =
 
 /** The liar sends a TIMEOUT once in this many steps. */
 const spamInterval = 4;
-/** Blocks and views that a liar remembers, so that two liars do not answer each other for ever. */
+/** How many blocks and views a liar remembers, so that two liars do not answer each other for ever. */
 const knownKeysMax = 1_024;
 
 const sendTo = send<HotStuffMessage, HotStuffNote>;

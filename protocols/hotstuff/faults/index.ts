@@ -40,7 +40,7 @@ const twoChainVote: FirstVote = ({ justify }) => ({
 /** In basic HotStuff, a prepare vote implies no lock. */
 const prepareVote: FirstVote = () => ({ phase: 'prepare', lockView: 0 });
 
-/** `chain`: how many certified blocks of consecutive views commit the first; 1 if each is decided by itself. */
+/** Builds a variant's harness. `chain`: how many consecutive certified blocks commit the first; 1 in basic HotStuff. */
 function harnessWith(
   protocol: HotStuffProtocol,
   {

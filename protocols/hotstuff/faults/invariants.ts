@@ -19,7 +19,7 @@ import { quorumOf } from '../setting.ts';
 interface Incarnation {
   readonly state: Readonly<HotStuffState>;
   readonly local: LocalInvariants;
-  /** What was checked already, so that nothing is checked twice. */
+  /** The certificates and blocks that were already checked, so that none is checked twice. */
   highQC: Certificate | null;
   decided: Certificate | null;
   committed: Node | null;
@@ -38,7 +38,7 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
   readonly #committed = new Map<number, string>();
   /** The height and the view of the highest committed block. */
   #lastCommitted = { height: 0, view: 0 };
-  /** Commands executed up to a height. */
+  /** For each height, the number of commands executed up to it. */
   readonly #commandCounts = new Map<number, number>();
   readonly #service = new ServiceInvariants('CI9');
   readonly #signed: SignedInvariants;
@@ -230,8 +230,8 @@ class LocalInvariants {
   }
 
   /**
-   * A replica prunes all blocks that a checkpoint covers, except the last K and what others fetch, and no others (C14,
-   * K11).
+   * Checks that a replica prunes exactly the blocks that a checkpoint covers, except the last K and those that peers
+   * are fetching (C14, K11).
    */
   #checkPruning(state: Readonly<HotStuffState>, violations: Violation[]): void {
     const { self, root, stable, offered, snapshots, setting, stopped } = state;
@@ -249,7 +249,7 @@ class LocalInvariants {
       fail('K11', `did not prune after the checkpoint at height ${claimedHeight}`);
   }
 
-  /** Whatever others send, a replica keeps a bounded amount (K11). */
+  /** Checks that a replica's memory stays bounded, whatever its peers send (K11). */
   #checkBounds(state: Readonly<HotStuffState>, violations: Violation[]): void {
     const { self, setting, votes, timeouts, newViews, requests, stable, offered } = state;
     const height = stable?.height ?? 0;

@@ -42,7 +42,7 @@ const request: SignedRequest = {
 
 /** The most views to play. A livelock repeats after one rotation of leaders, or a few. */
 const roundsMax = 64;
-/** Packets of one round at most. Honest replicas never send this many in a view. */
+/** The most packets to deliver in one round. Honest replicas never send this many in a view. */
 const packetsMax = 5_000;
 
 /** Whether the adversary can stop replicas made by `create` from ever deciding, with any of them cut off first. */

@@ -26,7 +26,7 @@ const startLie = (lieId: string): ScriptAction => ({
   behaviour: { what: lieId, to: null, with: [], when: null },
 });
 
-/** These replicas give up their view; by default all that still run. */
+/** Script steps that expire the view timer of `machines`; by default of all that still run. */
 const timeOut = (at: number, machines = [1, 2, 3]): ScriptStep[] =>
   stepsAt(
     at,

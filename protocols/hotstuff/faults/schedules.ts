@@ -1,4 +1,4 @@
-/** Schedules that lead straight to a mistake. Client i speaks to machine i; machine v mod 4 leads view v. */
+/** Schedules that trigger a planted bug directly. Client i sends to machine i; machine v mod 4 leads view v. */
 import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import {
   quietWorld,
@@ -76,7 +76,7 @@ export const longRun = (bug: string): Script => ({
   until: 6_000,
 });
 
-/** Every fourth leader names a state that nobody has. */
+/** The liar leads every fourth view, and its blocks carry a false checkpoint digest. */
 export const falseStates = (bug: string): Script => ({
   title: 'a liar names a state that nobody has',
   protocol: 'hotstuff',

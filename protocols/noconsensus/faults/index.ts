@@ -1,4 +1,4 @@
-/** What tests and the simulator need from the store without consensus. */
+/** The fault-injection harness of the store without consensus, for tests and the simulator. */
 import { harnessOf } from '#protocols/shared/checking/harness.ts';
 import { noConsensus } from '../protocol.ts';
 import { bugs } from './bugs.ts';

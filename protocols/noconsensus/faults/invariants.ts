@@ -74,7 +74,7 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
         yield* this.#checkRead(state, request, effect.reply.result.value);
       } else yield* this.#checkWrite(state, request);
     }
-    // A host hands a replica its own acknowledgements before its next timeout.
+    // With W = 1 no request may be open at a timeout: the host delivers a replica's own acknowledgements first.
     if (event.type === 'timeout' && state.quorum === 1 && unanswered.size > 0) {
       yield { id: 'NCI5', text: `${self} lets ${[...unanswered][0]} wait, although W = 1` };
     }
@@ -119,7 +119,7 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
 
   *#checkOrigin(self: ReplicaId, version: Version): Iterable<Violation> {
     const request = this.#requests.get(requestIdOf(version));
-    // Nobody checks which requests a Byzantine replica gets.
+    // The checker does not see requests to Byzantine replicas, so an unknown request proves nothing here.
     if (!request && this.#liars.size > 0) return;
     if (!request || !mayWrite(request, version)) {
       yield { id: 'NCI4', text: `${self} holds a value of ${version.key} that nobody wrote` };

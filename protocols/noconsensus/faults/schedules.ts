@@ -48,14 +48,14 @@ const writesOnBothSides = {
   40: [put(0, 'lunch', 'pizza')],
 };
 
-/** The smaller side writes last (NCS1). */
+/** Both sides of a partition write the same key, and the minority side writes last (NCS1). */
 export const conflictingWrites = scriptOf('Both sides of a partition write the lunch', {
   ...writesOnBothSides,
   100: [reconnect],
   500: [getLunch(2)],
 });
 
-/** The car is offered before the split (NCS2). */
+/** One car is put up for sale. Then the network splits, and each side buys it by compare-and-swap (NCS2). */
 export const conflictingCas = scriptOf('Both sides of a partition buy the one car', {
   10: [put(0, 'car', 'for sale')],
   30: [split],

@@ -19,7 +19,7 @@ function lie(info: LieInfo, effect: string, begin: LieKind['begin']): LieKind {
   return { ...info, forecast, convictedBy: [], begin };
 }
 
-/** A command that nobody has asked for. */
+/** A value with a forged command, which no client has sent. */
 function forgedValue({ self, voters }: Readonly<PaxosState>, seq: number): Value {
   const command = { op: 'put', key: 'lunch', value: 'a lie' } as const;
   const request = { client: clientId(self, 'ffffffff'), seq, ackedBelow: seq, command };

@@ -15,7 +15,7 @@ import type { PaxosEffect, PaxosState } from '../state.ts';
 /** The slot, ballot and step of a vote, without its value. */
 type VotePosition = Omit<Vote, 'value'>;
 
-// The checker has its own arithmetic, so that a mistake in the rules cannot hide itself.
+// Orders votes by ballot and step. The checker does not reuse the rules, so a bug there cannot hide itself.
 const isBefore = (a: VotePosition, b: VotePosition): boolean =>
   a.ballot < b.ballot || (a.ballot === b.ballot && a.step < b.step);
 
@@ -54,7 +54,7 @@ interface SlotHistory {
   chosen: Vote | null;
 }
 
-/** One replica since its last start. */
+/** The checker's record of one replica since its last start. */
 interface Incarnation {
   readonly state: Readonly<PaxosState>;
   checkedUpTo: number;
@@ -197,7 +197,7 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
     }
   }
 
-  /** A durable vote: it must be its acceptor's latest (FPI1), and may choose a value (SPI1, SPI2). */
+  /** Counts a durable vote, which may choose a value (SPI1, SPI2). It must be its acceptor's latest vote (FPI1). */
   #countVote(state: Readonly<PaxosState>, vote: Vote): void {
     const { self } = state;
     const { slot } = vote;

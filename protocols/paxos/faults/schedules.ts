@@ -33,7 +33,7 @@ const crashWithClient = (machine: number): ScriptAction[] => [
   { type: 'vanish', client: machine },
   dropAll,
 ];
-/** Nobody hears a leader any more, and the election timer of `machine` expires first. */
+/** Expires the leader-stickiness timers of all `n` machines, and then the election timer of `machine`. */
 export const campaign = (machine: number, n: number): ScriptAction[] => [
   ...Array.from({ length: n }, (_, i) => fireTimer(i, timers.leaderHeard)),
   fireTimer(machine, timers.election),
@@ -95,7 +95,7 @@ export const logGaps = scriptOf(
   ),
 );
 
-/** Every packet takes as long as every other, so two proposers keep in step. */
+/** A network with a constant delay, so that two duelling proposers stay in lockstep. */
 export const evenDelays = {
   network: { ...quietWorld.network, delayMin: 100 },
   pace: 'wifi',
@@ -176,7 +176,7 @@ const twoProposers = scriptOf(
   slowLinks,
 );
 
-/** The election timer of a follower expires while the leader is well (MPS4). */
+/** A follower's election timer expires while the leader is healthy (MPS4). */
 const twoCandidates = scriptOf(
   ['multipaxos', 3, 'A second replica wants to lead'],
   [

@@ -74,7 +74,7 @@ export function onMultiAccept(paxos: Paxos, from: ReplicaId, request: Message<'A
   });
 }
 
-/** In Fast Paxos, acceptors vote in slots that the coordinator has not proposed. So they tell it the highest one. */
+/** The highest slot decided or voted in. The coordinator needs it, since fast votes occur without its proposal. */
 function lastSlotUsed(state: PaxosState, ballot: number): number {
   let last = state.decidedUpTo;
   if (state.setting.fastSteps === 0) return last;
@@ -84,7 +84,7 @@ function lastSlotUsed(state: PaxosState, ballot: number): number {
   return last;
 }
 
-/** A higher promise deposes the leader that the replica knew (MP9). */
+/** Promises `ballot` if it is higher than the current promise, and then forgets the deposed leader (MP9). */
 export function promiseIfHigher(paxos: Paxos, slot: number, ballot: number): void {
   if (ballot <= promisedIn(paxos, slot)) return;
   promise(paxos, slot, ballot);

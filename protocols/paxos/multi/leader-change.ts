@@ -60,7 +60,7 @@ export function stepDown(paxos: Paxos, reason: ReasonOf<PaxosNote, 'steppedDown'
   armRandomTimeout(paxos, timers.election);
 }
 
-/** The fast path ends with the leader that opened it. */
+/** Forgets the leader, and closes the fast path that it opened. */
 function clearLeader(state: PaxosState): void {
   state.leaderId = null;
   state.anyFrom = null;

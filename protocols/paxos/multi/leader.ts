@@ -27,8 +27,8 @@ import { acceptOf, beginRound, newProposer, prepareAllSlots } from './proposer.t
 // ── Elections ───────────────────────────────────────────────────────────────────────────────────────────────────────
 
 /**
- * §2.4 elects a leader by timeouts: a replica that hears none begins a ballot (MP9). It first asks who would promise,
- * so that a replica that cannot win raises no ballot (MP10).
+ * §2.4 elects a leader by timeouts: a replica that gets no message from a leader begins a ballot (MP9). It first runs a
+ * pre-vote, so that a replica that cannot win raises no ballot (MP10).
  */
 export function onElectionTimeout(paxos: Paxos): void {
   const { state } = paxos;
@@ -67,8 +67,8 @@ export function onPreVoteResponse(
 }
 
 /**
- * A leader that hears no majority steps down: it must not keep the others from electing one that does (MP10). A
- * coordinator that hears no fast quorum closes the fast path (FP8). Our addition, after Raft's CheckQuorum.
+ * A leader that gets no responses from a majority steps down, so that the others can elect a new one (MP10). Without
+ * responses from a fast quorum, a coordinator closes the fast path (FP8). Our addition, after Raft's CheckQuorum.
  */
 export function onCheckQuorumTimeout(paxos: Paxos, leader: MultiProposer): void {
   const { state, rules, context } = paxos;
@@ -95,7 +95,7 @@ export function onHeartbeatTimeout(paxos: Paxos, leader: MultiProposer): void {
   if (leader.heartbeats % 2 === 0) resendOverdue(paxos, leader);
 }
 
-/** Asks again about each slot that has stayed undecided since the last call. */
+/** Retries each slot that has stayed undecided since the last call. */
 function resendOverdue(paxos: Paxos, leader: MultiProposer): void {
   const { state } = paxos;
   for (let slot = state.decidedUpTo + 1; slot <= leader.overdueUpTo; slot++) {
@@ -129,7 +129,7 @@ function resendIfLost(paxos: Paxos, leader: MultiProposer, proposal: LeaderPropo
 /** A lease lasts this fraction of the time for which a follower refuses other ballots (MP14). The rest is for clocks that drift. */
 const leaseFraction = 0.5;
 
-/** What the log layer needs for reads (MP13, MP14). Requests never reach it: they wait for slots in `../clients.ts`. */
+/** The hooks through which the log layer serves reads (MP13, MP14). Commands bypass it: see `../clients.ts`. */
 export const leaderHooks: LeaderHooks<Paxos, MultiProposer> = {
   order: () => undefined,
 

@@ -452,7 +452,7 @@ const viewChangeBugs: readonly PbftBug[] = [
   ),
 ];
 
-/** Does not check the view changes inside a NEW-VIEW: each was checked when it arrived. */
+/** A planted bug: accepts a NEW-VIEW with invalid view changes, assuming that each was checked on arrival. */
 function trustViewChanges(
   ...[newView, setting]: Parameters<typeof honest.reasonToRefuseNewView>
 ): ReturnType<typeof honest.reasonToRefuseNewView> {

@@ -210,7 +210,7 @@ function droppingLie(
   };
 }
 
-/** Proposes with a wrong number, within the window or outside it. */
+/** Builds a lie in which the primary proposes with a wrong sequence number, inside or outside the window. */
 function wrongSlotLie(id: string, title: string, isOutsideWindow: boolean): LieKind {
   return {
     id,
@@ -260,7 +260,7 @@ const voteForBoth: LieKind = {
   },
 };
 
-/** Digests that a liar remembers voting for. Otherwise two liars would answer each other for ever. */
+/** How many of its votes a liar remembers, so that two liars do not answer each other for ever. */
 const votedKeysMax = 1_024;
 
 function newKeyFilter(): (from: ReplicaId, body: SlotStatement) => boolean {
@@ -463,7 +463,7 @@ function viewChangeLie(
   };
 }
 
-/** Asks for one view after the other, whatever the others do. Where complaints count, it also complains. */
+/** The liar requests ever higher views, whatever the others do. If complaints are enabled, it sends those too. */
 const spamViewChanges: LieKind = {
   id: pbftLie.spamViewChanges,
   title: 'Ask for a new leader all the time',
@@ -492,7 +492,7 @@ function complainTo(to: readonly ReplicaId[], { self, state }: Liar): PbftEffect
   return send<PbftMessage, PbftNote>(to, { type: 'COMPLAINT', statement });
 }
 
-/** Sends a view change to `view` as if nothing had prepared. */
+/** Sends a VIEW-CHANGE for `view` without any prepared certificates. */
 function sendViewChange(
   view: number,
   to: readonly ReplicaId[],
@@ -506,10 +506,7 @@ function sendViewChange(
   });
 }
 
-/**
- * Once the others commit something, asks for the next view that a victim leads. Afterwards it follows the victims to
- * later views.
- */
+/** When a non-victim sends COMMIT, the liar requests the next view that a victim leads, and then follows the victims. */
 const forceViewChange: LieKind = {
   id: pbftLie.forceViewChange,
   title: 'Move some to a later view, as if nothing had prepared',

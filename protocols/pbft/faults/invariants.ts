@@ -40,13 +40,13 @@ interface Incarnation {
 
 interface DecidedSlot {
   readonly digest: string;
-  /** The lowest view in which it was committed-local at a replica. */
+  /** The lowest view in which the batch was committed-local at any replica. */
   view: number;
 }
 
 interface AcceptedNewView {
   readonly newView: NewView;
-  /** The highest checkpoint that its view changes prove, not just claim. */
+  /** The highest checkpoint for which the view changes in `newView` have a valid proof. */
   readonly provenStable: number;
 }
 
@@ -101,7 +101,7 @@ export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNo
     this.markCrashed(self);
   }
 
-  /** Only timeouts of honest replicas lead to new views, one view each (P21). Others may only join such a view. */
+  /** Checks that a replica advances one view at a time, unless it joins a view that an honest one has requested (P21). */
   #checkView(incarnation: Incarnation): void {
     const { self, view } = incarnation.state;
     if (view === incarnation.view) return;
@@ -206,7 +206,7 @@ class LocalInvariants {
     for (const slot of state.slots.values()) checkSlot(slot, state, violations);
   }
 
-  /** A vote of this view or a later one is kept, even if its proposal is missing (P9). */
+  /** Checks that the replica keeps a vote of its view or a later one, even if the proposal is missing (P9). */
   checkVoteKept(
     state: Readonly<PbftState>,
     event: Event<PbftMessage>,
@@ -229,7 +229,7 @@ class LocalInvariants {
     });
   }
 
-  /** The timer runs for a request that is not executed (P14). */
+  /** Checks that the request timer never waits for a request that has already executed (P14). */
   #checkAwaited(
     { self, awaitedRequest, index, stopped }: Readonly<PbftState>,
     effects: readonly PbftEffect[],
@@ -246,7 +246,7 @@ class LocalInvariants {
     violations.push({ id: 'P14', text: `${self} waits for ${key}, which it has executed` });
   }
 
-  /** The view changes that it keeps are valid (P16). */
+  /** Checks that every VIEW-CHANGE that the replica holds is valid (P16). */
   #checkViewChanges(
     { self, viewChanges, setting }: Readonly<PbftState>,
     violations: Violation[],
@@ -340,7 +340,7 @@ function checkDecision(
 class SignedInvariants {
   /** The statements that replicas have sent. Unsent ones do not count, because a crash can undo them unseen. */
   readonly #sent = new Map<string, string>();
-  /** For each replica the highest view of a VIEW-CHANGE that left its machine, or was made since its restart. */
+  /** The highest view of each replica's VIEW-CHANGEs: among those sent, and among those signed since its restart. */
   readonly #sentViewChange = new Map<ReplicaId, number>();
   readonly #signedViewChange = new Map<ReplicaId, number>();
   readonly #diskOf: DiskOf;
@@ -416,7 +416,7 @@ class SignedInvariants {
       }
       case 'CHECKPOINT':
         return isStored(disk.get(`checkpoint/${digits(body.n)}`) as Checkpoint | undefined, body);
-      // A complaint promises nothing that a restart could break.
+      // A complaint need not be durable, because it promises nothing that a restart could break.
       case 'COMPLAINT':
         return true;
       case 'VIEW-CHANGE':

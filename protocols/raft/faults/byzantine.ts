@@ -258,7 +258,7 @@ const overstateLog: LieKind = {
     }),
 };
 
-/** The client waits for only one answer, and gets a false one at once. */
+/** The liar gives clients a false reply at once. They believe it, since a Raft client waits for only one reply. */
 const lieToClients: LieKind = {
   id: raftLie.lieToClients,
   title: 'Answer clients at once, and wrongly',
@@ -333,7 +333,7 @@ const fakeTransfer: LieKind = {
 
 const livenessLies: readonly LieKind[] = [inflateTerm, fakeTransfer];
 
-/** Takes honest steps, but sometimes adds a message. */
+/** Builds a lie that follows the protocol, but also sends an `extra` message every few steps. */
 function injectMessages(
   behaviour: Behaviour,
   liar: Liar,

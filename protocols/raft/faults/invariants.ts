@@ -363,7 +363,7 @@ class LocalInvariants {
   #ledTerm: number | null = null;
   readonly #matchIndex = new Map<ReplicaId, number>();
 
-  /** Call it after every step: adds violations to `violations`. */
+  /** Checks the replica after each step, and appends to `violations`. */
   check(state: Readonly<RaftState>, violations: Violation[]): void {
     this.#checkMonotone(state, violations);
     this.#checkSnapshot(state, violations);
@@ -530,7 +530,7 @@ class DiskInvariants {
     return storedTerm !== undefined && (term === undefined || storedTerm === term);
   }
 
-  /** Call it when an effect leaves the machine: adds violations to `violations`. */
+  /** Checks that a vote or acknowledgement is durable when it leaves the machine. Appends to `violations`. */
   checkSent(self: ReplicaId, effect: RaftEffect, violations: Violation[]): void {
     if (effect.type !== 'send') return;
     const { to, message } = effect;

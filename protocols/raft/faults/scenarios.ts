@@ -53,7 +53,7 @@ const manualSteps = (
   ...moves: readonly (ScriptAction | ScriptAction[])[]
 ): ScriptStep[] => moves.flatMap((move, i) => stepsAt(from + 100 * i, ...[move].flat()));
 
-/** After a restart, a replica learns the newer term from the refusals, and wins when it stands again. */
+/** Restarts `machine`, which campaigns twice: it learns the newer term from the first refusals, and then wins. */
 const restartAndWin = (machine: number) => [
   restart(machine),
   campaign(machine),

@@ -243,7 +243,7 @@ export const commitNoticeLost: Script = {
   until: 1_100,
 };
 
-/** Machine 2 hears nobody. Its fast clock makes it ask for votes three times as often as it should. */
+/** Machine 2 receives no messages. Its fast clock makes it ask for votes three times as often as it should. */
 const disruptiveCandidate = (at: number): ScriptStep[] => [
   { type: 'cut', at: 1_500, from: allMachines, to: allMachines, bothWays: true },
   { type: 'drift', at: 1_500, machine: 2, millionths: 2_000_000 },

@@ -75,7 +75,7 @@ export function falsifyReply(reply: ClientReply): ClientReply {
   return 'result' in reply ? { ...reply, result: falseResult(reply.result) } : reply;
 }
 
-/** Deterministic, so that f + 1 liars give the same false answer. */
+/** A wrong result. It is deterministic, so that f + 1 liars give the same false answer. */
 function falseResult({ value }: Result): Result {
   return { ok: true, value: value === null ? 'a lie' : null };
 }

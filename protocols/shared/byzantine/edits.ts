@@ -73,7 +73,7 @@ function isMalformed(message: unknown): boolean {
   return typeof message === 'object' && message !== null && malformed.has(message);
 }
 
-/** The members of `to` that are in `some`, and the rest. */
+/** Splits `to` into the replicas that are in `subset`, and the rest. */
 export function split(
   to: readonly ReplicaId[],
   subset: readonly ReplicaId[],

@@ -73,7 +73,10 @@ type InputChange<M> = Pick<Tampering<M, unknown>, 'received' | 'substituted'>;
 
 const unchanged = { received: [], substituted: [] } as const;
 
-/** @param inputs the events that the honest replica was stepped with when `event` arrived */
+/**
+ * Reports whether the lie altered or dropped an incoming `event`.
+ * @param inputs the events that the honest replica was stepped with when `event` arrived
+ */
 function inputChange<M>(event: Event<M>, inputs: readonly Event<M>[]): InputChange<M> {
   if (!isIncoming(event) || (inputs.length === 1 && isSameEvent(event, inputs[0])))
     return unchanged;
@@ -132,7 +135,7 @@ export function countChanges<M, N>(
   return Math.max(unmatched.length, added) + received.length;
 }
 
-/** Whether anybody can notice the difference. Many lies rebuild each heartbeat, and change nothing in it. */
+/** Whether the lie changed the content of any message. Many lies rebuild each heartbeat without changing it. */
 export const isObservable = <M, N>(tampering: Tampering<M, N>): boolean =>
   countChanges(tampering, isSame) > 0;
 

@@ -21,9 +21,9 @@ type LieKind = BehaviourKind<unknown, unknown, unknown>;
 
 /** New Sybil identities in one burst. Every other tab needs a few milliseconds to check each key. */
 export const keysPerBurst = 32;
-/** The identities of a burst that write a long value. The others read. */
+/** How many Sybil identities of a burst write a long value. The others read. */
 const writersPerBurst = 4;
-/** Requests of the first burst that each later one repeats. */
+/** How many requests of the first burst each later burst replays. */
 const replaysPerBurst = 4;
 const longValue = 'x'.repeat(4_096);
 
@@ -83,7 +83,7 @@ const unauthorizedAdmin = injectRequests(adminDrafts, {
   },
 });
 
-/** The seat and f + 1 Sybil identities send the same commands. So does every other liar, so that their seats add up. */
+/** Admin commands from the liar's seat and f + 1 Sybil identities. All liars send the same ones, so their seats add up. */
 function adminDrafts({ index, writer, firstBurst, seats }: Burst): RequestDraft[] {
   const sybils = firstBurst.slice(-1).map(({ client }) => ownerOf(client));
   const commands: Command[] = [
@@ -99,7 +99,7 @@ function adminDrafts({ index, writer, firstBurst, seats }: Burst): RequestDraft[
   );
 }
 
-/** Every protocol with a log and signed requests has these lies on its menu. */
+/** The Sybil attacks, which every protocol with a log and signed requests offers. */
 export function sybilLies<M, S, N>(): readonly BehaviourKind<M, S, N>[] {
   const lies: readonly unknown[] = [sybilFlood, unauthorizedAdmin];
   return lies as readonly BehaviourKind<M, S, N>[];

@@ -20,7 +20,7 @@ const valuesKept = 4;
 /** How many messages the liar may relay for each of its own. Without a limit, two liars would relay for ever. */
 const relaysPerSend = 2;
 
-/** Every protocol that signs has these lies on its menu. */
+/** The lies that tamper with messages, which every protocol with signatures offers. */
 export function tampering<M, S, N>(): readonly BehaviourKind<M, S, N>[] {
   return lies as readonly unknown[] as readonly BehaviourKind<M, S, N>[];
 }
@@ -95,7 +95,7 @@ function relayCopies(
   };
 }
 
-/** `value` with its outermost statements in the name of `self`. They keep the shares of their first signers. */
+/** A copy of `value` whose outermost statements name `self` as signer, but keep the original signers' shares. */
 function signedBy(self: ReplicaId, value: unknown): unknown {
   if (!isObject(value) || isSignedRequest(value) || isAggregate(value)) return value;
   if (isSigned(value)) return { ...value, signer: self, signature: notYetSigned };
@@ -109,7 +109,7 @@ interface MutablePart {
   /** The path of the field. Values with the same path can replace each other. */
   readonly name: string;
   readonly value: unknown;
-  /** The whole message with another value here. */
+  /** Returns a copy of the whole message, with this part replaced by `value`. */
   readonly with: (value: unknown) => unknown;
 }
 
@@ -117,7 +117,7 @@ interface MutablePart {
 class Forger {
   /** The values that each field had in recent messages, by the path of the field. */
   readonly #seen = new Map<string, unknown[]>();
-  /** How many copies it has made of each type of message. */
+  /** How many mutated copies have been made of each message type. */
   readonly #copyCounts = new Map<unknown, number>();
 
   remember(message: unknown): void {
@@ -172,7 +172,7 @@ function partsOf(message: unknown): MutablePart[] {
   ];
 }
 
-/** All parts inside `parent`; of a list only those of the last item. A signed part has none. */
+/** The replaceable parts inside `parent`. It enters only the last item of a list, and never a signed value. */
 function partsIn(parent: MutablePart): MutablePart[] {
   const { name, value } = parent;
   if (!isObject(value)) return [];

@@ -96,7 +96,7 @@ export function twin(
   };
 }
 
-/** Keeps, besides messages, only the second twin's jobs for the host, and its timers under other names. */
+/** Filters the second twin's effects other than messages: keeps host jobs, renames timers, and drops the rest. */
 function hostEffectsOfSecond(effect: Effect<unknown, unknown>): Effects {
   if (effect.type === 'ask') return [effect];
   if (effect.type !== 'setTimer' && effect.type !== 'cancelTimer') return [];
@@ -138,7 +138,7 @@ function amnesia(liar: Context): Lie<unknown, unknown> {
   const fresh = liar.createTwin();
   let hasStarted = false;
   return (event, step) => {
-    // The honest replica must have started, because it goes on when the lie ends.
+    // Start the honest replica too, because it takes over again when the lie ends.
     if (event.type === 'start') step(event);
     const effects: Effect<unknown, unknown>[] = [];
     if (!hasStarted)

@@ -21,8 +21,7 @@ interface Message {
 }
 
 /**
- * Keeps a first command from the honest replica until a second one arrives, or until the others would soon time out.
- *
+ * Holds back a first command until a second one arrives, or until the other replicas would soon time out.
  * @param isIdleLeader whether the honest replica would propose a command at once, and has no other
  */
 export function awaitTwoCommands<M extends Message, N>(
@@ -59,7 +58,7 @@ function splitOffFirst<M>(event: Event<M>): Event<M>[] {
   return parts.map((requests) => ({ ...event, requests }));
 }
 
-/** The other half's batch: the same commands in reverse order, or another waiting command, or none. */
+/** The second batch of an equivocation: the same commands in reverse order, or another pending command, or none. */
 export function otherBatch(batch: Batch, waiting: Iterable<SignedRequest>): Batch {
   if (batch.length > 1) return batch.toReversed();
   const batchKeys = batch.map(requestKey);

@@ -47,7 +47,10 @@ export function twoVotes<M, S, N>(
 /** Sees each step of one liar, and says whether its two proposals will convict it without a second vote. */
 export type ProposalWatch<M, N> = (event: Event<M>, effects: readonly Effect<M, N>[]) => boolean;
 
-/** Where the leader rotates, a liar that has proposed once will propose again, so a lost proposal does not matter. */
+/**
+ * Watches whether the liar has proposed yet. With rotating leaders it will propose again, even if that proposal is
+ * lost.
+ */
 export function onceProposed<M, S, N>(
   isProposal: (message: M, liar: LiarContext<M, S, N>) => boolean,
 ): (liar: LiarContext<M, S, N>) => ProposalWatch<M, N> {

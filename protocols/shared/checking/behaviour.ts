@@ -27,7 +27,7 @@ export const behaviourSchema = v.strictObject({
   to: v.nullable(rosterIndices),
   /** The roster indices of the accomplices. If the liar equivocates, they get both versions. */
   with: rosterIndices,
-  /** The terms or views in which it lies, both ends included; `null`: always. */
+  /** The range of terms or views in which the replica lies, both ends included; `null`: always. */
   when: v.nullable(v.strictObject({ from: count, until: count })),
   /** The TypeScript source of a written lie ({@link ownLieId}). It leaves the liar's tab only in a saved run. */
   source: v.exactOptional(v.pipe(v.string(), v.maxLength(lieCharactersMax))),
@@ -65,7 +65,7 @@ export interface LiarContext<M, S, N> {
   readonly state: Readonly<S>;
   /** Creates a second honest replica with the same identity, not yet started. */
   readonly createTwin: () => Replica<M, S, N>;
-  /** The content of its machine's disk. */
+  /** Returns the content of the liar's disk. */
   readonly durable: () => DurableState;
 }
 
@@ -106,8 +106,8 @@ export type LieTrigger =
 export interface BehaviourKind<M, S, N> {
   readonly id: string;
   /**
-   * An imperative, so that a screen can also say "You …". A condition may come first, if it begins with *When*, *As*,
-   * *In* or *With*: `When you lead, invent a command`.
+   * The lie's title, as an imperative, so that a screen can also say "You …". A condition may come first, if it begins
+   * with *When*, *As*, *In* or *With*: `When you lead, invent a command`.
    */
   readonly title: string;
   readonly waitsFor: LieTrigger;
@@ -117,9 +117,9 @@ export interface BehaviourKind<M, S, N> {
   forecast(room: ClusterCounts): string;
   /** The kinds of evidence that may convict the liar; empty if the lie is harmless or cannot be proved. */
   readonly convictedBy: readonly string[];
-  /** Set if it alters what it receives, and then follows the protocol honestly. */
+  /** Set if the liar alters incoming messages, and then follows the protocol honestly. */
   readonly altersInput?: true;
-  /** Set if it does nothing in a protocol without signatures. A script may still name it there; the menu does not. */
+  /** Set if the lie has no effect without signatures. Unsigned protocols omit it from the menu, but scripts may use it. */
   readonly needsSignatures?: true;
   /** Set if some replica must still get the honest messages. By default the menu then targets half of the others. */
   readonly targetsHalf?: true;

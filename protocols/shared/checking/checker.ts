@@ -6,7 +6,7 @@ import type { DurableState, Effect, Event } from '#protocols/shared/contract/rep
 export interface Violation {
   /** The invariant's number in the protocol's README. */
   readonly id: string;
-  /** A sentence for people. */
+  /** A human-readable description of the violation. */
   readonly text: string;
 }
 

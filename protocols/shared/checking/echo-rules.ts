@@ -15,7 +15,10 @@ type MessageOfType<M, Type> = Extract<M, { readonly type: Type }>;
 
 /** For the messages `M`, returns a function that declares the usual case: both messages have fields of the same names. */
 export function echoRulesFor<M extends { readonly type: string }>() {
-  /** @param isUnsolicited for answers that are also sent without a request */
+  /**
+   * Declares that `answer` must echo these `fields` of `request`.
+   * @param isUnsolicited recognises answers that were sent without a request
+   */
   return <Request extends M['type'], Answer extends M['type']>(
     request: Request,
     answer: Answer,

@@ -13,7 +13,7 @@ import { ServiceInvariants } from './service-invariants.ts';
 
 /** A classic bug: the honest protocol with a rule or two replaced. */
 export interface Bug<M, S, N> {
-  /** Lowercase words with hyphens. */
+  /** The bug's name, in lowercase words with hyphens. */
   readonly name: string;
   /** What the code does wrong, in a sentence. */
   readonly title: string;
@@ -51,7 +51,7 @@ export interface TestHarness<M, S, N> {
   readonly protocol: Protocol<M, S, N>;
   /** Creates an honest replica that takes snapshots as often as the world asks. */
   create(context: ReplicaContext, snapshots: ScriptWorld['snapshots']): Replica<M, S, N>;
-  /** The names of all its messages, for links that filter by name. */
+  /** The names of all the protocol's messages, for network faults that filter by name. */
   readonly messageNames: readonly string[];
   /** The names of the messages that request missing data. Only a timer may resend them, never a reply. */
   readonly fetchMessages: readonly string[];
@@ -92,7 +92,10 @@ export interface TestHarness<M, S, N> {
    * @param failed the number of machines that lie, or stay down or cut off
    */
   answerTimeoutsMax(failed: number): number;
-  /** Whether its timeouts grow while nothing is decided. A client may then also wait as long as the faults had lasted. */
+  /**
+   * Whether the protocol's timeouts grow while nothing is decided. A client may then also wait as long as the faults
+   * lasted.
+   */
   readonly backsOff: boolean;
   /** For randomized protocols: an instance takes more phases than this with a probability below 10^-9. */
   phasesMax?(n: number, enabled: readonly string[]): number;
@@ -116,10 +119,11 @@ export interface TestHarness<M, S, N> {
 }
 
 /**
+ * A notable event of a run:
  * - `leader`: a replica became leader
  * - `snapshotTaken`, `snapshotInstalled`: a snapshot of its own state, or one from another replica
  * - `membership`: the change in the entry at `index` is committed; several replicas may report it
- * - `decision`: the instance with the number `index` is decided; the same
+ * - `decision`: instance `index` is decided; several replicas may report this too
  */
 export type Milestone =
   | { readonly type: 'leader' | 'snapshotTaken' | 'snapshotInstalled' }

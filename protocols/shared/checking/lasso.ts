@@ -11,7 +11,9 @@ export interface Lasso {
 }
 
 /**
- * @param runRound runs a round and returns everything that later rounds depend on; `null` once nothing is left to decide
+ * Runs rounds until a state repeats.
+ * @param runRound runs a round and returns everything that later rounds depend on; `null` once nothing is left to
+ * decide
  * @returns `null` if the run ended, or did not repeat a state within `roundsMax`
  */
 export function findLasso(runRound: () => string | null, roundsMax: number): Lasso | null {

@@ -5,7 +5,7 @@ import type { Script, ScriptStep } from './schedule.ts';
 
 export interface CaptionedStop {
   readonly at: Ticks;
-  /** A few words for its button. */
+  /** The label of this stop's button, in a few words. */
   readonly title: string;
   /** The steps of the alternative ending that contains this stop. Absent: the stop is in the main script. */
   readonly steps?: readonly ScriptStep[];
@@ -32,12 +32,12 @@ export interface Task {
 export interface Scenario {
   /** The scenario's id: lowercase words with hyphens. It is part of the URL, so it must never change. */
   readonly name: string;
-  /** What it is about, in a few words. */
+  /** The scenario's subject, in a few words. */
   readonly title: string;
   /** The caption before anything has happened. */
   readonly intro?: string;
   readonly script: Script;
-  /** It opens with the ring and the protocol's picture, even if time stands still in its script. */
+  /** Set if the scenario opens with the ring and the protocol's picture, even if its script freezes the clocks. */
   readonly showsPicture?: true;
   /** For a scenario that people play themselves: what to do, in order. */
   readonly tasks?: readonly Task[];

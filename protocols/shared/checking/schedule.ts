@@ -209,16 +209,16 @@ export const stepsAt = (at: number, ...actions: readonly ScriptAction[]): Script
 /** What one replica of a real room had done before the simulation begins. */
 const pastIncarnationSchema = v.strictObject({
   id: replicaIdSchema,
-  /** How often it had started. */
+  /** How many times the replica had started. */
   incarnation: count,
-  /** Since its last start: the events of its core as JSON, and each change of its lies. */
+  /** The replica's inputs since its last start: the events of its core as JSON, and each change of its lies. */
   inputs: v.array(
     v.union([
       v.strictObject({ event: v.looseObject({ type: v.string() }) }),
       v.strictObject({ lies: v.array(behaviourSchema) }),
     ]),
   ),
-  /** Its messages that were still on their way. */
+  /** The replica's messages that were still in flight. */
   sent: v.array(v.strictObject({ to: replicaIdSchema, message: v.unknown() })),
 });
 export type PastIncarnation = v.InferOutput<typeof pastIncarnationSchema>;
@@ -256,7 +256,7 @@ export const worldSchema = v.strictObject({
     /** This many entries before the snapshot stay in the log. */
     kept: count,
   }),
-  /** Each value is padded to a length of its own below this; most stay short. 0: no padding. */
+  /** Written values are padded to varying lengths below this limit; most stay short. 0: no padding. */
   charactersMax: v.optional(v.pipe(count, v.maxValue(limits.valueCharactersMax)), 0),
   /** Of 1,000 messages of a client, how many also go to a second replica (F21). */
   clientRepeatPerMille: perMille,
@@ -274,7 +274,7 @@ export const worldSchema = v.strictObject({
   /** The world continues a real room: the initial state of its epoch, and one incarnation for each machine. */
   past: v.exactOptional(
     v.strictObject({
-      /** The version of the format of the saved run that it was taken from. */
+      /** The format version of the saved run that this state comes from. */
       version: count,
       rights: initialRightsSchema,
       base: v.nullable(storeSnapshotSchema),
@@ -304,7 +304,7 @@ export const scriptSchema = v.strictObject({
   /** What the run shows, in one sentence. */
   title: v.string(),
   protocol: v.string(),
-  /** The planted bug that it was found with; `null` for the honest protocol. */
+  /** The planted bug that the script was found with; `null` for the honest protocol. */
   bug: v.nullable(v.string()),
   world: worldSchema,
   steps: v.array(stepSchema),

@@ -62,14 +62,14 @@ export const retriesForGrant = 10;
 type RetryTiming = Pick<ClientOptions, 'retryTicks' | 'flightTicks'>;
 
 /**
- * After this many periods without any answer, the replica that was asked may be gone. It is well below the shortest
- * election timeout, so a further replica has the requests when the next leader is elected.
+ * After this many timer periods without any reply, the client suspects the replica that it asked. This is well below
+ * the shortest election timeout, so another replica has the requests when the next leader is elected.
  */
 function suspicionPeriods({ retryTicks, flightTicks }: RetryTiming): number {
   return timersPerRetry / 4 + Math.floor((4 * flightTicks * timersPerRetry) / retryTicks);
 }
 
-/** How long a request waits at a replica that is gone, before others get it. */
+/** How long the client waits for a silent replica before it sends the request to others. */
 export function suspicionTicks(timing: RetryTiming): Ticks {
   return Math.ceil((suspicionPeriods(timing) * timing.retryTicks) / timersPerRetry);
 }
@@ -247,7 +247,7 @@ export class Client {
     return [...this.#retry(due), ...this.#sendWaiting()];
   }
 
-  /** Nothing is answered, so the oldest requests also go to the next replica, or to all if replicas may lie. */
+  /** Hedges after a long silence: also sends the oldest requests to the next replica, or to all in a BFT protocol. */
   #hedgeIfSilent(): ClientEffect[] {
     if (this.#silentPeriods < suspicionPeriods(this.#options)) return [];
     this.#silentPeriods = 0;
@@ -341,7 +341,7 @@ export class Client {
     addTo(redirected, leader, pending);
   }
 
-  /** Sends what fits the window: the service keeps only a limited number of results per client. */
+  /** Sends the queued commands that fit into the window. The service keeps only a limited number of results per client. */
   #sendWaiting(): ClientEffect[] {
     this.#advanceAckedBelow();
     const windowEnd = this.#ackedBelow + limits.resultsPerClientMax;

@@ -1,4 +1,4 @@
-/** Which replica a client contacts: the replicas in order of preference, which of them are away, and who leads. */
+/** Chooses the replica that a client contacts. It tracks the order of preference, failed replicas, and the leader. */
 import type { ClientOptions } from './core.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 
@@ -52,13 +52,13 @@ export class Directory {
     this.#hints.forgetLeader(replica);
   }
 
-  /** `replica` has left a request without an answer. */
+  /** Marks `replica` as suspected, because it has left a request unanswered. */
   suspect(replica: ReplicaId): void {
     this.#suspected.add(replica);
     this.#hints.forgetLeader(replica);
   }
 
-  /** `replica` has sent a result. */
+  /** Stops suspecting `replica`, because it has sent a result. */
   markAnswered(replica: ReplicaId): void {
     this.#suspected.delete(replica);
   }
@@ -88,7 +88,7 @@ export class Directory {
     return this.#healthiest(untried)[0] ?? this.#healthiest(others)[0] ?? replica;
   }
 
-  /** Those of `replicas` that are not away, and if possible not suspected. */
+  /** Those of `replicas` that are not down, and if possible not suspected. */
   #healthiest(replicas: readonly ReplicaId[]): ReplicaId[] {
     const present = replicas.filter((replica) => !this.#down.has(replica));
     const trusted = present.filter((replica) => !this.#suspected.has(replica));

@@ -8,16 +8,16 @@ import {
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 
 export interface PendingRequest<R extends ClientMessage = ClientMessage> {
-  /** Sent again unchanged, so that every replica recognises it. */
+  /** The request. Retries send it unchanged, so that every replica can deduplicate it. */
   readonly request: R;
   sentTo: ReplicaId;
   /** The replicas that did not answer this request. The client tries all others before it tries one of these again. */
   readonly tried: Set<ReplicaId>;
-  /** Timer periods since it was last sent. */
+  /** The number of timer periods since the request was last sent. */
   age: number;
   /** Whether a leader hint redirected the request since the last timeout. Stops two stale hints from causing a loop. */
   redirected: boolean;
-  /** It was sent to all replicas. */
+  /** Whether the request was sent to all replicas. */
   isBroadcast: boolean;
   answers: Answers;
   /** The retries that remain while the client waits for a grant; `null` until the common quota refuses the request. */

@@ -11,7 +11,7 @@ export const clockOffsetsMs = [-10_000, 0, 10_000] as const;
 export const clockSchema = v.strictObject({
   /** The clock's speed: how many ticks it counts during one tick of real time. */
   rate: v.picklist(clockRates),
-  /** How far its time of day is set ahead, or back if negative. No timer reads the time of day (CK2). */
+  /** How far the device's time of day is set ahead, or back if negative. No timer reads the time of day (CK2). */
   offsetMs: v.picklist(clockOffsetsMs),
 });
 export type ClockSetting = Readonly<v.InferOutput<typeof clockSchema>>;

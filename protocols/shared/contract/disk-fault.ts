@@ -5,7 +5,7 @@ import { integerSchema } from './service/client.ts';
 /** The longest time for a write, in ms. */
 const writeMsMax = 5_000;
 
-/** `null` stands for a good disk. */
+/** The fault injected into a disk; `null` for a healthy disk. */
 export const diskFaultSchema = v.nullable(
   v.variant('type', [
     /** Each write takes `writeMs` longer. This breaks no assumption of a protocol. */

@@ -45,18 +45,18 @@ const instanceSchema = v.strictObject({
 export const instancesSummarySchema = v.strictObject({
   /** The newest instances that the replica has left, oldest first. Some may be missing if it was away. */
   past: v.pipe(v.array(instanceSchema), v.maxLength(limits.instancesKept)),
-  /** The instance that it works on, or will begin next. */
+  /** The instance that the replica is working on, or will begin next. */
   open: v.strictObject({
     ...instanceSchema.entries,
-    /** Whether it would take an input now. */
+    /** Whether the replica would accept an input now. */
     wantsInput: v.boolean(),
-    /** Set while it waits for the operation `toss`. */
+    /** Set while the replica waits for its person to flip the coin (the operation `toss`). */
     wantsToss: v.exactOptional(v.literal(true)),
     /** The replica's current estimate: the value that it prefers now. */
     value: v.nullable(bitSchema),
     /** The votes that the replica has counted in this phase, one tally for each step, in order. */
     tallies: v.pipe(v.array(tallySchema), v.maxLength(4)),
-    /** The replicas whose messages are missing for its next step. It may need only some of them. */
+    /** The peers whose messages this replica lacks for its next step. It may need only some of them. */
     waitsFor: upToVoters(replicaIdSchema),
   }),
 });

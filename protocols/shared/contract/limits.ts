@@ -30,10 +30,10 @@ export const limits = {
   grantsMax: 128,
   /** The one quota for all keys without a grant, so that Sybil identities gain nothing. */
   commonQuota: {
-    /** Keys in the client table, and their sessions besides the newest of each. */
+    /** Limits on the client table: keys without a grant, and their sessions other than the newest of each key. */
     membersMax: 64,
     olderSessionsMax: 128,
-    /** Kept results, which every snapshot contains. The newest result may exceed this. */
+    /** The bytes of cached results, which every snapshot contains. The newest result may exceed this limit. */
     resultBytesMax: 131_072,
     storeBytesMax: 65_536,
     /** Requests that wait in a replica's pool. */

@@ -61,7 +61,7 @@ export interface ProtocolForm {
   readonly of: string;
   /** The title of this form, such as `Chained`. */
   readonly title: string;
-  /** How it differs from the other forms. */
+  /** A text that explains how this form differs from the protocol's other forms. */
   readonly why: string;
 }
 
@@ -71,30 +71,30 @@ export interface ProtocolOutline<M, S, N> {
   readonly name: string;
   /** The displayed name: `Raft`. */
   readonly title: string;
-  /** Its idea in a few words, for a card: `Two votes and a lock`. */
+  /** The protocol's idea in a few words, for its card: `Two votes and a lock`. */
   readonly tagline: string;
   /** One sentence that says when to choose this protocol. */
   readonly promise: string;
   /** Set if the protocol has several forms: people choose the protocol first, then the form. */
   readonly form?: ProtocolForm;
   readonly terms: Terms;
-  /** Set if it decides single values. It then has neither clients nor a log. */
+  /** Set if the protocol decides single values. It then has neither clients nor a log. */
   readonly instances?: Instances;
   /**
-   * Set if it serves clients without a log. They stamp their requests, its replicas `take` writes in any order, and its
-   * answers need not be linearizable.
+   * Set if the protocol serves clients without a log. Clients timestamp their requests, replicas `take` writes in any
+   * order, and answers need not be linearizable.
    */
   readonly isUnordered?: true;
-  /** What it assumes about delays and clocks; absent: `partially synchronous`. */
+  /** The protocol's assumptions about delays and clocks; `partially synchronous` by default. */
   readonly timing?: TimingModel;
   /** Version of the rules and the message format, part of the genesis. */
   readonly version: number;
   readonly message: GenericSchema<unknown, M>;
-  /** The binary format of its frequent messages. Others travel as JSON; without a codec all do. */
+  /** The binary format of the protocol's frequent messages. Others travel as JSON; without a codec all do. */
   readonly codec?: Codec<M>;
   /** How many messages a decision takes, in theory and as measured; without it screens count nothing. */
   readonly counts?: Counts<M>;
-  /** The messages of its clients. */
+  /** The schema of the messages that clients send to replicas. */
   readonly clientMessage: GenericSchema<unknown, ClientMessage>;
   /** The events that its replicas report to screens. */
   readonly events: EventTable<N>;
@@ -102,7 +102,7 @@ export interface ProtocolOutline<M, S, N> {
   requestProgressOf?(note: N, from: ReplicaId, request: LeaderRequest): RequestProgress | null;
   /** Whether its replicas and clients sign their messages; if so, the host signs and verifies all of them. */
   readonly signed: boolean;
-  /** How its signed statements can convict their signers; `null` if nothing is signed. */
+  /** The rules that prove a replica faulty from its signed statements; `null` if nothing is signed. */
   readonly accountability: Accountability | null;
   /** The fewest voters with all switches off; see `votersMinOf`. */
   readonly votersMin: number;
@@ -140,7 +140,7 @@ export interface ProtocolOutline<M, S, N> {
    * statement sent by its own signer. Without this method the host verifies everything.
    */
   relevanceOf?(state: Readonly<S>, message: M): Relevance;
-  /** The schema of `detail` in its summaries, which the protocol's own picture shows; absent: no such picture. */
+  /** The schema of `detail` in replica summaries: the data for the protocol's own picture, if it has one. */
   readonly detail?: GenericSchema;
   summarize(state: Readonly<S>): ReplicaSummary;
   /** For protocols with forensics: the newest slots above `n` that the replica executed, in order. */
@@ -158,8 +158,8 @@ export const hasLog = ({
 /** A protocol whose core is our own code, so that any thread may run it. */
 export interface Protocol<M, S, N> extends ProtocolOutline<M, S, N> {
   create(context: ReplicaContext): Replica<M, S, N>;
-  /** The prose of its page: loaded only by that page. */
+  /** Loads the text of the protocol's page. Only that page calls this. */
   guide(): Promise<Guide>;
-  /** Its checkers, planted bugs and lies: loaded only by tests and by lying replicas. */
+  /** Loads the protocol's checkers, planted bugs and lies. Only tests and Byzantine replicas need them. */
   harness(): Promise<TestHarness<M, S, N>>;
 }

@@ -63,7 +63,7 @@ export type Event<M> =
   /** All client requests and queries that arrived in one turn, in order of arrival. */
   | { readonly type: 'request'; readonly requests: readonly ClientMessage[] }
   | { readonly type: 'operate'; readonly operation: OperatorRequest }
-  /** The answer to an `ask` since the last start. */
+  /** The result of a job that the core requested with an `ask` effect since its last start. */
   | { readonly type: 'answer'; readonly answer: JobResult };
 
 /** Work that a core must hand to its host. */
@@ -88,7 +88,7 @@ export interface Flipped {
 export type Effect<M, N> =
   /** The host makes the writes durable, as with fsync, before any later effect leaves the machine (K2). */
   | { readonly type: 'persist'; readonly writes: readonly Write[] }
-  /** `to` may include the sender: its own acknowledgement comes back that way once it is durable (K4). */
+  /** Sends `message`. `to` may include the sender, which thus gets its own acknowledgement once it is durable (K4). */
   | { readonly type: 'send'; readonly to: readonly ReplicaId[]; readonly message: M }
   /** The host draws the delay uniformly from [ticksMin, ticksMax]. Setting a timer again replaces it. */
   | {
@@ -109,10 +109,10 @@ export type Effect<M, N> =
     }
   /** The service now holds everything executed up to `index`, taken from a snapshot instead of applied. */
   | { readonly type: 'restore'; readonly index: number }
-  /** Without a log: the store has taken a write of the client of `writer`. Other replicas may take it in another order. */
+  /** In a protocol without a log: the store has applied a write by `writer`. Other replicas may use another order. */
   | { readonly type: 'take'; readonly command: StoreCommand; readonly writer: ReplicaId }
   | { readonly type: 'reply'; readonly to: ClientId; readonly reply: ClientReply }
-  /** Answered in a later turn, unless the replica crashes first. */
+  /** Asks the host to run `job`. An `answer` event brings the result later, unless the replica crashes first. */
   | { readonly type: 'ask'; readonly job: Job }
   /** Something to show on screens: a change of role, a refusal with its reason. */
   | { readonly type: 'note'; readonly note: N };

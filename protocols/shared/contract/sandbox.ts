@@ -3,9 +3,9 @@
  * same file, seed and calls give the same answers on every device.
  */
 
-/** Why a file cannot go on. Plain data, so it may leave a worker. */
+/** The reason why a sandboxed file was stopped. It is plain data, so a worker can post it. */
 export interface FileFailure {
-  /** One or two plain sentences without the line. They may quote the file, so draw them only as text. */
+  /** The error in one or two sentences, without the line number. It may quote the file, so render it only as text. */
   readonly text: string;
   /** The line of the error, counted from 1; `null` if no single line caused it. */
   readonly line: number | null;
@@ -29,7 +29,7 @@ export class FileError extends Error {
 export const formatFailure = ({ text, line }: FileFailure): string =>
   line === null ? text : `Line ${line}: ${text}`;
 
-/** A longer file is refused. The sample Raft has about a tenth of this. */
+/** The maximum length of a source file. The sample Raft has about a tenth of this. */
 export const sourceCharactersMax = 64_000;
 
 /** Our own code that runs in the sandbox beside a file, and gives one kind of file its API. */
@@ -55,7 +55,7 @@ export interface FileRuntime {
 /** Handles a call from inside the sandbox. If it throws, the incarnation ends, and the file cannot catch that. */
 export type FileHost = (text: string) => string | undefined;
 
-/** A place in a file at which the sandbox notes that it has run. One line can have several. */
+/** A coverage probe: a place in a file whose execution the sandbox records. One line can have several. */
 export interface FileProbe {
   /** The probe's line number, counted from 1. */
   readonly line: number;
@@ -100,7 +100,7 @@ export interface CompiledFile {
 
 export interface Sandbox {
   /**
-   * Takes some milliseconds, so keep the result. It runs nothing of the file.
+   * Compiles a file without running any of it. This takes some milliseconds, so cache the result.
    *
    * @param source TypeScript or JavaScript
    * @throws FileError for wrong syntax, `import`, `async`, and a file that is too long or too deeply nested

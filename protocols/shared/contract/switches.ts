@@ -8,15 +8,15 @@ export interface Switch {
   /** Its benefit and its cost, in one sentence each. */
   readonly benefit: string;
   readonly costs: string;
-  /** The switches that cannot be on together with this one. They must name this one too. Absent: none. */
+  /** The switches that cannot be on together with this one, if any. Each of them must exclude this one too. */
   readonly excludes?: readonly string[];
-  /** The fewest voters with this switch on, if that is more than the protocol needs. */
+  /** The minimum cluster size with this switch on, if it is above the protocol's own minimum. */
   readonly votersMin?: number;
   /** Set if replicas keep their logs in memory only, so that a faulty disk changes nothing. */
   readonly isDiskless?: true;
-  /** Set if a free room or a demo turns it on with its protocol. Lessons and simulations name their own switches. */
+  /** Set if free rooms and demos turn this switch on by default. Lessons and simulations name their own switches. */
   readonly isOnInRooms?: true;
-  /** The messages that are sent only while it is on. Absent: none. */
+  /** The message types that are sent only while this switch is on, if any. */
   readonly messages?: readonly string[];
 }
 

@@ -7,7 +7,7 @@ export type ProfileName = 'lecture' | 'wifi' | 'fast';
 export interface Timing {
   /** A leader sends at least this often. Must be well below `electionTicksMin` (RS41). */
   readonly heartbeatTicks: Ticks;
-  /** A follower that hears nothing stands for election after a time drawn from [min, max] (R7: max = 2 min). */
+  /** The election timeout is drawn at random from [min, max], where max is twice min (R7). */
   readonly electionTicksMin: Ticks;
   readonly electionTicksMax: Ticks;
   /** A client retries after this long without an answer. */
@@ -107,7 +107,7 @@ export function timingOf(pace: PaceChoice): Timing {
   };
 }
 
-/** Up to this many seats, a cluster has the timeouts of its pace. */
+/** Clusters of up to this many seats use the timeouts of their pace unchanged. */
 const smallClusterMax = 7;
 /** The extra timeout for each further seat. With it, 25 cheap phones on one Wi-Fi keep their leader (`lab -- bench venue`). */
 const ticksPerSeat = 125;

@@ -113,7 +113,7 @@ export interface InstanceDecision {
   readonly value: Bit;
 }
 
-/** The replica's decisions from `first` on, as far as it keeps them: the answer to a replica that is behind. */
+/** The decisions that the replica still keeps, from instance `first` on. They are sent to a lagging replica. */
 export function decisionsFrom(series: Series, first: number): InstanceDecision[] {
   const decisions: InstanceDecision[] = [];
   for (const { instance, decision } of [...series.past, series.open]) {

@@ -1,4 +1,4 @@
-/** The words of screens for a protocol without a log. */
+/** The terms that screens use for a protocol without a log. */
 import {
   byzantineTerms,
   crashTerms,

@@ -4,7 +4,7 @@
  * replies come in time, as in TCP's slow start. A *size* is the length of a JSON text, which is about its bytes.
  */
 
-/** The size of a first answer. At 30 kB/s it arrives within a period of the Wi-Fi pace. */
+/** The size limit of the first catch-up reply. At 30 kB/s it arrives within one retry period of the Wi-Fi pace. */
 export const firstAnswerSize = 20_000;
 
 const sizes = new WeakMap<object, number>();

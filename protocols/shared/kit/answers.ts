@@ -29,7 +29,7 @@ export function takeAllowance(
   return true;
 }
 
-/** The timer that ends the period. */
+/** The timer that ends a period of the rate limit on replies. */
 export const answersTimer = 'answers';
 
 /** The length of a period: the least time that an honest replica waits before it asks again. */

@@ -23,7 +23,7 @@ export interface Offer<P> {
   readonly chunkDigests: readonly string[];
 }
 
-/** A state that is being fetched. It goes on while later states are certified: otherwise it might never end. */
+/** A download of one state. It continues even if newer states are certified, or it might never finish. */
 interface Download<P> extends Offer<P> {
   /** The chunks received so far, each verified against its digest. */
   readonly chunks: (string | undefined)[];
@@ -37,9 +37,9 @@ interface Download<P> extends Offer<P> {
 interface Source<P> {
   /** The download that this peer serves. All sources of one state share this object. */
   readonly download: Download<P>;
-  /** The chunks that it was asked for and has not sent, oldest first; at most `limits.chunksInFlightMax`. */
+  /** The chunks that this peer was asked for and has not sent, oldest first; at most `limits.chunksInFlightMax`. */
   inFlight: number[];
-  /** The number of missing chunks that it has sent. */
+  /** The number of missing chunks that this peer has delivered. */
   delivered: number;
   /** Whether this peer has sent no chunk since the last timeout. */
   isSilent: boolean;
@@ -148,7 +148,7 @@ function beginDownload<P>(
 }
 
 export type ChunkOutcome<P> =
-  /** The chunk has the wrong digest. Its sender is no source any more. */
+  /** The chunk has the wrong digest, so its sender is dropped as a source. */
   | { readonly type: 'false' }
   | { readonly type: 'incomplete'; readonly requests: readonly ChunkRequest[] }
   | { readonly type: 'whole'; readonly proof: P; readonly state: ChunkedState };
@@ -278,7 +278,7 @@ export function dropDownloadsUpTo<P>({ sources }: Downloads<P>, checkpoint: numb
   }
 }
 
-/** Whether `id` has sent a chunk of the state that it is asked for. Then it has no decisions to give instead. */
+/** Whether peer `id` has delivered a chunk of the requested state. Such a peer has no decisions to send instead. */
 export function hasDelivered<P>({ sources }: Downloads<P>, id: ReplicaId): boolean {
   return (sources.get(id)?.delivered ?? 0) > 0;
 }

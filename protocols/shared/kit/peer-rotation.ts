@@ -91,7 +91,7 @@ function armFetch({ context, effects }: Responder, { timeoutPeriods }: PeerRotat
   effects.push({ type: 'setTimer', timer: fetchTimer, ticksMin: ticks, ticksMax: ticks });
 }
 
-/** Nothing is missing any more. The next transfer begins with short timeouts, and with a size that fits them. */
+/** Ends a finished transfer. The next one begins with short timeouts, and with a request size that fits them. */
 export function endRotation(replica: Responder, rotation: PeerRotation): void {
   rotation.size = Math.max(Math.floor(rotation.size / rotation.timeoutPeriods), firstAnswerSize);
   rotation.failedAttempts = 0;

@@ -23,7 +23,7 @@ export const probeTimer = 'probe';
 export interface ProbeState {
   /** The number of the last request. */
   requestId: number;
-  /** The replica that has that request; `null` if no answer is awaited. */
+  /** The peer that was sent the pending request; `null` if no answer is awaited. */
   awaitedPeer: ReplicaId | null;
 }
 

@@ -55,7 +55,7 @@ export interface LogCopy {
   after: number;
   entries: LogEntry[];
   snapshot: (ChunkBuffer & { readonly term: number }) | null;
-  /** New entries that `from` has sent meanwhile, by index. They join `entries` once these reach them. */
+  /** New entries that `from` has sent during the transfer, by index. They move to `entries` once no gap is left. */
   readonly ahead: Map<number, LogEntry>;
   /** The copy is complete at this index: the end of the log when its first part was sent. */
   last: number | null;
@@ -94,7 +94,7 @@ export function beginCopy(from: ReplicaId, after: number): LogCopy {
   };
 }
 
-/** The first part after the index `after`, for a replica that has not asked yet. */
+/** A request for the first part after index `after`, made on behalf of a replica that has not asked yet. */
 export function firstPartRequest(after: number): PartRequest {
   return { after, snapshot: 0, offset: 0, size: firstAnswerSize };
 }
@@ -109,12 +109,12 @@ export function nextPartRequest(copy: LogCopy): PartRequest {
   return { after: endOfCopy(copy), snapshot: 0, offset: 0, size };
 }
 
-/** The last index of what has arrived. */
+/** The last log index that `copy` has received so far. */
 export function endOfCopy(copy: LogCopy): number {
   return copy.after + copy.entries.length;
 }
 
-/** Whether its snapshot has arrived only in part. Until the rest has, no entries can follow. */
+/** Whether the snapshot of `copy` is still incomplete. No entries can be added until it is complete. */
 function lacksChunks(copy: LogCopy): boolean {
   return copy.snapshot !== null && !copy.snapshot.done;
 }

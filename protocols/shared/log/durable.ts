@@ -96,7 +96,7 @@ export function snapshotWrites(
   ];
 }
 
-/** A replica that saw its assumption broken must remember it after a restart. */
+/** The write that keeps a replica stopped across restarts, after it has seen its fault model violated. */
 export function stoppedWrite(reason: string): Write {
   return { type: 'put', key: 'stopped', value: reason };
 }

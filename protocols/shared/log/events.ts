@@ -29,7 +29,7 @@ export const logEvents = (leader: string) => ({
     { from: number, to: number, leader: replica },
     `{who} removes its log from entry {from} on: it has not committed this part, and its ${leader} {leader} lacks it`,
   ),
-  /** The entry at `index` is the request that was removed at `before`, and was handed to the next leader. */
+  /** The request at `index` was truncated earlier at index `before`, and was then resubmitted to the next leader. */
   askedAgain: event(
     'plain',
     { index: number, before: number },

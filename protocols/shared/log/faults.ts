@@ -25,7 +25,7 @@ export function withSnapshotInterval<R extends LogRules>(
   };
 }
 
-/** For a lying leader: the same entries with another command. */
+/** For a Byzantine leader: a copy of `entries` in which every command is replaced by the forged one. */
 export function falsifiedEntries(entries: readonly LogEntry[]): LogEntry[] {
   return entries.map((entry) =>
     entry.kind === 'command'
@@ -51,7 +51,7 @@ export const readIndexEcho = echoRulesFor<ProxyMessage>()('ReadIndex', 'ReadInde
   'context',
 ]);
 
-/** A deep state that one of the layer's notes reports. It fits any protocol whose notes include them. */
+/** A hard-to-reach state that a note of the log layer reports. Any protocol with these notes can use it. */
 type LogDeepState = DeepState<unknown, { readonly note: string }>;
 
 export const logTruncated: LogDeepState = {

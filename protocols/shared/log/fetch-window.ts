@@ -6,7 +6,7 @@ export interface FetchWindow {
   size: number;
   /** Timeouts since the last useful answer. */
   timeouts: number;
-  /** The fewest timeouts that an answer has taken; `null` before the first. They show the link's delay, not its bandwidth. */
+  /** The fewest timeouts that passed before a reply; `null` until the first reply. It measures latency, not bandwidth. */
   timeoutsMin: number | null;
 }
 

@@ -13,7 +13,7 @@ export interface Configuration {
   /** The voters of `C_new`; at least one. */
   readonly voters: readonly ReplicaId[];
   readonly votersOld: readonly ReplicaId[];
-  /** They get every entry but have no vote (§4.2.1). One that is also in `votersOld` is becoming a learner. */
+  /** Replicas that get every entry but have no vote (§4.2.1). One that is also in `votersOld` is being demoted. */
   readonly learners: readonly ReplicaId[];
   /** The planned change, until its newcomers have caught up as learners. Any later leader continues it (R32). */
   readonly next?: NextMembers;
@@ -66,9 +66,9 @@ export function configurationAt(
 /** A command, with the term of the leader that accepted it. */
 export type LogEntry =
   | { readonly kind: 'command'; readonly term: number; readonly request: ClientRequest }
-  /** A new leader appends it first, so that everything before it can be committed (R11, §8). */
+  /** The empty entry that a new leader appends first, so that all earlier entries can be committed (R11, §8). */
   | { readonly kind: 'noop'; readonly term: number }
-  /** In force as soon as it is in a log, committed or not (R27). */
+  /** A membership change. It takes effect as soon as it is in a log, committed or not (R27). */
   | { readonly kind: 'config'; readonly term: number; readonly configuration: Configuration };
 
 /** Index and term of an entry. By Log Matching (Fig. 3) this pair identifies the whole log up to there. */

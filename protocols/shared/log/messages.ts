@@ -1,4 +1,4 @@
-/** The messages and the forms of entries that all protocols on the layer share. */
+/** The messages and entry formats that all protocols on the log layer share. */
 import * as v from 'valibot';
 import {
   clientIdSchema,

@@ -18,7 +18,7 @@ export interface SendQuota {
   repeatedBytes: number;
 }
 
-/** The entries after one position, up to another. */
+/** A range of log entries: from position `after` (exclusive) to `last` (inclusive). */
 export interface LogSpan {
   readonly after: number;
   readonly last: number;

@@ -108,7 +108,7 @@ export function onReadIndexResponse(
   if (!response.success) refuseQueries(core, answered.map(queryOf), 'not-leader');
 }
 
-/** After every step: gives the read indices that are confirmed, and answers the queries whose index is applied. */
+/** Called after every step. Hands out confirmed read indices, and answers the queries whose index is applied. */
 export function updateReads(core: LogCore): void {
   const { state } = core;
   for (const response of updateReadIndices(core)) onReadIndexResponse(core, state.self, response);

@@ -158,7 +158,7 @@ function forward({ state, effects }: LogCore, requests: readonly ClientRequest[]
 
 type RequestId = Pick<ClientRequest, 'client' | 'seq'>;
 
-/** The answers of one step, by contact. */
+/** The client replies of one step, grouped by the replica that each client contacted. */
 export type Replies = Map<ReplicaId, AddressedReply[]>;
 
 /** A request has executed. If it is open, adds its answer to `replies`, for each of its contacts. */

@@ -14,7 +14,7 @@ import { type Configuration, emptyLog, type Log, type LogEntry } from './log.ts'
 import type { ProxyMessage, LeaderRead, ReadContext } from './messages.ts';
 import type { LogRules } from './rules.ts';
 
-/** Replaces every entry up to `lastIncludedIndex`, which is applied. Never changed, only replaced by a newer one. */
+/** A snapshot replaces all entries up to `lastIncludedIndex`, which are applied. It is immutable. */
 export interface Snapshot {
   readonly lastIncludedIndex: number;
   readonly lastIncludedTerm: number;
@@ -63,7 +63,7 @@ export interface PendingRead {
 /** A query that this replica received and will answer from its own state (R38). */
 export interface WaitingQuery {
   readonly query: ClientQuery;
-  /** How the leader made sure of `index`; until then, the mode that the client asked for. */
+  /** The read mode by which the leader confirmed `index`; until then, the mode that the client asked for. */
   served: ReadMode;
   /** Whether the query still waits for a read index from the leader. */
   needsIndex: boolean;
@@ -99,7 +99,7 @@ export interface LogState {
   commitIndex: number;
   /** Highest index executed; `lastApplied <= commitIndex`. */
   lastApplied: number;
-  /** The leader of `currentTerm`, once heard. Reset with the term, or outdated hints could send a client in circles. */
+  /** The leader of `currentTerm`, if known. A new term resets it, or stale hints could redirect a client in circles. */
   leaderId: ReplicaId | null;
 
   /** How often the replica was started, this time included. */
@@ -109,7 +109,7 @@ export interface LogState {
   readonly open: OpenRequests;
   /** Waiting queries by client and number, oldest first; at most `limits.queriesWaitingMax`. */
   readonly queries: Map<string, WaitingQuery>;
-  /** How many read indices it has asked for since its start. */
+  /** The number of read indices that this replica has requested since its start. */
   readIndicesAsked: number;
   /**
    * The old index of each request that was removed from the log, by client and number, oldest first; at most
@@ -118,11 +118,11 @@ export interface LogState {
   readonly removed: Map<string, number>;
 }
 
-/** What the layer asks of a protocol, only while the replica leads. */
+/** The callbacks that the log layer needs from a protocol. It calls them only while the replica leads. */
 export interface LeaderHooks<C = LogCore, L = LeaderRole> {
   /** Why the leader accepts no requests for the moment. Absent or `null`: it accepts them. */
   reasonToWait?(leader: L): Refusal | null;
-  /** Those of `requests` that need an entry. The others are in the log already. Absent: all. */
+  /** Filters out the requests that are already in the log. Without this hook, every request gets an entry. */
   admit?(core: C, leader: L, requests: readonly ClientRequest[]): readonly ClientRequest[];
   /** Adds `entries` at the end of the log, and replicates them. */
   order(core: C, leader: L, entries: readonly LogEntry[]): void;
@@ -136,7 +136,7 @@ export interface LeaderHooks<C = LogCore, L = LeaderRole> {
   holdsLease?(core: C, leader: L, confirmed: number): boolean;
 }
 
-/** What the handlers of one replica share. A protocol narrows each field. */
+/** The context that all handlers of one replica share. Each protocol narrows the types of its fields. */
 export interface LogCore {
   readonly state: LogState;
   readonly context: ReplicaContext;

@@ -23,7 +23,7 @@ export interface PartRequest {
   /** The position of a partly received snapshot, or 0 for none. `offset` counts the characters received so far. */
   readonly snapshot: number;
   readonly offset: number;
-  /** The size of the answer (K24). It has one entry at least, and fills one message at most. */
+  /** The requested size of the reply (K24). A reply has at least one entry, and fills at most one message. */
   readonly size: number;
 }
 
@@ -38,7 +38,7 @@ interface Transfer {
   readonly position: number;
   /** The snapshot at `position`, while the requester fetches it. */
   readonly snapshot: Snapshot | null;
-  /** Periods that have ended since its last request. */
+  /** The quota periods that have ended since the receiver's last request. */
   idlePeriods: number;
 }
 
@@ -73,7 +73,7 @@ export function mayServeEntries(
   return maySendEntries(quota, span);
 }
 
-/** The chunk for a requester that needs entries which are gone; `null` if it has used up its quota. */
+/** The snapshot chunk for a requester that needs compacted entries; `null` if it has used up its quota. */
 export function serveChunk(
   source: TransferSource,
   requester: ReplicaId,

@@ -9,7 +9,7 @@ export type WatchEvent =
       readonly key: string;
       readonly value: string | null;
     }
-  /** Entries were skipped. These are all watched keys after the entry at `index` (WT4). A watch begins with one. */
+  /** Replaces skipped entries with the values of all watched keys at `index` (WT4). Every watch begins with a gap. */
   | {
       readonly type: 'gap';
       readonly index: number;
@@ -22,7 +22,7 @@ export interface WatchUpdate {
   readonly index: number;
 }
 
-/** The part of an effect of a replica that says how far it has executed. */
+/** The fields of a replica's effect that show how far the replica has executed. */
 type Progress = { readonly type: string; readonly index?: number };
 
 type Values = Map<string, string>;
@@ -71,7 +71,7 @@ export class ChangeFeed {
       if (type === 'restore') return [this.#restored(reached)];
       return type === 'apply' ? this.#release(reached) : [];
     });
-    // The first gap may still wait for the commit of a tentative batch.
+    // Publish nothing while the watch's initial `gap` event still waits for a tentative batch to commit.
     if (this.#uncommitted[0]?.type !== 'gap') this.#publish({ events, index });
   }
 

@@ -53,7 +53,7 @@ export function onCheckpoint(core: SlotsCore, checkpoint: Signed<Checkpoint>): v
   tryProveCheckpoint(core, n);
 }
 
-/** Notes that `id` claims checkpoint `n`. A replica that claims a later one than it has only loses help from others. */
+/** Records that peer `id` claims checkpoint `n`. A peer that overstates it only loses help in catching up. */
 export function recordPeerCheckpoint(state: SlotState, id: ReplicaId, n: number): void {
   state.peerCheckpoints.set(id, Math.max(n, state.peerCheckpoints.get(id) ?? 0));
   pruneDecisions(state);

@@ -4,7 +4,7 @@ import type { RequestOutcome } from '#protocols/shared/contract/service/sessions
 import { committedOutcome, type SlotsCore } from './state.ts';
 import { hasClientSignature } from '#protocols/shared/kit/requests/signed-requests.ts';
 
-/** Handles the requests among the messages of this replica's own clients. Returns those that wait. */
+/** Handles the signed requests of this replica's own clients. Returns those that still await execution. */
 export function takeRequests(core: SlotsCore, messages: readonly ClientMessage[]): SignedRequest[] {
   const requests = messages.filter(hasClientSignature);
   if (core.state.stopped === null) return enqueue(core, requests);

@@ -79,7 +79,7 @@ export interface StoredSlotState {
   /** The chunks of the state at `stable`. */
   readonly chunks: readonly string[];
   readonly checkpoints: readonly Checkpoint[];
-  /** Why it stopped before it crashed, or `null`. */
+  /** The reason why the replica had stopped signing before it crashed; `null` if it had not. */
   readonly stopped: string | null;
 }
 

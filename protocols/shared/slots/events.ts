@@ -16,9 +16,9 @@ import {
 interface ProtocolTerms {
   /** The displayed name of the protocol. */
   readonly title: string;
-  /** Its word for a slot. */
+  /** The protocol's word for a slot. */
   readonly slot: string;
-  /** The numbers of its rules for checkpoints and for state transfer. */
+  /** The ids of the protocol's rules for checkpoints and for state transfer. */
   readonly checkpoints: string;
   readonly transfer: string;
 }

@@ -1,4 +1,4 @@
-/** Evidence in the layer's statements. */
+/** Evidence of Byzantine faults in the signed statements of the slot layer. */
 import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
 import { twoByOneSigner, type EvidenceKind } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { Statement } from '#protocols/shared/kit/signatures/signed.ts';
@@ -6,7 +6,7 @@ import type { Checkpoint } from './messages.ts';
 
 const isCheckpoint = (body: Statement): body is Checkpoint => body.kind === 'CHECKPOINT';
 
-/** The decided commands determine the state after a slot, so an honest replica signs only one. */
+/** The decided commands determine the state after a slot, so an honest replica signs one checkpoint per slot. */
 export const doubleCheckpoint: EvidenceKind<Statement> = {
   id: 'E3',
   title: 'two checkpoints of one slot',

@@ -47,7 +47,7 @@ export function executeSlot(
 // is D(h(n - 1), d(n)).) It is part of every checkpoint, so a quorum signs it too (PI8). Between checkpoints it is
 // computed on demand.
 
-/** The history before slot 1. */
+/** The history digest before any slot has executed. */
 export const emptyHistory = '0'.repeat(64);
 
 /** Notes that slot `n` was executed. Two windows of slots are kept, more than one step can execute. */
@@ -70,7 +70,7 @@ export function historyOf(state: Readonly<SlotState>): string {
   return historyAt(state, state.executed);
 }
 
-/** h(n) of a slot that is still in the ledger. */
+/** The history digest h(n) after slot `n`, which must still be in the ledger. */
 function historyAt({ ledger, setting }: Readonly<SlotState>, n: number): string {
   if (n === 0) return emptyHistory;
   const known = ledger.get(n)?.history ?? null;

@@ -20,7 +20,7 @@ interface InvariantIds {
   readonly checkpoints: string;
 }
 
-/** Follows one cluster. Feed it each honest replica after each step. */
+/** Checks the slot layer's invariants in one cluster. Pass it each honest replica's state after each step. */
 export class SlotInvariants {
   readonly #ids: InvariantIds;
   readonly #service: ServiceInvariants;
@@ -32,7 +32,7 @@ export class SlotInvariants {
   }));
   /** Digests of checkpoints, by slot. */
   readonly #checkpoints = new Map<number, string>();
-  /** Commands executed up to a slot. */
+  /** For each slot, the number of commands that were executed up to it. */
   readonly #indices = new Map<number, number>();
 
   constructor(ids: InvariantIds) {

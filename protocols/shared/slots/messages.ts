@@ -49,7 +49,7 @@ export interface FetchDecided {
   readonly type: 'FETCH-DECIDED';
   readonly stable: number;
   readonly executed: number;
-  /** The size of the answer (K24). It has one decision at least. */
+  /** The requested size of the reply (K24). A reply has at least one decision. */
   readonly size: number;
   /** Whether the peer may offer a state in place of decisions that it still has, if the state is smaller. */
   readonly takesState: boolean;

@@ -54,7 +54,7 @@ export function loadStable(core: SlotsCore, { stable, chunks }: StoredSlotState)
   return true;
 }
 
-/** Repeats its own checkpoints after a restart. `false` if it had stopped signing before: it stays stopped. */
+/** Resends the replica's own checkpoints after a restart. Returns `false` if it had stopped signing, which is final. */
 export function resumeSigning(core: SlotsCore, stored: StoredSlotState): boolean {
   core.state.stopped = stored.stopped;
   if (stored.stopped !== null) {

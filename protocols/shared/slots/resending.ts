@@ -40,7 +40,7 @@ export function resendUnlessInFlight(
   sendProbe('first');
 }
 
-/** A PROBE has returned. If it is not the first one, the retransmission was lost, so `from` is asked what it lacks now. */
+/** Handles an echoed PROBE. If a later PROBE returns first, the retransmission was lost, so ask `from` for its STATUS. */
 export function endResend(
   { state, ordering }: SlotsCore,
   from: ReplicaId,

@@ -106,7 +106,7 @@ function needsState(
   return isCheaperThan(offer.snapshot, decisionsBetween(core, executed, offer.proof.n));
 }
 
-/** The state that `requester` fetches already, if it is after slot `after`; otherwise the newest, if there is one. */
+/** The state to offer: the one that `requester` is fetching if it is newer than slot `after`, else the newest, if any. */
 function stateFor(state: SlotState, requester: ReplicaId, after: number): ProvenState | null {
   const { offered, stable: proof, stableSnapshot: snapshot } = state;
   const inTransfer = offered.get(requester);

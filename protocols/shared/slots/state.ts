@@ -57,7 +57,7 @@ export interface HistorySegment<D> {
   readonly decided: Map<number, D>;
   /** `start` and later stable checkpoints, by sequence number. Each moves the window of a replica that is behind. */
   readonly stable: Map<number, CheckpointProof>;
-  /** Upper bound for the size of its decisions. */
+  /** An upper bound for the size of the decisions in this segment. */
   bytes: number;
 }
 
@@ -69,7 +69,7 @@ export interface StateTransfer {
   received: number;
   /** The `downloadProgress` when the turn began. */
   chunksAtTurnStart: number;
-  /** The last slot of each replica that says that it is ahead; each is above `executed`. */
+  /** For each peer that claims to be ahead: its last executed slot, which is above this replica's `executed`. */
   readonly ahead: Map<ReplicaId, number>;
   /** Peers that claimed to be ahead, but delivered nothing. Their claims are ignored until the next useful reply. */
   readonly suspected: Set<ReplicaId>;
@@ -118,7 +118,7 @@ export interface SlotState<D = unknown> {
 
   /** Known requests that have not executed, with a quota for each member (P3, K11). */
   readonly requests: RequestPool;
-  /** What this replica sent to others recently (K11). */
+  /** Counts this replica's recent replies to each peer, for rate limiting (K11). */
   readonly answered: AnswerCounts;
   /** The replicas to which a large retransmission may still be on its way (K24). */
   readonly resendingTo: Set<ReplicaId>;
@@ -126,19 +126,19 @@ export interface SlotState<D = unknown> {
 
 /** What the layer needs from the protocol that fills the slots. */
 export interface Ordering<D> {
-  /** The prefixes of its records for single slots, such as `batch/`. The slot's `digits` follow. */
+  /** The key prefixes of the protocol's per-slot disk records, such as `batch/`. The slot's `digits` follow. */
   readonly slotPrefixes: readonly string[];
   /** The replica that clients should ask first, if there is one. */
   leader(): ReplicaId | null;
-  /** The message that tells the decision of slot `n` above h; `null` if there is none. */
+  /** The message that carries the decision of slot `n`, above the stable checkpoint; `null` if there is none. */
   decided(n: number): D | null;
   /** Set if the message from `decided` carries no proof, and counts only if f + 1 replicas send it. */
   readonly lacksProofs?: true;
   /** An upper bound for the size of a message from `decided`. */
   bytesOf(decided: D): number;
-  /** Deletes what it holds in memory for the slots up to `n`, the new stable checkpoint. */
+  /** Deletes the protocol's in-memory state for the slots up to `n`, the new stable checkpoint. */
   forget(n: number): void;
-  /** `executed` has jumped to a checkpoint, from the disk or from another replica. */
+  /** Called after `executed` has jumped to a checkpoint that was loaded from the disk or from a peer. */
   onRestored(): void;
   /** Executes the decided slots that follow `executed`. */
   executeReady(): void;

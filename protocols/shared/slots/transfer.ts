@@ -119,14 +119,14 @@ export function onAhead(core: SlotsCore, from: ReplicaId, n: number): void {
   const { transfer, executed } = state;
   if (!othersThan(state).includes(from)) return;
   if (!transfer) {
-    // A Byzantine replica can end its transfer at once, and each new one sends requests (K11).
+    // Rate-limit new transfers: each sends requests, and a Byzantine peer could start and end them in a loop (K11).
     const mayBegin = n > executed && mayAnswer(core, from, 'ahead', limits.statusesAnsweredMax);
     if (mayBegin) beginTransfer(core, from, new Map([[from, n]]));
     return;
   }
   if (transfer.received > 0) transfer.suspected.clear();
   if (n > executed && !transfer.suspected.has(from)) transfer.ahead.set(from, n);
-  // Without proofs, the answer of any replica may be the one that completes f + 1.
+  // If decisions carry no proofs, f + 1 matching replies are needed, and any peer's reply may be the last of them.
   const isAwaited = from === transfer.peer || core.ordering.lacksProofs;
   if (!isAwaited || transfer.received === 0) return;
   countAnswer(state.rotation, transfer.received * fanOut(core));
@@ -150,7 +150,7 @@ export function onFetchTimeout(core: SlotsCore): void {
   askNextPeer(core, transfer);
 }
 
-/** Asks the next peer at once if the answer is lost. While a state is fetched, the timer must run out. Our addition (K24). */
+/** Asks the next peer if a PROBE shows a lost reply, unless a state download is running. Our addition (K24). */
 export function onProbe(core: SlotsCore, from: ReplicaId, probe: Probe): void {
   const { state } = core;
   const { transfer } = state;
@@ -194,7 +194,7 @@ function nextPeer(state: SlotState, { peer, ahead }: StateTransfer): ReplicaId {
   return peerAfter(peer, state.setting.voters, candidates);
 }
 
-/** How many replicas get a new request. Without proofs, f + 1 must answer although f are silent. */
+/** The number of peers to ask at once. Decisions without proofs need f + 1 replies, even if f peers are silent. */
 function fanOut({ state, ordering }: SlotsCore): number {
   return ordering.lacksProofs ? quorumOf(state.setting) : 1;
 }

@@ -92,7 +92,7 @@ function voteMessage(self: ReplicaId, body: Vote): TendermintMessage {
 const asNilVote = (vote: Vote): Vote =>
   vote.kind === 'PREVOTE' ? { ...vote, digest: null, validRound: null } : { ...vote, digest: null };
 
-/** The vote that the sender of this event has cast itself. */
+/** The vote that `event` delivers, if its sender also signed it; otherwise `null`. */
 function voteIn(event: Event<TendermintMessage>): { from: ReplicaId; vote: Vote } | null {
   if (event.type !== 'receive' || !isOwn(event.message, event.from)) return null;
   const vote = bodyOf(event.message);

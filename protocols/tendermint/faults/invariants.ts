@@ -38,7 +38,7 @@ interface HeightRecord {
   readonly proofs: Map<number, string>;
   /** The decision of the lowest round. */
   decided: Lock | null;
-  /** By signer: the round of its last precommit for a value that left its machine. */
+  /** For each signer, the round of the last non-nil precommit that it has sent. */
   readonly locks: Map<ReplicaId, number>;
 }
 
@@ -52,7 +52,7 @@ export class ClusterInvariants implements Checker<
   });
   readonly #slots = new SlotInvariants({ execution: 'TMI8', bounds: 'K11', checkpoints: 'TMI8' });
   readonly #heights = new Map<number, HeightRecord>();
-  /** By signer, kind, height and round: the statements that left their machine. */
+  /** The statements that replicas have sent, keyed by signer, kind, height and round. */
   readonly #sent = new Map<string, string>();
   /** By step and round: how long the timer runs. */
   readonly #timeouts = new Map<string, number>();
@@ -192,7 +192,8 @@ export class ClusterInvariants implements Checker<
     if (lockedRound > validRound)
       this.#violations.fail('TMI4', `${self} has a lock that is newer than its valid value`);
     if (round > (isSame ? incarnation.round : 0)) {
-      // A quorum has precommitted in the round before, or f + 1 replicas are in this one (TM10, TM12).
+      // Entering a round needs a quorum of precommits in the previous round, or f + 1 replicas in this one (TM10,
+      // TM12).
       const isJoined = entry.some(({ body }) => body.round === round);
       const signers = new Set(entry.map(({ signer }) => signer)).size;
       if (signers < (isJoined ? weakQuorumOf(setting) : quorumOf(setting))) {
@@ -279,7 +280,7 @@ export class ClusterInvariants implements Checker<
   }
 }
 
-/** The statement of a round by `self` that the effect sends. */
+/** The proposal or vote signed by `self` that `effect` sends; `null` if it sends none. */
 function statementIn(effect: TendermintEffect, self: ReplicaId): RoundStatement | null {
   if (effect.type !== 'send' || !('statement' in effect.message)) return null;
   const { body, signer } = effect.message.statement;

@@ -8,7 +8,7 @@ import {
 import type { Step } from '../state.ts';
 import { tendermintLie } from './lie-ids.ts';
 
-/** What happens at one tick. */
+/** The script actions of one tick. */
 type Move = ScriptAction | readonly ScriptAction[];
 
 const S1 = 0;

@@ -21,7 +21,7 @@ const tamperWith =
   (behaviour, liar) =>
     editSends(victimsOf(behaviour, liar), (message, to) => send(to, change(message)));
 
-/** Takes honest steps, but adds a message after every fourth. */
+/** Builds a lie that follows the protocol, but sends its victims an extra message after every fourth step. */
 const injectMessages =
   (messageOf: (state: Readonly<VrState>) => VrMessage): LieKind['begin'] =>
   (behaviour, liar) => {

@@ -157,7 +157,7 @@ export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
   markCrashed(self: ReplicaId): void {
     const voters = this.#incarnations.end(self)?.state.voters;
     const disk = this.#diskOf(self);
-    // Without disks, only the start of view 0 is written.
+    // In memory-only mode, the disk records only the start of view 0.
     if (!voters || (this.#isMemoryOnly && disk.size > 0)) return;
     const [, lastNormal] = storedViews(disk);
     for (const view of this.#logs.keys()) {
@@ -174,7 +174,7 @@ function storedViews(disk: DurableState): readonly [number, number] {
   return (disk.get('view') ?? [-1, -1]) as [number, number];
 }
 
-/** Whether the disk has what `message` promises, or that of a later view (K2). */
+/** Whether the disk holds the state that `message` promises, or the state of a later view (K2). */
 function isDurable(message: VrMessage, disk: DurableState): boolean {
   const [view, lastNormal] = storedViews(disk);
   if (message.type === 'DoViewChange') return view >= message.view;

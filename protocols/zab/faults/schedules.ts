@@ -48,14 +48,14 @@ const S2 = 1;
 const S3 = 2;
 const powerCut = [crash(S1), crash(S2), crash(S3), dropAll];
 
-/** The machines that are looking vote, and follow the winner. */
+/** Runs an election: the machines without a leader vote, and then follow the winner. */
 const elect = (...machines: number[]): Move[] => [
   deliverAll,
   fireTimer('quiet', ...machines),
   deliverAll,
 ];
 
-/** All crash. These machines restart, and elect a leader. */
+/** Crashes all machines. Then only `machines` restart, and elect a leader. */
 const restartOnly = (...machines: number[]): Move[] => [
   [...powerCut, ...machines.map(restart)],
   ...elect(...machines),

@@ -23,7 +23,7 @@ import { readHandedInFile } from './handed-in-file.ts';
 export interface JudgeFileOptions {
   /** The last stage to judge, from 1 to 5. */
   readonly stage: number;
-  /** From 0 to 2³¹ − 1. The page "Write code" uses 0. */
+  /** The seed of the random runs, from 0 to 2³¹ − 1. The page "Write code" uses 0. */
   readonly seed: number;
   /** Random runs in each stage; by default as many as on the page. */
   readonly runs?: number;

@@ -38,7 +38,7 @@ export interface SimulateArguments {
   readonly harness: AnyHarness;
   readonly bug: Variant<unknown, unknown, unknown> | null;
   readonly plan: CampaignPlan;
-  /** `null`: on, unless there are more Byzantine replicas than the protocol tolerates. */
+  /** Whether the checkers run. `null`: they do, unless more replicas are Byzantine than the protocol tolerates. */
   readonly checkers: 'on' | 'off' | null;
   /** The script to play instead of seeds. */
   readonly played: { readonly file: string; readonly script: Script } | null;

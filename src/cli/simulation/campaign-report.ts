@@ -8,7 +8,7 @@ import { shortenSimulatedIds } from '#runtime/simulator/trace-text.ts';
 import type { SeedFailure, RunSummary } from '#runtime/simulator/summary.ts';
 import { quoteForShell, withNpmPrefix } from '../shell-command.ts';
 
-/** Seconds. `cpu` includes all threads of the process, also garbage collector and compiler. */
+/** Elapsed time in seconds. `cpu` includes all threads of the process, also garbage collector and compiler. */
 export interface ElapsedTime {
   readonly cpu: number;
   readonly wall: number;

@@ -32,7 +32,7 @@ export async function writeHistoryFile(
   const { world, ticks } = played
     ? runScript(options, played.script)
     : runSeed(options, { ...plan, mode: modeOfSeed(plan, seed), seed, nodes });
-  // Our own checker gets the same calls. In a protocol with a log, a local read is allowed to be stale.
+  // Export the calls that our own checker gets. With a log, local reads may be stale, so they are left out.
   const checked = events.filter(
     (call): call is ClientCall & StoreCall =>
       !isAdminCommand(call.command) && (harness.protocol.isUnordered || call.served !== 'local'),

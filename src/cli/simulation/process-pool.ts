@@ -57,7 +57,7 @@ export interface ProcessPoolOptions {
   readonly jobs: number;
   /** A module that answers each batch with its result. */
   readonly worker: URL;
-  /** Each process gets it as JSON, and reads it with {@link readWorkerConfig}. */
+  /** The configuration that each worker process gets as JSON, and reads with {@link readWorkerConfig}. */
   readonly config: object;
   /** Aborting it kills all processes, even one that hangs. */
   readonly signal?: AbortSignal;

@@ -57,7 +57,7 @@ export async function runScriptWithinBudget(
   let events = 0;
   let reached = 0;
   function spend(now: number): void {
-    // After a violation, the script plays once more to collect its trace.
+    // Keep the maximum, because after a violation the script restarts to collect its trace.
     reached = Math.max(reached, Math.min(1, now / Math.max(1, script.until)));
     const share = ++events < sampleEvents ? 1 : reached;
     if (exceedsTimeBudget(processorTimeMs() - begun, share, budgetMs)) throw tooLong;

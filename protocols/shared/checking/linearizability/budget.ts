@@ -11,7 +11,7 @@ export class Budget {
     this.spent += steps;
   }
 
-  /** A new budget with one of `parts` equal parts of the remaining steps. */
+  /** A new budget with the remaining steps divided by `parts`, but at least one step. */
   slice(parts: number): Budget {
     return new Budget(Math.max(1, Math.floor((this.max - this.spent) / parts)));
   }

@@ -34,7 +34,7 @@ export interface HistoryOperation {
   readonly client: string;
   readonly command: Command;
   readonly calledAt: number;
-  /** `null`, like `result`, as long as there is no answer. */
+  /** The time of the response. This field and `result` are `null` while there is none. */
   readonly answeredAt: number | null;
   readonly result: Result | null;
 }
@@ -53,7 +53,7 @@ export interface CheckOptions {
 
 const stepsMaxDefault = 20_000_000;
 
-/** The first violation found; else the first undecided key; else `ok`. */
+/** Checks each key's history. Returns the first violation, or else the first undecided key, or else `ok`. */
 export function checkLinearizability(
   history: readonly HistoryOperation[],
   { stepsMax = stepsMaxDefault, initial = new Map() }: CheckOptions = {},
@@ -83,7 +83,7 @@ interface KeyOptions extends Required<CheckOptions> {
   readonly slice: Budget;
 }
 
-/** `some`: an order explains every answer. `open`: the budget ran out. */
+/** The result for one key: `some` if a linearization exists, `open` if the budget ran out, or else a violation. */
 type KeyFinding = 'some' | 'open' | ViolationWitness;
 
 function checkRegister(

@@ -10,7 +10,7 @@ export interface LinkedList {
   restore(item: number): void;
 }
 
-/** `order` must contain each of 0 to n - 1 once. */
+/** Builds a linked list of the items in `order`, which must contain each of 0 to n - 1 once. */
 export function linkedList(order: readonly number[]): LinkedList {
   const end = order.length;
   const next = new Int32Array(end + 1);
@@ -37,7 +37,7 @@ export function linkedList(order: readonly number[]): LinkedList {
   };
 }
 
-/** Equal moves without an answer. The one called earliest is used first, since it fits wherever the others fit. */
+/** A group of identical unanswered operations. The earliest is used first, since it fits wherever the others fit. */
 interface MoveGroup {
   readonly reads: number;
   readonly writes: number;
@@ -122,7 +122,7 @@ export class OptionalMoves {
     return chain.map((kind) => this.#kind(kind).writes);
   }
 
-  /** The shortest chains of unused moves, called by `horizon`, that lead from value `from` to value `to`. */
+  /** The shortest chains of unused moves that lead from value `from` to `to`, all invoked no later than `horizon`. */
   chains(from: number, to: number, horizon: number, visited: readonly number[] = [to]): number[][] {
     const chains: number[][] = [];
     this.#budget.spend(1);

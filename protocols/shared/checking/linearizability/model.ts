@@ -9,9 +9,9 @@ import type { HistoryOperation } from './index.ts';
 /** The content of the key: its value, or `null` if it is absent. */
 export type KeyContent = string | null;
 
-/** `reads` of a step that does not depend on the current value. */
+/** Stands in a step's `reads` if the step does not depend on the current value. */
 export const anyValue = -1;
-/** `reads` of a step that no state explains, such as a `put x` answered with `y`. */
+/** Stands in a step's `reads` if no value can explain its result, such as a `put x` answered with `y`. */
 const noValue = -2;
 /** The number of the initial value. */
 export const initialValue = 0;

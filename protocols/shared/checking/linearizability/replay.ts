@@ -29,13 +29,13 @@ export type KeyReplay =
   | { readonly order: 'some' | 'open' }
   | { readonly order: 'none'; readonly unexplained: HistoryOperation };
 
-/** Characters of values that cost as much as one step of the search. */
+/** This many characters of values are charged to the budget as one step of the search. */
 const charactersPerStep = 64;
 
 const commandOf = ({ command }: HistoryOperation) => command as StoreCommand;
 const onlyReads = (operation: HistoryOperation): boolean =>
   definitionOf(commandOf(operation).op).onlyReads === true;
-/** An operation without a useful answer may execute at any later time, or never. */
+/** The latest time at which an operation can take effect. Without a useful answer, it may do so at any time, or never. */
 const deadlineOf = (operation: HistoryOperation): number => answerOf(operation)?.at ?? Infinity;
 
 /** Searches an order for the operations of `history`, given in order of calls. */
@@ -75,7 +75,7 @@ function isRelevant(operation: HistoryOperation): boolean {
   return !onlyReads(operation) && !neverExecutes(operation.result);
 }
 
-/** Adds the operations that were called by the `horizon`: the earliest answer that is not yet explained. */
+/** Adds to `pending` the operations that were invoked no later than the earliest response not yet linearized. */
 function admitCalls(
   from: Configuration,
   operations: readonly HistoryOperation[],
@@ -104,7 +104,7 @@ function movesFrom(
     const after = valuesAfter(operation, values);
     if (!after) continue;
     const move = { next, pending: pending.filter((other) => other !== i), values: after };
-    // A read that finds its value is taken at once: waiting can only make it harder.
+    // A read that matches the current value is linearized at once, since delaying it never helps.
     if (onlyReads(operation)) return [move];
     (answerOf(operation) ? answered : unanswered).push(move);
   }

@@ -49,10 +49,10 @@ class Search {
   readonly #required: readonly AnsweredStep[];
   readonly #optional: OptionalMoves;
   readonly #budget: Budget;
-  /** Remaining required moves, by call and by answer. */
+  /** The required moves that are not linearized yet, sorted by call time and by response time. */
   readonly #calls: LinkedList;
   readonly #answers: LinkedList;
-  /** One bit per required move: whether it is taken. */
+  /** A bitset of the required moves that are already linearized. */
   readonly #bits: Uint32Array;
   #linearizedCount = 0;
   #state = initialValue;
@@ -125,7 +125,7 @@ class Search {
     return 'some';
   }
 
-  /** The earliest answer not yet explained: moves called after it must come later. */
+  /** The time of the earliest response not yet linearized. Moves invoked after it must be ordered later. */
   get #horizon(): number {
     const first = this.#answers.first;
     return first === this.#required.length ? Infinity : this.#stepOf(first).answeredAt;
@@ -208,7 +208,7 @@ class Search {
       this.#writerCounts[writes] = (this.#writerCounts[writes] ?? 0) + delta;
   }
 
-  /** Takes all reads that find the value they need. */
+  /** Linearizes the reads that match the register's current value. */
   #linearizeReads(linearized: number[]): void {
     const end = this.#required.length;
     for (let move = this.#calls.first; move !== end && this.#readerCounts[this.#state];) {

@@ -45,7 +45,7 @@ export function violationIn(
   return violationNear(steps, latest[0]?.[1] ?? 0, budget) ?? steps;
 }
 
-/** Reduces `steps`, which must have no order, to a witness. */
+/** Shrinks `steps`, which must not be linearizable, to a small counterexample. */
 export function smallestWitness(
   key: string,
   steps: readonly ModelStep[],
@@ -68,7 +68,7 @@ export function smallestWitness(
   };
 }
 
-/** Whether `steps` certainly have no order. `false` also if the search uses up its share of the budget. */
+/** Whether `steps` are certainly not linearizable. Also `false` if the search runs out of budget. */
 function violates(steps: readonly ModelStep[], budget: Budget): boolean {
   if (budget.isSpent) return false;
   const slice = budget.slice(16);
@@ -97,7 +97,7 @@ function violationNear(
   return null;
 }
 
-/** The steps up to the first answer that cannot be explained: if a history has an order, every prefix has one too. */
+/** The shortest prefix of `steps` that is not linearizable. Every prefix of a linearizable history is linearizable. */
 function shortestPrefix(steps: readonly ModelStep[], budget: Budget): readonly ModelStep[] {
   const ends = steps.filter(isRequired).map(({ answeredAt }) => answeredAt);
   ends.sort((a, b) => a - b);
@@ -167,7 +167,7 @@ function summarizeRange(steps: readonly ModelStep[], start: number, end: number)
   );
 }
 
-/** Merges equal steps into one each. */
+/** Merges each group of equal steps into a single step. */
 function mergeEqual(steps: readonly ModelStep[]): ModelStep[] {
   const kinds = new Map<string, ModelStep>();
   for (const step of steps) {

@@ -8,7 +8,7 @@ import type { ReplicaSummary } from './summary.ts';
 /** Messages that are counted together. */
 export interface CountedKind {
   readonly id: string;
-  /** For example `appends with entries`. */
+  /** The label of this kind of message, for example `appends with entries`. */
   readonly title: string;
 }
 
@@ -37,7 +37,7 @@ export interface Received<M> {
 export interface MessageClassifier<M> {
   /** A step begins, caused by this message, or by something else (`null`). */
   begin(cause: Received<M> | null): void;
-  /** The id of the kind of a message to another replica. */
+  /** Classifies a message to another replica, and returns the id of its kind. */
   sort(to: ReplicaId, message: M): string;
 }
 

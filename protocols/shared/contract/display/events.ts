@@ -34,9 +34,7 @@ type Phrase = string | null;
 
 export interface Field<T> {
   readonly schema: v.GenericSchema<unknown, T>;
-  /**
-   * `fill` replaces placeholders in our own texts. Never pass a value through it: a name may look like a placeholder.
-   */
+  /** Formats the field's value. Use `fill` only on our own texts, never on a value: a name may look like a placeholder. */
   format(value: T, nameOf: EventContext['nameOf'], fill: (wording: string) => string): Phrase;
 }
 type Fields = Readonly<Record<string, Field<unknown>>>;
@@ -61,7 +59,7 @@ interface Options<F> {
   readonly once?: readonly F[];
   /** The event comes with every decision, which these fields identify. Busy clusters send screens only a sample. */
   readonly decision?: readonly F[];
-  /** The rule of the protocol's README that decided, such as `R4`. */
+  /** The id of the rule in the protocol's README that caused the event, such as `R4`. */
   readonly rule?: TextByValue;
   /**
    * The larger activity that the event belongs to, such as `election {term}`. A list shows the event until another one
@@ -127,9 +125,8 @@ export const quoted: Field<string> = {
 };
 
 /**
- * What `summarizeBatch` returns, shown as `put x = 1 and 3 more`. It needs no quotation marks: it says no more than a
- * write could.
- *
+ * A field for the result of `summarizeBatch`, shown as `put x = 1 and 3 more`. It needs no quotation marks, since it
+ * shows only text that any client could write.
  * @param none shown if there is no command
  */
 export function commandsField(none: Phrase = ''): Field<CommandsSummary> {
@@ -138,7 +135,7 @@ export function commandsField(none: Phrase = ''): Field<CommandsSummary> {
     format(batch) {
       if (!batch.command) return none;
       const command = withTexts(batch.command, inSentence);
-      // A sentence has the short text, but with spaces around `=`, as people type it.
+      // Sentences use a command's short form, but with spaces around `=`, as people type it.
       const isAssignment = command.op === 'put' || command.op === 'append';
       const text = isAssignment ? describeCommand(command) : shortCommand(command);
       return text + moreText(batch);
@@ -240,9 +237,9 @@ export interface EventSentence {
   readonly tone: Tone;
   /** Screens show only the first line of each topic; `null`: always show this line. */
   readonly topic: string | null;
-  /** The decision it belongs to, if every decision has such a line. */
+  /** Identifies the decision that this line belongs to; `null` unless the event occurs with every decision. */
   readonly decision: string | null;
-  /** The rule of the protocol's README that decided; `null`: none is named. */
+  /** The id of the rule in the protocol's README that caused the event; `null` if none is named. */
   readonly rule: string | null;
   readonly why: Rationale | null;
   /** Whether the sentence is about the whole cluster. A screen then does not trust the report of a single replica. */

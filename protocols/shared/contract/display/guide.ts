@@ -16,7 +16,7 @@ export interface UseSource {
 /** A real system that runs the protocol, or a variant of it. */
 export interface ProtocolUse {
   readonly system: string;
-  /** What it runs, and how that differs. */
+  /** The variant that the system runs, and how it differs from the protocol. */
   readonly usage: string;
   /** Sources for this claim, written by the makers of the system or of its variant. */
   readonly sources: readonly [UseSource, ...UseSource[]];
@@ -33,7 +33,7 @@ export interface RuleChoice {
 }
 
 export interface Guide {
-  /** How it works, in one paragraph for somebody who has not read the paper. */
+  /** How the protocol works, in one paragraph for somebody who has not read the paper. */
   readonly idea: string;
   readonly paper: Paper;
   /** Where the protocol was first published, if we follow a later paper. */
@@ -43,9 +43,9 @@ export interface Guide {
    * Messages in `Terms.letters` need no entry.
    */
   readonly messages?: Readonly<Record<string, string>>;
-  /** Set if a command need not pass the leader. The diagram then gives it to another replica. */
+  /** Set if commands can bypass the leader. The diagram then shows a command arriving at another replica. */
   readonly skipsLeader?: true;
-  /** Replaces the fact “Quorum”, where `Protocol.quorum` does not tell the whole truth. */
+  /** Overrides the “Quorum” entry on the protocol's page, if `Protocol.quorum` alone would mislead. */
   readonly quorum?: { readonly value: string; readonly remark: string };
   readonly rules?: RuleChoice;
   readonly uses: readonly ProtocolUse[];

@@ -5,7 +5,7 @@ import type { Timing } from '../timing.ts';
 export interface Outage {
   /** The voting replicas, in roster order. */
   readonly voters: readonly ReplicaId[];
-  /** The voters that are gone. A quorum is left. */
+  /** The voters that have failed. The remaining ones still form a quorum. */
   readonly absent: ReadonlySet<ReplicaId>;
   /** The present leader, if there is one. */
   readonly leader: ReplicaId | null;

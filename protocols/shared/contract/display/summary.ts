@@ -39,7 +39,7 @@ export const voterIndicesSchema = v.pipe(v.array(integerSchema), v.maxLength(lim
 /** Replica ids, at most both halves of a joint configuration. */
 export const idsSchema = v.pipe(v.array(replicaIdSchema), v.maxLength(2 * limits.votersMax));
 
-/** A value for some replicas, at most both halves of a joint configuration. */
+/** The schema of a map from replica ids to values, large enough for both voter sets of a joint configuration. */
 export const byReplicaSchema = <T>(value: v.GenericSchema<unknown, T>) =>
   v.pipe(
     v.record(replicaIdSchema as v.GenericSchema<string>, value),
@@ -98,7 +98,7 @@ export const entrySchema = v.strictObject({
 /** One entry of a log. */
 export type EntrySummary = Frozen<v.InferOutput<typeof entrySchema>>;
 
-/** The field `writer` of an entry with these requests. Its summary shows only the first. */
+/** The `writer` field of a log entry: the member that sent its first request, the only one that a summary shows. */
 export const writerOf = ([first]: readonly Pick<ClientRequest, 'client'>[]): Pick<
   EntrySummary,
   'writer'
@@ -133,9 +133,9 @@ const commonFields = {
    * For protocols with forensics: the last executed slot, with a digest of it and all before. Equal on honest replicas.
    */
   executed: v.exactOptional(v.strictObject({ n: integerSchema, history: digestSchema })),
-  /** For protocols with clients and no log: the keys that it holds, also deleted ones. */
+  /** For protocols with clients and no log: how many keys the replica holds, including deleted ones. */
   keys: v.exactOptional(integerSchema),
-  /** For protocols that decide single values. */
+  /** A summary of the consensus instances, for protocols that decide single values. */
   instances: v.exactOptional(instancesSummarySchema),
 };
 const commonSchema = v.strictObject(commonFields);
@@ -146,7 +146,10 @@ export interface ReplicaSummary extends Frozen<v.InferOutput<typeof commonSchema
   readonly detail?: unknown;
 }
 
-/** @param detail the schema of the protocol's own `detail`; absent: summaries have none */
+/**
+ * The schema of a replica's summary.
+ * @param detail the schema of the protocol's own `detail`; absent: summaries have none
+ */
 export function summarySchema(
   detail: v.GenericSchema | undefined,
 ): v.GenericSchema<unknown, ReplicaSummary> {
@@ -158,11 +161,11 @@ export function summarySchema(
 export const messageSummarySchema = v.strictObject({
   /** The name in the paper, for example `AppendEntries`. */
   name: untrustedText('words', textSchema(40)),
-  /** `null`: the message belongs to no term or view. */
+  /** The message's term or view; `null` if it belongs to none. */
   term: v.nullable(integerSchema),
   /** Requests are drawn filled, replies hollow with a plus or a minus. */
   shape: v.picklist(['request', 'granted', 'refused']),
-  /** Whether it has content: an AppendEntries with entries has, a bare heartbeat has not. */
+  /** Whether the message carries a payload: true for an AppendEntries with entries, false for a heartbeat. */
   heavy: v.boolean(),
 });
 /** A message as a screen draws it. */

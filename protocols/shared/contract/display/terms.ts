@@ -34,17 +34,17 @@ export interface DotMeaning extends Pick<MessageSummary, 'shape' | 'heavy'> {
   readonly meaning: string;
 }
 
-/** A timer, for people who let it expire by hand. */
+/** Describes a timer for the controls with which a person fires it by hand. */
 export interface TimerMeaning {
-  /** What the replica does when it expires: `Stand for election`. */
+  /** The text for the action that the replica takes when the timer expires: `Stand for election`. */
   readonly actionText: string;
-  /** Shorter timers that would have expired on all replicas by then, in this order. */
+  /** The shorter timers that would expire on all replicas before this one does, in this order. */
   readonly after?: readonly string[];
 }
 
 export interface Terms {
   readonly roles: Readonly<Record<ReplicaSummary['role'], string>>;
-  /** What a leader's number is called: `term`, `view`. */
+  /** The protocol's word for a numbered period of leadership: `term`, `view`. */
   readonly era: string;
   readonly eras: string;
   /** The first term or view that can have a leader. */
@@ -82,9 +82,9 @@ export interface Terms {
   /** The name for leader changes, as an event filter and in front of one such event. */
   readonly changes: string;
   readonly change: string;
-  /** What a replica recovers from its disk. */
+  /** The text that lists the state which a replica recovers from its disk. */
   readonly onDisk: string;
-  /** What happens when a replica that leads, or will lead, is gone; and within how many ms (`Protocol.waitTicks`). */
+  /** The text that says what happens within `withinMs` (`Protocol.waitTicks`) after a current or future leader fails. */
   readonly withoutLeader: (withinMs: number) => string;
   /** The timeouts of a pace, in words. */
   readonly pace: (timing: Timing) => string;
@@ -99,9 +99,9 @@ export interface Terms {
   readonly dots: readonly DotMeaning[];
   /** The legend's text for each role; `null` for a role that the protocol does not have. */
   readonly legend: Readonly<Record<'leader' | 'candidate' | 'follower', string | null>>;
-  /** The timers that the arc round a node shows: how long it waits for a leader. */
+  /** The timers with which a replica waits for a leader. The arc around its node shows them. */
   readonly leaderTimers: readonly string[];
-  /** What the sender of a message does, for its receiver: `asks for your vote`. Screens show others by name. */
+  /** Describes a message to its receiver: `asks for your vote`. Without a description, screens show its name. */
   readonly says?: (message: MessageSummary) => string | undefined;
   /** The descriptions of timers, by name. Screens show the bare name of any other timer. */
   readonly timers: Readonly<Record<string, TimerMeaning>>;

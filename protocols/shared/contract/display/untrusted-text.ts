@@ -20,7 +20,7 @@ const withMark = <T>(
   schema: v.GenericSchema<unknown, T>,
 ): v.GenericSchema<unknown, T> => v.pipe(schema, v.metadata({ mark }));
 
-/** Marks a string, which may be nullable. The result accepts what `schema` accepts. */
+/** Marks a string schema, which may be nullable, as untrusted text. The result accepts the same values. */
 export const untrustedText = <T>(kind: UntrustedTextKind, schema: v.GenericSchema<unknown, T>) =>
   withMark(kind, schema);
 

@@ -8,7 +8,7 @@ const rightToLeft =
 export const bidiIsolate = (text: string): string =>
   rightToLeft.test(text) ? `\u2068${text}\u2069` : text;
 
-/** Untrusted text in a sentence of ours can neither close its quotation marks nor reorder its words. */
+/** Sanitizes untrusted text, so that it can neither close our sentence's quotation marks nor reorder its words. */
 export const inSentence = (text: string): string =>
   bidiIsolate(text.replace(/[“”]/g, '"').replace(/\p{Cc}/gu, ' '));
 

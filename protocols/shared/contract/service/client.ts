@@ -122,7 +122,7 @@ export type ClientReply =
       readonly index: number;
       readonly result: Result;
       readonly leader: ReplicaId | null;
-      /** Set if it executed before it was committed, in this view: it may be undone (PBFT). Absent: it is final. */
+      /** The view in which the request executed tentatively, before its commit (PBFT). Absent if the result is final. */
       readonly tentative?: number;
     }
   /** Not accepted by this replica: try again, elsewhere or later. An earlier copy of the request may still execute. */
@@ -288,7 +288,7 @@ export type ClientEffect =
       readonly command: Command;
       readonly index: number;
       readonly result: Result;
-      /** A quorum of replicas executed it before it was committed, so no view change can undo it. */
+      /** Whether the result comes from a quorum's tentative executions, before the commit. No view change can undo it. */
       readonly tentative: boolean;
     }
   /** A query was answered from the state after the entry at `index`. */

@@ -10,7 +10,7 @@ export interface CommandTemplate {
 
 const templateCache = new Map<string, CommandTemplate>();
 
-/** Caches its results, because every summary of a log needs the same templates. */
+/** Parses a template. Results are cached, because every summary of a log needs the same templates. */
 export function parseTemplate(text: string): CommandTemplate {
   const wording = templateCache.get(text) ?? {
     head: text.split('{', 1)[0] ?? '',

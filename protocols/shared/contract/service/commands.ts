@@ -64,7 +64,7 @@ export const isStoreError = (error: string): error is StoreError =>
 type TextKind = 'key' | 'value';
 
 export interface CommandField<T = unknown> {
-  /** A command may read and write only the keys in its fields. */
+  /** The kind of data in this field. A command may read and write only the keys that its fields name. */
   readonly holds: TextKind | 'member';
   readonly schema: v.GenericSchema<unknown, T>;
   readonly codec: Codec<T>;
@@ -115,7 +115,7 @@ const memberField: CommandField<MemberId> = {
   fromText: (text) => text as MemberId,
 };
 
-// The table.
+// The table of command definitions.
 
 /** The value of a key; `null` if it is absent. */
 type ReadKey = (key: string) => string | null;
@@ -128,13 +128,13 @@ export interface StoreWrite {
 
 export interface Execution {
   readonly result: Result;
-  /** At most one for each key. The store performs all of them or none. */
+  /** The command's writes, at most one for each key. The store performs all of them or none. */
   readonly writes: readonly StoreWrite[];
 }
 
 /** In the texts, `{name}` stands for a field. Each text begins with the command's name, except the `long` of `stop`. */
 interface Definition<C> {
-  /** All fields but `op`, in the order of their bytes. */
+  /** All fields of the command except `op`, in the order in which they are encoded. */
   readonly fields: { readonly [Name in Exclude<keyof C, 'op'>]-?: CommandField<C[Name]> };
   /** The template for sentences about notes and messages. Its length decides how much of a command a summary keeps. */
   readonly short: string;
@@ -149,9 +149,9 @@ interface StoreDefinition<C> extends Definition<C> {
   readonly title?: string;
   /** One sentence that the command bar shows while somebody types the command. */
   readonly help?: string;
-  /** Set if it never writes. */
+  /** Set if the command never writes to the store. */
   readonly onlyReads?: true;
-  /** Must be deterministic and change nothing itself. The limits of values and of the store are checked afterwards. */
+  /** Computes the result and the writes, as a pure function. The size limits of values and store are checked later. */
   readonly execute: (command: C, read: ReadKey) => Execution;
   /** The text that the sender sees after success, given the result's `value`; empty if there is nothing to add. */
   readonly answer: (value: string | null) => string;
@@ -244,7 +244,7 @@ const definitions: Definitions = {
   },
 };
 
-// Reading the table.
+// Lookups in the table of command definitions.
 
 /** The names of all commands, in the order of the table. */
 export const commandOps = Object.keys(definitions) as readonly Command['op'][];
@@ -270,7 +270,7 @@ const namedFields = Object.fromEntries(
   ]),
 ) as Record<Command['op'], NamedField[]>;
 
-/** All fields but `op`, in the order of their bytes. */
+/** All fields of a command except `op`, in the order in which they are encoded. */
 export const fieldsOf = (op: Command['op']): readonly NamedField[] => namedFields[op];
 
 export function fieldIn(command: Command, name: string): unknown {
@@ -298,7 +298,7 @@ export function withTexts<C extends Command>(
   return copy as C;
 }
 
-/** What `command` does to a store that has room for its writes. */
+/** Computes the result and the writes of `command`, assuming that the store has room for them. */
 export function executionOf(command: StoreCommand, read: ReadKey): Execution {
   const execution = definitionOf(command.op).execute(command, read);
   // Hot path: an indexed loop, because `for … of` or `find` would make a put 20% slower.

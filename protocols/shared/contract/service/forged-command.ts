@@ -1,2 +1,2 @@
-/** What a lying leader sends in the place of a client's command. Screens know it, and draw it as false. */
+/** The command that a Byzantine leader substitutes for a client's. Screens recognize it, and show it as forged. */
 export const forgedCommand = { op: 'put', key: 'winner', value: 'cheater' } as const;

@@ -29,7 +29,7 @@ export const initialMembersMax = limits.grantsMax - limits.votersMax - 1;
 
 /** The rights at the start of an epoch. */
 export const initialRightsSchema = v.strictObject({
-  /** `null`: only a quorum of seats can issue admin commands. */
+  /** The member who can issue admin commands alone; `null` if only a quorum of seats can issue them. */
   founder: v.nullable(replicaIdSchema),
   seats: idsSchema(limits.votersMax),
   /** The members that have a grant, besides the founder and the seats. */

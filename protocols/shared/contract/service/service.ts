@@ -33,7 +33,7 @@ export type ServiceCheckpoint = v.InferOutput<typeof serviceCheckpointSchema>;
 /** A grant is refused once the grants and the client table's members add up to this, so each grantee finds room there. */
 const membersMax = limits.clientSessionsMax / 2;
 
-/** What happens to the store, committed or not. */
+/** A change to the store, which may not be committed yet. */
 export type StoreChange =
   | ({ readonly type: 'change'; readonly index: number } & StoreWrite)
   /** A checkpoint replaced the whole store. */
@@ -122,7 +122,7 @@ export class Service {
     return this.#sessions.quotaOf(client);
   }
 
-  /** An entry that changes the voters has been executed. */
+  /** Updates the seats that vote on admin commands. Called after a membership change has executed. */
   setSeats(seats: readonly ReplicaId[]): void {
     this.#rights.setSeats(seats);
   }

@@ -53,7 +53,7 @@ interface MemberRecord {
   quota: QuotaId;
   /** The member's open sessions by ascending id, so the oldest comes first. */
   readonly sessions: Session[];
-  /** The youngest closed session: it and older ones never open again. */
+  /** The member's newest closed session. Neither it nor any older session can be reopened. */
   closed: ClientId | null;
   resultBytes: number;
 }
@@ -104,7 +104,7 @@ export class Sessions {
     return this.#sessions.get(client)?.owner.quota ?? this.#rights.quotaOf(ownerOf(client));
   }
 
-  /** The grant of `member` has changed. Without one, it keeps only what fits the common quota. */
+  /** Called when the grant of `member` has changed. A member without a grant keeps only what fits the common quota. */
   updateQuota(member: MemberId): void {
     const owner = this.#owners.get(member);
     if (!owner) return;

@@ -62,11 +62,11 @@ export interface Agreement {
   round: number;
   /** The state of each round, up to `limits.roundsAheadMax` rounds beyond `round`. */
   readonly rounds: Map<number, AgreementRound>;
-  /** All own statements, durable before they leave (K2). Once it has halted, only its decision. */
+  /** This replica's statements, persisted before they are sent (K2). After it halts, only its decision remains. */
   sent: readonly AgreementStatement[];
   /** The first DECIDED of each signer. */
   readonly decisions: Map<ReplicaId, Decided>;
-  /** The output. It never changes. */
+  /** The decision of this agreement; `null` until there is one. Once set, it never changes. */
   decided: Decided | null;
   /** Whether this replica has stopped taking part. It only resends its DECIDED if that was lost. */
   isHalted: boolean;
@@ -84,7 +84,7 @@ export function newAgreement(instance: number): Agreement {
   };
 }
 
-/** Whether it has an estimate: its own input, or a value that it passed on before it had one. */
+/** Whether the replica has an estimate: its own input, or a value that it relayed before it had an input. */
 const hasInput = ({ sent }: Agreement): boolean => sent.length > 0;
 
 /** Begins round 1 with `value` as the estimate (MMR, Figure 2; CC1). Only the first input counts. */
@@ -124,7 +124,7 @@ export function onAgreementMessage(
   advanceRound(party, agreement, body.round);
 }
 
-/** The coin that an answer of the host is about, or `null`. */
+/** The name of the coin that a job result belongs to; `null` if the result is not about a coin. */
 export function coinNameIn(answer: JobResult): CoinName | null {
   if (answer.type !== 'coin' && answer.type !== 'falseShares') return null;
   return answer.body.kind === 'COIN' ? (answer.body as CoinName) : null;
@@ -362,7 +362,7 @@ function keepFirst<T>(votes: Map<ReplicaId, T>, signer: ReplicaId, value: T): vo
   if (!votes.has(signer)) votes.set(signer, value);
 }
 
-/** Writes a statement to the disk, and sends it to all. It counts here too, once it comes back (K2, K4). */
+/** Persists a statement, and broadcasts it. The sender counts it only when its own copy arrives (K2, K4). */
 function persistAndSend(party: Party, agreement: Agreement, body: AgreementStatement): void {
   agreement.sent = [...agreement.sent, body];
   persist(party, agreement);

@@ -1,4 +1,4 @@
-/** What a binary agreement tells the screens. */
+/** The events that a binary agreement reports to the screens. */
 import * as v from 'valibot';
 import {
   event,

@@ -6,7 +6,7 @@ import type { AgreementStatement } from './messages.ts';
 const isOfAgreement = (body: Statement): body is AgreementStatement =>
   ['BVAL', 'AUX', 'CONF', 'COIN', 'DECIDED'].includes(body.kind);
 
-/** An honest replica makes one statement on each topic. */
+/** The key under which statements are compared for equivocation. An honest replica signs one for each key. */
 export function topicOf(body: AgreementStatement): string {
   const topic = `${body.kind} ${body.instance}`;
   if (body.kind === 'DECIDED') return topic;

@@ -43,7 +43,7 @@ export type AgreementMessage =
   | { readonly type: 'COIN'; readonly statement: Signed<CoinName> }
   | { readonly type: 'DECIDED'; readonly statement: Signed<Decided> };
 
-/** The host adds the signature, and to a COIN the share. */
+/** Wraps `body` in an unsigned message. The host adds the signature, and for a COIN also the coin share. */
 export function messageOf(self: ReplicaId, body: AgreementStatement): AgreementMessage {
   const statement = body.kind === 'COIN' ? toBeSignedWithShare(self, body) : toBeSigned(self, body);
   return { type: body.kind, statement } as AgreementMessage;

@@ -17,14 +17,12 @@ export function relaysBval(bvals: number, n: number): boolean {
   return bvals > faultsTolerated(n);
 }
 
-/**
- * Whether a value enters `bin` (Figure 1; CC3). Of 2f + 1, f + 1 are honest, and make every honest replica pass it on.
- */
+/** Whether a value enters `bin`: f + 1 of 2f + 1 BVALs are honest, so all honest replicas relay it (Figure 1; CC3). */
 export function accepts(bvals: number, n: number): boolean {
   return bvals > 2 * faultsTolerated(n);
 }
 
-/** Only the first accepted value gets an AUX, also across a restart (CC4). So no two values reach n − f. */
+/** A replica sends one AUX per round, even across a restart, so no two values can both get n − f AUX (CC4). */
 export function sendsAux(sentInRound: number): boolean {
   return sentInRound === 0;
 }

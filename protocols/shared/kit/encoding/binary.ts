@@ -4,7 +4,7 @@ import type { ClientId } from '#protocols/shared/contract/ids.ts';
 /** The binary format of one type. A value that was read has the right shape; only a schema checks its limits. */
 export interface Codec<T> {
   write(out: Writer, value: T): void;
-  /** After `from` has failed, the result is an arbitrary value of the type. */
+  /** Decodes one value. If the reader has failed, the result is an arbitrary value of the type. */
   read(from: Reader): T;
 }
 

@@ -18,7 +18,7 @@ export function canonical(value: Json): string {
   return isList(value) ? listText(value) : objectText(value);
 }
 
-// Runs for the digests and signatures of every message, so it creates no temporary lists.
+// The canonical text of a list. It runs for every digest and signature, so it allocates no temporary arrays.
 function listText(list: readonly Json[]): string {
   let text = '';
   for (const item of list) text += text === '' ? canonical(item) : `,${canonical(item)}`;

@@ -20,7 +20,7 @@ const paddingBytesMax = blockBytes + 8;
 /** Shared buffer for messages up to the size of a state chunk. */
 const scratch = new Writer();
 
-/** The compression function over whole blocks: creating a buffering hasher costs as much as two of them. */
+/** The bare compression function of SHA-256. Creating a full hasher would cost as much as hashing two blocks. */
 class Compression extends _SHA256 {
   readonly initial = this.S.slice();
   #view = new DataView(scratch.bytes.buffer);
@@ -39,7 +39,7 @@ class Compression extends _SHA256 {
 }
 const compression = new Compression();
 
-/** 64 lowercase hex digits. `message` must be well-formed Unicode: all lone surrogates encode alike. */
+/** The SHA-256 of `message`, as 64 lowercase hex digits. The input must have no lone surrogates, which all encode alike. */
 export function sha256Hex(message: string): string {
   if (message.length > limits.chunkCharactersMax) {
     return bytesToHex(sha256(encoder.encode(message)));
@@ -71,7 +71,7 @@ export function digester<Value extends readonly unknown[]>(
   };
 }
 
-/** Continues from the state words after `bytesBefore` bytes. */
+/** Finishes a hash over the scratch buffer. `from` is the hash state after the first `bytesBefore` bytes. */
 function digestOfScratch(from: Int32Array, bytesBefore: number): string {
   pad(bytesBefore);
   return hexOf(compression.compress(from));
@@ -99,7 +99,7 @@ function pad(bytesBefore: number): void {
 const hexCodes = Array.from('0123456789abcdef', (digit) => digit.charCodeAt(0));
 const digestCodes = new Array<number>(64).fill(0);
 
-/** Creates the string in one call: flattening one built digit by digit costs more than its hash. */
+/** Formats a digest as hex in one call. Flattening a string built digit by digit would cost more than the hash. */
 function hexOf(words: Int32Array): string {
   for (let i = 0; i < digestCodes.length; i++) {
     const word = words[i >> 3] as number;

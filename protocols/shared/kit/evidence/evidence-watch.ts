@@ -33,7 +33,7 @@ interface SignerRecord<S extends Statement> {
   readonly large: BoundedMap<string, Signed<S>>;
   /** By topic: unverified statements, on topics without a verified one. */
   readonly unverified: BoundedMap<string, Signed<S>>;
-  /** Kinds and topics already reported. */
+  /** The pairs of evidence kind and topic that were already reported against this signer. */
   readonly reported: Set<string>;
 }
 
@@ -104,7 +104,7 @@ export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
     const stored = isLarge(body) ? record.large : record.small;
     this.#reviewUnverified(record, topic, statement);
     const known = stored.get(topic);
-    // A valid signature belongs to only one body.
+    // Skip a duplicate. Equal signatures imply equal bodies, since a signature is valid for only one body.
     if (known?.body === body || known?.signature === statement.signature) return;
     if (known) {
       this.#tryToConvict(record, [known, statement], topic, found);
@@ -143,7 +143,7 @@ export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
     return this.#couldConvict(record, [large, small], topicOf(small.body));
   }
 
-  /** Whether `parts` would convict of something not yet reported if all their signatures were valid. */
+  /** Whether `parts` would prove a fault that is not yet reported, if all their signatures were valid. */
   #couldConvict(
     { reported }: SignerRecord<S>,
     parts: readonly Signed<S>[],

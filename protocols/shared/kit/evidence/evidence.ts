@@ -36,7 +36,7 @@ export interface Evidence<S extends Statement = Statement> {
   readonly claim: string;
 }
 
-/** Screens show one conviction for each replica and kind of evidence. */
+/** The key that deduplicates convictions: screens show one for each replica and kind of evidence. */
 export const convictionIdOf = ({ accused, kind }: Evidence): string => `${accused} ${kind}`;
 
 /** One kind of evidence. */
@@ -51,7 +51,7 @@ export interface EvidenceKind<S extends Statement> {
 /** Receives every verified statement, nested ones too, and keeps a limited number that may convict later. */
 export interface EvidenceWatch<S extends Statement = Statement> {
   addVerified(statement: Signed<S>): readonly Evidence<S>[];
-  /** Keeps a statement with an unchecked signature. It convicts nobody before it is verified and seen. */
+  /** Keeps a statement with an unchecked signature. It cannot become evidence until it is passed to `addVerified`. */
   addUnverified(statement: Signed<S>): void;
   /** Held statements that would convict if validly signed. Returned once: verify them and pass them to `addVerified`. */
   takeSuspects(): readonly Signed<S>[];
@@ -64,7 +64,7 @@ export type ForkVerdict<S extends Statement = Statement> =
       readonly verdict: 'liars';
       readonly evidence: readonly Evidence<S>[];
       readonly because: string;
-      /** What others need, in addition to the certificates, to reach the same verdict. */
+      /** The statements that others need, in addition to the certificates, to reach the same verdict. */
       readonly grounds?: readonly Signed<S>[];
     }
   /** Too few members are proved to have lied; the evidence found is still valid. */
@@ -117,23 +117,21 @@ export interface Accountability<S extends Statement = Statement> {
   describeBody?(body: S): string | null;
   proposalsIn(summary: ReplicaSummary): readonly HeldProposal[];
   createWatch(verification: VerificationContext): EvidenceWatch<S>;
-  /** What a quorum of equal votes decides, as a text equal for all of them; `null` if it is no final vote. */
+  /** A key for the decision that this vote supports, equal for all matching votes; `null` if it is not a final vote. */
   decidedBy(body: S): string | null;
   /** The certificates that prove `slot` decided for a replica that executed it. */
   decisionOf(
     certificates: readonly DecisionCertificate<S>[],
     slot: SlotDigest,
   ): readonly DecisionCertificate<S>[];
-  /** Why these votes decide nothing, or `null`. The caller checks the signatures. */
+  /** The reason why `certificate` proves no decision; `null` if it is valid. The caller checks the signatures. */
   certificateProblem(
     certificate: DecisionCertificate<S>,
     verification: VerificationContext,
   ): string | null;
   /** The slot for which two certificates decide different things, or `null`. */
   conflictOf(first: DecisionCertificate<S>, second: DecisionCertificate<S>): string | null;
-  /**
-   * Who lied, given two contradicting certificates and one honest replica's statements. Never names an honest member.
-   */
+  /** Finds the culprits from two conflicting certificates and an honest replica's statements. Never accuses falsely. */
   findCulprits(
     certificates: readonly [DecisionCertificate<S>, DecisionCertificate<S>],
     statements: Iterable<Signed<S>>,

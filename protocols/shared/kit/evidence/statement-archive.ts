@@ -31,7 +31,7 @@ export class StatementArchive {
     if (this.#keep(statement)) this.#unverified.add(statement);
   }
 
-  /** Whether it is kept, verified or not. */
+  /** Whether the archive holds this statement, verified or not. */
   has({ signer, signature }: Signed): boolean {
     return this.#bySigner.get(signer)?.has(signature) ?? false;
   }

@@ -25,7 +25,7 @@ export function requestBytes(message: ClientMessage): number {
   return frameBytesMax + bytesPerCharacterMax * sumOverTexts(message, (text) => text.length);
 }
 
-/** The sum of `sizeOf` over its keys and values. */
+/** The sum of `sizeOf` over the keys and values in `message`. */
 export function sumOverTexts(message: ClientMessage, sizeOf: (text: string) => number): number {
   if (isQuery(message)) return sizeOf(message.key);
   const { command } = message;

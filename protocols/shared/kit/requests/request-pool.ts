@@ -52,7 +52,7 @@ export class RequestPool<R extends RequestId = SignedRequest> {
   readonly #queues = new Map<QuotaId, Queue<R>>();
   /** The pending requests by client, then by `seq`. A combined string key would be slow to build and hash. */
   readonly #clients = new Map<ClientId, ClientRequests<R>>();
-  /** The client whose last request left most recently. It keeps its table, which its next batch would grow again. */
+  /** The client that most recently ran out of pending requests. Its table is kept, to be reused by its next batch. */
   #idleClient: ClientId | null = null;
   #size = 0;
 

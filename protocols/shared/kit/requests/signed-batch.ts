@@ -35,7 +35,7 @@ export const batchSchema: v.GenericSchema<unknown, Batch> = v.pipe(
 
 /** The most bytes of one broadcast. A cheap phone sends them in about a second, within the *Wi-Fi* timeouts. */
 const broadcastBytesMax = 250_000;
-/** About what a request takes on the wire, compressed and without its text. */
+/** The approximate size of a compressed request on the wire, without its keys and values. */
 const usualRequestBytes = 150;
 
 /**

@@ -50,7 +50,7 @@ type AppliedNote = NoteOf<{ repeated: typeof repeated; epochEnded: typeof epochE
 
 /** The parts of a replica that are needed to apply a request. */
 interface Applier {
-  /** `index`: the commands executed so far. */
+  /** `index` is the number of commands executed so far. */
   readonly state: { index: number };
   readonly context: { readonly service: Service };
   readonly effects: { push(effect: Effect<never, AppliedNote>): unknown };

@@ -4,7 +4,7 @@ import { hexBlock, strictRecordBlock } from '../encoding/binary-blocks.ts';
 import type { Codec } from '../encoding/binary.ts';
 import type { Signed, Statement } from './signed.ts';
 
-/** A statement without a share. */
+/** The binary codec of a signed statement that carries no signature share. */
 export function signedBlock<B extends Statement>(body: Codec<B>): Codec<Signed<B>> {
   return strictRecordBlock<Omit<Signed<B>, 'share'>>({
     body,

@@ -44,7 +44,7 @@ export type ThresholdJob =
 export type ThresholdAnswer =
   | { readonly type: 'coin'; readonly body: CoinName; readonly coin: Bit }
   | { readonly type: 'encrypted'; readonly body: CiphertextLabel; readonly ciphertext: string }
-  /** The host has verified the clients' signatures. `batch` is empty if it does not open, parse or verify. */
+  /** The decrypted batch, with verified client signatures. It is empty if decryption, parsing or verification fails. */
   | { readonly type: 'decrypted'; readonly body: CiphertextLabel; readonly batch: Batch };
 
 /** The threshold f + 1: the Byzantine replicas alone have too few shares. */

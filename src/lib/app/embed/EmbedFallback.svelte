@@ -2,7 +2,7 @@
   import Wordmark from '#ui/base/kit/graphics/Wordmark.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** Fills a frame that has nothing to play. `why` is a sentence. */
+  /** Shown in an iframe that has nothing to play. `why` is a sentence that gives the reason. */
   const { why }: { readonly why: string } = $props();
 </script>
 

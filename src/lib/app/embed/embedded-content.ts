@@ -1,4 +1,4 @@
-/** What an address of `embed.html` shows. The part after `#` is that of the main page. */
+/** Maps an address of `embed.html` to its content. The part after `#` has the same format as on the main page. */
 import { protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { setupWithLie, setupWithBug } from '#ui/screens/alone/faulty-setups.ts';
 import { runningClusterSetup, setupFromLink, loadScenario } from '#ui/screens/alone/scenarios.ts';

@@ -27,7 +27,7 @@ export function embedPlugin(): Plugin {
   return {
     name: 'synod-embed',
     buildStart() {
-      // SvelteKit also builds for a server.
+      // Emit the chunk only in the client build. SvelteKit also runs a server build.
       const { command, consumer } = this.environment.config;
       if (command === 'build' && consumer === 'client') {
         chunk = this.emitFile({ type: 'chunk', id: entry });

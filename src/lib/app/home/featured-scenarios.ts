@@ -2,7 +2,7 @@
 import type { ClusterSketchData } from '#ui/base/kit/graphics/cluster-sketch.ts';
 
 export interface FeaturedScenario {
-  /** Its address is `#/scenarios/<protocol>/<name>`. */
+  /** The scenario's address is `#/scenarios/<protocol>/<name>`. */
   readonly protocol: string;
   readonly name: string;
   readonly protocolTitle: string;

@@ -35,7 +35,7 @@
     const discovery = ready.rendezvous.discover();
     // A page opened as localhost must ask the server for an address that others can open.
     if (isLocalhostUrl(location.href)) await discovery;
-    // For tests, and for people who look at it in the browser's console.
+    // Expose the app as a global, for tests and for debugging in the browser's console.
     Object.assign(globalThis, { synod: ready });
     return (app = ready);
   }

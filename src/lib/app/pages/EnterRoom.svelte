@@ -18,14 +18,14 @@
   import '#app/shell/app.svelte.ts';
   import RoomOrHall from './RoomOrHall.svelte';
 
-  /** Enters the room of the address, and shows it or the problem. */
+  /** Enters the room that the URL names, and shows the room or the reason why entering failed. */
   const app = getApp();
   const typed = $derived(page.params.code ?? '');
   const code = $derived(parseRoomCode(typed) ?? typed);
   const founder = $derived(parseFounderId(page.url.hash));
   $effect(() => {
     const to = { code, founder };
-    // Only a new address may run this again, not a change in the room.
+    // Rerun this effect only when the URL changes, not when the room's state does.
     untrack(() => arrive(to));
   });
 

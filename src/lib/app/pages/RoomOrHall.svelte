@@ -14,7 +14,7 @@
 
   /** What a tab shows inside a room: the screen of a member, or the hall. Outside a room it shows nothing. */
   interface Props {
-    /** Opened by a link to watch. */
+    /** Whether the tab was opened by a link for watchers. */
     readonly watching?: boolean;
   }
   const { watching = false }: Props = $props();

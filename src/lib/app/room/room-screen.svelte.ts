@@ -77,7 +77,7 @@ import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
 const idleMs = 2_000;
 
 export class RoomScreen {
-  /** Replaced as a whole at each publication. */
+  /** The view model that components draw. It is replaced as a whole at each update. */
   view = $state.raw<RoomView | null>(null);
   /**
    * Resolves the tags that stand for untrusted text. `view` and `timeTravel` are already filtered; components must
@@ -103,7 +103,7 @@ export class RoomScreen {
   readonly activities: ActivityControllers;
   readonly applications: RoomApplications;
   readonly #handle: JoinedRoom;
-  /** The invitation, from `#` on. */
+  /** The hash part of the invitation URL, including the `#`. */
   readonly #inviteHash: string;
   #siteUrl = '';
   readonly #platform: MemberPlatform;
@@ -300,7 +300,7 @@ export class RoomScreen {
         break;
       }
       case 'epoch':
-        // Show the rest of the previous epoch without waiting for more.
+        // Show the remaining events of the previous epoch at once.
         this.#advance(Infinity);
         this.#begin(event.run);
         this.#commands.forgetWaiting();
@@ -342,7 +342,7 @@ export class RoomScreen {
     this.#redraw.soon();
   }
 
-  /** The store of a new epoch has no parts, so a tab that comes later would show the hidden ones. */
+  /** Hides whole values that have a hidden part. A new epoch forgets the parts, so later tabs would show them. */
   #keepPartsHidden(): void {
     if (!this.session.isFacilitator) return;
     const missing = missingHiddenFingerprints(this.session.moderation);
@@ -423,7 +423,7 @@ export class RoomScreen {
     const seatTrackers = this.#seatTrackers;
     const seats = liveSeatViewsOf(session, seatTrackers, now, this.#cluster?.forks.found);
     const { facilitator, group, bots } = this.#handle;
-    // The first member of a group signs its epochs, but gives no orders.
+    // The first member of a group signs the group's epochs, but does not get a facilitator's controls.
     const mayOrder = facilitator.isOpen && !group;
     const signaling = withServerLoss(this.#signaling, this.#handle);
     const problem = this.#problem;

@@ -21,7 +21,7 @@ export class SeatChoice {
     this.refresh();
   }
 
-  /** The person's own choice. */
+  /** Applies the person's explicit choice between taking a seat and being a wall. */
   choose(wantsSeat: boolean): void {
     if (this.#isLecturer) this.#hasChosen.set(true);
     this.#set(wantsSeat);

@@ -6,7 +6,7 @@ import type { TabNavigationState } from '#app/shell/tab-navigation-state.ts';
 /** An activity that is open in the room. The slide shows it while the cluster runs, unless a lesson is on. */
 export interface OpenActivity {
   readonly name: string;
-  /** Its name inside a sentence, with the article: `the game`. */
+  /** The activity's name inside a sentence, with the article: `the game`. */
   readonly noun: string;
 }
 
@@ -22,14 +22,14 @@ export interface MemberScreenState {
   readonly isFacilitator: boolean;
   /** `false` for a wall or a remote. Such a member's replica may still run until the next epoch. */
   readonly wantsSeat: boolean;
-  /** It is a lecturer's remote. */
+  /** Whether this device is a lecturer's remote control. */
   readonly isRemote: boolean;
   /** Whether the user has pressed *Controls* or *Settings*, to see these instead of the slide. */
   readonly wantsControls: boolean;
   readonly epoch: number;
   /** Whether a cluster runs. */
   readonly isRunning: boolean;
-  /** Whether its room is that of a group. */
+  /** Whether the member is in one of the groups of a split room. */
   readonly isInGroup: boolean;
   /** Whether a facilitator has blanked the wall. */
   readonly isWallBlank: boolean;
@@ -39,7 +39,7 @@ export interface MemberScreenState {
 }
 
 export interface TabDisplayState {
-  /** The tab was opened by a link to watch. */
+  /** Whether the tab was opened by a link for watchers. */
   readonly isWatching: boolean;
   /** The window is larger than a phone's. */
   readonly isLarge: boolean;
@@ -87,7 +87,7 @@ export type TabScreen =
   | { readonly type: 'outside' }
   | { readonly type: 'hall'; readonly handle: HallHandle<HallView>; readonly isWall: boolean }
   | { readonly type: 'moving'; readonly to: 'hall' | 'members' }
-  /** A member whose first view is not there yet. */
+  /** The tab is a member, but its first view has not been published yet. */
   | { readonly type: 'loading' }
   | MemberScreen;
 
@@ -126,7 +126,7 @@ function memberScreenOf(member: MemberScreenState, display: TabScreenState): Mem
   return { ...content, isWall, back: backOf(viewer, content) };
 }
 
-/** The first rule that applies decides. */
+/** Chooses the content of a member's screen. The first matching condition wins. */
 function contentOf(viewer: Viewer): MemberContent {
   const { isRemote, wantsControls, isRunning } = viewer;
   if (viewer.isInGroup) return { type: isRunning ? 'room' : 'groupWait' };
@@ -175,6 +175,6 @@ function backOf(viewer: Viewer, { type }: MemberContent): BackButtonTarget | nul
   if (type !== 'room') return null;
   if (viewer.lessons) return { type: 'lesson' };
   if (viewer.activity) return { type: 'activity', noun: viewer.activity.noun };
-  // A facilitator has this button in the menu *Room*.
+  // A facilitator gets no back button to the wall, because the menu *Room* has one.
   return viewer.isWall && !viewer.isFacilitator ? { type: 'wall' } : null;
 }

@@ -17,7 +17,7 @@ export class TabScreens {
   chosen = $state(0);
   /** Whether the person has asked for the controls. It also holds for the screen that is chosen next. */
   wantsControls = $state(false);
-  /** `null` unless the room is split. */
+  /** The state of the groups; `null` unless the room is split into groups. */
   groups = $state.raw<GroupState | null>(null);
   /** The main room's screens, hidden while this tab is in a group. They keep their history and their lessons. */
   #covered: readonly RoomScreen[] = [];
@@ -30,7 +30,7 @@ export class TabScreens {
     return this.all[this.chosen] ?? null;
   }
 
-  /** What the tab shows at `place`. */
+  /** Selects the screen that the tab shows in the navigation state `place`. */
   select(place: TabNavigationState, display: TabDisplayState): TabScreen {
     return selectScreen(place, this.current && screenStateOf(this.current, this.wantsControls), {
       ...display,

@@ -3,7 +3,7 @@ import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import type { RoomConnection } from '#runtime/room/entry/room-connection.ts';
 import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 
-/** Time for the invitation to get out, in ms. */
+/** How long the tab stays in the old room, in ms, so that the invitation is sent before it leaves. */
 const invitingMs = 2_000;
 
 export class AbandonedRoom {

@@ -3,7 +3,7 @@ import { getContext, setContext } from 'svelte';
 import type { App } from './app.svelte.ts';
 
 export interface AppContext {
-  /** `null` until it is loaded; only the first screen is drawn before. */
+  /** The app; `null` until it is loaded. Only the first screen is drawn before that. */
   readonly app: App | null;
   readonly ready: Promise<App>;
 }

@@ -72,7 +72,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
   readonly platform: PagePlatform;
   place = $state.raw<TabNavigationState>({ at: 'home' });
   readonly screens = new TabScreens();
-  /** `null` until {@link loadMembers} has loaded it. */
+  /** The lazily loaded code that a room member needs; `null` until {@link loadMembers} has loaded it. */
   memberCode = $state.raw<Code | null>(null);
   signaling = $state.raw<SignalingState>({ state: 'closed' });
   seatOffers = $state.raw<readonly SeatOfferView[]>([]);
@@ -89,7 +89,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
   onStanding: (standing: RoomVersionStatus | null) => void = () => undefined;
 
   readonly #importMembers: () => Promise<Code>;
-  /** People press twice, or go back while a seat opens. So entering and leaving run one at a time. */
+  /** Serializes entering and leaving rooms, because people press twice, or go back while a seat opens. */
   readonly #transitions = new SerialQueue();
   /** The number of queued calls of {@link goHome}. While there are any, the URL no longer points to the room. */
   #pendingHomeCalls = 0;
@@ -106,7 +106,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
   /** The last link that this tab followed. It still counts after the page has asked for a name. */
   #link: RoomLink | null = null;
   #onOpen: OnOpen | null = null;
-  /** Whether an earlier page used the seat with another version. */
+  /** Whether this seat was last used by another version of the app. */
   #isUpgraded = false;
   #stopListening: () => void = () => undefined;
 
@@ -129,7 +129,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     return this.screens.current;
   }
 
-  /** What a person can ask of the big room while it is split; `null` outside a room. */
+  /** The actions that a person has in the main room while it is split into groups; `null` outside a room. */
   get groupActions(): Pick<GroupFollower, 'choose' | 'answerRollCall'> | null {
     return this.#connection?.groups ?? null;
   }
@@ -311,7 +311,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     });
   }
 
-  /** Runs `enter`, unless an earlier press has led into a room. */
+  /** Queues `enter`, and skips it if an earlier action has already entered a room. */
   #enterFromOutside(enter: () => Promise<void>): Promise<void> {
     this.busy = true;
     return this.#transitions.run(async () => {
@@ -320,7 +320,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     });
   }
 
-  /** Runs `move`, unless an earlier press has led out of the room that this tab is in now. */
+  /** Queues `move`, and skips it if an earlier action has left the current room by then. */
   #moveFromRoom(move: (handle: JoinedRoom) => Promise<void>): Promise<void> {
     const [handle] = this.#rooms;
     return this.#transitions.run(async () => {

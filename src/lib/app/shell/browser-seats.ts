@@ -38,7 +38,7 @@ function screenName(platform: PagePlatform, person: string): string {
 /** The seat for a screen that only watches: this tab's in the room, else an earlier screen's, else a new one. */
 export async function openWatcherSeat(platform: PagePlatform, code: string): Promise<SeatOutcome> {
   const resumed = await resumeSeat(platform, code);
-  // The seat of a screen does not matter: if another tab holds it, or it is lost or of another version, take a new one.
+  // A watcher's seat is replaceable: if it is in use, lost or of another version, take another one.
   if (resumed.ok || resumed.why === 'failed') return resumed;
   const earlier = (await listResumableSeats(platform, code)).find(isScreen);
   if (earlier) return openSeat(platform, earlier.id);

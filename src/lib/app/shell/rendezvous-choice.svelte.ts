@@ -1,4 +1,4 @@
-/** Where the tabs of a room find each other. The person chooses before entering a room. */
+/** Chooses the signaling server through which a room's tabs find each other, before the person enters a room. */
 import type { PeerServerConfig } from '#runtime/room/entry/rendezvous.ts';
 import { loadPeerServerConfig } from '#runtime/room/entry/room-record.ts';
 import type { Seat } from '#runtime/room/seats/seats.ts';
@@ -108,7 +108,7 @@ export class RendezvousChoice {
     return `${why || 'The server does not answer yet.'} Trying again.`;
   }
 
-  /** Goes back to the default. */
+  /** Returns to the page's own server. On a static host, keeps the chosen PeerServer, or else uses the public one. */
   reset(): void {
     const chosen = this.place?.server === offlinePlace.server ? null : this.place;
     this.place = this.hasOwnServer === false ? (chosen ?? publicPlace) : null;

@@ -23,7 +23,10 @@ const askEveryMs = 1_000;
 const unansweredMax = { opened: 60, other: 4 };
 
 export class InvitedTab {
-  /** `unknown`: no tab of this browser answers to the ticket. `noPath`: the demo runs without this tab. */
+  /**
+   * `unknown`: no tab of this browser recognizes the ticket. `noPath`: WebRTC failed, so the demo runs without this
+   * tab.
+   */
   state = $state<'waiting' | 'unknown' | 'noPath' | 'invited'>('waiting');
   /** Why the opener has no room yet; empty if nothing is known. */
   problem = $state('');
@@ -75,7 +78,7 @@ export class InvitedTab {
     this.#stopAsking();
     this.state = 'invited';
     this.problem = '';
-    // The browser has given this tab a copy of its opener's storage: its seats, its agenda, the state of its games.
+    // Clear the tab storage, which the browser has copied from the opener with its seats, agenda and game state.
     for (const key of platform.tabStorage.keys()) platform.tabStorage.drop(key);
     tabs.onInvited(this.#ticket, code);
     rendezvous.place = parsePeerServerParams(address);

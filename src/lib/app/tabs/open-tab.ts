@@ -3,7 +3,7 @@ import { tabStorage } from '#runtime/tab/storage/site-data.ts';
 
 export interface OpenedTab {
   readonly ticket: string;
-  /** The browser did not open it. The person may still do that, from the browser's list of blocked tabs. */
+  /** Whether the popup blocker stopped the tab. The person may still open it from the list of blocked tabs. */
   readonly isBlocked: boolean;
   /** The new tab's window; absent if the browser blocked it. */
   readonly window?: Pick<Window, 'closed'>;

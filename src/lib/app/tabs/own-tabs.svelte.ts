@@ -39,7 +39,7 @@ interface OpeningApp {
 export interface DemoPlan {
   readonly protocol: RoomProtocolName;
   readonly seats: number;
-  /** At most one for each seat but the first. Bots take the other seats. */
+  /** The tabs opened for the demo: at most one for each seat except the first. Bots take the remaining seats. */
   readonly tabs: readonly OpenedTab[];
   /** The name of the first seat's member; by default `founderName`. */
   readonly name?: string;
@@ -155,14 +155,14 @@ export class OwnTabs {
     this.#skipLobby(code, 0);
   }
 
-  /** This tab leaves its room, so no other tab must wait for it. */
+  /** Called when this tab leaves its room. Tells the other tabs to stop waiting for it. */
   onLeave(): void {
     this.#endStart();
     if (this.#ticket) this.#channel.send({ type: 'cancel', ticket: this.#ticket });
     this.#ticket = null;
   }
 
-  /** Another tab is about to start the cluster of the room `code`, and waits for `awaited` tabs. */
+  /** Hides the lobby, because another tab will start the cluster of room `code` once `awaited` more tabs arrive. */
   #skipLobby(code: string, awaited: number): void {
     this.skipsLobbyOf = code;
     this.awaitedTabs = awaited;
@@ -180,7 +180,7 @@ export class OwnTabs {
     return this.#app.screens.all[0] ?? null;
   }
 
-  /** Why this tab is not in its room yet: empty while it is on its way, and `null` if it does not try. */
+  /** The reason why this tab is not in its room yet; empty while it is entering, and `null` if it is not trying. */
   get #entryProblem(): string | null {
     const { place, problem, busy } = this.#app;
     if (place.at !== 'notice') return problem || (busy || this.#host ? '' : null);
@@ -226,7 +226,7 @@ export class OwnTabs {
     const { session, facilitatorActions } = host;
     const { platform, clock, code } = session;
     if (tabs.length === 0) return [];
-    // A server of ours relays where WebRTC finds no path.
+    // Our own server relays traffic if WebRTC cannot connect, so only a PeerServer room needs this check.
     const hasPath = this.#app.rendezvous.place === null || (await hasLocalPath(platform, clock));
     for (const { ticket } of tabs) {
       const tab = this.#expected.get(ticket);

@@ -10,7 +10,7 @@ import type { PagePlatform } from '#runtime/platform/platform.ts';
 const ticket = v.string();
 
 const messageSchema = v.variant('type', [
-  /** From a new tab, until it is invited. */
+  /** A new tab repeats this request until it gets its invitation. */
   v.object({ type: v.literal('ask'), ticket }),
   /** From the opener, while its room is not open yet. `problem` is a sentence, or empty. */
   v.object({ type: v.literal('wait'), ticket, problem: v.string() }),
@@ -38,7 +38,7 @@ export interface OwnTabChannel {
   close(): void;
 }
 
-/** If the browser refuses channels, nothing is sent or received. */
+/** Opens the channel between this browser's tabs. If the browser refuses, nothing is sent or received. */
 export function openOwnTabChannel(
   platform: PagePlatform,
   receive: (message: OwnTabMessage) => void,

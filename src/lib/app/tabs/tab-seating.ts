@@ -15,7 +15,7 @@ export interface SeatingHost {
 export interface AwaitedTab {
   /** The tab's member id; `null` until the tab has reported it. */
   member(): MemberId | null;
-  /** Whether its person has closed it, or has gone to another page. */
+  /** Whether the person has closed the tab, or has navigated it to another page. */
   isGivenUp(): boolean;
 }
 

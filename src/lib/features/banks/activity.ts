@@ -1,4 +1,4 @@
-/** Two banks as an activity: only messages. They run while a lesson's cluster has banks. */
+/** The activity of the two banks, which only declares their messages. It runs while a lesson's cluster has banks. */
 import type { Activity } from '#runtime/room/activity.ts';
 import { bankingMessages, type BankingMessage } from './device/messages.ts';
 

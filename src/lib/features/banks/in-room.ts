@@ -38,7 +38,7 @@ interface PendingRequest {
 }
 
 export class RoomBanksDriver {
-  /** `null` without an account, and until this tab knows the room's time. */
+  /** This player's bank client; `null` if the member has no account, or does not know the room's time yet. */
   client: BankClient | null = null;
   readonly #room: RoomHandle;
   readonly #setup: RoomBanksSetup;

@@ -75,7 +75,7 @@ export class RoomPrinterDriver {
     this.#timer = clock.setTimeout(() => this.#tick(), 0);
   }
 
-  /** `null` before the first epoch, and under a protocol without a log. */
+  /** This member's print client; `null` before the first epoch, and under a protocol without a log. */
   get printClient(): PrintClient | null {
     return this.#components?.printClient ?? null;
   }

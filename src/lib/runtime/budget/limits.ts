@@ -20,11 +20,11 @@ export const inputBudgets = {
 
   /** One JSON text: a script, or a line of a file. */
   json: {
-    /** A replica's whole disk is one line. Without a limit, a small file could unpack to fill the memory. */
+    /** The longest text; it must hold a replica's whole disk. Without a limit, a small file could unpack to fill memory. */
     charactersMax: 33_554_432,
     /** Values in one text. Without a limit, 90 kB could unpack to 30 million objects, which take a minute to parse. */
     valuesMax: 2_000_000,
-    /** Levels of nesting: deeper values overflow the stack of code that walks them. The lie G6 has 500. */
+    /** The deepest nesting: deeper values overflow the stack of recursive code. The malformed-message lie (G6) has 500. */
     depthMax: 600,
   },
 
@@ -40,7 +40,7 @@ export const inputBudgets = {
   /** Limits that are checked before a script runs. */
   script: {
     stepsMax: 50_000,
-    /** Two days, twice as long as a run in the page: a script must end. */
+    /** The longest script, so that every script ends: two days, twice the limit of a run in the page. */
     ticksMax: 172_800_000,
     /** The commands in a whole script, and the total length of their values. One `flood` step can send a thousand. */
     commandsMax: 100_000,
@@ -51,15 +51,15 @@ export const inputBudgets = {
     driftMillionthsMax: 100_000_000,
     /** The JSON length of a step without a command: screens show its texts, and filters match them on every message. */
     stepCharactersMax: 2_048,
-    /** Screens show the title as a heading. */
+    /** The title's length is limited because screens show it as a heading. */
     titleCharactersMax: 300,
   },
 
   /** Limits that are checked while a script runs. */
   simulation: {
-    /** Events and steps of replicas in one tick: without delays, a cluster can work for ever while no time passes. */
+    /** The most events and replica steps in one tick: without delays, a cluster can work for ever while no time passes. */
     workPerTickMax: 30_000,
-    /** Effects of one step: lies that repeat messages multiply each other. */
+    /** The most effects of one step. Several lies that each repeat messages multiply their number. */
     effectsMax: 50_000,
     /** Scheduled events in the simulator's queue. One `echo` step adds hundreds. */
     queuedMax: 200_000,
@@ -70,7 +70,7 @@ export const inputBudgets = {
     commandMs: 5_000,
   },
 
-  /** The recordings of one member. Its own page stops recording at these limits. */
+  /** Limits on the recordings of one member. That member's page stops recording when it reaches them. */
   recording: {
     bytesMax: 33_554_432,
     /** The length of the text after decompression. */
@@ -101,9 +101,9 @@ export const inputBudgets = {
     checkingMsMax: 120_000,
   },
 
-  /** A saved run. */
+  /** Limits on the file of a saved run. */
   run: {
-    /** The recordings of a full cluster, and a little more. */
+    /** The largest file: enough for the recordings of a full cluster, and a little more. */
     bytesMax: 1_140_850_688,
     /** Bounds the cost of ordering the steps: every step is compared with the next step of each member. */
     membersMax: 256,
@@ -121,10 +121,10 @@ export const inputBudgets = {
     stallsMax: 4,
   },
 
-  /** A file of signed statements. */
+  /** Limits on a transcript, which is a file of signed statements. */
   transcript: {
     bytesMax: 268_435_456,
-    /** Twice the statements that a room keeps. */
+    /** The most lines in a transcript: twice the number of statements that a room keeps. */
     linesMax: 32_768,
     /** The check stops after this many invalid lines, because invalid signatures cost an attacker nothing. */
     problemsMax: 100,

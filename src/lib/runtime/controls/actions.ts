@@ -24,7 +24,7 @@ export type SimpleReplicaAction =
   /** Freezes the replica's clock and inbox until `wake`, like a closed laptop. */
   | { readonly type: 'pause' }
   | { readonly type: 'wake' }
-  /** Cuts its links to all other replicas, both ways. */
+  /** Cuts the replica's links to all other replicas, in both directions. */
   | { readonly type: 'cutAll' }
   /** Removes the faults of the replica's links. Its clock and disk settings stay. */
   | { readonly type: 'healLinks' }
@@ -35,7 +35,7 @@ export type ReplicaAction =
   | SimpleReplicaAction
   /** Sets the given faults on the link to `fault.peer`. Its other faults stay, even if no screen shows them yet. */
   | { readonly type: 'setLink'; readonly fault: LinkFaultChange }
-  /** Replaces these parts of its {@link DeviceSettings}. */
+  /** Replaces these parts of the replica's {@link DeviceSettings}. */
   | { readonly type: 'setDevice'; readonly device: Partial<DeviceSettings> }
   /** Sets the replica's Byzantine behaviours. An empty list makes it honest again. */
   | { readonly type: 'behave'; readonly behaviours: readonly Behaviour[] }
@@ -76,7 +76,7 @@ export const faultlessDevice: DeviceSettings = { clock: trueClock, disk: null };
  * so each field is a field of `SeatView` on every screen. The schema of that report bounds the length of `faults`.
  */
 export const replicaSettingsSchema = v.strictObject({
-  /** One for each link that has a fault. */
+  /** The replica's link faults, with one entry for each faulty link. */
   faults: v.pipe(v.array(linkFaultSchema), v.readonly()),
   ...deviceSettingsSchema.entries,
 });

@@ -7,7 +7,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 export const linkFaultSchema = v.strictObject({
   peer: replicaIdSchema,
   cut: v.nullable(v.picklist(['both', 'out', 'in'])),
-  /** Added to every delivery. */
+  /** A fixed delay that is added to every message on the link. */
   delayMs: integerSchema,
   /** A random extra delay of up to this much. */
   jitterMs: integerSchema,

@@ -189,7 +189,7 @@ export class GroupFollower {
       isCoordinatorHere,
       place,
       request: this.#request && { number: this.#request.number, refusal: this.#refusal },
-      // An old board would show clusters that may have stopped.
+      // Hide the board while the coordinator is away: a stale board would show clusters that may have stopped.
       board: isCoordinatorHere ? (this.#assignment?.board ?? null) : null,
       rollCall: this.#channel?.rollCall() ?? null,
     };

@@ -140,7 +140,7 @@ export class GroupEntry implements GroupMembership {
   }
 }
 
-/** Unlike *Heal all* in one room, it also ends crashes and lies: a lecturer cannot ask 200 people to do that. */
+/** Ends this member's faults. Unlike *Heal all*, it also ends crashes and lies: a lecturer cannot ask 200 people to. */
 function heal({ controls, machine }: ScreenSession): void {
   controls.stopLying();
   controls.perform({ type: 'healMine' });

@@ -12,13 +12,13 @@ import { nameSchema } from '#signaling/rules/names.ts';
 export const groupLimits = {
   /** The wall has no space to draw more clusters than this. */
   groupsMax: 64,
-  /** People in a group, and seats in its cluster. */
+  /** The most people in a group, which is also the most seats in its cluster. */
   seatsMax: 7,
   /** How often one person may change groups in one split. Each move starts a new epoch in two groups. */
   movesMax: 3,
   /** How many former members a group remembers, so that it can hide their values if they are removed later. */
   formerMax: 16,
-  /** Screens that get the board, besides the facilitators'. Any key can call itself a screen. */
+  /** The most screens that get the board, besides the facilitators'. Anybody can claim to be a screen. */
   screensMax: 4,
   instructionCharactersMax: 120,
   /** Names on the board are cut to this length, so that the largest board fits in one frame. */
@@ -44,9 +44,9 @@ export const formerMembersSchema = v.pipe(
 // Sent to everybody, signed, as part of the room config and of the hall's state.
 
 export const groupSplitEntries = {
-  /** New for each split. */
+  /** The id of this split. Each split gets a new one. */
   id: integerSchema,
-  /** One line for all phones. It may be empty. */
+  /** The one-line instruction that all phones show. It may be empty. */
   instruction: textSchema(groupLimits.instructionCharactersMax),
   /** A counter that changes each time a facilitator presses *Heal all groups*. */
   heals: integerSchema,
@@ -71,7 +71,7 @@ const replicaReportSchema = v.strictObject({
   condition: conditionSchema,
   /** The seat that this replica believes to be the leader. */
   leader: v.nullable(seatIndexSchema),
-  /** Whether it has committed something new in the last seconds. */
+  /** Whether the replica has committed something new in the last few seconds. */
   commits: v.boolean(),
   /** Whether the replica's own tab declares that it lies. */
   lies: v.boolean(),

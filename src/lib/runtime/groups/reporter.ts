@@ -30,7 +30,7 @@ export class GroupReporter {
     this.#watch(handle.session);
   }
 
-  /** To be called about twice a second. */
+  /** Builds the tab's current report of its group. Call it about twice a second. */
   report(): GroupReport {
     const { session, bots, group } = this.#handle;
     const { code } = session;

@@ -18,7 +18,7 @@ const { groupsMax, seatsMax, movesMax, formerMax } = groupLimits;
 
 const memberSchema = v.strictObject({
   id: replicaIdSchema,
-  /** How often it has changed groups. */
+  /** How many times this member has changed groups. */
   moves: integerSchema,
   /** Whether the member joined after the group was last formed. */
   isLate: v.boolean(),
@@ -38,7 +38,7 @@ export type BreakoutGroup = v.InferOutput<typeof groupSchema>;
 
 export const groupTableSchema = v.strictObject({
   split: integerSchema,
-  /** Grows with each change. Of two tables of one split, the facilitators keep the higher. */
+  /** A counter that grows with each change. Of two tables of one split, the facilitators keep the higher version. */
   version: integerSchema,
   protocol: protocolNameSchema,
   groups: v.pipe(v.array(groupSchema), v.maxLength(groupsMax)),
@@ -48,7 +48,7 @@ export type GroupTable = v.InferOutput<typeof groupTableSchema>;
 export interface GroupTableContext {
   readonly below: RandomBelow;
   readonly isPresent: (id: MemberId) => boolean;
-  /** Whether its tab reports from its group's room, so that it could start a cluster at once. */
+  /** Whether a member's tab reports from its group's room, so that it could start a cluster at once. */
   readonly isReady: (id: MemberId) => boolean;
 }
 

@@ -26,7 +26,7 @@ import { hostHeartbeatMs, hostMessageRules } from './message-table.ts';
 
 type Frame = Uint8Array<ArrayBuffer>;
 
-/** Half of what the server allows. */
+/** The rate limit on the bytes of broadcasts: half of what the server allows for each guest. */
 const byteRate = {
   burst: signalingRates.bytesToEachGuest.burst / 2,
   perSecond: signalingRates.bytesToEachGuest.perSecond / 2,

@@ -67,7 +67,7 @@ const stateSchema = v.picklist([
 export type SceneCellState = Of<typeof stateSchema>;
 
 const cellSchema = v.strictObject({
-  /** One to three words; it may be empty. */
+  /** The cell's text: one to three words, or empty. */
   text,
   state: stateSchema,
   /** Whether `text` is a value, such as `pizza` or `price = 10`. It then has that value's colour, and is not translated. */
@@ -93,7 +93,7 @@ const seatSchema = v.strictObject({
   lead: v.nullable(v.picklist(['leads', 'claims'])),
   /** The index of the seat that this replica considers the leader. */
   follows: v.nullable(place),
-  /** Its term, view or ballot; `null` unless the scene has an `eraLabel`. */
+  /** The replica's term, view or ballot; `null` unless the scene has an `eraLabel`. */
   era: v.nullable(number),
   /** Whether the replica is Byzantine. `lies`: it reports so itself. `convicted`: verified evidence proves it. */
   liar: v.nullable(v.picklist(['lies', 'convicted'])),
@@ -120,7 +120,7 @@ const tableSchema = v.strictObject({
       label: text,
       /** One cell for each seat; `null` if the seat has nothing in this row. */
       cells: list(v.nullable(cellSchema), seatsMax),
-      /** Whether its cells should be equal, and are not. */
+      /** Whether the cells of this row should be equal, but differ. */
       isConflict: v.boolean(),
     }),
     rowsMax,
@@ -142,7 +142,7 @@ const tallySchema = v.strictObject({
     rowsMax,
   ),
 });
-/** Things that one can count: votes up to a quorum, the entries of a log that fills. */
+/** A panel that counts things, such as the votes towards a quorum or the entries of a growing log. */
 export type SceneTally = Of<typeof tallySchema>;
 
 const timelineSchema = v.strictObject({
@@ -180,7 +180,7 @@ const barsSchema = v.strictObject({
       label: text,
       /** The bar's value as text, with its unit: `0.9 s`. */
       amount: text,
-      /** Its length, from 0 to 1. */
+      /** The bar's relative length, from 0 to 1. */
       share: v.pipe(v.number(), v.minValue(0), v.maxValue(1)),
       state: stateSchema,
     }),

@@ -29,10 +29,10 @@ export const emptyHallContent = { lesson: null, summary: null } as const;
 
 /** The schemas by which a guest validates broadcasts. They must bound every text, list and number. */
 export interface HallContentSchemas<View extends HallContent = HallContent> {
-  /** It must accept {@link emptyHallContent}. */
+  /** The schema of the hall's view. It must accept {@link emptyHallContent}. */
   readonly view: v.GenericSchema<unknown, View>;
   readonly progress: v.GenericSchema<unknown, NonNullable<View['lesson']>['progress']>;
-  /** Of the running cluster outside lessons. An activity may put its own panel there. */
+  /** The schema of the running cluster's scene outside lessons. An activity may add its own panel to that scene. */
   readonly scene: v.GenericSchema<unknown, ClusterScene>;
 }
 

@@ -26,9 +26,9 @@ export interface HallPerson {
   readonly isPresent: boolean;
   /** Whether the guest has ever authenticated to this tab. Connecting to the server is not enough. */
   readonly hasSpoken: boolean;
-  /** A screen that only watches. */
+  /** Whether this guest is a screen that only watches. */
   readonly isWatching: boolean;
-  /** When it raised its hand for a seat, in ms since 1970; `null`: the hand is down. */
+  /** When the guest raised its hand for a seat, in ms since 1970; `null` if the hand is down. */
   readonly handSince: number | null;
   /** Whether the guest failed to connect when it was last called to a seat. */
   readonly hasMissedCall: boolean;
@@ -63,7 +63,7 @@ export class GuestSession {
   /** Whether the host must send an `update`, or the newest state, when it next serves this guest. */
   isUpdateDue = false;
   isStateDue = false;
-  /** `null` until the server has announced the guest to this page. */
+  /** The guest's public key; `null` until the server has announced the guest to this page. */
   publicKey: Uint8Array | null = null;
   secret: Promise<Uint8Array | null> | null = null;
   /** The cipher of the channel to this guest; `null` before the handshake. */
@@ -219,7 +219,7 @@ export class GuestRegistry {
       this.#all.set(id, guest);
       this.update(guest, { since, handSince, hasSpoken: true });
     }
-    // The server may have announced guests meanwhile, in the order of their last connections.
+    // Sort again: while the list loaded, the server may have announced guests in the order of their last connections.
     this.#sortByArrival();
     this.#hasPresenceChanged = true;
     this.#list();

@@ -172,7 +172,7 @@ export class HallGuest<View extends HallContent = HallContent> {
     return this.#state.hostName !== '';
   }
 
-  /** Returns a function that stops listening. */
+  /** Calls `changed` whenever the guest's state changes. Returns a function that unsubscribes. */
   onChange(changed: () => void): () => void {
     this.#listeners.add(changed);
     return () => this.#listeners.delete(changed);

@@ -103,7 +103,7 @@ export class HallHost {
   readonly #budget: HallWorkBudget<GuestSession>;
   readonly #listeners = new Set<(event: HallHostEvent) => void>();
   readonly #stops: (() => void)[];
-  /** `null` unless this tab is the host. */
+  /** Sends the hall's state to all guests; `null` unless this tab is the host. */
   #broadcaster: HallBroadcaster | null = null;
   /** The lesson view for the guests; `null` until {@link show} is first called. */
   #view: HallContent | null = null;
@@ -186,7 +186,7 @@ export class HallHost {
     return this.#registry.get(id)?.person.isWatching === false;
   }
 
-  /** Returns a function that stops listening. */
+  /** Subscribes to the host's events. Returns a function that unsubscribes. */
   listen(listener: (event: HallHostEvent) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
@@ -328,7 +328,7 @@ export class HallHost {
         writing: this.#writing,
         groupOrder,
         view: (groupOrder ? null : this.#view) ?? emptyHallContent,
-        // A lesson may hide the cluster.
+        // Send no cluster during a split or a lesson, because a lesson may need to hide it.
         cluster: groupOrder || this.#writing === 'lesson' ? null : this.#cluster,
         people: people.length,
       },

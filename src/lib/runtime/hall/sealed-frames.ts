@@ -143,7 +143,7 @@ export function openWelcome(
 
 /** The unencrypted header of a broadcast. */
 export interface BroadcastHeader {
-  /** 0 to 255. Of two hosts, guests follow the lower rank. */
+  /** The host's rank, from 0 to 255. Of two hosts, guests follow the one with the lower rank. */
   readonly rank: number;
   readonly keyId: string;
   /** The sequence number, from 1. It is also the nonce, so it is never reused with one key. */

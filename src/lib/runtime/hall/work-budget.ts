@@ -17,7 +17,7 @@ export const hallWorkCosts = {
   frame: 1,
   /** The X25519 key agreement, which runs once for each guest. */
   keyAgreement: 6,
-  /** For each KiB of a state or a board that goes to one guest. */
+  /** The cost of sending one KiB of a state or a board to one guest. */
   stateKiB: 1,
 } as const;
 
@@ -28,7 +28,7 @@ export const hallFrameCost = (bytes: number): number =>
 /** The rate limit for the whole hall, in units of work. The burst lets a full hall vote at once. */
 export const hallWorkRate = { burst: 3_000, perSecond: 800 } as const;
 
-/** One guest's quota: an equal part of half the rate. With the burst, it enters and votes a few times. */
+/** One guest's quota: half the total rate, divided equally. The burst is enough to enter and vote a few times. */
 const shareRate = {
   burst: 24,
   perSecond: hallWorkRate.perSecond / 2 / signalingLimits.hallGuestsMax,
@@ -39,7 +39,7 @@ const taskUnitsMax = 200;
 const taskEveryMs = 50;
 
 export interface BudgetedGuest {
-  /** Lower for a guest who came earlier. */
+  /** The guest's position in the order of arrival; earlier guests have lower numbers. */
   readonly place: number;
   readonly hasWork: boolean;
 }

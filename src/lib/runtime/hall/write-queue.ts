@@ -102,7 +102,7 @@ export class HallWriteQueue {
     this.tick();
   }
 
-  /** The cluster has answered. Returns whether it was a write of the hall. */
+  /** Handles the cluster's answer to command `id`. Returns whether that command was a write of the hall. */
   settle(id: number, answer: { readonly index: number; readonly result: Result }): boolean {
     const write = this.#submitted.get(id);
     if (!write) return false;

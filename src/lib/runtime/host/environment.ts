@@ -55,7 +55,7 @@ export interface HostEnvironment<M, N> {
   send(outgoing: OutgoingMessages<M>): void;
   /** Calls `done` once all `writes` are durable. Callbacks come in the order of the calls. */
   persist(writes: readonly Write[], done: (outcome: PersistOutcome) => void): void;
-  /** If absent, no trace events are created. */
+  /** Receives the replica's trace events. If it is absent, the host creates none. */
   trace?(event: TraceEvent<M, N>): void;
   /** The host stopped because its disk failed. It sends nothing more. */
   halted(why: string): void;

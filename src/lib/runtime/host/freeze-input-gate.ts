@@ -11,7 +11,7 @@ export interface HeldInput<M> {
   /** A sequence number, in order of arrival. */
   readonly id: number;
   readonly from: MemberId;
-  /** An envelope has exactly one message here. */
+  /** The input that is held back. If it is an envelope, it has exactly one message. */
   readonly arrival: ReplicaInput<M>;
 }
 

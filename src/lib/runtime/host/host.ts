@@ -39,7 +39,7 @@ import { sendingStepAt } from './envelope-part.ts';
 
 export interface ReplicaHostOptions {
   readonly self: ReplicaId;
-  /** In the order of the roster. */
+  /** The cluster's voters, in roster order. */
   readonly voters: readonly ReplicaId[];
   readonly cluster: string;
   readonly incarnation: number;
@@ -149,7 +149,7 @@ export class ReplicaHost<M, S, N> {
     this.#run();
   }
 
-  /** The environment's alarm rang. */
+  /** Called by the environment when the alarm that the host has set is due. */
   alarm(): void {
     this.#time.noticeStall(this.#alarmAt, this.#options.stallTicks);
     this.#alarmAt = null;

@@ -22,7 +22,7 @@ import { isPromise, type MaybePromise, type Verifier } from './crypto/signer.ts'
 import { envelopePart } from './envelope-part.ts';
 
 export interface InboundVerifierOptions<M> {
-  /** `null` in a protocol without signatures: messages are delivered without a check. */
+  /** Verifies signatures. It is `null` in a protocol without them, and messages are then delivered unchecked. */
   readonly verifier: Verifier | null;
   readonly deliver: (arrival: ReplicaInput<M>) => void;
   /** A message of `from` was dropped; `why` is text for a person. */
@@ -38,7 +38,7 @@ interface QueuedVote<M> {
   readonly message: M;
   readonly statement: Signed;
   readonly countsFor: string;
-  /** The envelope that it came in, and its place there. */
+  /** The envelope that carried the vote, and the vote's index in it. */
   readonly envelope: Envelope<M>;
   readonly place: number;
 }

@@ -46,7 +46,7 @@ function kindOf<M>(message: M, to: ReplicaId, sorter: MessageClassifier<M>): str
   try {
     return sorter.sort(to, message);
   } catch {
-    // A protocol can only sort messages that pass its schema.
+    // The protocol's classifier may throw on a message that does not pass its schema.
     return null;
   }
 }

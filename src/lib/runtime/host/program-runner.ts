@@ -28,7 +28,7 @@ export interface ProgramDevice {
   readonly now: () => Ticks;
   /** Calls `run` once, after `ticks` of the true clock or later. Returns a function that cancels this. */
   readonly after: (ticks: Ticks, run: () => void) => () => void;
-  /** Uniform in [0, 1). */
+  /** Returns a uniform random number in [0, 1). */
   readonly random: () => number;
   /** Sends to the device's own cluster. */
   readonly send: ProgramCommandSender;
@@ -40,9 +40,9 @@ export interface DeviceCondition {
   /** Ticks of the device's clock in one true tick; above 0. */
   readonly rate: number;
   readonly offsetMs: number;
-  /** The program stops, and its clock runs on (LK12). */
+  /** Whether the program is paused while its clock keeps running (LK12). */
   readonly isPaused: boolean;
-  /** The program and its clock stop (CK5). */
+  /** Whether both the program and its clock are stopped (CK5). */
   readonly isFrozen: boolean;
 }
 

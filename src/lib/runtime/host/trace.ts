@@ -20,7 +20,7 @@ export type TracedCause<M> =
       readonly type: 'receive';
       readonly from: ReplicaId;
       readonly message: M;
-      /** The step of `from` that sent it, as its envelope says. Absent for a message to itself. */
+      /** The step of `from` that sent the message, according to its envelope. Absent if a replica sent it to itself. */
       readonly sentIn?: ReplicaStepId;
     }
   | { readonly type: 'timeout'; readonly timer: string; readonly silentTicks: Ticks }
@@ -51,7 +51,7 @@ export type TracedEffect<M, N> =
 export interface TraceEvent<M, N> {
   readonly replica: ReplicaId;
   readonly incarnation: number;
-  /** Number within this incarnation, from 1. A jump means that events are missing. */
+  /** The step's number within this incarnation, from 1. A gap means that events are missing. */
   readonly number: number;
   /** Milliseconds since 1970 on the replica's own machine. */
   readonly at: number;

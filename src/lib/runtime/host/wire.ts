@@ -42,7 +42,7 @@ export function decodeJson<T>(
   return parsed.ok ? validateWithSchema(schema, parsed.value) : parsed;
 }
 
-/** Levels of lists and objects. The deepest honest message, a fork with NEW-VIEWs, has about half as many. */
+/** The deepest allowed nesting. The deepest honest message, a fork with NEW-VIEWs, has about half as many levels. */
 const depthMax = 32;
 /**
  * Limits the density of arrays and objects, which each cost an allocation. Honest JSON has at most one per this many

@@ -85,7 +85,7 @@ export class ChannelInbox {
     this.#receive = receive;
     const early = this.#early;
     this.#early = [];
-    // The receiver may change during this loop: a handshake hands over to its link.
+    // Read the receiver anew for each message: a handshake may hand the channel over to its link during this loop.
     for (const bytes of early) this.#receive(bytes);
   }
 }

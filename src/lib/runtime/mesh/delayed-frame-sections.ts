@@ -9,7 +9,7 @@ interface Flight {
 }
 
 export class DelayedFrameSections {
-  /** Sorted by `dueAt`; if equal, in the order sent. */
+  /** The sections in flight, sorted by `dueAt` and then in the order in which they were sent. */
   #flights: Flight[] = [];
   #bytes = 0;
   /** When the last in-order section arrives. Later in-order sections must not arrive before it. */

@@ -35,7 +35,7 @@ export interface FaultCounters {
 
 export interface FaultyMeshOptions {
   readonly clock: Clock;
-  /** In [0, 1). With a seeded generator, the same sends have the same faults. */
+  /** Returns a random number in [0, 1). With a seeded generator, the same sends suffer the same faults. */
   readonly random: () => number;
 }
 
@@ -207,7 +207,7 @@ export class FaultyMesh implements MeshTransport {
     }
     this.#scheduleDelivery(to, link);
     if (now.length > 0) return this.inner.send(to, now);
-    // To the sender, a section lost or in flight looks like one that left.
+    // The sender cannot tell a lost or delayed section from one that was sent, so the outcome is the same.
     const state = this.#known.get(to)?.state;
     return state === 'up' || state === 'suspect' ? 'queued' : 'no-link';
   }
@@ -300,7 +300,7 @@ const passes = (kind: FrameSectionKind): boolean =>
 const longestDelayOf = ({ delayMs, jitterMs, reorder }: LinkFault): number =>
   delayMs + jitterMs + (reorder > 0 ? 1 + meshLimits.reorderHoldMs : 0);
 
-/** No fault acts on what is sent, and nothing is in flight. */
+/** Whether the link has no outgoing fault, and no delayed section in flight. */
 function isQuiet({ faults, delayed }: FaultyLink): boolean {
   return delayed.size === 0 && !isLinkCut(faults, 'out') && !isLinkDegraded(faults);
 }

@@ -8,13 +8,13 @@ export const meshLimits = {
    * delay the heartbeats behind it.
    */
   frameBytesMax: 16_384,
-  /** One section, joined from chunks. Otherwise a peer could announce more than a page can hold. */
+  /** The largest section after reassembly from chunks. Otherwise a peer could announce more than a page can hold. */
   sectionBytesMax: 4_194_304,
-  /** Chunks of unfinished sections, of all links together. Otherwise each peer could make this page keep 32 MiB. */
+  /** The most bytes of partly received sections, over all links. Otherwise each peer could make this page keep 32 MiB. */
   unfinishedBytesMax: 12_582_912,
-  /** Sections in one frame: thousands of empty ones would cost the receiver more than the sender. */
+  /** The most sections in one frame: thousands of empty ones would cost the receiver more than the sender. */
   sectionsPerFrameMax: 1_024,
-  /** Bytes in the channel's own buffer. Urgent frames cannot overtake what is there. */
+  /** The most bytes in the channel's own buffer. It is small because urgent frames cannot overtake buffered ones. */
   channelBytesMax: 262_144,
   /** The low-water mark: the channel's buffer is refilled below this, so that it never runs empty while frames wait. */
   channelRefillBytes: 65_536,
@@ -25,7 +25,7 @@ export const meshLimits = {
   /** The size of a link's queue of traces. The sender must keep further traces itself. */
   traceQueueBytesMax: 262_144,
 
-  /** Messages kept until there is a receiver: an honest side sends one hello and waits for ours. */
+  /** The most messages buffered before a receiver is set. An honest peer sends one hello and waits for ours. */
   earlyMessagesMax: 8,
   nonceBytes: 32,
   /**
@@ -60,7 +60,7 @@ export const meshLimits = {
   suspectAfterMs: 3_500,
   /** A link is closed after this silence. ICE notices a dead network after 8 to 18 s, but never a stalled tab. */
   downAfterMs: 20_000,
-  /** After this silence, which a healthy side never reaches, check the network stack at the other end. */
+  /** After this much silence, which a healthy peer never reaches, we check whether its network stack still answers. */
   livenessAfterMs: 2_600,
   /** How long an ICE response proves that the device is alive. ICE checks every 2 s (Chromium) to 6 s (RFC 7675). */
   livenessFreshMs: 8_000,
@@ -87,7 +87,7 @@ export const meshLimits = {
   /** How long to wait for the last frame through the server when the direct channel is open. */
   moveTimeoutMs: 5_000,
 
-  /** Peers that are remembered. A room holds 64, and a member that lost its disk comes back as a new one. */
+  /** The most peers that a mesh remembers. A room holds 64, and a member that lost its disk returns as a new peer. */
   peersMax: 256,
   /**
    * The rate limit on one peer's offers and dial requests. Each costs a key agreement for a relayed channel, or an
@@ -102,7 +102,7 @@ export const meshLimits = {
   signalsBurst: 128,
   signalEveryMs: 200,
 
-  /** Sections held for one peer by faults and the timing profile. */
+  /** The most sections that injected faults and the timing profile may delay for one peer. */
   heldSectionsMax: 8_192,
   heldBytesMax: 33_554_432,
   /** The longest delay that a person can set. A minute is longer than every election timeout. */

@@ -49,7 +49,7 @@ interface Move {
 export interface LinkTick {
   /** Whether this page itself has run on time since the last check. */
   readonly timing: 'on-time' | 'late';
-  /** One of {@link meshLimits.heartbeatMs}. */
+  /** The current heartbeat interval: one of {@link meshLimits.heartbeatMs}. */
   readonly heartbeatMs: number;
 }
 
@@ -174,7 +174,7 @@ export class PeerLink {
     return outcome;
   }
 
-  /** Returns the number of the ping. */
+  /** Sends a ping, and returns its sequence number. */
   ping(): number {
     this.#sentAt = this.clock.now();
     const id = this.#roundTrip.ask();

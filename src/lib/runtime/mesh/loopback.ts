@@ -121,7 +121,7 @@ class LoopbackSource implements ChannelSource {
     this.#opened = opened;
   }
 
-  /** Never called: a channel in memory always opens once it was started. */
+  /** Ignores the callback, because an in-memory channel never fails to open. */
   onFailed(): void {}
 
   has(peer: MemberId): boolean {

@@ -7,7 +7,7 @@ import type { Bytes } from './framing.ts';
 import { meshLimits } from './limits.ts';
 import type { FrameSectionKind, SendOutcome } from './transport.ts';
 
-/** Most urgent first. Within a lane the order is kept. */
+/** The send queues of a link, the most urgent first. Each lane keeps the order of its frames. */
 export const priorityLanes = ['room', 'work', 'trace'] as const;
 export type PriorityLane = (typeof priorityLanes)[number];
 

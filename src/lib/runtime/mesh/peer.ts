@@ -41,7 +41,7 @@ export class MeshPeer {
   #announcedAt = -Infinity;
   #failures = 0;
   #redial: TimerHandle | null = null;
-  /** Highest incarnation proved. Older pages of this member are refused. */
+  /** The peer's highest authenticated incarnation. Links from its older page loads are refused. */
   #incarnation = 0;
   #member: MeshMember | null = null;
   #why = 'not introduced yet';

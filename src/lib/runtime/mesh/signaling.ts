@@ -6,12 +6,10 @@ import type { Bytes } from './framing.ts';
 export interface MeshSignaling {
   /** Whether `send` may reach anybody now. */
   readonly connected: boolean;
-  /**
-   * For RTCPeerConnection, as last sent by the server. Explicit, so that a room in a LAN never contacts the internet.
-   */
+  /** The STUN and TURN servers that signaling last sent. No default is used, so a LAN room never contacts the internet. */
   readonly iceServers: readonly RTCIceServer[];
   send(to: MemberId, data: string): void;
-  /** Returns a function that stops listening. */
+  /** Subscribes to signals from other members. Returns a function that unsubscribes. */
   onSignal(receive: (from: MemberId, data: string) => void): () => void;
   /** Called when a signal for `to` could not be delivered: it is not connected now. */
   onUndelivered(failed: (to: MemberId) => void): () => void;

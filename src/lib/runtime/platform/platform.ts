@@ -17,7 +17,7 @@ import type { TabEvent } from '#runtime/tab/lifecycle.ts';
 export interface Platform {
   /** The thread's own timers. A browser slows those of a hidden page. */
   readonly clock: Clock;
-  /** Uniform in [0, 1). Not for secrets. */
+  /** Returns a uniform random number in [0, 1). Do not use it for secrets. */
   readonly random: () => number;
   /** Unpredictable bytes, at most 65,536. */
   readonly randomBytes: (length: number) => Uint8Array<ArrayBuffer>;
@@ -60,7 +60,7 @@ export interface SocketEvents {
 
 /** The services that a page adds to {@link Platform}. A guest in the hall needs no others. */
 export interface PagePlatform extends Platform {
-  /** Shared by all tabs of this browser. */
+  /** Key-value storage that all tabs of this browser share. */
   readonly browserStorage: KeyValueStorage;
   /** Storage for this tab only. It survives a reload, and a duplicated tab starts with a copy. */
   readonly tabStorage: KeyValueStorage;

@@ -6,7 +6,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 
 /** The data of a step that determines its place in the order. */
 export interface StepPosition {
-  /** In ms since 1970 on the replica's own machine. */
+  /** The time of the step, in ms since 1970 on the replica's own machine. */
   readonly at: number;
   /**
    * The sender of the message that this step received, and how many steps the sender's incarnation had taken by then.
@@ -102,7 +102,7 @@ function epochStartsOf(
   for (const [epoch, ofEpoch] of [...ends].sort(([a], [b]) => a - b)) {
     starts.set(epoch, start);
     const times = [...ofEpoch.values()].sort((a, b) => a - b);
-    // The end of an epoch that only one member recorded could be false, too.
+    // Use the median of the epoch's recorded end times. Ignore an end that only one member recorded: it may be false.
     if (times.length > 1) start = Math.max(start, times[(times.length - 1) >> 1] as number);
   }
   return starts;

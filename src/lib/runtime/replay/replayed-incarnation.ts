@@ -49,7 +49,7 @@ export interface IncarnationPosition {
 export type LoadSandbox = () => Promise<Sandbox>;
 
 export interface ReplayedIncarnationOptions {
-  /** Whether names and values were left out of its file. */
+  /** Whether names and values were left out of the file that contains this incarnation. */
   readonly anonymous: boolean;
   readonly position?: IncarnationPosition;
   /** Without this loader, untrusted code does not run, and an incarnation with such code is not replayed. */
@@ -70,20 +70,20 @@ export class ReplayedIncarnation implements IncarnationSteps {
   effects: readonly unknown[] = [];
   /** Why the recording ended; `null` if the replica was still running when the run was saved. */
   end: RecordingEndReason | null = null;
-  /** The settings of its device at the present step. */
+  /** The settings of the replica's device at the current step. */
   device = faultlessDevice;
   /** The replica's current lies, as declared to the other members. A change replaces the array. */
   declared: readonly Behaviour[] = [];
   /** Whether this is a restart: the disk was not empty at the start. */
   isLater = false;
   difference: ReplayDifference | null = null;
-  /** Why it cannot be replayed, as a sentence; `null` if it can. */
+  /** Why this incarnation cannot be replayed, as a sentence; `null` if it can. */
   problem: string | null = null;
   /** Whether the recording is invalid or too slow to replay. The stage must not show a refused recording. */
   isRefused = false;
   /** Whether the recording contains untrusted code. */
   hasCode = false;
-  /** The replicated state that it holds; empty if it has not started. */
+  /** The replica's replicated state; empty if the replica has not started. */
   service = new Service();
   readonly #options: ReplayedIncarnationOptions;
   #create: CoreFactory | null = null;
@@ -192,7 +192,7 @@ export class ReplayedIncarnation implements IncarnationSteps {
     return this.marks.length;
   }
 
-  /** Its present state; `null` if it cannot be replayed. */
+  /** A summary of the replica's current state; `null` if the incarnation cannot be replayed. */
   get summary(): ReplicaSummary | null {
     const { protocol } = this.head.genesis;
     try {

@@ -35,7 +35,7 @@ export interface IncarnationReport {
   /** For example `1,204 steps in 61 seconds, all equal`. */
   readonly result: string;
   readonly state: 'equal' | 'different' | 'not replayed';
-  /** The gaps in its recording. */
+  /** Descriptions of the gaps in this incarnation's recording. */
   readonly gaps: readonly string[];
 }
 

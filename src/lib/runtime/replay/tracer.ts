@@ -78,7 +78,7 @@ export class ReplayTracer {
     return this.#incarnation.device;
   }
 
-  /** Whether its disk has lost acknowledged writes before this incarnation. */
+  /** Whether the replica's disk lost acknowledged writes before this incarnation. */
   get hasLostWrites(): boolean {
     return this.#incarnation.head.hasLostWrites ?? false;
   }

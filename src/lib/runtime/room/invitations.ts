@@ -52,7 +52,7 @@ export class Invitations {
     if (this.#received.has(from)) this.#received.set(from, null);
   }
 
-  /** To be called after each tick of `FacilitatorPresence`: a facilitator who is back ends all invitations. */
+  /** Drops all invitations once a facilitator is back. Call it after each tick of `FacilitatorPresence`. */
   tick(): void {
     if (this.#absence.goneMs === null) this.#received.clear();
   }

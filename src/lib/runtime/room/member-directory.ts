@@ -6,18 +6,18 @@ import type { ShareKey } from './accountability/bls-share-keys.ts';
 
 export interface MemberInfo {
   readonly id: MemberId;
-  /** What the person typed; empty until it is known. Screens show `Moderation.nameOf` instead. */
+  /** The name that the person typed; empty until it is known. Screens show `Moderation.nameOf` instead. */
   readonly name: string;
   /** Whether the signaling server or a link shows the member to be present. A failed link or dial resets it. */
   readonly present: boolean;
-  /** Whether the signaling server says that it has a socket among the members, whatever became of its link. */
+  /** Whether the signaling server lists this member as connected, regardless of the state of the link to it. */
   readonly isAtServer: boolean;
   readonly wantsSeat: boolean;
-  /** Members it is linked with, by its own report. */
+  /** The peers to which this member reports having a link. */
   readonly linkedWith: readonly MemberId[];
-  /** Its BLS key for shares of aggregates, once its proofs are verified; `null` before. */
+  /** The member's BLS key for signature shares; `null` until the key's proofs are verified. */
   readonly shareKey: ShareKey | null;
-  /** The last report of its device; `null` before the first. */
+  /** The member's latest report about its device; `null` if none has arrived. */
   readonly device: DeviceReport | null;
 }
 
@@ -35,7 +35,7 @@ export class MemberDirectory {
   readonly #members = new Map<MemberId, MemberInfo>();
   #version = 0;
 
-  /** Grows when somebody comes, goes or gets a name. */
+  /** A counter that increases when a member joins, leaves or gets a name. */
   get version(): number {
     return this.#version;
   }

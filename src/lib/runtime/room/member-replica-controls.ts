@@ -63,7 +63,7 @@ export class MemberReplicaControls implements ReplicaControls {
     return this.#device;
   }
 
-  /** What this tab's person has set. A partition is the facilitator's order, and is not part of it. */
+  /** The link faults and device settings that this tab's user has chosen, without the facilitator's partition. */
   get settings(): ReplicaSettings {
     return { faults: this.#session.mesh.ownFaults, ...this.#device };
   }
@@ -103,7 +103,7 @@ export class MemberReplicaControls implements ReplicaControls {
     }
   }
 
-  /** Follows the room config's count of *Heal all*, also for one that came while this tab was away. */
+  /** Heals this replica when the room config's *Heal all* counter changes, even if it changed while the tab was away. */
   followHeals(heals: number): void {
     const isMissed = this.#heals !== null && this.#heals !== heals;
     this.#heals = heals;

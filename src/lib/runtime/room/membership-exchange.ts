@@ -38,7 +38,7 @@ export interface MembershipExchangeOptions {
   readonly self: MemberId;
   readonly isFacilitator: (member: MemberId) => boolean;
   readonly broadcast: (claim: MembershipClaim) => void;
-  /** The seats have changed. */
+  /** Called when the cluster's membership has changed. */
   readonly changed: () => void;
 }
 

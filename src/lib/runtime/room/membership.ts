@@ -30,7 +30,7 @@ export const compareLogFreshness = (
   other: ConfigurationAtLogEnd,
 ): number => one.term - other.term || one.index - other.index;
 
-/** Equal for equal configurations. */
+/** A string key for comparing configurations: equal configurations have equal keys. */
 export const configurationKeyOf = ({
   configuration: { voters, votersOld, learners },
 }: ConfigurationAtLogEnd): string => [voters, votersOld, learners].join('|');
@@ -47,7 +47,7 @@ export class Membership {
 
   /** Follows a replica that this tab runs or simulates. Never pass it the trace of another tab (T4). */
   learn({ term, lastIndex: index, log, configuration }: ReplicaSummary): void {
-    // Right after a snapshot, a summary shows no entry.
+    // Right after a snapshot, the summary's log is empty, so fall back to the current term.
     const lastTerm = log.at(-1)?.term ?? (index === 0 ? 0 : term);
     this.adopt({ configuration, term: lastTerm, index });
   }
@@ -66,7 +66,7 @@ export class Membership {
     return this.#latest.configuration.voters;
   }
 
-  /** The replicas of a large cluster publish their traces less often, and send deltas. */
+  /** Whether the cluster is large. Its replicas then publish their traces less often, and send deltas. */
   get isLarge(): boolean {
     return this.voters.length > limits.smallRoomMax;
   }

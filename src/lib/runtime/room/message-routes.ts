@@ -33,7 +33,7 @@ export function messageRoutesOf(
     groupTable: (from, message) => emit({ type: 'groups', from, message }),
     groupAnew: (from, message) => emit({ type: 'groups', from, message }),
 
-    // What people do.
+    // User actions.
     faults: (from, { cluster, faults }) => {
       if (cluster === session.run?.setting.cluster) emit({ type: 'faults', from, faults });
     },
@@ -48,7 +48,7 @@ export function messageRoutesOf(
     detailWanted: (from, { detail }) => session.traceSender.onDetailWanted(from, detail),
     keyframeWanted: (from) => session.traceSender.onKeyframeWanted(from),
 
-    // From one epoch to the next.
+    // Epoch changes and state transfer.
     ended: (from, end) => session.ends.onReport(from, end),
     stateWanted: (from, message) => session.baseStates.onMessage(from, message),
     state: (from, message) => session.baseStates.onMessage(from, message),

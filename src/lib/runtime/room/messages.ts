@@ -47,7 +47,7 @@ const membersMax = signalingLimits.membersPerRoomMax + botsMax;
 /** The link faults that a person has set in their tab. */
 const faultsSchema = v.pipe(v.array(linkFaultSchema), v.maxLength(membersMax), v.readonly());
 
-/** Ways in which one replica may lie at once. */
+/** The maximum number of Byzantine behaviours that one replica may have at once. */
 const behavioursMax = 8;
 
 const behavioursSchema = v.pipe(
@@ -59,9 +59,12 @@ const behavioursSchema = v.pipe(
 export interface FaultDeclaration {
   /** The replica's Byzantine behaviours; empty if it is honest. */
   readonly behaviours: v.InferOutput<typeof behavioursSchema>;
-  /** Its disk was deleted. The seat stays empty: with the old key and no memory, the replica could vote twice. */
+  /** Whether the replica's disk was deleted. Its seat stays empty: with the old key, it could vote twice. */
   readonly lostDisk: boolean;
-  /** A crash has lost writes that its lying disk had acknowledged. It keeps its key, and may contradict itself (DK3). */
+  /**
+   * Whether a crash lost writes that a lying disk had acknowledged. The replica keeps its key, and may equivocate
+   * (DK3).
+   */
   readonly lostWrites: boolean;
 }
 
@@ -89,7 +92,7 @@ export const roomMessageSchema = v.variant('type', [
     wantsSeat: v.boolean(),
     linkedWith: v.pipe(v.array(replicaIdSchema), v.maxLength(membersMax)),
   }),
-  /** What the sender's screen shows, sent at every new link and at every change. */
+  /** The level of trace detail that the sender wants. It is sent over each new link, and after each change. */
   v.strictObject({ type: v.literal('detailWanted'), detail: traceDetailSchema }),
   /** The sender lacks the base of the receiver's last `traceDelta`. */
   v.strictObject({ type: v.literal('keyframeWanted') }),
@@ -213,7 +216,7 @@ const lagReportSchema = v.strictObject({
   lagMs: integerSchema,
   pageLagMs: integerSchema,
   presence: v.picklist(['visible', 'hidden', 'frozen', 'away']),
-  /** How often it was frozen for seconds since the page was loaded, and for how many ms the last time. */
+  /** How often the tab was suspended for seconds since the page loaded, and the last suspension's length in ms. */
   sleeps: integerSchema,
   sleptMs: integerSchema,
 });
@@ -236,7 +239,7 @@ export const machineReportSchema = v.strictObject({
 });
 export type MachineReport = v.InferOutput<typeof machineReportSchema>;
 
-/** Entries of a store that an observer is shown. */
+/** The maximum number of store entries in one report to a watcher. */
 export const storeReportEntriesMax = 48;
 /** Parts of values in one report: enough for one value that was written character by character. */
 export const storeReportPartsMax = 256;
@@ -261,7 +264,7 @@ export const storeReportSchema = v.strictObject({
         ),
       ),
       v.maxLength(storeReportEntriesMax),
-      // A value whose parts did not fit still has one part.
+      // Allow one extra part per entry: a value whose parts did not fit is still reported as a single part.
       v.check((all) => all.flat().length <= storeReportPartsMax + storeReportEntriesMax),
     ),
   ),

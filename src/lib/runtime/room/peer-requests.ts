@@ -63,7 +63,7 @@ export class PeerRequests<Key, Answer> {
     }
   }
 
-  /** Lets a receiver skip the costly check of an answer that nobody waits for. */
+  /** Whether a request is pending under `key`. A receiver can skip the costly check of an unsolicited answer. */
   isOpen(key: Key): boolean {
     return [...this.#open].some((open) => open.key === key);
   }

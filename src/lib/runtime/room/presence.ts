@@ -1,4 +1,4 @@
-/** Keeps the list of members up to date: announces this member, and records what they say of themselves. */
+/** Keeps the member list up to date: announces this member, and records the announcements of the others. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
@@ -30,14 +30,14 @@ export interface PresenceTrackerOptions {
   readonly router: Pick<RoomRouter, 'send' | 'broadcast'>;
   readonly messenger: Pick<RoomMessenger, 'linked' | 'clusterMembers'>;
   readonly facilitators: () => readonly MemberId[];
-  /** What a new link is sent after this member's introduction. */
+  /** Returns the messages to send over a new link, after this member's introduction. */
   readonly catchUpMessages: () => readonly RoomMessage[];
   /** A member has changed. */
   readonly changed: () => void;
 }
 
 export class PresenceTracker {
-  /** By member: whether the signaling server has lost it while its link was up. It is gone when that link ends. */
+  /** Marks members that the signaling server lost while their link was up. They count as gone when the link ends. */
   readonly onlyLinked = new MemberMap<boolean>();
   readonly #options: PresenceTrackerOptions;
   readonly #greeted = new MemberMap<number | null>();

@@ -64,7 +64,7 @@ export class RoomRouter {
     this.#transport.broadcast(encodeSection(message));
   }
 
-  /** Throws if `activity` is not on this room's list. */
+  /** Returns the message channel of `activity`. Throws if the room does not have that activity. */
   channel<M extends TaggedMessage>(activity: Activity<unknown, M>): ActivityChannel<M> {
     const channel = this.#channels.get(activity);
     if (!channel) throw new Error(`this room has no activity ${activity.name}`);
@@ -112,7 +112,7 @@ export class ActivityChannel<M extends TaggedMessage> {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Only the router calls this. */
+  /** Passes a received message to all listeners. Only the router calls this. */
   deliver(from: MemberId, message: M): void {
     for (const listener of this.#listeners) listener(from, message);
   }

@@ -53,7 +53,7 @@ export class StatusReporter {
     this.reportChange('all', except);
   }
 
-  /** Reports the machine, unless the others know all that already. */
+  /** Reports the machine's status. The broadcast is skipped if it would tell the others nothing new. */
   reportChange(to: 'all' | 'own screen' = 'all', except?: ReadonlySet<MemberId>): void {
     const { id, clock, relays } = this.#session;
     const report = this.#currentReport();
@@ -74,7 +74,7 @@ export class StatusReporter {
     this.#storeDueAt = 0;
   }
 
-  /** The replica's trace was sent. */
+  /** Records that the replica's trace has just been sent. */
   traced(): void {
     this.#filter.traced(this.#session.clock.now());
   }

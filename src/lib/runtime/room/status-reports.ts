@@ -37,12 +37,12 @@ export class RedundantReportFilter {
   #sent = { text: '', at: -Infinity };
   #tracedAt = -Infinity;
 
-  /** The replica's trace was sent at `now`, in ms. */
+  /** Records that the replica's trace was sent at `now`, in ms. */
   traced(now: number): void {
     this.#tracedAt = now;
   }
 
-  /** Somebody may not know the last report, so the next one must be sent. */
+  /** Forces the next report to be sent, because some member may have missed the last one. */
   forget(): void {
     this.#sent = { text: '', at: -Infinity };
   }

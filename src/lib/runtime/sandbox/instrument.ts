@@ -101,7 +101,7 @@ function wrapperOf(node: AnyNode, parent: AnyNode, field: string): Wrapper | nul
   if (isStatement) {
     const isSilent = /^(Block|Empty|Function)/.test(node.type) || node.type.startsWith('Export');
     const isInList = /^(Program|BlockStatement|StaticBlock|SwitchCase|Export)/.test(parent.type);
-    // A label must stay at its loop, and the head of a `for` has no room for a statement.
+    // Insert no probe between a label and its loop, or in the header of a `for`, where no statement is allowed.
     if (isSilent || parent.type === 'LabeledStatement' || /^(init|left)$/.test(field)) return null;
     return { kind: 'statement', texts: isInList ? [';', ';', ''] : ['{', ';', '}'] };
   }

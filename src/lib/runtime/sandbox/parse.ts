@@ -71,7 +71,7 @@ export function parseSourceFile(
     throw new FileError(`The file is too long: it may have ${limit} characters.`, line);
   }
   checkBrackets(lines);
-  // JavaScript also ends a line at these two characters, and editors do not.
+  // Replace U+2028 and U+2029 to keep line numbers right: JavaScript treats them as line breaks, editors do not.
   const counted = new CountedSource(lines.join('\n').replaceAll(/[\u2028\u2029]/g, ' '));
   try {
     return read(counted);

@@ -105,7 +105,7 @@ class FileInstance implements FileIncarnation {
   save(): (() => FileIncarnation) | null {
     const engine = this.#running();
     const fuelLeft = engine.fuel.value;
-    // The allocator uses fuel too, and the file must not pay for that.
+    // Refill the fuel while saving: the allocator consumes fuel, which must not count against the student's file.
     engine.fuel.value = fuel.max;
     const image = engine.saveSmall(savedHeapBytesMax);
     engine.fuel.value = fuelLeft;

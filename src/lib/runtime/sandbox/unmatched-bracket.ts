@@ -17,9 +17,9 @@ interface Bracket {
   readonly line: number;
   /** The indentation of the bracket's line, or of the first line of a multi-line header such as `if (…) {`. */
   readonly indent: number;
-  /** Only closing brackets stand before it on its line. */
+  /** Whether only closing brackets precede this bracket on its line. */
   readonly isLeading: boolean;
-  /** No code follows it on its line. */
+  /** Whether this bracket is the last code on its line. */
   readonly isTrailing: boolean;
 }
 

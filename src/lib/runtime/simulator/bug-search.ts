@@ -66,7 +66,7 @@ function runFor(harness: AnyHarness, bug: BugSearchOptions['bug'], seed: number)
   while (faultsTolerated(smallest, switches) < 1) smallest++;
   // Prefer small clusters, in which quorums form and break quickly.
   const nodes = Math.min(protocol.votersMax, smallest + random.pick([0, 0, 0, 0, 1, 2, 2, 3]));
-  // Liars expose some bugs and hide others.
+  // Use liars in only 70% of the runs, because liars expose some bugs and hide others.
   const liars = random.chance(700) ? liarsTolerated(nodes, switches) : 0;
   // Short runs try more seeds. That helps if only the end of a run is checked, or if each instance starts afresh.
   const isShort = bug.breaks === 'liveness' || protocol.instances !== undefined;

@@ -107,7 +107,7 @@ export class SimulatedMachine {
     return this.#running !== null;
   }
 
-  /** The state of its replica, if it is up. */
+  /** The state of this machine's replica; `null` while the machine is down. */
   get state(): unknown {
     return this.#running?.replica.state ?? null;
   }
@@ -226,7 +226,7 @@ export class SimulatedMachine {
     this.#running?.environment.clockChanged();
   }
 
-  /** The timers that run, in ticks of its clock. */
+  /** The replica's running timers, in ticks of this machine's clock. */
   get timers(): readonly RunningTimer[] {
     return this.#running?.host.runningTimers ?? [];
   }

@@ -186,7 +186,7 @@ export class SimulatedNetwork {
     for (const one of this.transit) if (!one.isHeld) this.#remove(one);
   }
 
-  /** Decides what happens to one packet, if it exists. */
+  /** Duplicates, drops, delivers, holds or releases the `nth` packet in flight on a path, if there is one. */
   handle({ type, from, to, nth }: Extract<ScriptStep, { nth: number }>): void {
     const [path] = this.#between([from], [to]);
     const one = path?.transit[nth];
@@ -197,7 +197,7 @@ export class SimulatedNetwork {
     else this.#replace(one, { isHeld: type === 'hold' });
   }
 
-  /** Decides what happens to one message, if it is on its way. */
+  /** Takes the in-flight message that matches `where` out of its packet, and applies `fate` to it. */
   pick({ from, to, where, fate }: Extract<ScriptStep, { type: 'pick' }>): void {
     const [path] = this.#between([from], [to]);
     const found = path && pickMessageInTransit(path.transit, where);

@@ -18,7 +18,7 @@ export interface PacketInTransit {
   readonly to: number;
   readonly packet: Packet;
   readonly sentAt: Ticks;
-  /** Its delay, and when it arrives unless it has to wait. */
+  /** The packet's delay. `dueAt` is its arrival time, unless it has to wait. */
   readonly ticks: Ticks;
   readonly dueAt: Ticks;
   readonly isHeld: boolean;

@@ -100,7 +100,8 @@ export class Simulation {
     const { queue, counts } = this;
     this.#meter = options.spend ? new WorkMeter(queue, options.spend) : null;
     this.#wire = new WireEncodingCheck(protocol, (text) => {
-      // More than f liars can drive an honest replica's numbers beyond the limits of a message.
+      // Report this only in checked runs: more than f liars can push an honest replica's numbers beyond the wire
+      // limits.
       if (this.isChecked) this.monitor.found([{ id: 'wire', text }]);
     });
     const replicas = Array.from(
@@ -195,7 +196,7 @@ export class Simulation {
     this.events++;
     return this.#guarded(() => {
       injectScriptStep(this, step);
-      // A listener may add another, which must not get this step.
+      // Iterate over a copy: a listener may add another listener, which must not get this step.
       for (const listener of Array.from(this.#stepListeners)) listener(step);
     });
   }
@@ -238,7 +239,7 @@ export class Simulation {
       run();
     } catch (error) {
       if (error instanceof OverBudgetError) throw error;
-      // No input may make a replica throw.
+      // Report the exception as a violation: a replica must not throw, whatever its input.
       const text = error instanceof Error ? error.message : String(error);
       this.monitor.found([{ id: 'K12', text }]);
     }

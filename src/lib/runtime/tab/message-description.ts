@@ -149,7 +149,7 @@ function describeList(values: readonly unknown[]): FieldValue {
 
 function commandOf(value: unknown): Command | null {
   if (typeof value !== 'object' || value === null) return null;
-  // A liar, or a student's file, may send anything under this name.
+  // Validate the field: a liar or a student's file may put anything into `command`.
   if ('command' in value) {
     const parsed = v.safeParse(commandSchema, value.command);
     return parsed.success ? parsed.output : null;

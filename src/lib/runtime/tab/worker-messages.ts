@@ -80,7 +80,7 @@ export type ToReplicaWorker =
       readonly base: StoreSnapshot | null;
       /** Number of starts of this seat's replicas, including this one; durable before it is used. */
       readonly incarnation: number;
-      /** The student's file that it runs; `null` under a built-in protocol. */
+      /** The source of the student's file that the replica runs; `null` under a built-in protocol. */
       readonly source: string | null;
       readonly frozen: boolean;
       readonly device: DeviceSettings;
@@ -116,9 +116,9 @@ export interface OutgoingSections {
 export interface WitnessedStatements {
   /** The slot that the request asked about; `null` for all slots. */
   readonly slot: SlotDigest | null;
-  /** All stored statements that it signed or verified; empty if it was asked about one slot. */
+  /** All stored statements that the replica signed or verified; empty if the request was about one slot. */
   readonly statements: readonly Signed[];
-  /** Certificates from the votes that it knows. */
+  /** The decision certificates built from the votes that the replica knows. */
   readonly certificates: readonly DecisionCertificate[];
 }
 
@@ -130,7 +130,7 @@ const lieReportMessageSchema = v.strictObject({
   description: messageDescriptionSchema,
   /** The commands in the message or, in a protocol without a log, its value as a label. Absent if it has neither. */
   carries: v.exactOptional(batchSummarySchema),
-  /** Set if the liar signs a statement in it. */
+  /** Set if the message contains a statement signed by the liar. */
   isSigned: v.exactOptional(v.literal(true)),
   /** The proposal that this statement makes or votes for. */
   subject: v.exactOptional(
@@ -174,7 +174,7 @@ export function firstLiesOf(
 /** Reports the effects of a lie that this tab's user has programmed. */
 export interface OwnLieReport {
   readonly source: string;
-  /** The newest steps in which it has changed a message, at most {@link lieReportsMax}, oldest first. */
+  /** The latest steps in which the lie changed a message, at most {@link lieReportsMax}, oldest first. */
   readonly sent: readonly LieComparison[];
   /** The error that stopped the lie's code; `null` if there was none. */
   readonly failure: FileFailure | null;
@@ -230,9 +230,12 @@ export type FromReplicaWorker =
       /** For each of `entries` the parts of its value, in order; none if its last writer wrote all of it. */
       readonly parts: readonly (readonly ValuePart[])[];
       readonly total: number;
-      /** Whether it has refused a request since its start, because strangers had used up their quota (T10). */
+      /**
+       * Whether the replica has refused a request since its start because unknown clients had used up their quota
+       * (T10).
+       */
       readonly isCrowded: boolean;
-      /** Clients whose commands it has executed in this epoch. */
+      /** The clients whose commands the replica has executed in this epoch. */
       readonly clients: readonly ClientId[];
     }
   /** The epoch's `stop` was executed at `index`. The next epoch may start from `snapshot`. */

@@ -22,7 +22,7 @@ export function skipOfflineCopy(): void {
 }
 
 async function register(): Promise<void> {
-  // An old tab cannot get its files any more, and must not disturb the copy of a newer one.
+  // Register only if the site still serves this version: an outdated tab must not disturb a newer offline copy.
   if (!navigator.serviceWorker || (await siteVersion()) !== 'same') return;
   // The version is in the URL, not in the script. A changed script would let the browser start a download at any time.
   const script = `service-worker.js?${new URLSearchParams({ version: buildVersion })}`;
@@ -34,7 +34,7 @@ async function register(): Promise<void> {
 export async function forgetOfflineCopy(): Promise<void> {
   skipOfflineCopy();
   try {
-    // Other sites of this origin have other scopes.
+    // Check the scope, so as not to remove the service worker of another site on this origin.
     const scope = new URL('.', location.href).href;
     const registration = await navigator.serviceWorker.getRegistration();
     if (registration?.scope !== scope || (await siteVersion()) === 'unreachable') return;

@@ -27,7 +27,7 @@ async function listFiles(
   parts: readonly ('page' | 'workers')[],
   options?: RequestInit,
 ): Promise<readonly string[]> {
-  // The dev server has no list.
+  // Only the build writes the list of files, so the dev server has none.
   if (import.meta.env.DEV) return [];
   const list = await download(memberFilesPathOf(buildVersion), options);
   const files = JSON.parse(new TextDecoder().decode(list)) as MemberFiles;

@@ -17,9 +17,9 @@ export type SiteVersion = 'same' | 'other' | 'unreachable';
 
 const answerMs = 5_000;
 
-/** Asks the site that this page came from. Never rejects. */
+/** Compares this tab's version with the one that its site serves now. Never rejects. */
 export async function siteVersion(): Promise<SiteVersion> {
-  // The dev server has no such file, and reloads its tabs itself.
+  // The dev server has no `version.json`, and reloads its tabs itself.
   if (import.meta.env.DEV) return 'same';
   try {
     const signal = AbortSignal.timeout(answerMs);

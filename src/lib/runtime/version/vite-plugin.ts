@@ -13,7 +13,7 @@ import { memberFilesPathOf, type MemberFiles } from './member-files.ts';
 const onDemand =
   /\/src\/(routes\/code|lib\/(runtime\/sandbox|features\/own-code))\/|\/watched-sandbox\.ts$|\/libsodium-wrappers\//;
 
-/** SvelteKit wraps each page in a module of its own, so there the chunk's other modules say which page it is. */
+/** Whether a chunk is loaded only on demand. SvelteKit wraps each page, so all modules of a page's chunk are checked. */
 function isOnDemandEntry({ facadeModuleId, moduleIds }: Rolldown.OutputChunk): boolean {
   const isPage = facadeModuleId?.includes('/.svelte-kit/generated/') ?? false;
   return (isPage ? moduleIds : [facadeModuleId ?? '']).some((id) => onDemand.test(id));

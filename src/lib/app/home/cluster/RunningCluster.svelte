@@ -64,7 +64,7 @@
     border-radius: 50%;
   }
 
-  /* The card has a link at the end of this line. */
+  /* Leave space for the card's link at the end of this line. */
   .note {
     padding-inline: var(--s4) 7.5em;
   }

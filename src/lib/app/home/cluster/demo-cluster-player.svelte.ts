@@ -2,9 +2,9 @@
 import { readStageClock, type StageClock } from '#ui/cluster/time/stage-clock.ts';
 import type { DemoCluster, DemoClusterView } from './demo-cluster.ts';
 
-/** Ticks in a millisecond. The timing profile is `lecture`, but a new leader takes only some five seconds. */
+/** The playback speed in ticks per ms. It shortens a leader change at the `lecture` pace to about five seconds. */
 const rate = 1.5;
-/** The cluster pauses after so long without input, in ms. */
+/** The cluster pauses after this many ms without user input. */
 const idleTimeoutMs = 60_000;
 /** Events that are closer than this, in ms, are drawn together. */
 const stepMsMin = 50;

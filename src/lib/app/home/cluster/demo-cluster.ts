@@ -34,7 +34,7 @@ export interface DemoEntryView {
 }
 
 export interface DemoClusterView {
-  /** In the order of the ring, which begins with the first leader. A seat's `index` is its machine. */
+  /** The seats in ring order, starting with the first leader. A seat's `index` is the number of its machine. */
   readonly seats: readonly SeatView[];
   readonly flights: readonly InFlightMessage[];
   readonly quorum: number;
@@ -51,7 +51,7 @@ export class DemoCluster {
   readonly #firstLeader: number;
   /** The latest summary of each machine. A crashed machine keeps the one from before its crash. */
   #summaries: readonly (ReplicaSummary | null)[] = [];
-  /** A replica forgets its commit index in a crash, but what was committed stays so. */
+  /** The highest commit index seen so far. It is kept here, because a replica forgets its own in a crash. */
   #commitIndex = 0;
 
   /** Resolves to a cluster that has a leader and some entries. */
@@ -150,7 +150,7 @@ export class DemoCluster {
   }
 }
 
-/** Raft §5.4.1. The most up-to-date log has every committed entry. */
+/** Sorts the most up-to-date log first (Raft §5.4.1). That log has every committed entry. */
 function newerFirst(one: readonly EntrySummary[], other: readonly EntrySummary[]): number {
   const a = one.at(-1);
   const b = other.at(-1);

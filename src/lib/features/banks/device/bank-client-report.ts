@@ -1,4 +1,4 @@
-/** What a lesson tells a player's bank client, and what that client reports. A report has only numbers. */
+/** The commands that a lesson gives a player's bank client, and the client's reports, which hold only numbers. */
 import * as v from 'valibot';
 import { balanceMax, type BankIndex } from '#features/banks/program/account-encoding.ts';
 import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
@@ -7,7 +7,7 @@ import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
 export const lessonAccounts = 4;
 export const hillBankReplicas = 3;
 
-/** `to` and `after` are accounts. */
+/** A command from the lesson to a player's bank client. `to` and `after` are account numbers. */
 export type BankClientCommand =
   /** Pays `to`. If `after` is set, the transfer starts once the bank shows that account `after` has paid. */
   | { readonly type: 'pay'; readonly to: number; readonly after?: number }
@@ -28,7 +28,7 @@ const time = integer(0, reportedTimeMsMax);
 
 const reportedTransferSchema = v.strictObject({
   to: integer(0, lessonAccounts - 1),
-  /** `blocked`: it waits until the hold of another transfer is gone. `left`: its teller has ended without an outcome. */
+  /** `blocked`: the transfer waits for another transfer's hold. `left`: its teller has ended without an outcome. */
   state: v.picklist(['running', 'blocked', 'paid', 'aborted', 'left']),
   beganAt: time,
   /** The time from start to outcome. While the transfer runs: the time so far, rounded down to whole seconds. */
@@ -42,7 +42,7 @@ export const bankClientReportSchema = v.strictObject({
   /** The balance and hold of the client's own account, as last read. `balance` is `null` if it is damaged. */
   balance: v.nullable(money),
   hold: v.nullable(money),
-  /** The offset of its clock, in ms. */
+  /** The offset of this player's clock, in ms. */
   offsetMs: integer(-60_000, 60_000),
   transfer: v.nullable(reportedTransferSchema),
   /** The state in the record of `transfer`; `null` if there is no record. */

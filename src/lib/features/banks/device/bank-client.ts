@@ -44,7 +44,7 @@ function* awaitPaymentOf(payer: number): Coroutine<null> {
 /** A player's client. Its home bank is always River Bank, the lesson's cluster, wherever its account is. */
 export class BankClient {
   readonly #phone: BankPhone;
-  /** All programs but the teller. */
+  /** The runners of all programs of this client except the teller, which performs transfers. */
   readonly #runners: { end(): void }[] = [];
   #account: AccountStatus | null = null;
   #record: BankClientReport['record'] = null;

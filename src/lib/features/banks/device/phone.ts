@@ -125,7 +125,7 @@ export class BankPhone {
     const { self: from, roomTime, onProgress } = this.#device;
     if (!this.mayPay || to === from) return;
     const beganAt = roomTime().ms;
-    // The first outputs come at once, before `transfer` exists.
+    // The teller emits its first outputs synchronously, before `transfer` is assigned.
     let transfer: OwnTransfer | null = null;
     const runner = this.run(
       tellerCoroutine(this.ledger, { from, to, amount: paymentAmount }),

@@ -1,9 +1,9 @@
 /** A phone's estimate of the room's time, from round trips to the presenter's tab (SH14). Cristian, 1989. */
 
 interface Sample {
-  /** The room's time minus the own clock. */
+  /** The room's time minus this device's clock. */
   readonly differenceMs: number;
-  /** Half the round trip, and 1 ms for rounding. */
+  /** The error bound of this sample: half the round trip, plus 1 ms for rounding. */
   readonly errorMs: number;
 }
 

@@ -38,7 +38,7 @@ const accountSchema = v.pipe(
   }),
 );
 
-/** `timestamp`: in ms of the room's time. */
+/** One version of an account's balance. `timestamp` is in ms of the room's time. */
 export type BalanceVersion = readonly [timestamp: number, balance: number];
 
 export interface AccountHold {
@@ -64,7 +64,7 @@ export const newestVersionOf = ({ versions }: Account): BalanceVersion =>
 export const sumBalances = (balances: readonly (number | null)[]): number =>
   balances.reduce<number>((sum, balance) => sum + (balance ?? 0), 0);
 
-/** `null` for an account that was never written. */
+/** Encodes an account as padded JSON; `null` for an account that was never written. */
 export function encodeAccount({ revision, hold, versions }: Account): string | null {
   if (revision === 0) return null;
   return JSON.stringify({ revision, hold, versions }).padEnd(encodedAccountLength);
@@ -98,13 +98,13 @@ export function decodeTransferRecord(text: string | null): TransferRecord | null
   return digits === undefined ? null : { state: 'commit', timestamp: Number(digits) };
 }
 
-/** The id of a transfer begins with its payer's account, which tells the bank of its record. */
+/** The payer's account, with which a transfer's id begins. The payer's bank stores the transfer's record. */
 export const payerOf = (transfer: string): number => Number.parseInt(transfer);
 
 export const accountKey = (account: number): string => `bank/account/${account}`;
 export const transferRecordKey = (transfer: string): string => `bank/transfer/${transfer}`;
 
-/** `account`: the account itself, or the payer of `transfer`. */
+/** A parsed store key. For the key of a transfer's record, `account` is the payer; otherwise `transfer` is `null`. */
 export interface ParsedLedgerKey {
   readonly account: number;
   readonly transfer: string | null;

@@ -11,7 +11,7 @@ import {
 
 /** The choices that all devices share. They stay the same as long as the accounts exist. */
 export interface BankSwitches {
-  /** Half the width of a clock's interval, in ms. On one device, it may grow while a program runs (SH15). */
+  /** The clock uncertainty ε in ms: half a clock interval. It may grow on a device while a program runs (SH15). */
   readonly epsilonMs: number;
   /** Whether the decision is stored in a replicated record. If not, the teller alone decides (SH13). */
   readonly hasRecord: boolean;

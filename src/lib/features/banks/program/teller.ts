@@ -52,7 +52,7 @@ export type TransferOutcome = 'paid' | 'aborted' | 'unknown' | Refusal;
 export interface TransferProgress {
   readonly transfer: string;
   readonly step: TellerStep;
-  /** Whether it waits until the hold of another transfer is gone. */
+  /** Whether this transfer is waiting for another transfer to release its hold. */
   readonly isBlocked: boolean;
   /** The commit timestamp; `null` until it is chosen. */
   readonly timestamp: number | null;

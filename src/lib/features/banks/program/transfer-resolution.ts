@@ -66,7 +66,7 @@ export function* resolveHold(
   const { transfer } = held.hold;
   if (ledger.hasRecord)
     return yield* settleHold(number, held, yield* awaitDecision(ledger, transfer));
-  // SH13: only its teller can remove this hold, so it may stay for ever.
+  // Without a transfer record, only the hold's own teller can release it, so this may wait for ever (SH13).
   for (;;) {
     yield* sleep(pollTicks);
     const current = yield* readAccount(number);

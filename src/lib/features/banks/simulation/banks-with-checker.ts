@@ -99,7 +99,7 @@ export class BanksWithChecker {
       if (!found.some((other) => other.id === id)) found.push({ id, text });
     };
     if (conditions.isSettled && this.#stuck) add('SHI4', `${this.#stuck} never ends`);
-    // The monitor's clock is the room's time.
+    // The monitor audits with the room's true time, so its sums must be right whenever the phones' clocks are trusted.
     const { wrong } = this.banks.monitor.audits;
     if (conditions.trustsClocks && wrong > 0)
       add('SHI6', `${wrong} audits of the monitor found a wrong sum`);

@@ -52,7 +52,7 @@ class BanksFuzzRun {
   readonly #audits = new Map<BankPhone, { readonly hasEnded: boolean }>();
   readonly #patience: Ticks;
   readonly #trustsClocks: boolean;
-  /** How far clocks are off, in ε. */
+  /** How far the phones' clocks are off, in multiples of ε, the assumed bound on clock error. */
   readonly #skew: number;
   /** The loss rate of messages between the phones and the other bank. */
   readonly #lossPerMille: number;
@@ -174,7 +174,7 @@ class BanksFuzzRun {
     if (isFree) this.#audits.set(phone, this.#checked.audit(phone));
   }
 
-  /** The teller stops before one of its next commands, often for longer than a helper waits. */
+  /** Stalls the teller before one of its next commands, often for longer than a helper's timeout. */
   #stall({ transfer }: BankPhone): void {
     if (!transfer) return;
     const random = this.#random;

@@ -87,7 +87,7 @@ export class SimulatedBanks {
     return this.clusters[bank].simulation;
   }
 
-  /** The tab of `account` loads again, with a new client and a new clock. Returns its new phone. */
+  /** Simulates a reload of the tab of `account`, which gets a new client and a new clock. Returns its new phone. */
   reload(account: number): BankPhone {
     this.phones[account]?.walkAway();
     this.inject(bankOf(account), { type: 'vanish', client: clientIndexOfAccount(account) });

@@ -11,7 +11,7 @@
   const { phone, onSkew }: Props = $props();
 
   const skews = [-3, -honestClockSkew, 0, honestClockSkew, 3];
-  /** Half the width of the dial, in ε. */
+  /** Half the width of the dial, in multiples of ε, the assumed bound on clock error. */
   const reach = 4;
   const { offsetMs, epsilonMs } = $derived(phone.clock);
   const middle = $derived(Math.max(1 - reach, Math.min(reach - 1, offsetMs / epsilonMs)));

@@ -13,7 +13,7 @@ import { formatSignedNumber } from './view.ts';
 
 const linesMax = 6;
 
-/** Empty for a command that is no write of an account or a record. */
+/** Describes a write to an account or a record in words. Returns an empty string for any other command. */
 function describeWrite(command: Command, names: readonly string[]): string {
   if (command.op !== 'cas') return '';
   const parsedKey = parseLedgerKey(command.key);

@@ -57,13 +57,13 @@ function recordCells({ name, bankClient }: BankCustomer): readonly SceneCell[] {
 export interface BanksPanelOptions {
   /** For each bank: where it runs. */
   readonly notes: readonly [string, string];
-  /** Somebody has read these balances, by account. `label` names their sum. */
+  /** The balances that a reader has seen, by account. `label` is the caption of their sum. */
   readonly count?:
     | { readonly label: string; readonly balances: readonly (number | null)[] }
     | undefined;
-  /** What all accounts have together. */
+  /** The sum of the balances of all accounts. */
   readonly total: number;
-  /** The decision `by` has just ended the holds on these accounts. */
+  /** The accounts whose holds were just released, and (`by`) the name of the decision that released them. */
   readonly freed?: { readonly by: string; readonly accounts: readonly number[] } | undefined;
 }
 

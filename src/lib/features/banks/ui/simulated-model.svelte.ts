@@ -21,7 +21,7 @@ const names = simulatedMemberNames.slice(0, accounts);
 const nodes = 4;
 /** The simulation runs this long before it is shown, so that each cluster has a leader. */
 const headStartTicks = 4_000;
-/** While the others pay by themselves, one of them tries about this often. */
+/** The approximate interval between two automatic payment attempts by the other phones. */
 const paymentPauseTicks = 1_000;
 
 export class SimulatedBanksModel {

@@ -1,4 +1,4 @@
-/** What the page of free play shows, and its sentences. */
+/** The view model and the texts of the banks' free-play page. */
 import { seconds } from '#protocols/shared/contract/display/words.ts';
 import type { OwnTransfer, BankPhone } from '#features/banks/device/phone.ts';
 import type { AuditResult } from '#features/banks/program/auditor.ts';

@@ -14,7 +14,7 @@ export const judgedRunLimits = {
   stepsMax: 1_000,
   /** The most commands in one `request` step. */
   commandsMax: 2 * limits.entriesPerAppendMax,
-  /** Calls of the file in one run. A link must not keep a device busy for minutes. */
+  /** The most calls of the student's file in one run. A shared link must not keep a device busy for minutes. */
   callsMax: 40_000,
   /**
    * The limit on all that the file receives, sends, prints and writes in one run, as JSON. The judge keeps it in

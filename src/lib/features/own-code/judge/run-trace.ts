@@ -19,12 +19,12 @@ export interface RunTrace {
 }
 
 export interface TracedMessage {
-  /** Unique in a trace. */
+  /** The message's id, unique within a trace. */
   readonly id: number;
   readonly from: number;
   readonly to: number;
   readonly message: OwnMessage;
-  /** The index in `steps` of the step that sent it; -1 for the start. */
+  /** The index in `steps` of the step that sent this message; -1 for the start. */
   readonly sentIn: number;
   /** Whether no step of the trace delivers this message. */
   readonly isLost: boolean;
@@ -64,13 +64,13 @@ export interface VariableValue {
 /** A top-level variable of a file, or a field of one, has a new value. The file can forge it, so draw it only as text. */
 export interface VariableChange {
   readonly replica: number;
-  /** Such as `votes` or `saved.term`. */
+  /** The variable's name, such as `votes` or `saved.term`. */
   readonly name: string;
   /** `null`: the variable no longer exists. */
   readonly value: VariableValue | null;
   /** Whether the variable is part of the object from `disk()`, and so survives a crash. */
   readonly isDurable: boolean;
-  /** The line that wrote it last, if that is known. */
+  /** The line that last wrote the variable; `null` if it is unknown. */
   readonly line: number | null;
 }
 
@@ -89,7 +89,7 @@ export interface TracedDecision {
 
 export interface TracedReplica extends FileStatus {
   readonly log: readonly OwnEntry[];
-  /** The last index that it has committed since its start. */
+  /** The last index that the replica has committed since it last started. */
   readonly committed: number;
   readonly timers: readonly { readonly name: string; readonly leftMs: number }[];
 }

@@ -20,7 +20,7 @@ export interface PrintingDevice {
   readonly ttl: () => TimeToLive;
   /** The real time in ms, without clock faults. It must keep increasing across page loads. */
   now(): number;
-  /** Uniform in [0, 1). */
+  /** Returns a uniform random number in [0, 1). */
   random(): number;
   epoch(): number;
   /** The members with a replica. Only they have sessions, so there are at most 31. */

@@ -23,7 +23,7 @@ type Of<S extends v.GenericSchema> = Frozen<v.InferOutput<S>>;
 export const printerGuards = ['none', 'lock', 'fencing'] as const;
 export type PrinterGuard = (typeof printerGuards)[number];
 
-/** A part of the room config. */
+/** The printer's part of the room config. */
 export const printerConfigSchema = v.strictObject({
   /** The facilitator in whose tab the printer is. */
   tab: replicaIdSchema,

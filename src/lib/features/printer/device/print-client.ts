@@ -27,7 +27,7 @@ import { LockView } from './lock-view.ts';
 /** A request is resent every `repeatMs`, up to `repeatsMax` times after the last change. */
 const repeatMs = 2_000;
 const repeatsMax = 15;
-/** The events of its watch that a client keeps for its screen. */
+/** How many recent watch events a print client keeps for its screen. */
 const recentEventsMax = 60;
 
 export interface PrintClientView {

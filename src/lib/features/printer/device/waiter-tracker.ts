@@ -6,13 +6,13 @@ import type { PrinterStatusBoard } from './messages.ts';
 const silentMsMax = 5_000;
 
 export class LockWaiterTracker {
-  /** In the order in which they began to wait. */
+  /** The members who wait for the lock, in the order in which they began to wait. */
   readonly #waiters = new Map<
     MemberId,
     { readonly receivedAt: number; readonly takesAt: number }
   >();
 
-  /** @param waitsMs see `PrintRequest` */
+  /** Records that `member` will take over the lock in `waitsMs`, or with `undefined` that it does not wait. */
   record(member: MemberId, waitsMs: number | undefined, now: number): void {
     if (waitsMs === undefined) this.#waiters.delete(member);
     else this.#waiters.set(member, { receivedAt: now, takesAt: now + waitsMs });

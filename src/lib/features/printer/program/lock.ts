@@ -23,7 +23,7 @@ import type { TimeToLive } from './time-to-live.ts';
 
 export interface LockConfig {
   readonly key: string;
-  /** See `lockHolderIdOf`. */
+  /** The id under which this program holds the lock: see `lockHolderIdOf`. */
   readonly holder: string;
   /** The current time to live. It changes only between epochs. */
   readonly ttl: () => TimeToLive;
@@ -68,11 +68,11 @@ export class LeaseLock {
   #own: (Claim & { readonly until: Ticks }) | null = null;
   /** The last claim that is not yet confirmed. It may still execute, as a duplicate can even after a refusal. */
   #claim: Claim | null = null;
-  /** Its one command in flight (LK3). */
+  /** The lock's command that is in flight. There is at most one at a time (LK3). */
   #inFlight: { readonly id: number; readonly sentAt: Ticks; readonly isRead: boolean } | null =
     null;
   #sent = 0;
-  /** LK15: whether its last answer took longer than the time between two renewals. */
+  /** Whether the cluster's last answer took longer than the interval between two renewals (LK15). */
   #isClusterSlow = false;
   /** When to read the key, to learn the unknown outcome of a command; `null` if no such read is needed. */
   #readsAt: Ticks | null = null;
@@ -80,7 +80,7 @@ export class LeaseLock {
   #confirmedAt: Ticks = -Infinity;
   /** How many claims in a row were answered after their lease had ended. */
   #lateClaims = 0;
-  /** The random wait before a take (LK8), and the observation for which it was drawn. */
+  /** The random backoff before taking the lock (LK8), and the observation for which it was drawn. */
   #draw: { readonly for: LockObservation; readonly endsAt: Ticks } | null = null;
 
   constructor(config: LockConfig) {
@@ -121,7 +121,7 @@ export class LeaseLock {
     return this.#own !== null && this.#lateClaims >= 3;
   }
 
-  /** Takes in an event of its program. {@link step} must follow. */
+  /** Handles an event of the program that owns this lock. The caller must then call {@link step}. */
   onEvent(event: ProgramEvent<unknown>, now: Ticks): void {
     const sent = this.#inFlight;
     if (event.type === 'answer' && event.id === sent?.id) {

@@ -16,7 +16,7 @@ import { linesPerPage, type PageLine } from './paper.ts';
 const ticksPerLineOf = (ttl: Ticks): Ticks => Math.min(1_000, ttl / 10);
 
 export type PrintPageProgramInput =
-  /** Has no effect while a page is under way. */
+  /** Starts printing a page. It has no effect while another page is in progress. */
   | { readonly type: 'print'; readonly isLocked: boolean; readonly waitsAtRandom: boolean }
   /** Stops waiting for the lock, or for its renewal. */
   | { readonly type: 'cancel' }

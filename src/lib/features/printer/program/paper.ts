@@ -7,7 +7,7 @@ export const linesPerPage = 5;
 export const paperLinesMax = 24;
 
 export interface PageLine {
-  /** Its place on its page, from 1 to {@link linesPerPage}. */
+  /** The line's position on its page, from 1 to {@link linesPerPage}. */
   readonly number: number;
   /** The sender's fencing token; 0 if it prints without a lock. */
   readonly token: number;
@@ -20,7 +20,7 @@ export interface SubmittedPageLine extends PageLine {
 export interface PaperLine extends SubmittedPageLine {
   /** Counts all lines that have reached the printer, from 1. */
   readonly place: number;
-  /** `mixed`: it was printed on a page that somebody else had begun. */
+  /** What the printer did with the line. `mixed`: it printed it on a page that somebody else had begun. */
   readonly fate: 'printed' | 'mixed' | 'refused';
 }
 

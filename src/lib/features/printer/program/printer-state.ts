@@ -10,7 +10,7 @@ import type { LockRules } from './rules.ts';
 
 /** All that a printer must store before it shows a line. */
 export interface PrinterState {
-  /** The highest token that it knows; `null` until it has read the lock (LK11). */
+  /** The highest fencing token that the printer knows; `null` until it has read the lock (LK11). */
   readonly highest: number | null;
   readonly paper: PrinterPaper;
   /** The page in the printer: who began it with which token, and whether it is mixed. */

@@ -16,7 +16,7 @@ export interface LockRules {
   /** The end of the lease that a successful take or renewal gives, by the holder's clock. */
   leaseEnd(command: { readonly sentAt: Ticks; readonly answeredAt: Ticks }, ttl: Ticks): Ticks;
   observe(before: LockObservation | null, text: string | null, now: Ticks): LockObservation;
-  /** `highest`: the highest token that the printer knows. */
+  /** Whether the printer accepts a line with `token`, if `highest` is the highest token that it knows. */
   passesFence(token: number, highest: number): boolean;
 }
 

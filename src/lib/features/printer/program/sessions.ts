@@ -13,7 +13,7 @@ import { LeaseLock, type KeyObservation, type LockConfig } from './lock.ts';
 import { encodeFreeLock, lockStateOf, lockTokenOf } from './lock-encoding.ts';
 import type { TimeToLive } from './time-to-live.ts';
 
-/** Keeps its key held. If the key was freed during a sleep, it takes it again, with a higher token. */
+/** Holds a session's key. If the key was freed while the program slept, it takes it again with a higher token. */
 export class SessionProgram implements Program<KeyObservation, never> {
   readonly #lock: LeaseLock;
 
@@ -24,7 +24,7 @@ export class SessionProgram implements Program<KeyObservation, never> {
     this.#lock.isWanted = true;
   }
 
-  /** Whether the store has no room for its key. It goes on trying. */
+  /** Whether the store is too full for the session's key. The program keeps retrying. */
   get lacksRoom(): boolean {
     return this.#lock.lacksRoom;
   }

@@ -89,7 +89,7 @@ class PrinterFuzzRun implements PrintingWithChecker {
       switches: { guard: 'fencing', waitsAtRandom: this.#random.chance(500) },
       ttl: { short, full: this.#random.pick([short, 2 * short]) },
       ...planted,
-      // Whatever a bug does with a request, any time may pass between that and the printing.
+      // Delay every request, even one that a planted bug has handled: any time may pass before it is printed.
       transmit: (person, request, deliver) => {
         const delay = (passed: PrintRequest): void => this.#delay(() => deliver(passed));
         if (planted?.transmit) planted.transmit(person, request, delay);
@@ -188,7 +188,7 @@ class PrinterFuzzRun implements PrintingWithChecker {
       printClient.perform({ type: 'openSession' });
   }
 
-  /** Some requests are lost, and some take longer than T. */
+  /** Delivers a request after a random delay, which can exceed the lock's time to live. Some requests are lost. */
   #delay(deliver: () => void): void {
     const random = this.#random;
     if (random.chance(50)) return;

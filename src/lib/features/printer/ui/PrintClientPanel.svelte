@@ -25,7 +25,7 @@
     readonly people: PrinterUsers;
     readonly rate: ClockRate;
     readonly actions: PrintClientActions;
-    /** More faults, beside the clock. */
+    /** Controls for more faults, shown beside the clock. */
     readonly children?: Snippet;
   }
   const { printClient, people, rate, actions, children }: Props = $props();

@@ -7,7 +7,7 @@ import { largest, nameWidthOf } from '#ui/cluster/scene/sizes.ts';
 export type PrintedLine = ScenePrintout['lines'][number];
 
 export interface PrintedSheet {
-  /** The number of its page, from 1. */
+  /** The number of the page that this sheet belongs to, from 1. */
   readonly page: number;
   /** The state of the sheet's whole page; `null` if the page may still continue, or its first lines were dropped. */
   readonly state: 'clean' | 'mixed' | 'unfinished' | null;

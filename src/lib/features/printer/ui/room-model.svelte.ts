@@ -22,7 +22,7 @@ export class RoomPrinterModel implements ActivityInstance {
     return this.#tracked.board;
   }
 
-  /** `null` before the first epoch, and under a protocol without a log. */
+  /** This member's print client; `null` before the first epoch, and under a protocol without a log. */
   get printClient(): PrintClient | null {
     return this.#tracked.printClient;
   }

@@ -1,4 +1,4 @@
-/** What the screens of the printer show, in a room and alone, and their sentences. */
+/** The view models and texts of the printer's screens, both in a room and in the simulation. */
 import type { ClockRate } from '#protocols/shared/contract/device-clock.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { list } from '#protocols/shared/contract/display/words.ts';
@@ -21,7 +21,7 @@ import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import { personColour } from '#ui/base/kit/graphics/colours.ts';
 
 export interface PrinterUsers {
-  /** In the order of the ring. */
+  /** The members with a seat, in ring order. */
   readonly seats: readonly MemberId[];
   /** Everybody who may hold the lock. */
   readonly all: readonly MemberId[];

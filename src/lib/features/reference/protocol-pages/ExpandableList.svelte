@@ -6,7 +6,7 @@
   /** The first items of a list, and a button that shows the rest. */
   interface Props {
     readonly items: readonly Item[];
-    /** What the items are called: `lies`. */
+    /** The plural noun for the items, such as `lies`. */
     readonly noun: string;
     readonly row: Snippet<[Item]>;
   }

@@ -20,7 +20,7 @@ import { simulatedMemberNames } from '#ui/screens/alone/scenarios.ts';
 const delayTicks = 100;
 /** After this long, an earlier command causes no more messages. */
 const quietTicks = 2_000;
-/** A run that has not decided by then is shown as it is. */
+/** A run that has not decided after this long is shown unfinished. */
 const patienceTicks = 30_000;
 
 /** Which replica has crashed just before the decision begins. */
@@ -34,7 +34,7 @@ export interface FlowMessage {
   readonly to: FlowParticipant;
   /** The message's name in the paper. Messages from and to the client are called `Request` and `Reply`. */
   readonly name: string;
-  /** The id of its `CountedKind`; `null` if the protocol does not count it towards a decision. */
+  /** The id of the message's `CountedKind`; `null` if the protocol does not count it towards a decision. */
   readonly kind: string | null;
 }
 

@@ -51,7 +51,7 @@ export class LessonAttendance {
     this.#silent.set(from, 0);
   }
 
-  /** While this tab runs no lesson, nobody counts as silent. */
+  /** Clears the silence timers: while this tab runs no lesson, nobody counts as silent. */
   reset(): void {
     this.#silent.clear();
   }

@@ -69,7 +69,7 @@ export class LessonControls {
     return this.#own?.commandHandler;
   }
 
-  /** A remote takes no seat, no role and no vote. */
+  /** Sets whether this device is a remote control. A remote takes no seat, no role and no vote. */
   setRemote(isRemote: boolean): void {
     this.isRemote = isRemote;
     this.#remoteFlag.set(isRemote);

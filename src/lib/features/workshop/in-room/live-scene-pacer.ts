@@ -5,7 +5,7 @@
  */
 import type { ClusterScene } from '#runtime/hall/cluster-scene.ts';
 
-/** Each member adds this to the pause, in ms. That makes 50 messages a second, and ten members still get every tick. */
+/** The pause between live scenes, in ms per member. It allows 50 messages a second: every tick for ten members. */
 const pauseMsPerMember = 20;
 
 export class LiveScenePacer {

@@ -35,7 +35,7 @@ export class PresentedCluster {
     this.#started = { epoch: runner.run.epoch, lineage };
   }
 
-  /** `null` unless this tab simulates the present cluster of `runner`. */
+  /** The simulation of the current cluster of `runner`; `null` unless this tab simulates that cluster. */
   simulationOf(runner: LessonRunner | null): ClusterSimulation | null {
     const isCurrent = runner?.run.epoch === simulatedEpoch && this.#simulation?.runner === runner;
     return isCurrent ? this.#simulation : null;

@@ -123,7 +123,7 @@ export class RoomVotes {
     const { id } = this.#handle.room;
     if (presenter === id) return this.#onVote(id, vote);
     const isNew = vote !== this.#sent.vote;
-    // An earlier, other answer may still be on its way. So each new one is sent, whatever was confirmed.
+    // Send every new vote, even one that was confirmed before: an earlier, different vote may still be in flight.
     if (!isNew && this.#own.by === presenter && isSame(this.#own.votes.vote, vote)) return;
     if (now - this.#sent.at < (isNew ? changeMs : repeatMs)) return;
     this.#sent = { vote, at: now };

@@ -19,7 +19,7 @@ import { pollsOf } from '#features/workshop/lessons/lesson-run.ts';
 export const ballotWriteIntervalMs = 500;
 
 export interface VoteCounterOptions {
-  /** Resolves when the write is over. */
+  /** Stores the ballots on disk, and resolves when the write has finished. */
   readonly write: (ballots: StoredBallots) => Promise<unknown>;
   readonly moderation: Pick<Moderation, 'names' | 'rules' | 'isRemoved'>;
   /** Called after a write, with the voters whose {@link VoteCounter.ownOf} has changed. */
@@ -43,7 +43,7 @@ export class VoteCounter {
   topScores: TopScores = [];
   readonly #options: VoteCounterOptions;
   #ballots = new Ballots();
-  /** The rules that `#ballots` were last compared with. */
+  /** The moderation rules that were last applied to `#ballots`. */
   #rules: ModerationRules | null = null;
   #confirmed: ConfirmedVotes = { votes: new Map(), scores: null };
   /** The version of the ballots, and the workshop, at the last write. */

@@ -318,7 +318,7 @@ export class WorkshopController {
     );
   }
 
-  /** People keep their roles, unless somebody is gone or the roles are secret. */
+  /** Restarts the step. People keep their roles, unless somebody is gone or the roles are secret. */
   async #restart(transition: typeof restartLessonStep): Promise<void> {
     if (!this.#runner) return;
     const { lesson, run } = this.#runner;
@@ -401,7 +401,7 @@ export class WorkshopController {
       this.workshop = { ...this.workshop, afterSplit: 'next' };
   }
 
-  /** A tab that has just loaded waits for the people, or it would give their roles to bots. */
+  /** Resumes after a split. A reloaded tab first waits for the people, or it would give their roles to bots. */
   #goOnAfterSplit(): void {
     if (this.#working > 0 || !this.#attendance.isSettled) return;
     if (this.workshop.afterSplit === 'next') this.next();

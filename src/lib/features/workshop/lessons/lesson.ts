@@ -29,7 +29,7 @@ import type { StepPicture } from './scenes/step-picture.ts';
 import type { Transmission } from './walk-throughs/transmissions.ts';
 
 export interface Lesson {
-  /** Lowercase words with hyphens. Part of its address, so it never changes. */
+  /** The lesson's id: lowercase words with hyphens. It is part of the lesson's URL, so it never changes. */
   readonly id: string;
   /** The title on all screens. It must not reveal the answer to a question. */
   readonly title: string;
@@ -42,15 +42,15 @@ export interface Lesson {
   readonly chapter: number;
   /** How long the lesson takes in a room, including discussion. */
   readonly minutes: number;
-  /** What people do in it, in one sentence. A handout has it, so it must not give the answer away. */
+  /** What people do in the lesson, in one sentence. Handouts print it, so it must not reveal the answer. */
   readonly goal: string;
-  /** The ids of the lessons that should come before it. */
+  /** The ids of the lessons that should come before this one. */
   readonly assumes: readonly string[];
   /** Teaching notes for the facilitator. */
   readonly notes: {
     /** The misconception that the lesson corrects. */
     readonly belief: string;
-    /** A question for the talk afterwards. */
+    /** A question for the discussion after the lesson. */
     readonly talk: string;
     /** A warning about what can go wrong when the lesson runs in a room. */
     readonly caveat?: string;
@@ -77,7 +77,7 @@ export interface LessonCluster extends ApplicationSettings {
   readonly profile?: ProfileName;
   readonly bug?: string;
   readonly switches?: readonly string[];
-  /** Whether Z takes part, without a seat. */
+  /** Whether the newcomer (role Z) takes part, without a seat. */
   readonly hasNewcomer?: true;
   /** The scenario that `play` takes its steps from. In a room, such a cluster is simulated. */
   readonly scenario?: string;
@@ -137,7 +137,7 @@ export type RoleSelector = LessonRole | readonly LessonRole[] | 'all';
 /** One button in a step: the roles that get it, its label, and its actions. */
 export interface RoleAct {
   readonly who: RoleSelector;
-  /** An order, without “I” and “my”: `Heal the links`. The wall says `Tom: heal the links.` */
+  /** The button's label: an imperative without “I” or “my”, as `Heal the links`. The wall says `Tom: heal the links.` */
   readonly label: string;
   /** Performed in order. After a client command, the remaining actions wait for its answer. */
   readonly actions: readonly LessonAction[];
@@ -168,16 +168,16 @@ export type LessonAction =
   | SendAction
   /** Proposes a bit in a protocol without a log, as soon as the replica wants an input. */
   | { readonly input: Bit }
-  /** Flips the coin that its replica waits for. */
+  /** Flips the coin that the player's replica waits for. */
   | { readonly toss: true }
   /** Delays the remaining actions until the replica reports this event. A command just before it is not awaited. */
   | { readonly on: string }
   | { readonly links: RoleSelector; readonly cut?: LinkFault['cut']; readonly delayMs?: number }
-  /** Changes these settings of its device. They last until `healAction`. */
+  /** Changes these settings of the player's device. They last until `healAction`. */
   | { readonly device: Partial<DeviceSettings> }
   /** A command for the participant's client of the cluster's application. */
   | ApplicationAction
-  /** Until the step ends: whenever its replica has led for a moment, it pauses for this long. */
+  /** Until the step ends, the player's replica pauses for this long whenever it has been leader for a moment. */
   | { readonly stallMs: number }
   /** Starts a Byzantine behaviour. `lie` is its id in the menu of lies. */
   | { readonly lie: string; readonly to?: RoleSelector; readonly with?: RoleSelector }
@@ -219,7 +219,7 @@ export interface ReportedReplica
     > {
   /** A placeholder for use in texts. Screens replace it with the name of the replica's player. */
   readonly name: string;
-  /** The first command of each of its newest entries. */
+  /** The first command of each of the replica's newest log entries. */
   readonly log: readonly string[];
   readonly firstEntry: string;
   readonly commands: readonly string[];
@@ -314,7 +314,7 @@ export const hasReportedEvent = (
   { notes }: ReportedReplica,
   name: LessonProtocolEventName,
 ): boolean => notes.some(({ note }) => note === name);
-/** How often `word` occurs in its log, committed or not. */
+/** How many entries of a replica's log contain `word`, committed or not. */
 export const countWordInLog = ({ log }: ReportedReplica, word: string): number =>
   log.filter((text) => text.includes(word)).length;
 /** Whether `word` is in the committed part of the replica's log. A report can show the client's answer earlier. */

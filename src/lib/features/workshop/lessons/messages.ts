@@ -23,11 +23,11 @@ export const lessonRoles = ['L', 'A', 'B', 'C', 'D', 'E', 'F', 'G', 'H', 'Z'] as
 export type LessonRole = (typeof lessonRoles)[number];
 
 export const lessonLimits = {
-  /** People whose votes a workshop keeps: more than a room and its hall hold at once. */
+  /** The most voters whose votes a workshop keeps. It is more than a room and its hall hold at once. */
   votersMax: 2_000,
   /** The most answer choices of one question. */
   answersMax: voteAnswersMax,
-  /** People whose scores everybody sees. */
+  /** How many people the public list of top scores shows. */
   topScoresMax: 10,
   nameMax: 100,
   stepsMax: 16,
@@ -36,15 +36,15 @@ export const lessonLimits = {
   recapMax: 2,
   /** The most restarts of steps after interruptions in one lesson, so that no player can block it for ever. */
   interruptionsMax: 3,
-  /** Finished lessons that a workshop keeps. Every latecomer gets them all. */
+  /** The most finished lessons that a workshop keeps. All of them are sent to every latecomer. */
   pastMax: 40,
-  /** The newest players whose names a workshop keeps. */
+  /** How many of the most recent players' names a workshop keeps. */
   playersMax: 100,
-  /** In a report: keys of the store, answers to commands, and decisions. */
+  /** The limit on each of these lists in a report: keys of the store, answers to commands, and decisions. */
   itemsMax: 24,
-  /** In a report: sets of equal votes. */
+  /** The most sets of equal votes in one report. */
   heldVotesMax: 12,
-  /** In a report: the newest events of this step. */
+  /** How many of the step's newest protocol events a report carries. */
   notesMax: 64,
   /** The largest number in a report. A sum of such numbers still fits into the presenter's own message. */
   countMax: 1_000_000_000,
@@ -81,7 +81,7 @@ const resultSchema = v.strictObject({
   ...outcomeSchema.entries,
   /** Names the players whose reports the result depends on, and any report left out (T4). Empty if there are none. */
   source: text,
-  /** The player whose report was left out. A wall has no room for `source`, but says this. */
+  /** The player whose report was left out. A wall shows only this, because it has no space for `source`. */
   leftOut: v.exactOptional(replicaIdSchema),
   /** Set in a room if the result comes from a simulated cluster. */
   isSimulated: v.exactOptional(v.literal(true)),
@@ -124,7 +124,7 @@ const runSchema = v.strictObject({
   item: v.exactOptional(slideItemSchema),
   /** The position in the agenda; absent for a lesson outside an agenda. */
   place: v.exactOptional(agendaPositionSchema),
-  /** Changes whenever a step begins, also across lessons. */
+  /** A counter that changes whenever a step begins, also across lessons. */
   turn: integerSchema,
   step: integerSchema,
   phase: v.picklist(lessonPhases),
@@ -135,7 +135,7 @@ const runSchema = v.strictObject({
     v.strictObject({ role: v.picklist(lessonRoles), id: replicaIdSchema, isBot: v.boolean() }),
     lessonRoles.length,
   ),
-  /** After *Play again*, bots play the steps before this one. */
+  /** The step that *Play again* returns to. Bots play the steps before it. */
   replayTo: integerSchema,
   /** The steps that began again because a player's tab had reloaded or been away. */
   interrupted: v.exactOptional(list(integerSchema, lessonLimits.interruptionsMax)),
@@ -167,7 +167,7 @@ export const pollSchema = v.strictObject({
   isByName: v.boolean(),
   given: text,
   text,
-  /** `count`: in the last round. `before`: in the first, if the question was asked again. */
+  /** The votes for each answer: `count` in the last round, and `before` in the first if the question was repeated. */
   answers: list(
     v.strictObject({ text, count: integerSchema, before: v.nullable(integerSchema) }),
     answersMax,
@@ -181,7 +181,7 @@ export type Poll = Of<typeof pollSchema>;
 export const lessonRecordSchema = v.strictObject({
   lesson: textSchema(64),
   title: text,
-  /** Set if a lecturer has written its texts. */
+  /** Set if the record's texts were written by a lecturer. */
   isCustomText: v.exactOptional(v.literal(true)),
   verdict: text,
   results: list(resultSchema, stepsMax),
@@ -210,7 +210,7 @@ export const lessonPageSchema = v.strictObject({
 export type LessonPage = Of<typeof lessonPageSchema>;
 
 export const workshopSchema = v.strictObject({
-  /** `null`: the workshop is over, and screens show its summary. */
+  /** The running lesson; `null` when the workshop is over and screens show its summary. */
   run: v.nullable(runSchema),
   /** After *Back*: the screens show this page, and `run` waits. */
   earlier: v.exactOptional(lessonPageSchema),
@@ -221,7 +221,7 @@ export const workshopSchema = v.strictObject({
   /** The agenda that was started last. Only facilitators have it: for everybody else it is `null`. */
   agenda: v.nullable(agendaSchema),
   isScored: v.boolean(),
-  /** Empty unless `isScored`. */
+  /** The highest scores. Empty unless `isScored` is set. */
   topScores: topScoresSchema,
   /** Whether the next questions announce that the lecturer may save who answered what. */
   isByName: v.boolean(),
@@ -234,11 +234,11 @@ export const workshopSchema = v.strictObject({
 export type Workshop = Of<typeof workshopSchema>;
 
 export const lessonProgressSchema = v.strictObject({
-  /** Until the vote closes, or until bots act; 0 while no countdown runs. */
+  /** The seconds until the vote closes, or until bots act; 0 while no countdown runs. */
   secondsLeft: integerSchema,
   /** Whether the lecturer has started the countdown of this vote. */
   isCounting: v.boolean(),
-  /** How many have answered in this round, and how many could: they, and all others who are here. */
+  /** How many people have answered in this round. `voters` counts them plus all other voters who are present. */
   answered: integerSchema,
   voters: integerSchema,
   /** Players: who has yet to act, for whom a bot has acted, and who is gone. */
@@ -316,11 +316,11 @@ const replicaSchema = v.strictObject({
   indexes: list(count, logTailMax),
   /** The term, view or ballot of each entry in `log`. */
   terms: list(count, logTailMax),
-  /** If it leads: the replicas that have confirmed its newest entry. */
+  /** If the replica is the leader: the replicas that have acknowledged its newest entry. */
   confirmedBy: players,
   /** The last index that a lying disk has really stored; `null` if the disk has the whole log. */
   storedIndex: v.nullable(count),
-  /** The first command that it had in its log in this epoch. */
+  /** The first command that the replica had in its log in this epoch. */
   firstEntry: stringIndex,
   /** The votes that the replica holds for its first log slot: see held-votes.ts. */
   heldVotes: list(
@@ -344,7 +344,7 @@ const replicaSchema = v.strictObject({
   stamps: list(v.strictTuple([stringIndex, count]), itemsMax),
   /** In a protocol without a log: the decisions of the newest instances, oldest first. */
   decisions: list(stringIndex, itemsMax),
-  /** The commands of the lesson that its client has sent in this epoch. */
+  /** The lesson's commands that the player's client has sent in this epoch. */
   commands: list(stringIndex, itemsMax),
   /** The answer to each command in this epoch; `null` while pending. `sends`: how often the client sent the request. */
   answers: list(
@@ -362,7 +362,7 @@ const replicaSchema = v.strictObject({
       sessions: players,
     }),
   ),
-  /** Only in a cluster with banks. */
+  /** The report of the player's bank client. It is present only in a cluster with banks. */
   bankClient: v.exactOptional(bankClientReportSchema),
   /** The replica's recorded messages. Empty except while a step runs that has reviews after it. */
   recording: messageRecordingSchema,

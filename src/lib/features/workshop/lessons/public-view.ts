@@ -52,7 +52,7 @@ export const publicLessonViewSchema = v.strictObject({
       route: v.nullable(agendaItemRouteSchema),
     }),
   ),
-  /** Whether a lecturer has written its texts: they are in any language, and have no words of the glossary. */
+  /** Whether a lecturer wrote the view's texts. They may then be in any language, and have no glossary terms. */
   isCustomText: v.optional(v.boolean()),
   turn: integerSchema,
   step: integerSchema,
@@ -63,7 +63,7 @@ export const publicLessonViewSchema = v.strictObject({
   isHidden: v.boolean(),
   /** In a room: whether the presenter's tab simulates the step's cluster. */
   isSimulated: v.boolean(),
-  /** Whether it shows a result from which the lesson cannot go on. */
+  /** Whether the view shows an unexpected result, from which the lesson cannot continue. */
   isUnexpected: v.boolean(),
   /** The application of the step's cluster, if any. Its terms take priority in the glossary. */
   application: v.nullable(v.picklist(applicationNames)),
@@ -74,7 +74,7 @@ export const publicLessonViewSchema = v.strictObject({
   scene: v.nullable(clusterSceneSchema),
   /** The scenes that led to the result; `null` in every other phase. */
   replay: v.nullable(sceneReplaySchema),
-  /** At the verdict: pictures of its results. A label may be empty. */
+  /** The pictures of the lesson's results that the verdict shows again. A label may be empty. */
   recap: list(v.strictObject({ label: text, scene: clusterSceneSchema }), lessonLimits.recapMax),
   /** The large line: who must do what (a line for each act), what the step waits for, its result, or the verdict. */
   caption: text,
@@ -98,7 +98,7 @@ export const publicLessonViewSchema = v.strictObject({
   record: v.nullable(lessonRecordSchema),
   /** The lesson's case from real systems; present only at the verdict. */
   realCase: v.optional(realWorldCaseSchema),
-  /** `null` unless the room keeps a score. */
+  /** The highest scores; `null` unless the room keeps a score. */
   topScores: v.nullable(topScoresSchema),
 });
 export type PublicLessonView = Frozen<v.InferOutput<typeof publicLessonViewSchema>>;

@@ -3,9 +3,9 @@ import * as v from 'valibot';
 import { textSchema, type Frozen } from '#protocols/shared/contract/display/summary.ts';
 
 const realSystemSchema = v.strictObject({
-  /** Its name, which is not translated: `MongoDB`, `MySQL at GitHub`. */
+  /** The product's name, which is not translated: `MongoDB`, `MySQL at GitHub`. */
   product: textSchema(40),
-  /** The version or the year for which the sources say so: `5.0`, `2018`. */
+  /** The product version or the year that the sources describe: `5.0`, `2018`. */
   version: textSchema(20),
   /** The setting or the choice that changes the outcome, and how, in one or two sentences. */
   setting: textSchema(200),

@@ -11,9 +11,9 @@ import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 
 /** Aggregate signatures: BLS in a tab, sums of keyed hashes in the simulator. One invalid share must spoil the sum. */
 export interface AggregateScheme {
-  /** In the order of the roster. */
+  /** The cluster's voters, in roster order. */
   readonly voters: readonly MemberId[];
-  /** Whether this is a well-formed share. Nothing else may be added. */
+  /** Whether `share` is well-formed. Only well-formed shares may be passed to `add`. */
   isShare(share: string): boolean;
   /** The sum of `shares`. */
   add(shares: readonly string[]): string;

@@ -29,9 +29,9 @@ const possessionTag = 'BLS_POP_BLS12381G1_XMD:SHA-256_SSWU_RO_POP_';
 /** Length of the seed from which noble derives a secret. */
 const seedBytes = 48;
 
-/** Cached sums of keys, one for each set of signers. */
+/** The size of the cache of summed public keys, which has one entry for each set of signers. */
 const sumsMax = 256;
-/** Cached decoded shares: each share is first checked, and then added. */
+/** The size of the cache of decoded shares. Each share is needed twice: to check it, and then to add it. */
 const decodedMax = 64;
 
 /** The point that all shares of `text` are multiples of. */
@@ -39,7 +39,7 @@ export const hashToSharePoint = (text: string): Share => bls.hash(utf8ToBytes(te
 
 /** A member that signs with shares. */
 export interface BlsShareSigner {
-  /** 192 lowercase hex digits. */
+  /** The member's BLS public key, as 192 lowercase hex digits. */
   readonly publicKey: string;
   /** Proves that `owner` has the secret of this key: 96 lowercase hex digits. */
   possession(owner: string): string;

@@ -103,7 +103,7 @@ export class MessageSigner {
   }
 }
 
-// These are separate functions, because a closure inside the loops would cost time in every iteration.
+// This helper is a separate function, because a closure inside the signing loops would slow every iteration.
 async function putLater<T, K extends keyof T>(
   into: T,
   key: K,

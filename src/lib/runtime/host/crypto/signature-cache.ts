@@ -2,7 +2,7 @@
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 
 export interface SignatureCacheBounds {
-  /** Cached keys; a new one replaces the oldest. */
+  /** The most public keys in the cache. A new key evicts the oldest. */
   readonly keysMax: number;
   /** Cached signatures per key, so that a liar with many signatures displaces only its own. */
   readonly signaturesMax: number;

@@ -9,7 +9,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSigned, isSignedRequest, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 
 export interface SignatureClaims {
-  /** Outermost first: if the whole is forged, its parts need no check. */
+  /** The signed statements, outermost first: if an outer one is forged, the nested ones need no check. */
   readonly statements: Signed[];
   readonly requests: SignedRequest[];
   readonly aggregates: Aggregate[];

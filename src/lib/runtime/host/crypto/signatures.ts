@@ -177,7 +177,7 @@ export class EpochVerifier implements Verifier {
   }
 }
 
-/** `null` for a value without a canonical text: nobody can have signed it. */
+/** Returns `text()`, or `null` if it throws: nobody can have signed a value that has no canonical text. */
 function textOrNull(text: () => string): string | null {
   try {
     return text();

@@ -29,7 +29,7 @@ export interface Verifier {
   verify(statement: Signed): MaybePromise<boolean>;
   /** Whether the member that runs the client signed this request with an acceptable key. */
   verifyRequest(request: SignedRequest): MaybePromise<boolean>;
-  /** Absent if the protocol has no signature shares: every aggregate is then invalid. */
+  /** Verifies aggregate signatures. Absent if the protocol has no signature shares: every aggregate is then invalid. */
   readonly aggregates?: AggregateVerifier;
   /** Runs the jobs of threshold cryptography. Absent if the epoch has no threshold keys. */
   readonly threshold?: ThresholdJobRunner;
@@ -42,7 +42,7 @@ export interface ThresholdJobRunner {
 
 /** Combines signature shares, and verifies aggregate signatures. */
 export interface AggregateVerifier {
-  /** In the order of the roster. */
+  /** The cluster's voters, in roster order. */
   readonly voters: readonly MemberId[];
   /** Whether exactly the named members signed this body together. */
   verify(aggregate: Aggregate): MaybePromise<boolean>;

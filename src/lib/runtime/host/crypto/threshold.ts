@@ -47,7 +47,7 @@ function batchIn(text: string | null): Batch {
   try {
     return v.parse(batchSchema, JSON.parse(text ?? '[]'));
   } catch {
-    // A liar can encrypt any text.
+    // A Byzantine replica can encrypt any text, so an invalid batch counts as empty.
     return [];
   }
 }

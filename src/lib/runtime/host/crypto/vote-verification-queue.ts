@@ -15,7 +15,7 @@ interface Quorum<T> {
 
 export interface VoteVerificationContext<T> {
   readonly relevanceOf: (vote: T) => Relevance;
-  /** A waiting vote is now needed, or can no longer count. */
+  /** Called when a waiting vote has become needed, or can no longer count. */
   readonly decided: (
     signer: MemberId,
     vote: T,

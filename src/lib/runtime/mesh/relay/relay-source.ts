@@ -131,7 +131,7 @@ export class RelaySource implements ChannelSource {
   }
 
   #onOpen(from: MemberId, id: string, key: Uint8Array): void {
-    // Limited, because key agreement takes milliseconds.
+    // Offers are rate-limited, because each key agreement takes milliseconds.
     if (!this.#offers.allowOffer(from)) {
       this.badFrames++;
       return;

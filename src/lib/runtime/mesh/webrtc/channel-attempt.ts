@@ -5,7 +5,7 @@ import type { NegotiationStep } from '../signaling.ts';
 
 export interface ChannelAttemptOptions {
   readonly peer: MemberId;
-  /** 16 hex digits, chosen by the dialling side. */
+  /** The attempt's id: 16 hex digits, chosen by the dialling side. */
   readonly id: string;
   readonly role: 'dialling' | 'answering';
   readonly iceServers: readonly RTCIceServer[];

@@ -7,7 +7,7 @@ interface PairStats {
   readonly type: string;
   readonly state: string;
   readonly nominated: boolean;
-  /** Our checks that the other end's ICE agent has answered. It does so even while its page sleeps. */
+  /** How many of our checks the other end's ICE agent has answered. It answers even while its page sleeps. */
   readonly responsesReceived?: number;
   readonly localCandidateId: string;
   readonly remoteCandidateId: string;

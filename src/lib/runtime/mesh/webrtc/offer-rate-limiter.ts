@@ -23,7 +23,7 @@ export class OfferRateLimiter {
     return this.#allow('offer', from);
   }
 
-  /** Whether to read another signal of `from`, of any kind. */
+  /** Applies the rate limit on all signals of `from`. Returns whether to read the next one. */
   takeSignal(from: MemberId): boolean {
     return this.#allow('signal', from);
   }

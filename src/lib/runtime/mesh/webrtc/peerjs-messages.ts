@@ -7,7 +7,7 @@ import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import { candidateCharactersMax, sdpCharactersMax } from '../signaling.ts';
 
 const idSchema = v.pipe(v.string(), v.maxLength(64));
-/** Chosen by PeerJS for each connection, on the dialling side. */
+/** The id that PeerJS chooses for each connection, on the dialling side. */
 const connectionIdSchema = v.pipe(v.string(), v.regex(/^dc_[0-9a-z]{1,32}$/));
 const sdpSchema = <T extends 'offer' | 'answer'>(type: T) =>
   v.object({

@@ -45,7 +45,7 @@ class SimplePeerAttempt implements ChannelAttempt {
     this.#negotiator = new SimplePeer({
       initiator: options.role === 'dialling',
       channelName: 'synod',
-      // Ordered and reliable: faults.ts adds losses, which can then be shown and repeated.
+      // The default channel is ordered and reliable. Losses come from faults.ts, so they can be shown and reproduced.
       channelConfig: {},
       trickle: true,
       config: { iceServers: [...options.iceServers] },
@@ -92,7 +92,7 @@ class SimplePeerAttempt implements ChannelAttempt {
     try {
       this.#wire.send(bytes);
     } catch (error) {
-      // Chromium's queue is full at 16 MiB, far above ours: the channel has become useless.
+      // `send` throws if Chromium's 16 MiB queue is full. That is far above our own limit, so give up the channel.
       this.#why = describe(error);
       this.#negotiator.destroy();
     }

@@ -12,7 +12,7 @@ import type { Cryptography } from '#runtime/host/crypto/cryptography.ts';
 const hex = (digits: number) => v.pipe(v.string(), v.regex(new RegExp(`^[0-9a-f]{${digits}}$`)));
 
 export const shareKeySchema = v.strictObject({
-  /** A point of G2, compressed. */
+  /** The member's BLS public key: a compressed point of G2. */
   key: hex(192),
   /** Signature by `key` over itself and the member's Ed25519 key. */
   possession: hex(96),

@@ -10,7 +10,7 @@ import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 /** How many executed slots to remember (1 MB). That covers 15 minutes in a room, or seconds in a benchmark. */
 export const rememberedOwnSlotsMax = 4_096;
 
-/** Slots in one answer: 10 KB. */
+/** The most slots in one answer, which then takes 10 KB. */
 export const slotsPerAnswerMax = 64;
 
 /** What a replica says it has executed: every slot up to `n`. */
@@ -41,11 +41,11 @@ export type DigestQuestion =
     };
 
 interface SlotSearch {
-  /** Claims to ignore before the next question. */
+  /** The backoff: how many of the replica's progress claims to ignore before asking it again. */
   readonly pause: number;
-  /** Claims since the last question. */
+  /** How many progress claims the replica has sent since we last asked it. */
   claims: number;
-  /** The first slot of the open question; `null`: there is none. */
+  /** The first slot that our unanswered request asks for; `null` if no request is pending. */
   first: number | null;
   /** Whether the open question asks only for the newest slot. */
   isProbe: boolean;
@@ -70,7 +70,7 @@ export class DivergenceDetector {
   readonly #waiting = new Map<ReplicaId, ProgressClaim>();
   readonly #searches = new Map<ReplicaId, SlotSearch>();
   readonly #claimants = new Set<ReplicaId>();
-  /** Number of questions for votes, by the replica whose claims led to them. */
+  /** For each replica, how many requests for votes its progress claims have caused. */
   readonly #asked = new Map<ReplicaId, number>();
 
   /** Records slots that this tab's replica has executed. Returns the questions to send. */

@@ -147,7 +147,7 @@ export class EvidenceArchive {
     return true;
   }
 
-  /** Equal for two pieces of evidence about the same proposals, or with the same statements. */
+  /** A key that is equal for two pieces of evidence about the same proposals, or with the same statements. */
   #topicOf({ parts }: Evidence): string {
     const topics = parts.map(({ body, signature }) => {
       const subject = this.#options.rules.subjectOf(body);

@@ -45,7 +45,7 @@ const liesMax = 60;
 /** After this many requests for votes (about 15 s), the screen warns that a replica claims an unproved decision. */
 const doubtfulAfter = 4;
 
-/** Two replicas with one key. */
+/** The lie that runs two replicas with the same key. */
 const twin: Behaviour = { what: genericLie.twin, to: null, with: [], when: null };
 
 const sourceIn = (behaviours: readonly Behaviour[]): string | undefined =>

@@ -78,7 +78,7 @@ type Change<T> = (before: T) => Partial<T>;
 
 interface OwnChange {
   readonly change: Change<Terms>;
-  /** When the person asked for it, by this store's clock. */
+  /** When the facilitator requested the change, by this store's clock. */
   readonly at: number;
 }
 

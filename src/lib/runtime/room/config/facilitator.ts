@@ -39,7 +39,7 @@ export class Facilitator {
   readonly #session: RoomSession;
   /** Whether relaying is on because the room is large. If a measurement in this tab switched it on, it stays on. */
   #relays = false;
-  /** Since when few people are present in a room with relays; `null` otherwise. */
+  /** Since when a room that uses relays has had only a few people; `null` otherwise. */
   #fewSince: number | null = null;
   /** Whether the order that ends relaying is being written. */
   #isEndingRelays = false;

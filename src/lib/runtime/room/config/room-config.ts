@@ -73,7 +73,7 @@ export const epochSignerOf = ({ publicKey }: SignedGenesis): MemberId =>
 const nextEpochSchema = v.strictObject({
   /** The new epoch's genesis without `carried`. It is fixed in advance, so all facilitators sign the same genesis. */
   draft: genesisSchema,
-  /** The seats that are bots. One that the room config no longer lists was removed. */
+  /** The bots among the next epoch's seats. If the room config no longer lists one of them, that bot was removed. */
   bots: v.pipe(v.array(replicaIdSchema), v.maxLength(botsMax)),
   /** The members who move to the hall when this epoch begins. */
   toHall: v.pipe(v.array(replicaIdSchema), v.maxLength(policyLimits.hallMembersMax)),
@@ -101,13 +101,13 @@ const roomConfigEntries = {
   earlierClusters: v.pipe(v.array(shortDigestSchema), v.maxLength(earlierClustersMax)),
   /** How many other tabs have echoed the running epoch back to its signer; 0 until counted, and without a deputy. */
   echoes: integerSchema,
-  /** `null` unless an epoch waits for the end of the running one. */
+  /** The epoch that waits for the running one to end; `null` if there is none. */
   next: v.nullable(nextEpochSchema),
   /** Since when the room is frozen, by the facilitator's clock; `null`: it is not. */
   frozen: v.nullable(integerSchema),
   /** Whether people deliver messages and let timers expire by hand during this freeze. */
   byHand: v.boolean(),
-  /** Changes with each "heal all": everybody then drops the faults of their links. */
+  /** A counter that changes with each "heal all". Every member then clears the faults of its links. */
   heals: integerSchema,
   /** Counts bulk removals, including those by roll call. Each is followed by an epoch without the removed seats. */
   removalsOfMany: integerSchema,

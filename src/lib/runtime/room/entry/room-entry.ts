@@ -224,7 +224,7 @@ export class RoomEntry {
     if (event.type !== 'welcome') return this.#onSignaling(event);
     const { founder, wantsSeat } = this.#options;
     if (this.#handle || event.founder !== (founder ?? event.founder)) return;
-    // The PeerServer's answer to the `join` no longer matters.
+    // A tab of this browser has welcomed us, so stop waiting for the PeerServer's answer to our `join`.
     this.#signaling.close();
     await this.#resume(code, { facilitator: event.founder, wantsSeat });
   }
@@ -325,7 +325,7 @@ export class RoomEntry {
         const gone = [...this.#present].filter((id) => !members.some((one) => one.id === id));
         for (const id of gone) this.#handle?.session.noteMember(id, { present: false });
         this.#present.clear();
-        // Note all of them first: their number decides which links are made.
+        // Record all members before dialling any, because their number decides which links are made.
         for (const member of members) this.#note(member);
         for (const id of this.#present) this.#dial(id);
         if (this.#restart.state !== 'waits for signaling') return;

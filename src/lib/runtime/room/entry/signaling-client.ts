@@ -54,7 +54,7 @@ const answerMs = 10_000;
 const quietMs = 10_000;
 /** Time for the answer to a ping when there is a reason to doubt the connection. */
 const doubtMs = 3_000;
-/** Enough for an offer and its candidates from each of a few peers. A flood must not fill the memory. */
+/** The most signals buffered before anybody listens: enough for a few peers' offers and candidates, but no flood. */
 const earlySignalsMax = 512;
 /** Errors after which it helps to try again. After all others the answer would be the same. */
 const transientErrors: readonly SignalingError[] = ['too-fast', 'server-full', 'room-busy'];
@@ -174,7 +174,7 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
     if (this.#inside) this.#connection?.send(concatBytes(hexToBytes(to), bytes));
   }
 
-  /** Returns a function that stops listening. */
+  /** Subscribes to signaling events. Returns a function that unsubscribes. */
   on(listener: (event: SignalingEvent) => void): () => void {
     return listen(this.#listeners, listener);
   }
@@ -268,7 +268,7 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
     this.#inside = true;
     this.#isInHall = message.type === 'inHall';
     this.#hallGuests.clear();
-    // From now on it reconnects with `resume`: the server may have forgotten the room.
+    // From now on, the client reconnects with `resume`, because the server may have forgotten the room.
     this.#entry = { type: 'resume', code: message.code, founder: message.founder as MemberId };
     this.#become({ state: 'connected' });
     this.#emit(message);
@@ -332,7 +332,7 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
       for (const failed of this.#undelivered) failed(about as MemberId);
       return;
     }
-    // This tab sends only valid entries. So signaling that cannot read one has another version.
+    // This tab sends only valid entry requests, so a server that cannot parse one must run another version.
     if (error === 'other-version' || (error === 'bad-message' && !this.#inside)) {
       return this.#onOtherVersion();
     }

@@ -45,7 +45,7 @@ import type { SignalingConnection, SignalingConnectionEvents } from './signaling
 export interface SignalingHostOptions {
   /** The PeerServer connection at slot 0 of the room. The host closes it. */
   readonly connection: PeerServerConnection;
-  /** The one room that it serves. */
+  /** The only room that this signaling host serves. */
   readonly room: RoomIdentity;
   readonly iceServers: IceServers;
   readonly clock: Clock;
@@ -72,9 +72,9 @@ interface Slot {
 }
 
 interface Client {
-  /** The slot from which it called, according to the PeerServer. */
+  /** The slot from which the client called, according to the PeerServer. */
   readonly slot: number;
-  /** New for each client, so that a proof cannot be used twice. */
+  /** A fresh nonce for each client, so that a proof of a key cannot be replayed. */
   readonly nonce: string;
   send(text: string): void;
   /** How many bytes are buffered for this client. */

@@ -9,7 +9,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { HallPerson } from '#runtime/hall/host.ts';
 
 export interface UncalledGuest extends Pick<HallPerson, 'id' | 'since' | 'handSince'> {
-  /** Whether it has made a link in this room before. */
+  /** Whether the guest has made a link in this room before. */
   readonly hasLinked: boolean;
 }
 
@@ -23,7 +23,7 @@ export interface SubstituteRequest {
   readonly silentShare: number;
 }
 
-/** Two moments count as one if they are much closer than this, in ms. */
+/** Two events count as simultaneous if they are much closer in time than this, in ms. */
 const sameMomentMs = 250;
 
 /** A soft count of the `moments` that are close to `moment`: nearer ones weigh more. */

@@ -77,7 +77,7 @@ export const genesisSchema = v.pipe(
     founder: replicaIdSchema,
     /** The members that have a grant, besides the founder and the voters (`rights.ts`). */
     members: initialRightsSchema.entries.members,
-    /** Present exactly if the protocol needs threshold keys. */
+    /** The dealt threshold keys. The field is present if and only if the protocol needs them. */
     deal: v.exactOptional(dealSchema),
     /** The end of the previous epoch, where this one continues; `null`: it starts empty. */
     carried: v.nullable(

@@ -24,7 +24,7 @@ import {
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
 import { storeDigestOf } from '#runtime/host/store-pieces.ts';
 
-/** In each, `state` is the digest of the state that an epoch starts from. */
+/** The messages of a state download. In each, `state` is the digest of the state that an epoch starts from. */
 export const stateMessageSchemas = [
   v.strictObject({ type: v.literal('stateWanted'), state: digestSchema, hasList: v.boolean() }),
   /** The sender has the state. The list is empty if the asker has it already. */

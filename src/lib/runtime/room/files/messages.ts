@@ -26,7 +26,7 @@ export const passedStagesSchema = v.pipe(
 export const fileClaimSchema = v.strictObject({
   type: v.literal('fileClaim'),
   runs: fileOriginSchema,
-  /** The stages that its draft has passed, from 1, without the given ones; `null`: it has no draft. */
+  /** The stages that the sender's draft has passed, from 1, without the given ones; `null` if it has no draft. */
   passed: v.nullable(passedStagesSchema),
   /** Stages 1 to `given` of the draft were solved by a skeleton or the sample; 0 if none were. */
   given: v.pipe(integerSchema, v.minValue(0), v.maxValue(stagesMax)),

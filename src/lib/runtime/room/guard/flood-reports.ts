@@ -31,7 +31,7 @@ export interface FloodReportsOptions {
 
 export class FloodReports {
   readonly #options: FloodReportsOptions;
-  /** By member that this tab muted: until when it is listed. */
+  /** For each member that this tab has muted, the time until which it stays listed as a flooder. */
   readonly #own = new MemberMap<number>();
   /** The members that each tab reports as muted, including this tab's own report. */
   readonly #reports = new MemberMap<ReadonlySet<MemberId>>();

@@ -29,11 +29,11 @@ export const guardBurstMs = 2_000;
 export const guardQueueMs = 4_000;
 /** The memory limit for all queues together. Above it, the largest queue loses its oldest message. */
 export const guardQueueBytesMax = 8_388_608;
-/** The memory of a waiting message besides its bytes. */
+/** The memory that a queued message takes in addition to its payload, in bytes. */
 const overheadBytes = 256;
 /** How long a message waits for its sender's role, in ms. A slow phone takes seconds to check a roster's BLS keys. */
 export const senderRoleWaitMs = 15_000;
-/** How long a question may be answered, in ms. */
+/** How long the guard accepts answers to a request of this tab, in ms. */
 const answerMs = 60_000;
 /** How often queues are polled, in ms. */
 const pollMs = 50;
@@ -45,7 +45,7 @@ export interface MessageGuardOptions extends MemberBudgetsOptions {
   readonly table: MessageTable;
   /** The roles that a member has now; none if it was removed. */
   readonly rolesOf: (member: MemberId) => readonly SenderRole[];
-  /** Whether the receiver of such a message can take another one of this sender. */
+  /** Backpressure: whether the handler for messages of `type` can take another one from `from`. */
   readonly isReady: (from: MemberId, type: MessageType) => boolean;
 }
 

@@ -14,9 +14,12 @@ import type { MessageType } from './message-table.ts';
 
 export const memberBudgetMs = 30_000;
 
-/** What a refusal costs. A message that is dropped for its rate costs the time that it takes at that rate. */
+/**
+ * The charge to the sender's budget for each kind of refusal, in ms. A message above its rate limit is instead
+ * charged the time that it takes at that rate.
+ */
 export const refusalCostMs = {
-  /** No honest tab sends this: unreadable, too large, or a false signature outside the protocol. */
+  /** The message is unreadable, too large, or has a bad signature outside the protocol. No honest tab sends one. */
   invalid: 2_000,
   /** An answer without an open request. An honest tab may send a few, when it answers too late. */
   unasked: 250,
@@ -60,7 +63,7 @@ interface Account {
 
 export interface MemberBudgetsOptions {
   readonly clock: Clock;
-  /** `member` has overspent, and is muted for `ms`. */
+  /** Called when `member` has exceeded its budget, and is muted for `ms`. */
   readonly muted: (member: MemberId, ms: number) => void;
   /** The number of refusals has changed. Called at most once a second. */
   readonly changed: () => void;
@@ -86,7 +89,7 @@ export class MemberBudgets {
     return until !== undefined && until > this.#options.clock.now();
   }
 
-  /** Something came over the link of `member`. */
+  /** Records traffic from `member`. A long silence earns it credit for a later burst, unless it has been muted. */
   onTraffic(member: MemberId): void {
     const account = this.#accountOf(member);
     const now = this.#options.clock.now();
@@ -95,7 +98,7 @@ export class MemberBudgets {
     if (silentMs >= meshLimits.suspectAfterMs && account.mutes === 0) account.silentMs += silentMs;
   }
 
-  /** A message of `member` that takes `costMs` was above its rate. */
+  /** Charges `member` `costMs` for a message above its rate limit, unless credit from earlier silences covers it. */
   exceed(member: MemberId, type: MessageType, costMs: number): void {
     const account = this.#accountOf(member);
     const { silentMs, excusedMs } = account;

@@ -50,7 +50,7 @@ export const roomMessageRules: Readonly<Record<RoomMessage['type'], MessageRule>
   groupTable: { from: facilitators, kB: 90, rate: [8, 400], travels: 'link' },
   groupAnew: { from: facilitators, kB: 0.1, rate: [8, 1], travels: 'link' },
 
-  // What people do. A finger on a slider changes faults with every frame.
+  // User actions. Dragging a slider changes the faults in every animation frame.
   faults: { from: all, kB: 16, rate: [30, 150], travels: 'newest' },
   declared: { from: seats, kB: 32, rate: [8, 50], travels: 'newest' },
   stepped: { from: all, kB: 0.1, rate: [30, 3], travels: 'to all' },
@@ -58,11 +58,11 @@ export const roomMessageRules: Readonly<Record<RoomMessage['type'], MessageRule>
   // An honest tab sends at most six of these in five seconds, and six over each new link.
   active: { from: all, kB: 0.1, rate: [8, 1], travels: 'newest' },
 
-  // Traces. The detail changes with a press. A screen asks for a keyframe at most once a second.
+  // Traces. `detailWanted` follows a user's button press. A screen asks for a keyframe at most once a second.
   detailWanted: { from: all, kB: 0.1, rate: [30, 3], travels: 'link' },
   keyframeWanted: { from: all, kB: 0.1, rate: [2, 1], travels: 'link' },
 
-  // Students' files. A claim changes with a press or a verdict. In JSON, a character may need six bytes.
+  // Students' files. `fileClaim` follows a button press or a verdict. In JSON, a character may need six bytes.
   fileClaim: { from: all, kB: 0.4, rate: [8, 3], travels: 'newest' },
   fileOffer: { from: facilitators, kB: 385, rate: [4, 800], travels: 'newest' },
   sampleOrder: { from: facilitators, kB: 0.1, rate: [4, 1], travels: 'to one' },
@@ -175,7 +175,7 @@ const signalMessageRules = {
 export type TraceMessageType = Exclude<keyof typeof traceMessageRules, 'traceDelta'>;
 export type WorkerMessageType = keyof typeof workerMessageRules;
 export type LinkMessageType = keyof typeof linkRows;
-/** The name of a row. Activities add their own, so the compiler does not know them all. */
+/** A message's type, which names its row in the table. It is a plain string, because activities add their own. */
 export type MessageType = string;
 
 export const builtInMessageRules = {

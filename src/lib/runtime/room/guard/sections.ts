@@ -23,7 +23,7 @@ import {
 const headPattern = /^\{"type":"([A-Za-z]+)"/;
 const headBytesMax = 40;
 
-/** A section whose row is known. */
+/** A section of a frame, with its message type and that type's rule from the message table. */
 export interface ClassifiedSection {
   readonly type: MessageType;
   readonly rule: MessageRule;

@@ -65,7 +65,7 @@ export const textFingerprintOf = (text: string): string =>
 export const wholeValueFingerprintOf = (value: string): string =>
   sha256Hex(`synod/undivided/1 ${truncateText(value)}`).slice(0, fingerprintDigits);
 
-/** An order: it returns the fields that it changes. */
+/** A change to the moderation config: a function that returns the fields to update. */
 export type ModerationChange = (before: ModerationConfig) => Partial<ModerationConfig>;
 
 /** Gives a member a name. `null` restores the person's own name. */

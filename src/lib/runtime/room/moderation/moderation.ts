@@ -27,7 +27,7 @@ export interface ModerationRules extends ModerationConfig {
   readonly hasRemoved: boolean;
 }
 
-/** Whether the door of `room` removes `id` by not listing it. */
+/** Whether `id` counts as removed because the room admits only its allowlist, and `id` is not on it. */
 const isUnlisted = ({ door, facilitators }: ModerationSource, id: MemberId): boolean =>
   door.allowListOnly === true && !isOnDoorList(door, id) && !facilitators.includes(id);
 
@@ -45,9 +45,9 @@ export class Moderation {
   readonly #room: ModerationSource;
   /** The rooms whose orders apply to this member, its own room last. */
   #rooms: readonly ModerationSource[];
-  /** Every bot that a room config named: the past still shows those that are gone. */
+  /** Every bot that any room config has listed. Removed bots are kept, because views of the past still show them. */
   readonly #bots = new Map<MemberId, NameRecord>();
-  /** What `#rules` and `#names` were made from. */
+  /** The inputs from which the cached `#rules` and `#names` were computed. */
   #sources: readonly unknown[] = [];
   #hallGuests = this.hall.named;
   #rulesText = '';
@@ -82,7 +82,7 @@ export class Moderation {
     return this.#names;
   }
 
-  /** The name of `id` now. Do not keep it: the facilitator may take it back. */
+  /** The current display name of `id`. Do not cache it, because the facilitator may change it. */
   nameOf(id: MemberId): string {
     return this.names.get(id) ?? unknownName;
   }
@@ -208,7 +208,7 @@ export class Moderation {
     this.#vouched = new Set(this.#rules.proxies.flatMap(({ vouched }) => vouched));
   }
 
-  /** The people of `room` whom this tab knows by name, and whom its door removes by not listing them. */
+  /** The people of `room` whom this tab knows by name, and who count as removed because the allowlist omits them. */
   #unlistedIn(room: ModerationSource): readonly MemberId[] {
     if (!room.door.allowListOnly) return [];
     const known = [

@@ -20,7 +20,7 @@ export interface NameRecord {
 export interface NameSources extends Pick<ModerationConfig, 'given' | 'drawn'> {
   readonly removed: ReadonlySet<MemberId>;
   readonly bots: readonly NameRecord[];
-  /** What people typed; empty if it is unknown. Of two present people with one name, the first keeps it. */
+  /** The names that people typed; empty if unknown. If two present people typed the same name, the first keeps it. */
   readonly typed: readonly (NameRecord & { readonly present: boolean })[];
 }
 
@@ -51,7 +51,7 @@ export class TakenNames {
     for (const look of cachedLooksOf(name)) this.#looks.add(look);
   }
 
-  /** The names of bots are always taken, also of those that do not exist yet. */
+  /** Whether `name` or a look-alike is taken. All bot names count as taken, even of bots that do not exist yet. */
   has(name: string): boolean {
     return cachedLooksOf(name).some((look) => this.#looks.has(look) || botLook.test(look));
   }

@@ -13,7 +13,7 @@ import type { KeyValueStorage } from '#runtime/platform/platform.ts';
 
 /** How many (text, writer) pairs a tab remembers. Each reporter has an equal quota, so a flood evicts only its own. */
 export const writerClaimsMax = 20_000;
-/** The quota of one reporter is at least this: its store and its log. */
+/** The minimum quota of claims per reporter: enough for the texts in its store and its log. */
 const shareMin = 600;
 /** Keys and values that survive a reload: twice the entries that a screen shows of the store. */
 const storedMax = 400;
@@ -23,13 +23,13 @@ export const indexedTextCharactersMax = 256;
 export const truncateText = (text: string): string =>
   text.slice(0, indexedTextCharactersMax).toWellFormed();
 
-/** `words`: any other text of a replica, such as the name of a message. */
+/** The kind of a moderated text. `words` is any text of a replica besides keys and values, such as a message name. */
 export type ModeratedTextKind = 'key' | 'value' | 'words';
 
 export interface WriterClaim {
   /** The member who wrote the text; `null` if the reporter does not say. */
   readonly writer: MemberId | null;
-  /** The member who reported it to this tab. */
+  /** The member who reported this claim to this tab. */
   readonly reporter: MemberId;
 }
 
@@ -72,7 +72,7 @@ const storedSchema = v.pipe(
 
 export class WriterIndex {
   readonly #reporters = new Map<MemberId, ReporterClaims>();
-  /** By text: the member who wrote it for a guest of the hall. */
+  /** Maps each text to the member who wrote it on behalf of a guest of the hall. */
   readonly #proxied = new BoundedMap<string, MemberId>(writerClaimsMax);
   #latest: readonly ProxiedWrite[] = [];
   #number = 0;

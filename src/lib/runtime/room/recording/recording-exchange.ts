@@ -52,7 +52,7 @@ export interface ReceivedRecordings {
 }
 
 export interface RecordingLimits {
-  /** Ends the waiting. */
+  /** Aborts the wait for answers. */
   readonly signal?: AbortSignal;
   /** Whether there is space for this number of additional bytes. */
   readonly hasSpaceFor?: (bytes: number) => boolean;

@@ -33,12 +33,12 @@ export interface SanitizedRecording {
 export interface RecordingSanitizerOptions {
   /** The genesis of the epoch that runs now. */
   readonly current: () => Genesis | null;
-  /** `null`: the file keeps names and values. */
+  /** Anonymizes each line; `null` if the saved file keeps names and values. */
   readonly anonymizer: Anonymizer | null;
   readonly signal: AbortSignal;
 }
 
-/** Who has answered, as the saver knows it. */
+/** The member who sent a recording, as known to the tab that saves the run. */
 export interface RecordingSender {
   readonly id: MemberId;
   readonly name: string;
@@ -131,7 +131,7 @@ class Writer {
 
   async add(line: SavedRunLine): Promise<void> {
     const text = toJsonLine(line);
-    // A number such as 1e20 grows when it is written again.
+    // Check the length again, because serializing can make a line longer: 1e20 becomes 21 digits.
     if (text.length > inputBudgets.json.charactersMax) throw new Error('a line is too long');
     if (line.type === 'life' || this.#text.length >= pieceCharacters) await this.flush();
     this.#text += text;

@@ -28,7 +28,7 @@ export const recordingChunkBytesMax = 131_072;
 export interface RecordingChunk {
   /** The offset of the chunk's first byte. It is greater than requested if earlier incarnations were evicted. */
   readonly first: number;
-  /** The position after the last byte that there is. */
+  /** The byte offset of the current end of the recordings. */
   readonly total: number;
   readonly bytes: Bytes;
 }
@@ -46,7 +46,7 @@ interface IncarnationRecording {
   ended: boolean;
 }
 
-/** A character counts as a byte: nearly all are ASCII. */
+/** The approximate total size in bytes. A character counts as one byte, because nearly all are ASCII. */
 const sizeOf = (pieces: readonly (Bytes | string)[]): number =>
   pieces.reduce((sum, { length }) => sum + length, 0);
 
@@ -112,7 +112,7 @@ export class RecordingStore {
     recording.plain.push(toJsonLine({ type: 'end', why }));
   }
 
-  /** A chunk of everything up to now. With `first` = 0, this includes what was recorded last. */
+  /** Returns the chunk that starts at byte `first`. Reading from 0 first compresses the newest lines, to include them. */
   async read(first: number): Promise<RecordingChunk> {
     this.#mayKeep();
     if (first === 0)
@@ -167,7 +167,7 @@ export class RecordingStore {
     this.#packing = this.#packing.then(async () => {
       let bytes = 0;
       const some = recording.plain.findIndex(({ length }) => (bytes += length) >= bytesMax);
-      // A copy: more lines may come while these are being compressed.
+      // Take a copy, because more lines may arrive while these are being compressed.
       const text = recording.plain.slice(0, some < 0 ? undefined : some + 1);
       if (text.length === 0) return;
       const packed = await gzip(text.map((piece) => encoder.encode(piece)));

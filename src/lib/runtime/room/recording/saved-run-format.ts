@@ -81,9 +81,9 @@ const incarnationSchema = v.strictObject({
   base: v.nullable(storeSnapshotSchema),
   /** The student's file that it ran; absent under a built-in protocol, and in an anonymous run. */
   source: v.exactOptional(fileSourceSchema),
-  /** In an earlier incarnation of this epoch, its disk has lost writes that it had acknowledged. */
+  /** Set if the replica's disk lost acknowledged writes in an earlier incarnation in this epoch. */
   hasLostWrites: v.exactOptional(v.literal(true)),
-  /** The {@link codeVersion} of its page. */
+  /** The {@link codeVersion} of the page that ran this incarnation. */
   code: v.pipe(v.string(), v.regex(/^[0-9a-f]{0,16}$/)),
 });
 export type IncarnationHeader = v.InferOutput<typeof incarnationSchema>;

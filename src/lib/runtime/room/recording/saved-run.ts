@@ -61,7 +61,7 @@ export async function buildSavedRun(
     const sanitized = await sanitizer.file(sender, answer.packed);
     for (const piece of sanitized.packed) chunks.push(piece);
     const why = whyMissing(answer, sanitized);
-    // A watcher need not have a recording.
+    // Do not report an empty answer from a watcher as missing: only seats are expected to have a recording.
     if (seats.includes(id) || answer.packed.byteLength > 0) whys.set(id, why);
   }
 

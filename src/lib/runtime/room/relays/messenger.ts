@@ -49,7 +49,7 @@ export interface MessengerOptions {
   readonly verify: HelloVerifier;
   /** The number of this page load. */
   readonly incarnation: number;
-  /** Whether `member` is known here. New keys are free, but each message costs every tab a signature check. */
+  /** Whether this tab knows `member`. Sybil identities are free, but each message costs every tab a signature check. */
   readonly knows: (member: MemberId) => boolean;
   readonly guard: MessageGuard;
   /** Handles a message for this tab that the guard let pass. */
@@ -69,9 +69,9 @@ export class RoomMessenger {
   /** By author: the peer that delivered its last message. */
   readonly #nextHops = new MemberMap<MemberId>();
   readonly #children = new Set<MemberId>();
-  /** By forwarder: its messages that wait for a signature check. */
+  /** For each forwarder, the number of its messages that wait for a signature check. */
   readonly #checking = new MemberMap<number>();
-  /** By peer: what this tab may still forward to it. */
+  /** The rate limiters for the messages that this tab forwards to each peer. */
   readonly #limiters = new MemberMap<Record<'relayed' | 'relayedTrace', RateLimiter>>();
   #parent: MemberId | null = null;
   #written: number;
@@ -293,7 +293,7 @@ export class RoomMessenger {
     }
   }
 
-  /** The parent gets every message, to forward it: a bot's parent may itself be a member of the cluster. */
+  /** Whether to forward `message` to `peer`. The parent always gets it, even if it is in the cluster, as a bot's may be. */
   #leadsTo(peer: MemberId, message: RelayedMessage): boolean {
     return peer === this.#parent || isFor(peer, message, this.clusterMembers);
   }

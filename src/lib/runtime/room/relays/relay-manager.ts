@@ -39,7 +39,7 @@ export interface LinkDialer {
   drop(peer: MemberId, why: CloseReason): void;
 }
 
-/** How many replicas show their stores to watchers. One would do if it were never behind or cut off. */
+/** How many replicas report their stores to watchers. There are several, because one may lag or be cut off. */
 const storeReportersMax = 3;
 /** A replica counts as a store reporter only if it has reported that it runs within this time. */
 const unheardMs = 3 * reportIntervalMsFor(limits.votersMax);
@@ -88,9 +88,9 @@ export class RelayManager {
   readonly #self: MemberId;
   readonly #options: RelayManagerOptions;
   readonly #dialledAt = new MemberMap<number>();
-  /** By member: until when it is not chosen as a parent. */
+  /** For each member, the time until which it is not chosen as this tab's parent in the relay tree. */
   readonly #avoided = new MemberMap<number>();
-  /** By member: the page load that was linked last. */
+  /** For each member, the incarnation of its page at the last link update. A new number means a reload. */
   readonly #pages = new MemberMap<number>();
   readonly #needlessSince = new Map<MemberId, number>();
   /** When each replica last reported that it was running. */
@@ -173,7 +173,7 @@ export class RelayManager {
   onLinkStatus({ peer, state, incarnation }: LinkStatus): void {
     const { clock } = this.#options;
     if (state === 'up') this.#avoided.delete(peer);
-    // After a reload the page no longer knows for whom it forwards.
+    // Drop the peer as parent or child if its link is down or it has reloaded: a reload loses its relay state.
     if (state === 'down' || this.#pages.get(peer) !== incarnation) this.messenger.lost(peer);
     this.#pages.set(peer, incarnation);
     const isSilent = state === 'suspect' || state === 'down';

@@ -14,9 +14,9 @@ import type { MessageType } from '../guard/message-table.ts';
 interface Limits {
   /** The total limit: as much as the next hop lets pass or queues. */
   readonly whole: RateLimiter;
-  /** The part of it for receivers who got more than their quota. The rest is kept for the others. */
+  /** A lower limit, for receivers that have exceeded their quota. It reserves the rest of `whole` for the others. */
   readonly open: RateLimiter;
-  /** By receiver: its equal quota in a full room. */
+  /** Each receiver's quota: the rate divided by the maximum number of members in a room. */
   readonly shares: MemberMap<RateLimiter>;
 }
 

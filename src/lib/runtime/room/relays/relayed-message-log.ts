@@ -6,7 +6,7 @@ import type { RelayedMessage } from './relayed-message.ts';
 
 /** Message numbers remembered per author. Older ones count as read. */
 const numbersMax = 256;
-/** Authors remembered: a full room, and as many that came back with another key. */
+/** The maximum number of authors tracked: enough for a full room in which everybody rejoins with a new key. */
 const authorsMax = 256;
 
 interface Author {

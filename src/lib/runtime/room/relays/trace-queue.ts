@@ -16,7 +16,7 @@ const pollMs = 50;
 
 interface Batch {
   readonly section: FrameSection;
-  /** Whose trace it is. */
+  /** The member whose replica produced this batch of trace. */
   readonly of: MemberId;
   readonly at: number;
 }

@@ -9,7 +9,7 @@ export const rollCallOrderSchema = v.strictObject({
   id: integerSchema,
   /** The facilitator whose tab shows the code, and counts the answers. */
   counter: replicaIdSchema,
-  /** Whether a facilitator has told that tab to remove all who did not answer. */
+  /** Whether a facilitator has told the counting tab to remove everybody who did not answer. */
   isConfirmed: v.boolean(),
 });
 export type RollCallOrder = v.InferOutput<typeof rollCallOrderSchema>;
@@ -33,7 +33,7 @@ const countSchema = v.strictObject({
 });
 export type RollCallCount = v.InferOutput<typeof countSchema>;
 
-/** From the counter to each member, once a second. */
+/** The status of a roll call. The counting tab sends it to each member once a second. */
 export const rollCallStatusSchema = v.strictObject({
   type: v.literal('rollCallStatus'),
   count: countSchema,

@@ -35,7 +35,7 @@ export class RollCallTally {
   readonly code: string;
   readonly #closesAt: number;
   readonly #answered: Set<MemberId>;
-  /** By key: its last attempt that failed, and how many did. */
+  /** For each member, the receipt of its last failed attempt, and the number of its failed attempts. */
   readonly #failed = new Map<MemberId, { receipt: RollCallReceipt; tries: number }>();
 
   constructor({ call, code, closesAt, answered }: StoredTally) {

@@ -50,9 +50,9 @@ interface Bot extends ConnectedMember {
   readonly handle: JoinedRoom;
   /** Whether the bot has had a seat in the running epoch. */
   seated: boolean;
-  /** The instance for which its replica waits for an input. */
+  /** The consensus instance for which the bot's replica needs an input; `null` if there is none. */
   wants: number | null;
-  /** The incarnation and the instance of its last input. */
+  /** Identifies the bot's last input by incarnation and consensus instance. */
   lastInput: string;
 }
 
@@ -283,12 +283,12 @@ export class Bots {
     const instances = event.type === 'steps' ? event.batch.summary.instances : undefined;
     if (instances) {
       const last = [...instances.past, instances.open].findLast(({ input }) => input !== null);
-      // A false trace must not make the bots run through all instances to come.
+      // Go at most one instance beyond the bots' own, so that a forged trace cannot make them run all future instances.
       this.#begun = Math.max(this.#begun, Math.min(this.#open + 1, last?.instance ?? 0));
       this.#proposeInputs();
     }
     if (event.type === 'roomConfig') this.#onRoomConfig(event);
-    // The next step of a lesson may need a bot that has no seat now.
+    // A new epoch removes the bots without a seat, except during lessons: the next step may need them.
     if (event.type !== 'epoch' || this.#person?.session.presenter) return;
     const { voters } = event.run.setting;
     for (const id of this.#ids()) if (!voters.includes(id)) void this.remove(id);
@@ -310,7 +310,7 @@ export class Bots {
       const tab = roomConfig.bots.find((named) => named.id === id)?.tab;
       if (policy.door.removed.includes(id)) void this.remove(id);
       else if (tab === person.session.id) continue;
-      // The order of another facilitator has dropped a bot that still runs here. Nobody else could reach it.
+      // Another facilitator's config dropped a bot that still runs here. List it again, or nobody could reach it.
       else if (person.session.isFacilitator) void this.#working.run(() => this.#publishBots());
       // This tab's right to have the bot was withdrawn.
       else if (tab === undefined) void this.remove(id);
@@ -376,7 +376,7 @@ export class Bots {
   /** Orders a room config that names the bots of this tab. */
   #publishBots(): Promise<void> {
     const tab = this.#options.seat.id;
-    // Bots keep their places in the list, so that a reload needs no order.
+    // Keep the bots' positions in the list, so that a reload does not change the room config.
     return this.#updateConfig((bots) => {
       const own = this.#bots.map(({ seat: { id, name } }) => ({ id, tab, name }));
       const kept = bots.map((bot) => own.find(({ id }) => id === bot.id) ?? bot);

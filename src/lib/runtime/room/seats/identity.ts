@@ -7,7 +7,7 @@ import type { Platform } from '#runtime/platform/platform.ts';
 
 export interface Identity {
   readonly id: MemberId;
-  /** 32 bytes. */
+  /** The Ed25519 public key, 32 bytes. */
   readonly publicKey: Uint8Array;
   /** The 32-byte seed of RFC 8032. It never leaves this page and its workers. */
   readonly secretKey: Uint8Array;

@@ -5,7 +5,7 @@
 import type { UnstoredWrites } from '#runtime/host/disk-cache.ts';
 import type { Seat } from './seats.ts';
 
-/** The record with the mark. Its value is the cluster of the epoch. */
+/** The key of the record that marks unflushed writes. Its value is the cluster id of the epoch. */
 const markKey = 'unstored';
 
 export class LostWriteTracker {
@@ -31,7 +31,7 @@ export class LostWriteTracker {
     if (mark.ok && mark.value === this.#cluster) this.#lose();
   }
 
-  /** A report of the worker. It may arrive after the crash. */
+  /** Handles the worker's report of its unflushed writes. The report may arrive after the crash. */
   report(unstored: UnstoredWrites | null): void {
     const hasTurned = (unstored === null) !== (this.unstored === null);
     this.unstored = unstored;

@@ -228,7 +228,7 @@ async function registerSeat(
   return { ok: true, seat };
 }
 
-/** Keeps one notice that may come before its listener. */
+/** Buffers one notification, which may fire before its listener is registered. */
 class PendingNotice {
   #why: string | null = null;
   #listener: ((why: string) => void) | null = null;

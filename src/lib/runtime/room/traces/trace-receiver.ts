@@ -40,7 +40,7 @@ export class TraceReceiver {
     if (decoded.type === 'malformed') return this.#session.guard.budgets.refuse(from, 'invalid');
     if (decoded.type === 'other base') return this.#askForKeyframe(from);
     const { text } = decoded;
-    // The answer to a second request may repeat a text that has arrived meanwhile.
+    // Skip a duplicate: the answer to a repeated keyframe request may have the text that has already arrived.
     if (base?.length === text.length && base.every((byte, i) => byte === text[i])) return;
     this.#bases.set(from, text);
     const end = text.indexOf(newline);

@@ -15,7 +15,7 @@ export const restAfterMs = 120_000;
 /** An action is not announced if one on the same subject was announced within this time. */
 export const announceEveryMs = 5_000;
 
-/** A person did `anything`, used a key of the menu, or gave a replica an `input` under a protocol without a log. */
+/** The kind of a user's action: `anything`, an `input` under a protocol without a log, or the use of a sample key. */
 const subjectSchema = v.picklist(['anything', 'input', ...sampleKeys]);
 type Subject = v.InferOutput<typeof subjectSchema>;
 

@@ -25,7 +25,7 @@ export type WritingState = 'on' | 'resting' | 'off';
 /** A feature that needs the cluster for itself, and so stops automatic writing even if it is enabled. */
 export type WritingBlocker = 'lesson' | 'activity';
 
-/** The first turn comes this long after its cause, in ms. By then the other tabs have cut their links, or begun to lie. */
+/** The delay before the first turn to write, in ms. By then the other tabs have cut their links, or begun to lie. */
 const firstTurnMs = 250;
 /** A replica that has not reported for this long, in ms, gets no turn. */
 const silentMs = 7 * reportIntervalMs;
@@ -43,7 +43,7 @@ interface WriterEpoch {
   /** When each replica last reported that it runs. One that has not reported yet counts from `begunAt`. */
   readonly ranAt: Map<ReplicaId, number>;
   readonly begunAt: number;
-  /** The last known values of the menu's keys. They outlast a restart, after which a store is empty at first. */
+  /** The last known values of the sample keys. They are kept across a restart, when the store is empty at first. */
   readonly values: Map<string, string>;
   /** Whether this tab's replica has run. */
   hasStarted: boolean;
@@ -139,7 +139,7 @@ export class RoomWriter {
     const { id, clock } = this.#session;
     this.#knowsRoom = true;
     if (policySignerOf(policy) === id) this.idle.note();
-    // The side that has lost its quorum must get a command before its leader steps down.
+    // Write soon after a partition, so that the side without a quorum gets a command before its leader steps down.
     if (before && !isSame(before.partition, roomConfig.partition)) this.#restartTurns();
     // With relays, a newcomer greets only a few members. It can reach the others once it knows of the relay tree.
     if (!before && roomConfig.relayed)
@@ -227,7 +227,7 @@ export class RoomWriter {
     epoch.outstanding = epoch.run.submit(command);
   }
 
-  /** The replicas that share their turns with this one. So each side of a partition has turns of its own. */
+  /** The reachable replicas, which take turns to write with this one. Each side of a partition has its own turns. */
   #reachableReplicas({ run, ranAt, begunAt }: WriterEpoch): readonly ReplicaId[] {
     const { id, mesh } = this.#session;
     const isReachable = (other: ReplicaId): boolean =>

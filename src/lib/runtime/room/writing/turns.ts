@@ -1,4 +1,4 @@
-/** Who writes in a turn of the room, and what. Turns are numbered from 0. */
+/** Decides who writes, and which command, in each turn of a room's automatic writing. Turns are numbered from 0. */
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';

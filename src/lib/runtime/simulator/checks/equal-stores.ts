@@ -25,7 +25,7 @@ export class EqualStoresCheck {
   /** The number of requests at the last check, and the last time at which a request was new or unanswered. */
   #requests = 0;
   #quietSince: Ticks;
-  /** When the stores were last equal. A delayed write of a machine outside may make them differ again. */
+  /** When the stores were last equal. A delayed write from an unhealed machine may make them differ again. */
   #equalAt: Ticks = 0;
 
   constructor(simulation: Simulation, heal: Extract<ScriptStep, { type: 'heal' }>) {

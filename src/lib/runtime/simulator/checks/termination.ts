@@ -18,7 +18,7 @@ export class TerminationCheck {
   readonly #simulation: Simulation;
   readonly #core: readonly number[];
   readonly #random: SeededRandom;
-  /** The instance that all must decide: nobody had begun it at the healing. */
+  /** The instance that all healed replicas must decide. No replica had begun it when the faults ended. */
   readonly #target: number;
   /** The highest phase at the healing. The faults may have caused any number of phases. */
   readonly #phasesBefore: number;

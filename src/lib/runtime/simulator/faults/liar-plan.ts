@@ -9,7 +9,7 @@ import { SeededRandom } from '../random.ts';
 
 export interface LiarPlan {
   readonly liars: readonly number[];
-  /** In order of time. */
+  /** The steps that turn machines into liars, sorted by time. */
   readonly turns: readonly ScriptStep[];
 }
 

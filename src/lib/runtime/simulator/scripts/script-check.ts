@@ -27,7 +27,7 @@ export type ScriptParseResult =
 
 const tooManySteps = `it has more than ${formatThousands(budget.stepsMax)} steps.`;
 
-/** Fits a script that continues a saved run of any version. */
+/** Matches any script that continues a saved run, whatever the version of that run's format. */
 const withPastSchema = v.object({
   world: v.object({ past: v.object({ version: v.optional(v.unknown()) }) }),
 });

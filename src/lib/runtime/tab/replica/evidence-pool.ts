@@ -41,7 +41,7 @@ export class EvidencePool {
     const { epoch } = options;
     this.#rules = rules;
     this.#options = options;
-    // The watch only sees verified statements, including nested ones, so they need no new check.
+    // Skip signature checks: the evidence watch gets only statements that are verified, including nested ones.
     const noChecks = { isSigned: () => true, falseShares: () => [] };
     const { voters, switches } = epoch;
     this.#verification = { domain: signingDomainOf(epoch), voters, switches, ...noChecks };

@@ -148,7 +148,7 @@ function signedPartOf(
       ...(subject && { subject: { act: subject.act, about: shortPlaceOf(subject) } }),
     };
   } catch {
-    // A protocol can only describe statements that pass its schema.
+    // Omit the subject: a liar's statement may not match the schema, and then the protocol cannot describe it.
     return { isSigned: true };
   }
 }

@@ -18,7 +18,7 @@ export class Poller {
     this.#task = task;
   }
 
-  /** There may be work: the task runs within `everyMs`. */
+  /** Signals that there may be new work, so that the task runs within `everyMs`. */
   wake(): void {
     if (this.#isResting) this.#plan(0);
   }

@@ -30,16 +30,16 @@ export type RecordedLine =
       readonly effects: readonly Effect<unknown, unknown>[];
       /** The vector clock after the step. */
       clock?: readonly number[];
-      /** The step that sent the message which it received. */
+      /** The sender's step that produced the message received in this step. */
       sentIn?: ReplicaStepId;
-      /** How long each timer that it set runs, in order. */
+      /** The duration of each timer that this step set, in order. */
       ticks?: readonly Ticks[];
     }
   /** From now on the replica lies in these ways; empty: it is honest again. */
   | { readonly type: 'lies'; readonly at: number; readonly behaviours: readonly Behaviour[] }
   /** The device settings changed. Only screens need this line: the recorded events already reflect the change. */
   | { readonly type: 'device'; readonly device: DeviceSettings }
-  /** A lie reads the disk during the next step. */
+  /** The disk's contents, recorded because a Byzantine behaviour reads them in the next step. */
   | { readonly type: 'disk'; readonly at: number; readonly records: DurableState };
 
 /** A replica that records this many characters in the current or previous second records only checksums of effects. */

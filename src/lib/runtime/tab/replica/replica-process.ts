@@ -96,7 +96,7 @@ export interface InspectedReplica {
   readonly id: MemberId;
   readonly cluster: string;
   readonly summary: ReplicaSummary;
-  /** As `Service.executedAt`. The summary's `commitIndex` counts slots or blocks in some protocols. */
+  /** The value of `Service.executedAt`. It can differ from `commitIndex`, which may count slots or blocks. */
   readonly executedAt: number;
   /** The value of `key` in its store; `null` if there is none. */
   readonly read: (key: string) => string | null;

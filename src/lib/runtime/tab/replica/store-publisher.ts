@@ -45,13 +45,13 @@ export class StorePublisher {
   }
 
   add({ cause, effects }: TraceEvent<unknown, unknown>): void {
-    // Without a log, no effect says that the store was read from the disk.
+    // Treat every start as a change: in a protocol without a log, no effect signals that the store was loaded.
     this.#isNew ||= cause.type === 'start';
     for (const effect of effects) {
       if (effect.type === 'take') this.#noteTaken(effect.command, effect.writer);
       if (effect.type !== 'apply' && effect.type !== 'restore') continue;
       this.#isNew = true;
-      // A snapshot may have replaced any value.
+      // Forget all writers, because the restored snapshot may have replaced any value.
       if (effect.type === 'restore')
         for (const history of this.#written.values()) history.writer = null;
       if (effect.type === 'restore') continue;

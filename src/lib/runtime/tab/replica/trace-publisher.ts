@@ -138,7 +138,7 @@ export class TracePublisher<M, S, N> {
       return [];
     };
     this.#notable = fit(this.#notable);
-    // An event that is too large for any batch would block all later ones.
+    // Drop an event that is too large for any batch, or it would block all later ones.
     if (this.#notable.length > 0 && shown.length === 0) this.#notable.shift();
     // If notable events are left over, they must come before any later event.
     if (this.#notable.length === 0) fit(this.#routine.reverse());

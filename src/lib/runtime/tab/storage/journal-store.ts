@@ -87,7 +87,7 @@ export function compactJournalIfLong(
   const records = read.next - read.base;
   if (records <= recordsBeforeCompaction) return Promise.resolve(read);
   const bodies = compactedJournalBodies(read.durable);
-  // A state that needs this many records would be rewritten at every start, for no gain.
+  // Compact only if that halves the journal. Otherwise a large state would be rewritten at every start.
   if (bodies.length > records / 2) return Promise.resolve(read);
   const base = read.next;
   const refill = (journal: IDBObjectStore): void => {

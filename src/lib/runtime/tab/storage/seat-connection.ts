@@ -30,7 +30,7 @@ export class SeatConnection {
   #db: SeatDb;
   readonly #open: () => Promise<OpenDbOutcome>;
   readonly #gone: (why: string) => void;
-  /** Whether it was closed on purpose, or its database is gone. */
+  /** Whether the connection was closed on purpose, or its database is gone. */
   #isOver = false;
   #reopening: Promise<boolean> | null = null;
 

@@ -19,7 +19,7 @@ export class SiteAddress {
   /** Called after {@link url} has changed. */
   onChange: () => void = () => undefined;
   readonly #platform: PagePlatform;
-  /** The address that guests may have scanned. */
+  /** The last announced address, which guests may have scanned as a QR code. */
   #announced = $state.raw<LanAddress | null>(null);
   #isFollowing = false;
 

@@ -6,7 +6,7 @@
   /** A short notice below a cluster's status sentence, with at most one button. */
   interface Props {
     readonly text: string;
-    /** Its name for a screen reader. */
+    /** The note's accessible name, for screen readers. */
     readonly label: string;
     readonly icon: IconName;
     readonly tone: 'ok' | 'unknown' | 'fail';

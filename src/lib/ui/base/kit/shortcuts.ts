@@ -72,7 +72,7 @@ export function keyAction(press: KeyPress, target: unknown): KeyAction | null {
 /** The action of `press` on the time bar; `null` where the focused element needs the key itself. */
 export function timeBarAction(press: KeyPress, target: object): TimeBarAction | null {
   if (press.ctrlKey || press.metaKey || press.altKey) return null;
-  // The document itself has no `matches`.
+  // The target may be the document, which has no `matches` method.
   const is = (selector: string): boolean =>
     (target as Partial<Element>).matches?.(selector) ?? false;
   const isTaken =

@@ -8,7 +8,7 @@
 
   /** The frame of every page that is not a tool or a room: the header, one width, a title and the footer. */
   interface Props {
-    /** For the browser's tab, and for the heading. */
+    /** The page's title, shown in the browser's tab and as the heading. */
     readonly title: string;
     /** The link of the header that this page belongs to. */
     readonly section?: SiteSection;

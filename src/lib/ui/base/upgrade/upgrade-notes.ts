@@ -13,7 +13,7 @@ export interface RoomVersionStatus {
 export interface UpgradeState {
   readonly site: SiteVersion;
   readonly isPartMissing: boolean;
-  /** `null` outside a room. */
+  /** This tab's role and version status in its room; `null` outside a room. */
   readonly roomStatus: RoomVersionStatus | null;
 }
 

@@ -5,7 +5,7 @@ export interface ReadmeRule {
   /** The rule's id, such as `R4`. */
   readonly id: string;
   readonly text: string;
-  /** The first function that applies it; empty if the table names none. */
+  /** The name of the first function that implements the rule; empty if the table names none. */
   readonly code: string;
 }
 

@@ -12,7 +12,7 @@ import { mayTakePart, type Reach } from './reach.ts';
 
 export type ClusterPicture = Pick<StagePicture, 'header' | 'seats'>;
 
-/** The part of a picture that claims follow from. */
+/** The parts of a cluster's picture from which the headline's claims are derived. */
 interface ClaimBasis {
   readonly header: Pick<ClusterPicture['header'], 'protocol' | 'switches' | 'quorum'>;
   readonly seats: readonly SeatView[];

@@ -166,7 +166,7 @@ export function noQuorumLine(situation: Situation): HeadlineLine | null {
   const away = voters.filter((seat) => whyAway(situation, seat));
   const left = voters.length - away.length;
   if (left >= picture.header.quorum && !isStalled(situation)) return null;
-  // Without quorums, replicas that are cut off go on by themselves.
+  // Say nothing if some replicas can still commit, as isolated replicas can in a protocol without quorums.
   if (situation.claims.canCommit.length > 0) return null;
   const need = needSentence(situation);
   const causes = absenceSentences(situation, away).slice(0, 2);

@@ -60,7 +60,7 @@ export function disagreementsIn({ seats, header }: ClusterPicture): readonly Ent
   for (const seat of seats) {
     const { log = [], commitIndex = 0, snapshotIndex = 0 } = seat.summary ?? {};
     for (const entry of log) {
-      // A snapshot may have replaced what the replica had accepted.
+      // Compare only committed entries after the snapshot, which may have replaced what the replica had accepted.
       if (entry.index > commitIndex || entry.index <= snapshotIndex) continue;
       const first = seen.get(entry.index);
       if (!first) seen.set(entry.index, { seat, entry });

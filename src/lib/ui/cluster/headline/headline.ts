@@ -100,7 +100,7 @@ function clusterLine(situation: Situation): HeadlineLine {
 /** The headline while the room is frozen or the cluster is being changed. It also gives the cluster's status. */
 function roomLine(situation: Situation, ofCluster: HeadlineLine): HeadlineLine | null {
   const { picture, isPublic } = situation;
-  // A wall speaks to the audience, also on a facilitator's laptop.
+  // A wall is read by the audience, so use the guests' wording even on a facilitator's laptop.
   const room =
     situation.room && isPublic ? { ...situation.room, facilitator: false } : situation.room;
   const standing = titleText(ofCluster);

@@ -125,7 +125,7 @@ function formerLeaderOf(past: Past, leader: SeatView | undefined, { absences }: 
     const former = leadersIn(picture).find(({ id }) => id !== leader?.id);
     if (former) return seats.find(({ id }) => id === former.id);
   }
-  // A replica that is away still shows its last role.
+  // With no current leader, look for an absent replica whose last reported role was leader.
   return leader ? undefined : seats.find((s) => absences.has(s.id) && s.summary?.role === 'leader');
 }
 

@@ -54,7 +54,7 @@ export interface FaultBudgetView {
 }
 
 export interface LieMessageView {
-  /** Names of its receivers, or of its sender. */
+  /** The names of the message's receivers, or of its sender if it is an incoming message. */
   readonly with: string;
   readonly message: string;
 }
@@ -63,7 +63,7 @@ export interface LieMessageView {
 export interface LieView {
   readonly number: number;
   readonly what: string;
-  /** What the protocol would have sent or answered. */
+  /** The messages and replies that an honest replica would have sent. */
   readonly instead: readonly LieMessageView[];
   readonly sent: readonly LieMessageView[];
   /** The incoming messages that the lie changed or ignored. */
@@ -73,11 +73,11 @@ export interface LieView {
 
 /** This tab's replica, which its owner can make lie. */
 export interface LiarView {
-  /** Why it cannot lie, in words; `null` if it can. */
+  /** The reason why the replica cannot lie, as display text; `null` if it can. */
   readonly refusedBecause: string | null;
   readonly name: string;
   readonly lying: readonly Behaviour[];
-  /** Whether others are told that it lies. A written lie is declared only after its first changed message. */
+  /** Whether the others are told that this replica lies. A custom lie is declared only once it changes a message. */
   readonly isDeclared: boolean;
   /** The last custom lie that the replica's owner wrote, even if it has ended. */
   readonly own: OwnLieReport | null;
@@ -100,10 +100,10 @@ export interface LiarView {
   readonly others: readonly {
     readonly place: number;
     readonly name: string;
-    /** It has declared that it lies too. */
+    /** Whether this other replica has also declared that it lies. */
     readonly lies: boolean;
     readonly leads: boolean;
-    /** It is down, or this screen has no news of it. */
+    /** Whether this other replica is down, or this screen has no recent report from it. */
     readonly isAway: boolean;
   }[];
   readonly n: number;

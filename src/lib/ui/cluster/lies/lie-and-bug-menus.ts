@@ -29,7 +29,7 @@ export interface LieMenuItem extends Omit<LieDescription, 'targetsHalf'> {
   readonly forecast: string;
   /** Whether evidence may convict the liar. */
   readonly isProvable: boolean;
-  /** Whether it goes to half of the others, unless the liar chooses its victims. */
+  /** Whether the lie targets half of the other replicas by default. The liar can choose other victims. */
   readonly targetsHalf: boolean;
 }
 

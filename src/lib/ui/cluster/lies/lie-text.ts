@@ -33,7 +33,7 @@ export function lieWaitText(lie: LieDescription, situation: LiarSituation): stri
   if (occasion === null) return null;
   const obstacle = obstacleText(lie, situation) ?? missingVictimText(lie, situation);
   if (obstacle) return obstacle;
-  // Some lies need only a proposal, and others a vote or a commit.
+  // Say "may need a quorum", because some lies need only a proposal, and others a vote or a commit.
   const hasQuorum = sideOf(situation).filter(isVotingNow).length >= situation.quorum;
   return hasQuorum ? occasion : `${occasion}, and may need a quorum`;
 }

@@ -7,7 +7,7 @@ import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts'
 import { proposalText } from '#ui/cluster/model/events/proposal-index.ts';
 import { colouredValueIn } from '#ui/cluster/model/value-labels.ts';
 
-/** One of the things that a liar said about one subject. */
+/** One version of what a liar said about a subject. An equivocating replica sends several. */
 export interface LieVersion {
   /** The version in words: `lunch = rice`, `no command`, `something else`. */
   readonly text: string;
@@ -83,7 +83,7 @@ export function provenVersionsOf({ statements, holders }: ConvictionView): reado
   return statements.map(({ kind, subject, value, colouredValue, receivers }, i) => {
     const to = subject?.act === 'proposal' ? receivers : holders;
     const other = statements.length > 1 ? statements[1 - i] : undefined;
-    // Two blocks without a command differ only in their digests.
+    // Two different statements may have the same label: blocks without a command differ only in their digests.
     const isRepeat = i > 0 && value === other?.value && kind === other.kind;
     if (value !== null && !isRepeat) {
       return { ...(colouredValue === null ? plain(value) : verbatim(value, colouredValue)), to };

@@ -14,7 +14,7 @@ export function momentOfProof(
   { moments }: StageHistory,
   { id, accused }: Pick<ConvictionView, 'id' | 'accused'>,
 ): number | null {
-  // An earlier epoch may have had the same conviction.
+  // Search only the latest epoch with this conviction, because an earlier epoch may have had the same one.
   const since = moments.filter(({ picture }) => picture.convictions.some((one) => one.id === id));
   const epoch = since.at(-1)?.picture.header.epoch;
   const all = since.filter(({ picture }) => picture.header.epoch === epoch);

@@ -82,7 +82,7 @@ export class MessageMeter {
       const isLate = decided > measuredDecisionsMin;
       this.#samples = [isLate ? { at, decided, totals } : { ...nothing, at }];
     }
-    // A decision may arrive before the counts of its messages.
+    // A new decision also counts as activity, because it may be reported before the counts of its messages.
     const isQuiet =
       decided === this.#now.decided &&
       this.#ofDecisions(totals) === this.#ofDecisions(this.#now.totals);

@@ -26,7 +26,7 @@ import type { SeatTrackers } from '#ui/cluster/model/seat-tracker.ts';
 export interface ViolationOperationView {
   readonly id: number;
   readonly who: string;
-  /** Its place on the time bar: the time of its answer, or of its call if it has no answer. */
+  /** The operation's position on the time bar: the time of its answer, or of its call if it has no answer. */
   readonly moment: number;
   readonly from: number;
   /** The time of the answer; `null` if there is none yet. */

@@ -47,7 +47,7 @@ export class ForkDetector {
   readonly #disputed = new Map<string, DigestPosition>();
   /** The disputed positions with new digests since the last check. Checks are frequent, so they skip the others. */
   readonly #changed = new Set<string>();
-  /** The argument of the last check; `null`: the next one must judge all disputed places. */
+  /** The value of `isUnsafe` at the last check; `null` forces the next check to examine all disputed positions. */
   #wasUnsafe: boolean | null = null;
   readonly #liars = new Set<ReplicaId>();
 

@@ -12,7 +12,7 @@ export interface InFlightMessage {
   readonly startedAt: number;
   /** How long the dot takes: the real flight time in a lecture, a visible minimum otherwise. */
   readonly durationMs: number;
-  /** It will not arrive, as far as this screen knows: a cut link or injected loss drops it half way. */
+  /** Whether this screen knows that a cut link or injected loss drops the message. Its dot then stops half way. */
   readonly lost?: boolean;
 }
 

@@ -14,12 +14,12 @@ export interface LobbyMember {
   readonly bot: string;
   /** Whether the member wants a seat when the cluster starts, rather than only watching. */
   readonly wantsSeat: boolean;
-  /** Members it is linked with, by its own report. */
+  /** The peers to which this member reports having a link. */
   readonly linkedWith: readonly MemberId[];
   /** The latest report on the member's device; `null` if none has arrived yet. */
   readonly device: DeviceReport | null;
   readonly link: LinkStatus | null;
-  /** Whether it has ever proved its key to this page. Until then it gets no seat. */
+  /** Whether the member has ever proved its key to this page. Until then it gets no seat. */
   readonly hasLinked: boolean;
 }
 

@@ -49,7 +49,7 @@ export class SeatTracker {
   waiting = 0;
   /** The `performance.now()` of the last update; `null` if none has arrived. */
   heardAt: number | null = null;
-  /** Messages sent before its last restart, as far as this screen knows. */
+  /** The counts of messages that the replica sent before its last restart, as far as this screen knows. */
   #sentBefore: MessageTotals = {};
   #sent: MessageTotals = {};
   /** When the replica sent its last trace batch, on this screen's clock. */

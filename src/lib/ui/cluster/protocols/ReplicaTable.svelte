@@ -61,7 +61,7 @@
 
 <style>
   table :global(:is(th, td)) {
-    /* Otherwise text for screen readers, which is positioned, would make the page larger. */
+    /* Contains the positioned screen-reader text, which would otherwise make the page larger. */
     position: relative;
     padding: 2px;
   }

@@ -8,7 +8,7 @@ import { formatShortList } from '#ui/base/kit/text/names.ts';
 export interface SummaryField {
   readonly label: string;
   readonly value: string;
-  /** The term or view that the value names; it is drawn in its colour. */
+  /** The term or view that this field refers to. The field is drawn in the colour of that term or view. */
   readonly era?: number;
 }
 

@@ -6,7 +6,7 @@ import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { filteredValueColour, type ValueLabel } from '#ui/cluster/model/value-labels.ts';
 
 export interface WallCell {
-  /** One or two words. */
+  /** The cell's text: one or two words. */
   readonly text: string;
   /** `open`: not final yet. `done`: final. `fault`: a lie or a loss. */
   readonly state: 'plain' | 'open' | 'done' | 'fault';

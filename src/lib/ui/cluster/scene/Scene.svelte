@@ -16,7 +16,7 @@
   interface Props {
     /** The scene, with the names of its seats filled in. */
     readonly scene: ClusterScene;
-    /** They draw the panels of `scene` that are not built in. */
+    /** The renderers for the panels of `scene` that come from features. */
     readonly featureUis?: FeaturePanelUis;
     /** Whether the scene has only half of a wall. If it has panels, it then omits its ring. */
     readonly isBrief?: boolean;

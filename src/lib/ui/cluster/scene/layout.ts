@@ -18,7 +18,7 @@ import type { Box, Point, Size } from '#ui/cluster/stage/ring/geometry.ts';
 /** `x` and `y` are in percent of a box that reaches from the centre of the highest circle to that of the lowest. */
 export interface PlacedSeat {
   readonly seat: SceneSeat;
-  /** Its index in the scene. */
+  /** The seat's index in the scene. */
   readonly place: number;
   readonly x: number;
   readonly y: number;

@@ -63,7 +63,7 @@ export function sceneAsSeenBy(scene: ClusterScene, own: SceneSeat): ClusterScene
   };
 }
 
-/** A replica cannot tell that its own entry is wrong. */
+/** Removes a cell's `isWrong` mark, because a replica cannot know that its own entry is wrong. */
 const asBelieved = ({ isWrong: _isWrong, ...cell }: SceneCell): SceneCell => cell;
 
 function ownColumnOf(panel: ScenePanel, place: number): ScenePanel | [] {

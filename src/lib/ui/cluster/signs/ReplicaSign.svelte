@@ -13,7 +13,7 @@
    * (proportions.ts). No text is smaller than `--text-min`. It is hidden from screen readers.
    */
   interface Props extends ReplicaLook {
-    /** A CSS length. Children can read it as `--r`. */
+    /** The radius of the replica's circle, as a CSS length. Children can read it as `--r`. */
     readonly radius: string;
     /** The middle of the crown, in px from the centre, if there is no room for it on top. */
     readonly crownAt?: { readonly x: number; readonly y: number } | undefined;

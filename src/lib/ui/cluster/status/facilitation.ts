@@ -9,10 +9,10 @@ import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 
 /** All facilitators of a room are gone. */
 export interface FacilitatorAbsenceView {
-  /** Their names, as far as this tab knows them. */
+  /** The names of the absent facilitators, as far as this tab knows them. */
   readonly names: readonly string[];
   readonly goneMs: number;
-  /** Whether they have been gone for so long that a freeze has ended. */
+  /** Whether the facilitators have been gone for so long that the room counts as abandoned, which ends a freeze. */
   readonly isAbandoned: boolean;
   /** Whether the absent facilitators hosted bots, and whether they left the room frozen. */
   readonly hadBots: boolean;
@@ -118,7 +118,7 @@ export function facilitationOf({
       name: memberNameTag(one.from),
     })),
     absence: own,
-    // While the room is split, nobody changes a cluster by hand.
+    // Do not report missing bots while the room is split into groups: nobody can change a cluster manually then.
     goneBots: own || group || session.roomConfig?.split ? null : goneBotsOf({ session, bots }),
     isBetweenEpochs: end !== null && clock.now() - end.receivedAt >= shownAfterMs,
     frozenUntil: freeze.until,

@@ -32,7 +32,7 @@ function describeLinks(session: ScreenSession): string {
     : 'Without it, this device cannot link to another.';
 }
 
-/** No link runs through a PeerServer, and the tabs of one browser do not need it at all. */
+/** Adds the effect of losing a PeerServer to the status. Only new links to other devices need that server. */
 function withPeerServerLoss(
   signaling: SignalingView,
   { run, members }: ScreenSession,

@@ -6,7 +6,7 @@
   const { timeTravel }: { readonly timeTravel: TimeTravel } = $props();
 
   function onkeydown(event: KeyboardEvent) {
-    // A picture may use the arrow keys itself.
+    // Ignore keys that are already handled: a diagram may use the arrow keys itself.
     if (event.defaultPrevented) return;
     const action = timeBarAction(event, event.target ?? document);
     if (action === null || (action === 'live' && timeTravel.picture === null)) return;

@@ -52,7 +52,7 @@
   let loaded = $state.raw<{ by: typeof load; part: ProtocolWallModule } | null>(null);
   $effect(() => {
     const by = load;
-    // If it does not load, the wall shows the logs.
+    // Ignore a failure to load the protocol's wall module: the wall then shows the logs.
     by?.().then(
       (part) => (loaded = { by, part }),
       () => undefined,

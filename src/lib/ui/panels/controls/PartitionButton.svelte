@@ -16,7 +16,7 @@
   const { seats, quorum, partition, onPartition }: Props = $props();
 
   function onclick({ detail: clicks }: MouseEvent) {
-    // The second half of a double click would undo the first.
+    // Ignore the second click of a double click, which would undo the first.
     if (clicks < 2) onPartition(partition ? null : suggestedPartition(seats, quorum));
   }
 </script>

@@ -12,12 +12,12 @@
     readonly onPress: () => void;
   }
   const { button, isOpen, disabled = false, onPress }: Props = $props();
-  // Plain values, so that the button is updated only when one of them changes.
+  // Derive primitive values, so that the button is updated only when one of them changes.
   const { control, label, icon, isOpposite } = $derived(button);
   const opens = $derived(button.press.type === 'open');
 </script>
 
-<!-- The second click of a double click would undo the first. -->
+<!-- Ignore the second click of a double click, which would undo the first. -->
 <button
   type="button"
   data-control={control}

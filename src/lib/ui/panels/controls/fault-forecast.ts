@@ -33,7 +33,7 @@ export interface OutageRemainder {
   readonly canCommit: boolean;
   /** Whether rounds end by the clock, with or without a quorum. */
   readonly isSynchronous: boolean;
-  /** Whether only one replica gives inputs, and it is this one or is down. */
+  /** Whether the protocol takes inputs from only one replica, and that replica is this one or is already down. */
   readonly lacksCommander: boolean;
   /** The other side with the most voters that take part; `null` without a partition. */
   readonly farSide: { readonly name: string; readonly present: number } | null;

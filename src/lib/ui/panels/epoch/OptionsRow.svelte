@@ -17,7 +17,7 @@
     /** The screen's own options, and the titles of those that are on. */
     readonly children?: Snippet;
     readonly alsoOn: readonly string[];
-    /** For guests: shows only what was chosen. */
+    /** Makes the row read-only, for guests: it shows only the selected options. */
     readonly fixed?: boolean;
   }
   const {

@@ -8,7 +8,7 @@
     /** The names of the switches that are on. */
     readonly chosen: readonly string[];
     readonly onToggle: (name: string, on: boolean) => void;
-    /** For guests: shows only what was chosen. */
+    /** Makes the picker read-only, for guests: it shows only the switches that are on. */
     readonly fixed?: boolean;
   }
   const { protocol, chosen, onToggle, fixed = false }: Props = $props();

@@ -15,7 +15,7 @@
     readonly onChoose: (profile: PaceChoice) => void;
     /** The profile measured between the devices; `null` if nothing was measured. */
     readonly measured?: PaceChoice | null;
-    /** For guests: shows only what was chosen. */
+    /** Makes the row read-only, for guests: it shows only the selected profile. */
     readonly fixed?: boolean;
   }
   const { protocol, seats, chosen, onChoose, measured = null, fixed = false }: Props = $props();

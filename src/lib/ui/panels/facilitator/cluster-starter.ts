@@ -110,7 +110,7 @@ export class ClusterStarter {
   /** Starts an epoch without the removed members. Adds only as many bots as are needed to tolerate a fault. */
   async dropRemovedSeats(): Promise<void> {
     const { session } = this.#handle;
-    // A change that is under way may have chosen its seats before the removal.
+    // Wait for any running cluster change, which may have chosen its seats before the member was removed.
     while (this.#work) await this.#work;
     const state = stateAfterRemoval(session);
     const rules = plannedRules(session);

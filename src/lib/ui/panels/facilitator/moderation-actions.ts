@@ -18,7 +18,7 @@ export interface ReturningMemberView extends ReturningMember {
   /** The display name of `id`. `nameBefore` is the display name of `was`. */
   readonly name: string;
   readonly nameBefore: string;
-  /** Whether the first device is connected. */
+  /** Whether the person's previous device is still connected. */
   readonly isStillHere: boolean;
 }
 

@@ -35,7 +35,7 @@
     const step = radioGroupStep(event);
     const next = step === null ? { Home: 0, End: count - 1 }[event.key] : index + step;
     if (next === undefined) return;
-    // The time bar listens to the same keys.
+    // Stop the event here, because the time bar uses the same keys.
     event.stopPropagation();
     event.preventDefault();
     inspector.open(inspectorTabs[(next + count) % count]);

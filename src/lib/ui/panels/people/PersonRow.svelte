@@ -118,7 +118,7 @@
   }
 
   @media (--narrow) {
-    /* Three buttons leave no room for a name beside them. */
+    /* On a narrow screen, give the name its own row: three buttons leave no room beside them. */
     li:has(.buttons > :nth-child(2)) > div {
       grid-column: 1 / -1;
     }

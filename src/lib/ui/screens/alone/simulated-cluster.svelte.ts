@@ -176,7 +176,7 @@ export class SimulatedCluster {
       const timeline = await this.timelineOf(branch);
       if (branch.epoch !== this.branch.epoch) this.machine = 0;
       this.#show(branch, timeline);
-      // A stop or a branch has its own buttons, so the time bar does not open for it.
+      // Keep the time bar closed if it was closed: stops and branches have their own buttons.
       const { isBarOpen } = this.timeTravel;
       this.timeTravel.show(at);
       if (!isBarOpen) this.timeTravel.closeBar();
@@ -199,7 +199,7 @@ export class SimulatedCluster {
         one.epoch === branch.epoch ? { ...one, script: { ...one.script, bug } } : one,
       );
       this.#show(branch, timeline);
-      // With other rules, the last step by hand may take longer.
+      // If the cluster is frozen, show the end of the last manual step, which may take longer under the new rules.
       this.timeTravel.show(
         frame.isFrozen ? Math.max(position, timeline.frameAt(next - 1).at) : position,
       );

@@ -50,7 +50,7 @@ export interface ReplicaFrame extends ReplicaSettings {
   readonly unstored: UnstoredWrites | null;
   readonly hasLostWrites: boolean;
   readonly lying: readonly Behaviour[];
-  /** Its latest lies, oldest first. */
+  /** The replica's latest lies, oldest first. */
   readonly lies: readonly NumberedLie[];
   /** The first report of each lie in `lying` that the replica has actually told. */
   readonly firstLies: readonly NumberedLie[];
@@ -60,7 +60,7 @@ export interface ReplicaFrame extends ReplicaSettings {
 
 export interface TimelineFrame {
   readonly at: Ticks;
-  /** Its cause, as a sentence: `S2 gets RequestVote from S1`. */
+  /** The event that caused this frame, as a sentence: `S2 gets RequestVote from S1`. */
   readonly cause: string;
   /** The state of each replica, indexed by machine number. */
   readonly replicas: readonly ReplicaFrame[];

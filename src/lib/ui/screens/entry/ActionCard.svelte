@@ -9,7 +9,7 @@
     readonly icon: IconName;
     readonly title: string;
     readonly text?: string;
-    /** For links to this card. */
+    /** The card's element id, so that links can point to it. */
     readonly id?: string;
     readonly children: Snippet;
   }

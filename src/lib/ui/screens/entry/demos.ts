@@ -6,7 +6,7 @@ import type { ClusterSketchData } from '#ui/base/kit/graphics/cluster-sketch.ts'
 export interface Demo {
   readonly protocol: RoomProtocolName;
   readonly title: string;
-  /** How it works, and what to try. */
+  /** Two sentences for the demo's card: how the protocol works, and what to try. */
   readonly sentences: readonly [string, string];
   /** The demo's picture. Its `seats` is the size of the smallest cluster that tolerates a fault. */
   readonly sketch: ClusterSketchData;

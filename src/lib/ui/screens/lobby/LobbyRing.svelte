@@ -14,7 +14,7 @@
   const { places }: { readonly places: readonly LobbyPlace[] } = $props();
   /** The smallest font size, in px. */
   const em = 12;
-  /** With more seats, the links that are still to come would hide the others. */
+  /** Links that are not up yet are drawn only up to this many seats. With more, they would hide the working links. */
   const plannedLinksSeatsMax = 8;
   let [width, height] = $state([0, 0]);
 

@@ -100,7 +100,7 @@ export class ActivityController<
       .load(() => ui.load())
       .then(
         (open) => {
-          // The config may have changed meanwhile.
+          // Read the config again, because it may have changed while the code was loading.
           if (this.config !== null) this.instance ??= open(this, this.config);
         },
         () => (this.hasFailed = true),

@@ -107,7 +107,7 @@ async function progressAt(
   const all = incarnations.map((incarnation) => ({ incarnation, taken: 0, soon: 0 }));
   for (const { incarnation, at } of inCausalOrder(incarnations)) {
     const one = all[incarnation] as Progress;
-    // A replica that starts again counts its steps anew, so its messages would look like earlier ones.
+    // Stop at a later restart: the replica numbers its steps anew, so its messages would look like earlier ones.
     const isRestart = one.soon === 0 && one.incarnation.isLater;
     if (at > moment + flightMsMax || (at > moment && isRestart)) break;
     one.soon++;

@@ -61,7 +61,7 @@ export function playbackPicture(genesis: Genesis, state: PlaybackState): StagePi
 function majorityMembership({ roster }: Genesis, { seats }: ClusterTracker): Membership {
   const membership = new Membership(roster.map(({ id }) => id));
   const known = seats.all().flatMap(({ summary }) => summary?.configuration ?? []);
-  // The roster wins a tie, so one recording against another changes nothing.
+  // Use the configuration that most recordings report. The epoch's initial roster wins a tie.
   const votes = new Map([[JSON.stringify(membership.latest.configuration), 0]]);
   for (const { voters, votersOld, learners } of known) {
     const key = JSON.stringify({ voters, votersOld, learners });

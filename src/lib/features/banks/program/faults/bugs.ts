@@ -8,7 +8,7 @@ export interface BankBug {
   /** The id of the invariant that this bug violates. */
   readonly breaks: string;
   readonly rules: BankRules;
-  /** Set if the rules are sound, but the clocks are off by this many ε. */
+  /** The clock skew, in multiples of the uncertainty ε. Set for a bug in the clocks rather than in the rules. */
   readonly skew?: number;
 }
 

@@ -11,7 +11,7 @@ export type RaftMessageOf<Type> = Extract<OwnMessage, { type: Type }>;
 /** The state of a replica that the checks can observe between two calls. */
 export interface ReplicaObservation extends FileStatus {
   readonly log: readonly OwnEntry[];
-  /** The last index that it has committed since its start. */
+  /** The last index that the replica has committed since it last started. */
   readonly committed: number;
 }
 

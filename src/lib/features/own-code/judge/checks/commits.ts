@@ -19,7 +19,7 @@ export class CommitChecks {
   #known = new PerReplica(() => ({
     /** The highest index that the replica has proof for. It may commit up to here at any time, even after a crash. */
     proven: 0,
-    /** The highest `leaderCommit` that it has received. */
+    /** The highest `leaderCommit` that the replica has received. */
     leaderCommitMax: 0,
     /** By follower: the highest index that it has confirmed in the current term. */
     confirmed: [] as number[],

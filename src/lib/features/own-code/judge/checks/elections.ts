@@ -22,7 +22,7 @@ import { hasIgnoredVoteRequest } from './terms.ts';
 const emptyBallot = (term: number) => ({
   term,
   votedFor: null as number | null,
-  /** The other replicas whose vote has reached it. */
+  /** The other replicas whose votes this replica has received. */
   voters: new Set<number>(),
   /** The replica has started an election, and has not yet won, crashed, given up, or got a leader's Append. */
   isStanding: false,

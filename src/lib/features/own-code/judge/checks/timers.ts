@@ -67,9 +67,9 @@ export class TimerChecks {
     choiceAt: 0,
     /** The last time at which the replica was the leader, or got an Append from its leader. */
     leaderAt: -Infinity,
-    /** The last term in which it granted its vote. */
+    /** The last term in which the replica granted its vote. */
     votedIn: 0,
-    /** How long it waited between two of its elections. */
+    /** The times that the replica waited between its consecutive elections. */
     timeouts: [] as number[],
     /** The replica has handled a RequestVote right after an Append, so it does not ignore candidates as §6 allows. */
     answersCandidates: false,

@@ -26,7 +26,7 @@ const largeCommandCharacters = 2 * limits.valueCharactersMax;
 const referenceSize = 2;
 /** The limits of a small run. A run with more replicas or commands, or with a slower pace, counts as large. */
 const smallRun = { replicasMax: 5, commandsMax: 500 } as const;
-/** The calls that a large run may take. */
+/** The budget of a large run, in calls of the file: a base, plus an amount per replica and per command. */
 const largeRunCalls = { base: 3_000, perReplica: 250, perCommand: 3 } as const;
 
 /** The messages that a large run may send. One call can send to 30 replicas, so the calls alone do not bound its time. */
@@ -54,7 +54,7 @@ export interface PostedMessage {
   readonly from: number;
   readonly to: number;
   readonly message: OwnMessage;
-  /** The index of the run's step that sent it; -1 for the start. */
+  /** The index of the run's step that sent this message; -1 for the start. */
   readonly step: number;
   arrivals: number;
 }

@@ -30,7 +30,7 @@ export class HealedCluster {
   #flightMs: number;
   /** The number of messages in `cluster.posted` that have already been scheduled for delivery or dropped. */
   #launched: number;
-  /** By replica: the term of the last Append that it got since the healing. */
+  /** For each replica, the term of the last Append that it received since the network healed. */
   readonly #lastAppendTerm: number[] = [];
   /** Each combination of follower, term and `prevLogIndex` that a leader has tried. A new one counts as progress. */
   readonly #probes = new Set<string>();

@@ -181,7 +181,7 @@ export class JudgedRunPlayer {
     return null;
   }
 
-  /** @returns whether all of `ms` has passed, and the replica has neither sent anything nor changed its role */
+  /** Lets time pass at a replica. Returns whether all of `ms` passed without it sending anything or changing its role. */
   #wait(id: number, ms: number): boolean {
     const { cluster } = this;
     const replica = cluster.replica(id);

@@ -7,7 +7,7 @@ import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 
 /** The most sandbox snapshots that the cache keeps. Each takes about 300 KB, and at most 1.2 MB. */
 const snapshotsMax = 64;
-/** An incarnation that ends after so many calls in the sandbox leaves a snapshot, since to repeat them would cost more. */
+/** An incarnation that ends after this many sandbox calls saves a snapshot, which is cheaper than repeating them. */
 const callsWorthSaving = 4;
 
 /** The state of an incarnation after some calls. */
@@ -30,7 +30,7 @@ export class CallCache {
     this.#onSandboxCall = onSandboxCall;
   }
 
-  /** The same file. But its incarnations can always be saved, also after their end, and that costs nothing. */
+  /** Wraps `open` with the cache. A cached incarnation can be saved at no cost at any time, even after it has ended. */
   wrap(open: OpenFile): OpenFile {
     const starts = new Map<string, IncarnationNode>();
     return (setting) => {

@@ -100,7 +100,7 @@ class ContinuationSearch {
     return Math.min(1, this.#used / this.#options.budget);
   }
 
-  /** @returns whether it has tried all continuations of up to `depth` moves, and none has failed */
+  /** Searches from one state. Returns whether all continuations of up to `depth` moves were tried and none failed. */
   from({ run: { steps, ...setting }, replica }: StartState, depth: number): boolean {
     if (this.#isOver()) return false;
     const { stage } = this.#options;

@@ -7,7 +7,7 @@ import {
 } from './schedule-builder.ts';
 import { electUnanimously } from './prepared-elections.ts';
 
-/** More entries than most files send at once. */
+/** A number of entries that is larger than the batch size of most students' files. */
 const manyEntries = 70;
 
 /**
@@ -126,7 +126,7 @@ function diverge(run: ScheduleBuilder, shared: number, own: number): void {
   run.wait(2);
 }
 
-/** The repair begins with an Append that fits and ends before the conflict, and has a higher `leaderCommit`. */
+/** Log repair begins with an Append that matches, ends before the conflict, and has a higher `leaderCommit`. */
 const repairInPieces = (shared: number) => (run: ScheduleBuilder) => {
   diverge(run, shared, 3);
   run.replicateInPieces(2, 1);

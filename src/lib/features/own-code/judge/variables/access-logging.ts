@@ -24,13 +24,13 @@ export interface ExpressionSite {
   /** The syntactic role of the expression. A `result` is the return value of a function. */
   readonly kind: 'statement' | 'condition' | 'loop' | 'result' | 'field';
   readonly line: number;
-  /** The key of a `field`. */
+  /** The field's key, if the expression is the value of an object's field. */
   readonly key: string | null;
   /** Whether the expression is a single identifier, which only passes on a value that was computed elsewhere. */
   readonly isName: boolean;
-  /** All names of variables, functions and fields in its text. */
+  /** The names of all variables, functions and fields that occur in the expression. */
   readonly words: ReadonlySet<string>;
-  /** The nearest condition or loop of its function that decides whether it runs. */
+  /** The nearest condition or loop in the same function that decides whether the expression runs. */
   readonly guard: ExpressionSite | null;
   /** The function that contains the expression, or the program if it is at the top level. */
   readonly owner: AnyNode;

@@ -187,7 +187,7 @@ class DecisionSearch {
     const comparing = (action ? candidates : handler).find(({ site }) =>
       compares.some((word) => site.words.has(word)),
     );
-    // The arguments of `commit` are the commit index, which the picture has too.
+    // The arguments of `commit` hold the commit index, which the run's picture already shows.
     if (action?.site.words.has('commit')) for (const name of action.reads) this.#drawn.add(name);
     const isCondition = ({ site }: Evaluation) => site.kind === 'condition' && !site.isName;
     const usesHidden = (one: Evaluation): boolean => {

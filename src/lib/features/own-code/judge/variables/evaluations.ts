@@ -6,7 +6,7 @@ import type { Binding } from './scopes.ts';
 /** One evaluation of an expression. */
 export interface Evaluation {
   readonly site: ExpressionSite;
-  /** The evaluation that contains it, or that called its function. */
+  /** The evaluation that contains this one, or that called this one's function. */
   readonly parent: Evaluation | null;
   readonly guard: Evaluation | null;
   /** The variables that the evaluation read, under their names in a trace. */
@@ -16,7 +16,7 @@ export interface Evaluation {
   readonly parts: Evaluation[];
   /** The evaluations that assigned the local variables which this one read. */
   readonly inputs: Set<Evaluation>;
-  /** The evaluations of the same call that last wrote its `reads`. */
+  /** The evaluations in the same call that last wrote the variables in `reads`. */
   readonly writers: Set<Evaluation>;
 }
 

@@ -5,7 +5,7 @@ import { loggingGlobals } from './access-logging.ts';
 export const readingLimits = {
   variablesMax: 64,
   nameCharactersMax: 80,
-  /** Items of one list, set or map: one for each replica of the largest cluster. */
+  /** The most items read from one list, set or map: enough for one per replica of the largest cluster. */
   itemsMax: 32,
   /** A list longer than `itemsMax`, or a list of log entries, shows only this number of its last items. */
   endItems: 8,
@@ -22,7 +22,7 @@ export const readingLimits = {
 export const inspectionTexts = {
   /** The host sends this as a call, to get a reading of the variables. */
   read: '?read',
-  /** As the host's answer: the incarnation ends here, so the runtime must send its last reading. */
+  /** The host answers with this when the incarnation ends. The runtime must then send its last reading. */
   ending: '?ending',
   /** The prefix of the runtime's last reading, in a message to the host. */
   last: '?last',

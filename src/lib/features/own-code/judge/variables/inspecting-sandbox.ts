@@ -59,7 +59,7 @@ export class InspectedIncarnation implements FileIncarnation {
   readonly #incarnation: FileIncarnation;
   readonly #file: LoggingFile;
   readonly #onCall: (incarnation: InspectedIncarnation) => void;
-  /** Set once the incarnation has ended. It is empty if the runtime could not send one. */
+  /** The final reading of the variables, set when the incarnation ends. Empty if the runtime could not send one. */
   #lastReading: string | null = null;
 
   constructor(
@@ -124,7 +124,7 @@ export class InspectedIncarnation implements FileIncarnation {
   }
 }
 
-/** @param onCall hears which incarnation is called */
+/** Wraps `sandbox` so that its files' variables can be read. `onCall` gets each incarnation that is called. */
 export function inspectingSandbox(
   sandbox: Sandbox,
   onCall: (incarnation: InspectedIncarnation) => void,

@@ -31,7 +31,7 @@ const pauseMs = 400;
 
 export class JudgeController {
   outcome = $state.raw<JudgeState>({ type: 'none' });
-  /** The text that `outcome` is about. */
+  /** The source text that produced `outcome`. */
   source = $state('');
   /** The run that failed last, or that a link brought. */
   run = $state.raw<JudgedRun | null>(null);

@@ -20,7 +20,7 @@
      */
     readonly source: string;
     readonly onChange: (source: string) => void;
-    /** Its name for screen readers. */
+    /** The editor's name for screen readers. */
     readonly label: string;
     /** The text of a `.d.ts` with all that the file may use. With `null`, TypeScript does not read the file. */
     readonly declarations: string | null;
@@ -196,7 +196,7 @@
   }
 
   @media (--phone) {
-    /* Anything smaller makes an iPhone zoom in. */
+    /* With a smaller font, an iPhone zooms in when the editor gets the focus. */
     .text {
       font-size: 16px;
     }

@@ -21,7 +21,7 @@
   function onchange() {
     const [file] = chooser.files ?? [];
     if (file) onFile(file);
-    // So that the same file can be opened again, after a change in another editor.
+    // Reset the input, so that the same file can be opened again after a change in another editor.
     chooser.value = '';
   }
 </script>

@@ -12,7 +12,7 @@ const textEntries = {
 
 const earlierTextSchema = v.object({
   ...textEntries,
-  /** When another text took its place, in ms since 1970. */
+  /** The time at which this text was replaced, in ms since 1970. */
   until: v.number(),
 });
 export type DraftHistoryEntry = v.InferOutput<typeof earlierTextSchema>;

@@ -3,7 +3,7 @@ import { inputBudgets, formatThousands, OverBudgetError } from '#runtime/budget/
 import { downloadFile } from '#ui/base/kit/download.ts';
 
 export function downloadText(text: string, name: string): void {
-  // With a type for text, some browsers add `.txt` to the name.
+  // Use a binary MIME type: with a text type, some browsers add `.txt` to the name.
   downloadFile(new Blob([text], { type: 'application/octet-stream' }), name);
 }
 

@@ -1,4 +1,4 @@
-/** What a run says about a line of the file. */
+/** An annotation that a run adds to one line in the editor. */
 export interface LineMark {
   /** The line number, from 1. A mark beyond the end of the text is ignored. */
   readonly line: number;

@@ -21,7 +21,7 @@
    */
   interface Props {
     readonly files: RoomFiles;
-    /** What the seat runs. */
+    /** The file that this seat's replica runs. */
     readonly file: ChosenFile;
     readonly halt: { readonly why: string; readonly line?: number } | null;
     readonly isSeated: boolean;

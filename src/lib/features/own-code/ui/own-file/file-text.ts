@@ -1,4 +1,4 @@
-/** What a room says of students' files. */
+/** The texts about students' files on a room's screens. */
 import { judgeStageSchema } from '#features/own-code/judge/run-schema.ts';
 import { formatStageRange } from '#features/own-code/ui/code/course/given-stages.ts';
 import type { FileClaim } from '#runtime/room/files/messages.ts';
@@ -54,6 +54,6 @@ export function unpassedStagesWarning({ origin, passed }: ChosenFile): string {
   return `${why} It may take its seat, but it may break a rule.`;
 }
 
-/** `file` with the stages that its text has passed by now. A check may have passed since it was chosen. */
+/** Returns `file` with its passed stages brought up to date: it may have passed more since it was chosen. */
 export const fileAsChecked = (file: ChosenFile, draft: StudentDraft | null): ChosenFile =>
   draft && draft.source === file.source ? fileOfDraft(draft) : file;

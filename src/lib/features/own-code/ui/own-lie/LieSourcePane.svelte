@@ -18,7 +18,7 @@
   interface Props {
     readonly draft: CodeDraft;
     readonly cluster: LieTrialCluster;
-    /** For a link: a protocol's name, or a challenge's id. */
+    /** The protocol's name or the challenge's id that goes into a link to this lie. */
     readonly subject: string;
     readonly marks: readonly LineMark[];
     readonly onRun: () => void;

@@ -38,7 +38,7 @@
     readonly onTrialEnd?: (trialResult: LieTrialResult) => void;
     /** The main buttons, if *Try it* is not the main one. */
     readonly actions?: Snippet;
-    /** The task or the rules. It gets the trial of the present text, if there is one. */
+    /** Renders the task or the rules. It gets the trial result for the current text, if there is one. */
     readonly children: Snippet<[LieTrialResult | null]>;
   }
   const {

@@ -7,7 +7,7 @@ export interface LieFinding {
   readonly tone: 'ok' | 'unknown' | 'fail';
   readonly title: string;
   readonly text: string;
-  /** The moment in the trace, if it has one. */
+  /** The time of the finding in the trace, if it belongs to one moment. */
   readonly at?: number;
 }
 
@@ -38,7 +38,7 @@ function progressOf({ decided, decidedHonestly }: LieOutcome, what: string): Lie
   const text = `Honest replicas decided ${pluralize(decided, what)}. Without the lie: ${decidedHonestly}.`;
   if (decided === 0 && decidedHonestly > 0)
     return { tone: 'fail', title: 'The cluster stops', text };
-  // The end of the run may cut off one decision.
+  // Tolerate one missing decision, because the run may have ended just before it.
   if (decided < decidedHonestly - 1)
     return { tone: 'unknown', title: 'The cluster is slower', text };
   return { tone: 'ok', title: 'The cluster goes on', text };

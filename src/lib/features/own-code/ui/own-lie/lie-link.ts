@@ -17,7 +17,7 @@ const linkSchema = v.strictObject({
 
 export type LieLinkPayload = v.InferOutput<typeof linkSchema>;
 
-/** What the page opens with. */
+/** The initial settings of the page, parsed from its URL. */
 export interface LiePageParams {
   readonly subject: string;
   readonly cluster: LieTrialCluster;

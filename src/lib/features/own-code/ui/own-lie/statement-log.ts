@@ -23,7 +23,7 @@ interface ProposalRecord {
   /** `isSaid`: a liar's honest core has made this proposal. `isSent`: the code of a lie has sent it. */
   isSaid: boolean;
   isSent: boolean;
-  /** Its commands that an honest replica had already executed when a lie proposed it. */
+  /** The proposal's commands that an honest replica had already executed when a lie proposed them. */
   readonly oldCommands: Set<string>;
 }
 

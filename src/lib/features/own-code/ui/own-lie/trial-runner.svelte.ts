@@ -20,7 +20,7 @@ export interface LieTrialResult {
 
 export class LieTrialRunner {
   last = $state.raw<LieTrialResult | null>(null);
-  /** From 0 to 1; `null` while no trial runs. */
+  /** The progress of the running trial, from 0 to 1; `null` while no trial runs. */
   progress = $state<number | null>(null);
   #running: AbortController | null = null;
 

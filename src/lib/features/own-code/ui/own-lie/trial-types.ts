@@ -49,9 +49,9 @@ export interface AcceptedProposal {
   readonly place: string;
   /** Whether only the lie made this proposal, and the liar's honest core did not. */
   readonly isFalse: boolean;
-  /** Honest replicas have sent or passed on the votes of a quorum for it. */
+  /** Whether honest replicas have sent or forwarded a quorum of votes for this proposal. */
   readonly isCertified: boolean;
-  /** A lie has put a command into it that an honest replica had already executed. */
+  /** Whether a lie has put a command into this proposal that an honest replica had already executed. */
   readonly hasOldCommand: boolean;
 }
 

@@ -21,13 +21,13 @@ import type { Simulation } from '#runtime/simulator/simulation.ts';
 import type { ComparisonFault } from './faults.ts';
 import { simulatedMemberNames } from '#ui/screens/alone/scenarios.ts';
 
-/** Every message takes this long, and during the fault the client writes once in this time. */
+/** The delay of every message. During the fault, it is also the interval between the client's writes. */
 export const messageDelayTicks = 100;
 /** Just over one round trip. With commands at this interval, the messages for each can announce the previous commit. */
 const roundTicks = 2 * messageDelayTicks + 1;
 /** How long a run waits for an expected condition before it continues anyway. */
 const patienceTicks = 60_000;
-/** Where nobody leads, the attacker slows down each replica for this long. */
+/** Under a protocol without a leader, the attacker slows down each replica in turn for this long. */
 const turnTicks = 2_000;
 /** After this long, no message of an earlier command is on its way. */
 const quietTicks = 2_000;
@@ -72,7 +72,7 @@ export interface ProtocolMeasurements {
    * out.
    */
   readonly extra: MessageCountsByName;
-  /** The machines that led at the fault and at the end of the stop; -1: none. */
+  /** The leader's machine when the fault began, and when the longest commit gap ended; -1 for no leader. */
   readonly leaders: readonly [number, number];
   /** Whether every machine led during the stream, without any fault. */
   readonly takesTurns: boolean;
@@ -192,7 +192,7 @@ interface SentMessage {
   readonly name: string;
   /** The message's name plus its shape, so that a refusal or a nil vote counts as a separate kind. */
   readonly kind: string;
-  /** Whether its protocol counts it towards a decision. Heartbeats and forwarded requests are not. */
+  /** Whether the protocol counts this message towards a decision. Heartbeats and forwarded requests do not count. */
   readonly isForDecision: boolean;
 }
 
@@ -242,12 +242,12 @@ class ComparisonRun {
     return machines.map((_, i) => (leader + i) % machines.length);
   }
 
-  /** The client at that machine sends `command`. */
+  /** Makes the client on machine number `client` send `command`. */
   ask(client: number, command: Command): void {
     this.#act([{ type: 'request', client, command }]);
   }
 
-  /** The client at that machine writes a new key. */
+  /** Makes the client on machine number `client` write a new key. */
   write(client: number): void {
     this.ask(client, { op: 'put', key: `k${++this.#written}`, value: 'tea' });
   }

@@ -65,7 +65,7 @@ export function parseComparisonPath(path: string): ComparisonConfig {
 
 export interface LinkedMeasurement {
   readonly text: string;
-  /** Opens the run at the moment that shows the figure. */
+  /** A link that opens the run at the moment of this measurement. */
   readonly href: string | null;
 }
 
@@ -74,7 +74,7 @@ export interface ComparisonCell extends LinkedMeasurement {
   readonly amount?: number;
   /** Lines of detail below the value, such as the count of each message type. */
   readonly parts?: readonly string[];
-  /** The same figure in each of the runs. */
+  /** The same measurement in each of the runs. */
   readonly all?: readonly LinkedMeasurement[];
   readonly tone?: 'ok' | 'fail';
 }

@@ -8,7 +8,7 @@ import { messageDelayTicks } from './measure-protocol.ts';
 import { clusterSetup } from '#ui/screens/alone/scenarios.ts';
 import { medianCellOf, comparisonSeeds, type ComparisonCell } from './side-by-side.ts';
 
-/** A run that has not decided by then counts as undecided. */
+/** A run that has not decided after this long counts as undecided. */
 const patienceTicks = 60_000;
 
 export const singleDecisionProtocols = (nodes: number): ProtocolName[] =>

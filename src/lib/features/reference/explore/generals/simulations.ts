@@ -33,16 +33,16 @@ export type GeneralsSetup = 'three' | 'four' | 'signed';
 
 export interface GeneralsCase {
   readonly liar: string;
-  /** What Ana told the other lieutenants. */
+  /** The orders that Ana, the commander, sent to the other lieutenants. The user's lieutenant cannot see them. */
   readonly hidden: readonly { readonly to: string; readonly order: string }[];
-  /** What reaches the visitor. */
+  /** The orders received by the lieutenant whom the user plays, each marked if it was forged. */
   readonly seen: readonly (ReceivedOrder & { readonly isForged: boolean })[];
   readonly isRight: boolean;
   readonly outcome: string;
   readonly why: string;
 }
 
-/** The world in which Ben lies, and the one in which Ana does. In both, Ana tells the visitor to attack. */
+/** Simulates two cases: Ben lies in one, and Ana in the other. In both, Ana tells the user to attack. */
 export function generalsCasesOf(
   setup: GeneralsSetup,
   answer: AttackOrRetreat,

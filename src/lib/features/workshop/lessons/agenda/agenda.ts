@@ -115,7 +115,7 @@ export function agendaItemProblem(item: AgendaItem): string {
   return (item.right ?? 0) < item.answers.length ? '' : 'The right answer is none of its answers.';
 }
 
-/** `agenda` as students may have it. It keeps the right answers. */
+/** Returns `agenda` without the lecturer's notes, for students. It still contains the right answers. */
 export const withoutPrivateNotes = (agenda: Agenda): Agenda => ({
   ...agenda,
   items: agenda.items.map(({ note: _note, ...item }) => item),

@@ -64,7 +64,7 @@ const conditionAfter: Partial<Record<ReplicaAction['type'], LessonReplicaState['
 /** The state that the acts of a lesson have given a replica. */
 interface DesiredState {
   readonly condition: LessonReplicaState['condition'];
-  /** The actions that made its settings. */
+  /** The actions that produced the replica's settings. */
   readonly settings: readonly ReplicaAction[];
   readonly lies: readonly Behaviour[];
 }
@@ -72,7 +72,7 @@ interface DesiredState {
 export class LessonParticipant {
   readonly id: MemberId;
   actedBy: LessonReport['actedBy'] = null;
-  /** The first command that its replica had in its log. */
+  /** The first command that this participant's replica had in its log. */
   firstEntry = '';
   readonly #replica: LessonReplica;
   readonly #lesson: Lesson;
@@ -89,7 +89,7 @@ export class LessonParticipant {
   /** How many messages its replica had sent before this step; `null` until people may act. */
   #sentBefore: number | null = null;
   #isPerformed = false;
-  /** The part of its act that waits for an event. */
+  /** The remaining actions of the participant's act, and the name of the event that they wait for. */
   #awaited: { readonly on: string; readonly rest: readonly LessonAction[] } | null = null;
   /** Whether the page was just reloaded. A reload restarts the replica and heals its links. */
   #isReloaded = false;
@@ -122,7 +122,7 @@ export class LessonParticipant {
     return this.#reload ? { ...report, reload: this.#reload } : report;
   }
 
-  /** Whether its owner has used other controls, so that the replica is not as the lesson needs it. */
+  /** Whether the person has used controls outside the lesson, so that the replica is not in the state it needs. */
   get hasDeviated(): boolean {
     const state = this.#state;
     if (
@@ -367,7 +367,7 @@ export class LessonParticipant {
       const before = this.#replica.state()?.lies ?? [];
       return [{ type: 'behave', behaviours: [...before, this.#behaviour(action)] }];
     }
-    // `#perform`, `#sendLeaderRequest` and `#stalls` take care of these.
+    // The remaining kinds of action are handled by `#perform`, `#sendLeaderRequest` and `#stalls`.
     action satisfies Extract<
       LessonAction,
       | { send: unknown }

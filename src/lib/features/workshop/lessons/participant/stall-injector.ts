@@ -5,7 +5,7 @@ import type { LessonReplica } from './lesson-replica.ts';
 const leadMs = 3_000;
 
 export class StallInjector {
-  /** The pauses that have ended. */
+  /** The number of completed pauses. */
   count = 0;
   readonly #replica: LessonReplica;
   #ledMs = 0;

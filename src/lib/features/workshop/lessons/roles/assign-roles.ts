@@ -17,7 +17,7 @@ export interface RoleAssignmentOptions {
   readonly facilitator: MemberId;
   /** The member who gets the first secret card; `null` for a random one. */
   readonly holder: MemberId | null;
-  /** From 0 to 1. */
+  /** Returns a random number from 0 to 1. */
   readonly random: () => number;
 }
 

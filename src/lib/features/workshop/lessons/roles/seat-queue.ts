@@ -20,7 +20,7 @@ export interface SeatQueueInput {
   /** The candidates in the hall. `handSince`: when the guest raised a hand, in ms; `null` if it is down. */
   readonly guests: readonly { readonly id: MemberId; readonly handSince: number | null }[];
   readonly history: SeatHistory;
-  /** From 0 to 1. */
+  /** Returns a random number from 0 to 1. */
   readonly random: () => number;
 }
 

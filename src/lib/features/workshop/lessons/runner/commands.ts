@@ -46,9 +46,9 @@ const commandSchema = v.variant('type', [
 export type LecturerCommand = Frozen<v.InferOutput<typeof commandSchema>>;
 
 const statusVersionSchema = v.strictObject({
-  /** Changes with every command that was executed. */
+  /** A counter that changes with every executed command. */
   commands: integerSchema,
-  /** Changes with the page, also when the lesson goes on by itself. */
+  /** Identifies the page on the screens. It also changes when the lesson advances without a command. */
   page: textSchema(100),
 });
 export type PresenterStatusVersion = Frozen<v.InferOutput<typeof statusVersionSchema>>;
@@ -140,7 +140,7 @@ export const lessonCommandMessages = [
     rule: { from: facilitators, kB: 0.1, rate: [20, 2], travels: 'to one' },
   },
   {
-    // To the founder: the sender is a remote.
+    // Tells the founder that the sender is a remote control.
     schema: v.strictObject({ type: v.literal('lessonRemote') }),
     rule: { from: facilitators, kB: 0.1, rate: [4, 2], travels: 'to one' },
   },

@@ -3,7 +3,7 @@ import type { Lesson } from '../lesson.ts';
 import type { LessonRun } from '../messages.ts';
 import { clusterStartStep, hasSecretCards, lessonHasCluster } from '../lesson-run.ts';
 
-/** In ms: a guess for a phase that this tab has not seen, and what bots need to act and report in each step. */
+/** The assumed duration of a phase that was never measured, and the time for bots to act and report, in ms. */
 const unmeasuredMs = 4_000;
 const actMs = 1_000;
 

@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot';
 
-/** What a missing value or a wrong calculation leaves in a text. */
+/** Matches the words that a missing value or a wrong calculation leaves in a text. */
 const brokenWord = /\b(?:undefined|NaN|Infinity)\b/;
 
 /** @throws unless `value` fits `schema`, has no broken text, and has at most `charactersMax` as JSON */

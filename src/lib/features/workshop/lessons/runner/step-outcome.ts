@@ -34,7 +34,7 @@ export const senselessOutcome = unexpectedOutcome('The reports make no sense tog
 /** The runner calls a step's functions many times a second, so each is logged only at its first failure. */
 const loggedFunctions = new WeakSet<object>();
 
-/** False reports can cause this, so the lesson goes on. The console shows the error, in case it is a bug of the lesson. */
+/** Logs an exception of a step's function. It may be a bug, but false reports cause it too, so the lesson goes on. */
 function logFailure(step: LessonStep, name: 'until' | 'result', error: unknown): void {
   const failed = step[name];
   if (!failed || loggedFunctions.has(failed)) return;
@@ -111,7 +111,7 @@ interface StepEnding {
   readonly leftOut: MemberId | null;
   /** The time at which the step ended, in whole ms. */
   readonly at: number;
-  /** If it ends without its effect: why, as a sentence. */
+  /** Set if the step ends without its effect: the reason, as a sentence. */
   readonly missed?: string;
 }
 

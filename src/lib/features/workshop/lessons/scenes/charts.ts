@@ -40,9 +40,9 @@ export function quorumRow(
 
 export interface Bar {
   readonly label: string;
-  /** `undefined`: not measured yet. The bar is then left out. */
+  /** The bar's value; `undefined` if it is not measured yet, and the bar is then left out. */
   readonly amount: number | undefined;
-  /** `done`, `waits` and `fault` have a colour. */
+  /** The state that sets the bar's colour. Only `done`, `waits` and `fault` have one. */
   readonly state?: SceneCellState;
 }
 

@@ -9,13 +9,13 @@ const coinRowsMax = 3;
 
 export interface CoinRowsOptions {
   readonly values: Instances['values'];
-  /** The event that has a coin, and the number of its phase or round. */
+  /** The protocol event that carries a coin's value and the number of its phase or round. */
   readonly event: 'flipped' | 'coinOpened';
   /** Stands for a coin that a replica has not seen. */
   readonly unseen: SceneCell;
 }
 
-/** The wishes, the newest coins, and the decisions of the first instance, over all steps of this cluster. */
+/** Table rows with each replica's input, newest coins and decision in the first instance, over this cluster's steps. */
 export function coinRows(
   { all, historyOf }: ObservedCluster,
   { values, event, unseen }: CoinRowsOptions,

@@ -17,7 +17,7 @@ export const pizzaAndSoupCommands: readonly ClientCommand[] = ['pizza', 'soup'].
   value,
 }));
 
-/** The first write of its log; empty unless that is committed. */
+/** The first write in a replica's log; empty unless that write is committed. */
 export function firstCommittedWrite({ log, indexes, committed }: ReportedReplica): string {
   const first = log.findIndex((entry) => entry !== '');
   return (indexes[first] ?? Infinity) <= committed ? formatLogEntry(log[first] ?? '') : '';

@@ -35,7 +35,7 @@ export interface QuestionSituation {
   readonly remarks?: TextByRole;
   /** `false`: the panels and bubbles of the step before would mislead, so only its ring stays. */
   readonly hasPanels?: false;
-  /** Only with a new cluster: these will be cut off from the others, or be at the far end of `distance`. */
+  /** The roles that will be cut off from the others, or be at the far end of `distance`. Only for a new cluster. */
   readonly apart?: readonly LessonRole[];
   readonly distance?: ClusterScene['distance'];
 }
@@ -140,7 +140,7 @@ function withPlan(
   };
 }
 
-/** `write pizza` for `Write lunch = pizza`, and `give its share` for `Give your share`. */
+/** Turns a button's label into a plan: `Write lunch = pizza` → `write pizza`, `Give your share` → `give its share`. */
 export const planOfOrder = (label: string): string =>
   (label.charAt(0).toLowerCase() + label.slice(1))
     .replace('lunch = ', '')

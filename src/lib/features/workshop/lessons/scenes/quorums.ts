@@ -27,7 +27,7 @@ export function majorityRow(
   return { ...row, label, cells };
 }
 
-/** The writes of its client: each waits, or is committed. */
+/** A row with the writes of a replica's client, each shown as waiting or committed. */
 export function writesRow({ name, commands, answers }: ReportedReplica): TallyRow {
   const cells = commands.map((command, i) =>
     markedCell({

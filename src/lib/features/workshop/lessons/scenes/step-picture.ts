@@ -24,7 +24,7 @@ export interface StepPicture {
   /** The speech bubbles; at most two for each seat. */
   readonly facts?: readonly SeatFact[];
   readonly arrows?: readonly (readonly [from: ReportedReplica, to: ReportedReplica, SceneCell])[];
-  /** Shows each replica's term, view or ballot under this word. The lesson must have said the word. */
+  /** The label under which each replica's term, view or ballot is shown. The lesson must have introduced this word. */
   readonly era?: string;
   /** Draws the seats in `far` a long way from the others. `sites`: the names of both places, the near one first. */
   readonly distance?: {
@@ -80,7 +80,7 @@ export const valueCell = (text: string, state: SceneCellState = 'plain'): SceneC
 export const markedCell = (cell: SceneCell, isMarked = true): SceneCell =>
   isMarked ? { ...cell, isMarked } : cell;
 
-/** `pizza` for `put lunch=pizza`, and `price = 10` for `put price=10`. */
+/** Shortens a log entry for display: `put lunch=pizza` → `pizza`, and `put price=10` → `price = 10`. */
 export const formatLogEntry = (entry: string): string =>
   entry.replace(/^put (lunch|x)=/, '').replace(/^put ([\w ]+)=/, '$1 = ');
 
@@ -100,7 +100,7 @@ export interface AnswerFactOptions {
   readonly hasTime?: boolean;
 }
 
-/** The answer that its client got, marked: `told: pizza is saved`, `reads 10`. Empty while the command waits. */
+/** A marked bubble with the answer that the client of `of` got, such as `reads 10`. Empty while the command waits. */
 export function answerFact(
   of: ReportedReplica,
   options: AnswerFactOptions = {},
@@ -117,7 +117,7 @@ export function answerFact(
   return [{ of, cell: hasTime ? { ...cell, note: `after ${seconds(answer.ms)}` } : cell }];
 }
 
-/** How long its client waited for the answer to its last write of `value`, in ms; `undefined` until the answer is there. */
+/** The latency of a client's last write of `value`, in ms; `undefined` until the answer arrives. */
 export const writeMsOf = ({ commands, answers }: ReportedReplica, value: string) =>
   answers[commands.findLastIndex((command) => command.endsWith(`=${value}`))]?.ms;
 

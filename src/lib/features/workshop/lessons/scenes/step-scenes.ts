@@ -8,7 +8,7 @@ const recordedMax = 64;
 
 export class StepScenes {
   #recorded: { readonly at: number; readonly scene: ClusterScene }[] = [];
-  /** In ms since the step began. */
+  /** The current time, in ms since the step began. */
   #now = 0;
 
   /** Advances the time by `ms`, and records `scene`, which is `null` if nothing has changed. */

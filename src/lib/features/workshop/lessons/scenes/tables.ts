@@ -80,7 +80,7 @@ export function hasEverCommitted(
 /** The writes that were once in a replica's log in this cluster, and are no longer at their index. */
 function lostWritesOf(one: ReportedReplica, { historyOf }: ObservedCluster): readonly LogEntry[] {
   const now = entriesOf(one);
-  // A report has only the newest entries.
+  // A report has only the newest entries, so it says nothing about older indexes.
   const isKnown = ({ index }: LogEntry): boolean => index >= (now[0]?.index ?? one.committed + 1);
   return historyOf(one)
     .flatMap(({ replica }) => entriesOf(replica).filter(({ isWrite }) => isWrite))

@@ -31,7 +31,7 @@ export type StoredBallots = Frozen<v.InferOutput<typeof ballotsSchema>>;
 export type VoterPresence = 'here' | 'absent' | 'unknown';
 
 export class Ballots {
-  /** Grows with every change. */
+  /** A counter that grows with every change to the ballots. */
   version = 0;
   /** Everybody who has voted, in the order of their first votes, with the name that they last had. */
   readonly #names = new Map<MemberId, string>();

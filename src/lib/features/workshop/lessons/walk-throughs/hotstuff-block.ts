@@ -10,7 +10,7 @@ export function blockStageCell({ term, index }: Transmission, state: StateAfterM
   return state.certifiedView >= term ? textCell('prepared') : textCell('proposed', 'open');
 }
 
-/** The block of `proposal` at each replica, after `messages`. */
+/** A row that shows how far the block of `proposal` has come at each replica, after `messages`. */
 export const blockRow = (proposal: Transmission, messages: readonly Transmission[]): SeatRow => ({
   label: 'block with pizza',
   cellOf(one) {

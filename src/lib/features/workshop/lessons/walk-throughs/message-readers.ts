@@ -8,7 +8,7 @@ import type { MessageFields } from './recorded-message.ts';
 
 export interface ReadMessage extends Partial<Omit<MessageFields, 'values'>> {
   readonly name: MessageFields['name'];
-  /** `null`: an entry without a command. */
+  /** The commands that the message carries. `null` stands for an entry without a command. */
   readonly commands?: readonly (Command | null)[];
 }
 

@@ -19,7 +19,7 @@ const list = <S extends v.GenericSchema>(item: S, lengthMax: number) =>
 const number = v.pipe(integerSchema, v.maxValue(recordingLimits.numberMax));
 
 const messageSchema = v.strictObject({
-  /** Its `type` on the wire. A client sends `Request`, and gets `Reply`. */
+  /** The message's `type` on the wire. A client sends `Request`, and gets `Reply`. */
   name: v.picklist([
     'Request',
     'Reply',
@@ -39,7 +39,7 @@ const messageSchema = v.strictObject({
   ]),
   /** The message's term in Raft, or its view in PBFT and HotStuff. */
   term: number,
-  /** The entry that it names: Raft's `lastLogIndex`, `prevLogIndex` or `matchIndex`, a slot, or a block's height. */
+  /** The message's log position: Raft's `lastLogIndex`, `prevLogIndex` or `matchIndex`, a slot, or a block's height. */
   index: number,
   /** Raft: the term of the entry at `index`. HotStuff: the view of the message's certificate. */
   earlierTerm: number,
@@ -50,9 +50,9 @@ const messageSchema = v.strictObject({
   /** The phase of a HotStuff vote; `null` in every other message. */
   phase: v.nullable(v.picklist(['generic', 'prepare', 'pre-commit', 'commit'])),
   isRefusal: v.boolean(),
-  /** Its commands, as indexes into the lesson's string table. */
+  /** The message's commands, as indexes into the lesson's string table. */
   values: list(number, entriesMax),
-  /** How many votes its certificate has, or how many VIEW-CHANGEs a NEW-VIEW has. */
+  /** The number of votes in the message's certificate, or of VIEW-CHANGEs in a NEW-VIEW. */
   signatures: number,
 });
 export type MessageFields = Frozen<v.InferOutput<typeof messageSchema>>;
@@ -60,7 +60,7 @@ export type MessageFields = Frozen<v.InferOutput<typeof messageSchema>>;
 const stateSchema = v.strictObject({
   term: number,
   committed: number,
-  /** HotStuff: the views of its highest certificate, and of its locked block. */
+  /** For HotStuff: the views of the replica's highest certificate and of its locked block. */
   certifiedView: number,
   lockedView: number,
   log: list(v.strictObject({ index: number, term: number, value: number }), entriesMax),

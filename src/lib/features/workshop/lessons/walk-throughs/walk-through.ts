@@ -25,7 +25,7 @@ interface Review<Run> extends Pick<LessonStep, 'title' | 'ask' | 'settles' | 're
   readonly show: (run: Run) => {
     /** The message fields of the phase `carrier`. */
     readonly carries: readonly SceneCell[];
-    /** A word under a name: `primary`. */
+    /** The role to show under a replica's name, such as `primary`. */
     readonly roleOf: (one: ReportedReplica) => string;
     /** The state of each replica after these phases, and its count towards a quorum. */
     readonly rows: readonly SeatRow[];
@@ -86,7 +86,7 @@ export function walkThrough<Run extends FoundRun>(find: (observed: ObservedClust
 export const namesOfReplicas = (replicas: readonly ReportedReplica[]): string =>
   list(replicas.map(({ name }) => name));
 
-/** `role` under the name of `holder`, and `others` under the rest. */
+/** Returns a function that labels `holder` with `role` and the rest with `others`. A replica that is down is `crashed`. */
 export const rolesWith =
   (holder: ReportedReplica | null | undefined, role: string, others = '') =>
   (one: ReportedReplica): string => {

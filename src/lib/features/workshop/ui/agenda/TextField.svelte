@@ -5,7 +5,7 @@
   interface Props {
     readonly label: string;
     readonly value: string;
-    /** In UTF-16 units. */
+    /** The maximum length of the text, in UTF-16 code units. */
     readonly lengthMax: number;
     /** The height of a text area, in lines. Without it, the field is a single-line input. */
     readonly rows?: number;
@@ -42,7 +42,7 @@
     padding: var(--s2) var(--s3);
     color: inherit;
     font: inherit;
-    /* Anything smaller makes an iPhone zoom in. */
+    /* With a smaller font, an iPhone zooms in when the field gets the focus. */
     font-size: 16px;
     background: var(--raised);
     border: 1px solid var(--line-strong);

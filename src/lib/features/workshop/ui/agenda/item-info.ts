@@ -11,13 +11,13 @@ import {
 } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
 
 export interface AgendaItemInfo {
-  /** Empty unless it is a lesson. */
+  /** The lesson's subject; empty if the item is not a lesson. */
   readonly subject: string;
   readonly goal: string;
   /** The titles of the item's protocols, separated by commas. */
   readonly protocols: string;
   readonly assumes: readonly Lesson[];
-  /** Whether a room can only ask people to play it on their own devices. */
+  /** Whether the item cannot run in a room, so that people must play it alone on their own devices. */
   readonly isAloneOnly: boolean;
 }
 

@@ -80,7 +80,7 @@
     answer(answer) {
       if (lesson?.question) guest.vote({ turn: lesson.question.turn, answer });
     },
-    // Only seats have such buttons.
+    // A guest in the hall has no buttons to press or undo: only members with a seat do.
     press: () => undefined,
     undo: () => undefined,
   };

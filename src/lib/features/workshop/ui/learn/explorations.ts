@@ -9,12 +9,12 @@ export interface ExploreLink {
 interface Exploration extends ExploreLink {
   /** The topic in the field's standard terms, like a lesson's `subject`. */
   readonly subject: string;
-  /** What people can do there, in one sentence. */
+  /** What people can do on the exploration's page, in one sentence. */
   readonly text: string;
   readonly sketch: ClusterSketchData;
 }
 
-/** In the order of the page *Explore*. */
+/** All explorations, in the order in which the page *Explore* lists them. */
 export const explorations = {
   cluster: {
     title: 'Try alone',

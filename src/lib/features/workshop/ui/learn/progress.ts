@@ -12,7 +12,7 @@ const idSchema = v.pipe(v.string(), v.regex(/^[a-z\d-]{1,64}$/));
 const bookmarkSchema = v.object({
   id: idSchema,
   title: v.pipe(v.string(), v.nonEmpty(), v.maxLength(80)),
-  /** From 0; `null` if the lesson is only the next one, and has not been opened. */
+  /** The step that the person has reached, from 0; `null` if the lesson is next but has not been opened. */
   step: v.nullable(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
 });
 export type CourseBookmark = v.InferOutput<typeof bookmarkSchema>;

@@ -46,7 +46,7 @@ import { isSimulatedStep } from '#features/workshop/lessons/runner/simulated-ste
 import { simulationNoticeOf, slideTextOf } from './slide-text.ts';
 
 export interface LessonView extends PublicLessonView {
-  /** `null` for somebody who only watches. */
+  /** This person's own answer and role; `null` for somebody who only watches. */
   readonly own: PersonalLessonView | null;
 }
 
@@ -60,9 +60,9 @@ interface RoleView {
   readonly button: string;
   /** The secret card, and what this tab's replica has learned. */
   readonly secrets: readonly string[];
-  /** Alone: what the players say before an accusation. */
+  /** In a lesson for one person: the statements of the simulated players before the person accuses one. */
   readonly testimonies: readonly string[];
-  /** What can be undone. */
+  /** What the person can undo: their button press, or changes made with controls outside the lesson. */
   readonly undo: 'press' | 'other controls' | null;
 }
 

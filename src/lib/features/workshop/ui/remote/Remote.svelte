@@ -32,10 +32,10 @@
     readonly hall: HallStatus;
     readonly members: readonly LobbyMember[];
     readonly split: RoomSplitView;
-    /** `null` unless the room is split. */
+    /** The state of the groups; `null` unless the room is split. */
     readonly groups: GroupState | null;
     readonly isWallBlank: boolean;
-    /** Whether this browser gives no wake lock. */
+    /** Whether the screen may turn off, because this browser grants no wake lock. */
     readonly maySleep: boolean;
   }
   const { screen, header, hall, members, split, groups, isWallBlank, maySleep }: Props = $props();

@@ -16,7 +16,7 @@ const formatCell = (cell: Cell): string =>
     ? String(cell)
     : `"${cell.replace(formulaStart, "'").replaceAll('"', '""')}"`;
 
-/** By RFC 4180. The byte order mark tells Excel that it is UTF-8. */
+/** Formats rows as CSV (RFC 4180). The byte order mark tells Excel that the file is UTF-8. */
 const csvOf = (rows: readonly (readonly Cell[])[]): string =>
   `\uFEFF${rows.map((row) => `${row.map(formatCell).join(',')}\r\n`).join('')}`;
 

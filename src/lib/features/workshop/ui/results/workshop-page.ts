@@ -73,7 +73,7 @@ function sectionOf(
       element('p', poll.given) + element('h3', poll.text) + barsOf(poll) + element('p', poll.why),
   );
   const moments = results.map(({ text, source, at, scene, isSimulated }) => {
-    // The recording has only the room's own clusters.
+    // A simulated result gets no link, because the recording contains only the room's real clusters.
     const link =
       site &&
       !isSimulated &&

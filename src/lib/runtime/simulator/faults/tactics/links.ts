@@ -64,7 +64,7 @@ export function minorityLockTactic(context: TacticContext): void {
     const last = lockHolders;
     lockHolders = [];
     if (!random.chance(hitPerMille)) return;
-    // If the last lock holders miss this proposal, another value can get a quorum.
+    // Usually keep this proposal from the replicas that locked last, so that another value can get a quorum.
     const isRival = last.length > 0 && !last.includes(proposer) && random.chance(800);
     const excluded = isRival ? last : context.dispensable(context.othersThan(proposer));
     // With rotating leaders, let the next leader lock that other value, so that it proposes it against the old locks.

@@ -101,7 +101,7 @@ function drawByShares(seed: number, run: Run): TacticName[] {
 /** Those of `tactics` that have an effect in this run, and keep the assumptions of the protocol. */
 export function usableTactics(tactics: readonly TacticName[], run: Run): TacticName[] {
   const useful = tactics.filter((tactic) => isUseful(tactic, run));
-  // A timer that expires early is a fast clock, which a lease does not tolerate.
+  // Leases assume correct clocks, so do not combine them with tactics that make timers expire early.
   const hurried: readonly TacticName[] = ['haste', 'churn', 'babble', 'clocks'];
   return useful.includes('lease') ? useful.filter((tactic) => !hurried.includes(tactic)) : useful;
 }
@@ -165,7 +165,7 @@ function quiet(swarm: SwarmConfig): SwarmConfig {
     world: {
       ...world,
       newcomers: left.rates.membership.every === 0 ? 0 : world.newcomers,
-      // A tactic that acts one tick after a message was sent must still find it on its way.
+      // Delay at least 2 ticks, so that a tactic that reacts one tick after a send finds the message still in flight.
       network: { ...faultFreeNetwork, delayMin: random.between(2, 5), delayMean },
       disk: { ...world.disk, delayMean: Math.min(delayMean, world.disk.delayMean) },
       hasSteadyTimers: true,

@@ -12,7 +12,7 @@
     }[];
     readonly chosen: Name;
     readonly onChoose: (name: Name) => void;
-    /** For guests: shows only what was chosen. */
+    /** Makes the control read-only, for guests: it shows only the selected choice. */
     readonly fixed: boolean;
     /** Extra content for the selected card. */
     readonly detail?: Snippet;

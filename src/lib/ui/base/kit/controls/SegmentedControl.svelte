@@ -18,7 +18,7 @@
   function onKey(event: KeyboardEvent, from: number) {
     const step = radioGroupStep(event);
     if (step === null) return;
-    // The time bar and the clicker listen to the same keys.
+    // Stop the event here, because the time bar and the presenter's clicker use the same keys.
     event.stopPropagation();
     event.preventDefault();
     const index = (from + step + options.length) % options.length;

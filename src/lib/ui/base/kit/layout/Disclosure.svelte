@@ -12,7 +12,7 @@
     readonly summary?: string;
     /** `plain`: like the text around it. `boxed`: a wide button. `setting`: a row of a list. `card`: a titled section. */
     readonly look?: 'plain' | 'boxed' | 'setting' | 'card';
-    /** In the place of the arrow. */
+    /** An icon to show instead of the arrow. */
     readonly icon?: IconName;
     isOpen?: boolean;
     /** A control at the end of the line. */

@@ -17,7 +17,7 @@
 
 <style>
   div {
-    /* Otherwise text for screen readers, which is positioned, would make the page wider. */
+    /* Contains the positioned screen-reader text, which would otherwise make the page wider. */
     position: relative;
     max-width: 100%;
     min-height: 0;

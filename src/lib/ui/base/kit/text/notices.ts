@@ -13,7 +13,7 @@ export interface SeatOfferView {
   readonly id: MemberId;
   readonly name: string;
   readonly code: string;
-  /** Wall clock, ms since 1970. */
+  /** When the seat was last used, in ms since 1970. */
   readonly lastSeen: number;
 }
 

@@ -49,7 +49,7 @@ export interface TracedStep {
 export interface ConsistentCut {
   /** The updates of each seat are in the order in which they came. */
   readonly updates: readonly ReceivedUpdate[];
-  /** All steps in it, causes before effects. No two have the same time. */
+  /** All steps in the cut, causes before effects. No two have the same time. */
   readonly steps: readonly TracedStep[];
 }
 

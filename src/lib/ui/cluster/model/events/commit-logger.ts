@@ -30,7 +30,7 @@ interface Applied extends ClaimSource {
 }
 
 interface Seat extends ClaimSource {
-  /** The highest index that it says is committed. */
+  /** The highest index that this seat reports as committed. */
   readonly upTo: number;
   /** By index, the entries that are not logged yet. */
   readonly applied: Map<number, Applied>;

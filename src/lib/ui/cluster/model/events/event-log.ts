@@ -12,7 +12,7 @@ export interface EventLogLine extends Partial<Pick<EventSentence, 'why' | 'foldi
   /** The time when the screen showed it. If the event arrived late, the time when it happened. */
   readonly moment: number;
   readonly about: readonly ReplicaId[];
-  /** The member that alone has reported it, if there is one. */
+  /** The member that reported this event, if it is the only source. */
   readonly reportedBy?: MemberId | null;
   readonly text: string;
   readonly tone: Tone;

@@ -31,7 +31,7 @@ export interface SignedStatementView {
   readonly kind: string;
   /** The signed fields in words: `view 0, n 3, digest 1f3a9c02`. */
   readonly text: string;
-  /** 128 hex digits. */
+  /** The statement's signature, as 128 hex digits. */
   readonly signature: string;
   readonly subject: Subject | null;
   /**
@@ -60,7 +60,7 @@ export interface ConvictionView {
   readonly story: string;
   /** What the statements prove, after the name: `proposed two batches …`. */
   readonly claim: string;
-  /** One or two, all signed by the accused. */
+  /** The one or two statements that prove the lie, all signed by the accused. */
   readonly statements: readonly SignedStatementView[];
   /** The other replicas that report having received all of the statements. */
   readonly holders: readonly MemberId[];

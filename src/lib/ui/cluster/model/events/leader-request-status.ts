@@ -43,7 +43,7 @@ export class LeaderRequestStatus {
     const update = updates.findLast(
       ({ update }) => update.type === 'steps' && update.from === open?.of,
     )?.update;
-    // A replica that was cut off missed the note of the outcome, but its log shows it.
+    // Also check the replica's log: if it was cut off, it emitted no note about the request's outcome.
     if (open && update?.type === 'steps' && isCommitted(open.operation, update.batch.summary)) {
       this.text = `${list(update.batch.summary.configuration.voters.map(this.#name))} vote now`;
       this.#open = null;

@@ -23,7 +23,7 @@ import type { EventSources } from './event-sources.ts';
 import type { KeyValueStorage } from '#runtime/platform/platform.ts';
 
 interface Report {
-  /** Its commands in short; empty if it has none. */
+  /** A short description of the proposal's commands; empty if it has none. */
   readonly text: string;
   /** The value that determines the proposal's colour; `null` if it has no command. */
   readonly value: string | null;

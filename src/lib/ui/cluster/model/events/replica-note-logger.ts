@@ -54,7 +54,7 @@ export class ReplicaNoteLogger {
     for (const [key, claim] of this.#claims) {
       const text = this.#confirmed(claim);
       if (text === undefined) continue;
-      // The others confirm who leads, but not the rest of that sentence.
+      // A line about leadership stays attributed to its reporter: the others confirm only who leads, not the details.
       const reportedBy = claim.sentence.leads === null ? null : claim.from;
       this.#eventLog.amend(claim.line, { text, reportedBy });
       this.#claims.delete(key);

@@ -25,7 +25,7 @@ const quietMs = 700;
 
 /** A drawn step of a replica, or a change of its machine. */
 export interface SpaceTimePoint {
-  /** Its place in the order of all steps, drawn or not. */
+  /** The point's position in the order of all steps, including those that are not drawn. */
   readonly id: number;
   readonly seat: ReplicaId;
   /** The row in the diagram, from 0. It never decreases as `id` grows. Points in one row are concurrent. */
@@ -37,11 +37,11 @@ export interface SpaceTimePoint {
   readonly incarnation: number;
   /** The traced step; `null` if the point marks a change of the machine's condition, such as a crash. */
   readonly event: WireTraceEvent<unknown> | null;
-  /** The condition of its machine from here on. */
+  /** The condition of the replica's machine from this point on. */
   readonly condition: ReplicaCondition;
   /** The point that sent the message which caused this one; `null` if there was none, or if it is not drawn any more. */
   cause: SpaceTimePoint | null;
-  /** The messages that it sent, and where they arrived as far as this screen knows. */
+  /** The messages sent in this step, and where they arrived, as far as this screen knows. */
   readonly sent: readonly SentMessage[];
   /** The vector clock: each replica's last step that could have influenced this one, by {@link SpaceTimePoint.id}. */
   readonly knows: StepVectorClock;

@@ -115,7 +115,7 @@ class Filter {
 
   #text(text: string): string {
     if (this.#isHidden(text)) return hiddenTextPlaceholder;
-    // Writers are known only for the start of a text. A removed guest may have written the rest.
+    // After a removal, truncate long texts: only their start has known writers, so the rest may be the removed guest's.
     const isCut = this.#rules.hasRemoved && text.length > indexedTextCharactersMax;
     return isCut ? `${truncateText(text)}…` : text;
   }

@@ -54,7 +54,7 @@ export function phaseDistributionOf(
   const thresholds = thresholdsOf(n, faultsOf(n, model), model);
   const results: BenOrDetail['results'] = summaries.flatMap((summary) => {
     const own = (summary && detailOf(summary)?.results) ?? [];
-    // Each replica counts once in an instance.
+    // Deduplicate, so that each replica contributes at most one result per instance.
     return [...new Map(own.map((result) => [result[0], result])).values()];
   });
   const all = [...new Set(results.map(([instance]) => instance))].flatMap((instance) => {

@@ -140,9 +140,9 @@
     font-size: var(--t-xs);
   }
 
-  /* A mark says as much as the word beside it. */
+  /* In a narrow row, hide the status word visually if a mark beside it gives the same information. */
   @container (max-width: 200px) {
-    /* This type is narrower, so the value at the end of a command stays in sight. */
+    /* The inherited font is narrower, so the value at the end of a command stays visible. */
     .batch {
       font-family: inherit;
     }

@@ -16,7 +16,7 @@ export interface BlockMark {
   readonly colours: readonly string[];
 }
 
-/** More names do not fit beside a block on a phone. */
+/** The maximum number of replica names beside a block. More do not fit on a phone, so a count replaces them. */
 const namesMax = 2;
 const coloursMax = 3;
 

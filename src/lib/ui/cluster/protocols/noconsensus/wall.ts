@@ -4,7 +4,7 @@ import { describeConvergence, storeKeyRows, lostWrites } from './store-copies.ts
 
 const rowsMax = 4;
 const lossesMax = 2;
-/** A longer key would cover the values. */
+/** Keys are truncated to this many characters, so that they do not cover the values. */
 const headCharactersMax = 10;
 
 export const buildWallTable: WallTableBuilder = ({ seats, people }) => {

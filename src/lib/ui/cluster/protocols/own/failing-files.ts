@@ -8,7 +8,7 @@ interface Failure {
   readonly predicate: string;
   /** The requirement of Raft that the file misses, with its section in the paper. */
   readonly rule: string;
-  /** Whether one such replica stops all others. Otherwise they go on while a majority works. */
+  /** Whether one replica with this defect blocks the whole cluster. Otherwise a working majority can continue. */
   readonly stopsAll?: true;
 }
 

@@ -36,7 +36,7 @@ export interface BallotRow {
   readonly side: number;
   /** A remark on the ballot: `wanted put x = 1`, `fast: 4 equal votes needed`. */
   readonly note: string;
-  /** Whether its owner had to propose another value than it wanted. */
+  /** Whether the ballot's proposer had to propose a value other than the one that it wanted. */
   readonly isOverruled: boolean;
   readonly cells: readonly BallotCell[];
   /** The value that has a quorum in this row. */

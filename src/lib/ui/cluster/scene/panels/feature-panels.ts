@@ -5,15 +5,15 @@ import type { FittedSize } from '../sizes.ts';
 import type { PanelContext } from './panel-sizes.ts';
 
 export interface FeaturePanelUi<Panel> {
-  /** Its markup must work without a script, because it also goes into a saved file. */
+  /** The component that draws the panel. It must work without JavaScript, because saved files include its markup. */
   readonly Drawing: Component<{ panel: Panel; context: PanelContext }>;
-  /** In em. */
+  /** Returns the panel's size, in em. */
   sizeOf(panel: Panel, context: PanelContext): FittedSize;
   /** Sentences for screen readers. */
   describe(panel: Panel): readonly string[];
 }
 
-/** By the `type` of their panels. */
+/** The renderers of the features' panels, keyed by panel `type`. */
 export type FeaturePanelUis = {
   readonly [Type in keyof FeaturePanels]?: FeaturePanelUi<FeaturePanels[Type]>;
 };

@@ -171,7 +171,7 @@ export function tallyGridOf({ rows }: SceneTally) {
     1,
     ...rows.map(({ cells, quorum }) => Math.max(cells.length, quorum?.count ?? 0)),
   ]);
-  // Many cells get longer lines: a wall is wide.
+  // Allow longer lines when there are many cells, because a wall is wider than it is high.
   const lineWidthMax = most > 20 ? 32 : 26;
   const lines = Math.ceil(most / Math.max(5, Math.floor(lineWidthMax / (width + gap))));
   return {

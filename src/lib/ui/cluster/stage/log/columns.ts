@@ -32,7 +32,7 @@ export function logColumns(
   const commandPx = tablePx < 420 ? 104 : 150;
   const sharePx = Math.floor((tablePx - indexPx - commandPx) / Math.max(1, names.length));
   const leastPx = Math.max(cellPxRange.min, pxOf(highest.mark) + 10);
-  // In a wide table, narrow cells would stand far from their commands.
+  // Let cells grow with the table: in a wide table, narrow cells would be far from their commands.
   const mostPx = Math.max(cellPxRange.max, Math.floor(tablePx / 7));
   const cellPx = Math.min(mostPx, Math.max(leastPx, sharePx));
   const isStacked = cellPx < roomyCellPx;

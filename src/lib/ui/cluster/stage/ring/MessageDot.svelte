@@ -31,7 +31,7 @@
   const y1 = $derived(to.y);
   const scale = $derived(clamp(nodeRadius / 30, 0.75, 1.6));
   const line = $derived(trimSegment({ x: x0, y: y0 }, { x: x1, y: y1 }, nodeRadius + 6 * scale));
-  // Two messages that meet must not cover each other's letters.
+  // Shift a labelled message sideways, so that messages in opposite directions do not cover each other's letters.
   const path = $derived(letters === '' ? line : offsetSegment(line, 9 * scale));
   const radius = $derived((message.shape === 'request' ? (message.heavy ? 8 : 5) : 6.5) * scale);
   const arm = $derived(radius * 0.5);

@@ -17,7 +17,7 @@
   }
   const { seats, placeOf, radius, cutOff, onPress }: Props = $props();
 
-  /** With more replicas, the thin lines would merge into a grey disc. */
+  /** The maximum number of replicas for which every link is drawn. More lines would merge into a grey disc. */
   const chordsMax = 9;
 
   const isCrowd = $derived(seats.length > chordsMax);

@@ -28,7 +28,7 @@
     hasEras = true,
   }: Props = $props();
 
-  /** More dots would tell nothing new and slow down a phone. */
+  /** The maximum number of message dots drawn. More would add no information, and would slow down a phone. */
   const dotsMax = 120;
   const colour = $derived(hasEras ? undefined : 'var(--term-0)');
 </script>

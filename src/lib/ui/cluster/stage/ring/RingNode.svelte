@@ -12,7 +12,7 @@
     readonly seat: SeatView;
     /** The radius of the replica's circle, in px. */
     readonly radius: number;
-    /** The font size around it, in px. */
+    /** The font size of the surrounding text, in px. */
     readonly em?: number;
     readonly voters: number;
     readonly quorum: number;

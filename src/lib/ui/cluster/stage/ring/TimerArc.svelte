@@ -4,7 +4,7 @@
 
   /** An election timer that runs down around the middle of its parent. `--halo` is its radius, and `--timer` its colour. */
   const { timer, clock }: { readonly timer: TimeSpan; readonly clock: StageClock } = $props();
-  // Primitive values, so that the animation restarts only when the timer does.
+  // Derive primitive values, so that the animation restarts only when the timer does.
   const { startedAt, durationMs } = $derived(timer);
 </script>
 

@@ -146,7 +146,7 @@ function framesOf(counts: readonly number[], { width, height, em }: RingSpace) {
   const headingFont = clamp(Math.min(width / counts.length / 22, height / 22), em, 1.5 * em);
   const frames = boxes.map((box, i) => {
     const inner = shrunk(box, headingFont / 3);
-    // “15 of 31: must wait” is about this wide.
+    // Use two lines if a heading such as “15 of 31: must wait” (about 11.5 em) does not fit on one.
     const lines = inner.width < 11.5 * headingFont ? 2 : 1;
     const heading = { ...inner, height: 1.25 * headingFont * lines };
     const area = { ...inner, y: inner.y + heading.height, height: inner.height - heading.height };
@@ -212,7 +212,7 @@ function labelSizesOf(style: LabelStyle, { em, nameWidth }: RingSpace): LabelSiz
   // Add 1 em for the background of the user's own name. Longer names get more width later, if there is space.
   const name = style.name * clamp(nameWidth + 1, 3.2, 6.5);
   const least = style.statusLines === 0 ? name : Math.max(name, 6.5 * style.status);
-  // A narrower status would break a single word, such as “convicted”.
+  // Keep the status label wide enough for a long word such as “convicted”, which would otherwise be split.
   const narrowest = Math.max(least, 5.6 * style.status);
   const widths = [7.5, 9, 11, 14, 17, 21].map((width) => sizeOf(width * style.status, 1));
   return {

@@ -41,7 +41,7 @@ export interface LieCard {
 
 export interface ComparisonMark {
   readonly box: Box;
-  /** One replica that got both versions, or two that exchanged theirs. */
+  /** The positions that the mark connects: one replica that got both versions, or two that exchanged theirs. */
   readonly between: readonly Point[];
   /** The word beside the ≠ badge; empty if only the badge fits. */
   readonly text: string;

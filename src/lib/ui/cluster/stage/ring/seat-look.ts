@@ -38,7 +38,7 @@ export interface LookContext {
   readonly isWall?: boolean | undefined;
 }
 
-/** A longer number would not fit into a circle. */
+/** The maximum digits of a term or view that fit into a replica's circle. Longer numbers are abbreviated. */
 const eraDigitsMax = 5;
 /** The smallest radius, in em, at which a word fits above the number in the circle. */
 const captionRadiusMin = 2.1;
@@ -147,7 +147,7 @@ export function fittingWordsOf(
   width: number,
   lines: number,
 ): readonly StatusWord[] {
-  // A line that wraps loses some of its width.
+  // Count each extra line as 75% of the width, because wrapping leaves unused space.
   const room = width * (1 + 0.75 * (lines - 1));
   const textOf = (count: number) =>
     words

@@ -9,7 +9,7 @@ import { formatLatency } from '#ui/base/kit/text/durations.ts';
 export interface PendingStepsView<Step> {
   /** Oldest first. */
   readonly messages: readonly PendingMessageView<Step>[];
-  /** Includes the messages that are not shown, because too many wait. */
+  /** The number of waiting messages, including those that are not shown because there are too many. */
   readonly total: number;
   readonly timers: readonly PendingTimerView<Step>[];
 }
@@ -19,7 +19,7 @@ export interface PendingMessageText {
   readonly title: string;
   /** The message's type and fields: `RequestVote: term 3, lastLogIndex 4`. */
   readonly text: string;
-  /** Its term or view; `null`: it has none. */
+  /** The message's term or view; `null` if it has none. */
   readonly era: number | null;
 }
 
@@ -38,7 +38,7 @@ export interface PendingMessageView<Step> extends PendingMessageText {
 export interface PendingTimerView<Step> {
   /** The timer's name in the protocol; empty for the client's timer. */
   readonly name: string;
-  /** What happens when it expires: `Stand for election`. */
+  /** Describes what happens when the timer expires: `Stand for election`. */
   readonly actionText: string;
   /** A short remark, usually the time left: `in 1.2 s`. */
   readonly note: string;

@@ -30,7 +30,7 @@
 
   function submit(event: SubmitEvent) {
     event.preventDefault();
-    // The next epoch may run a protocol that supports fewer read modes.
+    // Fall back to a read through the log: a new epoch's protocol may not support the selected read mode.
     const result = validateCommand(
       commandFromFields(op, texts, readModes.includes(read) ? read : 'log'),
     );

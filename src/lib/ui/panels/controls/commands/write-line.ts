@@ -27,7 +27,7 @@ export interface WriteLineContext {
   readonly findLostWrites: LostWritesFinder | null;
 }
 
-/** A longer command would push its outcome out of the line. */
+/** Commands are truncated to this many characters, so that their outcome still fits on the line. */
 const commandCharactersMax = 28;
 
 const writingLines: Readonly<Record<WriteView['header']['writing'], DockLine>> = {
@@ -53,7 +53,7 @@ export function writeLineOf(view: WriteView, context: WriteLineContext): DockLin
 
 function outcomeOf({ state, outcome }: CommandHistoryEntry, view: WriteView): DockLine {
   if (state === 'refused') {
-    // The text of an error begins with its kind: `refused: the cluster was changed`.
+    // `outcome` starts with the kind of error, as in `refused: the cluster was changed`, so it can follow "is".
     return { main: `is ${outcome}.`, tone: 'fail' };
   }
   if (state === 'unknown') return { main: 'got no answer.', after: mayCount, tone: 'unknown' };

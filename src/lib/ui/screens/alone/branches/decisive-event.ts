@@ -45,7 +45,7 @@ interface End {
 }
 
 const calm: Future = { first: null, isHarsh: false };
-/** A future ends with this command, because some leaders commit old entries only with a new one. */
+/** The last command of each simulated continuation. Some leaders commit old entries only together with a new one. */
 const probe = { op: 'get', key: 'what decided it' } as const;
 
 /** Finds the event that decided the violation in `timeline`, or the first difference between its outcome and `other`'s. */

@@ -49,7 +49,7 @@
   const perform = (action: ReplicaAction) => act(...cluster.stepsFor(action, index));
 
   function onToggle({ detail: clicks }: MouseEvent) {
-    // The second click of a double click would undo the first.
+    // Ignore the second click of a double click, which would undo the first.
     if (clicks !== 2) perform({ type: toggle.type });
   }
 </script>

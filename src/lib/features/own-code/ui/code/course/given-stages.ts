@@ -66,7 +66,7 @@ export function stageOfPassId(id: string): number | null {
   return stage ? Number(stage) : null;
 }
 
-/** `3`, `3 and 4` or `3 to 5`. */
+/** Formats a range of stages: `3`, `3 and 4` or `3 to 5`. */
 export function formatStageRange(first: number, last: number): string {
   if (first === last) return String(first);
   return `${first} ${last === first + 1 ? 'and' : 'to'} ${last}`;

@@ -4,12 +4,12 @@ import { givenNote } from './given-stages.ts';
 import { codeSkeletonOf } from './skeleton.ts';
 
 export interface SkeletonStep {
-  /** Such as `2.4`. */
+  /** The step's number, such as `2.4`. */
   readonly number: string;
   readonly text: string;
   /** The function of the skeleton that has the step; `null` for the top of the file. */
   readonly place: string | null;
-  /** Its lines of comment, as the skeleton has them. */
+  /** The step's comment lines, as they appear in the skeleton. */
   readonly lines: readonly string[];
 }
 

@@ -36,7 +36,7 @@ function rangesOf(numbers: readonly number[]): (readonly [number, number])[] {
   return firsts.map((first, i) => [first, lasts[i] as number]);
 }
 
-/** `entry 3`, `entries 3–5`. */
+/** Formats a range of log entries: `entry 3` or `entries 3–5`. */
 const formatEntryRange = (first: number, last: number): string =>
   first === last ? `entry ${first}` : `entries ${first}–${last}`;
 
@@ -211,7 +211,7 @@ export function raftMessageLabel(message: Message): string {
 
 export interface SentMessageGroup {
   readonly message: Message;
-  /** Such as `to S2 and S3; lost on the way to S3`. */
+  /** The message's receivers in words, such as `to S2 and S3; lost on the way to S3`. */
   readonly receivers: string;
 }
 

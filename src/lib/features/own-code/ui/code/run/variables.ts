@@ -3,9 +3,9 @@ import type { RunTraceStep, VariableChange } from '#features/own-code/judge/run-
 
 /** A variable's value, with the history of its changes. */
 export interface VariableState extends VariableChange {
-  /** The number of the step that changed it; 0 is the start. */
+  /** The number of the step that changed the variable; 0 is the start. */
   readonly step: number;
-  /** The term of its replica after that step. */
+  /** The replica's term after the step that changed the variable. */
   readonly term: number;
   /** The variable's state before this change, or `null` if this step created the variable. */
   readonly earlier: VariableState | null;

@@ -143,7 +143,7 @@ const haveHadLeaders = ({ L, A, B, C, D }: ObservedCluster, count: number): bool
       new Set(one.terms.filter((term) => term > L.term)).size >= count,
   );
 
-/** The entry of pizza, and the two after it. */
+/** Draws three entries of each log: the one that writes pizza, and the two after it. */
 function logs({ L }: ObservedCluster): StepPicture {
   const rows = [L.committed, L.committed + 1, L.committed + 2].map((index): SeatRow => ({
     label: `entry ${index}`,

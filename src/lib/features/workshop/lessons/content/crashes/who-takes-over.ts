@@ -107,7 +107,7 @@ const votesRow = ({ seats, candidates }: Election, countAt: Election['votesFor']
 const roleInElection = ({ candidates }: Election, one: ReportedReplica): string =>
   rolesWith(one, candidates.includes(one) ? 'candidate' : 'follower')(one);
 
-/** What L was before its crash, and what it is now. */
+/** Draws the role of L, the old leader, before its crash and now. */
 function comeback({ L, leader, historyOf, names }: ObservedCluster): StepPicture {
   const led = historyOf(L).find(({ replica }) => replica.leads)?.replica;
   const role =

@@ -51,7 +51,7 @@ export function readsPicture(observed: ObservedCluster, place: number, label: st
     const read = value === price ? valueCell(value, 'done') : textCell(`old: ${value}`, 'fault');
     const cell = markedCell(read, i === 1 || !L.answer);
     const time = textCell(seconds(answer.ms), answer.ms < 1_000 ? 'plain' : 'waits');
-    // The wait comes first, and then the answer.
+    // The row shows the latency first, and then the answer.
     return { label, cells: [time, cell] };
   });
   return { panels: [tallyPanel('', [priceRow('Price at the majority', price), ...rows])] };

@@ -16,7 +16,7 @@ import { tallyPanel } from '../../scenes/charts.ts';
 import { majorityRow, writesRow } from '../../scenes/quorums.ts';
 import { markedCell, valueCell, type StepPicture } from '../../scenes/step-picture.ts';
 
-/** Who has `food`, why the others do not, and what became of the write. A is the replica that gets the update. */
+/** Draws which replicas have `food`, why the others do not, and the write's outcome. A gets the software update. */
 function copiesPicture({ L, A, all, seats }: ObservedCluster, food: string): StepPicture {
   const has = (one: ReportedReplica): boolean => isReplicaUp(one) && countWordInLog(one, food) > 0;
   const copies = majorityRow(`Copies of ${food}`, all, has, seats);

@@ -34,7 +34,7 @@ const answers = ['No consensus.', 'Raft, against crashes.', 'PBFT, against liars
 const hasChat = ({ store }: ReportedReplica): boolean =>
   store['chat 1'] === 'hello' && store['chat 2'] === 'hi';
 
-/** The banks write once, and read once. */
+/** The step with the banks sends two commands, one write and one read, so its message count is halved. */
 const messagesPerCommand = ({ messages }: ObservedCluster): number => Math.round(messages / 2);
 
 function readAndCost(observed: ObservedCluster): StepPicture {

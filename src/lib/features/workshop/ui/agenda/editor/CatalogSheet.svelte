@@ -13,9 +13,9 @@
   interface Props {
     readonly kind: 'lesson' | 'scenario';
     readonly items: readonly AgendaItem[];
-    /** What the last change did. */
+    /** A sentence that describes the last change to the agenda. */
     readonly statusText: string;
-    /** `null` if the agenda is full. */
+    /** Adds an item to the agenda; `null` if the agenda is full. */
     readonly onAdd: ((item: AgendaItem) => void) | null;
     readonly onClose: () => void;
   }

@@ -11,7 +11,7 @@ import {
   type StoredAgenda,
 } from '#features/workshop/ui/lessons/agendas/stored-agendas.ts';
 
-/** `key` stays with an item while it moves and changes. */
+/** One item in the editor's list. Its `key` stays the same when the item is moved or edited. */
 export interface AgendaDraftRow {
   readonly key: number;
   readonly item: AgendaItem;

@@ -4,7 +4,7 @@ import { lessonOfItem } from '#features/workshop/ui/lessons/agendas/agenda-items
 
 export interface HandoutQuestion {
   readonly text: string;
-  /** Empty if the answers are people. */
+  /** The possible answers. Empty if the question asks to pick a person. */
   readonly answers: readonly string[];
   readonly right: number | null;
   readonly why: string;

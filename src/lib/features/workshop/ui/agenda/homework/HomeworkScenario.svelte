@@ -6,7 +6,7 @@
   import type { Homework } from './homework.svelte.ts';
   import HomeworkSlide from './HomeworkSlide.svelte';
 
-  /** A scenario as homework, from stop to stop. One with tasks needs all controls, and so a tab of its own. */
+  /** Plays a scenario as homework. A scenario with tasks needs all controls, so it opens in a tab of its own. */
   interface Props {
     readonly homework: Homework;
     readonly player: ScenarioPlayer;

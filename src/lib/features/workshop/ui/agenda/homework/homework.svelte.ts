@@ -78,7 +78,7 @@ export class Homework {
     this.change({ ...notBegun, isOpen: true });
   }
 
-  /** To the start of the next or the previous item. */
+  /** Moves to the start of the next or the previous item. */
   go(by: 1 | -1): void {
     this.change({ index: Math.max(0, this.progress.index + by), step: 0 });
   }

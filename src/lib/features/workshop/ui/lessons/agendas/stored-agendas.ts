@@ -12,13 +12,13 @@ const pendingKey = 'synod-agenda-ready';
 
 export interface OpenedAgenda {
   readonly agenda: Agenda;
-  /** Whether it came from a link or a file, so that somebody else may have written its texts. */
+  /** Whether the agenda is untrusted: it came from a link or a file, so somebody else may have written its texts. */
   readonly isForeign: boolean;
 }
 
 export interface StoredAgenda extends OpenedAgenda {
   readonly id: string;
-  /** In ms since 1970. */
+  /** The time of the agenda's last change, in ms since 1970. */
   readonly changedAt: number;
 }
 

@@ -18,7 +18,7 @@
     readonly alone: AloneLessonPlayer;
     readonly actions?: LessonActions;
     readonly place?: LessonView['place'];
-    /** What was wrong with the link. */
+    /** An error message about the link that opened the lesson, if the link was invalid. */
     readonly problem?: string;
     /** The label of the *Next* button at the verdict. */
     readonly after: string;

@@ -23,7 +23,7 @@
   });
 
   function onStep(address: string): void {
-    // A step may end while the next page loads.
+    // A step may end while the user navigates to another page. Do not change the URL then.
     const isLeaving = navigating.to && navigating.to.url.hash !== shownAddress;
     if (isLeaving || address === shownAddress) return;
     shownAddress = address;

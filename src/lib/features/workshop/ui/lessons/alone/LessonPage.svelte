@@ -18,7 +18,7 @@
   /** The page of a lesson played alone. It saves the person's progress, and offers the next lesson at the end. */
   interface Props {
     readonly simulation: SimulatedLesson;
-    /** What was wrong with the link. */
+    /** An error message about the link that opened the lesson; empty if the link was valid. */
     readonly problem: string;
     readonly onGo: (href: string) => void;
     /** Called with the address of the step that the screen now shows. */

@@ -26,7 +26,7 @@ import {
 
 /** How often the page lets simulated time pass, in ms. */
 const stepMs = 100;
-/** It simulates at most this many ticks at once. On a slow device, time then runs slower. */
+/** The most ticks that the player simulates at once. On a slow device, simulated time then runs slower. */
 const ticksMax = 1_000;
 
 export class AloneLessonPlayer implements LessonActions {
@@ -106,7 +106,7 @@ export class AloneLessonPlayer implements LessonActions {
     this.#resume();
   }
 
-  /** While a step waits, this simulates the rest of it at once. After an unexpected result, it tries again. */
+  /** Handles *Next*. It fast-forwards a step that is waiting, and retries a step that had an unexpected result. */
   next(): void {
     if (this.isLookingBack) return this.#lookBack(this.#slidesBack - 1);
     const simulation = this.#simulation;

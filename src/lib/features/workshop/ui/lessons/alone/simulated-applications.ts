@@ -19,7 +19,7 @@ export interface SimulatedApplication {
 /** Opens an application on a cluster that has executed no command yet, and has one more client than machines. */
 export type ApplicationOpener = (simulation: Simulation) => SimulatedApplication;
 
-/** `null` for a cluster without an application. */
+/** Loads the code that opens the cluster's application. Resolves to `null` for a cluster without one. */
 export async function loadSimulatedApplication({
   printer: guard,
   banks,

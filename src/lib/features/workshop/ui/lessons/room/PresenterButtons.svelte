@@ -12,7 +12,7 @@
     readonly isLarge?: boolean;
     /** Whether the result is unexpected. Every screen then spells out the choices, as a remote does. */
     readonly isUnexpected?: boolean;
-    /** What *Next* does while nothing is chosen. */
+    /** Called when *Next* is pressed while no lesson is chosen. */
     readonly onChoose?: () => void;
   }
   const { controls, status, isLarge = false, isUnexpected = false, onChoose }: Props = $props();

@@ -20,7 +20,10 @@ export class ScenarioPlayer {
     return { ...simulatedPicture(frame, { ...viewContext, self: null }), flights: picture.flights };
   });
 
-  /** @throws UnknownScenarioError */
+  /**
+   * Loads a scenario, and returns a player for it.
+   * @throws UnknownScenarioError
+   */
   static async open(protocol: string, name: string): Promise<ScenarioPlayer> {
     const opening = await loadScenario(protocol, name);
     const player = new ScenarioPlayer(await scenarioStopsOf(opening.scenario));

@@ -65,7 +65,10 @@ export async function scenarioExists(protocol: string, name: string): Promise<bo
   }
 }
 
-/** @throws UnknownScenarioError */
+/**
+ * Loads a scenario, and returns its item for a room's slides.
+ * @throws UnknownScenarioError
+ */
 export async function scenarioSlideItem(protocol: string, name: string): Promise<SlideItem> {
   const { scenario } = await loadScenario(protocol, name);
   const { titleMax, textMax } = agendaLimits;

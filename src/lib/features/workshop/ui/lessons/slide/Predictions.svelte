@@ -110,7 +110,7 @@
     white-space: nowrap;
   }
 
-  /* Four digits have room behind the longest bar. */
+  /* Leave space for a four-digit count after the longest bar. */
   i {
     flex: none;
     width: max(2px, var(--share) * (100% - 3.2em));

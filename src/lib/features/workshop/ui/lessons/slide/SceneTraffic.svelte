@@ -20,7 +20,7 @@
   const { clock } = $derived(traffic);
   setRoomProtocol(() => traffic.header.protocol);
 
-  /** In px. */
+  /** The width and height of the overlay, and the diameter of a seat, in px. */
   let width = $state(0);
   let height = $state(0);
   let diameter = $state(0);
@@ -37,7 +37,7 @@
     ),
   );
 
-  /** A dot across a partition or a cut link would look as if it arrived. */
+  /** Whether to draw a message. A dot that crossed a partition or a cut link would look as if the message arrived. */
   function isDrawn({ from, to }: InFlightMessage): boolean {
     const [a, b] = [from, to].map((id) => seats.find(({ seat }) => seat.id === id));
     if (!a || !b || a.seat.condition !== 'running') return false;

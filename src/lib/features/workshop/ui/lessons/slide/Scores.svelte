@@ -2,7 +2,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import type { TopScores } from '#features/workshop/lessons/messages.ts';
 
-  /** The best few, and on a person's screen their own score. */
+  /** Shows the top scores and, on a person's own screen, that person's score. */
   interface Props {
     readonly topScores: TopScores;
     readonly own: number | null;

@@ -8,7 +8,7 @@
     /** The label of the *Next* button at the verdict. */
     readonly after: string;
     readonly isLookingBack: boolean;
-    /** `undefined` if nothing comes before this slide. */
+    /** Goes to the previous slide; `undefined` if there is none. */
     readonly onBack: (() => void) | undefined;
     readonly onNext: () => void;
   }

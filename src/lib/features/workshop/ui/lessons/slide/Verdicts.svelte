@@ -9,7 +9,7 @@
   /** The verdicts of a workshop, and its scores. A wall has only the titles. */
   interface Props {
     readonly past: NonNullable<HallView['summary']>['verdicts'];
-    /** `null` unless the room keeps a score. */
+    /** The highest scores; `null` unless the room keeps a score. */
     readonly topScores: TopScores | null;
     /** This person's score. */
     readonly own?: number | null;

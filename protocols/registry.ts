@@ -4,7 +4,7 @@ import { benOr } from './benor/protocol.ts';
 import { commonCoin } from './commoncoin/protocol.ts';
 import {
   hasLog,
-  type ProtocolForm,
+  type ProtocolVariant,
   type Protocol,
   type ProtocolOutline,
 } from './shared/contract/protocol.ts';
@@ -13,7 +13,7 @@ import { generals } from './generals/protocol.ts';
 import { basicHotStuff, hotStuff, jolteon } from './hotstuff/protocol.ts';
 import { honeyBadger } from './honeybadger/protocol.ts';
 import { noConsensus } from './noconsensus/protocol.ts';
-import { ownInRoom } from './own/room-outline.ts';
+import { ownRoomOutline } from './own/room-outline.ts';
 import { fastPaxos, multiPaxos, paxos } from './paxos/protocol.ts';
 import { pbft } from './pbft/protocol.ts';
 import { raft } from './raft/protocol.ts';
@@ -49,16 +49,16 @@ export type AnyOutline = ProtocolOutline<unknown, unknown, unknown>;
 
 export const protocolNames = Object.keys(protocols) as ProtocolName[];
 
-const outlines = { ...protocols, own: ownInRoom } as const;
+const roomProtocols = { ...protocols, own: ownRoomOutline } as const;
 
 /**
  * The protocols that a room can run. In `own`, each seat runs a student's file. The registry has only the outline of
  * `own`, because such a file must run in a sandbox, in a thread that can be terminated.
  */
-export type RoomProtocolName = keyof typeof outlines;
+export type RoomProtocolName = keyof typeof roomProtocols;
 
 /** The valid protocol names. Schemas use them to validate the name in a genesis, which is untrusted input. */
-export const roomProtocolNames = Object.keys(outlines) as RoomProtocolName[];
+export const roomProtocolNames = Object.keys(roomProtocols) as RoomProtocolName[];
 
 export const isBuiltIn = (name: RoomProtocolName): name is ProtocolName => name in protocols;
 
@@ -77,7 +77,7 @@ export const defaultProtocol: ProtocolName = 'raft';
 export function protocolNamed(name: ProtocolName): AnyProtocol;
 export function protocolNamed(name: RoomProtocolName): AnyOutline;
 export function protocolNamed(name: RoomProtocolName): AnyOutline {
-  return outlines[name];
+  return roomProtocols[name];
 }
 
 /** The smallest cluster size that tolerates one faulty replica, with the switches in `enabled` enabled. */
@@ -93,12 +93,12 @@ export function defaultRoomSwitches(name: RoomProtocolName): string[] {
   return protocolNamed(name).switches.flatMap((option) => (option.isOnInRooms ? option.name : []));
 }
 
-export interface ProtocolChoice<Name = ProtocolName> extends Omit<ProtocolForm, 'of'> {
+export interface ProtocolChoice<Name = ProtocolName> extends Omit<ProtocolVariant, 'of'> {
   readonly name: Name;
 }
 
 /** A protocol with all its variants (`forms`). People choose the family first, and then the variant. */
-export interface Family<Name = ProtocolName> {
+export interface ProtocolFamily<Name = ProtocolName> {
   readonly title: string;
   /** One sentence that says when to choose this protocol. */
   readonly promise: string;
@@ -120,7 +120,7 @@ function familyTitleOf(name: RoomProtocolName): string {
   return form?.of ?? title;
 }
 
-function familiesOf<Name extends RoomProtocolName>(names: readonly Name[]): Family<Name>[] {
+function familiesOf<Name extends RoomProtocolName>(names: readonly Name[]): ProtocolFamily<Name>[] {
   return [...new Set(names.map(familyTitleOf))].map((title) => {
     const choices = names
       .filter((name) => familyTitleOf(name) === title)
@@ -144,15 +144,15 @@ function familiesOf<Name extends RoomProtocolName>(names: readonly Name[]): Fami
   });
 }
 
-export const families: readonly Family[] = familiesOf(protocolNames);
-export const roomFamilies: readonly Family<RoomProtocolName>[] = [
+export const families: readonly ProtocolFamily[] = familiesOf(protocolNames);
+export const roomFamilies: readonly ProtocolFamily<RoomProtocolName>[] = [
   ...families,
   ...familiesOf(['own']),
 ];
 
 /** The protocol family that the variant `name` belongs to. */
-export function familyOf(name: ProtocolName): Family;
-export function familyOf(name: RoomProtocolName): Family<RoomProtocolName>;
-export function familyOf(name: RoomProtocolName): Family<RoomProtocolName> | undefined {
+export function familyOf(name: ProtocolName): ProtocolFamily;
+export function familyOf(name: RoomProtocolName): ProtocolFamily<RoomProtocolName>;
+export function familyOf(name: RoomProtocolName): ProtocolFamily<RoomProtocolName> | undefined {
   return roomFamilies.find(({ forms }) => forms.some((form) => form.name === name));
 }

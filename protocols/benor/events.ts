@@ -3,37 +3,47 @@ import {
   event,
   eventTable,
   number,
-  optional,
+  optionalField,
   type NoteOf,
 } from '#protocols/shared/contract/display/events.ts';
 import { instanceEvents, valueField } from '#protocols/shared/instances/events.ts';
 import { reasons } from './reasons.ts';
 import { instances } from './setting.ts';
 
-const value = valueField(instances);
-const position = { instance: number, phase: number };
+const bitField = valueField(instances);
+const phaseFields = { instance: number, phase: number };
 const phaseText = 'in phase {phase} of instance {instance}';
 
 const events = {
   ...instanceEvents(instances, 'phase'),
   proposed: event(
     'plain',
-    { ...position, value: optional(value, 'nothing') },
+    { ...phaseFields, value: optionalField(bitField, 'nothing') },
     `{who} proposes {value} ${phaseText}`,
     { rule: 'BO2' },
   ),
-  adopted: event('plain', { ...position, value }, `{who} adopts {value} ${phaseText}`, {
-    rule: 'BO3',
-  }),
-  tossAwaited: event('election', position, `{who} has a coin to flip ${phaseText}`, {
+  adopted: event(
+    'plain',
+    { ...phaseFields, value: bitField },
+    `{who} adopts {value} ${phaseText}`,
+    {
+      rule: 'BO3',
+    },
+  ),
+  tossAwaited: event('election', phaseFields, `{who} has a coin to flip ${phaseText}`, {
     rule: 'BO4',
   }),
-  flipped: event('election', { ...position, value }, `{who} flips a coin ${phaseText}: {value}`, {
-    rule: 'BO4',
-  }),
+  flipped: event(
+    'election',
+    { ...phaseFields, value: bitField },
+    `{who} flips a coin ${phaseText}: {value}`,
+    {
+      rule: 'BO4',
+    },
+  ),
   recovered: event(
     'plain',
-    position,
+    phaseFields,
     '{who} resumes phase {phase} of instance {instance}, and repeats its votes',
     { rule: 'BO7' },
   ),

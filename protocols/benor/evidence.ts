@@ -2,7 +2,7 @@
  * Evidence in Ben-Or: equivocation, that is, two different signed statements for one step. A decision has no
  * certificate, so there are no forks to investigate.
  */
-import { withoutCertificates } from '#protocols/shared/kit/evidence/evidence-watch.ts';
+import { simpleAccountability } from '#protocols/shared/kit/evidence/evidence-watch.ts';
 import {
   twoByOneSigner,
   type Accountability,
@@ -32,6 +32,6 @@ const doubleVote: EvidenceKind<BenOrStatement> = {
 };
 
 export const accountability: Accountability<BenOrStatement> = {
-  ...withoutCertificates({ statement: statementSchema, kinds: [doubleVote], topicOf }),
+  ...simpleAccountability({ statement: statementSchema, kinds: [doubleVote], topicOf }),
   describeBody: (body) => `${valueName(body)} in ${positionOf(body)}`,
 };

@@ -7,23 +7,29 @@ import { signedSchema, type Signed } from '#protocols/shared/kit/signatures/sign
 /** With more replicas, the flips agree so rarely that an instance takes hours. Eleven tolerate two Byzantine replicas. */
 export const votersMax = 11;
 
-const position = { instance: integerSchema, phase: integerSchema };
-const report = v.strictObject({ kind: v.literal('REPORT'), ...position, value: bitSchema });
-const proposal = v.strictObject({
+const phaseFields = { instance: integerSchema, phase: integerSchema };
+const reportSchema = v.strictObject({
+  kind: v.literal('REPORT'),
+  ...phaseFields,
+  value: bitSchema,
+});
+const proposalSchema = v.strictObject({
   kind: v.literal('PROPOSAL'),
-  ...position,
+  ...phaseFields,
   value: v.nullable(bitSchema),
 });
-const decided = v.strictObject({
+const decidedSchema = v.strictObject({
   kind: v.literal('DECIDED'),
   instance: integerSchema,
   value: bitSchema,
 });
 
-export type Vote = v.InferOutput<typeof report | typeof proposal>;
-export type BenOrStatement = Vote | v.InferOutput<typeof decided>;
+export type Vote = v.InferOutput<typeof reportSchema | typeof proposalSchema>;
+export type BenOrStatement = Vote | v.InferOutput<typeof decidedSchema>;
 
-export const statementSchema = signedSchema(v.variant('kind', [report, proposal, decided]));
+export const statementSchema = signedSchema(
+  v.variant('kind', [reportSchema, proposalSchema, decidedSchema]),
+);
 
 /** The votes of others that led to this message (BO10). They are not tallied, and serve only as evidence of equivocation. */
 const justificationSchema = v.pipe(v.array(statementSchema), v.maxLength(votersMax));
@@ -47,18 +53,18 @@ export type BenOrMessage = SignedMessage | Status;
 export const messageSchema: v.GenericSchema<unknown, BenOrMessage> = v.variant('type', [
   v.strictObject({
     type: v.literal('REPORT'),
-    statement: signedSchema(report),
+    statement: signedSchema(reportSchema),
     saw: justificationSchema,
   }),
   v.strictObject({
     type: v.literal('PROPOSAL'),
-    statement: signedSchema(proposal),
+    statement: signedSchema(proposalSchema),
     saw: justificationSchema,
   }),
   v.strictObject({
     type: v.literal('DECIDED'),
-    statement: signedSchema(decided),
+    statement: signedSchema(decidedSchema),
     saw: justificationSchema,
   }),
-  v.strictObject({ type: v.literal('STATUS'), ...position }),
+  v.strictObject({ type: v.literal('STATUS'), ...phaseFields }),
 ]);

@@ -96,14 +96,14 @@ export function lastPhaseChances(
 }
 
 /** The chance that n flips differ, which lets the *splitter* (a scheduler that shows everybody both values) continue. */
-export const splitterSurvives = (n: number): number => 1 - 2 ** (1 - n);
+export const flipsDifferChance = (n: number): number => 1 - 2 ** (1 - n);
 
 /** The expected decision phase if the scheduler shows everybody both values. Other schedules last longer. */
-export const splitterMean = (n: number): number => 1 + 2 ** (n - 1);
+export const splitVoteMeanPhases = (n: number): number => 1 + 2 ** (n - 1);
 
 /**
  * The mean phase of the decision among three, if the network holds one of them back in an earlier phase. The other
  * two need m phases until their flips agree, 2 on average. A decision follows only if the delayed replica starts with
  * their value and flips it m times in a row, which has the probability 1/2 × 1/3.
  */
-export const delayedReplicaMean = 1 + 2 * 6;
+export const laggardMeanPhases = 1 + 2 * 6;

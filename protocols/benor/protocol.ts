@@ -1,7 +1,7 @@
 /** Ben-Or as an entry of the protocol registry. */
 import { signedRequestSchema } from '#protocols/shared/contract/service/client.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
-import type { SizeView, Terms } from '#protocols/shared/contract/display/terms.ts';
+import type { ToleranceView, Terms } from '#protocols/shared/contract/display/terms.ts';
 import { seconds } from '#protocols/shared/contract/display/words.ts';
 import { instanceTerms } from '#protocols/shared/instances/terms.ts';
 import { benOrEvents, type BenOrNote } from './events.ts';
@@ -16,7 +16,7 @@ import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts'
 const quorum = (n: number, enabled?: readonly string[]): number =>
   n - faultsOf(n, modelOf(enabled));
 
-function size(n: number, enabled?: readonly string[]): SizeView {
+function describeSize(n: number, enabled?: readonly string[]): ToleranceView {
   const model = modelOf(enabled);
   const f = faultsOf(n, model);
   const { wait, propose, decide } = thresholdsOf(n, f, model);
@@ -42,7 +42,7 @@ const terms: Terms = {
   onDisk: 'its input and its votes',
   pace: ({ heartbeatTicks }) =>
     `No timeout decides anything. A replica asks for lost messages after ${seconds(3 * heartbeatTicks)}.`,
-  size,
+  size: describeSize,
   faultsLeft: (alive, n, enabled) => Math.max(0, alive - quorum(n, enabled)),
   letters: [
     { message: 'REPORT', letters: 'R', name: 'report', meaning: 'the value that its sender wants' },

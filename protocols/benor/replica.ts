@@ -25,10 +25,10 @@ import { instances, modelOf, timers } from './setting.ts';
 import {
   phaseOf,
   positionOf,
-  type BenOr,
+  type BenOrCore,
   type BenOrState,
   type OwnVotes,
-  type Statistics,
+  type PhaseStatistics,
 } from './state.ts';
 import {
   setStatusTimer,
@@ -47,9 +47,9 @@ import {
 export type BenOrReplica = Replica<BenOrMessage, BenOrState, BenOrNote>;
 
 /** One STATUS is answered with the votes of at most this many phases (BO8, K11). */
-const phasesResent = 4;
+const resentPhasesMax = 4;
 /** How often a peer may get the same response per rate-limit period (BO8). It may ask again after a restart or sleep. */
-const answersMax = 2;
+const resendsMax = 2;
 
 export function createReplica(context: ReplicaContext, rules: Rules = honestRules): BenOrReplica {
   const n = context.voters.length;
@@ -66,18 +66,18 @@ export function createReplica(context: ReplicaContext, rules: Rules = honestRule
     statistics: { phases: 0, results: [] },
     answered: new Map(),
   };
-  const benOr: BenOr = { state, rules, context, effects: [] };
+  const benOr: BenOrCore = { state, rules, context, effects: [] };
   return {
     state,
     step(event) {
       benOr.effects = [];
-      handle(benOr, event);
+      handleEvent(benOr, event);
       return benOr.effects;
     },
   };
 }
 
-function handle(benOr: BenOr, event: Event<BenOrMessage>): void {
+function handleEvent(benOr: BenOrCore, event: Event<BenOrMessage>): void {
   switch (event.type) {
     case 'start':
       return onStart(benOr, event.durable);
@@ -102,7 +102,7 @@ function handle(benOr: BenOr, event: Event<BenOrMessage>): void {
 }
 
 /** After the tab has slept, restarts the timers and asks the peers for missed messages. Our addition (K13). */
-function onWake(benOr: BenOr): void {
+function onWake(benOr: BenOrCore): void {
   benOr.state.answered.clear();
   if (benOr.state.step === 'toss') setTossTimer(benOr);
   sendStatus(benOr);
@@ -111,7 +111,7 @@ function onWake(benOr: BenOr): void {
 /**
  * Resumes the phase that is on the disk, and repeats its votes. Our addition: the paper's replicas never restart (BO7).
  */
-function onStart(benOr: BenOr, durable: DurableState): void {
+function onStart(benOr: BenOrCore, durable: DurableState): void {
   const { state, effects } = benOr;
   const { series } = state;
   const stored = recoverSeries(series, durable);
@@ -119,7 +119,8 @@ function onStart(benOr: BenOr, durable: DurableState): void {
     state.ownVotes.push(stored.get(`${phaseOf(state) + 1}`) as OwnVotes);
   }
   state.lastPhase = (stored.get(lastPhaseKey) as number | undefined) ?? null;
-  state.statistics = (durable.get(statisticsKey) as Statistics | undefined) ?? state.statistics;
+  state.statistics =
+    (durable.get(statisticsKey) as PhaseStatistics | undefined) ?? state.statistics;
   const { instance, decision } = series.open;
   if (decision !== null) recordAnnouncement(series, series.self, { instance, value: decision });
   const phase = phaseOf(state);
@@ -133,7 +134,7 @@ function onStart(benOr: BenOr, durable: DurableState): void {
 }
 
 /** Begins phase 1 with the user's input (step 1; BO1), or flips the coin for them (step 3; BO4). */
-function onOperate(benOr: BenOr, operation: OperatorRequest): void {
+function onOperate(benOr: BenOrCore, operation: OperatorRequest): void {
   if (operation.type === 'toss') return tossCoin(benOr);
   if (operation.type !== 'propose') return;
   const isAccepted = takeInput(benOr.state.series, operation, benOr.effects);
@@ -141,7 +142,7 @@ function onOperate(benOr: BenOr, operation: OperatorRequest): void {
 }
 
 /** Hands a voter's message to its handler: the votes of steps 2 and 3, or our DECIDED and STATUS. */
-function onReceive(benOr: BenOr, from: ReplicaId, message: BenOrMessage): void {
+function onReceive(benOr: BenOrCore, from: ReplicaId, message: BenOrMessage): void {
   if (!benOr.state.series.voters.includes(from)) return;
   if (message.type === 'STATUS') return onStatus(benOr, from, message);
   const { signer, body } = message.statement;
@@ -153,7 +154,7 @@ function onReceive(benOr: BenOr, from: ReplicaId, message: BenOrMessage): void {
 }
 
 /** Sends this replica's instance and phase to its peers, so that they retransmit lost messages (BO8). */
-function sendStatus(benOr: BenOr): void {
+function sendStatus(benOr: BenOrCore): void {
   const { state, effects } = benOr;
   const message = { type: 'STATUS', ...positionOf(state) } as const;
   effects.push({ type: 'send', to: otherVoters(benOr), message });
@@ -164,7 +165,7 @@ function sendStatus(benOr: BenOr): void {
  * Resends the decisions that `from` lacks, and this replica's votes from the phase of `from` on. Our addition: the
  * paper's links lose nothing (BO8).
  */
-function onStatus(benOr: BenOr, from: ReplicaId, status: Status): void {
+function onStatus(benOr: BenOrCore, from: ReplicaId, status: Status): void {
   const { instance, phase } = status;
   const { series } = benOr.state;
   for (const decision of decisionsFrom(series, instance)) {
@@ -172,7 +173,7 @@ function onStatus(benOr: BenOr, from: ReplicaId, status: Status): void {
     send(benOr, [from], { kind: 'DECIDED', ...decision });
   }
   if (instance !== series.open.instance || phase === 0) return;
-  const last = Math.min(phaseOf(benOr.state), phase + phasesResent - 1);
+  const last = Math.min(phaseOf(benOr.state), phase + resentPhasesMax - 1);
   for (let resentPhase = phase; resentPhase <= last; resentPhase++) {
     if (mayResend(benOr, from, `votes ${instance} ${resentPhase}`))
       resendVotes(benOr, [from], resentPhase);
@@ -180,12 +181,12 @@ function onStatus(benOr: BenOr, from: ReplicaId, status: Status): void {
 }
 
 /** Whether the rate limit allows sending the response `id` to `to` once more (K11). */
-function mayResend({ state, context, effects }: BenOr, to: ReplicaId, id: string): boolean {
+function mayResend({ state, context, effects }: BenOrCore, to: ReplicaId, id: string): boolean {
   const responder = { self: state.series.self, setting: state.series, answered: state.answered };
-  return mayAnswer({ state: responder, context, effects }, to, id, answersMax);
+  return mayAnswer({ state: responder, context, effects }, to, id, resendsMax);
 }
 
-function resendVotes(benOr: BenOr, to: readonly ReplicaId[], phase: number): void {
+function resendVotes(benOr: BenOrCore, to: readonly ReplicaId[], phase: number): void {
   const { ownVotes, series } = benOr.state;
   const { instance } = series.open;
   const [report, proposal] = ownVotes[phase - 1] as OwnVotes;

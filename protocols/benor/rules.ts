@@ -73,14 +73,17 @@ export function proposalOf(reports: readonly (Bit | null)[], { propose }: Thresh
   return count >= propose ? value : null;
 }
 
-export type Outcome =
+export type ProposalsOutcome =
   | { readonly type: 'decide' | 'adopt'; readonly value: Bit }
   | { readonly type: 'flip' };
 
 /**
  * Whether the first n − f proposals decide a value, make the replica adopt it, or leave it to the coin (step 3; BO3).
  */
-export function outcomeOf(proposals: readonly (Bit | null)[], thresholds: Thresholds): Outcome {
+export function outcomeOf(
+  proposals: readonly (Bit | null)[],
+  thresholds: Thresholds,
+): ProposalsOutcome {
   const { value, count } = mostFrequent(proposals);
   if (count >= thresholds.decide) return { type: 'decide', value };
   if (count >= thresholds.adopt) return { type: 'adopt', value };
@@ -103,11 +106,11 @@ export const nextValue = (_reports: readonly Bit[]): Bit | 'flip' => 'flip';
 export const nextValueWithoutCoin: typeof nextValue = (reports) => reports.at(-1) ?? 0;
 
 /** A replica keeps messages of at most this many later phases (BO5). */
-export const phasesAhead = 64;
+export const phasesAheadMax = 64;
 
 /** The phase for which a message of `phase` counts at a replica in phase `ownPhase`; `null`: it is dropped (BO5). */
 export const phaseToCount = (phase: number, ownPhase: number): number | null =>
-  phase >= ownPhase && phase <= ownPhase + phasesAhead ? phase : null;
+  phase >= ownPhase && phase <= ownPhase + phasesAheadMax ? phase : null;
 
 /** Whether a vote is written to the disk before it is sent (BO7). */
 export const isDurable = (_kind: 'REPORT' | 'PROPOSAL'): boolean => true;

@@ -1,13 +1,13 @@
 /** The settings that all replicas of an epoch share. */
-import type { Instances } from '#protocols/shared/contract/instances.ts';
+import type { InstanceSpec } from '#protocols/shared/contract/instances.ts';
 import type { Switch } from '#protocols/shared/contract/switches.ts';
-import { answersTimer } from '#protocols/shared/kit/answers.ts';
+import { rateLimitTimer } from '#protocols/shared/kit/answers.ts';
 import type { FaultModel } from './rules.ts';
 
-export const instances: Instances = { values: ['tea', 'soup'], inputs: 'all' };
+export const instances: InstanceSpec = { values: ['tea', 'soup'], inputs: 'all' };
 
 export const byzantineSwitch = 'byzantine';
-export const tossSwitch = 'toss-by-hand';
+export const manualFlipSwitch = 'toss-by-hand';
 
 export const switches: readonly Switch[] = [
   {
@@ -19,7 +19,7 @@ export const switches: readonly Switch[] = [
     votersMin: 6,
   },
   {
-    name: tossSwitch,
+    name: manualFlipSwitch,
     title: 'Flip by hand',
     benefit: 'People flip their replica’s coin themselves.',
     costs: 'A replica waits for its person. Only after a while does it flip by itself.',
@@ -29,4 +29,4 @@ export const switches: readonly Switch[] = [
 export const modelOf = (enabled: readonly string[] = []): FaultModel =>
   enabled.includes(byzantineSwitch) ? 'byzantine' : 'crash';
 
-export const timers = { status: 'status', toss: 'toss', answers: answersTimer } as const;
+export const timers = { status: 'status', toss: 'toss', answers: rateLimitTimer } as const;

@@ -1,26 +1,26 @@
 /** A Ben-Or replica and its messages as a screen shows them, and how its messages are counted. */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
-import type { Counts } from '#protocols/shared/contract/display/counts.ts';
+import type { MessageCountSpec } from '#protocols/shared/contract/display/counts.ts';
 import { bitSchema } from '#protocols/shared/contract/instances.ts';
 import type {
-  Frozen,
+  DeepReadonly,
   MessageSummary,
   ReplicaSummary,
 } from '#protocols/shared/contract/display/summary.ts';
 import { announcersOf, summarizeSeries } from '#protocols/shared/instances/series.ts';
 import type { BenOrMessage } from './messages.ts';
-import { countedVotes, phaseOf, resultsMax, steps, type BenOrState } from './state.ts';
+import { countedVotes, phaseOf, resultsKeptMax, phaseSteps, type BenOrState } from './state.ts';
 
 const resultSchema = v.strictTuple([integerSchema, v.nullable(bitSchema), integerSchema]);
 
 export const detailSchema = v.strictObject({
-  step: v.picklist(steps),
+  step: v.picklist(phaseSteps),
   hasFlipped: v.boolean(),
   phases: integerSchema,
-  results: v.pipe(v.array(resultSchema), v.maxLength(resultsMax)),
+  results: v.pipe(v.array(resultSchema), v.maxLength(resultsKeptMax)),
 });
-export type BenOrDetail = Frozen<v.InferOutput<typeof detailSchema>>;
+export type BenOrDetail = DeepReadonly<v.InferOutput<typeof detailSchema>>;
 
 export const detailOf = ({ detail }: ReplicaSummary) => detail as BenOrDetail | undefined;
 
@@ -56,7 +56,7 @@ export function summarizeMessage(message: BenOrMessage): MessageSummary {
   return { name, term: 'phase' in body ? body.phase : null, shape: 'request', heavy: true };
 }
 
-export const counts: Counts<BenOrMessage> = {
+export const counts: MessageCountSpec<BenOrMessage> = {
   per: 'phase',
   kinds: [
     { id: 'REPORT', title: 'reports' },

@@ -12,16 +12,16 @@ import {
 import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import type { BenOrStatement, SignedMessage, Vote } from './messages.ts';
 import { lastPhaseAfter } from './rules.ts';
-import { timers, tossSwitch } from './setting.ts';
+import { timers, manualFlipSwitch } from './setting.ts';
 import {
   countedVotes,
   phaseOf,
   positionOf,
-  resultsMax,
-  type BenOr,
+  resultsKeptMax,
+  type BenOrCore,
   type BenOrState,
   type OwnVotes,
-  type Tallies,
+  type PhaseTallies,
 } from './state.ts';
 
 export const statisticsKey = 'statistics';
@@ -34,7 +34,7 @@ export const lastPhaseKey = 'last';
  * (BO10)
  */
 export function send(
-  benOr: BenOr,
+  benOr: BenOrCore,
   to: readonly ReplicaId[],
   body: BenOrStatement,
   justification: SignedMessage['saw'] = [],
@@ -49,13 +49,13 @@ export function send(
   });
 }
 
-export function otherVoters(benOr: BenOr): ReplicaId[] {
+export function otherVoters(benOr: BenOrCore): ReplicaId[] {
   const { self, voters } = benOr.state.series;
   return voters.filter((id) => id !== self);
 }
 
 /** Schedules the next STATUS: soon if the replica waits for messages, later if it waits for its user (BO8). */
-export function setStatusTimer(benOr: BenOr): void {
+export function setStatusTimer(benOr: BenOrCore): void {
   const { state, effects } = benOr;
   const { timing } = benOr.context;
   const isIdle = state.step === 'input' || state.step === 'toss';
@@ -65,7 +65,7 @@ export function setStatusTimer(benOr: BenOr): void {
 
 /** Persists a vote, and then sends it to all (BO7). The replica counts it on receiving its own copy (K4). */
 function castVote(
-  benOr: BenOr,
+  benOr: BenOrCore,
   body: Vote,
   ownVotes: OwnVotes,
   justification: SignedMessage['saw'],
@@ -80,7 +80,7 @@ function castVote(
 }
 
 /** Begins the next phase: reports `value` to all (step 1; BO1). */
-export function beginPhase(benOr: BenOr, value: Bit): void {
+export function beginPhase(benOr: BenOrCore, value: Bit): void {
   const { state } = benOr;
   const { instance } = state.series.open;
   const phase = phaseOf(state) + 1;
@@ -94,7 +94,7 @@ export function beginPhase(benOr: BenOr, value: Bit): void {
  * Keeps the first vote of each sender, and ends the step that the replica is in once it has n − f votes for it (steps 2
  * and 3; BO5). Votes of later phases and of the next instance wait.
  */
-export function onVote(benOr: BenOr, statement: Signed<Vote>): void {
+export function onVote(benOr: BenOrCore, statement: Signed<Vote>): void {
   const { state, rules } = benOr;
   const { kind, instance } = statement.body;
   const ahead = instance - state.series.open.instance;
@@ -109,13 +109,13 @@ export function onVote(benOr: BenOr, statement: Signed<Vote>): void {
   if (kind !== state.step) return;
   const votes = countedVotes(state, kind);
   if (votes.length < state.thresholds.wait) return;
-  if (kind === 'REPORT') onReports(benOr, votes);
-  else onProposals(benOr, votes);
+  if (kind === 'REPORT') onReportQuorum(benOr, votes);
+  else onProposalQuorum(benOr, votes);
 }
 
 /** Returns the votes of a phase, and creates empty tallies if there are none yet. */
-function talliesAt(state: BenOrState, instance: number, phase: number): Tallies {
-  const phases = state.tallies.get(instance) ?? new Map<number, Tallies>();
+function talliesAt(state: BenOrState, instance: number, phase: number): PhaseTallies {
+  const phases = state.tallies.get(instance) ?? new Map<number, PhaseTallies>();
   state.tallies.set(instance, phases);
   const tallies = phases.get(phase) ?? { REPORT: new Map(), PROPOSAL: new Map() };
   phases.set(phase, tallies);
@@ -125,7 +125,7 @@ function talliesAt(state: BenOrState, instance: number, phase: number): Tallies 
 const valuesOf = (votes: readonly Signed<Vote>[]) => votes.map(({ body }) => body.value);
 
 /** After n − f reports, proposes the value that enough of them have, or nothing (step 2; BO2). */
-function onReports(benOr: BenOr, reports: readonly Signed<Vote>[]): void {
+function onReportQuorum(benOr: BenOrCore, reports: readonly Signed<Vote>[]): void {
   const { state, rules, effects } = benOr;
   const { instance, phase } = positionOf(state);
   const value = rules.proposalOf(valuesOf(reports), state.thresholds);
@@ -138,7 +138,7 @@ function onReports(benOr: BenOr, reports: readonly Signed<Vote>[]): void {
  * After n − f proposals, decides, adopts or flips, and begins the next phase (step 3; BO3). A replica that has decided
  * votes in one more phase, so that the others can decide too (BO6).
  */
-function onProposals(benOr: BenOr, proposals: readonly Signed<Vote>[]): void {
+function onProposalQuorum(benOr: BenOrCore, proposals: readonly Signed<Vote>[]): void {
   const { state, rules, effects } = benOr;
   if (phaseOf(state) === state.lastPhase) return;
   const outcome = rules.outcomeOf(valuesOf(proposals), state.thresholds);
@@ -165,12 +165,12 @@ function onProposals(benOr: BenOr, proposals: readonly Signed<Vote>[]): void {
 /**
  * Leaves the next value to the coin (step 3; BO4). The flip comes only now, so that the network cannot know it earlier.
  */
-function chooseByCoin(benOr: BenOr): void {
+function chooseByCoin(benOr: BenOrCore): void {
   const { state, rules, context, effects } = benOr;
   const reports = valuesOf(countedVotes(state, 'REPORT')) as Bit[];
   const value = rules.nextValue(reports);
   if (value !== 'flip') return beginPhase(benOr, value);
-  if (!context.switches?.includes(tossSwitch)) return askForFlip(benOr);
+  if (!context.switches?.includes(manualFlipSwitch)) return askForFlip(benOr);
   state.step = 'toss';
   effects.push({ type: 'note', note: { note: 'tossAwaited', ...positionOf(state) } });
   setTossTimer(benOr);
@@ -178,25 +178,25 @@ function chooseByCoin(benOr: BenOr): void {
 }
 
 /** Starts the timer that limits how long the user may take to flip the coin by hand. */
-export function setTossTimer({ context, effects }: BenOr): void {
+export function setTossTimer({ context, effects }: BenOrCore): void {
   const ticks = 3 * context.timing.electionTicksMax;
   effects.push({ type: 'setTimer', timer: timers.toss, ticksMin: ticks, ticksMax: ticks });
 }
 
 /** Asks the host for a random bit, once the user has flipped the coin or the timer for that has expired. */
-export function tossCoin(benOr: BenOr): void {
+export function tossCoin(benOr: BenOrCore): void {
   if (benOr.state.step !== 'toss') return;
   benOr.effects.push({ type: 'cancelTimer', timer: timers.toss });
   askForFlip(benOr);
 }
 
-function askForFlip({ state, effects }: BenOr): void {
+function askForFlip({ state, effects }: BenOrCore): void {
   state.step = 'flip';
   effects.push({ type: 'ask', job: { type: 'flip', below: 2 } });
 }
 
 /** Begins the next phase with the bit that the host has drawn (step 3; BO4). */
-export function onFlipped(benOr: BenOr, value: Bit): void {
+export function onFlipped(benOr: BenOrCore, value: Bit): void {
   const { state, effects } = benOr;
   if (state.step !== 'flip') return;
   effects.push({ type: 'note', note: { note: 'flipped', ...positionOf(state), value } });
@@ -207,7 +207,11 @@ export function onFlipped(benOr: BenOr, value: Bit): void {
 // ── The end of an instance ──────────────────────────────────────────────────────────────────────────────────────────
 
 /** Decides `value`, and sends DECIDED to the others (BO6). */
-function decideAndAnnounce(benOr: BenOr, value: Bit, justification: SignedMessage['saw']): void {
+function decideAndAnnounce(
+  benOr: BenOrCore,
+  value: Bit,
+  justification: SignedMessage['saw'],
+): void {
   const { state, effects } = benOr;
   const { series } = state;
   const { instance } = series.open;
@@ -220,7 +224,7 @@ function decideAndAnnounce(benOr: BenOr, value: Bit, justification: SignedMessag
  * Counts a DECIDED. Enough equal ones make this replica decide too, leave the instance, or skip to a later one. Our
  * addition: the paper does not say how a replica stops (BO6, BO9).
  */
-export function onDecided(benOr: BenOr, from: ReplicaId, decision: InstanceDecision): void {
+export function onDecided(benOr: BenOrCore, from: ReplicaId, decision: InstanceDecision): void {
   const { state, effects } = benOr;
   const { series, thresholds } = state;
   const { instance, value } = decision;
@@ -244,7 +248,7 @@ export function onDecided(benOr: BenOr, from: ReplicaId, decision: InstanceDecis
 }
 
 /** Leaves the instance once enough replicas have announced its decision (BO6). Returns whether it has left. */
-function haltIfAnnounced(benOr: BenOr, decision: InstanceDecision): boolean {
+function haltIfAnnounced(benOr: BenOrCore, decision: InstanceDecision): boolean {
   const { series, thresholds } = benOr.state;
   const isKnown = announcersOf(series, decision).length >= thresholds.halt;
   if (isKnown) moveToInstance(benOr, decision.instance + 1);
@@ -252,7 +256,7 @@ function haltIfAnnounced(benOr: BenOr, decision: InstanceDecision): boolean {
 }
 
 /** Opens instance `next`, and waits for an input. */
-function moveToInstance(benOr: BenOr, next: number): void {
+function moveToInstance(benOr: BenOrCore, next: number): void {
   const { state, effects } = benOr;
   recordStatistics(benOr);
   openInstance(state.series, next, effects);
@@ -267,14 +271,14 @@ function moveToInstance(benOr: BenOr, next: number): void {
 }
 
 /** Adds the open instance to the numbers that screens show. */
-function recordStatistics(benOr: BenOr): void {
+function recordStatistics(benOr: BenOrCore): void {
   const { state, effects } = benOr;
   const { instance, input, decision, phase } = state.series.open;
   const results = [...state.statistics.results];
   if (decision !== null) results.push([instance, input, phase]);
   const value = {
     phases: state.statistics.phases + phaseOf(state),
-    results: results.slice(-resultsMax),
+    results: results.slice(-resultsKeptMax),
   };
   state.statistics = value;
   effects.push({ type: 'persist', writes: [{ type: 'put', key: statisticsKey, value }] });

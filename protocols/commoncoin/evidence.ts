@@ -4,16 +4,17 @@ import {
   statementSchema,
   type AgreementStatement,
 } from '#protocols/shared/kit/agreement/messages.ts';
-import { withoutCertificates } from '#protocols/shared/kit/evidence/evidence-watch.ts';
+import { simpleAccountability } from '#protocols/shared/kit/evidence/evidence-watch.ts';
 import type { Accountability } from '#protocols/shared/kit/evidence/evidence.ts';
 import { instances } from './setting.ts';
 
-const kinds = [doubleVote, falseShare];
+const evidenceKinds = [doubleVote, falseShare];
 
 export const accountability: Accountability<AgreementStatement> = {
-  ...withoutCertificates<AgreementStatement>({ statement: statementSchema, kinds, topicOf }, [
-    doubleVote,
-  ]),
+  ...simpleAccountability<AgreementStatement>(
+    { statement: statementSchema, kinds: evidenceKinds, topicOf },
+    [doubleVote],
+  ),
   describeBody(body) {
     const position = `round ${body.round} of instance ${body.instance}`;
     if (body.kind === 'COIN') return `a share for ${position}`;

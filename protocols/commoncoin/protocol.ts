@@ -3,20 +3,20 @@ import { signedRequestSchema } from '#protocols/shared/contract/service/client.t
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
-import type { SizeView, Terms } from '#protocols/shared/contract/display/terms.ts';
+import type { ToleranceView, Terms } from '#protocols/shared/contract/display/terms.ts';
 import { instanceTerms } from '#protocols/shared/instances/terms.ts';
 import { sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';
 import { coinEvents, type CoinNote } from './events.ts';
 import { accountability } from './evidence.ts';
 import { messageSchema, type CoinMessage } from './messages.ts';
 import { createReplica } from './replica.ts';
-import { fixedCoins, instances, manualShares, withoutConf } from './setting.ts';
+import { fixedCoinsSwitch, instances, manualSharesSwitch, noConfSwitch } from './setting.ts';
 import { timers, type CoinState } from './state.ts';
 import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
 
 const quorum = (n: number): number => n - faultsTolerated(n);
 
-function size(n: number): SizeView {
+function describeSize(n: number): ToleranceView {
   const f = faultsTolerated(n);
   return {
     figures: [
@@ -31,7 +31,7 @@ function size(n: number): SizeView {
   };
 }
 
-const letters = [
+const messageTexts = [
   ['BVAL', 'B', 'names a value that it wants, or that f + 1 have named'],
   ['AUX', 'A', 'names the first value that it has accepted'],
   ['CONF', 'C', 'confirms which values it has seen in n − f AUX'],
@@ -43,13 +43,13 @@ const terms: Terms = {
   ...instanceTerms('round'),
   changes: 'Coins',
   change: 'coin',
-  size,
-  letters: letters.map(([message, letter, action]) => {
+  size: describeSize,
+  letters: messageTexts.map(([message, letter, action]) => {
     return { message, letters: letter, name: message, meaning: `its sender ${action}` };
   }),
   dots: [{ shape: 'request', heavy: false, meaning: 'Asks for lost messages' }],
   says: ({ name }) =>
-    letters.find(([message]) => message === name)?.[2] ?? 'asks for lost messages',
+    messageTexts.find(([message]) => message === name)?.[2] ?? 'asks for lost messages',
   timers: { [timers.again]: { actionText: 'Ask for lost messages' } },
 };
 
@@ -73,7 +73,7 @@ export const commonCoin: Protocol<CoinMessage, CoinState, CoinNote> = {
   votersMin: 4,
   votersMax: limits.votersMax,
   quorum,
-  switches: [manualShares, fixedCoins, withoutConf],
+  switches: [manualSharesSwitch, fixedCoinsSwitch, noConfSwitch],
   repliesNeeded: sharesNeeded,
   reads: () => [],
   operations: ['propose', 'toss'],

@@ -1,10 +1,10 @@
 /** The purpose of each rule, in plain words. */
-import type { Reasons } from '#protocols/shared/contract/display/events.ts';
+import type { RationaleTable } from '#protocols/shared/contract/display/events.ts';
 import type { CoinNote } from './events.ts';
 
 const lesson = 'one-coin-for-all';
 
-export const reasons: Reasons<CoinNote> = {
+export const reasons: RationaleTable<CoinNote> = {
   valuesFixed: {
     lesson,
     text: 'A replica gives its share only after it knows which value can still win the round. Otherwise a liar could look at the coin first, and then push the other value.',

@@ -35,13 +35,13 @@ import { corruptionError } from '#protocols/shared/kit/corruption.ts';
 import type { CoinNote } from './events.ts';
 import type { CoinMessage } from './messages.ts';
 import type { Rules } from './rules.ts';
-import { fixedCoins } from './setting.ts';
+import { fixedCoinsSwitch } from './setting.ts';
 import { withheldShare, initialState, roundIn, timers, type CoinState } from './state.ts';
 
 export type CoinEffect = Effect<CoinMessage, CoinNote>;
 export type CoinReplica = Replica<CoinMessage, CoinState, CoinNote>;
 
-interface Core extends Party {
+interface CoinCore extends Party {
   readonly state: CoinState;
   readonly context: ReplicaContext;
   effects: CoinEffect[];
@@ -50,7 +50,7 @@ interface Core extends Party {
 /** Creates a replica. Planted bugs and tests pass other `rules`, to show what breaks without one. */
 export function createReplica(context: ReplicaContext, rules: Rules = honestRules): CoinReplica {
   const state = initialState(context);
-  const core: Core = {
+  const core: CoinCore = {
     state,
     context,
     self: context.self,
@@ -59,7 +59,7 @@ export function createReplica(context: ReplicaContext, rules: Rules = honestRule
     // The rules are copied, because in a bundle every read from a module's namespace calls a getter.
     rules: { ...rules },
     hasConfPhase: rules.hasConfPhase(state.switches),
-    fixesCoins: state.switches.includes(fixedCoins.name),
+    usesFixedCoins: state.switches.includes(fixedCoinsSwitch.name),
     emit(effect) {
       if (effect.type === 'persist') state.hasSigned = true;
       if (effect.type === 'send' && isWithheld(state, effect.message)) return;
@@ -71,14 +71,14 @@ export function createReplica(context: ReplicaContext, rules: Rules = honestRule
     step(event) {
       core.effects = [];
       if (state.stopped !== null) return core.effects;
-      handle(core, event);
+      handleEvent(core, event);
       finishInstances(core);
       return core.effects;
     },
   };
 }
 
-function handle(core: Core, event: Event<CoinMessage>): void {
+function handleEvent(core: CoinCore, event: Event<CoinMessage>): void {
   switch (event.type) {
     case 'start':
       return onStart(core, event.durable);
@@ -108,7 +108,7 @@ function handle(core: Core, event: Event<CoinMessage>): void {
  * Loads the agreements from disk, resends this replica's statements, and asks the peers to resend theirs. Our addition:
  * the paper's replicas never restart (CC12).
  */
-function onStart(core: Core, durable: DurableState): void {
+function onStart(core: CoinCore, durable: DurableState): void {
   const { state } = core;
   recoverSeries(state, durable);
   const agreements = recoverAgreements(durable);
@@ -125,7 +125,7 @@ function onStart(core: Core, durable: DurableState): void {
 }
 
 /** Starts an agreement with the user's input (Figure 2 of the paper; CC1), or releases a coin share that was held back. */
-function onOperate(core: Core, operation: OperatorRequest): void {
+function onOperate(core: CoinCore, operation: OperatorRequest): void {
   const { state, effects } = core;
   if (operation.type === 'toss') return sendWithheldShare(core);
   if (operation.type !== 'propose') return;
@@ -133,7 +133,7 @@ function onOperate(core: Core, operation: OperatorRequest): void {
   if (isAccepted) giveInput(core, agreementOf(state, operation.instance), operation.value);
 }
 
-function sendWithheldShare(core: Core): void {
+function sendWithheldShare(core: CoinCore): void {
   const body = withheldShare(core.state);
   if (!body) return;
   core.state.releasedCoin = body;
@@ -152,7 +152,7 @@ function isWithheld(state: CoinState, message: AgreementMessage): boolean {
  * Dispatches a statement to the agreement of its instance. A replica that is too far behind for that skips to an
  * instance that f + 1 have decided. Our addition: the paper has one instance (CC13).
  */
-function onStatement(core: Core, message: AgreementMessage): void {
+function onStatement(core: CoinCore, message: AgreementMessage): void {
   const { state, rules, voters } = core;
   const { signer, body } = message.statement;
   const ahead = body.instance - state.open.instance;
@@ -165,7 +165,7 @@ function onStatement(core: Core, message: AgreementMessage): void {
   if (body.kind !== 'DECIDED') return;
   recordAnnouncement(state, signer, body);
   if (!rules.provesDecision(announcersOf(state, body).length, voters.length)) return;
-  advanceTo(core, body.instance);
+  moveToInstance(core, body.instance);
   requestResend(core);
 }
 
@@ -180,7 +180,7 @@ function agreementOf({ agreements }: CoinState, instance: number): Agreement {
  * Records decisions, and leaves the instances that are over (CC13). An instance is over when its agreement has halted,
  * or that of a later one: the others may have forgotten it. Called after every event.
  */
-function finishInstances(core: Core): void {
+function finishInstances(core: CoinCore): void {
   const { state } = core;
   for (;;) {
     const { instance, decision } = state.open;
@@ -194,12 +194,12 @@ function finishInstances(core: Core): void {
     );
     if (!isOver) return;
     state.roundsEnded += state.open.phase;
-    advanceTo(core, instance + 1);
+    moveToInstance(core, instance + 1);
   }
 }
 
 /** Opens instance `next`, and deletes the agreements that are now too old to keep (CC13). */
-function advanceTo(core: Core, next: number): void {
+function moveToInstance(core: CoinCore, next: number): void {
   const { state, effects } = core;
   openInstance(state, next, effects);
   const firstKept = next - limits.instancesKept;
@@ -217,7 +217,7 @@ function advanceTo(core: Core, next: number): void {
  * Asks for lost messages if the replica has signed nothing new since the last timeout. An idle replica asks too, because
  * it may have missed a whole instance. Our addition (CC12).
  */
-function onTimeout(core: Core): void {
+function onTimeout(core: CoinCore): void {
   const { state } = core;
   if (state.hasSigned) setResendTimer(core);
   else requestResend(core);
@@ -225,7 +225,7 @@ function onTimeout(core: Core): void {
   state.resendCounts.clear();
 }
 
-function requestResend(core: Core): void {
+function requestResend(core: CoinCore): void {
   const { state, self, voters } = core;
   const to = voters.filter((id) => id !== self);
   core.effects.push({
@@ -236,7 +236,7 @@ function requestResend(core: Core): void {
   setResendTimer(core);
 }
 
-function setResendTimer(core: Core): void {
+function setResendTimer(core: CoinCore): void {
   const { timing } = core.context;
   core.effects.push({
     type: 'setTimer',
@@ -247,7 +247,7 @@ function setResendTimer(core: Core): void {
 }
 
 /** Resends this replica's statements from instance `first` on, with a rate limit per peer. Our addition (CC12, K11). */
-function onResendRequest(core: Core, from: ReplicaId, first: number): void {
+function onResendRequest(core: CoinCore, from: ReplicaId, first: number): void {
   const { agreements, resendCounts } = core.state;
   const count = resendCounts.get(from) ?? 0;
   if (count >= limits.statusesAnsweredMax) return;

@@ -1,14 +1,14 @@
 /** The state of one replica. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
-import { createSeries, type Series } from '#protocols/shared/instances/series.ts';
+import { createSeries, type InstanceSeries } from '#protocols/shared/instances/series.ts';
 import type { Agreement } from '#protocols/shared/kit/agreement/agreement.ts';
 import type { CoinName } from '#protocols/shared/kit/signatures/threshold.ts';
-import { instances, manualShares } from './setting.ts';
+import { instances, manualSharesSwitch } from './setting.ts';
 
 export const timers = { again: 'again' } as const;
 
-export interface CoinState extends Series {
+export interface CoinState extends InstanceSeries {
   readonly switches: readonly string[];
   /** The agreements by instance: at most `limits.instancesKept` before and after the open one. */
   readonly agreements: Map<number, Agreement>;
@@ -47,7 +47,7 @@ export function roundIn(agreement: Agreement): number {
 
 /** The coin whose share is ready, and waits for the user to release it. */
 export function withheldShare(state: CoinState): CoinName | null {
-  if (!state.switches.includes(manualShares.name)) return null;
+  if (!state.switches.includes(manualSharesSwitch.name)) return null;
   const agreement = state.agreements.get(state.open.instance);
   if (!agreement) return null;
   const { instance, round, sent } = agreement;

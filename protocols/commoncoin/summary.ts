@@ -1,13 +1,13 @@
 /** A replica and its messages as a screen shows them, and how its messages are counted. */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
-import type { Counts } from '#protocols/shared/contract/display/counts.ts';
+import type { MessageCountSpec } from '#protocols/shared/contract/display/counts.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { bitSchema, type Bit } from '#protocols/shared/contract/instances.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import {
   idsSchema,
-  type Frozen,
+  type DeepReadonly,
   type MessageSummary,
   type ReplicaSummary,
 } from '#protocols/shared/contract/display/summary.ts';
@@ -17,15 +17,15 @@ import { sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';
 import type { CoinMessage } from './messages.ts';
 import { withheldShare, roundIn, type CoinState } from './state.ts';
 
-const roundsShown = 6;
-const values = v.pipe(v.array(bitSchema), v.maxLength(2));
+const roundsShownMax = 6;
+const valuesSchema = v.pipe(v.array(bitSchema), v.maxLength(2));
 
 const roundSchema = v.strictObject({
   round: integerSchema,
   /** The values that remain: the union U of n − f CONF messages; empty until that is fixed (CC6). */
-  left: values,
+  left: valuesSchema,
   /** The remaining values that some CONF named as its only value; `null` until n − f CONFs have arrived. */
-  alone: v.nullable(values),
+  alone: v.nullable(valuesSchema),
   shares: idsSchema,
   falseShares: idsSchema,
   coin: v.nullable(bitSchema),
@@ -34,10 +34,10 @@ const roundSchema = v.strictObject({
 export const detailSchema = v.strictObject({
   /** The newest instance in which this replica has taken part. `rounds` holds its last rounds. */
   instance: integerSchema,
-  rounds: v.pipe(v.array(roundSchema), v.maxLength(roundsShown)),
+  rounds: v.pipe(v.array(roundSchema), v.maxLength(roundsShownMax)),
   roundsEnded: integerSchema,
 });
-export type CoinDetail = Frozen<v.InferOutput<typeof detailSchema>>;
+export type CoinDetail = DeepReadonly<v.InferOutput<typeof detailSchema>>;
 export type RoundSummary = CoinDetail['rounds'][number];
 
 export const detailOf = (summary: ReplicaSummary | null) =>
@@ -50,7 +50,7 @@ export function summarize(state: Readonly<CoinState>): ReplicaSummary {
     agreement && roundIn(agreement) > 0 ? agreement : agreements.get(open.instance - 1);
   const rounds: RoundSummary[] = [];
   const last = latest ? roundIn(latest) : 0;
-  for (let number = Math.max(1, last - roundsShown + 1); number <= last; number++) {
+  for (let number = Math.max(1, last - roundsShownMax + 1); number <= last; number++) {
     const round = latest?.rounds.get(number);
     if (round) rounds.push(summarizeRound(number, round, state.voters.length));
   }
@@ -125,12 +125,12 @@ export function summarizeMessage(message: CoinMessage): MessageSummary {
   return { name, term, shape: 'request', heavy: true };
 }
 
-function perRound(n: number, bvals: number) {
+function messagesPerRound(n: number, bvals: number) {
   const toAll = n * (n - 1);
   return { BVAL: bvals * toAll, AUX: toAll, CONF: toAll, COIN: toAll };
 }
 
-export const counts: Counts<CoinMessage> = {
+export const counts: MessageCountSpec<CoinMessage> = {
   per: 'round',
   kinds: [
     { id: 'BVAL', title: 'BVAL' },
@@ -143,8 +143,8 @@ export const counts: Counts<CoinMessage> = {
     { id: 'AGAIN', title: 'questions for lost messages, with answers' },
   ],
   formulas: [
-    { title: 'with both values', text: '5n(n − 1)', perDecision: (n) => perRound(n, 2) },
-    { title: 'with one value', text: '4n(n − 1)', perDecision: (n) => perRound(n, 1) },
+    { title: 'with both values', text: '5n(n − 1)', perDecision: (n) => messagesPerRound(n, 2) },
+    { title: 'with one value', text: '4n(n − 1)', perDecision: (n) => messagesPerRound(n, 1) },
   ],
   decided: (summary) => (detailOf(summary)?.roundsEnded ?? 0) + summary.term,
   sorter() {

@@ -7,7 +7,14 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { pruneWrites } from './durable.ts';
 import type { OrderMessage } from './messages.ts';
 import { receiveOrder, note, persistAndRelay } from './rounds.ts';
-import { commander, isOpen, isSuperseded, newestDecided, type Order, type Path } from './rules.ts';
+import {
+  commander,
+  countsAgainstQuota,
+  isSuperseded,
+  newestDecided,
+  type Order,
+  type Path,
+} from './rules.ts';
 import type { Instance, Context, BufferedOrders } from './state.ts';
 
 /**
@@ -123,7 +130,8 @@ function takeQuota(context: Context, number: number, path: Path): boolean {
   const { state, rules } = context;
   const decided = newestDecided(state.instances);
   const open = state.instances.filter(
-    (instance) => isOpen(instance, decided) && state.quotaPaths.get(instance.number) === path,
+    (instance) =>
+      countsAgainstQuota(instance, decided) && state.quotaPaths.get(instance.number) === path,
   );
   if (open.length >= rules.quotaOf(path)) {
     note(context, { note: 'notBegun', instance: number, reason: 'many' });

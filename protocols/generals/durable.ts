@@ -2,18 +2,19 @@
 import type { DurableState, Json, Write } from '#protocols/shared/contract/replica.ts';
 import type { GeneralsState, Instance } from './state.ts';
 
-export const keyOf = (number: number): string => `instance/${String(number).padStart(16, '0')}`;
+export const instanceKeyOf = (number: number): string =>
+  `instance/${String(number).padStart(16, '0')}`;
 
 export const instanceWrite = (instance: Instance): Write => ({
   type: 'put',
-  key: keyOf(instance.number),
+  key: instanceKeyOf(instance.number),
   value: { ...instance, heard: [...instance.heard] } as unknown as Json,
 });
 
 /** Deletes the instances up to `number`, and notes that they are forgotten (BG10). */
 export const pruneWrites = (number: number): Write[] => [
   { type: 'put', key: 'forgotten', value: number },
-  { type: 'deleteRange', from: keyOf(0), to: keyOf(number + 1) },
+  { type: 'deleteRange', from: instanceKeyOf(0), to: instanceKeyOf(number + 1) },
 ];
 
 /** Restores the general's state from its disk after a restart. */

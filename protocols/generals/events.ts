@@ -4,30 +4,35 @@ import {
   eventTable,
   number,
   oneOfField,
-  optional,
+  optionalField,
   replica,
-  replicas,
+  replicasField,
   type NoteOf,
 } from '#protocols/shared/contract/display/events.ts';
-import type { Instances } from '#protocols/shared/contract/instances.ts';
+import type { InstanceSpec } from '#protocols/shared/contract/instances.ts';
 import { instanceEvents, valueField } from '#protocols/shared/instances/events.ts';
 import { reasons } from './reasons.ts';
 import type { Order } from './rules.ts';
 
-export const instances: Instances = { values: ['retreat', 'attack'], inputs: 'first' };
-export const orderName = (order: Order): string => instances.values[order];
+export const instances: InstanceSpec = { values: ['retreat', 'attack'], inputs: 'first' };
+export const orderName = (orderField: Order): string => instances.values[orderField];
 
-const order = valueField(instances);
-const orderFields = { instance: number, order, from: replica, about: optional(replica) };
+const orderField = valueField(instances);
+const orderFields = {
+  instance: number,
+  order: orderField,
+  from: replica,
+  about: optionalField(replica),
+};
 
-const kinds = {
+const eventKinds = {
   ...instanceEvents(instances, 'round'),
   heard: event('plain', orderFields, '{from} tells {who}: “[{about} said: ]{order}”', {
     rule: 'BG2',
   }),
   silence: event(
     'fault',
-    { instance: number, round: number, from: replicas() },
+    { instance: number, round: number, from: replicasField() },
     '{who} misses an order from {from} in round {round}, and counts that as retreat',
     { rule: 'BG3' },
   ),
@@ -57,5 +62,5 @@ const kinds = {
   ),
 };
 
-export type GeneralsNote = NoteOf<typeof kinds>;
-export const generalsEvents = eventTable(kinds, reasons);
+export type GeneralsNote = NoteOf<typeof eventKinds>;
+export const generalsEvents = eventTable(eventKinds, reasons);

@@ -1,12 +1,12 @@
 /** Evidence that a commander equivocated. Oral orders are unsigned, so they convict nobody. */
-import { withoutCertificates } from '#protocols/shared/kit/evidence/evidence-watch.ts';
+import { simpleAccountability } from '#protocols/shared/kit/evidence/evidence-watch.ts';
 import type { Accountability, EvidenceKind } from '#protocols/shared/kit/evidence/evidence.ts';
 import { orderName } from './events.ts';
 import { statementSchema, type OrderStatement } from './messages.ts';
 import { detailOf } from './summary.ts';
 
 /** Only the commander can equivocate. A lieutenant may sign both orders: it only confirms that it got them. */
-const twoOrders: EvidenceKind<OrderStatement> = {
+const conflictingOrders: EvidenceKind<OrderStatement> = {
   id: 'E1',
   title: 'two different orders',
   convicts([first, second], { voters }) {
@@ -19,19 +19,19 @@ const twoOrders: EvidenceKind<OrderStatement> = {
   },
 };
 
-const nameOf = (instance: number, order: OrderStatement['order']) => ({
+const orderSubject = (instance: number, order: OrderStatement['order']) => ({
   place: `instance ${instance}`,
   digest: orderName(order),
 });
 
 export const accountability: Accountability<OrderStatement> = {
-  ...withoutCertificates({
+  ...simpleAccountability({
     statement: statementSchema,
-    kinds: [twoOrders],
+    kinds: [conflictingOrders],
     topicOf: ({ instance }) => `${instance}`,
   }),
   subjectOf: ({ instance, order, before }) => ({
-    ...nameOf(instance, order),
+    ...orderSubject(instance, order),
     act: before.length === 0 ? 'proposal' : 'vote',
   }),
   proposalsIn(summary) {
@@ -40,7 +40,7 @@ export const accountability: Accountability<OrderStatement> = {
       order === null
         ? []
         : {
-            ...nameOf(instance, order),
+            ...orderSubject(instance, order),
             batch: { label: orderName(order) },
             isReceived: path.length === 1,
           },

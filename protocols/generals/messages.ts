@@ -9,7 +9,7 @@ import { generalsMax } from './setting.ts';
 /** The algorithms take m + 1 rounds, and m is at most 2 (BG8). */
 export const roundsMax = 3;
 
-const instance = v.pipe(integerSchema, v.minValue(1));
+const instanceSchema = v.pipe(integerSchema, v.minValue(1));
 const pathSchema = v.pipe(
   v.array(v.pipe(integerSchema, v.maxValue(generalsMax - 1))),
   v.maxLength(roundsMax),
@@ -23,7 +23,12 @@ export interface OrderStatement {
   readonly before: readonly number[];
 }
 export const statementSchema = signedSchema<OrderStatement>(
-  v.strictObject({ kind: v.literal('ORDER'), instance, order: bitSchema, before: pathSchema }),
+  v.strictObject({
+    kind: v.literal('ORDER'),
+    instance: instanceSchema,
+    order: bitSchema,
+    before: pathSchema,
+  }),
 );
 
 /**
@@ -43,7 +48,7 @@ export interface OrderMessage {
 export const messageSchema: v.GenericSchema<unknown, OrderMessage> = v.variant('type', [
   v.strictObject({
     type: v.literal('ORDER'),
-    instance,
+    instance: instanceSchema,
     order: bitSchema,
     path: pathSchema,
     chain: v.pipe(v.array(statementSchema), v.maxLength(roundsMax)),

@@ -1,7 +1,7 @@
 /** The entry of the Byzantine generals in the protocol registry. */
 import { signedRequestSchema } from '#protocols/shared/contract/service/client.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
-import type { SizeView, Terms } from '#protocols/shared/contract/display/terms.ts';
+import type { ToleranceView, Terms } from '#protocols/shared/contract/display/terms.ts';
 import { delayBoundOf } from '#protocols/shared/contract/timing.ts';
 import { seconds } from '#protocols/shared/contract/display/words.ts';
 import { instanceTerms } from '#protocols/shared/instances/terms.ts';
@@ -12,15 +12,15 @@ import { createReplica } from './replica.ts';
 import {
   generalsMax,
   settingOf,
-  signedOrders,
-  timers,
+  signedOrdersSwitch,
+  roundTimerNames,
   traitorsTolerated,
-  twoLiars,
+  twoLiarsSwitch,
 } from './setting.ts';
 import type { GeneralsState } from './state.ts';
 import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
 
-function size(n: number, enabled?: readonly string[]): SizeView {
+function describeSize(n: number, enabled?: readonly string[]): ToleranceView {
   const { isSigned, m } = settingOf(enabled);
   const f = traitorsTolerated(n, enabled);
   const liars = m === 1 ? 'one liar' : 'two liars';
@@ -45,7 +45,7 @@ const terms: Terms = {
   onDisk: 'all that it was told',
   pace: (timing) =>
     `Assumption: every message arrives within Δ = ${seconds(delayBoundOf(timing))}.`,
-  size,
+  size: describeSize,
   faultsLeft: (alive, n, enabled) => Math.max(0, traitorsTolerated(n, enabled) - (n - alive)),
   dots: [{ shape: 'request', heavy: true, meaning: 'An order, in the colour of its round' }],
   legend: {
@@ -54,8 +54,10 @@ const terms: Terms = {
     follower: 'Lieutenant; the arc is the time left in its round',
   },
   says: ({ name, term }) => `${term === 1 ? 'orders' : 'reports'}: ${name.toLowerCase()}`,
-  leaderTimers: timers.slice(0, 1),
-  timers: Object.fromEntries(timers.map((name) => [name, { actionText: 'End the round' }])),
+  leaderTimers: roundTimerNames.slice(0, 1),
+  timers: Object.fromEntries(
+    roundTimerNames.map((name) => [name, { actionText: 'End the round' }]),
+  ),
 };
 
 export const generals: Protocol<OrderMessage, GeneralsState, GeneralsNote> = {
@@ -79,7 +81,7 @@ export const generals: Protocol<OrderMessage, GeneralsState, GeneralsNote> = {
   votersMin: 3,
   votersMax: generalsMax,
   quorum: (n, enabled) => n - traitorsTolerated(n, enabled),
-  switches: [signedOrders, twoLiars],
+  switches: [signedOrdersSwitch, twoLiarsSwitch],
   repliesNeeded: (n, enabled) => traitorsTolerated(n, enabled) + 1,
   reads: () => [],
   operations: ['propose'],

@@ -1,10 +1,10 @@
 /** The answers to "Why?" at the events of the generals. */
-import type { Reasons } from '#protocols/shared/contract/display/events.ts';
+import type { RationaleTable } from '#protocols/shared/contract/display/events.ts';
 import type { GeneralsNote } from './events.ts';
 
 const lesson = 'whom-do-you-believe';
 
-export const reasons: Reasons<GeneralsNote> = {
+export const reasons: RationaleTable<GeneralsNote> = {
   silence: {
     lesson,
     text: 'A liar could make the others wait for ever by saying nothing. So every round has an end, and all generals replace a missing order by the same one.',

@@ -38,13 +38,13 @@ export function createReplica(
     state,
     step(event) {
       const context: Context = { state, rules, effects: [] };
-      if (general.self >= 0) handle(context, event);
+      if (general.self >= 0) handleEvent(context, event);
       return context.effects;
     },
   };
 }
 
-function handle(context: Context, event: Event<OrderMessage>): void {
+function handleEvent(context: Context, event: Event<OrderMessage>): void {
   const { state } = context;
   switch (event.type) {
     case 'start':

@@ -9,12 +9,12 @@ import {
   commander,
   generalsOn,
   relayTargets,
-  pathsOf,
-  valueOf,
+  expectedPaths,
+  majorityValueOf,
   type Order,
   type Path,
 } from './rules.ts';
-import { roundTicks, timers } from './setting.ts';
+import { roundTicks, roundTimerNames } from './setting.ts';
 import type { Instance, Context } from './state.ts';
 
 export function note(context: Context, content: GeneralsNote): void {
@@ -27,7 +27,7 @@ const idsOf = ({ state }: Context, indices: readonly number[]): ReplicaId[] =>
 export function receiveOrder(context: Context, instance: Instance, message: OrderMessage): void {
   const { order, chain } = message;
   const path = message.path.join('');
-  if (isKnown(context, instance, path, order)) return;
+  if (isKnownOrder(context, instance, path, order)) return;
   const fields = { instance: instance.number, order, ...sendersOf(context, path) };
   if (isLate(context, instance, path)) return note(context, { note: 'late', ...fields });
 
@@ -40,7 +40,7 @@ export function receiveOrder(context: Context, instance: Instance, message: Orde
 }
 
 /** Whether the order is a duplicate. A general keeps each signed order once, and one oral order per path. */
-function isKnown(context: Context, instance: Instance, path: Path, order: Order): boolean {
+function isKnownOrder(context: Context, instance: Instance, path: Path, order: Order): boolean {
   if (context.state.isSigned) return !context.rules.isNewOrder(order, instance.heard);
   return instance.heard.some((entry) => entry.path === path && entry.order !== null);
 }
@@ -71,7 +71,7 @@ export function endRound(
   const { state, effects } = context;
   const { heard, number, round, timer } = instance;
   const { general, isSigned } = state;
-  const expected = isSigned || general.self === commander ? [] : pathsOf(round, general);
+  const expected = isSigned || general.self === commander ? [] : expectedPaths(round, general);
   const missingPaths = expected.filter((path) => heard.every((entry) => entry.path !== path));
   for (const path of missingPaths) heard.push({ path, order: null, chain: [] });
   if (missingPaths.length > 0) {
@@ -92,7 +92,9 @@ function decide(context: Context, instance: Instance): void {
   const { state, rules } = context;
   const { heard, number } = instance;
   const isOral = !state.isSigned && state.general.self !== commander;
-  const order = isOral ? valueOf(`${commander}`, heard, state.general, rules) : rules.choice(heard);
+  const order = isOral
+    ? majorityValueOf(`${commander}`, heard, state.general, rules)
+    : rules.choice(heard);
   instance.decision = order;
   note(context, { note: 'instanceDecided', instance: number, value: order, phase: instance.round });
 }
@@ -150,6 +152,6 @@ export function setRoundTimer({ state, effects }: Context, instance: Instance): 
   const isFirst = !state.isSigned && instance.round === 1;
   const ticks = isFirst ? delayBoundOf(state.timing) : roundTicks(state);
   const isFree = (name: string): boolean => state.instances.every(({ timer }) => timer !== name);
-  instance.timer ??= timers.find(isFree) as string;
+  instance.timer ??= roundTimerNames.find(isFree) as string;
   effects.push({ type: 'setTimer', timer: instance.timer, ticksMin: ticks, ticksMax: ticks });
 }

@@ -49,9 +49,9 @@ export function relayTargets(path: Path, { self, n }: General): number[] {
 }
 
 /** The paths on which a lieutenant expects an oral order in this round (BG1). */
-export function pathsOf(round: number, general: General): Path[] {
+export function expectedPaths(round: number, general: General): Path[] {
   if (round === 1) return [`${commander}`];
-  return pathsOf(round - 1, general).flatMap((path) =>
+  return expectedPaths(round - 1, general).flatMap((path) =>
     relayTargets(path, general).map((index) => `${path}${index}`),
   );
 }
@@ -67,7 +67,7 @@ export function majority(own: Order, others: readonly Order[], _general: General
 }
 
 /** The recursion of OM(m): the majority of the order on `path` and the values of all paths that extend it (BG4). */
-export function valueOf(
+export function majorityValueOf(
   path: Path,
   received: readonly ReceivedOrder[],
   general: General,
@@ -76,7 +76,7 @@ export function valueOf(
   const own = rules.orderOn(path, received);
   if (path.length > general.m) return own;
   const others = relayTargets(path, general).map((index) =>
-    valueOf(path + index, received, general, rules),
+    majorityValueOf(path + index, received, general, rules),
   );
   return rules.majority(own, others, general);
 }
@@ -124,7 +124,7 @@ export const newestDecided = (instances: readonly InstanceStatus[]): number =>
   instances.findLast(({ decision }) => decision !== null)?.number ?? 0;
 
 /** Whether an instance counts against a quota. One without a running timer counts until a higher one is decided (BG9). */
-export const isOpen = ({ number, timer }: InstanceStatus, decided: number): boolean =>
+export const countsAgainstQuota = ({ number, timer }: InstanceStatus, decided: number): boolean =>
   timer !== null || number > decided;
 
 /**

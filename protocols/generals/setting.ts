@@ -8,18 +8,18 @@ import { instancesKept } from './rules.ts';
 export const generalsMax = 10;
 
 /** One timer name for each kept instance, and one spare: a general begins an instance before it deletes the oldest. */
-export const timers = Array.from({ length: instancesKept(generalsMax) + 1 }, (_, i) =>
+export const roundTimerNames = Array.from({ length: instancesKept(generalsMax) + 1 }, (_, i) =>
   i === 0 ? 'round' : `round-${i + 1}`,
 );
 
-export const signedOrders: Switch = {
+export const signedOrdersSwitch: Switch = {
   name: 'signed',
   title: 'Signed orders',
   benefit: 'Nobody can invent an order of the commander, so three generals tolerate a liar.',
   costs: 'Every general needs a key, and checks signatures.',
 };
 
-export const twoLiars: Switch = {
+export const twoLiarsSwitch: Switch = {
   name: 'two-liars',
   title: 'A third round',
   benefit: 'With m = 2, the generals tolerate two liars.',
@@ -32,8 +32,8 @@ export interface Setting {
 }
 
 export const settingOf = (enabled: readonly string[] = []): Setting => ({
-  isSigned: enabled.includes(signedOrders.name),
-  m: enabled.includes(twoLiars.name) ? 2 : 1,
+  isSigned: enabled.includes(signedOrdersSwitch.name),
+  m: enabled.includes(twoLiarsSwitch.name) ? 2 : 1,
 });
 
 /** How many of `n` generals may lie or fail. Oral orders need n ≥ 3m + 1. */
@@ -47,5 +47,5 @@ export const roundTicks = ({ timing, isSigned }: { timing: Timing; isSigned: boo
   (isSigned ? 2 : 4) * delayBoundOf(timing);
 
 /** The number of oral messages in round k: (n − 1)(n − 2) … (n − k). */
-export const messagesIn = (round: number, n: number): number =>
-  round === 0 ? 1 : Math.max(0, n - round) * messagesIn(round - 1, n);
+export const oralMessageCount = (round: number, n: number): number =>
+  round === 0 ? 1 : Math.max(0, n - round) * oralMessageCount(round - 1, n);

@@ -1,38 +1,38 @@
 /** What screens show of a general and of its messages. */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
-import type { Counts } from '#protocols/shared/contract/display/counts.ts';
+import type { MessageCountSpec } from '#protocols/shared/contract/display/counts.ts';
 import { bitSchema } from '#protocols/shared/contract/instances.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import {
   textSchema,
-  type Frozen,
+  type DeepReadonly,
   type MessageSummary,
   type ReplicaSummary,
 } from '#protocols/shared/contract/display/summary.ts';
 import { delayBoundOf } from '#protocols/shared/contract/timing.ts';
 import { orderName } from './events.ts';
 import { roundsMax, type OrderMessage } from './messages.ts';
-import { commander, generalsOn, newestDecided, pathsOf } from './rules.ts';
-import { generalsMax, messagesIn } from './setting.ts';
+import { commander, generalsOn, newestDecided, expectedPaths } from './rules.ts';
+import { generalsMax, oralMessageCount } from './setting.ts';
 import { nextInstance, type GeneralsState, type Instance } from './state.ts';
 
 const pathSchema = v.pipe(textSchema(roundsMax), v.regex(/^[0-9]*$/));
-const receivedSchema = v.strictObject({ path: pathSchema, order: v.nullable(bitSchema) });
+const receivedOrderSchema = v.strictObject({ path: pathSchema, order: v.nullable(bitSchema) });
 
 /** The newest instance of a general, and all that it received there. */
 export const detailSchema = v.strictObject({
   /** Δ: the bound on message delay that this epoch assumes. */
   delayTicks: integerSchema,
   instance: integerSchema,
-  heard: v.pipe(v.array(receivedSchema), v.maxLength(generalsMax ** 2)),
+  heard: v.pipe(v.array(receivedOrderSchema), v.maxLength(generalsMax ** 2)),
 });
-export type GeneralsDetail = Frozen<v.InferOutput<typeof detailSchema>>;
+export type GeneralsDetail = DeepReadonly<v.InferOutput<typeof detailSchema>>;
 
 export const detailOf = (summary: ReplicaSummary | null): GeneralsDetail =>
   (summary?.detail as GeneralsDetail | undefined) ?? { delayTicks: 0, instance: 0, heard: [] };
 
-const resultOf = ({ number, heard, decision, round }: Instance) => ({
+const summarizeInstance = ({ number, heard, decision, round }: Instance) => ({
   instance: number,
   decision,
   phase: round,
@@ -41,7 +41,7 @@ const resultOf = ({ number, heard, decision, round }: Instance) => ({
 
 /** The generals whose oral messages of this round have not come. */
 function missingSenders({ round, heard }: Instance, { general, voters }: Readonly<GeneralsState>) {
-  const missing = pathsOf(round, general)
+  const missing = expectedPaths(round, general)
     .filter((path) => heard.every((entry) => entry.path !== path))
     .map((path) => generalsOn(path).at(-1));
   return voters.filter((_, i) => missing.includes(i));
@@ -53,7 +53,7 @@ export function summarize(state: Readonly<GeneralsState>): ReplicaSummary {
   const current = newest?.decision === null ? newest : undefined;
   const next = Math.min(limits.integerMax, (newest?.number ?? 0) + 1);
   const open = current
-    ? resultOf(current)
+    ? summarizeInstance(current)
     : { instance: next, input: null, decision: null, phase: 0 };
   const past = instances.filter((entry) => entry !== current).slice(-limits.instancesKept);
   const awaitsOrders = current && !isSigned && general.self !== commander;
@@ -75,7 +75,7 @@ export function summarize(state: Readonly<GeneralsState>): ReplicaSummary {
     configuration: { voters, votersOld: [], learners: [] },
     assumptionBroken: null,
     instances: {
-      past: past.map(resultOf),
+      past: past.map(summarizeInstance),
       open: { ...open, wantsInput, value: null, tallies: [], waitsFor },
     },
     detail: { delayTicks: delayBoundOf(state.timing), instance: newest?.number ?? 0, heard },
@@ -89,10 +89,12 @@ export const summarizeMessage = ({ order, path }: OrderMessage): MessageSummary 
   heavy: true,
 });
 
-const countsUpTo = (rounds: number) => (n: number) =>
-  Object.fromEntries([1, 2, 3].slice(0, rounds).map((round) => [round, messagesIn(round, n)]));
+const messageCountsUpTo = (rounds: number) => (n: number) =>
+  Object.fromEntries(
+    [1, 2, 3].slice(0, rounds).map((round) => [round, oralMessageCount(round, n)]),
+  );
 
-export const counts: Counts<OrderMessage> = {
+export const counts: MessageCountSpec<OrderMessage> = {
   kinds: [
     { id: '1', title: 'orders of the commander' },
     { id: '2', title: 'passed on once' },
@@ -100,8 +102,8 @@ export const counts: Counts<OrderMessage> = {
   ],
   apart: [],
   formulas: [
-    { title: 'of OM(2)', text: '(n − 1)(1 + (n − 2)²)', perDecision: countsUpTo(3) },
-    { title: 'of OM(1) or SM', text: '(n − 1)²', perDecision: countsUpTo(2) },
+    { title: 'of OM(2)', text: '(n − 1)(1 + (n − 2)²)', perDecision: messageCountsUpTo(3) },
+    { title: 'of OM(1) or SM', text: '(n − 1)²', perDecision: messageCountsUpTo(2) },
   ],
   decided: ({ commitIndex }) => commitIndex,
   sorter: () => ({ begin: () => undefined, sort: (_, { path }) => `${path.length}` }),

@@ -31,7 +31,7 @@ export function sendToSubscribers(badger: Badger): void {
 }
 
 /** Resets the rate limit on responses, and expires subscribers that no longer ask for slots. Our addition (K11, HBR14). */
-export function onPeriodEnd(state: BadgerState): void {
+export function onRateLimitReset(state: BadgerState): void {
   state.answered.clear();
   for (const [id, periods] of state.subscribers) {
     if (periods > 1) state.subscribers.set(id, periods - 1);
@@ -55,7 +55,7 @@ export function splitIntoParts(n: number, batch: Batch): ExecutedReport[] {
  * Learns a part of a missed slot once f + 1 replicas have sent the same one. Our addition (HBR14). Until then it keeps
  * only one digest for each sender (K11).
  */
-export function onExecuted(badger: Badger, from: ReplicaId, message: ExecutedReport): void {
+export function onExecutedReport(badger: Badger, from: ReplicaId, message: ExecutedReport): void {
   const { state, rules } = badger;
   const { n, part, isLast, requests } = message;
   if (n <= state.executed || n > state.executed + limits.slotsPerAnswerMax) return;
@@ -86,7 +86,7 @@ function joinParts(parts: readonly (ReportedPart | undefined)[]): Batch | null {
 }
 
 /** Deletes the peers' reports about slots that have executed by now. */
-export function forgetExecuted({ reports, learnedBatches, executed }: BadgerState): void {
+export function pruneReports({ reports, learnedBatches, executed }: BadgerState): void {
   for (const bySlot of [reports, learnedBatches]) {
     for (const n of bySlot.keys()) if (n <= executed) bySlot.delete(n);
   }

@@ -8,26 +8,26 @@ import { signedRequestSchema } from '#protocols/shared/contract/service/client.t
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { DurableState, Write } from '#protocols/shared/contract/replica.ts';
 import { agreementKey, recoverAgreements } from '#protocols/shared/kit/agreement/agreement.ts';
-import { corruptionError, readAs, tryRecover } from '#protocols/shared/kit/corruption.ts';
+import { corruptionError, parseDurable, tryRecover } from '#protocols/shared/kit/corruption.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import {
-  digits,
+  zeroPadded,
   putWrite,
-  readStored,
+  readStoredSlots,
   type StoredSlotState,
 } from '#protocols/shared/slots/durable.ts';
-import { loadStable } from '#protocols/shared/slots/replica.ts';
+import { loadStableCheckpoint } from '#protocols/shared/slots/replica.ts';
 import { instanceOf, payloadSchema, type ProposalId, proposalIdOf } from './messages.ts';
 import { type Badger, type SignedPayload, slotAt } from './state.ts';
 
-export const slotPrefixes = ['echoed/', 'readied/', 'executed/'];
+export const slotKeyPrefixes = ['echoed/', 'readied/', 'executed/'];
 
-export const keyOf = (record: 'echoed' | 'readied', { n, proposer }: ProposalId): string =>
-  `${record}/${digits(n)}/${proposer}`;
+export const broadcastKey = (record: 'echoed' | 'readied', { n, proposer }: ProposalId): string =>
+  `${record}/${zeroPadded(n)}/${proposer}`;
 
 export const echoedWrite = (id: ProposalId, batch: SignedPayload): Write =>
-  putWrite(keyOf('echoed', id), batch);
+  putWrite(broadcastKey('echoed', id), batch);
 
 const signedPayloadSchema = v.strictObject({
   digest: digestSchema,
@@ -36,9 +36,9 @@ const signedPayloadSchema = v.strictObject({
 });
 
 export const readyWrite = (id: ProposalId, digest: string): Write =>
-  putWrite(keyOf('readied', id), digest);
+  putWrite(broadcastKey('readied', id), digest);
 
-const executedKey = (n: number): string => `executed/${digits(n)}`;
+const executedKey = (n: number): string => `executed/${zeroPadded(n)}`;
 
 export const executedWrite = (n: number, batch: Batch): Write => putWrite(executedKey(n), batch);
 
@@ -59,21 +59,21 @@ export function recover(
     Number.isSafeInteger(n) ? slotAt(badger.state, n).proposals[proposer] : undefined;
   const damaged = (record: string) => ({ ok: false, error: corruptionError(record) }) as const;
   return tryRecover(() => {
-    const stored = readStored(durable);
-    if (!loadStable(badger, stored)) return damaged('stable');
+    const stored = readStoredSlots(durable);
+    if (!loadStableCheckpoint(badger, stored)) return damaged('stable');
     for (const [key, value] of durable) {
       const [record, n, proposer] = key.split('/');
       if (record !== 'echoed' && record !== 'readied') continue;
       const proposal = proposalAt({ n: Number(n), proposer: Number(proposer) });
       if (!proposal) return damaged(key);
-      if (record === 'readied') proposal.readyDigest = readAs(digestSchema, key, value);
-      else proposal.echoed = readAs(signedPayloadSchema, key, value);
+      if (record === 'readied') proposal.readyDigest = parseDurable(digestSchema, key, value);
+      else proposal.echoed = parseDurable(signedPayloadSchema, key, value);
     }
     for (let n = badger.state.stable.n + 1; durable.has(executedKey(n)); n++) {
       const key = executedKey(n);
       badger.state.learnedBatches.set(
         n,
-        readAs(v.array(signedRequestSchema), key, durable.get(key)),
+        parseDurable(v.array(signedRequestSchema), key, durable.get(key)),
       );
     }
     const agreements = recoverAgreements(durable);

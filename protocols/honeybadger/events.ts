@@ -7,7 +7,7 @@ import {
   number,
   oneOfField,
   replica,
-  replicas,
+  replicasField,
   type NoteOf,
 } from '#protocols/shared/contract/display/events.ts';
 import { slotEvents } from '#protocols/shared/slots/events.ts';
@@ -43,7 +43,7 @@ const events = {
   ),
   subsetAgreed: event(
     'plain',
-    { n: number, batches: number, without: replicas('') },
+    { n: number, batches: number, without: replicasField('') },
     'The replicas agree on {batches} batches for slot {n}[, without waiting for {without}]',
     { rule: 'HBR6', once: ['n'], decision: ['n'] },
   ),
@@ -51,7 +51,7 @@ const events = {
     'warning',
     {
       n: number,
-      of: replicas(),
+      of: replicasField(),
       secret: oneOfField({ coin: 'a coin', batch: 'the key of a batch' }),
     },
     '{who} finds a false share of {secret} in slot {n}, from {of}',

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import * as agreement from '#protocols/shared/kit/agreement/evidence.ts';
 import { statementSchema as agreementSchema } from '#protocols/shared/kit/agreement/messages.ts';
 import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
-import { withoutCertificates } from '#protocols/shared/kit/evidence/evidence-watch.ts';
+import { simpleAccountability } from '#protocols/shared/kit/evidence/evidence-watch.ts';
 import type { Accountability, EvidenceKind } from '#protocols/shared/kit/evidence/evidence.ts';
 import { type Signed, signedSchema } from '#protocols/shared/kit/signatures/signed.ts';
 import { decryptionShareSchema } from '#protocols/shared/kit/signatures/threshold.ts';
@@ -41,7 +41,7 @@ function conflictingDigests(parts: readonly Signed<BadgerStatement>[]) {
 }
 
 /** An honest replica stores its batch before it sends it, so it never proposes a second one (HBR13). */
-const twoBatches: EvidenceKind<BadgerStatement> = {
+const doubleProposal: EvidenceKind<BadgerStatement> = {
   id: 'E1',
   title: 'two batches for one slot',
   convicts(parts) {
@@ -62,8 +62,8 @@ const doubleVote: EvidenceKind<BadgerStatement> = {
   },
 };
 
-const equivocationKinds = [twoBatches, doubleVote, doubleCheckpoint];
-const statement = v.union([
+const equivocationKinds = [doubleProposal, doubleVote, doubleCheckpoint];
+const anyStatementSchema = v.union([
   broadcastSchema('VAL', 'ECHO', 'READY'),
   agreementSchema,
   decryptionShareSchema,
@@ -71,8 +71,8 @@ const statement = v.union([
 ]);
 
 export const accountability: Accountability<BadgerStatement> = {
-  ...withoutCertificates<BadgerStatement>(
-    { statement, kinds: [...equivocationKinds, agreement.falseShare], topicOf },
+  ...simpleAccountability<BadgerStatement>(
+    { statement: anyStatementSchema, kinds: [...equivocationKinds, agreement.falseShare], topicOf },
     equivocationKinds,
   ),
   subjectOf(body) {

@@ -18,8 +18,8 @@ import {
 import {
   digestOf,
   sequenceSchema,
-  slotSchemas,
-  voters,
+  slotMessageSchemas,
+  perVoterListSchema,
   type Checkpoint,
   type SlotMessage,
 } from '#protocols/shared/slots/messages.ts';
@@ -130,7 +130,7 @@ export const messageSchema: v.GenericSchema<unknown, BadgerMessage> = v.variant(
   v.strictObject({ type: v.literal('ECHO'), statement: broadcastSchema('ECHO') }),
   v.strictObject({ type: v.literal('READY'), statement: broadcastSchema('READY') }),
   ...agreementMessageSchemas,
-  v.strictObject({ type: v.literal('SHARES'), shares: voters(decryptionShareSchema) }),
+  v.strictObject({ type: v.literal('SHARES'), shares: perVoterListSchema(decryptionShareSchema) }),
   v.strictObject({ type: v.literal('FETCH-BATCH'), ...proposalIdFields, digest: digestSchema }),
   v.strictObject({
     type: v.literal('EXECUTED'),
@@ -148,5 +148,5 @@ export const messageSchema: v.GenericSchema<unknown, BadgerMessage> = v.variant(
     hasRequests: v.boolean(),
     asksBack: v.boolean(),
   }),
-  ...slotSchemas,
+  ...slotMessageSchemas,
 ]);

@@ -13,12 +13,12 @@ import { executeSlot } from '#protocols/shared/slots/execution.ts';
 import { digestOf } from '#protocols/shared/slots/messages.ts';
 import { othersThan } from '#protocols/shared/slots/state.ts';
 import { broadcast } from './broadcast.ts';
-import { forgetExecuted, sendToSubscribers } from './catching-up.ts';
+import { pruneReports, sendToSubscribers } from './catching-up.ts';
 import { executedWrite } from './durable.ts';
 import { isEncrypted, type Payload, type ProposalId } from './messages.ts';
 import { updatePauses } from './pauses.ts';
 import {
-  hasMissed,
+  hasMissedSlot,
   isBatch,
   note,
   ownIndex,
@@ -31,7 +31,7 @@ import {
   type Slot,
 } from './state.ts';
 
-const labelOf = ({ n, proposer }: ProposalId): CiphertextLabel => ({
+const cipherLabelOf = ({ n, proposer }: ProposalId): CiphertextLabel => ({
   kind: 'DECRYPT',
   instance: n,
   proposer,
@@ -51,7 +51,7 @@ export function beginSlot(badger: Badger): void {
   if (!rules.hasWork(state)) return;
   if (!rules.isInWindow(n, state)) return;
   // An honest replica that sends messages for slot n + 2 has executed slot n, so a batch would come too late (HBR10).
-  if (hasMissed(state, n + 2)) return;
+  if (hasMissedSlot(state, n + 2)) return;
   const slot = slotAt(state, n);
   if (slot.ownBatch !== null) return;
   // After a restart, only the disk knows that this replica has proposed.
@@ -84,7 +84,7 @@ function encryptBatch(badger: Badger, slot: Slot, batch: Batch): void {
   slot.ownBatch = batch;
   note(badger, { note: 'proposed', n: slot.n, batch: summarizeBatch(batch) });
   if (batch.length === 0 || !state.setting.encrypts) return propose(badger, ownId, batch);
-  effects.push({ type: 'ask', job: { type: 'encrypt', body: labelOf(ownId), batch } });
+  effects.push({ type: 'ask', job: { type: 'encrypt', body: cipherLabelOf(ownId), batch } });
 }
 
 /**
@@ -143,7 +143,7 @@ export function sendShares(
     if (!proposal.isShareSent) continue;
     const batch = proposal.delivered ?? proposal.echoed;
     if (!batch || !isEncrypted(batch.payload)) continue;
-    shares.push(proposal.shares.get(self) ?? toBeSignedWithShare(self, labelOf(proposal)));
+    shares.push(proposal.shares.get(self) ?? toBeSignedWithShare(self, cipherLabelOf(proposal)));
   }
   if (shares.length > 0) send(badger, to, { type: 'SHARES', shares });
 }
@@ -209,7 +209,7 @@ export function executeReady(badger: Badger): void {
     state.requests.deleteAnswered(context.service);
     // A replica that signs a checkpoint must be able to report this slot to peers, even after a restart (HBR13).
     effects.push({ type: 'persist', writes: [executedWrite(n, batch)] });
-    forgetExecuted(state);
+    pruneReports(state);
     updatePauses(badger, slot);
     forwardOmitted(badger, slot);
     sendToSubscribers(badger);

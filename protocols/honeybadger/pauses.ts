@@ -34,7 +34,7 @@ function countEmptySlot(badger: Badger, id: ReplicaId): void {
   emptySlots.set(id, count);
   const periods = badger.rules.pauseAfter(count);
   if (periods === 0) return;
-  if (pauses.size === 0) setTimer(badger);
+  if (pauses.size === 0) setPauseTimer(badger);
   pauses.set(id, periods);
 }
 
@@ -45,10 +45,10 @@ export function onPauseTimeout(badger: Badger): void {
     if (periods > 1) pauses.set(id, periods - 1);
     else pauses.delete(id);
   }
-  if (pauses.size > 0) setTimer(badger);
+  if (pauses.size > 0) setPauseTimer(badger);
 }
 
-function setTimer({ context, effects }: Badger): void {
+function setPauseTimer({ context, effects }: Badger): void {
   const ticks = retryPeriodOf(context.timing);
   effects.push({ type: 'setTimer', timer: pauseTimer, ticksMin: ticks, ticksMax: ticks });
 }

@@ -9,7 +9,7 @@ import {
   type Terms,
 } from '#protocols/shared/contract/display/terms.ts';
 import { seconds } from '#protocols/shared/contract/display/words.ts';
-import { answersTimer } from '#protocols/shared/kit/answers.ts';
+import { rateLimitTimer } from '#protocols/shared/kit/answers.ts';
 import { executedAbove } from '#protocols/shared/slots/execution.ts';
 import { badgerEvents, type BadgerNote } from './events.ts';
 import { accountability } from './evidence.ts';
@@ -17,7 +17,7 @@ import { type BadgerMessage, messageSchema } from './messages.ts';
 import { pauseTimer } from './pauses.ts';
 import { resendTimer } from './retransmission.ts';
 import { createReplica } from './replica.ts';
-import { noEncryption, realCoins } from './setting.ts';
+import { noEncryptionSwitch, realCoinsSwitch } from './setting.ts';
 import type { BadgerState } from './state.ts';
 import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
 
@@ -35,7 +35,7 @@ const messageTexts: Readonly<Record<string, readonly [string, string]>> = {
   CHECKPOINT: ['CP', 'signs its state after a slot'],
 };
 
-const repairTexts: Readonly<Record<string, string>> = {
+const repairMessageTexts: Readonly<Record<string, string>> = {
   STATUS: 'asks you to repeat',
   EXECUTED: 'tells you what it has executed',
 };
@@ -77,11 +77,11 @@ const terms: Terms = {
     candidate: null,
     follower: 'Replica, with its slot. It waits for no leader, so it has no arc',
   },
-  says: ({ name }) => messageTexts[name]?.[1] ?? repairTexts[name],
+  says: ({ name }) => messageTexts[name]?.[1] ?? repairMessageTexts[name],
   timers: {
     [resendTimer]: { actionText: 'Ask for lost messages' },
     [pauseTimer]: { actionText: 'Shorten the pauses after empty slots' },
-    [answersTimer]: { actionText: 'Reset the answer quota' },
+    [rateLimitTimer]: { actionText: 'Reset the answer quota' },
   },
 };
 
@@ -106,7 +106,7 @@ export const honeyBadger: Protocol<BadgerMessage, BadgerState, BadgerNote> = {
   quorum: (n) => n - faultsTolerated(n),
   // A command may wait for two slots. Each waits for the slowest of n agreements, whose number of rounds is random.
   tailLatencyTicks: ({ flightTicks }) => 100 * flightTicks,
-  switches: [realCoins, noEncryption],
+  switches: [realCoinsSwitch, noEncryptionSwitch],
   repliesNeeded: (n) => faultsTolerated(n) + 1,
   reads: () => [],
   operations: [],

@@ -1,5 +1,5 @@
 /** Why a HoneyBadger replica refuses or leaves out something: the purpose of each rule, in plain words. */
-import type { Reasons } from '#protocols/shared/contract/display/events.ts';
+import type { RationaleTable } from '#protocols/shared/contract/display/events.ts';
 import {
   byzantineReasons,
   equivocationReason,
@@ -9,7 +9,7 @@ import type { BadgerNote } from './events.ts';
 
 const lesson = 'nobody-to-slow-down';
 
-export const reasons: Reasons<BadgerNote> = {
+export const reasons: RationaleTable<BadgerNote> = {
   ...byzantineReasons,
   batchRefused: unprovenReason,
   'batchRefused second-batch': equivocationReason,

@@ -14,24 +14,24 @@ import {
   onAgreementMessage,
   repeatStatements,
 } from '#protocols/shared/kit/agreement/agreement.ts';
-import { answersTimer } from '#protocols/shared/kit/answers.ts';
+import { rateLimitTimer } from '#protocols/shared/kit/answers.ts';
 import { fetchTimer } from '#protocols/shared/kit/peer-rotation.ts';
 import { bytesOfBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import type { CiphertextLabel } from '#protocols/shared/kit/signatures/threshold.ts';
 import { takeRequests } from '#protocols/shared/slots/clients.ts';
 import { onSlotMessage, resumeSigning } from '#protocols/shared/slots/replica.ts';
-import { type Ordering, othersThan, stopSigning } from '#protocols/shared/slots/state.ts';
+import { type OrderingHooks, othersThan, stopSigning } from '#protocols/shared/slots/state.ts';
 import { onFetchTimeout, updateTransfer } from '#protocols/shared/slots/transfer.ts';
 import { onProbeTimeout, probeTimer } from '#protocols/shared/kit/probes.ts';
 import { onBroadcast, onFetchBatch, resendVotes } from './broadcast.ts';
 import {
   addSubscriber,
-  forgetExecuted,
+  pruneReports,
   splitIntoParts,
-  onExecuted,
-  onPeriodEnd,
+  onExecutedReport,
+  onRateLimitReset,
 } from './catching-up.ts';
-import { deleteAgreementsWrite, recover, slotPrefixes } from './durable.ts';
+import { deleteAgreementsWrite, recover, slotKeyPrefixes } from './durable.ts';
 import type { BadgerNote } from './events.ts';
 import { type BadgerMessage, type ProposalId, proposalIdOf } from './messages.ts';
 import {
@@ -50,13 +50,13 @@ import {
   askIfBehind,
   onResendTimeout,
   onStatus,
-  raiseSlot,
+  raisePeerSlot,
   resendTimer,
   sendStatus,
-  updateTimer,
+  updateResendTimer,
 } from './retransmission.ts';
 import * as honestRules from './rules.ts';
-import { type Options, settingOf } from './setting.ts';
+import { type BadgerOptions, settingOf } from './setting.ts';
 import {
   initialState,
   note,
@@ -72,7 +72,7 @@ import {
 export function createReplica(
   context: ReplicaContext,
   rules: honestRules.Rules = honestRules,
-  options: Options = {},
+  options: BadgerOptions = {},
 ): Replica<BadgerMessage, BadgerState, BadgerNote> {
   const { self, voters, switches = [] } = context;
   const state = initialState(self, settingOf(voters, switches, options));
@@ -89,7 +89,7 @@ export function createReplica(
       voters,
       rules: rulesCopy,
       hasConfPhase: true,
-      fixesCoins: state.setting.fixesCoins,
+      usesFixedCoins: state.setting.usesFixedCoins,
       emit: (effect) => emitFromAgreement(badger, effect),
     },
   };
@@ -100,24 +100,24 @@ export function createReplica(
       badger.effects = [];
       if (started === (event.type === 'start')) throw new Error('start comes first, and once');
       started = true;
-      handle(badger, event);
+      handleEvent(badger, event);
       executeReady(badger);
       if (state.stopped !== null) return badger.effects;
       askIfBehind(badger);
       updateTransfer(badger);
       beginSlot(badger);
-      updateTimer(badger);
+      updateResendTimer(badger);
       return badger.effects;
     },
   };
 }
 
 /** The estimated size of an empty slot, in memory and in a response. */
-const slotBytes = 512;
+const emptySlotBytes = 512;
 
-function orderingOf(badger: () => Badger): Ordering<Decision> {
+function orderingOf(badger: () => Badger): OrderingHooks<Decision> {
   return {
-    slotPrefixes,
+    slotKeyPrefixes,
     leader: () => null,
     decided(n) {
       const batch = badger().state.slots.get(n)?.executed;
@@ -126,7 +126,7 @@ function orderingOf(badger: () => Badger): Ordering<Decision> {
     askForStatus: (id) => sendStatus(badger(), [id], 'ask'),
     lacksProofs: true,
     onAllSent: (requester) => addSubscriber(badger().state, requester),
-    bytesOf: (parts) => slotBytes + bytesOfBatch(parts.flatMap(({ requests }) => requests)),
+    bytesOf: (parts) => emptySlotBytes + bytesOfBatch(parts.flatMap(({ requests }) => requests)),
     forget(n) {
       const { state, effects } = badger();
       // Slot `n` itself is kept, because screens still show it.
@@ -135,7 +135,7 @@ function orderingOf(badger: () => Badger): Ordering<Decision> {
     },
     onRestored() {
       const { state } = badger();
-      forgetExecuted(state);
+      pruneReports(state);
       state.lastAskedSlot = null;
     },
     executeReady: () => executeReady(badger()),
@@ -153,7 +153,7 @@ function emitFromAgreement(badger: Badger, effect: Parameters<Party['emit']>[0])
   note(badger, { note: 'sharesRefused', n: proposalIdOf(instance).n, of, secret: 'coin' });
 }
 
-function handle(badger: Badger, event: Event<BadgerMessage>): void {
+function handleEvent(badger: Badger, event: Event<BadgerMessage>): void {
   // A stopped replica still handles requests, in order to refuse them.
   if (badger.state.stopped !== null && event.type !== 'request') return;
   switch (event.type) {
@@ -165,9 +165,9 @@ function handle(badger: Badger, event: Event<BadgerMessage>): void {
     case 'receive':
       return onReceive(badger, event.from, event.message);
     case 'answer':
-      return onAnswer(badger, event.answer);
+      return onJobResult(badger, event.answer);
     case 'timeout':
-      if (event.timer === answersTimer) onPeriodEnd(badger.state);
+      if (event.timer === rateLimitTimer) onRateLimitReset(badger.state);
       if (event.timer === fetchTimer) onFetchTimeout(badger);
       if (event.timer === probeTimer) onProbeTimeout(badger, badger.state.rotation);
       if (event.timer === pauseTimer) onPauseTimeout(badger);
@@ -186,7 +186,7 @@ function handle(badger: Badger, event: Event<BadgerMessage>): void {
 function onWake(badger: Badger): void {
   const { state } = badger;
   state.progressAtTimer = null;
-  onPeriodEnd(state);
+  onRateLimitReset(state);
   state.pauses.clear();
   sendStatus(badger, othersThan(state), 'ask');
   onFetchTimeout(badger);
@@ -229,7 +229,7 @@ function onReceive(badger: Badger, from: ReplicaId, message: BadgerMessage): voi
     case 'STATUS':
       return onStatus(badger, from, message);
     case 'EXECUTED':
-      return onExecuted(badger, from, message);
+      return onExecutedReport(badger, from, message);
     default:
       return onSlotMessage(badger, from, message);
   }
@@ -243,9 +243,9 @@ function admitStatement(badger: Badger, signer: ReplicaId, id: ProposalId): Prop
   const { state, rules } = badger;
   const { n, proposer } = id;
   if (!state.setting.voters.includes(signer)) return undefined;
-  raiseSlot(state.peerSlots, signer, n);
+  raisePeerSlot(state.peerSlots, signer, n);
   if (!rules.keepsSlot(n, state)) {
-    raiseSlot(state.missedSlots, signer, n);
+    raisePeerSlot(state.missedSlots, signer, n);
     return undefined;
   }
   if (n <= state.stable.n) return undefined;
@@ -264,7 +264,7 @@ function updateProposal(
 }
 
 /** Handles the result of a host job: a coin, a random number, a ciphertext or a batch (Figure 1, steps 1 to 3). */
-function onAnswer(badger: Badger, answer: JobResult): void {
+function onJobResult(badger: Badger, answer: JobResult): void {
   const { state, party } = badger;
   const coin = coinNameIn(answer);
   if (coin) {

@@ -17,7 +17,7 @@ import { addSubscriber } from './catching-up.ts';
 import { instanceOf, type ProposalId, proposalIdOf, type Status } from './messages.ts';
 import { sendShares } from './ordering.ts';
 import {
-  hasMissed,
+  hasMissedSlot,
   note,
   ownIndex,
   proposalAt,
@@ -30,7 +30,7 @@ import {
 export const resendTimer = 'repeat';
 
 /** Caps the exponential backoff of the retransmission timer while there is no progress. */
-const doublingsMax = 3;
+const timerDoublingsMax = 3;
 /**
  * The most resends of one message to a peer per rate-limit period. An honest peer asks when it falls behind, and on its
  * timeout.
@@ -38,19 +38,19 @@ const doublingsMax = 3;
 const resendsMax = 2;
 
 /** Called after every step: starts the timer if this replica or another one may lack a message. */
-export function updateTimer(badger: Badger): void {
+export function updateResendTimer(badger: Badger): void {
   const { state, context, effects } = badger;
   const hasDoubled = state.idleTimeouts > 0 && state.progressAtTimer !== null;
-  if (hasDoubled && state.progressAtTimer !== progressOf(state)) resetBackoff(state);
+  if (hasDoubled && state.progressAtTimer !== progressKey(state)) resetBackoff(state);
   const isRunning = state.progressAtTimer !== null;
   if (isRunning) return;
-  if (!awaitsPeers(state) && laggards(state).length === 0) return;
-  state.progressAtTimer = progressOf(state);
+  if (!awaitsPeers(state) && laggingPeers(state).length === 0) return;
+  state.progressAtTimer = progressKey(state);
   const ticks = retryPeriodOf(context.timing) * 2 ** state.idleTimeouts;
   effects.push({ type: 'setTimer', timer: resendTimer, ticksMin: ticks, ticksMax: ticks });
 }
 
-/** Resets the backoff. {@link updateTimer} then restarts the timer with its shortest duration. */
+/** Resets the backoff. {@link updateResendTimer} then restarts the timer with its shortest duration. */
 function resetBackoff(state: BadgerState): void {
   state.idleTimeouts = 0;
   state.progressAtTimer = null;
@@ -62,15 +62,15 @@ function resetBackoff(state: BadgerState): void {
  */
 export function onResendTimeout(badger: Badger): void {
   const { state } = badger;
-  if (state.progressAtTimer !== progressOf(state)) {
+  if (state.progressAtTimer !== progressKey(state)) {
     state.lastAskedSlot = null;
     const peer = peerIfLagging(state, [...state.missedSlots.values()]);
     if (peer) sendStatus(badger, [peer], 'tell');
     return resetBackoff(state);
   }
   state.progressAtTimer = null;
-  state.idleTimeouts = Math.min(state.idleTimeouts + 1, doublingsMax);
-  if (!awaitsPeers(state)) return sendStatus(badger, laggards(state), 'ask');
+  state.idleTimeouts = Math.min(state.idleTimeouts + 1, timerDoublingsMax);
+  if (!awaitsPeers(state)) return sendStatus(badger, laggingPeers(state), 'ask');
   const n = state.executed + 1;
   if (state.slots.has(n)) note(badger, { note: 'repeatAsked', n });
   sendStatus(badger, othersThan(state), 'ask');
@@ -87,7 +87,7 @@ export function onResendTimeout(badger: Badger): void {
 export function askIfBehind(badger: Badger): void {
   const { state } = badger;
   const { lastAskedSlot, executed } = state;
-  if (!hasMissed(state, executed + 1)) return;
+  if (!hasMissedSlot(state, executed + 1)) return;
   if (lastAskedSlot !== null && executed < lastAskedSlot + limits.slotsPerAnswerMax / 2) return;
   state.lastAskedSlot = executed;
   resetBackoff(state);
@@ -109,7 +109,7 @@ export function sendStatus(
     stable: stable.n,
     executed,
     undelivered: isFetching ? [] : undeliveredUpTo(executed + 1, state).map(instanceOf),
-    running: isFetching ? [] : runningUpTo(executed + 1, state).map(instanceOf),
+    running: isFetching ? [] : runningAgreements(executed + 1, state).map(instanceOf),
     hasRequests: requests.size > 0,
     asksBack: purpose === 'ask',
   });
@@ -118,8 +118,8 @@ export function sendStatus(
 /** Records the progress of `from`, and retransmits the messages that it lacks. Our addition (HBR12, HBR14). */
 export function onStatus(badger: Badger, from: ReplicaId, status: Status): void {
   const { state } = badger;
-  raiseSlot(state.peerSlots, from, status.executed);
-  raiseSlot(state.missedSlots, from, status.executed);
+  raisePeerSlot(state.peerSlots, from, status.executed);
+  raisePeerSlot(state.missedSlots, from, status.executed);
   if (status.hasRequests && status.executed === state.executed) {
     const next = slotAt(state, state.executed + 1);
     const proposal = next.proposals[state.setting.voters.indexOf(from)];
@@ -152,7 +152,7 @@ function resendMissing(badger: Badger, to: ReplicaId, status: Status): void {
 }
 
 /** Sets the slot of replica `id` to `n`, unless it is higher already. */
-export function raiseSlot(slots: Map<ReplicaId, number>, id: ReplicaId, n: number): void {
+export function raisePeerSlot(slots: Map<ReplicaId, number>, id: ReplicaId, n: number): void {
   slots.set(id, Math.max(n, slots.get(id) ?? 0));
 }
 
@@ -177,7 +177,7 @@ function undeliveredUpTo(last: number, state: BadgerState): ProposalId[] {
  * The agreements that have not halted. Even after deciding, one may have to relay a value for slower replicas (CC2,
  * CC9).
  */
-function runningUpTo(last: number, state: BadgerState): ProposalId[] {
+function runningAgreements(last: number, state: BadgerState): ProposalId[] {
   return proposalIdsUpTo(last, state).filter((id) => !proposalAt(state, id)?.agreement.isHalted);
 }
 
@@ -185,17 +185,19 @@ function runningUpTo(last: number, state: BadgerState): ProposalId[] {
 function awaitsPeers(state: BadgerState): boolean {
   const { slots, executed } = state;
   if (slots.has(executed + 1) || slots.has(executed + 2)) return true;
-  if (hasMissed(state, executed + 1) || awaitsCheckpoint(state)) return true;
-  return runningUpTo(executed, state).length > 0 || undeliveredUpTo(executed, state).length > 0;
+  if (hasMissedSlot(state, executed + 1) || awaitsCheckpoint(state)) return true;
+  return (
+    runningAgreements(executed, state).length > 0 || undeliveredUpTo(executed, state).length > 0
+  );
 }
 
 /** The peers that may know nothing of the last executed slot. All others ask for retransmission themselves. */
-function laggards(state: BadgerState): ReplicaId[] {
+function laggingPeers(state: BadgerState): ReplicaId[] {
   return othersThan(state).filter((id) => (state.peerSlots.get(id) ?? 0) < state.executed);
 }
 
 /** A text that changes whenever this replica makes progress. Byzantine messages alone cannot keep changing it. */
-function progressOf(state: BadgerState): string {
+function progressKey(state: BadgerState): string {
   const { executed, stable, requests, slots } = state;
   const steps = slots.get(executed + 1)?.proposals.map((proposal) => {
     const { echoed, readyDigest, delivered, agreement, decrypted } = proposal;

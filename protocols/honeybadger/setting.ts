@@ -4,7 +4,7 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Switch } from '#protocols/shared/contract/switches.ts';
 import type { SlotSetting } from '#protocols/shared/slots/setting.ts';
 
-export const realCoins: Switch = {
+export const realCoinsSwitch: Switch = {
   name: 'real-coins',
   title: 'A real coin in every round',
   benefit: 'The agreements run as in the paper. Otherwise only every third round has a real coin.',
@@ -12,7 +12,7 @@ export const realCoins: Switch = {
     'A slot takes twice the messages, three times the delays, and a pairing check for each coin.',
 };
 
-export const noEncryption: Switch = {
+export const noEncryptionSwitch: Switch = {
   name: 'no-encryption',
   title: 'No encryption',
   benefit: 'Batches travel as they are: one message delay less, and nothing to decrypt.',
@@ -24,10 +24,10 @@ export interface Setting extends SlotSetting {
   readonly requestsPerSlot: number;
   readonly encrypts: boolean;
   /** Whether only every third round of an agreement has a real coin (CC11). */
-  readonly fixesCoins: boolean;
+  readonly usesFixedCoins: boolean;
 }
 
-export type Options = Partial<Pick<Setting, 'checkpointEvery' | 'requestsPerSlot'>>;
+export type BadgerOptions = Partial<Pick<Setting, 'checkpointEvery' | 'requestsPerSlot'>>;
 
 /** Checkpoints are frequent, because a restarted replica replays all slots after its stable checkpoint. */
 const checkpointEveryMax = 8;
@@ -35,7 +35,7 @@ const checkpointEveryMax = 8;
 export function settingOf(
   voters: readonly ReplicaId[],
   switches: readonly string[],
-  options: Options = {},
+  options: BadgerOptions = {},
 ): Setting {
   const checkpointEvery = Math.min(options.checkpointEvery ?? Infinity, checkpointEveryMax);
   return {
@@ -43,7 +43,7 @@ export function settingOf(
     checkpointEvery,
     window: 2 * checkpointEvery,
     requestsPerSlot: options.requestsPerSlot ?? limits.requestsPerMessageMax,
-    encrypts: !switches.includes(noEncryption.name),
-    fixesCoins: !switches.includes(realCoins.name),
+    encrypts: !switches.includes(noEncryptionSwitch.name),
+    usesFixedCoins: !switches.includes(realCoinsSwitch.name),
   };
 }

@@ -181,7 +181,7 @@ export const isBatch = (batch: Batch | string | null): batch is Batch => Array.i
 export const ownIndex = ({ self, setting }: BadgerState): number => setting.voters.indexOf(self);
 
 /** Whether this replica has missed messages for slot `n` or later from f + 1 peers, of which one is honest. */
-export function hasMissed({ missedSlots, setting }: BadgerState, n: number): boolean {
+export function hasMissedSlot({ missedSlots, setting }: BadgerState, n: number): boolean {
   return [...missedSlots.values()].filter((last) => last >= n).length >= weakQuorumOf(setting);
 }
 

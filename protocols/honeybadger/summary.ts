@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type {
-  Counts,
+  MessageCountSpec,
   MessageClassifier,
   MessageCounts,
 } from '#protocols/shared/contract/display/counts.ts';
@@ -12,20 +12,20 @@ import {
   shortDigestSchema,
   writerOf,
   type EntrySummary,
-  type Frozen,
+  type DeepReadonly,
   type MessageSummary,
   type ReplicaSummary,
   batchSummarySchema,
   summarizeBatch,
 } from '#protocols/shared/contract/display/summary.ts';
 import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
-import { historyOf } from '#protocols/shared/slots/execution.ts';
-import { voters } from '#protocols/shared/slots/messages.ts';
+import { historyDigestOf } from '#protocols/shared/slots/execution.ts';
+import { perVoterListSchema } from '#protocols/shared/slots/messages.ts';
 import { summarizeSlotMessage } from '#protocols/shared/slots/summary.ts';
 import { type BadgerMessage, isEncrypted, proposalIdOf } from './messages.ts';
 import type { BadgerState, Proposal } from './state.ts';
 
-const bit = v.nullable(v.picklist([0, 1]));
+const optionalBitSchema = v.nullable(v.picklist([0, 1]));
 
 const proposalSchema = v.strictObject({
   /** The digest of the batch that the replica holds; empty if it has none. */
@@ -36,19 +36,22 @@ const proposalSchema = v.strictObject({
   readies: integerSchema,
   isDelivered: v.boolean(),
   /** The first vote of the replica in the agreement, its present round, and the output. */
-  input: bit,
+  input: optionalBitSchema,
   round: integerSchema,
-  output: bit,
+  output: optionalBitSchema,
   shares: integerSchema,
   isSealed: v.boolean(),
   /** A summary of the batch's commands; `null` as long as the replica cannot read them. */
   batch: v.nullable(batchSummarySchema),
 });
-export type ProposalSummary = Frozen<v.InferOutput<typeof proposalSchema>>;
+export type ProposalSummary = DeepReadonly<v.InferOutput<typeof proposalSchema>>;
 
 /** The slot that the replica works on, or else the last one. */
-export const detailSchema = v.strictObject({ n: integerSchema, proposals: voters(proposalSchema) });
-export type BadgerDetail = Frozen<v.InferOutput<typeof detailSchema>>;
+export const detailSchema = v.strictObject({
+  n: integerSchema,
+  proposals: perVoterListSchema(proposalSchema),
+});
+export type BadgerDetail = DeepReadonly<v.InferOutput<typeof detailSchema>>;
 
 export const detailOf = ({ detail }: ReplicaSummary): BadgerDetail | null =>
   (detail as BadgerDetail | undefined) ?? null;
@@ -80,13 +83,13 @@ export function summarize(state: Readonly<BadgerState>): ReplicaSummary {
     snapshotIndex: stable.n,
     configuration: { voters: setting.voters, votersOld: [], learners: [] },
     assumptionBroken: stopped,
-    executed: { n: executed, history: historyOf(state) },
+    executed: { n: executed, history: historyDigestOf(state) },
     ...(slot && { detail: { n: slot.n, proposals: slot.proposals.map(summarizeProposal) } }),
   };
 }
 
 /** The number of votes for the most frequent digest. */
-function largestCount(votes: ReadonlyMap<ReplicaId, string>): number {
+function topVoteCount(votes: ReadonlyMap<ReplicaId, string>): number {
   const digests = [...votes.values()];
   const sizes = [...new Set(digests)].map(
     (digest) => digests.filter((other) => other === digest).length,
@@ -102,8 +105,8 @@ function summarizeProposal(proposal: Proposal): ProposalSummary {
   return {
     digest: shortDigest(batch?.digest ?? ''),
     isReceived: batch !== null && batch.digest === echoed?.digest,
-    echoes: largestCount(proposal.echoes),
-    readies: largestCount(proposal.readies),
+    echoes: topVoteCount(proposal.echoes),
+    readies: topVoteCount(proposal.readies),
     isDelivered: delivered !== null,
     input: first?.kind === 'BVAL' ? first.value : null,
     round: agreement.round,
@@ -172,24 +175,24 @@ export function messagesPerSlot(
   };
 }
 
-const kinds = Object.keys(messagesPerSlot(1, 1, 1));
+const slotMessageTypes = Object.keys(messagesPerSlot(1, 1, 1));
 
 /** Classifies messages for counting. A statement that answers a STATUS or a fetch counts as a retransmission. */
-function sorter(): MessageClassifier<BadgerMessage> {
+function createClassifier(): MessageClassifier<BadgerMessage> {
   let isResponse = false;
   return {
     begin(cause) {
       isResponse = cause?.message.type === 'STATUS' || cause?.message.type === 'FETCH-BATCH';
     },
     sort(_, { type }) {
-      if (kinds.includes(type)) return isResponse ? 'again' : type;
+      if (slotMessageTypes.includes(type)) return isResponse ? 'again' : type;
       return type === 'CHECKPOINT' ? 'checkpoint' : 'help';
     },
   };
 }
 
-export const counts: Counts<BadgerMessage> = {
-  kinds: kinds.map((id) => ({ id, title: id })),
+export const counts: MessageCountSpec<BadgerMessage> = {
+  kinds: slotMessageTypes.map((id) => ({ id, title: id })),
   apart: [
     { id: 'again', title: 'repeated after a loss' },
     { id: 'checkpoint', title: 'checkpoints' },
@@ -208,5 +211,5 @@ export const counts: Counts<BadgerMessage> = {
     },
   ],
   decided: ({ commitIndex }) => commitIndex,
-  sorter,
+  sorter: createClassifier,
 };

@@ -22,7 +22,7 @@ import {
 } from '#protocols/shared/kit/downloads.ts';
 import {
   backOff,
-  countAnswer,
+  recordAnswerSize,
   endRotation,
   extendTurn,
   startTurn,
@@ -31,10 +31,10 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { statementBytesMax, bytesOfBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { prefixWithin, sizeOf } from '#protocols/shared/kit/answer-sizes.ts';
-import { awaitAnswer, type Probe, handleProbe } from '#protocols/shared/kit/probes.ts';
+import { startProbing, type Probe, handleProbe } from '#protocols/shared/kit/probes.ts';
 import { digestOf, type Node, voteBodies } from './certificates.ts';
-import { makeStable, keepDigest } from './execution.ts';
-import { installWrites } from './durable.ts';
+import { makeStable, keepCheckpointDigest } from './execution.ts';
+import { stateInstallWrites } from './durable.ts';
 import type {
   HotStuffMessage,
   FetchState,
@@ -66,16 +66,16 @@ import {
  * Offers a state instead of the blocks above height `above`. The state is kept long enough to be fetched:
  * otherwise each new checkpoint would make the receiver start again.
  */
-function offerStable(hotStuff: HotStuff, to: ReplicaId, above: number): void {
+function offerCheckpoint(hotStuff: HotStuff, to: ReplicaId, above: number): void {
   const { state } = hotStuff;
-  const offer = stateAbove(hotStuff, above);
+  const offer = checkpointAbove(hotStuff, above);
   if (!offer || !mayAnswer(hotStuff, to, `stable ${offer.height}`)) return;
   state.offered ??= offer;
   const { block, certificate } = offer;
   sendAnswer<HotStuffMessage>(hotStuff, to, { type: 'STABLE', block, certificate });
 }
 
-function stateAbove({ state }: HotStuff, above: number): StableCheckpoint | null {
+function checkpointAbove({ state }: HotStuff, above: number): StableCheckpoint | null {
   return (
     [state.offered, state.stable].find((checkpoint) => checkpoint && checkpoint.height > above) ??
     null
@@ -98,10 +98,10 @@ export function onStable(
   if (!checkpoint) return;
   const { height } = checkpoint;
   if (height <= committed.height || !admitOffer(fetching.downloads, from, height)) return;
-  const isProven =
+  const isCertified =
     certificate.block === digestOf(block, state.setting) &&
     isValidQC(hotStuff, certificate, rules.phases[0]);
-  if (!isProven) return note(hotStuff, { note: 'stateRefused', height, from });
+  if (!isCertified) return note(hotStuff, { note: 'stateRefused', height, from });
   fetching.offers.set(from, { ...checkpoint, block, certificate });
   send(hotStuff, [from], { type: 'FETCH-STATE', height, pieces: [] });
 }
@@ -120,17 +120,17 @@ export function onFetchState(
 ): void {
   const { state } = hotStuff;
   const offer = [state.offered, state.stable].find((checkpoint) => checkpoint?.height === height);
-  if (!offer) return offerStable(hotStuff, from, height);
+  if (!offer) return offerCheckpoint(hotStuff, from, height);
   state.offered ??= offer;
   const { snapshot } = offer;
   if (pieces.length === 0 && mayAnswer(hotStuff, from, `pieces ${height}`)) {
     const list: ChunkDigests = { type: 'STATE', height, pieces: snapshot.chunkDigests };
     sendAnswer(hotStuff, from, list);
   }
-  const messageOf = (chunkIndex: number, data: string): StateData => {
+  const dataMessageOf = (chunkIndex: number, data: string): StateData => {
     return { type: 'DATA', height, piece: chunkIndex, data };
   };
-  serveChunks(hotStuff, { by: from, checkpoint: height, wanted: pieces }, snapshot, messageOf);
+  serveChunks(hotStuff, { by: from, checkpoint: height, wanted: pieces }, snapshot, dataMessageOf);
 }
 
 /**
@@ -207,7 +207,7 @@ function installState(
   if (!restoreState(hotStuff, snapshot)) return;
   const stable: StableCheckpoint = { ...offer, snapshot };
   makeStable(hotStuff, stable);
-  hotStuff.effects.push({ type: 'persist', writes: installWrites(stable) });
+  hotStuff.effects.push({ type: 'persist', writes: stateInstallWrites(stable) });
   note(hotStuff, { note: 'stateInstalled', height, from });
 }
 
@@ -228,8 +228,8 @@ export function restoreState(hotStuff: HotStuff, snapshot: Snapshot): boolean {
   state.nodes.set(digest, state.root);
   updateHead(state);
   state.index = index;
-  state.failedViews = rules.failuresAfterCommit(state);
-  keepDigest(state, snapshot);
+  state.failedViewCount = rules.failuresAfterCommit(state);
+  keepCheckpointDigest(state, snapshot);
   effects.push({ type: 'restore', index });
   if (state.head) onCertified(hotStuff, state.head, state.highQC);
   state.requests.deleteAnswered(service);
@@ -249,15 +249,15 @@ export function restoreState(hotStuff: HotStuff, snapshot: Snapshot): boolean {
 export function updateFetch(hotStuff: HotStuff): void {
   const { state } = hotStuff;
   const { fetching, committed } = state;
-  const missing = state.stopped === null ? missingBlockQC(state) : null;
-  if (!missing) {
+  const missingQC = state.stopped === null ? missingBlockQC(state) : null;
+  if (!missingQC) {
     if (fetching) endRotation(hotStuff, state.rotation);
     state.fetching = null;
     return;
   }
   if (fetching) return dropDownloadsUpTo(fetching.downloads, committed.height);
   state.fetching = {
-    block: missing.block,
+    block: missingQC.block,
     above: committed.height,
     failures: 0,
     reachedHeight: null,
@@ -280,9 +280,9 @@ function switchPeer(hotStuff: HotStuff, fetching: BlockFetch, peer: ReplicaId): 
 /** Requests the missing blocks, even during a state transfer: perhaps only a Byzantine replica offers that state. */
 function askForBlocks(hotStuff: HotStuff, fetching: BlockFetch, above: number): void {
   const { state } = hotStuff;
-  const missing = missingBlockQC(state);
-  if (!missing) return;
-  const { block } = missing;
+  const missingQC = missingBlockQC(state);
+  if (!missingQC) return;
+  const { block } = missingQC;
   fetching.block = block;
   fetching.above = above;
   fetching.reachedHeight = null;
@@ -297,7 +297,7 @@ function askForBlocks(hotStuff: HotStuff, fetching: BlockFetch, above: number): 
     size: state.rotation.size,
     takesState,
   });
-  awaitAnswer(hotStuff, state.rotation, state.fetchPeer);
+  startProbing(hotStuff, state.rotation, state.fetchPeer);
 }
 
 /** Moves on to the next peer, and requests outstanding chunks again. Our addition (C13, K23). */
@@ -345,11 +345,11 @@ export function onFetch(
 ): void {
   const { above, size, takesState } = message;
   const branch = branchAbove(above, hotStuff.state.nodes.get(message.block) ?? null);
-  if (branch[0]?.block.height !== above + 1) return offerStable(hotStuff, from, above);
+  if (branch[0]?.block.height !== above + 1) return offerCheckpoint(hotStuff, from, above);
   const history = branch.map(({ block }) => block);
-  const offer = takesState ? stateAbove(hotStuff, above) : null;
+  const offer = takesState ? checkpointAbove(hotStuff, above) : null;
   if (offer && isCheaperThan(offer.snapshot, history.slice(0, offer.height - above))) {
-    return offerStable(hotStuff, from, above);
+    return offerCheckpoint(hotStuff, from, above);
   }
 
   const count = prefixWithin(history.slice(0, limits.blocksPerMessageMax), size).length;
@@ -400,7 +400,7 @@ export function onBlocks(
   const certifies = (qc: Certificate | null, digest: string): boolean =>
     qc?.block === digest && isValidQC(hotStuff, qc, rules.phases[0]);
   let last: Node | null = null;
-  const added: Block[] = [];
+  const newBlocks: Block[] = [];
   for (const [i, block] of blocks.entries()) {
     const digest = digestOf(block, state.setting);
     const parent = state.nodes.get(block.justify.block);
@@ -408,18 +408,18 @@ export function onBlocks(
     if (block.height !== parent.height + 1 || block.view <= parent.view) break;
     const certificate = blocks[i + 1]?.justify ?? lastQC;
     if (digest !== fetching.block && !certifies(certificate, digest)) break;
-    if (!state.nodes.has(digest)) added.push(block);
+    if (!state.nodes.has(digest)) newBlocks.push(block);
     last = addBlock(hotStuff, block, { parent, digest });
   }
   if (!last) return note(hotStuff, { note: 'blocksRefused', from });
-  if (added.length > 0) {
+  if (newBlocks.length > 0) {
     fetching.failures = 0;
     fetching.reachedHeight = last.height;
   }
   // A response to an older request triggers no new one: two requests in flight would fetch each block twice (K24).
   const isAwaited = blocks[0]?.height === fetching.above + 1;
   if (!isAwaited || !missingBlockQC(state)) return;
-  countAnswer(state.rotation, sizeOf(added));
+  recordAnswerSize(state.rotation, sizeOf(newBlocks));
   if (state.rotation.isTurnEnding) switchPeer(hotStuff, fetching, nextFetchPeer(state));
   askForBlocks(hotStuff, fetching, Math.max(last.height, fetching.reachedHeight ?? 0));
 }

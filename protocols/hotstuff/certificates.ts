@@ -1,13 +1,13 @@
 /** Blocks, the tree that they form, and the certificates that tie it together. */
 import {
   type Aggregate,
-  isBitmap,
+  isValidBitmap,
   signersInBitmap,
   toBeSignedWithShare,
 } from '#protocols/shared/kit/signatures/aggregate.ts';
-import { digester, sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
+import { taggedHasher, sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import type { Writer } from '#protocols/shared/kit/encoding/binary.ts';
-import { integerBlock, writeHex } from '#protocols/shared/kit/encoding/binary-blocks.ts';
+import { varintCodec, writeHex } from '#protocols/shared/kit/encoding/binary-blocks.ts';
 import type {
   DecisionCertificate as Statements,
   SlotDigest,
@@ -54,7 +54,7 @@ export function commonVote(votes: CertifyingVotes): Vote | null {
 }
 
 /** Whether there are no votes, as in the certificate of genesis. */
-export function isEmpty(votes: CertifyingVotes): boolean {
+export function hasNoVotes(votes: CertifyingVotes): boolean {
   return !isAggregated(votes) && votes.length === 0;
 }
 
@@ -70,11 +70,11 @@ export function signersOf(
 
 /** The signers of these votes as a bitmap: bit i stands for the i-th voter. */
 export function signerBitmap(votes: CertifyingVotes, setting: Pick<Setting, 'voterIndex'>): number {
-  return isAggregated(votes) ? votes.signers : bitmapOf(votes, setting);
+  return isAggregated(votes) ? votes.signers : bitmapOfSigners(votes, setting);
 }
 
 /** The signers as a bitmap (K10). 0 if any signer is not a voter or signed twice: then none of them counts. */
-export function bitmapOf(
+export function bitmapOfSigners(
   statements: readonly Signed[],
   { voterIndex }: Pick<Setting, 'voterIndex'>,
 ): number {
@@ -88,16 +88,17 @@ export function bitmapOf(
 }
 
 /** Whether a certificate is a list or an aggregate, as the epoch demands. The host checks only its signatures. */
-export function hasEpochForm(
+export function hasConfiguredForm(
   { votes }: Pick<Certificate, 'votes'>,
   { voters, certificates }: CertificateSetting,
 ): boolean {
-  if (isAggregated(votes)) return certificates === 'aggregate' && isBitmap(votes.signers, voters);
+  if (isAggregated(votes))
+    return certificates === 'aggregate' && isValidBitmap(votes.signers, voters);
   return certificates === 'list';
 }
 
 /** Whether a vote has the right form: it must carry a BLS share exactly if certificates are aggregates. */
-export function isCountable(
+export function hasValidVoteForm(
   { share }: Signed<Vote>,
   { certificates }: CertificateSetting,
 ): boolean {
@@ -105,7 +106,7 @@ export function isCountable(
 }
 
 /** Prepares `vote` for signing, with a BLS share if certificates are aggregates. */
-export function countableVote(
+export function voteToBeSigned(
   self: ReplicaId,
   vote: Vote,
   { certificates }: CertificateSetting,
@@ -128,21 +129,21 @@ export interface CommitRule {
 }
 
 /** Three certified blocks of consecutive views commit the lowest (C6). */
-export const threeChain: CommitRule = {
+export const threeChainRule: CommitRule = {
   length: 3,
   committedView: ({ view, justifyView, lockView }) =>
     lockView > 0 && justifyView === view - 1 && lockView === view - 2 ? lockView : null,
 };
 
 /** Two certified blocks of consecutive views commit the lower one (C10). */
-export const twoChain: CommitRule = {
+export const twoChainRule: CommitRule = {
   length: 2,
   committedView: ({ view, justifyView }) =>
     justifyView > 0 && justifyView === view - 1 ? justifyView : null,
 };
 
 /** The commit certificate commits its own block (Algorithm 2, decide phase). */
-export const threePhase: CommitRule = {
+export const threePhaseRule: CommitRule = {
   length: 1,
   committedView: ({ phase, view }) => (phase === 'commit' ? view : null),
 };
@@ -167,8 +168,8 @@ export function certificateProblem(votes: Votes, { voters }: VerificationContext
  * the block that the earlier one commits (CI2, CI7).
  */
 export function conflictOf(chain: CommitRule, first: Votes, second: Votes): string | null {
-  const a = voteOf(first);
-  const b = voteOf(second);
+  const a = firstVoteOf(first);
+  const b = firstVoteOf(second);
   if (!a || !b) return null;
   if (a.view === b.view) {
     return a.phase === b.phase && a.block !== b.block ? `view ${a.view}` : null;
@@ -183,22 +184,22 @@ export function conflictOf(chain: CommitRule, first: Votes, second: Votes): stri
  * executed different blocks at one height, a certificate of one contradicts a certificate of the other: say that the
  * earlier commit is of view c. Then the other branch has a different block of view c, or it skips view c.
  */
-export function decisionOf(
+export function commitProofOf(
   chain: CommitRule,
   certificates: readonly Votes[],
   { digest }: SlotDigest,
 ): readonly Votes[] {
   const decision: Votes[] = [];
-  let frontier = certificates.filter((votes) => voteOf(votes)?.block === digest);
-  const executed = frontier[0] && voteOf(frontier[0])?.view;
-  if (executed === undefined) return [];
+  let frontier = certificates.filter((votes) => firstVoteOf(votes)?.block === digest);
+  const executedView = frontier[0] && firstVoteOf(frontier[0])?.view;
+  if (executedView === undefined) return [];
   while (frontier.length > 0) {
     decision.push(...frontier);
-    const bodies = frontier.flatMap((votes) => voteOf(votes) ?? []);
-    if (bodies.some((vote) => (chain.committedView(vote) ?? 0) >= executed)) break;
+    const bodies = frontier.flatMap((votes) => firstVoteOf(votes) ?? []);
+    if (bodies.some((vote) => (chain.committedView(vote) ?? 0) >= executedView)) break;
     const views = new Set(bodies.map(({ view }) => view));
     frontier = certificates.filter((votes) => {
-      return views.has(voteOf(votes)?.justifyView ?? 0) && !decision.includes(votes);
+      return views.has(firstVoteOf(votes)?.justifyView ?? 0) && !decision.includes(votes);
     });
   }
   return decision;
@@ -216,7 +217,7 @@ export function votesMatch(a: Vote, b: Vote): boolean {
 }
 
 /** The body of a certificate's first statement; `null` if that statement is not a vote. */
-export function voteOf([first]: Votes): Vote | null {
+export function firstVoteOf([first]: Votes): Vote | null {
   return first?.body.kind === 'VOTE' ? first.body : null;
 }
 
@@ -228,17 +229,17 @@ type Roster = Pick<Setting, 'voterIndex'>;
  */
 export function digestOf(block: Block, roster: Roster): string {
   const { checkpoint } = block;
-  if (!isSameCheckpoint(checkpoint, lastDigester.checkpoint))
-    lastDigester = digesterFor(checkpoint);
-  return lastDigester.digestOf(block, roster);
+  if (!isSameCheckpoint(checkpoint, cachedHasher.checkpoint))
+    cachedHasher = blockHasherFor(checkpoint);
+  return cachedHasher.digestOf(block, roster);
 }
 
 /** Caches the hashed prefix of the digest. The prefix holds the checkpoint, which hundreds of blocks share. */
-let lastDigester = digesterFor(null);
+let cachedHasher = blockHasherFor(null);
 
-function digesterFor(checkpoint: Checkpoint | null) {
+function blockHasherFor(checkpoint: Checkpoint | null) {
   const label = checkpoint ? `${checkpoint.height} ${checkpoint.digest}` : 'none';
-  return { checkpoint, digestOf: digester(`synod/hotstuff/block/6 ${label}`, writeBlock) };
+  return { checkpoint, digestOf: taggedHasher(`synod/hotstuff/block/6 ${label}`, writeBlock) };
 }
 
 function isSameCheckpoint(a: Checkpoint | null, b: Checkpoint | null): boolean {
@@ -247,13 +248,13 @@ function isSameCheckpoint(a: Checkpoint | null, b: Checkpoint | null): boolean {
 
 function writeBlock(out: Writer, block: Block, roster: Roster): void {
   const { view, height, proposer, justify, batch } = block;
-  integerBlock.write(out, view);
-  integerBlock.write(out, height);
+  varintCodec.write(out, view);
+  varintCodec.write(out, height);
   // A proposer that is not on the roster is encoded as 0. No replica votes for such a block.
-  integerBlock.write(out, 1 + (roster.voterIndex.get(proposer) ?? -1));
-  integerBlock.write(out, justify.view);
+  varintCodec.write(out, 1 + (roster.voterIndex.get(proposer) ?? -1));
+  varintCodec.write(out, justify.view);
   writeHex(out, justify.block);
-  integerBlock.write(out, signerBitmap(justify.votes, roster));
+  varintCodec.write(out, signerBitmap(justify.votes, roster));
   writeBatch(out, batch);
 }
 

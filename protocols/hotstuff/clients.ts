@@ -22,19 +22,19 @@ export function onRequest(hotStuff: HotStuff, messages: readonly ClientMessage[]
     const count = messages.length - requests.length;
     note(hotStuff, { note: 'requestsRefused', reason: 'unsigned', count });
   }
-  if (hotStuff.state.stopped !== null) return refuse(hotStuff, requests, 'stopped-voting');
-  forwardTo(hotStuff, othersThan(hotStuff.state), enqueue(hotStuff, requests));
+  if (hotStuff.state.stopped !== null) return refuseRequests(hotStuff, requests, 'stopped-voting');
+  forwardTo(hotStuff, othersThan(hotStuff.state), enqueueRequests(hotStuff, requests));
 }
 
 /** Answers executed requests again, and queues the rest. Returns those that were not queued before. */
-function enqueue(hotStuff: HotStuff, requests: readonly SignedRequest[]): SignedRequest[] {
+function enqueueRequests(hotStuff: HotStuff, requests: readonly SignedRequest[]): SignedRequest[] {
   const { context, state } = hotStuff;
   const newRequests: SignedRequest[] = [];
   const overflow: SignedRequest[] = [];
   for (const request of requests) {
     const outcome = context.service.outcomeOf(request);
     if (outcome !== null) {
-      answer(hotStuff, request, outcome);
+      replyToClient(hotStuff, request, outcome);
       continue;
     }
     if (state.requests.has(request)) continue;
@@ -45,7 +45,7 @@ function enqueue(hotStuff: HotStuff, requests: readonly SignedRequest[]): Signed
       overflow.push(request);
     }
   }
-  refuse(hotStuff, overflow, 'overloaded');
+  refuseRequests(hotStuff, overflow, 'overloaded');
   return newRequests;
 }
 
@@ -53,7 +53,7 @@ function enqueue(hotStuff: HotStuff, requests: readonly SignedRequest[]): Signed
  * Queues forwarded requests, and those of a proposed block, since the block may be abandoned (C18). Requests that have
  * executed get no reply here, since their clients did not ask this replica.
  */
-export function trackRequests({ state, context }: HotStuff, batch: Batch): void {
+export function addPendingRequests({ state, context }: HotStuff, batch: Batch): void {
   const { requests } = state;
   for (const request of batch) {
     if (requests.has(request) || context.service.outcomeOf(request) !== null) continue;
@@ -62,7 +62,7 @@ export function trackRequests({ state, context }: HotStuff, batch: Batch): void 
 }
 
 /** Sends the next waiting requests to everybody again. */
-export function forwardAgain(hotStuff: HotStuff): void {
+export function resendRequests(hotStuff: HotStuff): void {
   const { state } = hotStuff;
   resendWaiting(hotStuff, othersThan(state), state.requests.roundRobin());
 }
@@ -74,13 +74,13 @@ export function hasPendingRequests({ state, context }: HotStuff): boolean {
 
 /** The batch for a block on `parent`: waiting requests that are in no uncommitted block below it (C17). */
 export function nextBatchOn(parent: Node, { state, context }: HotStuff): Batch {
-  const proposed: Batch[] = [];
+  const proposedBatches: Batch[] = [];
   for (let node: Node | null = parent; node?.block; node = node.parent) {
     if (node.height <= state.committed.height) break;
-    proposed.push(node.block.batch);
+    proposedBatches.push(node.block.batch);
   }
   return firstBatch(
-    state.requests.unanswered(context.service, proposed),
+    state.requests.unanswered(context.service, proposedBatches),
     state.setting.voters.length - 1,
   );
 }
@@ -89,7 +89,7 @@ export function nextBatchOn(parent: Node, { state, context }: HotStuff): Batch {
  * Replies to a client, which accepts f + 1 equal replies (H8). The reply names no leader, since that leader may crash
  * before the next request. The client's own replica forwards requests to all.
  */
-export function answer(
+export function replyToClient(
   { effects }: HotStuff,
   { client, seq }: SignedRequest,
   { index, result }: RequestOutcome,
@@ -98,7 +98,7 @@ export function answer(
   effects.push({ type: 'reply', to: client, reply });
 }
 
-function refuse(
+function refuseRequests(
   hotStuff: HotStuff,
   requests: readonly SignedRequest[],
   reason: 'overloaded' | 'stopped-voting',

@@ -8,7 +8,7 @@
  */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
-import { readAs, readAt, tryRecover } from '#protocols/shared/kit/corruption.ts';
+import { parseDurable, readDurable, tryRecover } from '#protocols/shared/kit/corruption.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { DurableState, Json, Write } from '#protocols/shared/contract/replica.ts';
@@ -22,45 +22,49 @@ import {
   type Block,
   type Proposal,
 } from './messages.ts';
-import { snapshotFrom } from './setting.ts';
+import { snapshotFromChunks } from './setting.ts';
 import type { HotStuffState, StableCheckpoint } from './state.ts';
 
-const zeros = '0'.repeat(16);
+const zeroPadding = '0'.repeat(16);
 const blockPrefix = 'block/';
-const stablePrefix = 'stable/';
+const chunkPrefix = 'stable/';
 
 /** Every height fits into 16 digits. With leading zeros, the keys sort by height. */
-function digits(n: number): string {
+function zeroPadded(n: number): string {
   const text = String(n);
-  return zeros.slice(text.length) + text;
+  return zeroPadding.slice(text.length) + text;
 }
 
-const put = (key: string, value: unknown): Write => ({ type: 'put', key, value: value as Json });
+const putWrite = (key: string, value: unknown): Write => ({
+  type: 'put',
+  key,
+  value: value as Json,
+});
 
 /** Writes the vote, the lock and the highest certificates as one record, so that they change atomically (C3). */
 export function safetyWrite(state: HotStuffState): Write {
   const { lastVoted, vote, lock, timeout, highQC, decided, highTC } = state;
-  return put('safety', { lastVoted, vote, lock, timeout, highQC, decided, highTC });
+  return putWrite('safety', { lastVoted, vote, lock, timeout, highQC, decided, highTC });
 }
 
 export function proposalWrite(proposal: Proposal): Write {
-  return put('proposal', proposal);
+  return putWrite('proposal', proposal);
 }
 
 export function blockWrite(block: Block, digest: string): Write {
-  return put(`${blockPrefix}${digits(block.height)}/${digest}`, block);
+  return putWrite(`${blockPrefix}${zeroPadded(block.height)}/${digest}`, block);
 }
 
 /**
  * Replaces the last checkpoint and all blocks up to the new one. Use one `persist`, so that the disk always has a
  * checkpoint.
  */
-export function stableWrites(stable: StableCheckpoint): Write[] {
-  return checkpointWrites(stable, digits(stable.height + 1));
+export function newCheckpointWrites(stable: StableCheckpoint): Write[] {
+  return checkpointWrites(stable, zeroPadded(stable.height + 1));
 }
 
 /** The writes that install a transferred state. They delete all blocks: those above the state are fetched again. */
-export function installWrites(stable: StableCheckpoint): Write[] {
+export function stateInstallWrites(stable: StableCheckpoint): Write[] {
   return checkpointWrites(stable, '~');
 }
 
@@ -70,19 +74,19 @@ function checkpointWrites(
 ): Write[] {
   const { chunks } = snapshot;
   return [
-    { type: 'deleteRange', from: stablePrefix, to: `${stablePrefix}~` },
-    put('stable', { block, certificate, pieces: chunks.length }),
-    ...chunks.map((chunk, i) => put(stablePrefix + digits(i), chunk)),
+    { type: 'deleteRange', from: chunkPrefix, to: `${chunkPrefix}~` },
+    putWrite('stable', { block, certificate, pieces: chunks.length }),
+    ...chunks.map((chunk, i) => putWrite(chunkPrefix + zeroPadded(i), chunk)),
     { type: 'deleteRange', from: blockPrefix, to: blockPrefix + from },
   ];
 }
 
 /** A replica that saw the fault model violated must stay stopped after a restart. */
 export function stoppedWrite(reason: string): Write {
-  return put('stopped', reason);
+  return putWrite('stopped', reason);
 }
 
-const safetySchema = v.strictObject({
+const safetyRecordSchema = v.strictObject({
   lastVoted: integerSchema,
   vote: v.nullable(voteSchema),
   lock: v.strictObject({ view: integerSchema, block: digestSchema }),
@@ -92,9 +96,9 @@ const safetySchema = v.strictObject({
   highTC: v.nullable(timeoutCertificateSchema),
 });
 
-export type SafetyRecord = v.InferOutput<typeof safetySchema>;
+export type SafetyRecord = v.InferOutput<typeof safetyRecordSchema>;
 
-const stableSchema = v.strictObject({
+const checkpointHeaderSchema = v.strictObject({
   block: blockSchema,
   certificate: certificateSchema,
   /** The number of chunks. */
@@ -115,31 +119,31 @@ export interface RecoveredState {
 
 /** Reads the replica's records from its disk after a restart. Returns an error if they are corrupt. */
 export function recover(durable: DurableState): RecoveredState | { ok: false; error: string } {
-  return tryRecover(() => readAll(durable));
+  return tryRecover(() => readDurableState(durable));
 }
 
-function readAll(durable: DurableState): RecoveredState {
+function readDurableState(durable: DurableState): RecoveredState {
   const keys = [...durable.keys()].filter((key) => key.startsWith(blockPrefix)).sort();
   return {
     ok: true,
-    stable: readStable(durable),
-    safety: readAt(durable, safetySchema, 'safety'),
-    proposal: readAt(durable, proposalSchema, 'proposal'),
+    stable: readCheckpoint(durable),
+    safety: readDurable(durable, safetyRecordSchema, 'safety'),
+    proposal: readDurable(durable, proposalSchema, 'proposal'),
     blocks: keys.map((key) => ({
-      block: readAs(blockSchema, key, durable.get(key)),
+      block: parseDurable(blockSchema, key, durable.get(key)),
       digest: key.slice(key.lastIndexOf('/') + 1),
     })),
-    stopped: readAt(durable, v.string(), 'stopped'),
+    stopped: readDurable(durable, v.string(), 'stopped'),
   };
 }
 
-function readStable(durable: DurableState): StableCheckpoint | null {
-  const header = readAt(durable, stableSchema, 'stable');
+function readCheckpoint(durable: DurableState): StableCheckpoint | null {
+  const header = readDurable(durable, checkpointHeaderSchema, 'stable');
   if (!header?.block.checkpoint) return null;
   const { block, certificate } = header;
   const { height, digest } = header.block.checkpoint;
   const chunks = Array.from({ length: header.pieces }, (_, i) =>
-    readAs(v.string(), 'stable', durable.get(stablePrefix + digits(i))),
+    parseDurable(v.string(), 'stable', durable.get(chunkPrefix + zeroPadded(i))),
   );
-  return { height, digest, block, certificate, snapshot: snapshotFrom(height, chunks) };
+  return { height, digest, block, certificate, snapshot: snapshotFromChunks(height, chunks) };
 }

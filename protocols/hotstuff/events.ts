@@ -8,16 +8,16 @@ import {
   number,
   oneOfField,
   operation,
-  optional,
+  optionalField,
   repeated,
   replica,
-  quoted,
+  quotedTextField,
   type NoteOf,
   type ReasonOf,
 } from '#protocols/shared/contract/display/events.ts';
 import { reasons } from './reasons.ts';
 
-const events = {
+const eventSpecs = {
   proposed: event(
     'plain',
     {
@@ -91,7 +91,7 @@ const events = {
     'election',
     {
       view: number,
-      leader: optional(replica),
+      leader: optionalField(replica),
       by: oneOfField({ certificate: null, timeouts: 'a quorum gave up the previous view' }),
     },
     'View {view} begins[ with {leader} as its leader]: {by}',
@@ -101,7 +101,7 @@ const events = {
     'election',
     {
       view: number,
-      leader: optional(replica),
+      leader: optionalField(replica),
       reason: oneOfField({
         late: 'nothing was certified[ for {waited}]',
         others: 'f + 1 others gave it up',
@@ -176,7 +176,7 @@ const events = {
     { operation },
     '{who} cannot {operation}: HotStuff has no such operation',
   ),
-  assumptionBroken: event('warning', { text: quoted }, '{who} stops signing: “{text}”'),
+  assumptionBroken: event('warning', { text: quotedTextField }, '{who} stops signing: “{text}”'),
   recovered: event(
     'plain',
     { view: number, blocks: countField('one block', '# blocks', 'no blocks') },
@@ -186,8 +186,8 @@ const events = {
   epochEnded,
 };
 
-export const hotStuffEvents = eventTable(events, reasons);
-export type HotStuffNote = NoteOf<typeof events>;
+export const hotStuffEvents = eventTable(eventSpecs, reasons);
+export type HotStuffNote = NoteOf<typeof eventSpecs>;
 
 export type ProposalRefusal = ReasonOf<HotStuffNote, 'proposalRefused'>;
 export type VoteRefusal = ReasonOf<HotStuffNote, 'voteWithheld'>;

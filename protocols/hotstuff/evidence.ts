@@ -2,11 +2,11 @@
 import * as v from 'valibot';
 import {
   optionalShareSchema,
-  aggregatedSchema,
+  aggregateSignedSchema,
 } from '#protocols/shared/kit/signatures/aggregate.ts';
 import { StatementWatch, type WatchRules } from '#protocols/shared/kit/evidence/evidence-watch.ts';
 import {
-  prove,
+  buildEvidence,
   twoByOneSigner,
   type Accountability,
   type Evidence,
@@ -26,15 +26,15 @@ import {
   type Vote,
   voteSchema,
 } from './messages.ts';
-import { certificateFormOf, rotationOf } from './setting.ts';
+import { certificateFormOf, leaderRotationOf } from './setting.ts';
 import { leaderOf } from './rules.ts';
 import {
   type CommitRule,
   tallyKey,
-  decisionOf,
+  commitProofOf,
   conflictOf,
   type Votes,
-  voteOf,
+  firstVoteOf,
   certificateProblem,
 } from './certificates.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
@@ -47,7 +47,7 @@ import { shortDigest as short } from '#protocols/shared/kit/encoding/digest.ts';
 
 type Statement = Signed<HotStuffStatement>;
 type Offence = EvidenceKind<HotStuffStatement>;
-type Body<K extends HotStuffStatement['kind']> = Extract<HotStuffStatement, { kind: K }>;
+type BodyOfKind<K extends HotStuffStatement['kind']> = Extract<HotStuffStatement, { kind: K }>;
 
 /** The bodies of two statements of one signer, in the order of their views. */
 function pairByView(parts: readonly Statement[]): [HotStuffStatement, HotStuffStatement] | null {
@@ -60,11 +60,11 @@ function pairByView(parts: readonly Statement[]): [HotStuffStatement, HotStuffSt
 function pairInOneView<K extends HotStuffStatement['kind']>(
   parts: readonly Statement[],
   kind: K,
-): [Body<K>, Body<K>] | null {
+): [BodyOfKind<K>, BodyOfKind<K>] | null {
   const [first, second] = pairByView(parts) ?? [];
   if (first?.kind !== kind || second?.kind !== kind) return null;
   if (first.view !== second.view || isSameStatement(first, second)) return null;
-  return [first as Body<K>, second as Body<K>];
+  return [first as BodyOfKind<K>, second as BodyOfKind<K>];
 }
 
 /** A leader proposes once per view, and stores the proposal before it sends it (H1). */
@@ -111,8 +111,8 @@ function lockViolation({ length }: CommitRule): Offence {
       const [first, second] = pairByView(parts) ?? [];
       if (first?.kind !== 'VOTE' || second?.kind !== 'VOTE') return null;
       if (!isAgainstLock(first, second)) return null;
-      const locked = `was locked on view ${first.lockView} when it voted in view ${first.view}`;
-      return `${locked}, and voted in view ${second.view} for a block upon view ${second.justifyView}`;
+      const lockText = `was locked on view ${first.lockView} when it voted in view ${first.view}`;
+      return `${lockText}, and voted in view ${second.view} for a block upon view ${second.justifyView}`;
     },
   };
 }
@@ -128,7 +128,7 @@ function isAgainstLock(first: Vote, second: Vote): boolean {
  * of every block it voted for, and every certificate it named. It signs one timeout per view, and none for a view that
  * it knows has ended. In basic HotStuff, a prepare certificate ends no view.
  */
-function falseTimeout({ length }: CommitRule): Offence {
+function timeoutHidingQC({ length }: CommitRule): Offence {
   return {
     id: 'E11',
     title: 'a timeout that hides what its signer knew',
@@ -152,10 +152,10 @@ function falseTimeout({ length }: CommitRule): Offence {
 
 /** The view of a certificate that a timeout hides, if the other statement proves that the signer knew it. */
 function hiddenQCView(a: HotStuffStatement, b: HotStuffStatement): number | null {
-  return viewHiddenBy(a, b) ?? viewHiddenBy(b, a);
+  return qcViewHiddenBy(a, b) ?? qcViewHiddenBy(b, a);
 }
 
-function viewHiddenBy(statement: HotStuffStatement, timeout: HotStuffStatement): number | null {
+function qcViewHiddenBy(statement: HotStuffStatement, timeout: HotStuffStatement): number | null {
   if (timeout.kind !== 'TIMEOUT' || statement.kind === 'PROPOSAL') return null;
   const knownView = statement.kind === 'VOTE' ? highViewKnownTo(statement) : statement.highView;
   return statement.view <= timeout.view && timeout.highView < knownView ? knownView : null;
@@ -188,7 +188,7 @@ const proposalByNonLeader: Offence = {
   title: 'a proposal in a view of another leader',
   convicts(parts, { voters, switches }) {
     const [part] = parts;
-    const rotation = rotationOf(switches);
+    const rotation = leaderRotationOf(switches);
     if (parts.length !== 1 || part?.body.kind !== 'PROPOSAL') return null;
     if (rotation.type === 'reputation') return null;
     const { view, block } = part.body;
@@ -202,7 +202,7 @@ const proposalByNonLeader: Offence = {
  * signature (E17). The vote's signature covers the share, so nobody else can have added an invalid one. If certificates
  * are lists, shares are unused and convict nobody.
  */
-const falseShare: Offence = {
+const invalidShare: Offence = {
   id: 'E17',
   title: 'a vote with a false share',
   convicts(parts, { switches, falseShares }) {
@@ -221,7 +221,7 @@ const falseShare: Offence = {
 const statementSchema: v.GenericSchema<unknown, Signed<HotStuffStatement>> = v.union([
   signedSchema<HotStuffStatement>(v.union([proposalSchema, timeoutSchema])),
   optionalShareSchema(voteSchema),
-  aggregatedSchema(voteSchema),
+  aggregateSignedSchema(voteSchema),
 ]);
 
 /** The accountability of the variant whose commit rule is `chain`. */
@@ -230,14 +230,14 @@ export function accountabilityOf(chain: CommitRule): Accountability<HotStuffStat
     doubleProposal,
     doubleVote,
     ...(chain.length === 2 ? [] : [lockViolation(chain)]),
-    falseTimeout(chain),
+    timeoutHidingQC(chain),
     unjustifiedProposal,
     proposalByNonLeader,
   ];
   return {
     statement: statementSchema,
     // Verifying a share is slow, so only the replica that aggregates shares looks for false ones.
-    kinds: [...kinds, falseShare],
+    kinds: [...kinds, invalidShare],
     statementsIn: (statement) => [statement],
     subjectOf(body) {
       if (body.kind === 'TIMEOUT') return null;
@@ -250,7 +250,7 @@ export function accountabilityOf(chain: CommitRule): Accountability<HotStuffStat
       }),
     createWatch: (verification) => new StatementWatch(watchRulesOf(kinds), verification),
     decidedBy: (body) => (body.kind === 'VOTE' ? tallyKey(body) : null),
-    decisionOf: (certificates, slot) => decisionOf(chain, certificates, slot),
+    decisionOf: (certificates, slot) => commitProofOf(chain, certificates, slot),
     certificateProblem,
     conflictOf: (first, second) => conflictOf(chain, first, second),
     findCulprits: culpritFinder(chain, kinds),
@@ -313,7 +313,7 @@ function* conflictsAmong(
 ): Generator<readonly [Votes, Votes]> {
   const isConflict = (a: Votes, b: Votes): boolean => conflictOf(chain, a, b) !== null;
   if (isConflict(first, second)) yield [first, second];
-  const viewIn = (votes: Votes): number => voteOf(votes)?.view ?? 0;
+  const viewIn = (votes: Votes): number => firstVoteOf(votes)?.view ?? 0;
   const sorted = [...all].sort((a, b) => viewIn(a) - viewIn(b));
   for (const [i, later] of sorted.entries()) {
     for (const earlier of sorted.slice(0, i)) {
@@ -324,15 +324,15 @@ function* conflictsAmong(
 
 /** The certificates that can be formed from the votes among these statements. */
 function certificatesAmong(statements: Statements, verification: VerificationContext): Votes[] {
-  const matching = new Map<string, Map<string, Signed<HotStuffStatement>>>();
+  const votesByKey = new Map<string, Map<string, Signed<HotStuffStatement>>>();
   for (const statement of statements) {
     const { body, signer } = statement;
     if (body.kind !== 'VOTE') continue;
     const key = tallyKey(body);
-    const votes = matching.get(key) ?? new Map<string, Signed<HotStuffStatement>>();
-    matching.set(key, votes.set(signer, statement));
+    const votes = votesByKey.get(key) ?? new Map<string, Signed<HotStuffStatement>>();
+    votesByKey.set(key, votes.set(signer, statement));
   }
-  const certificates = [...matching.values()].map((votes) => [...votes.values()]);
+  const certificates = [...votesByKey.values()].map((votes) => [...votes.values()]);
   return certificates.filter((votes) => certificateProblem(votes, verification) === null);
 }
 
@@ -342,46 +342,46 @@ function isTimeout({ body }: Signed<HotStuffStatement>): boolean {
 
 /** The evidence found so far, at most one proof for each accused member. */
 class FoundEvidence {
-  readonly #kinds: readonly EvidenceKind<HotStuffStatement>[];
+  readonly #evidenceKinds: readonly EvidenceKind<HotStuffStatement>[];
   readonly #verification: VerificationContext;
-  readonly #byMember = new Map<string, Evidence<HotStuffStatement>>();
+  readonly #byAccused = new Map<string, Evidence<HotStuffStatement>>();
 
   constructor(
     kinds: readonly EvidenceKind<HotStuffStatement>[],
     verification: VerificationContext,
   ) {
-    this.#kinds = kinds;
+    this.#evidenceKinds = kinds;
     this.#verification = verification;
   }
 
   get hasEnoughCulprits(): boolean {
     const threshold = faultsTolerated(this.#verification.voters.length) + 1;
-    return this.#byMember.size >= threshold;
+    return this.#byAccused.size >= threshold;
   }
 
   /** Compares each statement of `first` with each statement of `second` by the same signer. */
   crossCheck(first: Statements, second: Statements): void {
     for (const a of first) {
-      if (this.#byMember.has(a.signer)) continue;
-      for (const b of second) if (a.signer === b.signer) this.#add([a, b]);
+      if (this.#byAccused.has(a.signer)) continue;
+      for (const b of second) if (a.signer === b.signer) this.#addIfConvicting([a, b]);
     }
   }
 
-  #add(parts: Statements): void {
-    for (const kind of this.#kinds) {
-      const evidence = prove(kind, parts, this.#verification);
-      if (evidence && !this.#byMember.has(evidence.accused)) {
-        this.#byMember.set(evidence.accused, evidence);
+  #addIfConvicting(parts: Statements): void {
+    for (const kind of this.#evidenceKinds) {
+      const evidence = buildEvidence(kind, parts, this.#verification);
+      if (evidence && !this.#byAccused.has(evidence.accused)) {
+        this.#byAccused.set(evidence.accused, evidence);
       }
     }
   }
 
   verdict(because: string): ForkVerdict<HotStuffStatement> {
-    return { verdict: 'liars', evidence: [...this.#byMember.values()], because };
+    return { verdict: 'liars', evidence: [...this.#byAccused.values()], because };
   }
 
   inconclusive(): ForkVerdict<HotStuffStatement> {
     const because = 'no two certificates at hand show who lied';
-    return { verdict: 'cannot tell', evidence: [...this.#byMember.values()], because };
+    return { verdict: 'cannot tell', evidence: [...this.#byAccused.values()], because };
   }
 }

@@ -2,7 +2,7 @@
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { ExecutedSlot } from '#protocols/shared/contract/protocol.ts';
 import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
-import { stableWrites, stoppedWrite } from './durable.ts';
+import { newCheckpointWrites, stoppedWrite } from './durable.ts';
 import type { Certificate, Checkpoint } from './messages.ts';
 import {
   updateHead,
@@ -14,7 +14,7 @@ import {
 import { ancestorAt, pathFrom, type Node } from './certificates.ts';
 import { snapshotOf } from './setting.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
-import { answer } from './clients.ts';
+import { replyToClient } from './clients.ts';
 import { applyRequest } from '#protocols/shared/kit/requests/signed-requests.ts';
 
 // A block's digest covers all its ancestors, so two replicas can compare their histories by one digest (C1).
@@ -38,7 +38,7 @@ export function executedAbove({ committed }: Readonly<HotStuffState>, n: number)
 /** How many snapshots wait to become stable. If a long branch commits at once, the older ones are dropped. */
 const snapshotsMax = 2;
 /** How many of its own checkpoint digests a replica keeps to check proposals. Honest leaders name no older one. */
-const digestsMax = 8;
+const checkpointDigestsMax = 8;
 
 /** Takes a snapshot of the state after every K-th block. Called after `node` is executed. */
 function takeCheckpoint({ state, context }: HotStuff, node: Node): void {
@@ -46,12 +46,15 @@ function takeCheckpoint({ state, context }: HotStuff, node: Node): void {
   const snapshot = snapshotOf(node, state.index, context.service);
   evictOldest(state.snapshots, snapshotsMax - 1);
   state.snapshots.set(node.height, snapshot);
-  keepDigest(state, snapshot);
+  keepCheckpointDigest(state, snapshot);
 }
 
 /** Keeps the digest of its own checkpoint, to check the blocks that name it (C15). */
-export function keepDigest({ checkpoints }: HotStuffState, { height, digest }: Checkpoint): void {
-  evictOldest(checkpoints, digestsMax - 1);
+export function keepCheckpointDigest(
+  { checkpoints }: HotStuffState,
+  { height, digest }: Checkpoint,
+): void {
+  evictOldest(checkpoints, checkpointDigestsMax - 1);
   checkpoints.set(height, digest);
 }
 
@@ -81,8 +84,8 @@ export function stabilizeCheckpoint(
   }
   const stable: StableCheckpoint = { height, digest, block, certificate, snapshot: ownSnapshot };
   makeStable(hotStuff, stable);
-  prune(hotStuff);
-  hotStuff.effects.push({ type: 'persist', writes: stableWrites(stable) });
+  pruneBlocks(hotStuff);
+  hotStuff.effects.push({ type: 'persist', writes: newCheckpointWrites(stable) });
   note(hotStuff, { note: 'checkpointStable', height });
 }
 
@@ -99,7 +102,7 @@ export function makeStable({ state }: HotStuff, stable: StableCheckpoint): void 
 }
 
 /** Deletes all blocks except the lowest kept one and its descendants (C14). */
-function prune({ state, rules }: HotStuff): void {
+function pruneBlocks({ state, rules }: HotStuff): void {
   const root = ancestorAt(state.committed, rules.lowestKeptHeight(state));
   if (!root || root === state.root) return;
   root.parent = null;
@@ -115,7 +118,7 @@ function prune({ state, rules }: HotStuff): void {
 }
 
 /** Commits `node` and all its ancestors, and executes them, oldest first (Algorithm 4, onCommit; C7). */
-export function commit(hotStuff: HotStuff, node: Node): void {
+export function commitBlock(hotStuff: HotStuff, node: Node): void {
   const { state, rules } = hotStuff;
   if (state.stopped !== null) return;
   if (node.height <= state.committed.height) {
@@ -126,7 +129,7 @@ export function commit(hotStuff: HotStuff, node: Node): void {
   const path = pathFrom(state.committed, node);
   if (!path) return stopForConflict(hotStuff, node);
   state.committed = node;
-  state.failedViews = rules.failuresAfterCommit(state);
+  state.failedViewCount = rules.failuresAfterCommit(state);
   for (const next of path) {
     executeBatch(hotStuff, next.block?.batch ?? []);
     takeCheckpoint(hotStuff, next);
@@ -149,7 +152,7 @@ function executeBatch(hotStuff: HotStuff, batch: Batch): void {
   for (const request of batch) {
     const execute = (index: number) => rules.execute(context.service, request, index);
     const outcome = applyRequest(hotStuff, request, execute);
-    answer(hotStuff, request, outcome);
+    replyToClient(hotStuff, request, outcome);
     state.requests.delete(request);
   }
 }

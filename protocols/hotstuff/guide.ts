@@ -1,5 +1,5 @@
 /** The text of the pages of the three variants of HotStuff. */
-import type { Guide, Paper, UseSource } from '#protocols/shared/contract/display/guide.ts';
+import type { Guide, Paper, UsageCitation } from '#protocols/shared/contract/display/guide.ts';
 
 const paper: Paper = {
   title: 'HotStuff: BFT Consensus in the Lens of Blockchain',
@@ -8,7 +8,7 @@ const paper: Paper = {
   url: 'https://arxiv.org/abs/1803.05069',
 };
 
-const diemVersion4: UseSource = {
+const diemV4Paper: UsageCitation = {
   title: 'DiemBFT v4',
   url: 'https://developers.diem.com/papers/diem-consensus-state-machine-replication-in-the-diem-blockchain/2021-08-17.pdf',
 };
@@ -27,7 +27,7 @@ export const hotStuffGuide: Guide = {
           title: 'Consensus in Diem',
           url: 'https://github.com/diem/diem/blob/main/consensus/README.md',
         },
-        diemVersion4,
+        diemV4Paper,
       ],
     },
   ],
@@ -48,7 +48,7 @@ export const jolteonGuide: Guide = {
     {
       system: 'Diem',
       usage: 'Version 4 of DiemBFT has this rule of two certificates. The project ended in 2022.',
-      sources: [diemVersion4],
+      sources: [diemV4Paper],
     },
     {
       system: 'Aptos',

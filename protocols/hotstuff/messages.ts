@@ -96,7 +96,7 @@ export interface SyncInfo {
 }
 
 export type HotStuffMessage =
-  | TransferMessage
+  | StateTransferMessage
   | {
       readonly type: 'PROPOSAL';
       readonly statement: Signed<Proposal>;
@@ -183,7 +183,7 @@ export interface StateData {
   readonly data: string;
 }
 
-type TransferMessage = FetchState | ChunkDigests | StateData;
+type StateTransferMessage = FetchState | ChunkDigests | StateData;
 
 /** Heights of checkpoints start at 1, because the genesis block needs none. */
 const heightSchema = v.pipe(integerSchema, v.minValue(1));
@@ -193,7 +193,7 @@ const checkpointSchema: v.GenericSchema<unknown, Checkpoint> = v.strictObject({
   digest: digestSchema,
 });
 
-const transferSchemas = [
+const stateTransferSchemas = [
   v.strictObject({
     type: v.literal('FETCH-STATE'),
     height: heightSchema,
@@ -217,7 +217,7 @@ const transferSchemas = [
 /** Views start at 1. View 0 belongs to the genesis block, and has no votes. */
 const viewSchema = v.pipe(integerSchema, v.minValue(1));
 
-const perVoter = <T>(schema: v.GenericSchema<unknown, T>) =>
+const perVoterSchema = <T>(schema: v.GenericSchema<unknown, T>) =>
   v.pipe(v.array(schema), v.maxLength(limits.votersMax));
 
 export const proposalSchema: v.GenericSchema<unknown, Proposal> = v.strictObject({
@@ -251,12 +251,11 @@ export const certificateSchema: v.GenericSchema<unknown, Certificate> = v.strict
   phase: phaseSchema,
   view: integerSchema,
   block: digestSchema,
-  votes: v.union([perVoter(signedVoteSchema), aggregateSchema(voteSchema)]),
+  votes: v.union([perVoterSchema(signedVoteSchema), aggregateSchema(voteSchema)]),
 });
 
-export const timeoutCertificateSchema: v.GenericSchema<unknown, TimeoutCertificate> = perVoter(
-  signedSchema(timeoutSchema),
-);
+export const timeoutCertificateSchema: v.GenericSchema<unknown, TimeoutCertificate> =
+  perVoterSchema(signedSchema(timeoutSchema));
 
 export const blockSchema: v.GenericSchema<unknown, Block> = v.strictObject({
   view: viewSchema,
@@ -267,7 +266,7 @@ export const blockSchema: v.GenericSchema<unknown, Block> = v.strictObject({
   batch: batchSchema,
 });
 
-const syncSchema: v.GenericSchema<unknown, SyncInfo> = v.strictObject({
+const syncInfoSchema: v.GenericSchema<unknown, SyncInfo> = v.strictObject({
   highQC: certificateSchema,
   decided: v.nullable(certificateSchema),
   highTC: v.nullable(timeoutCertificateSchema),
@@ -285,15 +284,15 @@ export const messageSchema: v.GenericSchema<unknown, HotStuffMessage> = v.varian
     type: v.picklist(['PRE-COMMIT', 'COMMIT', 'DECIDE']),
     certificate: certificateSchema,
   }),
-  v.strictObject({ type: v.literal('NEW-VIEW'), view: viewSchema, sync: syncSchema }),
+  v.strictObject({ type: v.literal('NEW-VIEW'), view: viewSchema, sync: syncInfoSchema }),
   v.strictObject({ type: v.literal('VOTE'), statement: signedVoteSchema }),
   v.strictObject({
     type: v.literal('TIMEOUT'),
     statement: signedSchema(timeoutSchema),
-    sync: syncSchema,
+    sync: syncInfoSchema,
     vote: v.nullable(signedVoteSchema),
   }),
-  v.strictObject({ type: v.literal('SYNC'), sync: syncSchema, asks: v.boolean() }),
+  v.strictObject({ type: v.literal('SYNC'), sync: syncInfoSchema, asks: v.boolean() }),
   v.strictObject({ type: v.literal('HEARD'), statement: signedSchema(proposalSchema) }),
   v.strictObject({ type: v.literal('REQUEST'), requests: batchSchema }),
   v.strictObject({
@@ -314,7 +313,7 @@ export const messageSchema: v.GenericSchema<unknown, HotStuffMessage> = v.varian
     block: blockSchema,
     certificate: certificateSchema,
   }),
-  ...transferSchemas,
+  ...stateTransferSchemas,
 ]);
 
 /**

@@ -1,7 +1,7 @@
 /** How a block is ordered: proposed, voted for, certified, committed and executed. */
 import type { Aggregate } from '#protocols/shared/kit/signatures/aggregate.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { Relevance } from '#protocols/shared/contract/protocol.ts';
+import type { MessageRelevance } from '#protocols/shared/contract/protocol.ts';
 import type { JobResult } from '#protocols/shared/contract/replica.ts';
 import {
   toBeSigned,
@@ -14,10 +14,10 @@ import {
   digestOf,
   type Node,
   nodeOf,
-  countableVote,
+  voteToBeSigned,
 } from './certificates.ts';
-import { checkpointFor, stabilizeCheckpoint, commit } from './execution.ts';
-import { nextBatchOn, trackRequests } from './clients.ts';
+import { checkpointFor, stabilizeCheckpoint, commitBlock } from './execution.ts';
+import { nextBatchOn, addPendingRequests } from './clients.ts';
 import { blockWrite, proposalWrite, safetyWrite } from './durable.ts';
 import type { ProposalRefusal, VoteRefusal } from './events.ts';
 import {
@@ -47,7 +47,7 @@ import {
   syncInfoOf,
 } from './state.ts';
 import { quorumOf } from './setting.ts';
-import { tcsMax, blocksMax } from './summary.ts';
+import { tcsShownMax, blocksShownMax } from './summary.ts';
 
 // Blocks: proposed by the leader of a view, accepted by everyone (C8, C12, C19).
 
@@ -101,7 +101,7 @@ export function sendProposal(hotStuff: HotStuff, body: Proposal, block: Block): 
 export function onProposal(hotStuff: HotStuff, message: ProposalMessage): void {
   const { state } = hotStuff;
   const { statement, block, tc, decided } = message;
-  const reason = reasonToRefuse(hotStuff, message);
+  const reason = proposalRefusalOf(hotStuff, message);
   if (reason !== null) return refuseProposal(hotStuff, statement, reason);
   const endedView = block.view - 1;
   if (decided) learnCertificate(hotStuff, decided);
@@ -112,7 +112,7 @@ export function onProposal(hotStuff: HotStuff, message: ProposalMessage): void {
   if (block.view === state.view || isMissing) processProposal(hotStuff, message);
 }
 
-function reasonToRefuse(hotStuff: HotStuff, message: ProposalMessage): ProposalRefusal | null {
+function proposalRefusalOf(hotStuff: HotStuff, message: ProposalMessage): ProposalRefusal | null {
   const { rules, state } = hotStuff;
   const { statement, block, decided } = message;
   if (statement.signer !== block.proposer) return 'not-leader';
@@ -179,7 +179,7 @@ function refuseProposal(
 type PhaseMessage = Extract<HotStuffMessage, { type: 'PRE-COMMIT' | 'COMMIT' | 'DECIDE' }>;
 
 /** The phase of the certificate in each message. The message asks for the votes of the next phase, if there is one. */
-const qcPhaseOf: Readonly<Record<PhaseMessage['type'], Phase>> = {
+const qcPhaseByType: Readonly<Record<PhaseMessage['type'], Phase>> = {
   'PRE-COMMIT': 'prepare',
   COMMIT: 'pre-commit',
   DECIDE: 'commit',
@@ -191,8 +191,8 @@ function announceCertificate(hotStuff: HotStuff, certificate: Certificate): void
   const { phase, view } = certificate;
   const leader = leaderOf(view, viewEntryBlock(state), state.setting);
   if (view !== state.view || leader !== state.self) return;
-  for (const type of Object.keys(qcPhaseOf) as PhaseMessage['type'][]) {
-    if (qcPhaseOf[type] === phase) send(hotStuff, state.setting.voters, { type, certificate });
+  for (const type of Object.keys(qcPhaseByType) as PhaseMessage['type'][]) {
+    if (qcPhaseByType[type] === phase) send(hotStuff, state.setting.voters, { type, certificate });
   }
 }
 
@@ -202,11 +202,11 @@ function announceCertificate(hotStuff: HotStuff, certificate: Certificate): void
  * Learns the certificate in a PRE-COMMIT, COMMIT or DECIDE, and votes in the phase that follows it (Algorithm 2; H2).
  * The sender does not matter: a quorum signed the certificate.
  */
-export function onPhase(hotStuff: HotStuff, from: ReplicaId, message: PhaseMessage): void {
+export function onPhaseMessage(hotStuff: HotStuff, from: ReplicaId, message: PhaseMessage): void {
   const { state, rules } = hotStuff;
   const { certificate } = message;
   const { view, block } = certificate;
-  const qcPhase = qcPhaseOf[message.type];
+  const qcPhase = qcPhaseByType[message.type];
   const hasPhases = rules.phases[0] === 'prepare';
   const isValid = hasPhases && view !== 0 && isValidQC(hotStuff, certificate, qcPhase);
   if (!isValid) return note(hotStuff, { note: 'certificateRefused', from });
@@ -236,7 +236,7 @@ export function onNewView(
 ): void {
   const { state } = hotStuff;
   if (!state.setting.voters.includes(from)) return;
-  if (!learnSync(hotStuff, sync)) return note(hotStuff, { note: 'certificateRefused', from });
+  if (!learnSyncInfo(hotStuff, sync)) return note(hotStuff, { note: 'certificateRefused', from });
   if (view > (state.newViews.get(from) ?? 0)) state.newViews.set(from, view);
 }
 
@@ -284,7 +284,7 @@ export function sendVote(hotStuff: HotStuff, vote: Vote, node: Node): void {
   const collectorView = rules.collectorViewOf(vote);
   const entryBlock = collectorView === vote.view ? viewEntryBlock(state) : node;
   const leader = leaderOf(collectorView, entryBlock, state.setting);
-  const statement = countableVote(state.self, vote, state.setting);
+  const statement = voteToBeSigned(state.self, vote, state.setting);
   send(hotStuff, [leader], { type: 'VOTE', statement });
 }
 
@@ -324,7 +324,7 @@ function certifyIfQuorum(hotStuff: HotStuff, vote: Signed<Vote>): void {
 }
 
 /** Makes a certificate from the aggregate that the host has combined (Algorithm 1, QC; H2). */
-export function onAnswer(hotStuff: HotStuff, answer: JobResult): void {
+export function onAggregateResult(hotStuff: HotStuff, answer: JobResult): void {
   const { state } = hotStuff;
   if (answer.type !== 'aggregate' && answer.type !== 'falseShares') return;
   if (state.stopped !== null) return;
@@ -390,17 +390,20 @@ function relayIfConflicting(
  * certificate, and further equal votes change nothing. Votes that contradict it are always checked, and so are
  * timeouts, since they carry certificates.
  */
-export function relevanceOf(state: Readonly<HotStuffState>, message: HotStuffMessage): Relevance {
+export function relevanceOf(
+  state: Readonly<HotStuffState>,
+  message: HotStuffMessage,
+): MessageRelevance {
   if (state.stopped !== null || message.type !== 'VOTE') return 'needed';
   return relevanceOfVote(state, message.statement);
 }
 
-function relevanceOfVote(state: Readonly<HotStuffState>, vote: Signed<Vote>): Relevance {
+function relevanceOfVote(state: Readonly<HotStuffState>, vote: Signed<Vote>): MessageRelevance {
   const { body, signer } = vote;
   const { setting, view } = state;
   if (!setting.voters.includes(signer)) return 'needed';
   if (state.badShareSigners.has(signer)) return 'settled';
-  const known = knownCertificate(state, body);
+  const known = highestCertified(state, body);
   if (known?.view === body.view) return known.block === body.block ? 'settled' : 'needed';
   const isStale = body.phase === 'generic' ? body.view < (known?.view ?? 0) : body.view < view;
   if (isStale) return 'settled';
@@ -416,7 +419,7 @@ function relevanceOfVote(state: Readonly<HotStuffState>, vote: Signed<Vote>): Re
 }
 
 /** The highest block known to be certified in the vote's phase, by its certificate or by the lock. */
-function knownCertificate(
+function highestCertified(
   { highQC, lock, decided }: Readonly<HotStuffState>,
   { phase }: Vote,
 ): { readonly view: number; readonly block: string } | null {
@@ -458,12 +461,12 @@ export function learnTimeouts(hotStuff: HotStuff, tc: TimeoutCertificate, view: 
   if (view < state.view) return;
   state.highTC = tc;
   state.newestTCs.push(tc);
-  if (state.newestTCs.length > tcsMax) state.newestTCs.shift();
+  if (state.newestTCs.length > tcsShownMax) state.newestTCs.shift();
   enterView(hotStuff, view + 1, 'timeouts');
 }
 
 /** Adopts the certificates of another replica (C23). `false` if one is invalid. */
-export function learnSync(hotStuff: HotStuff, { highQC, decided, highTC }: SyncInfo): boolean {
+export function learnSyncInfo(hotStuff: HotStuff, { highQC, decided, highTC }: SyncInfo): boolean {
   const { rules, state } = hotStuff;
   if (!isValidQC(hotStuff, highQC, rules.phases[0])) return false;
   if (decided !== null) {
@@ -524,7 +527,7 @@ export function onCertified(hotStuff: HotStuff, certified: Node, qc: Certificate
   const locked = rules.lockedBy(certified, phase);
   if (locked && locked.view > state.lock.view) state.lock = locked;
   const committed = rules.committedBy(certified, phase);
-  if (committed) commit(hotStuff, committed);
+  if (committed) commitBlock(hotStuff, committed);
   if (phase === rules.phases[0]) stabilizeCheckpoint(hotStuff, certified, qc);
 }
 
@@ -542,9 +545,9 @@ export function addBlock(
   const node = nodeOf(block, digest, { parent, committed });
   state.nodes.set(digest, node);
   state.newestBlocks.push(node);
-  if (state.newestBlocks.length > blocksMax) state.newestBlocks.shift();
+  if (state.newestBlocks.length > blocksShownMax) state.newestBlocks.shift();
   effects.push({ type: 'persist', writes: [blockWrite(block, digest)] });
-  trackRequests(hotStuff, block.batch);
+  addPendingRequests(hotStuff, block.batch);
   const { highQC, decided } = state;
   if (highQC.block === digest) state.head = node;
   if (block.justify !== highQC) onCertified(hotStuff, parent, block.justify);

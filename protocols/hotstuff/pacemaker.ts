@@ -1,19 +1,19 @@
 /** The pacemaker: timers and view synchronisation. */
-import { answersTimer, mayAnswer } from '#protocols/shared/kit/answers.ts';
+import { rateLimitTimer, mayAnswer } from '#protocols/shared/kit/answers.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { fetchTimer } from '#protocols/shared/kit/peer-rotation.ts';
 import { probeTimer } from '#protocols/shared/kit/probes.ts';
 import type { Outage } from '#protocols/shared/contract/display/outage.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
-import { type CommitRule, countableVote } from './certificates.ts';
-import { knownLeader, learnSync, learnTimeouts, onVote } from './ordering.ts';
-import { forwardAgain, hasPendingRequests } from './clients.ts';
+import { type CommitRule, voteToBeSigned } from './certificates.ts';
+import { knownLeader, learnSyncInfo, learnTimeouts, onVote } from './ordering.ts';
+import { resendRequests, hasPendingRequests } from './clients.ts';
 import { safetyWrite } from './durable.ts';
 import type { HotStuffMessage, SyncInfo, Timeout } from './messages.ts';
-import { rotationOf } from './setting.ts';
+import { leaderRotationOf } from './setting.ts';
 import {
-  endedView,
+  lastEndedView,
   type HotStuff,
   type HotStuffState,
   note,
@@ -34,20 +34,20 @@ export const timers = {
   /** Runs while the chain is idle. When it expires, the replica polls peers that may have missed commits. */
   laggards: 'laggards',
   /** Ends the period of the rate limit on responses to peers (K11). */
-  answers: answersTimer,
+  answers: rateLimitTimer,
 } as const;
 
 /** Called after every step. The timer runs while there is something to do, and starts again in each view (C25). */
 export function updateViewTimer(hotStuff: HotStuff): void {
   const { state, effects, rules, context } = hotStuff;
-  const isBusy = state.stopped === null && hasWork(hotStuff);
+  const isBusy = state.stopped === null && hasPendingWork(hotStuff);
   if (!isBusy) {
-    if (state.timedView !== null) effects.push({ type: 'cancelTimer', timer: timers.view });
-    state.timedView = null;
+    if (state.viewTimerFor !== null) effects.push({ type: 'cancelTimer', timer: timers.view });
+    state.viewTimerFor = null;
     return;
   }
-  if (state.timedView === state.view) return;
-  state.timedView = state.view;
+  if (state.viewTimerFor === state.view) return;
+  state.viewTimerFor = state.view;
   const { electionTicksMin, electionTicksMax } = context.timing;
   const factor = rules.backoffFactor(state);
   effects.push({
@@ -63,11 +63,14 @@ export function updateViewTimer(hotStuff: HotStuff): void {
  * chained variants the view before it does too, since that leader should count its votes (C27). There is no backoff
  * meanwhile (C25). With leaders by reputation, this holds until the absent ones are skipped.
  */
-export function waitTicks({ voters, absent, timing, switches }: Outage, chain: CommitRule): Ticks {
-  const rotation = rotationOf(switches);
+export function outageWaitTicks(
+  { voters, absent, timing, switches }: Outage,
+  chain: CommitRule,
+): Ticks {
+  const rotation = leaderRotationOf(switches);
   const viewsLed = rotation.type === 'round-robin' ? rotation.views : 1;
   const isLeaderAbsent = voters.flatMap((id) => Array<boolean>(viewsLed).fill(absent.has(id)));
-  const timeoutsFrom = (first: number): number => {
+  const countTimeoutsFrom = (first: number): number => {
     let timeouts = 0;
     let certifiedInARow = 0;
     const end = first + 2 * isLeaderAbsent.length;
@@ -79,10 +82,12 @@ export function waitTicks({ voters, absent, timing, switches }: Outage, chain: C
     }
     return timeouts;
   };
-  return Math.max(...isLeaderAbsent.map((_, view) => timeoutsFrom(view))) * timing.electionTicksMax;
+  return (
+    Math.max(...isLeaderAbsent.map((_, view) => countTimeoutsFrom(view))) * timing.electionTicksMax
+  );
 }
 
-function hasWork(hotStuff: HotStuff): boolean {
+function hasPendingWork(hotStuff: HotStuff): boolean {
   return (
     hotStuff.state.fetching !== null || hasPendingRequests(hotStuff) || hasUnprovenCommit(hotStuff)
   );
@@ -105,15 +110,15 @@ function hasUnprovenCommit({ state, rules }: HotStuff): boolean {
 /** Starts the timer for polling lagging replicas. It runs only while the chain is idle. Called after every step. */
 export function updateLaggardTimer({ state, effects, context }: HotStuff): void {
   if (state.stopped !== null) return;
-  if (state.timedView !== null || state.awaitsLaggards) return;
-  if (laggards(state).length === 0) return;
-  state.awaitsLaggards = true;
+  if (state.viewTimerFor !== null || state.isLaggardTimerSet) return;
+  if (laggingPeers(state).length === 0) return;
+  state.isLaggardTimerSet = true;
   const { electionTicksMin: ticksMin, electionTicksMax: ticksMax } = context.timing;
   effects.push({ type: 'setTimer', timer: timers.laggards, ticksMin, ticksMax });
 }
 
 /** The voters that last reported a lower view than this replica. A false report harms only its sender. */
-function laggards({ self, setting, peerViews }: HotStuffState): ReplicaId[] {
+function laggingPeers({ self, setting, peerViews }: HotStuffState): ReplicaId[] {
   const ownView = peerViews.get(self) ?? 0;
   return setting.voters.filter((id) => (peerViews.get(id) ?? 0) < ownView);
 }
@@ -128,7 +133,7 @@ export function onViewTimeout(hotStuff: HotStuff): void {
   const { timeout, view } = hotStuff.state;
   if (timeout?.view !== view) return timeOutView(hotStuff, 'late');
   sendTimeout(hotStuff, timeout);
-  forwardAgain(hotStuff);
+  resendRequests(hotStuff);
 }
 
 /** Stores and sends a timeout. From now on the replica gives no vote in this view (C9). */
@@ -138,11 +143,11 @@ function timeOutView(hotStuff: HotStuff, reason: 'late' | 'others'): void {
   const timeout: Timeout = { kind: 'TIMEOUT', view, highView: highQC.view };
   state.timeout = timeout;
   state.lastVoted = Math.max(state.lastVoted, view);
-  state.failedViews++;
+  state.failedViewCount++;
   effects.push({ type: 'persist', writes: [safetyWrite(state)] });
   note(hotStuff, { note: 'timedOut', view, leader: knownLeader(state), reason });
   sendTimeout(hotStuff, timeout);
-  if (reason === 'late') forwardAgain(hotStuff);
+  if (reason === 'late') resendRequests(hotStuff);
 }
 
 /**
@@ -156,7 +161,7 @@ export function sendTimeout(hotStuff: HotStuff, timeout: Timeout): void {
     type: 'TIMEOUT',
     statement: toBeSigned(self, timeout),
     sync: syncInfoOf(state),
-    vote: shouldSend ? countableVote(self, vote, setting) : null,
+    vote: shouldSend ? voteToBeSigned(self, vote, setting) : null,
   });
 }
 
@@ -172,7 +177,7 @@ export function onTimeoutMessage(
   const { state, rules } = hotStuff;
   if (!state.setting.voters.includes(statement.signer)) return;
   if (!rules.mayCountTimeout(statement, sync.highQC)) return refuseCertificate(hotStuff, from);
-  if (!learnSync(hotStuff, sync)) return refuseCertificate(hotStuff, from);
+  if (!learnSyncInfo(hotStuff, sync)) return refuseCertificate(hotStuff, from);
   if (vote) onVote(hotStuff, vote);
   answerSync(hotStuff, from, { sync, view: statement.body.view });
   const { signer } = statement;
@@ -184,7 +189,7 @@ export function onTimeoutMessage(
  * Leaves each view that a quorum has given up (C20), and then joins f + 1 that give up the current one (C22). Called
  * after every step.
  */
-export function updateTimeouts(hotStuff: HotStuff): void {
+export function processTimeouts(hotStuff: HotStuff): void {
   const { state, rules } = hotStuff;
   if (state.stopped !== null) return;
   for (;;) {
@@ -223,8 +228,8 @@ export function onSync(
   from: ReplicaId,
   { sync, asks }: Extract<HotStuffMessage, { type: 'SYNC' }>,
 ): void {
-  if (!learnSync(hotStuff, sync)) return refuseCertificate(hotStuff, from);
-  answerSync(hotStuff, from, { sync, view: endedView(sync) + 1, asks });
+  if (!learnSyncInfo(hotStuff, sync)) return refuseCertificate(hotStuff, from);
+  answerSync(hotStuff, from, { sync, view: lastEndedView(sync) + 1, asks });
 }
 
 function sendSync(hotStuff: HotStuff, to: readonly ReplicaId[], asks = false): void {
@@ -243,10 +248,10 @@ export function recordPeerView({ state }: HotStuff, id: ReplicaId, view: number)
  */
 export function onLaggardsTimeout(hotStuff: HotStuff): void {
   const { state } = hotStuff;
-  state.awaitsLaggards = false;
-  const lagging = laggards(state);
+  state.isLaggardTimerSet = false;
+  const lagging = laggingPeers(state);
   // Poll lagging replicas only while the chain is idle. Otherwise normal messages bring them up to date.
-  if (state.timedView === null && lagging.length > 0) sendSync(hotStuff, lagging, true);
+  if (state.viewTimerFor === null && lagging.length > 0) sendSync(hotStuff, lagging, true);
 }
 
 /** Sends sync info to all after a restart or a sleep. Peers that are ahead respond with theirs. */

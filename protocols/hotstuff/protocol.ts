@@ -3,7 +3,7 @@ import * as basicRules from './basic.ts';
 import * as chainedRules from './chained.ts';
 import * as jolteonRules from './jolteon.ts';
 import { signedRequestSchema } from '#protocols/shared/contract/service/client.ts';
-import type { Counts } from '#protocols/shared/contract/display/counts.ts';
+import type { MessageCountSpec } from '#protocols/shared/contract/display/counts.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
 import {
@@ -16,35 +16,41 @@ import { byzantineQuorum, faultsTolerated } from '#protocols/shared/contract/quo
 import { executedAbove } from './execution.ts';
 import { hotStuffEvents, type HotStuffNote } from './events.ts';
 import { accountabilityOf } from './evidence.ts';
-import { type CommitRule, threePhase, threeChain, twoChain } from './certificates.ts';
+import { type CommitRule, threePhaseRule, threeChainRule, twoChainRule } from './certificates.ts';
 import { type HotStuffMessage, messageSchema } from './messages.ts';
 import { relevanceOf } from './ordering.ts';
-import { timers, waitTicks } from './pacemaker.ts';
+import { timers, outageWaitTicks } from './pacemaker.ts';
 import { createReplica } from './replica.ts';
 import type { Rules } from './rules.ts';
 import type { HotStuffState } from './state.ts';
-import { chainCounts, detailSchema, phaseCounts, summarize, summarizeMessage } from './summary.ts';
+import {
+  chainedMessageCounts,
+  detailSchema,
+  basicMessageCounts,
+  summarize,
+  summarizeMessage,
+} from './summary.ts';
 import { certificateFormOf, switches } from './setting.ts';
 
-const blockLetter = {
+const proposalAbbreviation = {
   message: 'PROPOSAL',
   letters: 'B',
   name: 'block',
   meaning: 'the leader of a view proposes it',
 } as const;
-const timeoutLetter = {
+const timeoutAbbreviation = {
   message: 'TIMEOUT',
   letters: 'T',
   name: 'timeout',
   meaning: 'its sender gives up on a view',
 } as const;
-const syncLetter = {
+const syncAbbreviation = {
   message: 'SYNC',
   letters: 'S',
   name: 'sync info',
   meaning: 'the highest certificates, for a replica that is behind',
 } as const;
-const relayLetter = {
+const heardAbbreviation = {
   message: 'HEARD',
   letters: 'H',
   name: 'heard',
@@ -52,22 +58,22 @@ const relayLetter = {
 } as const;
 
 /** The abbreviations of messages in diagrams of chained HotStuff and Jolteon. */
-const chainLetters: readonly LetterMeaning[] = [
-  blockLetter,
+const chainedAbbreviations: readonly LetterMeaning[] = [
+  proposalAbbreviation,
   {
     message: 'VOTE',
     letters: 'V',
     name: 'vote',
     meaning: 'for a block, to the leader of the next view',
   },
-  timeoutLetter,
-  syncLetter,
-  relayLetter,
+  timeoutAbbreviation,
+  syncAbbreviation,
+  heardAbbreviation,
 ];
 
 /** The abbreviations of messages in diagrams of basic HotStuff. */
-const phaseLetters: readonly LetterMeaning[] = [
-  blockLetter,
+const basicAbbreviations: readonly LetterMeaning[] = [
+  proposalAbbreviation,
   {
     message: 'VOTE',
     letters: 'V',
@@ -98,12 +104,12 @@ const phaseLetters: readonly LetterMeaning[] = [
     name: 'new-view',
     meaning: 'to the next leader: the certificates of its sender',
   },
-  timeoutLetter,
-  syncLetter,
-  relayLetter,
+  timeoutAbbreviation,
+  syncAbbreviation,
+  heardAbbreviation,
 ];
 
-const sharedTerms: Omit<Terms, 'letters'> = {
+const sharedUiTerms: Omit<Terms, 'letters'> = {
   ...byzantineTerms,
   roles: {
     leader: 'leader',
@@ -163,10 +169,10 @@ const sharedTerms: Omit<Terms, 'letters'> = {
 };
 
 /** The terminology that screens use for chained HotStuff and Jolteon. */
-const chainTerms: Terms = { ...sharedTerms, letters: chainLetters };
+const chainedUiTerms: Terms = { ...sharedUiTerms, letters: chainedAbbreviations };
 
 /** The terminology that screens use for basic HotStuff. */
-const phaseTerms: Terms = { ...sharedTerms, letters: phaseLetters };
+const basicUiTerms: Terms = { ...sharedUiTerms, letters: basicAbbreviations };
 
 export type HotStuffProtocol = Protocol<HotStuffMessage, HotStuffState, HotStuffNote>;
 
@@ -176,7 +182,7 @@ interface VariantOptions {
   /** The variant's commit rule, which the search for culprits after a fork needs. */
   readonly chain: CommitRule;
   /** Defaults to the message counts of the chained variants. */
-  readonly counts?: Counts<HotStuffMessage>;
+  readonly counts?: MessageCountSpec<HotStuffMessage>;
   readonly terms?: Terms;
   /** The variant's title and description in the protocol chooser. */
   readonly form: readonly [title: string, why: string];
@@ -184,8 +190,15 @@ interface VariantOptions {
   readonly harness: 'hotStuffHarness' | 'basicHotStuffHarness' | 'jolteonHarness';
 }
 
-function protocolOf(name: string, title: string, options: VariantOptions): HotStuffProtocol {
-  const { rules, chain, counts = chainCounts, terms = chainTerms, guide, harness } = options;
+function variantProtocol(name: string, title: string, options: VariantOptions): HotStuffProtocol {
+  const {
+    rules,
+    chain,
+    counts = chainedMessageCounts,
+    terms = chainedUiTerms,
+    guide,
+    harness,
+  } = options;
   const [formTitle, why] = options.form;
   return {
     name,
@@ -205,7 +218,7 @@ function protocolOf(name: string, title: string, options: VariantOptions): HotSt
     votersMin: 4,
     votersMax: limits.votersMax,
     quorum: byzantineQuorum,
-    waitTicks: (outage) => waitTicks(outage, chain),
+    waitTicks: (outage) => outageWaitTicks(outage, chain),
     switches,
     usesAggregates: (enabled) => certificateFormOf(enabled) === 'aggregate',
     // Among f + 1 equal replies, at least one is from an honest replica (H8).
@@ -223,31 +236,31 @@ function protocolOf(name: string, title: string, options: VariantOptions): HotSt
   };
 }
 
-export const hotStuff = protocolOf('hotstuff', 'HotStuff', {
+export const hotStuff = variantProtocol('hotstuff', 'HotStuff', {
   form: [
     'Chained',
     'A vote for a block counts for those below it too: three certificates in a row commit.',
   ],
   rules: chainedRules,
-  chain: threeChain,
+  chain: threeChainRule,
   guide: 'hotStuffGuide',
   harness: 'hotStuffHarness',
 });
 
-export const basicHotStuff = protocolOf('basichotstuff', 'Basic HotStuff', {
+export const basicHotStuff = variantProtocol('basichotstuff', 'Basic HotStuff', {
   form: ['Basic', 'Each view decides one block, in three phases of votes that its leader counts.'],
   rules: basicRules,
-  chain: threePhase,
-  counts: phaseCounts,
-  terms: phaseTerms,
+  chain: threePhaseRule,
+  counts: basicMessageCounts,
+  terms: basicUiTerms,
   guide: 'basicHotStuffGuide',
   harness: 'basicHotStuffHarness',
 });
 
-export const jolteon = protocolOf('jolteon', 'Jolteon', {
+export const jolteon = variantProtocol('jolteon', 'Jolteon', {
   form: ['Jolteon', 'Two certificates in a row commit. Timeouts replace the third.'],
   rules: jolteonRules,
-  chain: twoChain,
+  chain: twoChainRule,
   guide: 'jolteonGuide',
   harness: 'jolteonHarness',
 });

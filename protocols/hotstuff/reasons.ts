@@ -1,5 +1,5 @@
 /** Why a HotStuff replica refuses, removes or gives up something: the purpose of each rule, in plain words. */
-import type { Reasons } from '#protocols/shared/contract/display/events.ts';
+import type { RationaleTable } from '#protocols/shared/contract/display/events.ts';
 import {
   byzantineReasons,
   equivocationReason,
@@ -7,7 +7,7 @@ import {
 } from '#protocols/shared/contract/display/reasons.ts';
 import type { HotStuffNote } from './events.ts';
 
-export const reasons: Reasons<HotStuffNote> = {
+export const reasons: RationaleTable<HotStuffNote> = {
   ...byzantineReasons,
   proposalRefused: unprovenReason,
   'proposalRefused second-block': equivocationReason,

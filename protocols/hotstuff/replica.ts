@@ -6,9 +6,9 @@ import { onProbeTimeout } from '#protocols/shared/kit/probes.ts';
 import {
   addBlock,
   learnCertificate,
-  onAnswer,
+  onAggregateResult,
   onNewView,
-  onPhase,
+  onPhaseMessage,
   onProposal,
   onVote,
   proposeIfDue,
@@ -30,7 +30,7 @@ import {
   restoreState,
   updateFetch,
 } from './catching-up.ts';
-import { onRequest, trackRequests } from './clients.ts';
+import { onRequest, addPendingRequests } from './clients.ts';
 import { recover, type RecoveredState } from './durable.ts';
 import type { HotStuffNote } from './events.ts';
 import type { HotStuffMessage } from './messages.ts';
@@ -42,14 +42,14 @@ import {
   onTimeoutMessage,
   onViewTimeout,
   sendTimeout,
-  updateTimeouts,
+  processTimeouts,
   updateLaggardTimer,
   updateViewTimer,
   timers,
 } from './pacemaker.ts';
-import { certificateFormOf, type HotStuffOptions, rotationOf, settingOf } from './setting.ts';
+import { certificateFormOf, type HotStuffOptions, leaderRotationOf, settingOf } from './setting.ts';
 import type { Rules } from './rules.ts';
-import { endedView, type HotStuff, type HotStuffState, initialState, note } from './state.ts';
+import { lastEndedView, type HotStuff, type HotStuffState, initialState, note } from './state.ts';
 
 type ReceiveEvent = Extract<Event<HotStuffMessage>, { type: 'receive' }>;
 
@@ -60,29 +60,29 @@ export function createReplica(
   options: Partial<HotStuffOptions> = {},
 ): Replica<HotStuffMessage, HotStuffState, HotStuffNote> {
   const { voters, switches } = context;
-  const fromSwitches = {
-    rotation: rotationOf(switches),
+  const switchOptions = {
+    rotation: leaderRotationOf(switches),
     certificates: certificateFormOf(switches),
   };
-  const state = initialState(context, settingOf(voters, { ...fromSwitches, ...options }));
+  const state = initialState(context, settingOf(voters, { ...switchOptions, ...options }));
   // The rules are copied, because in a bundle each access to a module's namespace calls a getter.
   const hotStuff: HotStuff = { state, context, rules: { ...rules }, effects: [] };
-  let started = false;
+  let hasStarted = false;
   return {
     state,
     step(event) {
       hotStuff.effects = [];
-      if (started === (event.type === 'start')) throw new Error('start comes first, and once');
-      started = true;
+      if (hasStarted === (event.type === 'start')) throw new Error('start comes first, and once');
+      hasStarted = true;
       if (event.type === 'unverified') {
         // A vote that came too late to count still shows how far its sender is. It has no other effect.
         const { from, message } = event;
         if (message.type === 'VOTE') recordPeerView(hotStuff, from, message.statement.body.view);
         return hotStuff.effects;
       }
-      handle(hotStuff, event);
+      handleEvent(hotStuff, event);
       resumeProposal(hotStuff);
-      updateTimeouts(hotStuff);
+      processTimeouts(hotStuff);
       updateFetch(hotStuff);
       sendNewView(hotStuff);
       proposeIfDue(hotStuff);
@@ -93,7 +93,7 @@ export function createReplica(
   };
 }
 
-function handle(
+function handleEvent(
   hotStuff: HotStuff,
   event: Exclude<Event<HotStuffMessage>, { type: 'unverified' }>,
 ): void {
@@ -109,7 +109,7 @@ function handle(
     case 'request':
       return onRequest(hotStuff, event.requests);
     case 'answer':
-      return onAnswer(hotStuff, event.answer);
+      return onAggregateResult(hotStuff, event.answer);
     case 'operate':
       note(hotStuff, { note: 'operationRefused', operation: event.operation.type });
   }
@@ -121,8 +121,8 @@ function onTimeout(hotStuff: HotStuff, timer: string): void {
   if (state.stopped !== null) return;
   switch (timer) {
     case timers.view:
-      if (state.timedView === null) return;
-      state.timedView = null;
+      if (state.viewTimerFor === null) return;
+      state.viewTimerFor = null;
       return onViewTimeout(hotStuff);
     case timers.probe:
       return onProbeTimeout(hotStuff, hotStuff.state.rotation);
@@ -147,7 +147,7 @@ function onReceive(hotStuff: HotStuff, { from, message }: ReceiveEvent): void {
     case 'PRE-COMMIT':
     case 'COMMIT':
     case 'DECIDE':
-      return onPhase(hotStuff, from, message);
+      return onPhaseMessage(hotStuff, from, message);
     case 'NEW-VIEW':
       return onNewView(hotStuff, from, message);
     case 'VOTE':
@@ -161,7 +161,7 @@ function onReceive(hotStuff: HotStuff, { from, message }: ReceiveEvent): void {
       // The runtime checks this message for equivocation. The core ignores it.
       return;
     case 'REQUEST':
-      return trackRequests(hotStuff, message.requests);
+      return addPendingRequests(hotStuff, message.requests);
     case 'FETCH':
       return answerFromHistory(hotStuff, from, () => onFetch(hotStuff, from, message));
     case 'PROBE':
@@ -188,7 +188,7 @@ function onStart(hotStuff: HotStuff, durable: DurableState): void {
   if (durable.size === 0) return;
   const recovered = recover(durable);
   if (!recovered.ok) return stopSigning(hotStuff, recovered.error);
-  if (!restoreStable(hotStuff, recovered)) {
+  if (!restoreCheckpoint(hotStuff, recovered)) {
     return stopSigning(hotStuff, 'stable: not the state that a quorum vouched for');
   }
   restoreTree(hotStuff, recovered);
@@ -202,7 +202,7 @@ function onStart(hotStuff: HotStuff, durable: DurableState): void {
 }
 
 /** Restores the stable checkpoint. Returns `false` if the state on disk does not match its certified digest. */
-function restoreStable(hotStuff: HotStuff, { stable }: RecoveredState): boolean {
+function restoreCheckpoint(hotStuff: HotStuff, { stable }: RecoveredState): boolean {
   if (!stable) return true;
   if (!hotStuff.rules.matchesCheckpoint(stable.snapshot.chunkDigests, stable)) return false;
   makeStable(hotStuff, stable);
@@ -218,7 +218,7 @@ function restoreTree(hotStuff: HotStuff, { safety, proposal, blocks }: Recovered
     state.lock = safety.lock;
     state.timeout = safety.timeout;
     state.highTC = safety.highTC;
-    state.view = endedView(safety) + 1;
+    state.view = lastEndedView(safety) + 1;
   }
   for (const { block, digest } of blocks) {
     const parent = state.nodes.get(block.justify.block);
@@ -245,8 +245,8 @@ function resendStatements(hotStuff: HotStuff, { proposal }: RecoveredState): voi
 function onWake(hotStuff: HotStuff): void {
   const { state } = hotStuff;
   if (state.stopped !== null) return;
-  state.timedView = null;
-  state.awaitsLaggards = false;
+  state.viewTimerFor = null;
+  state.isLaggardTimerSet = false;
   state.answered.clear();
   onFetchTimeout(hotStuff);
   broadcastSync(hotStuff);

@@ -12,10 +12,10 @@ import type { RequestOutcome } from '#protocols/shared/contract/service/sessions
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import {
   commonVote,
-  isCountable,
-  isEmpty,
-  hasEpochForm,
-  bitmapOf,
+  hasValidVoteForm,
+  hasNoVotes,
+  hasConfiguredForm,
+  bitmapOfSigners,
   signerBitmap,
   signersOf,
   votesMatch,
@@ -79,8 +79,8 @@ const viewMax = limits.integerMax - 1;
  */
 export function isCertificate(qc: Certificate, setting: Setting): boolean {
   const { phase, view, block, votes } = qc;
-  if (view === 0) return phase === 'generic' && block === genesisDigest && isEmpty(votes);
-  if (view > viewMax || !hasEpochForm(qc, setting)) return false;
+  if (view === 0) return phase === 'generic' && block === genesisDigest && hasNoVotes(votes);
+  if (view > viewMax || !hasConfiguredForm(qc, setting)) return false;
   const vote = commonVote(votes);
   if (vote?.phase !== phase || vote.view !== view || vote.block !== block) return false;
   return isQuorum(signerBitmap(votes, setting), setting);
@@ -97,7 +97,7 @@ export function viewEndedBy(
 ): number | null {
   const view = tc[0]?.body.view;
   if (view === undefined || view > viewMax) return null;
-  if (!isQuorum(bitmapOf(tc, setting), setting)) return null;
+  if (!isQuorum(bitmapOfSigners(tc, setting), setting)) return null;
   return tc.every(({ body }) => body.view === view && body.highView <= highView) ? view : null;
 }
 
@@ -150,7 +150,7 @@ export function mayCountVote(vote: Signed<Vote>, state: HotStuffState): boolean 
   const { signer } = vote;
   const { phase, view } = vote.body;
   if (!state.setting.voters.includes(signer) || state.badShareSigners.has(signer)) return false;
-  if (!isCountable(vote, state.setting)) return false;
+  if (!hasValidVoteForm(vote, state.setting)) return false;
   return phase === 'generic' ? view > state.highQC.view : view >= state.view;
 }
 
@@ -183,7 +183,7 @@ export function collectorViewOf({ phase, view }: Pick<Vote, 'phase' | 'view'>): 
 // ── Proposals ───────────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** The proof, sent with a block, that the previous view has ended. */
-export interface ViewProof {
+export interface ViewEndProof {
   readonly tc: TimeoutCertificate | null;
   readonly decided: Certificate | null;
 }
@@ -195,7 +195,7 @@ export interface ViewProof {
 export function reasonToRefuseProposal(
   { body }: Signed<Proposal>,
   { block, digest }: { readonly block: Block; readonly digest: string },
-  { tc, decided }: ViewProof,
+  { tc, decided }: ViewEndProof,
   { setting }: HotStuffState,
 ): ProposalRefusal | null {
   const { view } = body;
@@ -269,15 +269,15 @@ function countTimeouts(view: number, timeouts: ReadonlyMap<ReplicaId, Signed<Tim
  * The backoff factor of the view timeout (C25). Each of f crashed leaders fails its own views, and the view whose votes
  * it should count. The timeout doubles only after more failed views than crashes can explain.
  */
-export function backoffFactor({ failedViews, setting }: HotStuffState): number {
+export function backoffFactor({ failedViewCount, setting }: HotStuffState): number {
   const { rotation, voters } = setting;
   const viewsLed = rotation.type === 'round-robin' ? rotation.views : 1;
   const viewsPerDoubling = faultsTolerated(voters.length) * (viewsLed + 1) + 1;
-  return 2 ** Math.min(Math.floor(failedViews / viewsPerDoubling), doublingsMax);
+  return 2 ** Math.min(Math.floor(failedViewCount / viewsPerDoubling), timerDoublingsMax);
 }
 
 /** Caps the exponential backoff, so that an attacker cannot slow a cluster down for ever (C25). */
-const doublingsMax = 5;
+const timerDoublingsMax = 5;
 
 /** The count of failed views after a commit. A commit resets the backoff, while a new view does not (C25). */
 export function failuresAfterCommit(_state: HotStuffState): number {
@@ -298,7 +298,7 @@ export function execute(service: Service, request: ClientRequest, index: number)
  * - `reputation`: a replica that signed recently and did not just lead, as long as views bring commits; otherwise round
  *   robin
  */
-export type Rotation =
+export type LeaderRotation =
   | { readonly type: 'round-robin'; readonly views: number }
   | { readonly type: 'reputation' };
 
@@ -326,8 +326,8 @@ function reputableLeaders(certified: Node, setting: LeaderSetting): readonly Rep
   const next = ancestorAt(certified, committed.height + 1);
   const signers = next?.block && signersOf(next.block.justify, setting);
   if (!signers || signers.length === 0) return voters;
-  const recent = lastProposers(committed, faultsTolerated(voters.length));
-  return voters.filter((id) => signers.includes(id) && !recent.includes(id));
+  const recentProposers = lastProposers(committed, faultsTolerated(voters.length));
+  return voters.filter((id) => signers.includes(id) && !recentProposers.includes(id));
 }
 
 /** The proposers of `tip` and of the blocks below it: `count` of them, as far as the blocks are kept. */

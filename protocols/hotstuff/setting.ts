@@ -25,7 +25,7 @@ import type { Node } from './certificates.ts';
 /** The number of consecutive views that a steady leader leads. */
 const viewsPerLeader = 4;
 
-const steadyLeaders: Switch = {
+const steadyLeadersSwitch: Switch = {
   name: 'steady-leaders',
   title: 'Steady leaders',
   benefit: `Each leads ${viewsPerLeader} views in a row. If one is down, the others still commit between its turns.`,
@@ -33,7 +33,7 @@ const steadyLeaders: Switch = {
   excludes: ['reputation'],
 };
 
-const reputation: Switch = {
+const reputationSwitch: Switch = {
   name: 'reputation',
   title: 'Leaders by reputation',
   benefit:
@@ -43,7 +43,7 @@ const reputation: Switch = {
   excludes: ['steady-leaders'],
 };
 
-const aggregates: Switch = {
+const aggregatesSwitch: Switch = {
   name: 'aggregate-certificates',
   title: 'Certificates as BLS aggregates',
   benefit:
@@ -52,17 +52,24 @@ const aggregates: Switch = {
     'Checking a certificate takes milliseconds, not a fraction of one. A false share is found only when the whole fails.',
 };
 
-export const switches: readonly Switch[] = [steadyLeaders, reputation, aggregates];
+export const switches: readonly Switch[] = [
+  steadyLeadersSwitch,
+  reputationSwitch,
+  aggregatesSwitch,
+];
 
 /** Certificates are lists of signed votes, unless the switch for aggregates is on. */
 export function certificateFormOf(enabled: readonly string[] = []): CertificateForm {
-  return enabled.includes(aggregates.name) ? 'aggregate' : 'list';
+  return enabled.includes(aggregatesSwitch.name) ? 'aggregate' : 'list';
 }
 
 /** The leader changes with each view, unless a switch chooses steady leaders or reputation. */
-export function rotationOf(enabled: readonly string[] = []): Rotation {
-  if (enabled.includes(reputation.name)) return { type: 'reputation' };
-  return { type: 'round-robin', views: enabled.includes(steadyLeaders.name) ? viewsPerLeader : 1 };
+export function leaderRotationOf(enabled: readonly string[] = []): Rotation {
+  if (enabled.includes(reputationSwitch.name)) return { type: 'reputation' };
+  return {
+    type: 'round-robin',
+    views: enabled.includes(steadyLeadersSwitch.name) ? viewsPerLeader : 1,
+  };
 }
 
 export interface Setting {
@@ -109,7 +116,7 @@ export function weakQuorumOf({ voters }: Pick<Setting, 'voters'>): number {
 }
 
 // The state at a checkpoint as text: everything needed to continue executing, and the block to continue from (C15).
-const stateSchema = v.strictObject({
+const checkpointStateSchema = v.strictObject({
   /** The digest of the last executed block. */
   block: digestSchema,
   height: integerSchema,
@@ -121,7 +128,7 @@ const stateSchema = v.strictObject({
   service: serviceCheckpointSchema,
 });
 
-type CheckpointState = v.InferOutput<typeof stateSchema>;
+type CheckpointState = v.InferOutput<typeof checkpointStateSchema>;
 
 /** The state after the block at `height`. */
 export interface Snapshot extends ChunkedState {
@@ -147,17 +154,17 @@ export function snapshotOf(node: Node, index: number, service: Service): Snapsho
     index,
     service: service.checkpoint(),
   };
-  return snapshotFrom(height, cutIntoChunks(state));
+  return snapshotFromChunks(height, cutIntoChunks(state));
 }
 
 /** The snapshot at `height` that consists of these chunks, with its digests. */
-export function snapshotFrom(height: number, chunks: readonly string[]): Snapshot {
+export function snapshotFromChunks(height: number, chunks: readonly string[]): Snapshot {
   const chunked = withDigests(chunks);
   return { height, digest: stateDigest(chunked.chunkDigests), ...chunked };
 }
 
 /** Parses the state in a snapshot's chunks; `null` if it is malformed. */
 export function parseState({ height, chunks }: Snapshot): CheckpointState | null {
-  const state = parseSlices(stateSchema, chunks);
+  const state = parseSlices(checkpointStateSchema, chunks);
   return state?.height === height ? state : null;
 }

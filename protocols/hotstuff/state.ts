@@ -145,11 +145,11 @@ export interface HotStuffState {
   /** The highest view that each voter has reported, including this replica. */
   readonly peerViews: Map<ReplicaId, number>;
   /** Whether the timer for polling lagging replicas is running. */
-  awaitsLaggards: boolean;
+  isLaggardTimerSet: boolean;
   /** The view for which the view timer is running; `null` if it is stopped. */
-  timedView: number | null;
+  viewTimerFor: number | null;
   /** Views that ended in timeouts since the last commit (C25). */
-  failedViews: number;
+  failedViewCount: number;
   /** The block fetch in progress; `null` unless a certified block is missing (C13). */
   fetching: BlockFetch | null;
   /** The replica that is asked for missing blocks, or was asked last (K23). */
@@ -206,9 +206,9 @@ export function initialState({ self }: ReplicaContext, setting: Setting): HotStu
     timeouts: new Map(),
     requests: new RequestPool(),
     peerViews: new Map(),
-    awaitsLaggards: false,
-    timedView: null,
-    failedViews: 0,
+    isLaggardTimerSet: false,
+    viewTimerFor: null,
+    failedViewCount: 0,
     fetching: null,
     fetchPeer: self,
     rotation: initialRotation(),
@@ -261,7 +261,7 @@ export function viewEntryBlock(state: Readonly<HotStuffState>): Node | null {
 }
 
 /** The highest view that these certificates prove to have ended. */
-export function endedView(sync: SyncInfo): number {
+export function lastEndedView(sync: SyncInfo): number {
   return Math.max(viewEndingQC(sync)?.view ?? 0, sync.highTC?.[0]?.body.view ?? 0);
 }
 

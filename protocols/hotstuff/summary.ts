@@ -5,7 +5,7 @@ import type {
   MessageCounts,
   CountedKind,
   CountFormula,
-  Counts,
+  MessageCountSpec,
   MessageClassifier,
 } from '#protocols/shared/contract/display/counts.ts';
 import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
@@ -14,7 +14,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import {
   type EntrySummary,
-  type Frozen,
+  type DeepReadonly,
   logTailMax,
   type MessageSummary,
   voterIndicesSchema,
@@ -31,11 +31,11 @@ import { viewEntryBlock, type HotStuffState } from './state.ts';
 import { quorumOf } from './setting.ts';
 
 /** The most blocks in a summary: about as many as the picture of the tree can show. */
-export const blocksMax = 12;
+export const blocksShownMax = 12;
 /** The most timeout certificates in a summary. They explain the gaps between the views of its blocks. */
-export const tcsMax = 4;
+export const tcsShownMax = 4;
 /** A summary names the leaders of the current view and of the next three. */
-export const leadersMax = 4;
+export const leadersShownMax = 4;
 
 /** The phase of a vote. The chained variants have only `generic` votes. */
 const phase = v.picklist(['generic', 'prepare', 'pre-commit', 'commit']);
@@ -43,7 +43,7 @@ const phase = v.picklist(['generic', 'prepare', 'pre-commit', 'commit']);
 const blockRefFields = { view: integerSchema, block: shortDigestSchema };
 const blockRefSchema = v.strictObject(blockRefFields);
 /** Identifies a block by its view and its short digest. */
-export type BlockRef = Frozen<v.InferOutput<typeof blockRefSchema>>;
+export type BlockRef = DeepReadonly<v.InferOutput<typeof blockRefSchema>>;
 
 const votesSummarySchema = v.strictObject({
   phase,
@@ -51,9 +51,9 @@ const votesSummarySchema = v.strictObject({
   signers: voterIndicesSchema,
 });
 /** A set of matching votes: a certificate, or the votes collected for one so far. */
-export type VotesSummary = Frozen<v.InferOutput<typeof votesSummarySchema>>;
+export type VotesSummary = DeepReadonly<v.InferOutput<typeof votesSummarySchema>>;
 
-const blockSchema = v.strictObject({
+const blockSummarySchema = v.strictObject({
   digest: shortDigestSchema,
   /** The digest of the parent block. */
   parent: shortDigestSchema,
@@ -73,9 +73,9 @@ const blockSchema = v.strictObject({
   heard: v.exactOptional(v.literal(true)),
 });
 
-export type BlockSummary = Frozen<v.InferOutput<typeof blockSchema>>;
+export type BlockSummary = DeepReadonly<v.InferOutput<typeof blockSummarySchema>>;
 
-const timeoutsSchema = v.strictObject({
+const timeoutsSummarySchema = v.strictObject({
   view: integerSchema,
   signers: voterIndicesSchema,
   /** The view of the highest certificate that these timeouts name. */
@@ -83,7 +83,7 @@ const timeoutsSchema = v.strictObject({
 });
 
 /** Timeouts of one view. */
-export type TimeoutsSummary = Frozen<v.InferOutput<typeof timeoutsSchema>>;
+export type TimeoutsSummary = DeepReadonly<v.InferOutput<typeof timeoutsSummarySchema>>;
 
 export const detailSchema = v.strictObject({
   /** The number of votes in a QC, and of timeouts in a TC. */
@@ -91,9 +91,9 @@ export const detailSchema = v.strictObject({
   /** The replica's current view. */
   view: integerSchema,
   /** The roster indices of the leaders of this view and the next ones, as far as they are known. */
-  leaders: v.pipe(v.array(integerSchema), v.maxLength(leadersMax)),
+  leaders: v.pipe(v.array(integerSchema), v.maxLength(leadersShownMax)),
   /** The most recently received blocks, oldest first. */
-  blocks: v.pipe(v.array(blockSchema), v.maxLength(blocksMax)),
+  blocks: v.pipe(v.array(blockSummarySchema), v.maxLength(blocksShownMax)),
   highQC: votesSummarySchema,
   lock: blockRefSchema,
   /** The last block that the replica has committed. */
@@ -103,15 +103,15 @@ export const detailSchema = v.strictObject({
   /** The newest votes that the replica has collected and that form no certificate yet; `null` if there are none. */
   collected: v.nullable(votesSummarySchema),
   /** The timeouts of the highest view for which the replica holds any. That view may be over. */
-  timeouts: v.nullable(timeoutsSchema),
+  timeouts: v.nullable(timeoutsSummarySchema),
   /** The last timeout certificates that moved the replica to a new view, oldest first. */
-  tcs: v.pipe(v.array(timeoutsSchema), v.maxLength(tcsMax)),
+  tcs: v.pipe(v.array(timeoutsSummarySchema), v.maxLength(tcsShownMax)),
   /** Whether the chain is idle: nothing waits to be committed, and no view timer runs. */
   resting: v.boolean(),
 });
 
 /** One replica's block tree, summarized for screens. */
-export type TreeSummary = Frozen<v.InferOutput<typeof detailSchema>>;
+export type TreeSummary = DeepReadonly<v.InferOutput<typeof detailSchema>>;
 
 /** The block tree in a HotStuff replica's summary. */
 export function treeOf({ detail }: ReplicaSummary): TreeSummary | null {
@@ -124,7 +124,7 @@ export function treeOf({ detail }: ReplicaSummary): TreeSummary | null {
  */
 export function summarize(state: Readonly<HotStuffState>): ReplicaSummary {
   const { setting, stopped, committed, timeouts, self } = state;
-  const { view, leader } = leadershipOf(state);
+  const { view, leader } = shownViewAndLeader(state);
   const tip = state.head ?? committed;
   const hasTimedOut = view === state.view && state.timeout?.view === view;
   let role: ReplicaSummary['role'] = leader === self ? 'leader' : 'follower';
@@ -151,10 +151,10 @@ export function summarize(state: Readonly<HotStuffState>): ReplicaSummary {
 }
 
 /** The view and the leader to show. While the chain is idle, this is the last proposer, although its view has ended. */
-function leadershipOf(state: Readonly<HotStuffState>): { view: number; leader: ReplicaId } {
-  const { view, setting, timedView, firstProposal } = state;
+function shownViewAndLeader(state: Readonly<HotStuffState>): { view: number; leader: ReplicaId } {
+  const { view, setting, viewTimerFor, firstProposal } = state;
   const entryBlock = viewEntryBlock(state);
-  if (entryBlock?.block && !firstProposal && timedView === null) {
+  if (entryBlock?.block && !firstProposal && viewTimerFor === null) {
     return { view: view - 1, leader: entryBlock.block.proposer };
   }
   return { view, leader: leaderOf(view, entryBlock, setting) };
@@ -214,23 +214,23 @@ export function summarizeMessage(message: HotStuffMessage): MessageSummary {
 
 // The block tree for screens. Its size, and the time to build it, do not depend on the length of the chain.
 
-type State = Readonly<HotStuffState>;
+type ReplicaState = Readonly<HotStuffState>;
 
-function summarizeTree(state: State): TreeSummary {
-  const { setting, view, highQC, lock, committed, vote, newestTCs, timedView } = state;
+function summarizeTree(state: ReplicaState): TreeSummary {
+  const { setting, view, highQC, lock, committed, vote, newestTCs, viewTimerFor } = state;
   return {
     quorum: quorumOf(setting),
     view,
-    leaders: leadersFrom(state),
-    blocks: blocksOf(state),
+    leaders: upcomingLeaders(state),
+    blocks: summarizeBlocks(state),
     highQC: summarizeVotes(highQC, signersOf(highQC, setting), state),
     lock: blockRefOf(lock),
     committed: blockRefOf({ view: committed.view, block: committed.digest }),
     vote: vote && { ...blockRefOf(vote), phase: vote.phase },
     collected: pendingVotes(state),
     timeouts: latestTimeouts(state),
-    tcs: newestTCs.map((tc) => timeoutsOf(tc, state)),
-    resting: timedView === null,
+    tcs: newestTCs.map((tc) => summarizeTimeouts(tc, state)),
+    resting: viewTimerFor === null,
   };
 }
 
@@ -239,22 +239,22 @@ const blockRefOf = ({ view, block }: BlockRef): BlockRef => {
 };
 
 /** The roster indices of these signers, ascending and without duplicates. */
-function indicesOf(signers: readonly ReplicaId[], { setting }: State): number[] {
+function voterIndicesOf(signers: readonly ReplicaId[], { setting }: ReplicaState): number[] {
   return setting.voters.flatMap((id, index) => (signers.includes(id) ? [index] : []));
 }
 
 function summarizeVotes(
   { phase, view, block }: Pick<Vote, 'phase' | 'view' | 'block'>,
   signers: readonly ReplicaId[],
-  state: State,
+  state: ReplicaState,
 ): VotesSummary {
-  return { phase, ...blockRefOf({ view, block }), signers: indicesOf(signers, state) };
+  return { phase, ...blockRefOf({ view, block }), signers: voterIndicesOf(signers, state) };
 }
 
 /** The upcoming leaders. With leaders by reputation, only the current one is known. */
-function leadersFrom(state: State): number[] {
+function upcomingLeaders(state: ReplicaState): number[] {
   const { view, setting } = state;
-  const knownCount = setting.rotation.type === 'round-robin' ? leadersMax : 1;
+  const knownCount = setting.rotation.type === 'round-robin' ? leadersShownMax : 1;
   const entryBlock = viewEntryBlock(state);
   return Array.from({ length: knownCount }, (_, ahead) =>
     setting.voters.indexOf(leaderOf(view + ahead, ahead === 0 ? entryBlock : null, setting)),
@@ -263,7 +263,7 @@ function leadersFrom(state: State): number[] {
 
 // ── Blocks ──────────────────────────────────────────────────────────────────────────────────────────────────────────
 
-function blocksOf(state: State): BlockSummary[] {
+function summarizeBlocks(state: ReplicaState): BlockSummary[] {
   const { committed, newestBlocks, highQC, decided } = state;
   const certificates = new Map<string, Certificate>();
   for (const { block } of newestBlocks)
@@ -274,7 +274,7 @@ function blocksOf(state: State): BlockSummary[] {
   let lowest: Node = committed;
   for (
     let node: Node | null = committed;
-    node && committedNodes.size < 2 * blocksMax;
+    node && committedNodes.size < 2 * blocksShownMax;
     node = node.parent
   ) {
     committedNodes.add(node);
@@ -282,14 +282,16 @@ function blocksOf(state: State): BlockSummary[] {
   }
   return newestBlocks
     .filter(({ height }) => height >= lowest.height)
-    .map((node) => blockOf(node, committedNodes.has(node), certificates.get(node.digest), state));
+    .map((node) =>
+      summarizeBlock(node, committedNodes.has(node), certificates.get(node.digest), state),
+    );
 }
 
-function blockOf(
+function summarizeBlock(
   { block, digest, view, height, heard }: Node,
   committed: boolean,
   certificate: Certificate | undefined,
-  state: State,
+  state: ReplicaState,
 ): BlockSummary {
   const signers = certificate ? signersOf(certificate, state.setting) : [];
   return {
@@ -301,7 +303,7 @@ function blockOf(
     proposer: block ? state.setting.voters.indexOf(block.proposer) : 0,
     batch: summarizeBatch(block?.batch ?? []),
     certificate: certificate
-      ? { phase: certificate.phase, signers: indicesOf(signers, state) }
+      ? { phase: certificate.phase, signers: voterIndicesOf(signers, state) }
       : null,
     committed,
     ...(heard && { heard }),
@@ -310,11 +312,11 @@ function blockOf(
 
 // ── Votes and timeouts ──────────────────────────────────────────────────────────────────────────────────────────────
 
-function pendingVotes(state: State): VotesSummary | null {
+function pendingVotes(state: ReplicaState): VotesSummary | null {
   let highest: Signed<Vote> | null = null;
   for (const vote of state.votes.values()) {
     if (isCertified(vote.body, state)) continue;
-    if (!highest || isAfter(vote.body, highest.body)) highest = vote;
+    if (!highest || isLaterVote(vote.body, highest.body)) highest = vote;
   }
   if (!highest) return null;
   const { phase, view, block } = highest.body;
@@ -326,27 +328,30 @@ function pendingVotes(state: State): VotesSummary | null {
 }
 
 /** Whether the replica knows a certificate of the vote's phase, for the vote's view or a later one. */
-function isCertified({ phase, view }: Vote, { highQC, lock, decided }: State): boolean {
+function isCertified({ phase, view }: Vote, { highQC, lock, decided }: ReplicaState): boolean {
   if (phase === 'commit') return decided !== null && decided.view >= view;
   return (phase === 'pre-commit' ? lock : highQC).view >= view;
 }
 
-const isAfter = (a: Vote, b: Vote): boolean =>
+const isLaterVote = (a: Vote, b: Vote): boolean =>
   a.view > b.view || (a.view === b.view && isLaterPhase(a.phase, b.phase));
 
-function latestTimeouts(state: State): TimeoutsSummary | null {
+function latestTimeouts(state: ReplicaState): TimeoutsSummary | null {
   const timeouts = [...state.timeouts.values()];
   const view = Math.max(0, ...timeouts.map(({ body }) => body.view));
   if (view === 0) return null;
   const latest = timeouts.filter(({ body }) => body.view === view);
-  return timeoutsOf(latest, state);
+  return summarizeTimeouts(latest, state);
 }
 
-function timeoutsOf(timeouts: readonly Signed<Timeout>[], state: State): TimeoutsSummary {
+function summarizeTimeouts(
+  timeouts: readonly Signed<Timeout>[],
+  state: ReplicaState,
+): TimeoutsSummary {
   const signers = timeouts.map(({ signer }) => signer);
   return {
     view: timeouts[0]?.body.view ?? 0,
-    signers: indicesOf(signers, state),
+    signers: voterIndicesOf(signers, state),
     highView: Math.max(0, ...timeouts.map(({ body }) => body.highView)),
   };
 }
@@ -387,10 +392,10 @@ export function messagesPer(event: CountedEvent, n: number): MessageCounts<HotSt
 // by each replica and phase. Repeated messages and views that fail are counted apart.
 
 /** How many views the classifier remembers to recognise retransmissions. Older views get no more messages. */
-const rememberedViews = 256;
+const viewsRememberedMax = 256;
 
 class HotStuffClassifier implements MessageClassifier<HotStuffMessage> {
-  readonly #sent = new Map<string, Deduplicator>();
+  readonly #deduplicators = new Map<string, Deduplicator>();
 
   begin(): void {
     // HotStuff's messages can be classified without knowing what caused them.
@@ -429,8 +434,8 @@ class HotStuffClassifier implements MessageClassifier<HotStuffMessage> {
   }
 
   #classify(kind: string, view: number, stream: string): string {
-    const deduplicator = this.#sent.get(stream) ?? new Deduplicator(rememberedViews);
-    this.#sent.set(stream, deduplicator);
+    const deduplicator = this.#deduplicators.get(stream) ?? new Deduplicator(viewsRememberedMax);
+    this.#deduplicators.set(stream, deduplicator);
     return deduplicator.admit(view) ? kind : 'again';
   }
 }
@@ -442,33 +447,33 @@ const overheadKinds: readonly CountedKind[] = [
   { id: 'client', title: 'forwarded for clients' },
 ];
 
-const kindsNamed = (...ids: readonly HotStuffMessage['type'][]): CountedKind[] =>
+const countedKindsOf = (...ids: readonly HotStuffMessage['type'][]): CountedKind[] =>
   ids.map((id) => ({ id, title: id }));
 
-const formula = (text: string, event: CountedEvent): CountFormula => ({
+const countFormula = (text: string, event: CountedEvent): CountFormula => ({
   title: 'of any batch',
   text,
   perDecision: (n) => messagesPer(event, n),
 });
 
 /** Counts decisions by height, so the messages of failed views add to the cost of the blocks in the chain. */
-const decided: Counts<HotStuffMessage>['decided'] = (summary) =>
+const decided: MessageCountSpec<HotStuffMessage>['decided'] = (summary) =>
   Math.max(0, ...(treeOf(summary)?.blocks ?? []).map(({ height }) => height));
 
 /** The message counts of chained HotStuff and Jolteon: one round of votes for each block. */
-export const chainCounts: Counts<HotStuffMessage> = {
-  kinds: kindsNamed('PROPOSAL', 'VOTE'),
+export const chainedMessageCounts: MessageCountSpec<HotStuffMessage> = {
+  kinds: countedKindsOf('PROPOSAL', 'VOTE'),
   apart: overheadKinds,
-  formulas: [formula('2(n − 1)', 'block')],
+  formulas: [countFormula('2(n − 1)', 'block')],
   decided,
   sorter: () => new HotStuffClassifier(),
 };
 
 /** The message counts of basic HotStuff: three rounds of votes, each followed by its certificate. */
-export const phaseCounts: Counts<HotStuffMessage> = {
-  kinds: kindsNamed('PROPOSAL', 'VOTE', 'PRE-COMMIT', 'COMMIT', 'DECIDE', 'NEW-VIEW'),
+export const basicMessageCounts: MessageCountSpec<HotStuffMessage> = {
+  kinds: countedKindsOf('PROPOSAL', 'VOTE', 'PRE-COMMIT', 'COMMIT', 'DECIDE', 'NEW-VIEW'),
   apart: overheadKinds,
-  formulas: [formula('8(n − 1)', 'decision')],
+  formulas: [countFormula('8(n − 1)', 'decision')],
   decided,
   sorter: () => new HotStuffClassifier(),
 };

@@ -4,10 +4,10 @@ import { executionOf } from '#protocols/shared/contract/service/commands.ts';
 import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
-import { merge } from './merging.ts';
+import { mergeVersion } from './merging.ts';
 import type { MessageOf, Version } from './messages.ts';
 import { ancestorsAfter, compareStamps, hasRoomForClient } from './rules.ts';
-import { requestIdOf, send, type Operation, type StoreStep } from './state.ts';
+import { requestIdOf, send, type QuorumOperation, type StoreStep } from './state.ts';
 
 /** Begins a request, or a retry of it. Every command but `put` reads its key first (Dynamo §4.5; NC4, NC6). */
 export function onRequest(step: StoreStep, request: StampedRequest): void {
@@ -44,7 +44,7 @@ export function onFound(step: StoreStep, from: ReplicaId, found: MessageOf<'Foun
 /** Stores the version if it is newer, and acknowledges either way once the disk has written (Dynamo §4.5; NC3). */
 export function onWrite(step: StoreStep, from: ReplicaId, { version }: MessageOf<'Write'>): void {
   const { client, seq } = version;
-  if (merge(step, version)) send(step, [from], { type: 'Written', client, seq });
+  if (mergeVersion(step, version)) send(step, [from], { type: 'Written', client, seq });
 }
 
 /** Answers the client after W acknowledgements, its own included (Dynamo §4.5; NC4). */
@@ -54,7 +54,7 @@ export function onWritten(step: StoreStep, from: ReplicaId, written: MessageOf<'
   if (operation?.waitsFor !== 'Written') return;
   if (operation.responders.add(from).size < state.quorum) return;
   state.operations.delete(requestIdOf(written));
-  answer(step, operation.request, operation.result);
+  replyToClient(step, operation.request, operation.result);
 }
 
 /** Executes a command on the version that was read. The read and the write are not atomic (NC6). */
@@ -62,21 +62,30 @@ function execute(step: StoreStep, request: StampedRequest, found: Version | unde
   const { time, client, seq, command } = request;
   // A retry that finds its own version must not compare with it, or append to it.
   if (found && compareStamps(found, request) === 0) {
-    return write(step, request, found, { ok: true, value: found.value });
+    return startWrite(step, request, found, { ok: true, value: found.value });
   }
   const { result, writes } = executionOf(command, () => found?.value ?? null);
-  if (!writes[0]) return answer(step, request, result);
+  if (!writes[0]) return replyToClient(step, request, result);
   const version = { ...writes[0], time, client, seq, ancestors: ancestorsAfter(found) };
   const { bytes, bytesByWriter, byKey } = step.state.versions;
   const used = { all: bytes, ofWriter: bytesByWriter.get(ownerOf(client)) ?? 0 };
   if (!hasRoomForClient(used, version, byKey.get(version.key))) {
-    return answer(step, request, { ok: false, error: 'state-full', value: found?.value ?? null });
+    return replyToClient(step, request, {
+      ok: false,
+      error: 'state-full',
+      value: found?.value ?? null,
+    });
   }
-  write(step, request, version, result);
+  startWrite(step, request, version, result);
 }
 
 /** Sends the version while the local disk writes it. The local acknowledgement comes back as a message (K4). */
-function write(step: StoreStep, request: StampedRequest, version: Version, result: Result): void {
+function startWrite(
+  step: StoreStep,
+  request: StampedRequest,
+  version: Version,
+  result: Result,
+): void {
   const message = { type: 'Write', version } as const;
   addPending(step, { request, waitsFor: 'Written', responders: new Set(), version, result });
   send(step, step.state.others, message);
@@ -84,7 +93,7 @@ function write(step: StoreStep, request: StampedRequest, version: Version, resul
 }
 
 /** On a client's retry, resends the operation to the replicas that have not responded. */
-function resendToSilent(step: StoreStep, operation: Operation): void {
+function resendToSilent(step: StoreStep, operation: QuorumOperation): void {
   const { client, seq, command } = operation.request;
   const silent = step.state.others.filter((id) => !operation.responders.has(id));
   if (operation.waitsFor === 'Found') {
@@ -93,7 +102,10 @@ function resendToSilent(step: StoreStep, operation: Operation): void {
 }
 
 /** Records a pending operation. Above the limit, the oldest one is dropped, and its client retries (K11). */
-function addPending({ state: { operations }, effects }: StoreStep, operation: Operation): void {
+function addPending(
+  { state: { operations }, effects }: StoreStep,
+  operation: QuorumOperation,
+): void {
   operations.set(requestIdOf(operation.request), operation);
   for (const [, oldest] of evictOldest(operations, limits.queriesWaitingMax)) {
     const { client, seq } = oldest.request;
@@ -102,7 +114,11 @@ function addPending({ state: { operations }, effects }: StoreStep, operation: Op
   }
 }
 
-function answer({ effects }: StoreStep, { client, seq }: StampedRequest, result: Result): void {
+function replyToClient(
+  { effects }: StoreStep,
+  { client, seq }: StampedRequest,
+  result: Result,
+): void {
   const reply = { type: 'done', seq, index: 0, result, leader: null } as const;
   effects.push({ type: 'reply', to: client, reply });
 }

@@ -22,7 +22,7 @@ const initialStamp = {
   seq: 0,
 } as const;
 
-export const isInitial = ({ client }: Version): boolean => client === initialStamp.client;
+export const isInitialVersion = ({ client }: Version): boolean => client === initialStamp.client;
 
 /** Loads the values that the epoch began with, and then overwrites them with the versions on the disk. */
 export function recover({ state, service }: StoreStep, durable: DurableState): void {

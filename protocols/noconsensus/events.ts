@@ -5,7 +5,7 @@ import {
   countField,
   event,
   eventTable,
-  type Field,
+  type EventField,
   type NoteOf,
   number,
   replica,
@@ -13,44 +13,44 @@ import {
 import { seconds } from '#protocols/shared/contract/display/words.ts';
 
 /** By how many ms one timestamp is higher than another. */
-const stampGapField: Field<number> = {
+const stampGapField: EventField<number> = {
   ...number,
   format: (ms) => (ms === 0 ? 'has the same time, and wins the tie' : `is ${seconds(ms)} later`),
 };
 
 /** An event field that shows a write: a `put` or a `delete`. */
-const write = commandsField();
+const writeField = commandsField();
 
 /** Two conflicting writes (NC9). The loser's timestamp has `time`, and the winner's `time` plus `stampGapField`. */
 const conflictFields = {
-  losingWrite: write,
+  losingWrite: writeField,
   loser: replica,
   time: number,
-  winningWrite: write,
+  winningWrite: writeField,
   winner: replica,
   lead: stampGapField,
 };
-const loserKey = ['loser', 'time', 'losingWrite'] as const;
-const writeKey = ['writer', 'time', 'seq'] as const;
+const loserKeyFields = ['loser', 'time', 'losingWrite'] as const;
+const writeKeyFields = ['writer', 'time', 'seq'] as const;
 
 const events = {
   stored: event(
     'commit',
-    { write, writer: { ...replica, schema: writerSchema }, time: number, seq: number },
+    { write: writeField, writer: { ...replica, schema: writerSchema }, time: number, seq: number },
     '{who} stored “{write}”',
-    { once: writeKey, decision: writeKey, rule: 'NC3' },
+    { once: writeKeyFields, decision: writeKeyFields, rule: 'NC3' },
   ),
   overwritten: event(
     'plain',
     conflictFields,
     '{who} replaced “{losingWrite}” of {loser} by “{winningWrite}” of {winner}, whose stamp {lead}',
-    { once: loserKey, decision: loserKey, rule: 'NC9' },
+    { once: loserKeyFields, decision: loserKeyFields, rule: 'NC9' },
   ),
   lost: event(
     'warning',
     conflictFields,
     '{who} dropped “{losingWrite}” of {loser}: it lost to “{winningWrite}” of {winner}, whose stamp {lead}',
-    { once: loserKey, rule: 'NC9' },
+    { once: loserKeyFields, rule: 'NC9' },
   ),
   repaired: event(
     'plain',

@@ -5,7 +5,7 @@ import {
   type CommandsSummary,
   summarizeBatch,
 } from '#protocols/shared/contract/display/summary.ts';
-import { isInitial, versionWrite } from './durable.ts';
+import { isInitialVersion, versionWrite } from './durable.ts';
 import type { Version } from './messages.ts';
 import { bytesOf, compareStamps, isConcurrent, mergedBytesMax } from './rules.ts';
 import type { LostWrite, StoreStep } from './state.ts';
@@ -26,7 +26,7 @@ const summarizeWrite = (version: Version): CommandsSummary =>
  *
  * @returns whether the replica now holds it or a higher one
  */
-export function merge(step: StoreStep, version: Version): boolean {
+export function mergeVersion(step: StoreStep, version: Version): boolean {
   const { state, rules, service, effects } = step;
   const stored = state.versions.byKey.get(version.key);
   if (!rules.replaces(version, stored)) {
@@ -56,7 +56,7 @@ export function merge(step: StoreStep, version: Version): boolean {
 /** Tells the screens that a value was overwritten, and records a lost write if the two writes were concurrent (NC9). */
 function reportOverwrite({ state, effects }: StoreStep, { loser, winner }: LostWrite): void {
   const isSameRequest = compareStamps(loser, winner) === 0;
-  if (isSameRequest || loser.value === winner.value || isInitial(loser)) return;
+  if (isSameRequest || loser.value === winner.value || isInitialVersion(loser)) return;
   if (state.lostWrites.some((known) => compareStamps(known.loser, loser) === 0)) return;
   const isLost = isConcurrent(loser, winner);
   if (isLost) state.lostWrites = [{ loser, winner }, ...state.lostWrites].slice(0, lostWritesMax);

@@ -2,7 +2,11 @@
 import { stampedRequestSchema } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
-import { crashTerms, type SizeView, type Terms } from '#protocols/shared/contract/display/terms.ts';
+import {
+  crashTerms,
+  type ToleranceView,
+  type Terms,
+} from '#protocols/shared/contract/display/terms.ts';
 import { storeEvents, type StoreNote } from './events.ts';
 import { messageSchema, type StoreMessage } from './messages.ts';
 import { createReplica } from './replica.ts';
@@ -10,7 +14,7 @@ import { majoritiesSwitch, quorumOf } from './rules.ts';
 import { heartbeatTimer, type StoreState } from './state.ts';
 import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
 
-function size(n: number, switches?: readonly string[]): SizeView {
+function describeSize(n: number, switches?: readonly string[]): ToleranceView {
   const quorum = quorumOf(n, switches);
   const quorumText = quorum === 1 ? 'Any one replica answers' : `Any ${quorum} replicas answer`;
   return {
@@ -38,7 +42,7 @@ const terms: Terms = {
   emptyLog: 'Nothing is written yet.',
   onDisk: 'its values and their stamps',
   pace: ({ heartbeatTicks }) => `Each replica compares with another every ${heartbeatTicks} ms.`,
-  size,
+  size: describeSize,
   faultsLeft: (alive, n, switches) => Math.max(0, alive - quorumOf(n, switches)),
   dots: [
     { shape: 'request', heavy: false, meaning: 'Digests: do our copies differ?' },

@@ -2,21 +2,22 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { bytesOfText, cutIntoBatches } from '#protocols/shared/kit/requests/batches.ts';
-import { merge } from './merging.ts';
+import { mergeVersion } from './merging.ts';
 import { bucketCount, type MessageOf, type Version } from './messages.ts';
 import { heartbeatTimer, send, type StoreStep } from './state.ts';
 import { versionsIn } from './versions.ts';
 
 /** Bytes of a version as JSON without its texts, with a share of the keys that a `Repair` names. */
-const frameBytesMax = 1_536;
+const versionOverheadBytes = 1_536;
 
 /** The longest prefix of `versions` that fits into one message. */
 function firstBatch(versions: readonly Version[]): readonly Version[] {
-  const bytesOf = ({ key, value }: Version) => frameBytesMax + bytesOfText([key, key, value ?? '']);
+  const bytesOf = ({ key, value }: Version) =>
+    versionOverheadBytes + bytesOfText([key, key, value ?? '']);
   return cutIntoBatches(versions, bytesOf, limits.entriesPerAppendMax)[0] ?? [];
 }
 
-export function setHeartbeat({ effects, timing: { heartbeatTicks: ticks } }: StoreStep): void {
+export function setRepairTimer({ effects, timing: { heartbeatTicks: ticks } }: StoreStep): void {
   effects.push({ type: 'setTimer', timer: heartbeatTimer, ticksMin: ticks, ticksMax: ticks });
 }
 
@@ -24,7 +25,7 @@ export function setHeartbeat({ effects, timing: { heartbeatTicks: ticks } }: Sto
 export function onHeartbeat(step: StoreStep): void {
   const { state } = step;
   const { self, voters, others } = state;
-  setHeartbeat(step);
+  setRepairTimer(step);
   state.sentRepairs.clear();
   // Each replica begins with the seat after its own, so that they do not all ask the same one.
   const next = others[(voters.indexOf(self) + state.heartbeats++) % others.length];
@@ -74,7 +75,7 @@ export function onRepairReply(
   { versions }: Pick<MessageOf<'RepairReply'>, 'versions'>,
 ): void {
   const countBefore = step.state.mergedCount;
-  for (const version of versions) merge(step, version);
+  for (const version of versions) mergeVersion(step, version);
   const count = step.state.mergedCount - countBefore;
   if (count > 0) step.effects.push({ type: 'note', note: { note: 'repaired', from, count } });
 }

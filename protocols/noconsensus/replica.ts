@@ -7,7 +7,7 @@ import { onFound, onRead, onRequest, onWrite, onWritten } from './clients.ts';
 import { recover } from './durable.ts';
 import type { StoreNote } from './events.ts';
 import type { StoreMessage } from './messages.ts';
-import { onDigests, onHeartbeat, onRepair, onRepairReply, setHeartbeat } from './repair.ts';
+import { onDigests, onHeartbeat, onRepair, onRepairReply, setRepairTimer } from './repair.ts';
 import { replaces, type Rules } from './rules.ts';
 import { heartbeatTimer, initialState, type StoreState, type StoreStep } from './state.ts';
 
@@ -20,19 +20,19 @@ export function createReplica(context: ReplicaContext, rules: Rules = { replaces
     state,
     step(event) {
       const step: StoreStep = { state, rules, service, timing, effects: [] };
-      handle(step, event);
+      handleEvent(step, event);
       return step.effects;
     },
   };
 }
 
-function handle(step: StoreStep, event: Event<StoreMessage>): void {
+function handleEvent(step: StoreStep, event: Event<StoreMessage>): void {
   switch (event.type) {
     case 'start':
       recover(step, event.durable);
-      return setHeartbeat(step);
+      return setRepairTimer(step);
     case 'wake':
-      return setHeartbeat(step);
+      return setRepairTimer(step);
     case 'timeout':
       if (event.timer === heartbeatTimer) onHeartbeat(step);
       return;
@@ -40,7 +40,7 @@ function handle(step: StoreStep, event: Event<StoreMessage>): void {
       for (const request of event.requests) if (isStamped(request)) onRequest(step, request);
       return;
     case 'receive':
-      if (step.state.voters.includes(event.from)) receive(step, event.from, event.message);
+      if (step.state.voters.includes(event.from)) onReceive(step, event.from, event.message);
       return;
     case 'unverified':
     case 'operate':
@@ -49,7 +49,7 @@ function handle(step: StoreStep, event: Event<StoreMessage>): void {
   }
 }
 
-function receive(step: StoreStep, from: ReplicaId, message: StoreMessage): void {
+function onReceive(step: StoreStep, from: ReplicaId, message: StoreMessage): void {
   switch (message.type) {
     case 'Write':
       return onWrite(step, from, message);

@@ -36,10 +36,10 @@ export function replaces(version: Version, stored: Version | undefined): boolean
 }
 
 /** The fixed size charged for each version, so that tombstones count towards the store's limit too. */
-const stampBytes = 128;
+const overheadBytes = 128;
 
 export const bytesOf = (version: Version | undefined): number =>
-  version ? stampBytes + textBytesOf(version.key) + textBytesOf(version.value ?? '') : 0;
+  version ? overheadBytes + textBytesOf(version.key) + textBytesOf(version.value ?? '') : 0;
 
 /** The bytes used in a replica's store: in total, and by one writer. */
 interface UsedBytes {

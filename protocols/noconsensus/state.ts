@@ -6,12 +6,12 @@ import type { Effect } from '#protocols/shared/contract/replica.ts';
 import type { StoreNote } from './events.ts';
 import type { StoreMessage, Version } from './messages.ts';
 import { quorumOf, type Rules } from './rules.ts';
-import { emptyVersions, type Versions } from './versions.ts';
+import { emptyVersions, type VersionStore } from './versions.ts';
 
 export const heartbeatTimer = 'heartbeat';
 
 /** A client's request that waits for R or W replicas (NC4). */
-export type Operation = {
+export type QuorumOperation = {
   readonly request: StampedRequest;
   /** The replicas that have answered. */
   readonly responders: Set<ReplicaId>;
@@ -40,9 +40,9 @@ export interface StoreState {
   /** The write quorum W and the read quorum R, which are equal. */
   readonly quorum: number;
   /** The current version of each key. This is the only durable part of the state. */
-  readonly versions: Versions;
+  readonly versions: VersionStore;
   /** The client requests that wait for a quorum, keyed by {@link requestIdOf}, oldest first. */
-  readonly operations: Map<string, Operation>;
+  readonly operations: Map<string, QuorumOperation>;
   /** Heartbeats since the start. The count selects the next peer for repair. */
   heartbeats: number;
   readonly cursors: Map<ReplicaId, RepairCursor>;

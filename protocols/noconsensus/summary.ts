@@ -6,20 +6,20 @@ import {
   writerSchema,
 } from '#protocols/shared/contract/service/client.ts';
 import { shortCommand, shortenCommand } from '#protocols/shared/contract/service/command-text.ts';
-import type { Counts } from '#protocols/shared/contract/display/counts.ts';
+import type { MessageCountSpec } from '#protocols/shared/contract/display/counts.ts';
 import { ownerOf } from '#protocols/shared/contract/ids.ts';
 import type {
-  Frozen,
+  DeepReadonly,
   MessageSummary,
   ReplicaSummary,
 } from '#protocols/shared/contract/display/summary.ts';
 import { entryCharactersMax } from '#protocols/shared/contract/display/words.ts';
-import { isInitial } from './durable.ts';
+import { isInitialVersion } from './durable.ts';
 import { commandOf, lostWritesMax } from './merging.ts';
 import type { StoreMessage, Version } from './messages.ts';
 import { isAncestor } from './rules.ts';
 import type { StoreState } from './state.ts';
-import { newestMax } from './versions.ts';
+import { versionsShownMax } from './versions.ts';
 
 const versionSummarySchema = v.strictObject({
   /** A `put`, or a `delete` for a tombstone. Long texts are cut off. */
@@ -32,11 +32,11 @@ const versionSummarySchema = v.strictObject({
   time: integerSchema,
   seq: integerSchema,
 });
-export type ShownVersion = Frozen<v.InferOutput<typeof versionSummarySchema>>;
+export type VersionSummary = DeepReadonly<v.InferOutput<typeof versionSummarySchema>>;
 
 export const detailSchema = v.strictObject({
   /** The versions with the highest timestamps, the highest first. */
-  newest: v.pipe(v.array(versionSummarySchema), v.maxLength(newestMax)),
+  newest: v.pipe(v.array(versionSummarySchema), v.maxLength(versionsShownMax)),
   /** The last writes that concurrent writes have overwritten, the newest first. */
   losses: v.pipe(
     v.array(
@@ -54,14 +54,14 @@ export const detailSchema = v.strictObject({
   /** How many versions were stored since the replica started. */
   taken: integerSchema,
 });
-export type StoreDetail = Frozen<v.InferOutput<typeof detailSchema>>;
+export type StoreDetail = DeepReadonly<v.InferOutput<typeof detailSchema>>;
 
 export const detailOf = (summary: ReplicaSummary | null): StoreDetail | undefined =>
   summary?.detail as StoreDetail | undefined;
 
-const summarizeVersion = (version: Version): ShownVersion => ({
+const summarizeVersion = (version: Version): VersionSummary => ({
   command: shortenCommand(commandOf(version)),
-  writer: isInitial(version) ? null : ownerOf(version.client),
+  writer: isInitialVersion(version) ? null : ownerOf(version.client),
   time: version.time,
   seq: version.seq,
 });
@@ -116,7 +116,7 @@ const kindByType: Readonly<Record<StoreMessage['type'], string>> = {
   RepairReply: 'repair',
 };
 
-export const counts: Counts<StoreMessage> = {
+export const counts: MessageCountSpec<StoreMessage> = {
   kinds: [
     { id: 'write', title: 'Write' },
     { id: 'written', title: 'Written' },

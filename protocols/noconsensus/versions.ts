@@ -5,13 +5,13 @@ import { bucketCount, type Version } from './messages.ts';
 import { bytesOf, compareStamps } from './rules.ts';
 
 /** How many of the newest versions a summary holds. */
-export const newestMax = 8;
+export const versionsShownMax = 8;
 
 /** A digest is a sum of hashes, so a write changes it without reading its bucket. That is safe only without Byzantine replicas. */
 const digestDigits = 12;
 const digestModulus = 16 ** digestDigits;
 
-export interface Versions {
+export interface VersionStore {
   readonly byKey: Map<string, Version>;
   /** By bucket: its keys, and the sum of the hashes of their versions. */
   readonly keys: readonly Set<string>[];
@@ -24,7 +24,7 @@ export interface Versions {
   newest: readonly Version[];
 }
 
-export const emptyVersions = (): Versions => ({
+export const emptyVersions = (): VersionStore => ({
   byKey: new Map(),
   keys: Array.from({ length: bucketCount }, () => new Set()),
   digests: Array.from({ length: bucketCount }, () => 0),
@@ -42,7 +42,7 @@ function hashOf({ key, value, time, client, seq }: Version): number {
 }
 
 /** Stores `version`, replacing the previous version of its key. */
-export function setVersion(versions: Versions, version: Version): void {
+export function setVersion(versions: VersionStore, version: Version): void {
   const { key } = version;
   const stored = versions.byKey.get(key);
   const bucket = bucketOf(key);
@@ -54,10 +54,10 @@ export function setVersion(versions: Versions, version: Version): void {
   addBytes(versions, version, bytesOf(version));
   versions.newest = [version, ...versions.newest.filter((other) => other !== stored)]
     .sort((a, b) => compareStamps(b, a))
-    .slice(0, newestMax);
+    .slice(0, versionsShownMax);
 }
 
-function addBytes(versions: Versions, { client }: Version, bytes: number): void {
+function addBytes(versions: VersionStore, { client }: Version, bytes: number): void {
   const writer = ownerOf(client);
   const writerBytes = (versions.bytesByWriter.get(writer) ?? 0) + bytes;
   if (writerBytes > 0) versions.bytesByWriter.set(writer, writerBytes);
@@ -66,7 +66,11 @@ function addBytes(versions: Versions, { client }: Version, bytes: number): void 
 }
 
 /** The versions of `bucket` whose keys are above `after`, by key. */
-export function versionsIn({ keys, byKey }: Versions, bucket: number, after: string): Version[] {
+export function versionsIn(
+  { keys, byKey }: VersionStore,
+  bucket: number,
+  after: string,
+): Version[] {
   const laterKeys = [...(keys[bucket] ?? [])].filter((key) => key > after);
   return laterKeys.sort().flatMap((key) => byKey.get(key) ?? []);
 }

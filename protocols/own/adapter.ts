@@ -13,7 +13,7 @@ import { commandOf, type OwnState, requestIn } from './state.ts';
 
 type OwnEffect = Effect<OwnMessage, OwnNote>;
 
-const keyOf = ({ client, seq }: ClientRequest): string => `${client} ${seq}`;
+const requestKey = ({ client, seq }: ClientRequest): string => `${client} ${seq}`;
 
 export interface FileOptions {
   readonly open: OpenFile;
@@ -29,9 +29,9 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
   #file: RunningFile | null = null;
   #effects: OwnEffect[] = [];
   /** The effects that set the running timers. */
-  readonly #timers = new Map<string, OwnEffect>();
+  readonly #runningTimers = new Map<string, OwnEffect>();
   /** The requests that the file has appended as the leader of this term, and has not committed yet. */
-  readonly #appended = new Set<string>();
+  readonly #appendedRequests = new Set<string>();
 
   constructor(context: ReplicaContext, options: FileOptions) {
     this.#context = context;
@@ -58,19 +58,20 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
         // Ask the host for the seed of `Math.random`. It arrives as an event, so a replay gets the same seed.
         return [{ type: 'ask', job: { type: 'flip', below: 2 ** 32 } }];
       case 'answer':
-        if (event.answer.type === 'flipped') this.#start(event.answer.value);
+        if (event.answer.type === 'flipped') this.#startFile(event.answer.value);
         break;
       case 'wake':
         // The host drops all timers after a sleep. A student's file does not expect that, so set them again.
-        return [...this.#timers.values()];
+        return [...this.#runningTimers.values()];
       case 'timeout':
-        if (this.#timers.delete(event.timer)) this.#call({ type: 'timer', name: event.timer });
+        if (this.#runningTimers.delete(event.timer))
+          this.#callFile({ type: 'timer', name: event.timer });
         break;
       case 'receive': {
-        const from = this.#numberOf(event.from);
+        const from = this.#replicaNumberOf(event.from);
         if (from === 0) break;
         this.#countVote(event.from, event.message);
-        this.#call({ type: 'message', from, message: event.message });
+        this.#callFile({ type: 'message', from, message: event.message });
         break;
       }
       case 'request':
@@ -87,17 +88,17 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
   close(): void {
     this.#file?.close();
     this.#file = null;
-    this.#timers.clear();
+    this.#runningTimers.clear();
   }
 
   /** The replica's number in the student's API, from 1; 0 for a non-member. */
-  #numberOf(id: ReplicaId): number {
+  #replicaNumberOf(id: ReplicaId): number {
     return this.state.voters.indexOf(id) + 1;
   }
 
-  #start(seed: number): void {
+  #startFile(seed: number): void {
     const { self, voters, timing } = this.#context;
-    const me = this.#numberOf(self);
+    const me = this.#replicaNumberOf(self);
     this.#file = this.#options.open({
       me,
       others: voters.map((_, i) => i + 1).filter((number) => number !== me),
@@ -110,7 +111,7 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
       records: this.state.records,
       isTraced: false,
     });
-    this.#call({ type: 'start' });
+    this.#callFile({ type: 'start' });
   }
 
   #countVote(from: ReplicaId, message: OwnMessage): void {
@@ -123,7 +124,7 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
   #serveRequest(request: ClientRequest): void {
     const { role, leader, self } = this.state;
     const outcome = this.#context.service.outcomeOf(request);
-    if (outcome) return this.#answer(request, outcome);
+    if (outcome) return this.#replyToClient(request, outcome);
     if (role === 'leader') return this.#propose(request);
     // A file that has stepped down may still report itself as the leader. Do not redirect the client to it.
     const redirect = leader === self ? null : leader;
@@ -144,15 +145,15 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
    * an entry, the log of a slow file would grow faster than the file can commit it.
    */
   #propose(request: ClientRequest): void {
-    const key = keyOf(request);
-    if (this.#appended.has(key)) return;
-    this.#appended.add(key);
+    const key = requestKey(request);
+    if (this.#appendedRequests.has(key)) return;
+    this.#appendedRequests.add(key);
     const length = logLengthIn(this.state.records);
-    this.#call({ type: 'request', command: commandOf(request) });
-    if (logLengthIn(this.state.records) <= length) this.#appended.delete(key);
+    this.#callFile({ type: 'request', command: commandOf(request) });
+    if (logLengthIn(this.state.records) <= length) this.#appendedRequests.delete(key);
   }
 
-  #answer({ client, seq }: ClientRequest, { index, result }: RequestOutcome): void {
+  #replyToClient({ client, seq }: ClientRequest, { index, result }: RequestOutcome): void {
     const { leader } = this.state;
     this.#effects.push({
       type: 'reply',
@@ -162,7 +163,7 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
   }
 
   /** Calls the file and emits its effects. Disk writes come first, so they are durable before any send (K2). */
-  #call(call: FileCall): void {
+  #callFile(call: FileCall): void {
     if (!this.#file) return;
     const step = this.#file.call(call);
     this.#options.onStep?.(call, step);
@@ -172,7 +173,7 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
     }
     this.#persist(step.writes);
     this.#applyStatus(step.status);
-    for (const action of step.actions) this.#perform(action);
+    for (const action of step.actions) this.#performAction(action);
   }
 
   #persist(writes: readonly Write[]): void {
@@ -194,13 +195,13 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
         note: { note: role === 'leader' ? 'leads' : 'stands', term },
       });
     }
-    if (isNew) this.#appended.clear();
+    if (isNew) this.#appendedRequests.clear();
     state.role = role;
     state.term = term;
     state.leader = leader === null ? null : (state.voters[leader - 1] ?? null);
   }
 
-  #perform(action: FileAction): void {
+  #performAction(action: FileAction): void {
     switch (action.type) {
       case 'send': {
         const to = this.state.voters.slice(action.to - 1, action.to);
@@ -212,12 +213,12 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
       case 'setTimer': {
         const { name: timer, min: ticksMin, max: ticksMax } = action;
         const effect = { type: 'setTimer', timer, ticksMin, ticksMax } as const;
-        this.#timers.set(timer, effect);
+        this.#runningTimers.set(timer, effect);
         this.#effects.push(effect);
         break;
       }
       case 'cancelTimer':
-        this.#timers.delete(action.name);
+        this.#runningTimers.delete(action.name);
         this.#effects.push({ type: 'cancelTimer', timer: action.name });
         break;
       case 'commit':
@@ -241,7 +242,7 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
       });
       return;
     }
-    this.#appended.delete(keyOf(request));
+    this.#appendedRequests.delete(requestKey(request));
     const wasStopped = service.stopped;
     const outcome = service.execute(request, index);
     const writer = ownerOf(request.client);
@@ -258,6 +259,6 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
         note: { note: 'epochEnded', index, digest: service.digest() },
       });
     }
-    if (this.state.role === 'leader') this.#answer(request, outcome);
+    if (this.state.role === 'leader') this.#replyToClient(request, outcome);
   }
 }

@@ -17,10 +17,10 @@ import type { OwnState } from './state.ts';
 type MessageOf<T> = Extract<OwnMessage, { type: T }>;
 
 /** The key of a disk record that a student's file can neither read nor write. */
-const recordKey = '#audit';
+const auditRecordKey = '#audit';
 
 /** The audit's durable state. It must survive a crash to catch a file that forgets its vote. */
-const recordSchema = v.strictObject({
+const auditRecordSchema = v.strictObject({
   /** The latest term in which the replica has campaigned, voted, led or accepted entries. */
   term: integerSchema,
   /** The roster index of the candidate that this replica voted for in `term`. A candidate votes for itself. */
@@ -30,7 +30,7 @@ const recordSchema = v.strictObject({
   /** The highest index that this replica may commit, given the messages received so far. */
   committable: integerSchema,
 });
-type AuditRecord = v.InferOutput<typeof recordSchema>;
+type AuditRecord = v.InferOutput<typeof auditRecordSchema>;
 
 /** The message of the current step. */
 interface ReceivedMessage {
@@ -42,7 +42,7 @@ interface ReceivedMessage {
   readonly commitIndex: number;
 }
 
-export class Audit {
+export class SafetyAudit {
   readonly #state: Readonly<OwnState>;
   #record: AuditRecord = { term: 0, vote: null, supporters: [], committable: 0 };
   /** The audit record as last written to the disk. */
@@ -52,7 +52,7 @@ export class Audit {
   /** The latest term of an `Append`, and how far the log is known to equal that leader's. */
   #leaderMatch = { term: 0, index: 0 };
   #leaderCommit = 0;
-  #received: ReceivedMessage | null = null;
+  #incomingMessage: ReceivedMessage | null = null;
 
   constructor(state: Readonly<OwnState>) {
     this.#state = state;
@@ -60,18 +60,23 @@ export class Audit {
 
   /** Records `event` for the audit. It must be called before the replica handles the event. */
   before(event: Event<OwnMessage>): void {
-    this.#received = null;
-    if (event.type === 'start') this.#load(event.durable);
+    this.#incomingMessage = null;
+    if (event.type === 'start') this.#loadRecord(event.durable);
     if (event.type !== 'receive') return;
     const { message } = event;
     const from = this.#state.voters.indexOf(event.from);
     if (from < 0) return;
     const logMatches = message.type === 'Append' && this.#logMatches(message);
-    this.#received = { from, message, logMatches, commitIndex: this.#state.committed.length };
+    this.#incomingMessage = {
+      from,
+      message,
+      logMatches,
+      commitIndex: this.#state.committed.length,
+    };
     if (message.type === 'Append') this.#onAppend(message, logMatches);
     if (message.term !== this.#record.term) return;
     if (message.type === 'Vote' && message.granted) {
-      this.#update({ supporters: [...new Set([...this.#record.supporters, from])] });
+      this.#updateRecord({ supporters: [...new Set([...this.#record.supporters, from])] });
     }
     if (message.type === 'Appended' && message.success) {
       this.#matchIndex.set(from, Math.max(message.matchIndex, this.#matchIndex.get(from) ?? 0));
@@ -81,7 +86,7 @@ export class Audit {
   /** Call it with the effects of the event passed to `before`. Returns the first rule that they break. */
   after(effects: readonly Effect<OwnMessage, unknown>[]): Breach | null {
     const { role, term, voters } = this.#state;
-    this.#countAcks();
+    this.#raiseCommittable();
     const commits = effects.map((effect) =>
       effect.type === 'apply' ? this.#checkCommit(effect.index) : null,
     );
@@ -90,7 +95,7 @@ export class Audit {
       const to = voters.findIndex((id) => effect.to.includes(id));
       return this.#checkSend(to, effect.message);
     });
-    const leaderBreach = role === 'leader' ? this.#checkLeading(term) : null;
+    const leaderBreach = role === 'leader' ? this.#checkElected(term) : null;
     // Report a wrong message first: a wrong commit in the same step may be just its consequence.
     return [...sends, leaderBreach, ...commits].find((found) => found !== null) ?? null;
   }
@@ -106,16 +111,16 @@ export class Audit {
     const isDue = isPromise || effects.some(({ type }) => type === 'persist');
     if (!isDue || record === this.#storedRecord) return [];
     this.#storedRecord = record;
-    return [{ type: 'put', key: recordKey, value: record }];
+    return [{ type: 'put', key: auditRecordKey, value: record }];
   }
 
-  #load(durable: DurableState): void {
-    const stored = v.safeParse(recordSchema, durable.get(recordKey));
+  #loadRecord(durable: DurableState): void {
+    const stored = v.safeParse(auditRecordSchema, durable.get(auditRecordKey));
     if (stored.success) this.#record = stored.output;
     this.#storedRecord = this.#record;
   }
 
-  #update(change: Partial<AuditRecord>): void {
+  #updateRecord(change: Partial<AuditRecord>): void {
     this.#record = { ...this.#record, ...change };
   }
 
@@ -130,7 +135,7 @@ export class Audit {
   }
 
   #allowCommitOf(index: number): void {
-    if (index > this.#record.committable) this.#update({ committable: index });
+    if (index > this.#record.committable) this.#updateRecord({ committable: index });
   }
 
   /** Raft §5.3: a follower commits what the leader has committed, as far as their logs are known to be equal. */
@@ -155,7 +160,7 @@ export class Audit {
   }
 
   /** Raft §5.4.2: a leader commits an entry of its own term that a majority has. An entry that all have is safe too. */
-  #countAcks(): void {
+  #raiseCommittable(): void {
     const { length } = this.#state.voters;
     const { term, committable } = this.#record;
     let index = this.#indexHeldBy(majority(length));
@@ -181,7 +186,7 @@ export class Audit {
     // Raft §5.1: a replica's term never goes back.
     if (term < this.#record.term) return breach('old term', { term });
     if (term > this.#record.term) {
-      this.#update({ term, vote: null, supporters: [] });
+      this.#updateRecord({ term, vote: null, supporters: [] });
       this.#matchIndex.clear();
     }
     switch (message.type) {
@@ -190,7 +195,7 @@ export class Audit {
       case 'Vote':
         return this.#checkVote(to);
       case 'Append':
-        return this.#checkLeading(term);
+        return this.#checkElected(term);
       case 'Appended':
         return this.#checkAck(to, message);
     }
@@ -201,8 +206,9 @@ export class Audit {
     const { term, vote } = this.#record;
     if (vote === candidate) return null;
     if (vote !== null) return breach('two votes', { term, candidates: [vote, candidate] });
-    this.#update({ vote: candidate });
-    const request = this.#received?.from === candidate ? this.#received.message : null;
+    this.#updateRecord({ vote: candidate });
+    const request =
+      this.#incomingMessage?.from === candidate ? this.#incomingMessage.message : null;
     if (request?.type !== 'RequestVote') return null;
     const last = logLengthIn(this.#state.records);
     const comparison =
@@ -211,7 +217,7 @@ export class Audit {
   }
 
   /** Raft §5.2: a leader has the votes of a majority, its own included. */
-  #checkLeading(term: number): Breach | null {
+  #checkElected(term: number): Breach | null {
     const record = this.#record;
     if (term < record.term) return breach('old term', { term });
     const votes = 1 + (term === record.term ? record.supporters.length : 0);
@@ -220,8 +226,8 @@ export class Audit {
 
   /** Raft §5.3: a follower acknowledges entries only if they follow its log, and once they are on its disk. */
   #checkAck(to: number, { term, matchIndex: index }: MessageOf<'Appended'>): Breach | null {
-    if (this.#received?.from !== to) return null;
-    const { message: append, logMatches, commitIndex } = this.#received;
+    if (this.#incomingMessage?.from !== to) return null;
+    const { message: append, logMatches, commitIndex } = this.#incomingMessage;
     // A student's file may acknowledge entries that it has committed, whatever the `Append` contains.
     if (append.type !== 'Append' || index <= commitIndex) return null;
     const { prevLogIndex, entries } = append;

@@ -1,6 +1,6 @@
 /** The inputs and outputs of a student's Raft file, as plain data. Replicas are numbered from 1, as in `api.d.ts`. */
 import type { DurableState, Write } from '#protocols/shared/contract/replica.ts';
-import type { FileFailure, FileProbe } from '#protocols/shared/contract/sandbox.ts';
+import type { FileFailure, CoverageProbe } from '#protocols/shared/contract/sandbox.ts';
 import type { OwnEntry, OwnMessage } from './messages.ts';
 
 /** The configuration with which an incarnation of a student's file starts. */
@@ -62,7 +62,7 @@ export interface FileStep {
   /** The lines that ran, ascending, without those of `status()`. Empty unless the incarnation is traced. */
   readonly lines: readonly number[];
   /** The probes that ran, also those of `status()`. One that ran in both is there twice. */
-  readonly probes: readonly FileProbe[];
+  readonly probes: readonly CoverageProbe[];
   /** The length of all texts that went into the sandbox and came out of it. */
   readonly characters: number;
   /** The error that ended the incarnation, or `null`. A failed step has only its console output and executed lines. */
@@ -81,4 +81,4 @@ export interface RunningFile {
 export type OpenFile = (setting: FileSetting) => RunningFile;
 
 /** A compiled student's file: a function that starts an incarnation, with all probes of the file. */
-export type CompiledRaft = OpenFile & { readonly probes: readonly FileProbe[] };
+export type CompiledRaft = OpenFile & { readonly probes: readonly CoverageProbe[] };

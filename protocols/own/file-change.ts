@@ -11,32 +11,32 @@ import type { OwnMessage } from './messages.ts';
 import { fieldsDeletion, logLengthIn, termIn, withoutFields } from './records.ts';
 
 /** The key of a disk record that a student's file can neither read nor write. */
-const recordKey = '#file';
+const fileRecordKey = '#file';
 
-const recordSchema = v.strictObject({
+const fileRecordSchema = v.strictObject({
   /** The digest of the source that last ran on this disk. */
   digest: v.string(),
   /** The highest term that any file has had or sent. */
   term: integerSchema,
 });
-type FileRecord = v.InferOutput<typeof recordSchema>;
+type FileRecord = v.InferOutput<typeof fileRecordSchema>;
 
-export class FileChange {
+export class FileChangeTracker {
   /** The term to inject at the start after the file was replaced; `null` if the file keeps its own term. */
   firstTerm: number | null = null;
-  readonly #digest: string;
+  readonly #sourceDigest: string;
   /** The stored record; `null` on a new disk. */
   #record: FileRecord | null = null;
 
   constructor(source: string) {
-    this.#digest = sha256Hex(source);
+    this.#sourceDigest = sha256Hex(source);
   }
 
   /** Returns the records that the file starts with. */
   load(durable: DurableState): DurableState {
-    const stored = v.safeParse(recordSchema, durable.get(recordKey));
+    const stored = v.safeParse(fileRecordSchema, durable.get(fileRecordKey));
     this.#record = stored.success ? stored.output : null;
-    if (!this.#record || this.#record.digest === this.#digest) return durable;
+    if (!this.#record || this.#record.digest === this.#sourceDigest) return durable;
     const term = Math.max(this.#record.term, termIn(durable, logLengthIn(durable)) ?? 0);
     if (term > 0) this.firstTerm = term + 1;
     return withoutFields(durable);
@@ -46,10 +46,13 @@ export class FileChange {
   writesBefore(effects: readonly Effect<OwnMessage, unknown>[], term: number): readonly Write[] {
     const stored = this.#record;
     const sentTerms = effects.map((effect) => (effect.type === 'send' ? effect.message.term : 0));
-    const record = { digest: this.#digest, term: Math.max(stored?.term ?? 0, term, ...sentTerms) };
+    const record = {
+      digest: this.#sourceDigest,
+      term: Math.max(stored?.term ?? 0, term, ...sentTerms),
+    };
     if (stored?.digest === record.digest && stored.term === record.term) return [];
     this.#record = record;
-    const put: Write = { type: 'put', key: recordKey, value: record };
+    const put: Write = { type: 'put', key: fileRecordKey, value: record };
     return stored && stored.digest !== record.digest ? [fieldsDeletion, put] : [put];
   }
 }

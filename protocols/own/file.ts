@@ -6,7 +6,7 @@ import {
   type CompiledFile,
   FileError,
   type FileIncarnation,
-  type FileProbe,
+  type CoverageProbe,
   type Sandbox,
 } from '#protocols/shared/contract/sandbox.ts';
 import type {
@@ -50,12 +50,12 @@ const fileLimits = {
   entryCharacters: 32,
 } as const;
 
-type Report<T> = Extract<RuntimeReport, { type: T }>;
+type ReportOf<T> = Extract<RuntimeReport, { type: T }>;
 type Append = Extract<OwnMessage, { type: 'Append' }>;
 
 const sizeOfEntry = ({ command }: Pick<OwnEntry, 'command'>): number =>
   fileLimits.entryCharacters + (command?.length ?? 0);
-const sizeOf = (entries: readonly OwnEntry[]): number =>
+const sizeOfEntries = (entries: readonly OwnEntry[]): number =>
   entries.reduce((sum, entry) => sum + sizeOfEntry(entry), 0);
 
 /** The first entries that fit into one Append, and at least one. */
@@ -83,7 +83,7 @@ function stateAtStart({ records }: FileSetting): FileState {
   return {
     fields: fieldsIn(records),
     log,
-    logCharacters: sizeOf(log),
+    logCharacters: sizeOfEntries(log),
     timers: new Set(),
     committed: [],
     committedCharacters: 0,
@@ -92,7 +92,7 @@ function stateAtStart({ records }: FileSetting): FileState {
   };
 }
 
-const copyOf = (known: FileState): FileState => ({
+const copyState = (known: FileState): FileState => ({
   ...known,
   fields: new Map(known.fields),
   log: [...known.log],
@@ -112,7 +112,7 @@ export function compileRaft(sandbox: Sandbox, source: string): CompiledRaft {
 }
 
 class SandboxedFile implements RunningFile {
-  readonly #compiled: CompiledFile;
+  readonly #compiledFile: CompiledFile;
   readonly #setting: FileSetting;
   readonly #instance: FileIncarnation;
   readonly #state: FileState;
@@ -121,12 +121,12 @@ class SandboxedFile implements RunningFile {
   #actions: FileAction[] = [];
   #logChanges: LogChange[] = [];
   #writes: Write[] = [];
-  #lines: number[] | null = null;
-  #probes: FileProbe[] = [];
-  #sends = 0;
+  #linesRun: number[] | null = null;
+  #probesHit: CoverageProbe[] = [];
+  #sendCount = 0;
   #sentCharacters = 0;
-  #characters = 0;
-  #prints = 0;
+  #ioCharacterCount = 0;
+  #printCount = 0;
 
   constructor(
     compiled: CompiledFile,
@@ -134,7 +134,7 @@ class SandboxedFile implements RunningFile {
     instance: FileIncarnation,
     known: FileState,
   ) {
-    this.#compiled = compiled;
+    this.#compiledFile = compiled;
     this.#setting = setting;
     this.#instance = instance;
     this.#state = known;
@@ -145,17 +145,17 @@ class SandboxedFile implements RunningFile {
     this.#actions = [];
     this.#logChanges = [];
     this.#writes = [];
-    this.#lines = null;
-    this.#probes = [];
-    this.#sends = this.#sentCharacters = this.#prints = 0;
+    this.#linesRun = null;
+    this.#probesHit = [];
+    this.#sendCount = this.#sentCharacters = this.#printCount = 0;
     if (call.type === 'timer') this.#state.timers.delete(call.name);
     try {
       const input = call.type === 'start' ? { ...call, me, others, timing } : call;
       const text = JSON.stringify(input);
-      this.#characters = text.length;
+      this.#ioCharacterCount = text.length;
       this.#instance.call(text, this.#receiveReport);
-      this.#lines = this.#instance.lines();
-      this.#probes = this.#instance.probes();
+      this.#linesRun = this.#instance.lines();
+      this.#probesHit = this.#instance.probes();
       this.#readStatus(this.#instance.call('', this.#receiveReport));
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
@@ -166,9 +166,9 @@ class SandboxedFile implements RunningFile {
       actions: this.#actions,
       logChanges: this.#logChanges,
       writes: this.#writes,
-      lines: isTraced ? this.#lines : [],
-      probes: [...this.#probes, ...this.#instance.probes()],
-      characters: this.#characters,
+      lines: isTraced ? this.#linesRun : [],
+      probes: [...this.#probesHit, ...this.#instance.probes()],
+      characters: this.#ioCharacterCount,
       failure: null,
     };
   }
@@ -176,8 +176,8 @@ class SandboxedFile implements RunningFile {
   save(): (() => RunningFile) | null {
     const openCopy = this.#instance.save();
     if (!openCopy) return null;
-    const known = copyOf(this.#state);
-    return () => new SandboxedFile(this.#compiled, this.#setting, openCopy(), copyOf(known));
+    const known = copyState(this.#state);
+    return () => new SandboxedFile(this.#compiledFile, this.#setting, openCopy(), copyState(known));
   }
 
   close(): void {
@@ -191,9 +191,9 @@ class SandboxedFile implements RunningFile {
       actions: this.#actions.filter(({ type }) => type === 'print'),
       logChanges: [],
       writes: [],
-      lines: this.#setting.isTraced ? (this.#lines ?? this.#instance.lines()) : [],
-      probes: [...this.#probes, ...this.#instance.probes()],
-      characters: this.#characters,
+      lines: this.#setting.isTraced ? (this.#linesRun ?? this.#instance.lines()) : [],
+      probes: [...this.#probesHit, ...this.#instance.probes()],
+      characters: this.#ioCharacterCount,
       // A failure without a line arose while the runtime read the disk or looked for a missing function.
       failure: { text, line: line ?? this.#state.diskLine ?? 1 },
     };
@@ -205,11 +205,11 @@ class SandboxedFile implements RunningFile {
 
   /** Throws an error about a stored field, at the last source line of this call that writes to that field. */
   #refuseField(name: string, text: string): never {
-    const writingLines = this.#compiled.linesWriting(name);
-    this.#refuse(text, writingLines.findLast((line) => this.#lines?.includes(line)) ?? null);
+    const writingLines = this.#compiledFile.linesWriting(name);
+    this.#refuse(text, writingLines.findLast((line) => this.#linesRun?.includes(line)) ?? null);
   }
 
-  #parse<T>(schema: v.GenericSchema<unknown, T>, text: string): T {
+  #parseOrRefuse<T>(schema: v.GenericSchema<unknown, T>, text: string): T {
     let value: unknown;
     try {
       value = JSON.parse(text);
@@ -225,7 +225,7 @@ class SandboxedFile implements RunningFile {
 
   #readStatus(text: string): void {
     if (text === '') return;
-    const status = this.#parse(statusSchema, text);
+    const status = this.#parseOrRefuse(statusSchema, text);
     const { me, others } = this.#setting;
     const { leader } = status;
     if (leader !== null && leader !== me && !others.includes(leader)) {
@@ -237,11 +237,11 @@ class SandboxedFile implements RunningFile {
   }
 
   readonly #receiveReport = (text: string): string | undefined => {
-    this.#characters += text.length;
-    const report = this.#parse(reportSchema, text);
+    this.#ioCharacterCount += text.length;
+    const report = this.#parseOrRefuse(reportSchema, text);
     if (report.type === 'disk') {
       const content = this.#openDisk(report);
-      this.#characters += content.length;
+      this.#ioCharacterCount += content.length;
       return content;
     }
     this.#applyReport(report, text.length);
@@ -278,13 +278,13 @@ class SandboxedFile implements RunningFile {
     }
   }
 
-  #send({ to, message: listed, stored }: Report<'send'>, characters: number): void {
+  #send({ to, message: listed, stored }: ReportOf<'send'>, characters: number): void {
     const { me, others } = this.#setting;
     // A replica that sends to itself could block the host's event loop for ever.
     if (to === me) this.#refuse('A replica cannot send to itself. Send only to the others.');
     if (!others.includes(to))
       this.#refuse(`There is no replica ${to}. The others are ${others.join(', ')}.`);
-    if (++this.#sends > fileLimits.sendsPerCallMax) {
+    if (++this.#sendCount > fileLimits.sendsPerCallMax) {
       this.#refuse(`This call sends more than ${fileLimits.sendsPerCallMax} messages.`);
     }
     if (characters > limits.messageBytesMax)
@@ -302,13 +302,13 @@ class SandboxedFile implements RunningFile {
     if (stored + listed.length > limits.entriesPerAppendMax) this.#refuse(tamperedText);
     const known = this.#state.log.slice(prevLogIndex, prevLogIndex + stored);
     const entries = firstBatchOf(known.concat(listed));
-    this.#sentCharacters += sizeOf(entries);
+    this.#sentCharacters += sizeOfEntries(entries);
     if (this.#sentCharacters > fileLimits.sentCharactersMax)
       this.#refuse('This call sends far too many entries.');
     return { ...append, entries };
   }
 
-  #setTimer({ name, min, max }: Report<'setTimer'>): void {
+  #setTimer({ name, min, max }: ReportOf<'setTimer'>): void {
     if (max < min) this.#refuse(`In setTimer(), max is ${max}, which is less than min, ${min}.`);
     if (this.#state.timers.add(name).size > fileLimits.timersMax) {
       this.#refuse(`More than ${fileLimits.timersMax} timers run at once.`);
@@ -316,7 +316,7 @@ class SandboxedFile implements RunningFile {
     this.#actions.push({ type: 'setTimer', name, min, max, line: this.#instance.line() });
   }
 
-  #commit({ index, command }: Report<'commit'>): void {
+  #commit({ index, command }: ReportOf<'commit'>): void {
     const next = this.#state.committed.length + 1;
     if (index >= 1 && index < next) {
       if (this.#state.committed[index - 1] === command) return;
@@ -335,11 +335,11 @@ class SandboxedFile implements RunningFile {
     this.#actions.push({ type: 'commit', index, command, line: this.#instance.line() });
   }
 
-  #print({ text }: Report<'print'>): void {
+  #print({ text }: ReportOf<'print'>): void {
     const { printsPerCallMax, printCharactersMax } = fileLimits;
-    if (++this.#prints > printsPerCallMax + 1) return;
+    if (++this.#printCount > printsPerCallMax + 1) return;
     const fullText =
-      this.#prints > printsPerCallMax ? '(further lines of this call are left out)' : text;
+      this.#printCount > printsPerCallMax ? '(further lines of this call are left out)' : text;
     const shortText =
       fullText.length > printCharactersMax
         ? `${fullText.slice(0, printCharactersMax - 1)}…`
@@ -347,7 +347,7 @@ class SandboxedFile implements RunningFile {
     this.#actions.push({ type: 'print', text: shortText, line: this.#instance.line() });
   }
 
-  #openDisk({ isObject }: Report<'disk'>): string {
+  #openDisk({ isObject }: ReportOf<'disk'>): string {
     if (this.#state.diskLine !== undefined)
       this.#refuse('Call disk() only once. One object holds all that survives a crash.');
     if (!isObject) this.#refuse('Give disk() an object, such as { term: 0, log: [] }.');
@@ -359,7 +359,7 @@ class SandboxedFile implements RunningFile {
     return JSON.stringify({ fields, log: this.#state.log });
   }
 
-  #storeField({ name, value }: Report<'field'>, characters: number): void {
+  #storeField({ name, value }: ReportOf<'field'>, characters: number): void {
     if (characters > fileLimits.fieldCharactersMax) {
       this.#refuseField(name, `On the disk, ${name} is too large. Only the list log may grow.`);
     }
@@ -369,11 +369,11 @@ class SandboxedFile implements RunningFile {
     this.#writes.push(fieldWrite(name, value));
   }
 
-  #storeLog({ kept, added }: Report<'log'>): void {
+  #storeLog({ kept, added }: ReportOf<'log'>): void {
     if (kept > this.#state.log.length) this.#refuse(tamperedText);
     const removed = this.#state.log.splice(kept);
     for (const entry of added) this.#state.log.push(entry);
-    this.#state.logCharacters += sizeOf(added) - sizeOf(removed);
+    this.#state.logCharacters += sizeOfEntries(added) - sizeOfEntries(removed);
     if (this.#state.logCharacters > fileLimits.logCharactersMax)
       this.#refuseField('log', 'The log has filled the disk.');
     for (const write of logWrites(kept, added)) this.#writes.push(write);

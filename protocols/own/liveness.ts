@@ -17,7 +17,7 @@ import { type OwnState, requestIn } from './state.ts';
 type MessageOf<T> = Extract<OwnMessage, { type: T }>;
 
 /** The index up to which an `Append` covers the log. */
-const endOf = ({ prevLogIndex, entries }: MessageOf<'Append'>): number =>
+const endIndexOf = ({ prevLogIndex, entries }: MessageOf<'Append'>): number =>
   prevLogIndex + entries.length;
 
 const sentMessages = <T extends OwnMessage['type']>({ actions }: FileStep, type: T) =>
@@ -28,7 +28,7 @@ const sentMessages = <T extends OwnMessage['type']>({ actions }: FileStep, type:
   );
 
 /** What a leader can know of one follower in its term. */
-interface Follower {
+interface FollowerProgress {
   /** The last `Append` sent to this follower. */
   lastAppend: MessageOf<'Append'> | null;
   isAnswered: boolean;
@@ -57,15 +57,15 @@ export class LivenessMonitor {
   /** The file's status before the current call. */
   #lastStatus: FileStatus = { role: 'follower', term: 0, leader: null };
   /** The index up to which the file has committed the commands of its log. */
-  #committed = 0;
+  #commitIndex = 0;
   /** The lowest index whose commit is due but has not happened. */
-  #commitDue = Infinity;
+  #dueCommitIndex = Infinity;
   /** The lowest index that this follower must acknowledge to fulfil the duty `confirms`. */
-  #ackDue = 0;
+  #dueAckIndex = 0;
   /** Each follower's progress, by replica number; empty unless this replica is the leader. */
-  readonly #followers = new Map<number, Follower>();
+  readonly #followers = new Map<number, FollowerProgress>();
   /** The peers whose latest response to this candidate, in its current term, granted the vote. */
-  readonly #supporters = new Set<number>();
+  readonly #votesGranted = new Set<number>();
   /** The last term in which this replica asked for votes. */
   #campaignTerm = -1;
   /** Whether this replica has campaigned since it last had a leader. If so, backoff may have raised its timeouts. */
@@ -73,11 +73,11 @@ export class LivenessMonitor {
   /** Whether this replica has campaigned, with no leader or granted vote since. Then stickiness (§6) cannot apply. */
   #isLeaderless = false;
   /** The current wait for an election timeout; `null` after a start or after leading, when no wait is required. */
-  #wait: ElectionWait | null = null;
+  #electionWait: ElectionWait | null = null;
   /** How long this replica waited before its last election. */
   #lastWaitTicks: Ticks = 0;
   /** The number of calls in which this replica has led or followed a leader since it last campaigned. */
-  #stableCalls = 0;
+  #stableCallCount = 0;
 
   constructor(state: Readonly<OwnState>, timing: Timing) {
     this.#state = state;
@@ -93,9 +93,9 @@ export class LivenessMonitor {
   /** Call it after each call into the file, once that call's writes are applied to the state. */
   observe(call: FileCall, step: FileStep): void {
     const timer = this.#duties.advance(call, step.actions);
-    if (timer && this.#wait && timer.setInCall >= this.#wait.startCall) {
-      this.#wait.min += timer.min;
-      this.#wait.max += timer.max;
+    if (timer && this.#electionWait && timer.setInCall >= this.#electionWait.startCall) {
+      this.#electionWait.min += timer.min;
+      this.#electionWait.max += timer.max;
     }
     const { role, term } = step.status;
     if (role !== this.#lastStatus.role || term !== this.#lastStatus.term)
@@ -105,7 +105,7 @@ export class LivenessMonitor {
     if (call.type === 'message') this.#onMessage(call.from, call.message, step);
     this.#checkCampaign(step);
     this.#checkAnswers(step);
-    if (role === 'leader') this.#checkLeading(step);
+    if (role === 'leader') this.#checkLeaderDuties(step);
     this.#checkCommits(step);
     this.#lastStatus = step.status;
   }
@@ -124,14 +124,14 @@ export class LivenessMonitor {
     const { voters, self } = this.#state;
     duties.closeAll('heartbeats', 'stores', 'describes', 'sends', 'repairs', 'commits', 'tells');
     this.#followers.clear();
-    this.#supporters.clear();
-    if (this.#lastStatus.role === 'leader') this.#commitDue = Infinity;
+    this.#votesGranted.clear();
+    if (this.#lastStatus.role === 'leader') this.#dueCommitIndex = Infinity;
     if (role === 'follower') this.#restartWait();
     if (role !== 'leader') return;
     duties.closeAll('answers', 'confirms', 'applies', 'leads', 'votes', 'stands', 'standsAgain');
-    this.#commitDue = Infinity;
+    this.#dueCommitIndex = Infinity;
     this.#hasCampaigned = this.#isLeaderless = false;
-    this.#wait = null;
+    this.#electionWait = null;
     for (const [index, id] of voters.entries()) {
       if (id === self) continue;
       const progress = { highestAck: 0, latestAck: 0, expected: null };
@@ -173,16 +173,16 @@ export class LivenessMonitor {
     }
     const term = requests[0]?.message.term ?? -1;
     if (term <= this.#campaignTerm) return;
-    if (this.#wait) this.#checkWait(this.#wait);
+    if (this.#electionWait) this.#checkElectionWait(this.#electionWait);
     this.#campaignTerm = term;
     this.#hasCampaigned = this.#isLeaderless = true;
-    this.#wait = { startCall: this.#duties.call, min: 0, max: 0, isSplit: false };
-    this.#stableCalls = 0;
+    this.#electionWait = { startCall: this.#duties.call, min: 0, max: 0, isSplit: false };
+    this.#stableCallCount = 0;
     if (step.status.role !== 'leader') this.#restartWait();
   }
 
   /** Checks that the election timeout is long enough, and differs from the previous one after a split vote. */
-  #checkWait({ min, max, isSplit }: ElectionWait): void {
+  #checkElectionWait({ min, max, isSplit }: ElectionWait): void {
     if (2 * max < this.#timing.electionTicksMin) this.#duties.open('waits');
     else this.#duties.close('waits');
     if (isSplit && min === max && max === this.#lastWaitTicks) this.#duties.open('varies');
@@ -194,7 +194,8 @@ export class LivenessMonitor {
   #countStableCall(): void {
     const { heartbeatTicks, electionTicksMax } = this.#timing;
     this.#duties.close('varies');
-    if (++this.#stableCalls * heartbeatTicks >= 2 * electionTicksMax) this.#duties.close('waits');
+    if (++this.#stableCallCount * heartbeatTicks >= 2 * electionTicksMax)
+      this.#duties.close('waits');
   }
 
   /** In a new term, the replica must vote for a candidate whose log is up to date (§5.2, §5.4.1). */
@@ -203,15 +204,15 @@ export class LivenessMonitor {
     const comparison = lastLogTerm - (this.#termAt(last) ?? 0) || lastLogIndex - last;
     if (this.#isLeaderless && term > this.#lastStatus.term && comparison >= 0)
       this.#duties.open('votes');
-    if (this.#wait && term === this.#campaignTerm) this.#wait.isSplit = true;
+    if (this.#electionWait && term === this.#campaignTerm) this.#electionWait.isSplit = true;
   }
 
   /** A candidate with the votes of a majority must lead (§5.2). */
   #onVote(from: number, { term, granted }: MessageOf<'Vote'>, status: FileStatus): void {
     if (status.role !== 'candidate' || term !== status.term) return;
-    if (granted) this.#supporters.add(from);
-    else this.#supporters.delete(from);
-    const votes = 1 + this.#supporters.size;
+    if (granted) this.#votesGranted.add(from);
+    else this.#votesGranted.delete(from);
+    const votes = 1 + this.#votesGranted.size;
     if (votes >= majority(this.#state.voters.length)) this.#duties.open('leads');
   }
 
@@ -226,17 +227,17 @@ export class LivenessMonitor {
     if (step.status.role !== 'leader') this.#restartWait();
     if (isRival) return;
     this.#duties.open('answers');
-    const end = endOf(append);
+    const end = endIndexOf(append);
     const logMatches = this.#termAt(append.prevLogIndex) === append.prevLogTerm;
     if (logMatches && append.entries.length > 0) {
-      this.#ackDue = append.prevLogIndex + 1;
+      this.#dueAckIndex = append.prevLogIndex + 1;
       this.#duties.open('confirms');
     }
     const answer = sentMessages(step, 'Appended')[0]?.message;
     if (answer?.term !== append.term) return;
     this.#duties.closeAll('leads', 'votes');
     this.#isLeaderless = false;
-    this.#wait = { startCall: this.#duties.call, min: 0, max: 0, isSplit: false };
+    this.#electionWait = { startCall: this.#duties.call, min: 0, max: 0, isSplit: false };
     this.#countStableCall();
     const index = Math.min(append.leaderCommit, end, answer.matchIndex);
     if (logMatches && answer.success) this.#expectCommit('applies', index, append.term);
@@ -247,7 +248,7 @@ export class LivenessMonitor {
       this.#duties.close('answers');
       const { success, matchIndex: index } = message;
       const isHeld = index <= Math.max(this.#lastIndex, this.#state.committed.length);
-      if (success && isHeld && index >= this.#ackDue) this.#duties.close('confirms');
+      if (success && isHeld && index >= this.#dueAckIndex) this.#duties.close('confirms');
     }
     if (!sentMessages(step, 'Vote').some(({ message }) => message.granted)) return;
     this.#duties.close('votes');
@@ -260,7 +261,7 @@ export class LivenessMonitor {
   /** A leader must append a command (§5.3), unless its log has it already or entries of its term are uncommitted. */
   #onRequest(command: string, { status, logChanges }: FileStep): void {
     const last = this.#lastIndex;
-    const isBusy = this.#committed < last && this.#termAt(last) === status.term;
+    const isBusy = this.#commitIndex < last && this.#termAt(last) === status.term;
     if (status.role !== 'leader' || (isBusy && logChanges.length === 0)) return;
     if (entryIn(this.#state.records, last)?.command === command) return;
     if (!logIn(this.#state.records).some((entry) => entry.command === command)) {
@@ -272,8 +273,8 @@ export class LivenessMonitor {
   #onAppended(from: number, answer: MessageOf<'Appended'>): void {
     const follower = this.#followers.get(from);
     if (!follower) return;
-    const expected = this.#expectedAfter(follower, answer);
-    if (expected?.duty !== follower.expected?.duty) this.#setExpected(from, follower, expected);
+    const expected = this.#nextDutyAfter(follower, answer);
+    if (expected?.duty !== follower.expected?.duty) this.#setNextDuty(from, follower, expected);
     // Only the first response to each Append counts, so a flood of responses cannot make the duty overdue.
     if (expected && !follower.isAnswered) this.#duties.open(expected.duty, from);
     follower.isAnswered = true;
@@ -288,25 +289,29 @@ export class LivenessMonitor {
   }
 
   /** What the leader must send after this response; nothing if the response does not match the last `Append`. */
-  #expectedAfter(
-    { lastAppend, highestAck }: Follower,
+  #nextDutyAfter(
+    { lastAppend, highestAck }: FollowerProgress,
     { success, matchIndex }: MessageOf<'Appended'>,
-  ): Follower['expected'] {
+  ): FollowerProgress['expected'] {
     if (!lastAppend) return null;
     if (success) {
-      const lacksMore = matchIndex === endOf(lastAppend) && matchIndex < this.#lastIndex;
+      const lacksMore = matchIndex === endIndexOf(lastAppend) && matchIndex < this.#lastIndex;
       return lacksMore ? { duty: 'sends', index: matchIndex } : null;
     }
     const index = lastAppend.prevLogIndex;
     return Math.max(matchIndex, highestAck) < index ? { duty: 'repairs', index } : null;
   }
 
-  #setExpected(number: number, follower: Follower, expected: Follower['expected']): void {
+  #setNextDuty(
+    number: number,
+    follower: FollowerProgress,
+    expected: FollowerProgress['expected'],
+  ): void {
     if (follower.expected) this.#duties.close(follower.expected.duty, number);
     follower.expected = expected;
   }
 
-  #checkLeading(step: FileStep): void {
+  #checkLeaderDuties(step: FileStep): void {
     const added = step.logChanges.flatMap((change) => change.added);
     if (added.some(({ command }) => requestIn(command))) this.#duties.close('stores');
     const appends = sentMessages(step, 'Append');
@@ -316,21 +321,21 @@ export class LivenessMonitor {
 
   #checkAppend(to: number, append: MessageOf<'Append'>): void {
     const duties = this.#duties;
-    const follower = this.#followers.get(to) as Follower;
+    const follower = this.#followers.get(to) as FollowerProgress;
     const { expected, latestAck } = follower;
     const { prevLogIndex, leaderCommit } = append;
-    const end = endOf(append);
+    const end = endIndexOf(append);
     duties.close('heartbeats', to);
     duties.open('heartbeats', to);
     if (
       expected &&
       (expected.duty === 'sends' ? end > expected.index : prevLogIndex < expected.index)
     ) {
-      this.#setExpected(to, follower, null);
+      this.#setNextDuty(to, follower, null);
     }
     follower.lastAppend = append;
     follower.isAnswered = false;
-    if (leaderCommit < Math.min(this.#committed, end, latestAck)) duties.open('tells', to);
+    if (leaderCommit < Math.min(this.#commitIndex, end, latestAck)) duties.open('tells', to);
     else duties.close('tells', to);
     // A Byzantine follower's refusal can make a correct leader send a `prevLogIndex` beyond its log.
     if (prevLogIndex > this.#lastIndex) return;
@@ -350,18 +355,19 @@ export class LivenessMonitor {
 
   /** Expects a commit of `index`, unless its entry is of an earlier term, which need not be committed yet. */
   #expectCommit(duty: 'commits' | 'applies', index: number, term: number): void {
-    if (index <= this.#committed || this.#termAt(index) !== term) return;
-    this.#commitDue = Math.min(this.#commitDue, index);
+    if (index <= this.#commitIndex || this.#termAt(index) !== term) return;
+    this.#dueCommitIndex = Math.min(this.#dueCommitIndex, index);
     this.#duties.open(duty);
   }
 
   #checkCommits({ actions }: FileStep): void {
     for (const action of actions) {
-      if (action.type !== 'commit' || action.index !== this.#committed + 1) continue;
-      if (action.command === entryIn(this.#state.records, action.index)?.command) this.#committed++;
+      if (action.type !== 'commit' || action.index !== this.#commitIndex + 1) continue;
+      if (action.command === entryIn(this.#state.records, action.index)?.command)
+        this.#commitIndex++;
     }
-    if (this.#committed < this.#commitDue) return;
-    this.#commitDue = Infinity;
+    if (this.#commitIndex < this.#dueCommitIndex) return;
+    this.#dueCommitIndex = Infinity;
     this.#duties.closeAll('commits', 'applies');
   }
 }

@@ -5,7 +5,7 @@
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';
 import type { FileAction, FileCall } from './calls.ts';
-import { type Duty, duties } from './room-outline.ts';
+import { type Duty, livenessDuties } from './room-outline.ts';
 
 export interface FileTimer {
   readonly min: Ticks;
@@ -24,9 +24,12 @@ interface OpenDuty {
 }
 
 /** A duty is overdue once the file has missed it `occasions` times, and cannot fulfil it within `patience` ms. */
-type Limit = readonly [occasions: number, patience: Ticks];
+type OverdueLimit = readonly [occasions: number, patience: Ticks];
 
-const limitsFor = ({ electionTicksMin, electionTicksMax }: Timing): Record<Duty, Limit> => ({
+const overdueLimitsFor = ({
+  electionTicksMin,
+  electionTicksMax,
+}: Timing): Record<Duty, OverdueLimit> => ({
   waits: [3, 0],
   heartbeats: [1, electionTicksMin],
   stores: [1, electionTicksMin],
@@ -51,23 +54,23 @@ const limitsFor = ({ electionTicksMin, electionTicksMax }: Timing): Record<Duty,
 export class OpenDuties {
   /** The number of the current call, from 1. */
   call = 0;
-  readonly #limits: Readonly<Record<Duty, Limit>>;
-  readonly #timers = new Map<string, FileTimer>();
+  readonly #overdueLimits: Readonly<Record<Duty, OverdueLimit>>;
+  readonly #runningTimers = new Map<string, FileTimer>();
   /** The unfulfilled duties, keyed by duty and peer. */
-  readonly #open = new Map<string, OpenDuty>();
+  readonly #openDuties = new Map<string, OpenDuty>();
 
   constructor(timing: Timing) {
-    this.#limits = limitsFor(timing);
+    this.#overdueLimits = overdueLimitsFor(timing);
   }
 
-  /** The most important overdue duty, by the order of `duties`; `null` if none is overdue. */
+  /** The most important overdue duty, by the order of `livenessDuties`; `null` if none is overdue. */
   get overdue(): Duty | null {
-    const nextTimer = Math.min(...[...this.#timers.values()].map(({ min }) => min));
-    const overdue = [...this.#open.values()].filter(({ duty, misses, ticksByTimer }) => {
-      const [missesMin, graceTicks] = this.#limits[duty];
+    const nextTimer = Math.min(...[...this.#runningTimers.values()].map(({ min }) => min));
+    const overdue = [...this.#openDuties.values()].filter(({ duty, misses, ticksByTimer }) => {
+      const [missesMin, graceTicks] = this.#overdueLimits[duty];
       return misses >= missesMin && Math.max(0, ...ticksByTimer.values()) + nextTimer >= graceTicks;
     });
-    return duties.find((duty) => overdue.some((open) => open.duty === duty)) ?? null;
+    return livenessDuties.find((duty) => overdue.some((open) => open.duty === duty)) ?? null;
   }
 
   /** Tracks the file's timers, and must run first for each call. Returns the timer that caused the call, or `null`. */
@@ -75,9 +78,13 @@ export class OpenDuties {
     this.call++;
     const ended = call.type === 'timer' ? this.#endTimer(call.name) : null;
     for (const action of actions) {
-      if (action.type === 'cancelTimer') this.#timers.delete(action.name);
+      if (action.type === 'cancelTimer') this.#runningTimers.delete(action.name);
       if (action.type === 'setTimer') {
-        this.#timers.set(action.name, { min: action.min, max: action.max, setInCall: this.call });
+        this.#runningTimers.set(action.name, {
+          min: action.min,
+          max: action.max,
+          setInCall: this.call,
+        });
       }
     }
     return ended;
@@ -86,30 +93,31 @@ export class OpenDuties {
   /** Records that `duty` is due. It counts as missed until {@link close}. `peer` is 0 if it concerns none. */
   open(duty: Duty, peer = 0): void {
     const key = `${duty} ${peer}`;
-    const open = this.#open.get(key) ?? {
+    const open = this.#openDuties.get(key) ?? {
       duty,
       openedIn: this.call,
       misses: 0,
       ticksByTimer: new Map(),
     };
     open.misses++;
-    this.#open.set(key, open);
+    this.#openDuties.set(key, open);
   }
 
   close(duty: Duty, peer = 0): void {
-    this.#open.delete(`${duty} ${peer}`);
+    this.#openDuties.delete(`${duty} ${peer}`);
   }
 
   /** Closes these duties for all peers. */
   closeAll(...closed: readonly Duty[]): void {
-    for (const [key, { duty }] of this.#open) if (closed.includes(duty)) this.#open.delete(key);
+    for (const [key, { duty }] of this.#openDuties)
+      if (closed.includes(duty)) this.#openDuties.delete(key);
   }
 
   #endTimer(name: string): FileTimer | null {
-    const timer = this.#timers.get(name);
+    const timer = this.#runningTimers.get(name);
     if (!timer) return null;
-    this.#timers.delete(name);
-    for (const { openedIn, ticksByTimer } of this.#open.values()) {
+    this.#runningTimers.delete(name);
+    for (const { openedIn, ticksByTimer } of this.#openDuties.values()) {
       if (openedIn <= timer.setInCall)
         ticksByTimer.set(name, (ticksByTimer.get(name) ?? 0) + timer.min);
     }

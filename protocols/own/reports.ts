@@ -4,15 +4,20 @@ import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import { ownCommandSchema, ownEntrySchema, ownMessageSchema } from './messages.ts';
 
-const name = v.pipe(v.string(), v.regex(/^[\w$][\w$ .:/-]{0,31}$/));
+const nameSchema = v.pipe(v.string(), v.regex(/^[\w$][\w$ .:/-]{0,31}$/));
 /** A timer's delay. It must be positive, since timers of 0 ms could block the host's event loop for ever. */
-const delayMs = v.pipe(v.number(), v.gtValue(0), v.maxValue(3_600_000), v.transform(Math.ceil));
-const depthMax = 16;
+const delayMsSchema = v.pipe(
+  v.number(),
+  v.gtValue(0),
+  v.maxValue(3_600_000),
+  v.transform(Math.ceil),
+);
+const nestingDepthMax = 16;
 
 const isShallow = (value: unknown, depth = 0): boolean =>
   typeof value !== 'object' ||
   value === null ||
-  (depth < depthMax && Object.values(value).every((part) => isShallow(part, depth + 1)));
+  (depth < nestingDepthMax && Object.values(value).every((part) => isShallow(part, depth + 1)));
 
 export const reportSchema = v.variant('type', [
   v.object({
@@ -22,20 +27,25 @@ export const reportSchema = v.variant('type', [
     /** How many leading entries of an Append were omitted, because the host has them in its copy of the log. */
     stored: integerSchema,
   }),
-  v.object({ type: v.literal('setTimer'), name, min: delayMs, max: delayMs }),
-  v.object({ type: v.literal('cancelTimer'), name }),
+  v.object({
+    type: v.literal('setTimer'),
+    name: nameSchema,
+    min: delayMsSchema,
+    max: delayMsSchema,
+  }),
+  v.object({ type: v.literal('cancelTimer'), name: nameSchema }),
   v.object({ type: v.literal('commit'), index: integerSchema, command: ownCommandSchema }),
   v.object({ type: v.literal('print'), text: v.string() }),
   v.object({ type: v.literal('log'), kept: integerSchema, added: v.array(ownEntrySchema) }),
   v.object({
     type: v.literal('field'),
-    name,
+    name: nameSchema,
     value: v.optional(v.custom<Json>((x) => isShallow(x))),
   }),
   v.object({ type: v.literal('disk'), isObject: v.boolean() }),
   v.object({ type: v.literal('unstorable'), name: v.string(), kind: v.string() }),
   v.object({ type: v.literal('no log') }),
-  v.object({ type: v.literal('missing'), name }),
+  v.object({ type: v.literal('missing'), name: nameSchema }),
 ]);
 export type RuntimeReport = v.InferOutput<typeof reportSchema>;
 
@@ -48,10 +58,10 @@ export const statusSchema = v.object({
 export const tamperedText =
   'The file has changed built-in objects, so that its calls cannot be read.';
 
-const wholeNumber = 'a whole number from 0';
-const time = 'a time above 0 ms, and of at most an hour';
-const entry = 'an entry, { term, command }';
-const expectations: Readonly<Record<string, string>> = {
+const wholeNumberText = 'a whole number from 0';
+const validTimeText = 'a time above 0 ms, and of at most an hour';
+const entryText = 'an entry, { term, command }';
+const expectedTextByField: Readonly<Record<string, string>> = {
   to: 'the number of another replica',
   message: 'an object with a type',
   type: "'RequestVote', 'Vote', 'Append' or 'Appended'",
@@ -60,9 +70,9 @@ const expectations: Readonly<Record<string, string>> = {
   entries: 'a list of at most 1,024 entries',
   command: "a client's command, or null",
   name: 'a string of at most 32 letters, digits, spaces and dashes',
-  min: time,
-  max: time,
-  value: `at most ${depthMax} levels deep`,
+  min: validTimeText,
+  max: validTimeText,
+  value: `at most ${nestingDepthMax} levels deep`,
   role: "'follower', 'candidate' or 'leader'",
   leader: 'the number of a replica, or null',
 };
@@ -94,7 +104,7 @@ export function describeIssue(report: unknown, issue: v.BaseIssue<unknown>): str
   if (last === undefined || (keys.length === 1 && last === 'type')) return tamperedText;
   const pathText = describePath(report, keys);
   const found = describeValue(issue.path?.at(-1)?.value, typeof last === 'number');
-  if (typeof last === 'number') return `Expected ${entry}, as ${pathText}, but it is ${found}.`;
+  if (typeof last === 'number') return `Expected ${entryText}, as ${pathText}, but it is ${found}.`;
   const field = String(last).slice(0, 40);
   if (issue.expected === 'never') {
     const hint = /^(from|sender|\w+Id)$/.test(field)
@@ -103,5 +113,5 @@ export function describeIssue(report: unknown, issue: v.BaseIssue<unknown>): str
     return `There is no field ${field} in ${pathText}, and you cannot add one.${hint}`;
   }
   const hint = field === 'entries' && issue.type === 'max_length' ? ' Send the rest later.' : '';
-  return `In ${pathText}, ${field} must be ${expectations[field] ?? wholeNumber}, but it is ${found}.${hint}`;
+  return `In ${pathText}, ${field} must be ${expectedTextByField[field] ?? wholeNumberText}, but it is ${found}.${hint}`;
 }

@@ -33,7 +33,7 @@ const breachSchema = v.strictObject({
 export type Breach = v.InferOutput<typeof breachSchema>;
 
 /** What a file must do for progress, the most important first. `liveness.ts` explains them. */
-export const duties = [
+export const livenessDuties = [
   'waits',
   'heartbeats',
   'stores',
@@ -51,23 +51,23 @@ export const duties = [
   'stands',
   'standsAgain',
 ] as const;
-export type Duty = (typeof duties)[number];
+export type Duty = (typeof livenessDuties)[number];
 
 const findingsSchema = v.strictObject({
   /** The first safety violation of this incarnation. */
   breach: v.nullable(breachSchema),
   /** The most important liveness duty that is overdue now. */
-  missedDuty: v.nullable(v.picklist(duties)),
+  missedDuty: v.nullable(v.picklist(livenessDuties)),
 });
-type Findings = v.InferOutput<typeof findingsSchema>;
+type AuditFindings = v.InferOutput<typeof findingsSchema>;
 
-export interface AuditedState extends OwnState, Findings {}
+export interface AuditedState extends OwnState, AuditFindings {}
 
 /** The safety and liveness findings in a summary, which must be of the protocol `own`. */
-export const findingsIn = (summary: ReplicaSummary | null): Findings =>
-  (summary?.detail as Findings | undefined) ?? { breach: null, missedDuty: null };
+export const findingsIn = (summary: ReplicaSummary | null): AuditFindings =>
+  (summary?.detail as AuditFindings | undefined) ?? { breach: null, missedDuty: null };
 
-export const ownInRoom: ProtocolOutline<OwnMessage, AuditedState, OwnNote> = {
+export const ownRoomOutline: ProtocolOutline<OwnMessage, AuditedState, OwnNote> = {
   ...ownOutline,
   detail: findingsSchema,
   summarize(state) {

@@ -7,11 +7,11 @@ import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { Effect, Event, Replica } from '#protocols/shared/contract/replica.ts';
 import { FileError, type FileFailure, type Sandbox } from '#protocols/shared/contract/sandbox.ts';
 import { OwnReplica } from './adapter.ts';
-import { Audit } from './audit.ts';
+import { SafetyAudit } from './audit.ts';
 import type { FileCall, FileStep } from './calls.ts';
 import { LivenessMonitor } from './liveness.ts';
 import { compileRaft } from './file.ts';
-import { FileChange } from './file-change.ts';
+import { FileChangeTracker } from './file-change.ts';
 import type { OwnMessage } from './messages.ts';
 import type { OwnNote } from './protocol.ts';
 import { logLengthIn } from './records.ts';
@@ -47,12 +47,12 @@ function isImpossibleAck(event: Event<OwnMessage>, state: AuditedState): boolean
 export class RoomReplica implements Replica<OwnMessage, AuditedState, OwnNote> {
   readonly state: AuditedState;
   readonly #replica: OwnReplica;
-  readonly #audit: Audit;
-  readonly #duties: LivenessMonitor;
-  readonly #fileChange: FileChange;
+  readonly #audit: SafetyAudit;
+  readonly #liveness: LivenessMonitor;
+  readonly #fileChange: FileChangeTracker;
   readonly #watcher: FileWatcher;
   /** The file's calls in the current step; none if it has failed. */
-  #calls: (readonly [FileCall, FileStep])[] = [];
+  #fileCalls: (readonly [FileCall, FileStep])[] = [];
 
   constructor(
     context: ReplicaContext,
@@ -63,30 +63,30 @@ export class RoomReplica implements Replica<OwnMessage, AuditedState, OwnNote> {
       // Compile inside a step, so that a syntax error is reported like any other failure of the file.
       open: (setting) => compileRaft(sandbox, source)(setting),
       onStep: (call, step) => {
-        this.#calls.push([call, step]);
+        this.#fileCalls.push([call, step]);
         for (const action of step.actions) {
           if (action.type === 'print') watcher.printed?.(action.text);
         }
       },
     });
     this.state = Object.assign(this.#replica.state, { breach: null, missedDuty: null });
-    this.#audit = new Audit(this.state);
-    this.#duties = new LivenessMonitor(this.state, context.timing);
-    this.#fileChange = new FileChange(source);
+    this.#audit = new SafetyAudit(this.state);
+    this.#liveness = new LivenessMonitor(this.state, context.timing);
+    this.#fileChange = new FileChangeTracker(source);
     this.#watcher = watcher;
   }
 
   step(event: Event<OwnMessage>): Effects {
     if (isImpossibleAppend(event) || isImpossibleAck(event, this.state)) return [];
-    this.#calls = [];
+    this.#fileCalls = [];
     this.#audit.before(event);
     const effects = this.#effectsOf(event);
     const breach = this.#audit.after(effects);
     this.state.breach ??= breach;
     const writes = [...this.#audit.writesBefore(effects)];
-    if (this.#calls.length > 0) {
-      for (const [call, step] of this.#calls) this.#duties.observe(call, step);
-      this.state.missedDuty = this.#duties.missed;
+    if (this.#fileCalls.length > 0) {
+      for (const [call, step] of this.#fileCalls) this.#liveness.observe(call, step);
+      this.state.missedDuty = this.#liveness.missed;
       writes.push(...this.#fileChange.writesBefore(effects, this.state.term));
     }
     return writes.length > 0 ? [{ type: 'persist', writes }, ...effects] : effects;
@@ -109,7 +109,7 @@ export class RoomReplica implements Replica<OwnMessage, AuditedState, OwnNote> {
       return [...effects.filter(({ type }) => type !== 'send'), ...this.#injectTerm(firstTerm)];
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
-      this.#calls = [];
+      this.#fileCalls = [];
       this.#watcher.failed?.(error.failure);
       return [];
     }

@@ -3,8 +3,8 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import type { FileRuntime } from '#protocols/shared/contract/sandbox.ts';
 
 /** A log of up to this many entries is scanned completely for changes after each call. */
-const shortLogMax = 200;
-const entriesPerTurn = 16;
+const fullScanEntriesMax = 200;
+const entriesPerScan = 16;
 
 /**
  * The runtime's source. It reports each API call to the host at once, so that an invalid one fails at its own line.
@@ -15,7 +15,7 @@ const entriesPerTurn = 16;
  * compares only where Raft writes: the end, and the range of a received Append. It scans the rest a little per call,
  * so a change there, which no correct Raft makes, reaches the disk some calls later.
  */
-const source = `({ load, host, show }) => {
+const runtimeSource = `({ load, host, show }) => {
   const { parse, stringify } = JSON;
   const tell = (action) => host(stringify(action));
   let handlers;
@@ -91,10 +91,10 @@ const source = `({ load, host, show }) => {
     const hasPart = (index, count) =>
       index >= terms.length ||
       countStored(log, index + skipped, index, count) === Math.min(count, terms.length - index);
-    turn = (turn + ${entriesPerTurn}) % terms.length;
+    turn = (turn + ${entriesPerScan}) % terms.length;
     return (
       hasPart(terms.length - 2, 2) &&
-      hasPart(turn, ${entriesPerTurn}) &&
+      hasPart(turn, ${entriesPerScan}) &&
       (!arrived || hasPart(arrived.index, arrived.count))
     );
   }
@@ -104,7 +104,7 @@ const source = `({ load, host, show }) => {
     const skipped = log.length > 0 && (log[0] === null || log[0]?.term === 0) ? 1 : 0;
     if (skipped || fields.get('log')?.[0] !== '[]') reportField('log', log.slice(0, skipped));
     const length = log.length - skipped;
-    const isKept = terms.length > ${shortLogMax} && seemsKept(log, skipped);
+    const isKept = terms.length > ${fullScanEntriesMax} && seemsKept(log, skipped);
     const kept = isKept ? terms.length : countStored(log, skipped, 0);
     if (kept === length && kept === terms.length) return;
     const added = log.slice(kept + skipped);
@@ -186,5 +186,5 @@ export const raftRuntime: FileRuntime = {
     'console',
   ],
   functions: ['onTimer', 'onMessage', 'onRequest', 'status'],
-  source,
+  source: runtimeSource,
 };

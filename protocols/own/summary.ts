@@ -12,10 +12,10 @@ import { entryIn, fieldIn, logLengthIn } from './records.ts';
 import { type OwnState, requestIn } from './state.ts';
 
 /** Caches summaries: the simulator asks often, and parsing a command is slow. An entry never changes its index. */
-const summaries = new WeakMap<OwnEntry, EntrySummary>();
+const summaryCache = new WeakMap<OwnEntry, EntrySummary>();
 
 function summarizeEntry(entry: OwnEntry, index: number): EntrySummary {
-  const cached = summaries.get(entry);
+  const cached = summaryCache.get(entry);
   if (cached) return cached;
   const request = requestIn(entry.command);
   const requests = request ? [request] : [];
@@ -26,7 +26,7 @@ function summarizeEntry(entry: OwnEntry, index: number): EntrySummary {
     batch: summarizeBatch(requests),
     ...writerOf(requests),
   };
-  summaries.set(entry, summary);
+  summaryCache.set(entry, summary);
   return summary;
 }
 

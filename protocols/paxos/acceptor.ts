@@ -7,28 +7,28 @@
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { onHigherBallot } from './back-off.ts';
-import { exchangeDecisions, mayReport } from './catching-up.ts';
+import { syncDecisionsWith, mayReportVotes } from './catching-up.ts';
 import { persist, promiseWrite, voteWrite } from './durable.ts';
 import { acceptedFor, noop, voteFor, type Message, type Vote } from './messages.ts';
-import { note, ownerOf, promisedIn, recordAction, send, type Paxos } from './state.ts';
+import { note, ballotOwner, promisedIn, recordBallotAction, send, type Paxos } from './state.ts';
 
 /** §2.2, phase 1b: promises to accept no lower ballot, and reports its last vote, if it has one (SP1). */
 export function onPrepare(paxos: Paxos, from: ReplicaId, prepare: Message<'Prepare'>): void {
   const { state, rules } = paxos;
   const { ballot, slot } = prepare;
-  if (ownerOf(state, ballot) !== from) return;
-  exchangeDecisions(paxos, from, slot);
+  if (ballotOwner(state, ballot) !== from) return;
+  syncDecisionsWith(paxos, from, slot);
   if (!rules.isInWindow(state.decidedUpTo, slot)) return;
   const promised = promisedIn(paxos, slot);
-  if (!rules.mayPromise(promised, ballot)) return refuse(paxos, from, prepare);
+  if (!rules.mayPromise(promised, ballot)) return refuseBallot(paxos, from, prepare);
 
   if (ballot > promised) {
-    promise(paxos, slot, ballot);
+    promiseBallot(paxos, slot, ballot);
     onHigherBallot(paxos, slot, ballot);
   }
-  const last = state.accepted.get(slot);
-  const votes = last ? [rules.voteToReport(last, promised)] : [];
-  if (!mayReport(paxos, from, votes)) return;
+  const lastVote = state.accepted.get(slot);
+  const votes = lastVote ? [rules.voteToReport(lastVote, promised)] : [];
+  if (!mayReportVotes(paxos, from, votes)) return;
   const { decidedUpTo } = state;
   send(paxos, [from], { type: 'Promise', ballot, slot, decidedUpTo, count: votes.length, votes });
 }
@@ -38,20 +38,20 @@ export function onAccept(paxos: Paxos, from: ReplicaId, request: Message<'Accept
   const { state, rules } = paxos;
   const { ballot, slot, values } = request;
   const [value] = values;
-  if (ownerOf(state, ballot) !== from) return;
+  if (ballotOwner(state, ballot) !== from) return;
   if (!value || values.length > 1) return;
-  exchangeDecisions(paxos, from, slot);
+  syncDecisionsWith(paxos, from, slot);
   if (!rules.isInWindow(state.decidedUpTo, slot)) return;
   const promised = promisedIn(paxos, slot);
-  if (!rules.mayAccept(promised, ballot)) return refuse(paxos, from, request);
+  if (!rules.mayAccept(promised, ballot)) return refuseBallot(paxos, from, request);
 
   // The acceptor may have missed the Prepare. Without this promise, a lower ballot could replace the vote.
   if (ballot > promised) {
-    promise(paxos, slot, ballot);
+    promiseBallot(paxos, slot, ballot);
     onHigherBallot(paxos, slot, ballot);
   }
   const vote = voteFor(slot, ballot, value);
-  if (!hasCast(paxos, vote)) {
+  if (!hasCastVote(paxos, vote)) {
     note(paxos, { note: 'accepted', slot, ballot });
     accept(paxos, [vote]);
   }
@@ -59,12 +59,12 @@ export function onAccept(paxos: Paxos, from: ReplicaId, request: Message<'Accept
 }
 
 /** Raises the promise for `slot` to `ballot`, which must be higher, and writes it to the disk. */
-export function promise(paxos: Paxos, slot: number, ballot: number): void {
+export function promiseBallot(paxos: Paxos, slot: number, ballot: number): void {
   const { state, rules } = paxos;
   const key = rules.promiseKey(state.setting, slot);
   state.promises.set(key, ballot);
   persist(paxos, [promiseWrite(key, ballot)]);
-  recordAction(paxos, 'promise', voteFor(slot, ballot, noop));
+  recordBallotAction(paxos, 'promise', voteFor(slot, ballot, noop));
 }
 
 /** Accepts `votes`: each replaces the last vote in its slot. All are persisted in one write. */
@@ -72,19 +72,19 @@ export function accept(paxos: Paxos, votes: readonly Vote[]): void {
   if (votes.length === 0) return;
   for (const vote of votes) {
     paxos.state.accepted.set(vote.slot, vote);
-    recordAction(paxos, 'accept', vote);
+    recordBallotAction(paxos, 'accept', vote);
   }
   persist(paxos, votes.map(voteWrite));
 }
 
 /** Whether this acceptor has already cast `vote`. A repeated request is answered without a second write (K10). */
-export function hasCast({ state, rules }: Paxos, vote: Vote): boolean {
-  const last = state.accepted.get(vote.slot);
-  return last !== undefined && rules.compareVotes(vote, last) === 0;
+export function hasCastVote({ state, rules }: Paxos, vote: Vote): boolean {
+  const lastVote = state.accepted.get(vote.slot);
+  return lastVote !== undefined && rules.compareVotes(vote, lastVote) === 0;
 }
 
 /** The end of §2.2: an acceptor could ignore a low ballot, but a refusal lets the proposer give up sooner. */
-export function refuse(
+export function refuseBallot(
   paxos: Paxos,
   from: ReplicaId,
   request: Message<'Prepare' | 'Accept'>,

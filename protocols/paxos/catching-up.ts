@@ -1,16 +1,12 @@
 /** A lagging replica fetches missing decisions: as votes, or as a snapshot if its peer has compacted them. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { takeAllowance, retryPeriodOf } from '#protocols/shared/kit/answers.ts';
+import { takeReplyQuota, retryPeriodOf } from '#protocols/shared/kit/answers.ts';
 import { listBytesMax } from '#protocols/shared/kit/requests/batches.ts';
-import {
-  baseDuringTransfers,
-  mayServeEntries,
-  serveChunk,
-} from '#protocols/shared/log/transfers.ts';
+import { compactionLimit, mayServeEntries, serveChunk } from '#protocols/shared/log/transfers.ts';
 import { latestConfiguration } from '#protocols/shared/log/log.ts';
 import { appendChunk } from '#protocols/shared/log/chunks.ts';
-import { restore as restoreService } from '#protocols/shared/log/execution.ts';
+import { applySnapshot as restoreService } from '#protocols/shared/log/execution.ts';
 import { sizeOf } from '#protocols/shared/kit/answer-sizes.ts';
 import { initialWindow, resizeWindow, sizeToAsk } from '#protocols/shared/log/fetch-window.ts';
 import { persistSnapshot } from './durable.ts';
@@ -33,7 +29,7 @@ import {
 // ── Noticing that decisions are missing ─────────────────────────────────────────────────────────────────────────────
 
 /** `from` proposes in `slot`, so it knows all earlier decisions. If it or this replica lags, that one catches up. */
-export function exchangeDecisions(paxos: Paxos, from: ReplicaId, slot: number): void {
+export function syncDecisionsWith(paxos: Paxos, from: ReplicaId, slot: number): void {
   if (slot <= paxos.state.decidedUpTo) sendDecidedUpTo(paxos, from);
   else fetchUpTo(paxos, from, slot - 1);
 }
@@ -54,14 +50,14 @@ const timeoutsBeforePoll = 3;
 export function pollNextReplica(paxos: Paxos): void {
   const { state } = paxos;
   const others = otherVoters(state);
-  const next = others[state.polls % others.length];
+  const nextPeer = others[state.polls % others.length];
   state.polls++;
   armRandomTimeout(paxos, timers.poll);
   // Do not poll during a transfer: another replica would send duplicates, or a different snapshot.
   // Count a timeout instead, and change the source only if it stays silent (K24).
   const { fetchWindow } = state;
   const isLoading = fetchWindow.timeoutsMin !== null && fetchWindow.timeouts < timeoutsBeforePoll;
-  if (!isLoading && next) fetchFrom(paxos, next);
+  if (!isLoading && nextPeer) fetchFrom(paxos, nextPeer);
   else if (!state.activeTimers.has(timers.fetch)) fetchWindow.timeouts++;
 }
 
@@ -88,16 +84,16 @@ export function onFetch(paxos: Paxos, from: ReplicaId, message: Message<'Fetch'>
   const { snapshot, decided, decidedUpTo } = paxos.state;
   const { slot, of: snapshotSlot, offset, size } = message;
   if (slot > decidedUpTo) return;
-  if (decided.has(slot)) return sendVotes(paxos, from, message);
+  if (decided.has(slot)) return sendDecisions(paxos, from, message);
   if (!snapshot) return;
   const request = { after: slot - 1, snapshot: snapshotSlot, offset, size };
-  const served = serveChunk(paxos, from, request, { position: snapshot.slot, snapshot });
-  if (!served) return;
-  const index = served.snapshot.lastIncludedIndex;
-  send(paxos, [from], { type: 'Snapshot', of: served.position, index, ...served.piece });
+  const servedChunk = serveChunk(paxos, from, request, { position: snapshot.slot, snapshot });
+  if (!servedChunk) return;
+  const index = servedChunk.snapshot.lastIncludedIndex;
+  send(paxos, [from], { type: 'Snapshot', of: servedChunk.position, index, ...servedChunk.piece });
 }
 
-function sendVotes(paxos: Paxos, to: ReplicaId, { slot, size }: Message<'Fetch'>): void {
+function sendDecisions(paxos: Paxos, to: ReplicaId, { slot, size }: Message<'Fetch'>): void {
   const { decided, decidedUpTo } = paxos.state;
   const votes: Vote[] = [];
   let bytes = 0;
@@ -188,7 +184,7 @@ export function compact(paxos: Paxos): void {
   const { state, context, rules } = paxos;
   const { decidedUpTo: slot, lastApplied: index, decided } = state;
   state.snapshot = snapshotOf(paxos, slot, index, JSON.stringify(context.service.checkpoint()));
-  const base = baseDuringTransfers(state.receivers, slot - rules.slotsKept, slot);
+  const base = compactionLimit(state.receivers, slot - rules.slotsKept, slot);
   for (const old of decided.keys()) if (old <= base) decided.delete(old);
   persistSnapshot(paxos);
   note(paxos, { note: 'compacted', lastIncludedIndex: slot, baseIndex: slot });
@@ -197,16 +193,20 @@ export function compact(paxos: Paxos): void {
 // ── The quota for reported votes ────────────────────────────────────────────────────────────────────────────────────
 
 /** Votes up to this total size are exempt from the rate limit. */
-const smallVotesBytes = 4_096;
+const unmeteredBytesMax = 4_096;
 
 /** Rate limit on sending large votes to `requester`. A correct proposer needs them once per ballot (SP12, K11). */
-export function mayReport(paxos: Paxos, requester: ReplicaId, votes: readonly Vote[]): boolean {
+export function mayReportVotes(
+  paxos: Paxos,
+  requester: ReplicaId,
+  votes: readonly Vote[],
+): boolean {
   const { state, context } = paxos;
   const bytes = votes.reduce((sum, { value }) => sum + valueBytes(value), 0);
-  if (bytes <= smallVotesBytes) return true;
+  if (bytes <= unmeteredBytesMax) return true;
   if (!state.activeTimers.has(timers.answers))
     armTimer(paxos, timers.answers, retryPeriodOf(context.timing));
   return votes.every(({ slot }) =>
-    takeAllowance(state.answered, requester, `vote ${slot}`, limits.votesReportedMax),
+    takeReplyQuota(state.answered, requester, `vote ${slot}`, limits.votesReportedMax),
   );
 }

@@ -25,7 +25,7 @@ import {
   timers,
   type Paxos,
   type PaxosState,
-  type Queue,
+  type RequestQueue,
 } from './state.ts';
 
 type Requests = readonly ClientRequest[];
@@ -38,18 +38,14 @@ export function acceptRequests(paxos: Paxos, contact: ReplicaId, requests: Reque
   if (requests.length === 0) return;
   if (state.stopped !== null) return refuseRequests(paxos, contact, requests, 'stopped-voting');
   // Only non-leaders filter out client retries: a leader drains its queues before retries can pile up.
-  const unseen = asLeader(state) ? requests : notYetQueued(state, contact, requests);
-  const refused = enqueue(paxos, contact, unseen);
+  const newRequests = asLeader(state) ? requests : notYetQueued(state, contact, requests);
+  const refused = enqueueRequests(paxos, contact, newRequests);
   refuseRequests(paxos, contact, refused, 'overloaded');
-  if (contact === state.self) rememberUnanswered(state, requests, refused);
+  if (contact === state.self) trackUnanswered(state, requests, refused);
 }
 
 /** Tracks unanswered requests. Above the limit the oldest are dropped, and their clients retry (K11). */
-function rememberUnanswered(
-  { unanswered }: PaxosState,
-  requests: Requests,
-  refused: Requests,
-): void {
+function trackUnanswered({ unanswered }: PaxosState, requests: Requests, refused: Requests): void {
   for (const request of requests) unanswered.set(requestKey(request), request);
   for (const request of refused) unanswered.delete(requestKey(request));
   if (unanswered.size <= limits.requestsWaitingMax) return;
@@ -57,7 +53,7 @@ function rememberUnanswered(
 }
 
 /** Whether this replica has requests that it must bring into a slot. */
-export function hasPending(state: PaxosState): boolean {
+export function hasWaitingRequests(state: PaxosState): boolean {
   return state.queues.size > 0 || state.pendingValues.has(state.self);
 }
 
@@ -65,30 +61,30 @@ function queueKey(contact: ReplicaId, quota: QuotaId): string {
   return `${contact} ${quota}`;
 }
 
-function queuesOf(state: PaxosState, contact: ReplicaId): [key: string, queue: Queue][] {
+function queuesOf(state: PaxosState, contact: ReplicaId): [key: string, queue: RequestQueue][] {
   return [...state.queues].filter(([, queue]) => queue.contact === contact);
 }
 
 /** Adds each request to the queue of its quota. Returns the requests that exceed the queue limits (K11). */
-export function enqueue(
+export function enqueueRequests(
   { state, context }: Paxos,
   contact: ReplicaId,
   requests: Requests,
 ): Requests {
-  let count = 0;
-  for (const [, queue] of queuesOf(state, contact)) count += queue.requests.length;
+  let queuedCount = 0;
+  for (const [, queue] of queuesOf(state, contact)) queuedCount += queue.requests.length;
   const refused: ClientRequest[] = [];
   for (const request of requests) {
     const quota = context.service.quotaOf(request.client);
     const key = queueKey(contact, quota);
     const queue = state.queues.get(key) ?? { contact, requests: [] };
-    if (!hasRoomInPool(quota, queue.requests.length, count)) {
+    if (!hasRoomInPool(quota, queue.requests.length, queuedCount)) {
       refused.push(request);
       continue;
     }
     queue.requests.push(request);
     state.queues.set(key, queue);
-    count++;
+    queuedCount++;
   }
   return refused;
 }
@@ -98,12 +94,12 @@ export function notYetQueued(state: PaxosState, contact: ReplicaId, requests: Re
   const waiting = queuesOf(state, contact).flatMap(([, queue]) => queue.requests);
   const pending = state.pendingValues.get(state.self);
   if (pending && contactOf(state, pending) === contact) waiting.push(...pending.requests);
-  const keys = new Set(waiting.map(requestKey));
-  return requests.filter((request) => !keys.has(requestKey(request)));
+  const queuedKeys = new Set(waiting.map(requestKey));
+  return requests.filter((request) => !queuedKeys.has(requestKey(request)));
 }
 
 /** Dequeues a request that has executed through another replica, so that it takes no second slot (SP11). */
-export function removeQueued({ state, context }: Paxos, request: ClientRequest): void {
+export function removeFromQueue({ state, context }: Paxos, request: ClientRequest): void {
   const key = queueKey(state.self, context.service.quotaOf(request.client));
   const requests = state.queues.get(key)?.requests ?? [];
   const index = requests.findIndex(
@@ -115,32 +111,32 @@ export function removeQueued({ state, context }: Paxos, request: ClientRequest):
 }
 
 /** Removes and returns the next value to propose. At least one request must be pending. */
-export function dequeue(state: PaxosState): Value {
-  const own = state.pendingValues.get(state.self);
+export function takeNextValue(state: PaxosState): Value {
+  const ownValue = state.pendingValues.get(state.self);
   state.pendingValues.delete(state.self);
-  return own ?? takeBatch(state);
+  return ownValue ?? takeBatch(state);
 }
 
 /** Batches the queued requests of one contact replica into a value. The queues are served round robin (SP11). */
 function takeBatch(state: PaxosState): Value {
-  const [first] = state.queues.values();
-  if (!first) throw new Error('no request waits');
+  const [firstQueue] = state.queues.values();
+  if (!firstQueue) throw new Error('no request waits');
   const requests: ClientRequest[] = [];
   let bytes = 0;
-  for (const [key, queue] of queuesOf(state, first.contact)) {
-    const previous = requests.length;
+  for (const [key, queue] of queuesOf(state, firstQueue.contact)) {
+    const countBefore = requests.length;
     for (const request of queue.requests) {
       const size = requestBytes(request);
       if (requests.length >= limits.requestsPerMessageMax || bytes + size > listBytesMax) break;
       requests.push(request);
       bytes += size;
     }
-    if (requests.length === previous) continue;
-    queue.requests.splice(0, requests.length - previous);
+    if (requests.length === countBefore) continue;
+    queue.requests.splice(0, requests.length - countBefore);
     state.queues.delete(key);
     if (queue.requests.length > 0) state.queues.set(key, queue);
   }
-  return { taker: state.voters.indexOf(first.contact), requests };
+  return { taker: state.voters.indexOf(firstQueue.contact), requests };
 }
 
 // ── Values compete for slots (SP10) ─────────────────────────────────────────────────────────────────────────────────
@@ -151,12 +147,12 @@ export function batchNextValue(state: PaxosState): void {
 }
 
 /** The oldest pending value, this replica's or another's. Proposing it first prevents starvation (SP10). */
-export function oldestPending({ pendingValues }: PaxosState): Value | undefined {
+export function oldestPendingValue({ pendingValues }: PaxosState): Value | undefined {
   return pendingValues.values().next().value;
 }
 
 /** Removes a decided `value` from the pending values. */
-export function removePending(paxos: Paxos, value: Value): void {
+export function removePendingValue(paxos: Paxos, value: Value): void {
   const { state } = paxos;
   for (const [owner, pending] of state.pendingValues) {
     if (!isSame(pending, value)) continue;
@@ -166,7 +162,7 @@ export function removePending(paxos: Paxos, value: Value): void {
 }
 
 /** Asks all others to propose `value`, which has lost `slot`; at most once per election timeout (SP10). */
-export function askForHelp(paxos: Paxos, slot: number, value: Value): void {
+export function askPeersToPropose(paxos: Paxos, slot: number, value: Value): void {
   const { state, context } = paxos;
   if (state.activeTimers.has(timers.help)) return;
   armTimer(paxos, timers.help, context.timing.electionTicksMin);

@@ -5,33 +5,33 @@
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { DurableState, Json, Write } from '#protocols/shared/contract/replica.ts';
-import { readAs, readAt } from '#protocols/shared/kit/corruption.ts';
+import { parseDurable, readDurable } from '#protocols/shared/kit/corruption.ts';
 import { slicesOf } from '#protocols/shared/kit/encoding/slices.ts';
 import { numberedKey, paddedPrefixes } from '#protocols/shared/log/durable.ts';
-import { countSchema, voteSchema, type Vote } from './messages.ts';
+import { safeCounterSchema, voteSchema, type Vote } from './messages.ts';
 import type { Paxos } from './state.ts';
 
-const prefixes = {
+const keyPrefixes = {
   promise: paddedPrefixes('promise/'),
   slot: paddedPrefixes('slot/'),
   snapshot: paddedPrefixes('snapshot/'),
 };
 
-export const keyOf = (kind: keyof typeof prefixes, n: number): string =>
-  numberedKey(prefixes[kind], n);
+export const diskKeyOf = (kind: keyof typeof keyPrefixes, n: number): string =>
+  numberedKey(keyPrefixes[kind], n);
 
 /** A snapshot is stored in records of at most this size, to keep each write small. */
 const recordCharactersMax = 8_192;
 
 export const promiseWrite = (key: number, ballot: number): Write => ({
   type: 'put',
-  key: keyOf('promise', key),
+  key: diskKeyOf('promise', key),
   value: ballot,
 });
 
 export const voteWrite = (vote: Vote): Write => ({
   type: 'put',
-  key: keyOf('slot', vote.slot),
+  key: diskKeyOf('slot', vote.slot),
   value: vote as unknown as Json,
 });
 
@@ -54,9 +54,13 @@ export function persistSnapshot(paxos: Paxos): void {
   persist(paxos, [
     { type: 'deleteRange', from: 'snapshot/', to: 'snapshot/~' },
     { type: 'put', key: 'snapshot', value: [decidedUpTo, lastApplied] },
-    ...chunks.map((value, i): Write => ({ type: 'put', key: keyOf('snapshot', i), value })),
-    { type: 'deleteRange', from: keyOf('slot', 1), to: keyOf('slot', decidedUpTo + 1) },
-    { type: 'deleteRange', from: keyOf('promise', 1), to: keyOf('promise', decidedUpTo + 1) },
+    ...chunks.map((value, i): Write => ({ type: 'put', key: diskKeyOf('snapshot', i), value })),
+    { type: 'deleteRange', from: diskKeyOf('slot', 1), to: diskKeyOf('slot', decidedUpTo + 1) },
+    {
+      type: 'deleteRange',
+      from: diskKeyOf('promise', 1),
+      to: diskKeyOf('promise', decidedUpTo + 1),
+    },
   ]);
 }
 
@@ -74,25 +78,27 @@ export interface StoredState {
 
 /** Reads and validates all records. Call it inside `tryRecover`, which turns a damaged record into an error. */
 export function readDisk(durable: DurableState): StoredState {
-  const promises = readNumbered(durable, 'promise', integerSchema);
-  const votes = readNumbered(durable, 'slot', voteSchema);
-  const chunks = readNumbered(durable, 'snapshot', v.string());
+  const promises = readNumberedRecords(durable, 'promise', integerSchema);
+  const votes = readNumberedRecords(durable, 'slot', voteSchema);
+  const chunks = readNumberedRecords(durable, 'snapshot', v.string());
   return {
     ok: true,
     promises: new Map(promises),
     votes: new Map(votes),
-    header: readAt(durable, v.strictTuple([countSchema, countSchema]), 'snapshot'),
+    header: readDurable(durable, v.strictTuple([safeCounterSchema, safeCounterSchema]), 'snapshot'),
     snapshotText: chunks.map(([, chunk]) => chunk).join(''),
-    decidedUpTo: readAt(durable, integerSchema, 'decided') ?? 0,
+    decidedUpTo: readDurable(durable, integerSchema, 'decided') ?? 0,
   };
 }
 
 /** All records of one kind, each with the number in its key, in the order of these numbers. */
-function readNumbered<T>(
+function readNumberedRecords<T>(
   durable: DurableState,
-  kind: keyof typeof prefixes,
+  kind: keyof typeof keyPrefixes,
   schema: v.GenericSchema<unknown, T>,
 ): [number, T][] {
   const keys = [...durable.keys()].filter((key) => key.startsWith(`${kind}/`));
-  return keys.sort().map((key) => [Number(key.slice(-16)), readAs(schema, key, durable.get(key))]);
+  return keys
+    .sort()
+    .map((key) => [Number(key.slice(-16)), parseDurable(schema, key, durable.get(key))]);
 }

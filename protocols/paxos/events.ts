@@ -7,56 +7,56 @@ import {
   number,
   oneOfField,
   operation,
-  optional,
+  optionalField,
   replica,
   type NoteOf,
 } from '#protocols/shared/contract/display/events.ts';
 import { logEvents } from '#protocols/shared/log/events.ts';
 import { reasons } from './reasons.ts';
 
-const ballot = { slot: number, ballot: number };
-const commands = commandsField('a no-op');
+const ballotFields = { slot: number, ballot: number };
+const valueField = commandsField('a no-op');
 /** Marks events that occur for every slot in single-decree Paxos, so that screens treat them as routine. */
-const perDecision = { decision: ['slot'] } as const;
+const routinePerSlot = { decision: ['slot'] } as const;
 
 const logLayerEvents = logEvents('leader');
 
-const events = {
+const eventSpecs = {
   ...logLayerEvents,
   // Paxos never truncates a log, so this event has no text.
   truncated: { ...logLayerEvents.truncated, sentence: null },
   prepared: event(
     'election',
-    { ...ballot, wanted: commands },
+    { ...ballotFields, wanted: valueField },
     '{who} wants {wanted} in slot {slot}, and asks for promises for ballot {ballot}',
-    { ...perDecision, rule: 'SP1' },
+    { ...routinePerSlot, rule: 'SP1' },
   ),
   proposed: event(
     'plain',
-    { ...ballot, value: commands },
+    { ...ballotFields, value: valueField },
     '{who} has a majority of promises, and proposes {value} in ballot {ballot}',
-    { ...perDecision, rule: 'SP4' },
+    { ...routinePerSlot, rule: 'SP4' },
   ),
   inherited: event(
     'warning',
-    { ...ballot, wanted: commands, value: commands, acceptedIn: number },
+    { ...ballotFields, wanted: valueField, value: valueField, acceptedIn: number },
     '{who} wanted {wanted}, but must propose {value}: an acceptor accepted it in ballot {acceptedIn}',
-    { ...perDecision, rule: 'SP4' },
+    { ...routinePerSlot, rule: 'SP4' },
   ),
   accepted: event(
     'plain',
-    ballot,
+    ballotFields,
     '{who} accepts the proposal of ballot {ballot} for slot {slot}',
     {
-      ...perDecision,
+      ...routinePerSlot,
       rule: 'SP2',
     },
   ),
   chosen: event(
     'commit',
-    { ...ballot, value: commands },
+    { ...ballotFields, value: valueField },
     '{who} learns that a majority accepted ballot {ballot}: {value} is chosen for slot {slot}',
-    { ...perDecision, rule: 'SP6' },
+    { ...routinePerSlot, rule: 'SP6' },
   ),
   ballotRefused: event(
     'election',
@@ -67,17 +67,20 @@ const events = {
   ballotLost: event(
     'election',
     {
-      ...ballot,
-      by: optional({ ...number, format: (by) => `ballot ${by} is higher` }, 'too few answered'),
+      ...ballotFields,
+      by: optionalField(
+        { ...number, format: (by) => `ballot ${by} is higher` },
+        'too few answered',
+      ),
     },
     '{who} gives up ballot {ballot} in slot {slot}: {by}',
-    { ...perDecision, rule: 'SP7' },
+    { ...routinePerSlot, rule: 'SP7' },
   ),
   slotLost: event(
     'plain',
-    { slot: number, wanted: commands, value: commands },
+    { slot: number, wanted: valueField, value: valueField },
     '{who} learns that slot {slot} has {value}, and tries {wanted} in a later slot',
-    { ...perDecision, rule: 'SP9' },
+    { ...routinePerSlot, rule: 'SP9' },
   ),
   preVoteStarted: event(
     'election',
@@ -116,7 +119,7 @@ const events = {
   ),
   collided: event(
     'warning',
-    { ...ballot, needed: number },
+    { ...ballotFields, needed: number },
     'Values collide in slot {slot}: none can get the {needed} votes of a fast quorum',
     { once: ['slot', 'ballot'], rule: 'FP5' },
   ),
@@ -149,5 +152,5 @@ const events = {
   operationRefused: event('warning', { operation }, '{who} cannot {operation} in Paxos'),
 };
 
-export type PaxosNote = NoteOf<typeof events>;
-export const paxosEvents = eventTable(events, reasons);
+export type PaxosNote = NoteOf<typeof eventSpecs>;
+export const paxosEvents = eventTable(eventSpecs, reasons);

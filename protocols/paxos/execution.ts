@@ -16,7 +16,7 @@ import {
   type PaxosState,
 } from './state.ts';
 import { summarizeValue } from './summary.ts';
-import { askForHelp, removePending, removeQueued } from './clients.ts';
+import { askPeersToPropose, removePendingValue, removeFromQueue } from './clients.ts';
 import { writerOf } from '#protocols/shared/contract/display/summary.ts';
 
 /** §2.3: records the chosen votes, and executes every decided slot that now follows without a gap. */
@@ -49,7 +49,7 @@ function resolveContention(paxos: Paxos, { slot, value }: Vote): void {
     ? state.fastProposal?.slot === slot
     : state.activeTimers.has(timers.retry);
   if (isSame(state.fastProposal?.value, value)) state.fastProposal = null;
-  removePending(paxos, value);
+  removePendingValue(paxos, value);
   const ownValue = state.pendingValues.get(state.self);
   if (ownValue && hasContended) {
     note(paxos, {
@@ -58,7 +58,7 @@ function resolveContention(paxos: Paxos, { slot, value }: Vote): void {
       wanted: summarizeValue(ownValue),
       value: summarizeValue(value),
     });
-    askForHelp(paxos, slot, ownValue);
+    askPeersToPropose(paxos, slot, ownValue);
   }
   forgetVotes(state, slot);
   endProposals(paxos, slot);
@@ -79,8 +79,8 @@ export function endProposals(paxos: Paxos, upTo: number): void {
   if (state.setting.hasLeader) return;
   state.proposer = null;
   state.highestSeen = 0;
-  state.lostBallots = 0;
-  state.idleSince = state.polls;
+  state.lostBallotCount = 0;
+  state.idleSincePoll = state.polls;
 }
 
 /**
@@ -99,7 +99,7 @@ export function executeSlot(paxos: Paxos, { slot, value }: Vote, mode: 'answer' 
     const isAwaited = state.unanswered.size > 0 && state.unanswered.delete(requestKey(request));
     if (mode === 'silent') {
       if (!isAwaited) continue;
-      removeQueued(paxos, request);
+      removeFromQueue(paxos, request);
     }
     const reply = {
       type: 'done',

@@ -5,7 +5,7 @@
 import type { ReasonOf } from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { accept } from './acceptor.ts';
-import { mayReport, sendDecidedUpTo } from './catching-up.ts';
+import { mayReportVotes, sendDecidedUpTo } from './catching-up.ts';
 import type { PaxosNote } from './events.ts';
 import { learn } from './execution.ts';
 import { noop, voteFor, type Vote } from './messages.ts';
@@ -21,13 +21,13 @@ import {
   type MultiProposer,
   type Paxos,
   type PaxosState,
-  type Tally,
+  type FastVoteTally,
 } from './state.ts';
 
 // ── A fast step (§3.1) ──────────────────────────────────────────────────────────────────────────────────────────────
 
 /** The lowest slot in which this replica has seen no value of the promised ballot (FP9). */
-export function freeSlot(paxos: Paxos): number {
+export function lowestUnvotedSlot(paxos: Paxos): number {
   const { decidedUpTo, decided, accepted } = paxos.state;
   let slot = decidedUpTo + 1;
   while (decided.has(slot) || accepted.get(slot)?.ballot === promisedIn(paxos, slot)) slot++;
@@ -72,7 +72,8 @@ export function onPropose(paxos: Paxos, from: ReplicaId, vote: Vote): void {
   if (rules.mayVote(lastVote, vote)) return castVote(paxos, vote);
   // The coordinator repeats a Propose when votes were lost, so send it the earlier vote again.
   if (!lastVote || from !== state.leaderId) return;
-  if (mayReport(paxos, from, [lastVote])) send(paxos, [from], { type: 'Vote', vote: lastVote });
+  if (mayReportVotes(paxos, from, [lastVote]))
+    send(paxos, [from], { type: 'Vote', vote: lastVote });
 }
 
 function castVote(paxos: Paxos, vote: Vote): void {
@@ -100,21 +101,21 @@ export function onVote(paxos: Paxos, from: ReplicaId, vote: Vote): void {
   if (!tally.hasCollided) {
     tally.hasCollided = true;
     note(paxos, { note: 'collided', slot, ballot, needed });
-    if (coordinator && recordFailure(paxos, coordinator, slot) === 'often') {
+    if (coordinator && recordFastFailure(paxos, coordinator, slot) === 'often') {
       return closeFastPath(paxos, 'collisions');
     }
   }
   recoverFromCollision(paxos, votes);
 }
 
-function tallyOf(state: PaxosState, slot: number): Tally {
+function tallyOf(state: PaxosState, slot: number): FastVoteTally {
   const tally = state.tallies.get(slot) ?? { steps: [], hasCollided: false };
   state.tallies.set(slot, tally);
   return tally;
 }
 
 /** Adds `vote` to the tally, and returns all votes of the same step, one for each acceptor. */
-function addVote(tally: Tally, from: ReplicaId, vote: Vote): Vote[] {
+function addVote(tally: FastVoteTally, from: ReplicaId, vote: Vote): Vote[] {
   const byAcceptor = tally.steps[vote.step] ?? new Map<ReplicaId, Vote>();
   tally.steps[vote.step] = byAcceptor;
   byAcceptor.set(from, vote);
@@ -126,27 +127,27 @@ function addVote(tally: Tally, from: ReplicaId, vote: Vote): Vote[] {
 /** §3.2: no value can get a fast quorum of `votes`, so the slot goes on to its next step. */
 function recoverFromCollision(paxos: Paxos, votes: readonly Vote[]): void {
   const { state, rules } = paxos;
-  const next = voteOfNextStep(paxos, votes);
-  if (next.step < state.setting.fastSteps) {
+  const nextVote = voteOfNextStep(paxos, votes);
+  if (nextVote.step < state.setting.fastSteps) {
     // Uncoordinated recovery: the next step is fast too, so each acceptor votes by itself (FP6).
-    if (rules.mayVote(state.accepted.get(next.slot), next)) castVote(paxos, next);
+    if (rules.mayVote(state.accepted.get(nextVote.slot), nextVote)) castVote(paxos, nextVote);
     return;
   }
   // Coordinated recovery: the next step is classic, so the coordinator proposes, once (FP5).
   const coordinator = asLeader(state);
-  if (!coordinator || coordinator.proposals.has(next.slot)) return;
-  propose(paxos, coordinator, next.slot, [next.value]);
+  if (!coordinator || coordinator.proposals.has(nextVote.slot)) return;
+  propose(paxos, coordinator, nextVote.slot, [nextVote.value]);
 }
 
 /** Picks the vote for the next step. A classic quorum's `votes` in one step count as promises for the next (FP7). */
 function voteOfNextStep({ state, rules }: Paxos, votes: readonly Vote[]): Vote {
   const n = state.voters.length;
-  const picked = rules.pickVote(votes, votes.length, n, rules.fastQuorum(n)) as Vote;
-  return { ...picked, step: picked.step + 1 };
+  const pickedVote = rules.pickVote(votes, votes.length, n, rules.fastQuorum(n)) as Vote;
+  return { ...pickedVote, step: pickedVote.step + 1 };
 }
 
 /** Recovers a stalled fast slot. The coordinator begins the next step if it has a quorum of votes, or asks for votes. */
-export function repairSlot(paxos: Paxos, coordinator: MultiProposer, slot: number): void {
+export function recoverOverdueSlot(paxos: Paxos, coordinator: MultiProposer, slot: number): void {
   const { state, rules } = paxos;
   const latestStep = state.tallies.get(slot)?.steps.at(-1);
   const votes = latestStep ? [...latestStep.values()] : [];
@@ -155,14 +156,19 @@ export function repairSlot(paxos: Paxos, coordinator: MultiProposer, slot: numbe
     return send(paxos, state.voters, { type: 'Propose', vote });
   }
   // A classic step would have finished by now. The fast step is waiting for slow acceptors, so it counts as failed.
-  if (recordFailure(paxos, coordinator, slot) === 'often') return closeFastPath(paxos, 'too-slow');
+  if (recordFastFailure(paxos, coordinator, slot) === 'often')
+    return closeFastPath(paxos, 'too-slow');
   const vote = voteOfNextStep(paxos, votes);
   if (vote.step < state.setting.fastSteps) send(paxos, state.voters, { type: 'Propose', vote });
   else propose(paxos, coordinator, slot, [vote.value]);
 }
 
 /** Records that the fast step of `slot` failed. Returns `often` if another slot's failed shortly before (FP8). */
-function recordFailure(paxos: Paxos, coordinator: MultiProposer, slot: number): 'often' | 'rare' {
+function recordFastFailure(
+  paxos: Paxos,
+  coordinator: MultiProposer,
+  slot: number,
+): 'often' | 'rare' {
   const previous = coordinator.lastCollisionSlot;
   coordinator.lastCollisionSlot = slot;
   return previous !== slot && paxos.rules.collidesOften(slot, previous) ? 'often' : 'rare';
@@ -170,8 +176,8 @@ function recordFailure(paxos: Paxos, coordinator: MultiProposer, slot: number): 
 
 /** The coordinator orders the next slots itself (FP8). Only a new ballot can take back the *any* message. */
 export function closeFastPath(paxos: Paxos, reason: ReasonOf<PaxosNote, 'fastPathClosed'>): void {
-  const { classicSlots } = paxos.rules;
-  note(paxos, { note: 'fastPathClosed', reason, slots: classicSlots });
+  const { classicSlotCount } = paxos.rules;
+  note(paxos, { note: 'fastPathClosed', reason, slots: classicSlotCount });
   paxos.state.leaderId = null;
-  prepareAllSlots(paxos, classicSlots);
+  prepareAllSlots(paxos, classicSlotCount);
 }

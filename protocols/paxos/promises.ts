@@ -37,7 +37,7 @@ export function validPromises({ state, rules }: Paxos, proposer: OwnBallot): Pro
 }
 
 /** The reported vote whose value must be proposed in `slot`; `null` if any value may be (SP4). */
-export function pickReported(
+export function pickReportedVote(
   paxos: Paxos,
   promises: readonly PromiseReport[],
   slot: number,

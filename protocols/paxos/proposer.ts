@@ -8,18 +8,18 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import { promise } from './acceptor.ts';
+import { promiseBallot } from './acceptor.ts';
 import { armPhaseTimeout } from './back-off.ts';
 import { pollNextReplica } from './catching-up.ts';
-import { oldestPending, hasPending, batchNextValue } from './clients.ts';
+import { oldestPendingValue, hasWaitingRequests, batchNextValue } from './clients.ts';
 import { learn } from './execution.ts';
-import { acceptFor, isAnswerFor, noop, voteFor, type Message } from './messages.ts';
-import { addPromise, pickReported, validPromises } from './promises.ts';
+import { acceptFor, acknowledgesSlot, noop, voteFor, type Message } from './messages.ts';
+import { addPromise, pickReportedVote, validPromises } from './promises.ts';
 import {
   note,
   otherVoters,
   promisedIn,
-  recordAction,
+  recordBallotAction,
   send,
   timers,
   type OwnBallot,
@@ -31,15 +31,15 @@ import { summarizeValue } from './summary.ts';
 // ── The two phases (§2.2) ───────────────────────────────────────────────────────────────────────────────────────────
 
 /** After every step: begins a ballot if a value waits, unless a ballot or a back-off is running. */
-export function prepareIfWaiting(paxos: Paxos): void {
+export function startBallotIfPending(paxos: Paxos): void {
   const { state } = paxos;
-  if (!hasPending(state)) return;
+  if (!hasWaitingRequests(state)) return;
   batchNextValue(state);
-  if (!state.activeTimers.has(timers.retry)) prepare(paxos);
+  if (!state.activeTimers.has(timers.retry)) startBallot(paxos);
 }
 
 /** §2.2, phase 1a: chooses a new ballot, and asks all acceptors for their promises. */
-function prepare(paxos: Paxos): void {
+function startBallot(paxos: Paxos): void {
   const { state } = paxos;
   const slot = state.decidedUpTo + 1;
   const ballot = nextOwnBallot(paxos, slot);
@@ -48,11 +48,11 @@ function prepare(paxos: Paxos): void {
 
   state.proposer = { phase: 'preparing', ballot, slot, reports: new Map(), proposal: null };
   // §2.5: the proposer persists its own promise first, so it never reuses this ballot, even after a crash.
-  if (ballot > promisedIn(paxos, slot)) promise(paxos, slot, ballot);
+  if (ballot > promisedIn(paxos, slot)) promiseBallot(paxos, slot, ballot);
   send(paxos, state.voters, { type: 'Prepare', ballot, slot });
-  const ownValue = oldestPending(state) ?? noop;
-  state.idleSince = state.polls;
-  recordAction(paxos, 'want', voteFor(slot, ballot, ownValue));
+  const ownValue = oldestPendingValue(state) ?? noop;
+  state.idleSincePoll = state.polls;
+  recordBallotAction(paxos, 'want', voteFor(slot, ballot, ownValue));
   note(paxos, { note: 'prepared', slot, ballot, wanted: summarizeValue(ownValue) });
   armPhaseTimeout(paxos);
 }
@@ -88,17 +88,17 @@ export function proposeIfPromised(paxos: Paxos, proposer: Proposer): void {
   const promises = validPromises(paxos, proposer);
   if (promises.length < rules.classicQuorum(state.voters.length)) return;
 
-  const highest = pickReported(paxos, promises, slot);
-  const ownValue = oldestPending(state) ?? noop;
-  const value = highest ? highest.value : ownValue;
-  if (highest && !isSame(value, ownValue)) {
+  const highestVote = pickReportedVote(paxos, promises, slot);
+  const ownValue = oldestPendingValue(state) ?? noop;
+  const value = highestVote ? highestVote.value : ownValue;
+  if (highestVote && !isSame(value, ownValue)) {
     note(paxos, {
       note: 'inherited',
       slot,
       ballot,
       wanted: summarizeValue(ownValue),
       value: summarizeValue(value),
-      acceptedIn: highest.ballot,
+      acceptedIn: highestVote.ballot,
     });
   } else {
     note(paxos, { note: 'proposed', slot, ballot, value: summarizeValue(value) });
@@ -120,7 +120,7 @@ export function onAccepted(
 ): void {
   const { state, rules } = paxos;
   const { slot, proposal } = proposer;
-  if (!proposal || !isAnswerFor(answer, slot)) return;
+  if (!proposal || !acknowledgesSlot(answer, slot)) return;
   if (!rules.mayCountAccepted(proposer.ballot, answer.ballot)) return;
   if (proposal.acceptors.includes(from)) return;
 
@@ -144,7 +144,7 @@ const pollsBeforeBallot = 8;
 export function onPollTimeout(paxos: Paxos): void {
   const { state } = paxos;
   pollNextReplica(paxos);
-  if (!state.accepted.has(state.decidedUpTo + 1)) state.idleSince = state.polls;
-  const isDue = state.polls - state.idleSince >= pollsBeforeBallot;
-  if (isDue && !state.activeTimers.has(timers.retry)) prepare(paxos);
+  if (!state.accepted.has(state.decidedUpTo + 1)) state.idleSincePoll = state.polls;
+  const isDue = state.polls - state.idleSincePoll >= pollsBeforeBallot;
+  if (isDue && !state.activeTimers.has(timers.retry)) startBallot(paxos);
 }

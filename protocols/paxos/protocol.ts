@@ -13,8 +13,8 @@ import {
   type Terms,
 } from '#protocols/shared/contract/display/terms.ts';
 import { seconds } from '#protocols/shared/contract/display/words.ts';
-import { transfersTimer } from '#protocols/shared/log/transfers.ts';
-import { logReads } from '#protocols/shared/log/messages.ts';
+import { quotaPeriodTimer } from '#protocols/shared/log/transfers.ts';
+import { logReadModes } from '#protocols/shared/log/messages.ts';
 import { paxosEvents, type PaxosNote } from './events.ts';
 import { codec, messageSchema, type PaxosMessage } from './messages.ts';
 import { createReplica } from './replica.ts';
@@ -22,9 +22,9 @@ import { backOff, fastQuorum, type Setting } from './rules.ts';
 import { timers, type PaxosState } from './state.ts';
 import {
   detailSchema,
-  fastCounts,
-  multiCounts,
-  singleCounts,
+  fastPaxosMessageCounts,
+  multiPaxosMessageCounts,
+  singleDecreeMessageCounts,
   summarize,
   summarizeMessage,
 } from './summary.ts';
@@ -57,7 +57,7 @@ const legendEntry = (message: string, letters: string, meaning: string): LetterM
   meaning,
 });
 
-const multiTerms: Terms = {
+const multiPaxosTerms: Terms = {
   ...crashTerms,
   era: 'ballot',
   eras: 'ballots',
@@ -107,12 +107,12 @@ const multiTerms: Terms = {
     [timers.forward]: { actionText: 'Forward more commands' },
     [timers.answers]: { actionText: 'Reset the answer quota' },
     [timers.fetch]: { actionText: 'Stop waiting for decisions' },
-    [transfersTimer]: { actionText: 'Check the transfers of state' },
+    [quotaPeriodTimer]: { actionText: 'Check the transfers of state' },
   },
 };
 
-const singleTerms: Terms = {
-  ...multiTerms,
+const singleDecreeTerms: Terms = {
+  ...multiPaxosTerms,
   roles: { ...crashTerms.roles, follower: 'acceptor', candidate: 'proposer' },
   withoutLeader: () => 'The others go on.',
   pace: ({ electionTicksMin: ticks }) =>
@@ -125,11 +125,11 @@ const singleTerms: Terms = {
   leaderTimers: [timers.retry],
 };
 
-const fastTerms: Terms = {
-  ...multiTerms,
+const fastPaxosTerms: Terms = {
+  ...multiPaxosTerms,
   roles: { ...crashTerms.roles, leader: 'coordinator', follower: 'acceptor' },
   letters: [
-    ...multiTerms.letters,
+    ...multiPaxosTerms.letters,
     legendEntry('Propose', 'P', 'a replica sends its command straight to all acceptors'),
     legendEntry('Vote', 'V', 'an acceptor votes for the first value that it got'),
   ],
@@ -147,16 +147,16 @@ const fastTerms: Terms = {
   },
 };
 
-const uncoordinated = 'uncoordinated';
+const uncoordinatedSwitch = 'uncoordinated';
 
 /** The setting of the variant with this name, under the switches of `context`. */
 export function settingOf(name: string, context: ReplicaContext): Setting {
   if (name === 'paxos') return { hasLeader: false, fastSteps: 0 };
   if (name !== 'fastpaxos') return { hasLeader: true, fastSteps: 0 };
-  return { hasLeader: true, fastSteps: context.switches?.includes(uncoordinated) ? 2 : 1 };
+  return { hasLeader: true, fastSteps: context.switches?.includes(uncoordinatedSwitch) ? 2 : 1 };
 }
 
-function protocolOf(
+function defineVariant(
   overrides: Pick<PaxosProtocol, 'name' | 'title' | 'terms' | 'guide'> & Partial<PaxosProtocol>,
   { title, why }: { readonly title: string; readonly why: string },
 ): PaxosProtocol {
@@ -188,12 +188,12 @@ function protocolOf(
   return protocol;
 }
 
-export const paxos = protocolOf(
+export const paxos = defineVariant(
   {
     name: 'paxos',
     title: 'Paxos',
-    terms: singleTerms,
-    counts: singleCounts,
+    terms: singleDecreeTerms,
+    counts: singleDecreeMessageCounts,
     // A proposer may lose duels until its back-off has stopped growing (SP7).
     tailLatencyTicks: ({ electionTicksMin }) => backOff(Infinity, electionTicksMin)[1],
     guide: async () => (await import('./guide.ts')).paxosGuide,
@@ -204,29 +204,29 @@ export const paxos = protocolOf(
   },
 );
 
-export const multiPaxos = protocolOf(
+export const multiPaxos = defineVariant(
   {
     name: 'multipaxos',
     title: 'Multi-Paxos',
-    terms: multiTerms,
-    counts: multiCounts,
+    terms: multiPaxosTerms,
+    counts: multiPaxosMessageCounts,
     guide: async () => (await import('./guide.ts')).multiPaxosGuide,
-    clientMessage: v.union([clientRequestSchema, clientQuerySchema(logReads)]),
-    reads: () => logReads,
+    clientMessage: v.union([clientRequestSchema, clientQuerySchema(logReadModes)]),
+    reads: () => logReadModes,
   },
   { title: 'Multi-Paxos', why: 'A leader runs the first phase once, for all slots.' },
 );
 
-export const fastPaxos = protocolOf(
+export const fastPaxos = defineVariant(
   {
     name: 'fastpaxos',
     title: 'Fast Paxos',
-    terms: fastTerms,
-    counts: fastCounts,
+    terms: fastPaxosTerms,
+    counts: fastPaxosMessageCounts,
     guide: async () => (await import('./guide.ts')).fastPaxosGuide,
     switches: [
       {
-        name: uncoordinated,
+        name: uncoordinatedSwitch,
         title: 'Uncoordinated recovery',
         benefit: 'After a collision the acceptors vote again by themselves, which saves one delay.',
         costs: 'All tell their second vote to all, and they may collide again.',

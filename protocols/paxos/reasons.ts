@@ -2,29 +2,29 @@
 import type { Rationale } from '#protocols/shared/contract/display/events.ts';
 import { sharedReasons } from '#protocols/shared/contract/display/reasons.ts';
 
-const valueLesson = 'whose-value-wins';
-const duelLesson = 'two-stubborn-proposers';
+const valueLessonId = 'whose-value-wins';
+const duelLessonId = 'two-stubborn-proposers';
 
 export const reasons: Readonly<Record<string, Rationale>> = {
   ...sharedReasons,
   inherited: {
-    lesson: valueLesson,
+    lesson: valueLessonId,
     text: 'That value may be chosen already, and nobody can tell. So a proposer takes the value of the highest ballot that it is told of.',
   },
   ballotRefused: {
-    lesson: valueLesson,
+    lesson: valueLessonId,
     text: 'The owner of the higher ballot relies on what this acceptor reported. A later vote in a lower ballot could choose a value that it knows nothing of.',
   },
   ballotLost: {
-    lesson: duelLesson,
+    lesson: duelLessonId,
     text: 'The proposer waits a random time before its next ballot. If all asked again at once, each could spoil the ballot of another for ever.',
   },
   slotLost: {
-    lesson: valueLesson,
+    lesson: valueLessonId,
     text: 'A slot has only one value. The other command is not lost: it gets a later slot. Its replica asks the others to propose it too, or a faster one could win every slot.',
   },
   steppedDown: {
-    lesson: duelLesson,
+    lesson: duelLessonId,
     text: 'Another replica may lead by now. If this one fought back at once, each could depose the other for ever.',
   },
   collided: {

@@ -9,13 +9,13 @@ import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { DurableState, Event, Replica, Ticks } from '#protocols/shared/contract/replica.ts';
 import { updateClients } from '#protocols/shared/log/clients.ts';
 import { onQueries } from '#protocols/shared/log/reads.ts';
-import { endQuotaPeriod, transfersTimer } from '#protocols/shared/log/transfers.ts';
+import { endQuotaPeriod, quotaPeriodTimer } from '#protocols/shared/log/transfers.ts';
 import { compact, onDecided, onFetch, onSnapshot } from './catching-up.ts';
 import { acceptRequests, onHelp } from './clients.ts';
 import type { PaxosNote } from './events.ts';
-import { singleDecree, type PaxosVariant } from './variant.ts';
+import { singleDecreeVariant, type PaxosVariant } from './variant.ts';
 import type { PaxosMessage } from './messages.ts';
-import { leaderBased } from './multi/variant.ts';
+import { multiPaxosVariant } from './multi/variant.ts';
 import { stepDown } from './multi/leader-change.ts';
 import { leaderHooks } from './multi/leader.ts';
 import { recover } from './restart.ts';
@@ -40,7 +40,7 @@ export function createReplica(
   rules: honestRules.Rules = honestRules,
 ): Replica<PaxosMessage, PaxosState, PaxosNote> {
   const state = initialState(context, setting);
-  const variant = setting.hasLeader ? leaderBased : singleDecree;
+  const variant = setting.hasLeader ? multiPaxosVariant : singleDecreeVariant;
   // The rules are copied, because in a bundle every read from a module's namespace calls a getter.
   const paxos: Paxos = { state, context, rules: { ...rules }, leaderHooks, effects: [] };
   return {
@@ -48,7 +48,7 @@ export function createReplica(
     step(event) {
       paxos.effects = [];
       // A stopped replica only refuses clients.
-      if (state.stopped === null || event.type === 'request') handle(paxos, variant, event);
+      if (state.stopped === null || event.type === 'request') handleEvent(paxos, variant, event);
       if (state.stopped !== null) return paxos.effects;
       variant.afterStep(paxos);
       if (rules.isSnapshotDue(state)) compact(paxos);
@@ -66,7 +66,7 @@ function updateLogState(state: PaxosState): void {
   state.commitIndex = state.lastApplied;
 }
 
-function handle(paxos: Paxos, variant: PaxosVariant, event: Event<PaxosMessage>): void {
+function handleEvent(paxos: Paxos, variant: PaxosVariant, event: Event<PaxosMessage>): void {
   switch (event.type) {
     case 'start':
       paxos.state.incarnation = event.incarnation;
@@ -127,7 +127,7 @@ function onReceive(
 /** Passes a timer that has expired to its handler. Only progress depends on timers, never safety (§2.4). */
 function onTimeout(paxos: Paxos, variant: PaxosVariant, timer: string): void {
   const { state } = paxos;
-  if (timer === transfersTimer) return endQuotaPeriod(paxos);
+  if (timer === quotaPeriodTimer) return endQuotaPeriod(paxos);
   const wasRunning = state.activeTimers.delete(timer);
   if (!wasRunning) return;
   if (timer === timers.answers) state.answered.clear();

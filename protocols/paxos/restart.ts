@@ -6,7 +6,7 @@ import { readDisk, type StoredState } from './durable.ts';
 import { executeSlot } from './execution.ts';
 import { noop, voteFor } from './messages.ts';
 import { allSlots } from './rules.ts';
-import { promisedIn, recordAction, note, type Paxos } from './state.ts';
+import { promisedIn, recordBallotAction, note, type Paxos } from './state.ts';
 
 /** Reads the disk back, and executes what was decided. Returns a description of any corruption, or `null`. */
 export function recover(paxos: Paxos, durable: DurableState): string | null {
@@ -42,17 +42,17 @@ function recoverLearner(paxos: Paxos, disk: StoredState): string | null {
 /** Loads the promises and votes of the undecided slots. Returns a description of any corruption, or `null`. */
 function recoverAcceptor(paxos: Paxos, disk: StoredState): string | null {
   const { state } = paxos;
-  const next = disk.decidedUpTo + 1;
+  const nextSlot = disk.decidedUpTo + 1;
   for (const [key, ballot] of disk.promises) {
-    if (key === allSlots || key >= next) state.promises.set(key, ballot);
+    if (key === allSlots || key >= nextSlot) state.promises.set(key, ballot);
   }
   for (const [slot, vote] of disk.votes) {
-    if (slot < next) continue;
+    if (slot < nextSlot) continue;
     if (vote.slot !== slot) return corruptionError(`slot ${slot}`);
     state.accepted.set(slot, vote);
-    recordAction(paxos, 'accept', vote);
+    recordBallotAction(paxos, 'accept', vote);
   }
-  const promised = promisedIn(paxos, next);
-  if (promised > 0) recordAction(paxos, 'promise', voteFor(next, promised, noop));
+  const promised = promisedIn(paxos, nextSlot);
+  if (promised > 0) recordBallotAction(paxos, 'promise', voteFor(nextSlot, promised, noop));
   return null;
 }

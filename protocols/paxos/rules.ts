@@ -189,6 +189,6 @@ export function collidesOften(slot: number, collidedBefore: number | null): bool
 }
 
 /** After the fast path closes, the coordinator orders this many slots with classic steps (FP8). */
-export const classicSlots = 100;
+export const classicSlotCount = 100;
 
 export type Rules = typeof import('./rules.ts');

@@ -3,7 +3,7 @@ import type { ClientRequest } from '#protocols/shared/contract/service/client.ts
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { Effect, Ticks } from '#protocols/shared/contract/replica.ts';
-import { answersTimer, type AnswerCounts } from '#protocols/shared/kit/answers.ts';
+import { rateLimitTimer, type AnswerCounts } from '#protocols/shared/kit/answers.ts';
 import { NumberTable } from '#protocols/shared/kit/collections/number-table.ts';
 import type { Receivers } from '#protocols/shared/log/transfers.ts';
 import type { ChunkBuffer } from '#protocols/shared/log/chunks.ts';
@@ -40,7 +40,7 @@ export interface LeaderProposal extends Proposal {
   /** The leader's heartbeat round when the proposal was first sent. */
   readonly sentInRound: number;
   /** The heartbeat round of the last retransmission to each acceptor; absent until a retransmission is considered. */
-  repeatedInRound?: Map<ReplicaId, number>;
+  resentInRound?: Map<ReplicaId, number>;
 }
 
 /** A ballot of this replica, in any variant of Paxos. It is not on the disk, and ends with a crash. */
@@ -82,20 +82,20 @@ export interface MultiProposer extends OwnBallot, LeaderRole {
   /** The heartbeat round at which the lease timer started; 0 before the first lease (MP14). */
   leaseRound: number;
   /** How many new slots the coordinator orders with classic steps before the fast path opens (FP8). */
-  readonly classicSlots: number;
+  readonly classicSlotCount: number;
   /** The slot whose fast step failed last (FP8). */
   lastCollisionSlot: number | null;
 }
 
 /** The fast votes of one slot in the promised ballot. */
-export interface Tally {
+export interface FastVoteTally {
   /** The votes received, indexed by step and then by acceptor. */
   readonly steps: Map<ReplicaId, Vote>[];
   hasCollided: boolean;
 }
 
 /** The waiting requests of one member at one contact replica, oldest first. Never empty. */
-export interface Queue {
+export interface RequestQueue {
   readonly contact: ReplicaId;
   readonly requests: ClientRequest[];
 }
@@ -134,9 +134,9 @@ export interface PaxosState extends LogState {
   /** The highest ballot that other replicas have reported; in single-decree Paxos, for the next slot. */
   highestSeen: number;
   /** How many ballots this proposer has lost in the first undecided slot. They lengthen its back-off (SP7). */
-  lostBallots: number;
+  lostBallotCount: number;
   /** The rival proposers that have already restarted the current back-off; each may do so once (SP7). */
-  yieldedTo: ReplicaId[];
+  rivalsYieldedTo: ReplicaId[];
 
   // The learner.
 
@@ -158,12 +158,12 @@ export interface PaxosState extends LogState {
   /** How many times this replica has polled its peers for decisions (SP8). */
   polls: number;
   /** The value of `polls` when the replica last began a ballot or had no vote in the next slot. It detects a stuck vote. */
-  idleSince: number;
+  idleSincePoll: number;
 
   // Requests of clients.
 
   /** Requests not yet batched into a value: one queue per contact replica and member, in round-robin order (SP11). */
-  readonly queues: Map<string, Queue>;
+  readonly queues: Map<string, RequestQueue>;
   /** The values waiting for a slot, oldest first: this replica's own, and one per peer that asked for help (SP10). */
   readonly pendingValues: Map<ReplicaId, Value>;
   /** The unexecuted requests of this replica's clients, oldest first; at most `limits.requestsWaitingMax`. */
@@ -185,7 +185,7 @@ export interface PaxosState extends LogState {
   /** This replica's fast proposal in flight. It is cleared once its slot or its value is decided. */
   fastProposal: Vote | null;
   /** The fast votes received for each slot above `decidedUpTo`. */
-  readonly tallies: Map<number, Tally>;
+  readonly tallies: Map<number, FastVoteTally>;
 
   // Timers, quotas and the ballot diagram.
 
@@ -193,7 +193,7 @@ export interface PaxosState extends LogState {
   readonly activeTimers: Set<string>;
   /** Counts the large responses sent to each replica in the current rate-limit period (K11). */
   readonly answered: AnswerCounts;
-  /** Recent actions for the ballot diagram, oldest first; at most twice `actionsMax`. */
+  /** Recent actions for the ballot diagram, oldest first; at most twice `ballotActionsMax`. */
   readonly actions: BallotAction[];
 }
 
@@ -231,10 +231,10 @@ export function initialState(context: ReplicaContext, setting: Setting): PaxosSt
     forwardedBytes: 0,
     answered: new Map(),
     activeTimers: new Set(),
-    lostBallots: 0,
-    yieldedTo: [],
+    lostBallotCount: 0,
+    rivalsYieldedTo: [],
     polls: 0,
-    idleSince: 0,
+    idleSincePoll: 0,
     anyFrom: null,
     fastProposal: null,
     tallies: new Map(),
@@ -255,7 +255,7 @@ export const timers = {
   help: 'help',
   /** On expiry, forwarded requests no longer count as in flight. */
   forward: 'forward',
-  answers: answersTimer,
+  answers: rateLimitTimer,
   election: 'election',
   /** Leader stickiness: while this timer runs, the replica supports no rival of its leader (MP10). */
   leaderHeard: 'leader heard',
@@ -290,11 +290,11 @@ export function note({ effects }: Paxos, event: PaxosNote): void {
 }
 
 /** How many actions a summary holds: enough to fill the diagram with duelling proposers. */
-export const actionsMax = 24;
+export const ballotActionsMax = 24;
 
-export function recordAction({ state }: Paxos, did: BallotAction['did'], vote: Vote): void {
+export function recordBallotAction({ state }: Paxos, did: BallotAction['did'], vote: Vote): void {
   state.actions.push({ did, vote });
-  if (state.actions.length > 2 * actionsMax) state.actions.splice(0, actionsMax);
+  if (state.actions.length > 2 * ballotActionsMax) state.actions.splice(0, ballotActionsMax);
 }
 
 export function otherVoters({ voters, self }: PaxosState): ReplicaId[] {
@@ -302,7 +302,7 @@ export function otherVoters({ voters, self }: PaxosState): ReplicaId[] {
 }
 
 /** The only replica that may use `ballot`. */
-export function ownerOf({ voters }: PaxosState, ballot: number): ReplicaId {
+export function ballotOwner({ voters }: PaxosState, ballot: number): ReplicaId {
   return voters[ballot % voters.length] as ReplicaId;
 }
 

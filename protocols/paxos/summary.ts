@@ -2,14 +2,17 @@
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { Counts, MessageClassifier } from '#protocols/shared/contract/display/counts.ts';
+import type {
+  MessageCountSpec,
+  MessageClassifier,
+} from '#protocols/shared/contract/display/counts.ts';
 import {
   logTailMax,
   textSchema,
   writerOf,
   type CommandsSummary,
   type EntrySummary,
-  type Frozen,
+  type DeepReadonly,
   type MessageSummary,
   type ReplicaSummary,
   batchSummarySchema,
@@ -17,7 +20,7 @@ import {
 } from '#protocols/shared/contract/display/summary.ts';
 import type { PaxosMessage, Value } from './messages.ts';
 import * as rules from './rules.ts';
-import { actionsMax, ownerOf, type BallotAction, type PaxosState } from './state.ts';
+import { ballotActionsMax, ballotOwner, type BallotAction, type PaxosState } from './state.ts';
 
 /** Summarizes a value's commands for an event on the screens. */
 export const summarizeValue = ({ requests }: Value): CommandsSummary => summarizeBatch(requests);
@@ -39,7 +42,7 @@ export const detailSchema = v.strictObject({
         batch: batchSummarySchema,
       }),
     ),
-    v.maxLength(actionsMax),
+    v.maxLength(ballotActionsMax),
   ),
   /** The ballot that the replica has promised for all slots, in the variants with a leader. */
   promised: integerSchema,
@@ -48,30 +51,30 @@ export const detailSchema = v.strictObject({
   /** Whether the proposer is backing off before its next ballot (SP7). */
   backsOff: v.boolean(),
 });
-export type BallotSummary = Frozen<v.InferOutput<typeof detailSchema>>;
+export type BallotSummary = DeepReadonly<v.InferOutput<typeof detailSchema>>;
 
 export const detailOf = ({ detail }: ReplicaSummary) => detail as BallotSummary | undefined;
 
 /** An action is immutable and appears in many summaries, so its summary is cached. */
-const summaryCache = new WeakMap<BallotAction, BallotSummary['deeds'][number]>();
+const actionSummaryCache = new WeakMap<BallotAction, BallotSummary['deeds'][number]>();
 
 /** A short key that tells values apart in practice: their contact replica, first request and length. */
-function shortKeyOf(value: Value): string {
+function valueFingerprint(value: Value): string {
   const client = value.requests[0]?.client ?? '';
   const seq = value.requests[0]?.seq ?? 0;
   return `${value.taker} ${client.slice(0, 4)}${client.slice(-8)} ${seq} ${value.requests.length}`;
 }
 
 function summarizeAction(action: BallotAction): BallotSummary['deeds'][number] {
-  const cached = summaryCache.get(action);
+  const cached = actionSummaryCache.get(action);
   if (cached) return cached;
   const { slot, ballot, step, value } = action.vote;
   const summary = { did: action.did, slot, ballot, step, key: '', batch: {} };
   if (action.did !== 'promise') {
-    summary.key = shortKeyOf(value);
+    summary.key = valueFingerprint(value);
     summary.batch = summarizeBatch(value.requests);
   }
-  summaryCache.set(action, summary);
+  actionSummaryCache.set(action, summary);
   return summary;
 }
 
@@ -84,10 +87,10 @@ function summarizeBallots(
     steps: setting.hasLeader ? setting.fastSteps + 1 : 0,
     quorum: rules.classicQuorum(voters.length),
     fastQuorum: rules.fastQuorum(voters.length),
-    deeds: state.actions.slice(-actionsMax).map(summarizeAction),
+    deeds: state.actions.slice(-ballotActionsMax).map(summarizeAction),
     promised: state.promises.get(rules.allSlots) ?? 0,
     known: log.map(({ index }) => index).filter((slot) => slot > decidedUpTo && decided.has(slot)),
-    backsOff: state.lostBallots > 0 && !state.proposer && state.pendingValues.has(self),
+    backsOff: state.lostBallotCount > 0 && !state.proposer && state.pendingValues.has(self),
   };
 }
 
@@ -132,7 +135,7 @@ export function summarize(state: Readonly<PaxosState>): ReplicaSummary {
     role: stopped === null ? role : 'stopped',
     term,
     leader,
-    votedFor: term === 0 ? null : ownerOf(state, term),
+    votedFor: term === 0 ? null : ballotOwner(state, term),
     votes: role === 'candidate' ? supportersOf(state) : [],
     commitIndex: decidedUpTo,
     lastIndex,
@@ -152,19 +155,19 @@ const responseTypes = new Set([
   'PreVoteResponse',
   'ReadIndexResponse',
 ]);
-const lightweightTypes = new Set(['Heartbeat', 'HeartbeatResponse', 'Fetch', 'Commit']);
+const lightMessageNames = new Set(['Heartbeat', 'HeartbeatResponse', 'Fetch', 'Commit']);
 
 export function summarizeMessage(message: PaxosMessage): MessageSummary {
-  const name = nameOf(message);
+  const name = messageNameOf(message);
   return {
     name,
     term: ballotOf(message),
-    shape: shapeOf(message),
-    heavy: !lightweightTypes.has(name),
+    shape: messageShapeOf(message),
+    heavy: !lightMessageNames.has(name),
   };
 }
 
-function nameOf(message: PaxosMessage): string {
+function messageNameOf(message: PaxosMessage): string {
   if (message.type === 'Accept' && message.values.length === 0) return 'Heartbeat';
   if (message.type === 'Accepted' && message.count === 0) return 'HeartbeatResponse';
   return message.type;
@@ -177,16 +180,16 @@ function ballotOf(message: PaxosMessage): number | null {
   return 'ballot' in message ? message.ballot : null;
 }
 
-function shapeOf({ type }: PaxosMessage): MessageSummary['shape'] {
+function messageShapeOf({ type }: PaxosMessage): MessageSummary['shape'] {
   if (type === 'Refused') return 'refused';
   return responseTypes.has(type) ? 'granted' : 'request';
 }
 
-interface Formula {
+interface MessageCountFormula {
   readonly title: string;
   readonly text: string;
   /** How many messages of each name one decision takes, for each of the n − 1 other replicas. */
-  perPeer(n: number): Record<string, number>;
+  messagesPerPeer(n: number): Record<string, number>;
 }
 
 /**
@@ -194,10 +197,10 @@ interface Formula {
  *
  * @param titles of the messages that make up decisions, by name
  */
-function countsOf(
+function messageCountsOf(
   titles: Readonly<Record<string, string>>,
-  formulas: readonly Formula[],
-): Counts<PaxosMessage> {
+  formulas: readonly MessageCountFormula[],
+): MessageCountSpec<PaxosMessage> {
   const overheadKinds: Readonly<Record<string, string>> = {
     Heartbeat: 'heartbeat',
     HeartbeatResponse: 'heartbeat',
@@ -235,40 +238,50 @@ function countsOf(
       { id: 'fetch', title: 'catching up' },
       { id: 'client', title: 'forwarded for clients' },
     ],
-    formulas: formulas.map(({ title, text, perPeer }) => ({
+    formulas: formulas.map(({ title, text, messagesPerPeer }) => ({
       title,
       text,
       perDecision: (n) =>
-        Object.fromEntries(Object.entries(perPeer(n)).map(([id, k]) => [id, k * (n - 1)])),
+        Object.fromEntries(Object.entries(messagesPerPeer(n)).map(([id, k]) => [id, k * (n - 1)])),
     })),
     decided: ({ commitIndex }) => commitIndex,
     sorter,
   };
 }
 
-const phaseTwo = { Accept: 'accepts', Accepted: 'their answers' };
-const pipelinedCounts = { Accept: 1, Accepted: 1 };
+const phaseTwoTitles = { Accept: 'accepts', Accepted: 'their answers' };
+const phaseTwoMessageCounts = { Accept: 1, Accepted: 1 };
 
-export const singleCounts = countsOf(
-  { Prepare: 'prepares', Promise: 'promises', ...phaseTwo, Decided: 'news of the decision' },
+export const singleDecreeMessageCounts = messageCountsOf(
+  { Prepare: 'prepares', Promise: 'promises', ...phaseTwoTitles, Decided: 'news of the decision' },
   [
     {
       title: 'without a rival',
       text: '5(n − 1)',
-      perPeer: () => ({ Prepare: 1, Promise: 1, ...pipelinedCounts, Decided: 1 }),
+      messagesPerPeer: () => ({ Prepare: 1, Promise: 1, ...phaseTwoMessageCounts, Decided: 1 }),
     },
   ],
 );
 
-export const multiCounts = countsOf({ ...phaseTwo, Commit: 'news of the decision' }, [
-  { title: 'by itself', text: '3(n − 1)', perPeer: () => ({ ...pipelinedCounts, Commit: 1 }) },
-  { title: 'in a stream', text: '2(n − 1)', perPeer: () => pipelinedCounts },
-]);
+export const multiPaxosMessageCounts = messageCountsOf(
+  { ...phaseTwoTitles, Commit: 'news of the decision' },
+  [
+    {
+      title: 'by itself',
+      text: '3(n − 1)',
+      messagesPerPeer: () => ({ ...phaseTwoMessageCounts, Commit: 1 }),
+    },
+    { title: 'in a stream', text: '2(n − 1)', messagesPerPeer: () => phaseTwoMessageCounts },
+  ],
+);
 
-export const fastCounts = countsOf({ Propose: 'proposals', Vote: 'votes, from all to all' }, [
-  {
-    title: 'without a collision',
-    text: '(n − 1)(n + 1)',
-    perPeer: (n) => ({ Propose: 1, Vote: n }),
-  },
-]);
+export const fastPaxosMessageCounts = messageCountsOf(
+  { Propose: 'proposals', Vote: 'votes, from all to all' },
+  [
+    {
+      title: 'without a collision',
+      text: '(n − 1)(n + 1)',
+      messagesPerPeer: (n) => ({ Propose: 1, Vote: n }),
+    },
+  ],
+);

@@ -7,7 +7,7 @@ import {
   onAccepted,
   onPollTimeout,
   onPromise,
-  prepareIfWaiting,
+  startBallotIfPending,
   proposeIfPromised,
 } from './proposer.ts';
 import { timers, type Paxos } from './state.ts';
@@ -26,7 +26,7 @@ export interface PaxosVariant {
   afterStep(paxos: Paxos): void;
 }
 
-export const singleDecree: PaxosVariant = {
+export const singleDecreeVariant: PaxosVariant = {
   firstTimer: timers.poll,
 
   receive(paxos, from, message) {
@@ -55,6 +55,6 @@ export const singleDecree: PaxosVariant = {
   afterStep(paxos) {
     const { proposer } = paxos.state;
     if (proposer) proposeIfPromised(paxos, proposer);
-    prepareIfWaiting(paxos);
+    startBallotIfPending(paxos);
   },
 };

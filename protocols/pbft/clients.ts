@@ -23,7 +23,7 @@ export function onRequest(pbft: Pbft, messages: readonly ClientMessage[]): void 
 }
 
 /** Adds the requests of a proposed batch to the pending ones, so that the request timer covers them too (P14). */
-export function trackRequests(pbft: Pbft, n: number, batch: Batch): void {
+export function markRequestsPending(pbft: Pbft, n: number, batch: Batch): void {
   const { requests, queue, executed } = pbft.state;
   // Skips executed slots that a new view proposes again. A request that the client table refused there has no outcome,
   // and would look pending (T10).

@@ -4,16 +4,16 @@
  */
 import { limits } from '#protocols/shared/contract/limits.ts';
 import {
-  constant,
-  hexBlock,
-  integerBlock,
-  listBlock,
-  nullable,
-  strictRecordBlock,
-  variant,
+  constantCodec,
+  hexCodec,
+  varintCodec,
+  listCodec,
+  nullableCodec,
+  strictRecordCodec,
+  variantCodec,
 } from '#protocols/shared/kit/encoding/binary-blocks.ts';
 import type { Codec } from '#protocols/shared/kit/encoding/binary.ts';
-import { signedBlock } from '#protocols/shared/kit/signatures/signed-blocks.ts';
+import { signedCodec } from '#protocols/shared/kit/signatures/signed-blocks.ts';
 import type { Checkpoint } from '#protocols/shared/slots/messages.ts';
 import type {
   Commit,
@@ -27,77 +27,82 @@ import type {
   ViewChangeMessage,
 } from './messages.ts';
 
-const digest = hexBlock(32);
-const slotFields = { view: integerBlock, n: integerBlock, digest };
+const digest = hexCodec(32);
+const slotCodecs = { view: varintCodec, n: varintCodec, digest };
 
-const prePrepare = signedBlock(
-  strictRecordBlock<PrePrepare>({ kind: constant('PRE-PREPARE'), ...slotFields }),
+const prePrepareCodec = signedCodec(
+  strictRecordCodec<PrePrepare>({ kind: constantCodec('PRE-PREPARE'), ...slotCodecs }),
 );
-const prepare = signedBlock(
-  strictRecordBlock<Prepare>({ kind: constant('PREPARE'), ...slotFields }),
+const prepareCodec = signedCodec(
+  strictRecordCodec<Prepare>({ kind: constantCodec('PREPARE'), ...slotCodecs }),
 );
-const commit = signedBlock(strictRecordBlock<Commit>({ kind: constant('COMMIT'), ...slotFields }));
-const checkpoint = signedBlock(
-  strictRecordBlock<Checkpoint>({ kind: constant('CHECKPOINT'), n: integerBlock, digest }),
+const commitCodec = signedCodec(
+  strictRecordCodec<Commit>({ kind: constantCodec('COMMIT'), ...slotCodecs }),
 );
-const complaint = signedBlock(
-  strictRecordBlock<Complaint>({ kind: constant('COMPLAINT'), view: integerBlock }),
+const checkpointCodec = signedCodec(
+  strictRecordCodec<Checkpoint>({ kind: constantCodec('CHECKPOINT'), n: varintCodec, digest }),
+);
+const complaintCodec = signedCodec(
+  strictRecordCodec<Complaint>({ kind: constantCodec('COMPLAINT'), view: varintCodec }),
 );
 
-const viewChange = signedBlock(
-  strictRecordBlock<ViewChange>({
-    kind: constant('VIEW-CHANGE'),
-    view: integerBlock,
-    stable: integerBlock,
-    checkpoints: listBlock(checkpoint),
-    prepared: listBlock(
-      strictRecordBlock<PreparedCertificate>({ prePrepare, prepares: listBlock(prepare) }),
+const viewChangeCodec = signedCodec(
+  strictRecordCodec<ViewChange>({
+    kind: constantCodec('VIEW-CHANGE'),
+    view: varintCodec,
+    stable: varintCodec,
+    checkpoints: listCodec(checkpointCodec),
+    prepared: listCodec(
+      strictRecordCodec<PreparedCertificate>({
+        prePrepare: prePrepareCodec,
+        prepares: listCodec(prepareCodec),
+      }),
     ),
   }),
 );
 
-const newView = signedBlock(
-  strictRecordBlock<NewView>({
-    kind: constant('NEW-VIEW'),
-    view: integerBlock,
-    viewChanges: listBlock(viewChange),
-    prePrepares: listBlock(prePrepare),
+const newViewCodec = signedCodec(
+  strictRecordCodec<NewView>({
+    kind: constantCodec('NEW-VIEW'),
+    view: varintCodec,
+    viewChanges: listCodec(viewChangeCodec),
+    prePrepares: listCodec(prePrepareCodec),
   }),
 );
 
 /** A NEW-VIEW may become evidence, which travels as JSON. So it must fit one message in that form too. */
-const boundedNewView: typeof newView = {
-  write: (out, statement) => newView.write(out, statement),
+const boundedNewViewCodec: typeof newViewCodec = {
+  write: (out, statement) => newViewCodec.write(out, statement),
   read(reader) {
-    const statement = newView.read(reader);
+    const statement = newViewCodec.read(reader);
     if (JSON.stringify(statement).length > limits.messageBytesMax) reader.fail('too large');
     return statement;
   },
 };
 
 const messageCodec = <const Type extends string, S>(type: Type, statement: Codec<S>) =>
-  strictRecordBlock<{ type: Type; statement: S }>({ type: constant(type), statement });
+  strictRecordCodec<{ type: Type; statement: S }>({ type: constantCodec(type), statement });
 
-const bareViewChange = messageCodec('VIEW-CHANGE', viewChange);
-const complaintCertificate = nullable(listBlock(complaint));
+const bareViewChangeCodec = messageCodec('VIEW-CHANGE', viewChangeCodec);
+const complaintsCodec = nullableCodec(listCodec(complaintCodec));
 
-const viewChangeMessage: Codec<ViewChangeMessage> = {
+const viewChangeMessageCodec: Codec<ViewChangeMessage> = {
   write(out, { complaints = null, ...message }) {
-    bareViewChange.write(out, message);
-    complaintCertificate.write(out, complaints);
+    bareViewChangeCodec.write(out, message);
+    complaintsCodec.write(out, complaints);
   },
   read(reader) {
-    const message = bareViewChange.read(reader);
-    const complaints = complaintCertificate.read(reader);
+    const message = bareViewChangeCodec.read(reader);
+    const complaints = complaintsCodec.read(reader);
     return complaints ? { ...message, complaints } : message;
   },
 };
 
-export const codec = variant<PbftMessage, 'type'>('type', [
-  ['PREPARE', messageCodec('PREPARE', prepare)],
-  ['COMMIT', messageCodec('COMMIT', commit)],
-  ['CHECKPOINT', messageCodec('CHECKPOINT', checkpoint)],
-  ['COMPLAINT', messageCodec('COMPLAINT', complaint)],
-  ['VIEW-CHANGE', viewChangeMessage],
-  ['NEW-VIEW', messageCodec('NEW-VIEW', boundedNewView)],
+export const codec = variantCodec<PbftMessage, 'type'>('type', [
+  ['PREPARE', messageCodec('PREPARE', prepareCodec)],
+  ['COMMIT', messageCodec('COMMIT', commitCodec)],
+  ['CHECKPOINT', messageCodec('CHECKPOINT', checkpointCodec)],
+  ['COMPLAINT', messageCodec('COMPLAINT', complaintCodec)],
+  ['VIEW-CHANGE', viewChangeMessageCodec],
+  ['NEW-VIEW', messageCodec('NEW-VIEW', boundedNewViewCodec)],
 ]);

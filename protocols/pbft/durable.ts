@@ -6,7 +6,7 @@
  */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
-import { readAs, readAt, tryRecover } from '#protocols/shared/kit/corruption.ts';
+import { parseDurable, readDurable, tryRecover } from '#protocols/shared/kit/corruption.ts';
 import type { DurableState, Json, Write } from '#protocols/shared/contract/replica.ts';
 import {
   notYetSigned,
@@ -27,14 +27,14 @@ import {
 } from './messages.ts';
 import { batchSchema, type Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import {
-  digits,
+  zeroPadded,
   putWrite,
-  readStored,
+  readStoredSlots,
   type StoredSlotState,
 } from '#protocols/shared/slots/durable.ts';
 
 /** Prefixes of the keys for single slots. The sequence number follows. */
-export const slotPrefixes = ['pre/', 'batch/', 'prepared/'] as const;
+export const slotKeyPrefixes = ['pre/', 'batch/', 'prepared/'] as const;
 
 export function viewWrite(view: number): Write {
   return putWrite('view', view);
@@ -59,11 +59,11 @@ export function newViewWrite(newView: Signed<NewView>): Write {
 }
 
 export function prePrepareWrite(prePrepare: Signed<PrePrepare>): Write {
-  return putWrite(`pre/${digits(prePrepare.body.n)}`, prePrepare);
+  return putWrite(`pre/${zeroPadded(prePrepare.body.n)}`, prePrepare);
 }
 
 export function preparedWrite(certificate: PreparedCertificate): Write {
-  return putWrite(`prepared/${digits(certificate.prePrepare.body.n)}`, certificate);
+  return putWrite(`prepared/${zeroPadded(certificate.prePrepare.body.n)}`, certificate);
 }
 
 /** Stores the last executed slot, so that read-only requests never see an older state after a restart (§5.1). */
@@ -72,7 +72,7 @@ export function executedWrite(n: number): Write {
 }
 
 /** A replica writes its own pre-prepare before the host signs it. */
-const writtenPrePrepareSchema: v.GenericSchema<unknown, Signed<PrePrepare>> = v.union([
+const storedPrePrepareSchema: v.GenericSchema<unknown, Signed<PrePrepare>> = v.union([
   signedSchema(prePrepareSchema),
   v.strictObject({
     body: prePrepareSchema,
@@ -107,32 +107,32 @@ export interface RecoveredState extends StoredSlotState {
 
 /** Reads the replica's records from its disk after a restart. Returns an error if they are corrupt. */
 export function recover(durable: DurableState): RecoveredState | { ok: false; error: string } {
-  return tryRecover(() => readAll(durable));
+  return tryRecover(() => readDurableState(durable));
 }
 
-function readAll(durable: DurableState): RecoveredState {
+function readDurableState(durable: DurableState): RecoveredState {
   const slots = new Map<number, RecoveredSlot>();
-  for (const [key, value] of durable) readSlot(key, value, slots);
+  for (const [key, value] of durable) readSlotRecord(key, value, slots);
   return {
     ok: true,
-    ...readStored(durable),
-    view: readAt(durable, integerSchema, 'view') ?? 0,
-    viewChange: readAt(durable, viewChangeSchema, 'viewChange'),
-    complaints: readAt(durable, complaintsSchema, 'complaints'),
-    newView: readAt(durable, signedSchema(newViewSchema), 'newView'),
-    ownNewView: readAt(durable, ownNewViewSchema, 'newViewSaid'),
+    ...readStoredSlots(durable),
+    view: readDurable(durable, integerSchema, 'view') ?? 0,
+    viewChange: readDurable(durable, viewChangeSchema, 'viewChange'),
+    complaints: readDurable(durable, complaintsSchema, 'complaints'),
+    newView: readDurable(durable, signedSchema(newViewSchema), 'newView'),
+    ownNewView: readDurable(durable, ownNewViewSchema, 'newViewSaid'),
     slots,
-    executed: readAt(durable, integerSchema, 'executed') ?? 0,
+    executed: readDurable(durable, integerSchema, 'executed') ?? 0,
   };
 }
 
-function readSlot(key: string, value: Json, slots: Map<number, RecoveredSlot>): void {
+function readSlotRecord(key: string, value: Json, slots: Map<number, RecoveredSlot>): void {
   const [kind = '', number = '', digest = ''] = key.split('/');
-  if (!slotPrefixes.some((prefix) => prefix === `${kind}/`)) return;
+  if (!slotKeyPrefixes.some((prefix) => prefix === `${kind}/`)) return;
   const n = Number(number);
   const slot = slots.get(n) ?? { n, prePrepare: null, prepared: null, batches: new Map() };
   slots.set(n, slot);
-  if (kind === 'pre') slot.prePrepare = readAs(writtenPrePrepareSchema, key, value);
-  else if (kind === 'prepared') slot.prepared = readAs(preparedCertificateSchema, key, value);
-  else slot.batches.set(digest, readAs(batchSchema, key, value));
+  if (kind === 'pre') slot.prePrepare = parseDurable(storedPrePrepareSchema, key, value);
+  else if (kind === 'prepared') slot.prepared = parseDurable(preparedCertificateSchema, key, value);
+  else slot.batches.set(digest, parseDurable(batchSchema, key, value));
 }

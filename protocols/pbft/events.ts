@@ -4,7 +4,7 @@ import {
   countField,
   event,
   eventTable,
-  flag,
+  booleanField,
   number,
   oneOfField,
   replica,
@@ -14,12 +14,12 @@ import {
 import { slotEvents } from '#protocols/shared/slots/events.ts';
 import { reasons } from './reasons.ts';
 
-const notVoter = 'it has no vote';
-const notPrimary = 'it is not the primary of that view';
+const notVoterText = 'it has no vote';
+const notPrimaryText = 'it is not the primary of that view';
 /** View 0, in which every epoch begins, is not mentioned. */
 const viewField = countField('view 1', 'view #', '');
 
-const events = {
+const eventSpecs = {
   /** Emitted by the primary, also for slots that a new view proposes again. */
   proposed: event(
     'plain',
@@ -50,7 +50,7 @@ const events = {
       view: number,
       n: number,
       reason: oneOfField({
-        'not-primary': notPrimary,
+        'not-primary': notPrimaryText,
         // Proposals of an earlier view are merely late: nobody is at fault.
         'other-view': null,
         'view-changing': null,
@@ -70,7 +70,7 @@ const events = {
       n: number,
       reason: oneOfField({
         'of-primary': 'its proposal is its vote',
-        stranger: notVoter,
+        stranger: notVoterText,
         'second-digest': 'it voted for something else in that slot before',
       }),
     },
@@ -120,7 +120,7 @@ const events = {
       from: replica,
       view: number,
       reason: oneOfField({
-        stranger: notVoter,
+        stranger: notVoterText,
         'unproven-checkpoint': 'it does not prove its checkpoint',
         'wrong-slot': 'it names the wrong slots',
         'unproven-prepared': 'it does not prove which slots are prepared',
@@ -135,7 +135,7 @@ const events = {
       from: replica,
       view: number,
       reason: oneOfField({
-        'not-primary': notPrimary,
+        'not-primary': notPrimaryText,
         duplicate: 'it counts a replica twice',
         'too-few': 'too few replicas ask for that view',
         'other-view': 'its replicas ask for another view',
@@ -155,7 +155,7 @@ const events = {
   /** `leads` is set on the new primary. Screens then show no text, because `newViewSaid` has reported the view. */
   viewEntered: event(
     'plain',
-    { view: number, primary: replica, leads: flag(null, '') },
+    { view: number, primary: replica, leads: booleanField(null, '') },
     '{who} follows {primary} in view {view}',
     { rule: 'P18' },
   ),
@@ -177,8 +177,8 @@ const events = {
   ...slotEvents({ title: 'PBFT', slot: 'slot', checkpoints: 'P11', transfer: 'P12' }),
 };
 
-export const pbftEvents = eventTable(events, reasons);
-export type PbftNote = NoteOf<typeof events>;
+export const pbftEvents = eventTable(eventSpecs, reasons);
+export type PbftNote = NoteOf<typeof eventSpecs>;
 
 export type PrePrepareRefusal = ReasonOf<PbftNote, 'prePrepareRefused'>;
 export type ViewChangeRefusal = ReasonOf<PbftNote, 'viewChangeRefused'>;

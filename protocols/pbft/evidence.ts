@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { StatementWatch, type WatchRules } from '#protocols/shared/kit/evidence/evidence-watch.ts';
 import {
-  prove,
+  buildEvidence,
   twoByOneSigner,
   type Accountability,
   type DecisionCertificate,
@@ -39,12 +39,12 @@ import { shortDigest as short } from '#protocols/shared/kit/encoding/digest.ts';
 /** Yields the statements nested in `statement`, such as the votes in a VIEW-CHANGE, and then `statement` itself. */
 function* statementsIn(statement: Signed<PbftStatement>): Generator<Signed<PbftStatement>, void> {
   const { body } = statement;
-  if (body.kind === 'VIEW-CHANGE') yield* insideViewChange(body);
-  else if (body.kind === 'NEW-VIEW') yield* insideNewView(body);
+  if (body.kind === 'VIEW-CHANGE') yield* statementsInViewChange(body);
+  else if (body.kind === 'NEW-VIEW') yield* statementsInNewView(body);
   yield statement;
 }
 
-function* insideViewChange({
+function* statementsInViewChange({
   checkpoints,
   prepared,
 }: ViewChange): Generator<Signed<PbftStatement>> {
@@ -55,7 +55,10 @@ function* insideViewChange({
   }
 }
 
-function* insideNewView({ viewChanges, prePrepares }: NewView): Generator<Signed<PbftStatement>> {
+function* statementsInNewView({
+  viewChanges,
+  prePrepares,
+}: NewView): Generator<Signed<PbftStatement>> {
   for (const viewChange of viewChanges) yield* statementsIn(viewChange);
   yield* prePrepares;
 }
@@ -88,7 +91,7 @@ const badNewView: EvidenceKind<PbftStatement> = {
   },
 };
 
-const viewChangeProblems = {
+const viewChangeProblemTexts = {
   stranger: 'no seat on the roster',
   'unproven-checkpoint': 'an unproven checkpoint',
   'wrong-slot': 'a certificate for a wrong slot',
@@ -101,11 +104,11 @@ function viewChangeProblem(
   verification: VerificationContext,
 ): string | null {
   const reason = reasonToRefuseViewChange(part, settingOf(verification.voters, {}));
-  if (reason !== null) return viewChangeProblems[reason];
+  if (reason !== null) return viewChangeProblemTexts[reason];
   return signaturesProblem(part, verification);
 }
 
-const newViewProblems = {
+const newViewProblemTexts = {
   'not-primary': 'a signer that is not its primary',
   duplicate: 'a view change twice',
   'too-few': 'too few view changes',
@@ -116,7 +119,7 @@ const newViewProblems = {
 
 function newViewProblem(part: Signed<NewView>, verification: VerificationContext): string | null {
   const reason = reasonToRefuseNewView(part, settingOf(verification.voters, {}));
-  if (reason !== null) return newViewProblems[reason];
+  if (reason !== null) return newViewProblemTexts[reason];
   return signaturesProblem(part, verification);
 }
 
@@ -156,7 +159,7 @@ function pairOfKind<K extends StatementKind>(
   return [first as Body, second as Body];
 }
 
-const digestsOf = (first: DigestStatement, second: DigestStatement): string =>
+const digestsText = (first: DigestStatement, second: DigestStatement): string =>
   `${short(first.digest)} and ${short(second.digest)}`;
 
 /** The primary assigns a sequence number once, and stores its pre-prepare before sending it (P4, PI7). */
@@ -167,7 +170,7 @@ const doubleProposal: Offence = {
     const [first, second] = pairOfKind(parts, 'PRE-PREPARE') ?? [];
     if (!first || !second || !areConflicting(first, second)) return null;
     if (parts[0]?.signer !== primaryOf(first.view, verification)) return null;
-    return `proposed ${digestsOf(first, second)} for slot ${first.n} in view ${first.view}`;
+    return `proposed ${digestsText(first, second)} for slot ${first.n} in view ${first.view}`;
   },
 };
 
@@ -182,13 +185,13 @@ export const doubleVote: Offence = {
     const [a, b] = twoByOneSigner(parts) ?? [];
     if (!a || !b) return null;
     if (!isSlotStatement(a) || !isSlotStatement(b) || !areConflicting(a, b)) return null;
-    const proposals = [a, b].filter(({ kind }) => kind === 'PRE-PREPARE').length;
-    if (proposals === 2) return null;
-    if (proposals === 1 && parts[0]?.signer !== primaryOf(a.view, verification)) return null;
+    const proposalCount = [a, b].filter(({ kind }) => kind === 'PRE-PREPARE').length;
+    if (proposalCount === 2) return null;
+    if (proposalCount === 1 && parts[0]?.signer !== primaryOf(a.view, verification)) return null;
     const { n, view } = a;
     const votesText =
       a.kind === b.kind
-        ? `${a.kind} for ${digestsOf(a, b)}`
+        ? `${a.kind} for ${digestsText(a, b)}`
         : `${a.kind} for ${short(a.digest)} and ${b.kind} for ${short(b.digest)}`;
     return `signed ${votesText} in slot ${n} of view ${view}`;
   },
@@ -211,12 +214,12 @@ const doubleNewView: Offence = {
  * A replica that signs COMMIT(v, n, d) has prepared it (P8, P15). Every later view change of it must show that, until a
  * checkpoint covers n or a certificate of a higher view, with any digest, replaces it.
  */
-const omittedPrepared: Offence = {
+const omittedCertificate: Offence = {
   id: 'E7',
   title: 'a view change that hides what was prepared',
   convicts(parts) {
-    const commit = bodyOf(parts, 'COMMIT');
-    const viewChange = bodyOf(parts, 'VIEW-CHANGE');
+    const commit = bodyOfKind(parts, 'COMMIT');
+    const viewChange = bodyOfKind(parts, 'VIEW-CHANGE');
     if (parts.length !== 2 || !commit || !viewChange) return null;
     if (parts[0]?.signer !== parts[1]?.signer || !omitsPrepared(viewChange, commit)) return null;
     const { view, n, digest } = commit;
@@ -256,7 +259,7 @@ function areConflicting(first: SlotStatement, second: SlotStatement): boolean {
   return first.view === second.view && first.n === second.n && first.digest !== second.digest;
 }
 
-function bodyOf<K extends StatementKind>(
+function bodyOfKind<K extends StatementKind>(
   parts: readonly Statement[],
   kind: K,
 ): Extract<PbftStatement, { kind: K }> | null {
@@ -283,14 +286,14 @@ const kinds = [
   badNewView,
   badViewChange,
   doubleNewView,
-  omittedPrepared,
+  omittedCertificate,
   doubleViewChange,
 ];
 
 const watchRules: WatchRules<PbftStatement> = {
   kinds,
   statementsIn,
-  topicOf,
+  topicOf: equivocationKey,
   isLarge: ({ kind }) => kind === 'VIEW-CHANGE' || kind === 'NEW-VIEW',
   conflictsAmong({ kind }) {
     if (kind === 'COMMIT') return 'large';
@@ -327,7 +330,7 @@ export const pbftAccountability: Accountability<PbftStatement> = {
 };
 
 /** A key for detecting equivocation: an honest replica signs only one statement for each key (PI7). */
-function topicOf(body: PbftStatement): string {
+function equivocationKey(body: PbftStatement): string {
   switch (body.kind) {
     case 'PRE-PREPARE':
     case 'PREPARE':
@@ -386,10 +389,10 @@ function findCulprits(
   const decided = earlier[0]?.body;
   const other = later[0]?.body;
   if (decided?.kind !== 'COMMIT' || other?.kind !== 'COMMIT') {
-    return inconclusive(new FoundEvidence(verification), 'these are no commit certificates');
+    return inconclusiveVerdict(new FoundEvidence(verification), 'these are no commit certificates');
   }
   if (decided.n !== other.n || decided.digest === other.digest) {
-    return inconclusive(
+    return inconclusiveVerdict(
       new FoundEvidence(verification),
       'the two certificates do not contradict each other',
     );
@@ -431,13 +434,13 @@ function culpritsAcrossViews(
     for (const [commit, viewChange] of pairsBySigner(earlier, viewChanges)) {
       findings.add([commit, viewChange]);
     }
-    for (const certificate of conflictingPrepared(viewChanges, decided)) {
+    for (const certificate of conflictingCertificates(viewChanges, decided)) {
       findings.crossCheck(certificate, [...earlier, ...transcript]);
     }
   }
   const first = droppingViews.find((newView) => !findings.isInvalid(newView)) ?? droppingViews[0];
   if (!first) {
-    return inconclusive(
+    return inconclusiveVerdict(
       findings,
       `no NEW-VIEW after view ${view} is known that gives up slot ${n}`,
     );
@@ -451,7 +454,7 @@ function culpritsAcrossViews(
  * The prepared certificates for another digest in the commit's view and slot. f + 1 of their signers also signed the
  * commit.
  */
-function conflictingPrepared(
+function conflictingCertificates(
   viewChanges: NewView['viewChanges'],
   { view, n, digest }: Commit,
 ): readonly Statements[] {
@@ -472,21 +475,21 @@ function dropsDecision({ viewChanges, prePrepares }: NewView, { n, digest }: Com
 /** The evidence found so far, at most one proof for each accused member. */
 class FoundEvidence {
   readonly #verification: VerificationContext;
-  readonly #byMember = new Map<string, Evidence<PbftStatement>>();
+  readonly #byAccused = new Map<string, Evidence<PbftStatement>>();
 
   constructor(verification: VerificationContext) {
     this.#verification = verification;
   }
 
   get evidence(): readonly Evidence<PbftStatement>[] {
-    return [...this.#byMember.values()];
+    return [...this.#byAccused.values()];
   }
 
   add(parts: Statements): void {
-    for (const kind of [doubleVote, doubleProposal, badNewView, omittedPrepared]) {
-      const evidence = prove(kind, parts, this.#verification);
-      if (evidence && !this.#byMember.has(evidence.accused)) {
-        this.#byMember.set(evidence.accused, evidence);
+    for (const kind of [doubleVote, doubleProposal, badNewView, omittedCertificate]) {
+      const evidence = buildEvidence(kind, parts, this.#verification);
+      if (evidence && !this.#byAccused.has(evidence.accused)) {
+        this.#byAccused.set(evidence.accused, evidence);
       }
     }
   }
@@ -504,12 +507,15 @@ class FoundEvidence {
   verdict(because: string, ifTooFew: string): ForkVerdict<PbftStatement> {
     const threshold = faultsTolerated(this.#verification.voters.length) + 1;
     const { evidence } = this;
-    if (evidence.length < threshold) return inconclusive(this, ifTooFew);
+    if (evidence.length < threshold) return inconclusiveVerdict(this, ifTooFew);
     return { verdict: 'liars', evidence, because };
   }
 }
 
-function inconclusive({ evidence }: FoundEvidence, because: string): ForkVerdict<PbftStatement> {
+function inconclusiveVerdict(
+  { evidence }: FoundEvidence,
+  because: string,
+): ForkVerdict<PbftStatement> {
   return { verdict: 'cannot tell', evidence, because };
 }
 

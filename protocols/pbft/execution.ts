@@ -4,7 +4,7 @@ import type { RequestOutcome } from '#protocols/shared/contract/service/sessions
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { checkpointIfDue } from '#protocols/shared/slots/checkpoints.ts';
-import { answer } from '#protocols/shared/slots/clients.ts';
+import { replyToClient } from '#protocols/shared/slots/clients.ts';
 import { executeSlot, parseState } from '#protocols/shared/slots/execution.ts';
 import { type Snapshot, stopSigning } from '#protocols/shared/slots/state.ts';
 import { answerReads, persistExecuted } from './clients.ts';
@@ -79,7 +79,8 @@ export function executeTentatively(pbft: Pbft): void {
   const first = state.index + 1;
   const outcomes = batch.map((request, i) => rules.execute(context.service, request, first + i));
   state.tentative = { n, digest, outcomes };
-  for (const [i, request] of batch.entries()) answer(pbft, request, outcomes[i] as RequestOutcome);
+  for (const [i, request] of batch.entries())
+    replyToClient(pbft, request, outcomes[i] as RequestOutcome);
 }
 
 /**
@@ -87,29 +88,29 @@ export function executeTentatively(pbft: Pbft): void {
  * tentatively; `null` if it must still be executed.
  */
 function confirmTentative(pbft: Pbft, committed: string): readonly RequestOutcome[] | null {
-  return endTentative(pbft, committed);
+  return confirmOrRollBack(pbft, committed);
 }
 
 /** Undoes tentative execution. Called when this replica leaves its view. */
 export function rollBack(pbft: Pbft): void {
-  endTentative(pbft, null);
+  confirmOrRollBack(pbft, null);
 }
 
-function endTentative(pbft: Pbft, committed: string | null): readonly RequestOutcome[] | null {
+function confirmOrRollBack(pbft: Pbft, committed: string | null): readonly RequestOutcome[] | null {
   const { state, rules, effects } = pbft;
   const { tentative } = state;
   if (!tentative) return null;
   state.tentative = null;
   const { n, outcomes } = tentative;
   if (!rules.mustRollBack(tentative, committed)) return outcomes;
-  restoreCommitted(pbft);
+  restoreCommittedState(pbft);
   effects.push({ type: 'restore', index: state.index });
   effects.push({ type: 'note', note: { note: 'rolledBack', n, count: outcomes.length } });
   return null;
 }
 
 /** Restores this replica's last own checkpoint and executes the committed slots after it again. */
-function restoreCommitted(pbft: Pbft): void {
+function restoreCommittedState(pbft: Pbft): void {
   const { state, rules } = pbft;
   const { service } = pbft.context;
   const snapshot = lastCheckpoint(state);

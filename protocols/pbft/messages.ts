@@ -11,8 +11,8 @@ import {
   digestOf,
   sequenceSchema,
   type SlotMessage,
-  slotSchemas,
-  voters,
+  slotMessageSchemas,
+  perVoterListSchema,
 } from '#protocols/shared/slots/messages.ts';
 
 /** d_null: the digest of the null request, which executes as a no-op (§4.4). */
@@ -60,9 +60,9 @@ export interface ViewChange {
   readonly view: number;
   /** The sequence number of the signer's last stable checkpoint; 0 if it has none. */
   readonly stable: number;
-  /** C: a quorum of checkpoints that proves `stable`; empty for 0. */
+  /** C: a quorum of checkpoints that proves `stableSchema`; empty for 0. */
   readonly checkpoints: readonly Signed<Checkpoint>[];
-  /** P: the prepared certificates above `stable`, at most one for each sequence number, ascending. */
+  /** P: the prepared certificates above `stableSchema`, at most one for each sequence number, ascending. */
   readonly prepared: readonly PreparedCertificate[];
 }
 
@@ -101,7 +101,7 @@ export type PbftStatement =
   | Complaint;
 
 /** A decision with its proof: a quorum of commits of one view. Valid in any view; helps replicas that fell behind. */
-export interface Decided {
+export interface DecidedMessage {
   readonly type: 'DECIDED';
   readonly batch: Batch;
   readonly commits: readonly Signed<Commit>[];
@@ -118,7 +118,7 @@ export type PbftMessage =
   | { readonly type: 'COMPLAINT'; readonly statement: Signed<Complaint> }
   | ViewChangeMessage
   | { readonly type: 'NEW-VIEW'; readonly statement: Signed<NewView> }
-  | Decided
+  | DecidedMessage
   | { readonly type: 'BATCH'; readonly n: number; readonly batch: Batch }
   | Status
   | FetchBatch
@@ -152,31 +152,31 @@ export interface FetchBatch {
   readonly digest: string;
 }
 
-const slotsSchema = v.pipe(v.array(sequenceSchema), v.maxLength(limits.slotsInWindowMax));
+const slotNumbersSchema = v.pipe(v.array(sequenceSchema), v.maxLength(limits.slotsInWindowMax));
 
-const slotEntries = { view: integerSchema, n: sequenceSchema, digest: digestSchema };
-export const prePrepareSchema = v.strictObject({ kind: v.literal('PRE-PREPARE'), ...slotEntries });
-export const prepareSchema = v.strictObject({ kind: v.literal('PREPARE'), ...slotEntries });
-export const commitSchema = v.strictObject({ kind: v.literal('COMMIT'), ...slotEntries });
+const slotFields = { view: integerSchema, n: sequenceSchema, digest: digestSchema };
+export const prePrepareSchema = v.strictObject({ kind: v.literal('PRE-PREPARE'), ...slotFields });
+export const prepareSchema = v.strictObject({ kind: v.literal('PREPARE'), ...slotFields });
+export const commitSchema = v.strictObject({ kind: v.literal('COMMIT'), ...slotFields });
 
 export const preparedCertificateSchema: v.GenericSchema<unknown, PreparedCertificate> =
   v.strictObject({
     prePrepare: signedSchema(prePrepareSchema),
-    prepares: voters(signedSchema(prepareSchema)),
+    prepares: perVoterListSchema(signedSchema(prepareSchema)),
   });
 
 export const viewChangeSchema: v.GenericSchema<unknown, ViewChange> = v.strictObject({
   kind: v.literal('VIEW-CHANGE'),
   view: v.pipe(integerSchema, v.minValue(1)),
   stable: integerSchema,
-  checkpoints: voters(signedSchema(checkpointSchema)),
+  checkpoints: perVoterListSchema(signedSchema(checkpointSchema)),
   prepared: v.pipe(v.array(preparedCertificateSchema), v.maxLength(limits.slotsInWindowMax)),
 });
 
 export const newViewSchema: v.GenericSchema<unknown, NewView> = v.strictObject({
   kind: v.literal('NEW-VIEW'),
   view: v.pipe(integerSchema, v.minValue(1)),
-  viewChanges: voters(signedSchema(viewChangeSchema)),
+  viewChanges: perVoterListSchema(signedSchema(viewChangeSchema)),
   prePrepares: v.pipe(
     v.array(signedSchema(prePrepareSchema)),
     v.maxLength(limits.slotsInWindowMax),
@@ -188,10 +188,11 @@ export const complaintSchema = v.strictObject({
   view: v.pipe(integerSchema, v.minValue(1)),
 });
 
-export const complaintsSchema = voters(signedSchema(complaintSchema));
+export const complaintsSchema = perVoterListSchema(signedSchema(complaintSchema));
 
 // The simulator picks message types by their place in this list, so another order would change the run of a seed.
-const [checkpoint, request, stable, ...transfer] = slotSchemas;
+const [checkpointMessageSchema, requestSchema, stableSchema, ...transferSchemas] =
+  slotMessageSchemas;
 
 export const messageSchema: v.GenericSchema<unknown, PbftMessage> = v.variant('type', [
   v.strictObject({
@@ -201,20 +202,20 @@ export const messageSchema: v.GenericSchema<unknown, PbftMessage> = v.variant('t
   }),
   v.strictObject({ type: v.literal('PREPARE'), statement: signedSchema(prepareSchema) }),
   v.strictObject({ type: v.literal('COMMIT'), statement: signedSchema(commitSchema) }),
-  checkpoint,
+  checkpointMessageSchema,
   v.strictObject({
     type: v.literal('VIEW-CHANGE'),
     statement: signedSchema(viewChangeSchema),
     complaints: v.exactOptional(complaintsSchema),
   }),
   v.strictObject({ type: v.literal('NEW-VIEW'), statement: signedSchema(newViewSchema) }),
-  request,
+  requestSchema,
   v.strictObject({
     type: v.literal('DECIDED'),
     batch: batchSchema,
-    commits: voters(signedSchema(commitSchema)),
+    commits: perVoterListSchema(signedSchema(commitSchema)),
   }),
-  stable,
+  stableSchema,
   v.strictObject({ type: v.literal('BATCH'), n: sequenceSchema, batch: batchSchema }),
   v.strictObject({
     type: v.literal('STATUS'),
@@ -222,13 +223,13 @@ export const messageSchema: v.GenericSchema<unknown, PbftMessage> = v.variant('t
     active: v.boolean(),
     stable: integerSchema,
     executed: integerSchema,
-    prePrepared: slotsSchema,
-    prepared: slotsSchema,
-    viewChanges: v.exactOptional(voters(integerSchema)),
+    prePrepared: slotNumbersSchema,
+    prepared: slotNumbersSchema,
+    viewChanges: v.exactOptional(perVoterListSchema(integerSchema)),
     reply: v.boolean(),
     complains: v.exactOptional(v.literal(true)),
   }),
   v.strictObject({ type: v.literal('FETCH-BATCH'), n: sequenceSchema, digest: digestSchema }),
-  ...transfer,
+  ...transferSchemas,
   v.strictObject({ type: v.literal('COMPLAINT'), statement: signedSchema(complaintSchema) }),
 ]);

@@ -1,10 +1,10 @@
 /** The normal case (§4.2): pre-prepare, prepare, commit. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { Relevance } from '#protocols/shared/contract/protocol.ts';
+import type { MessageRelevance } from '#protocols/shared/contract/protocol.ts';
 import { summarizeBatch } from '#protocols/shared/contract/display/summary.ts';
 import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { executeReady, executeTentatively, onDecided } from './execution.ts';
-import { trackRequests } from './clients.ts';
+import { markRequestsPending } from './clients.ts';
 import { preparedWrite, prePrepareWrite } from './durable.ts';
 import { batchWrite, deleteBatchWrite } from '#protocols/shared/slots/durable.ts';
 import type { PrePrepareRefusal } from './events.ts';
@@ -40,7 +40,7 @@ function batchesInFlightMax({ setting: { voters } }: PbftState): number {
  * The primary gives each waiting batch the next number within the window, and sends its PRE-PREPARE (§4.2; P4). Called
  * after every step.
  */
-export function proposeWaiting(pbft: Pbft): void {
+export function proposeQueuedBatches(pbft: Pbft): void {
   const { state, rules, effects } = pbft;
   if (!isActivePrimary(state) || state.stopped !== null) return;
   while (state.queue.size > 0) {
@@ -67,12 +67,12 @@ export function proposeWaiting(pbft: Pbft): void {
  */
 export function noteProposed(pbft: Pbft, prePrepare: PrePrepare, batch: Batch | null): void {
   const { view, n } = prePrepare;
-  const content = contentOf(batch);
+  const content = batchKindOf(batch);
   const note = { note: 'proposed', view, n, content, batch: summarizeBatch(batch ?? []) } as const;
   pbft.effects.push({ type: 'note', note });
 }
 
-function contentOf(batch: Batch | null): 'missing' | 'none' | 'commands' {
+function batchKindOf(batch: Batch | null): 'missing' | 'none' | 'commands' {
   if (batch === null) return 'missing';
   return batch.length === 0 ? 'none' : 'commands';
 }
@@ -117,7 +117,7 @@ export function onPrePrepare(pbft: Pbft, statement: Signed<PrePrepare>, batch: B
     pbft.effects.push({ type: 'persist', writes: [prePrepareWrite(statement)] });
     sendPrepare(pbft, statement.body);
   }
-  trackRequests(pbft, n, batch);
+  markRequestsPending(pbft, n, batch);
   advanceSlot(pbft, slot);
 }
 
@@ -139,7 +139,7 @@ function bufferPrePrepare({ state }: Pbft, proposal: EarlyPrePrepare): void {
 }
 
 /** Handles the buffered pre-prepares whose view and window this replica has now reached. Called after every step. */
-export function replayBuffered(pbft: Pbft): void {
+export function replayEarlyPrePrepares(pbft: Pbft): void {
   const { state, rules } = pbft;
   // Each accepted pre-prepare may make another one acceptable.
   let sizeBefore = Infinity;
@@ -166,14 +166,14 @@ function refusePrePrepare(
 
 /** Keeps `batch` and drops batches that nothing in the slot refers to any more (K11). */
 function keepBatch({ effects }: Pbft, slot: Slot, digest: string, batch: Batch): void {
-  const referenced = [
+  const referencedDigests = [
     digest,
     slot.prePrepare?.body.digest,
     slot.prepared?.prePrepare.body.digest,
     slot.decision?.digest,
   ];
   for (const other of slot.batches.keys()) {
-    if (referenced.includes(other)) continue;
+    if (referencedDigests.includes(other)) continue;
     slot.batches.delete(other);
     effects.push({ type: 'persist', writes: [deleteBatchWrite(slot.n, other)] });
   }
@@ -197,7 +197,7 @@ export function onBatch(pbft: Pbft, n: number, batch: Batch): void {
   keepBatch(pbft, slot, digest, batch);
   const { prePrepare } = slot;
   if (prePrepare?.body.digest === digest && state.active) {
-    trackRequests(pbft, n, batch);
+    markRequestsPending(pbft, n, batch);
     if (prePrepare.signer !== state.self) sendPrepare(pbft, prePrepare.body);
     advanceSlot(pbft, slot);
   }
@@ -231,7 +231,7 @@ export function sendCommit(pbft: Pbft, { view, n, digest }: PrePrepare): void {
 /** Counts a backup's PREPARE; 2f that match the pre-prepare make the batch prepared (§4.2; P6, P7). */
 export function onPrepare(pbft: Pbft, prepare: Signed<Prepare>): void {
   const { state, rules } = pbft;
-  if (!rules.mayCountPrepare(prepare, state)) return noteIgnored(pbft, prepare);
+  if (!rules.mayCountPrepare(prepare, state)) return noteIgnoredVote(pbft, prepare);
   const slot = slotAt(state, prepare.body.n);
   const existing = slot.prepares.get(prepare.signer);
   if (!rules.replacesVote(prepare, existing)) return noteSecondVote(pbft, prepare, existing);
@@ -259,7 +259,7 @@ function relayProposal(pbft: Pbft, slot: Slot, prepare: Signed<Prepare>): void {
 /** Counts a COMMIT; 2f + 1 that match a prepared batch make it committed (§4.2; P9). */
 export function onCommit(pbft: Pbft, commit: Signed<Commit>): void {
   const { state, rules } = pbft;
-  if (!rules.mayCountCommit(commit, state)) return noteIgnored(pbft, commit);
+  if (!rules.mayCountCommit(commit, state)) return noteIgnoredVote(pbft, commit);
   const slot = slotAt(state, commit.body.n);
   const existing = slot.commits.get(commit.signer);
   if (!rules.replacesVote(commit, existing)) return noteSecondVote(pbft, commit, existing);
@@ -278,7 +278,7 @@ function learnDecision(pbft: Pbft, { view, digest }: PrePrepare | Commit, slot: 
 }
 
 /** Reports a PREPARE by the primary and votes of non-voters, but not late votes. */
-export function noteIgnored(
+export function noteIgnoredVote(
   { state, effects }: Pbft,
   { body, signer }: Signed<Prepare | Commit | Checkpoint>,
 ): void {
@@ -344,7 +344,7 @@ function becomePrepared(pbft: Pbft, slot: Slot, prePrepare: Signed<PrePrepare>):
  * Whether a vote can still affect this replica (§4.2, §4.3). A quorum of equal votes settles a slot or a checkpoint.
  * Further matching votes change nothing. Contradicting votes are always verified.
  */
-export function relevanceOf(state: Readonly<PbftState>, message: PbftMessage): Relevance {
+export function relevanceOf(state: Readonly<PbftState>, message: PbftMessage): MessageRelevance {
   if (state.stopped !== null) return 'needed';
   switch (message.type) {
     case 'PREPARE':
@@ -359,7 +359,7 @@ export function relevanceOf(state: Readonly<PbftState>, message: PbftMessage): R
 }
 
 /** A slot needs quorum − 1 PREPAREs beside its pre-prepare. A backup's own PREPARE is one of them (P6, P7). */
-function relevanceOfPrepare(state: PbftState, { body, signer }: Signed<Prepare>): Relevance {
+function relevanceOfPrepare(state: PbftState, { body, signer }: Signed<Prepare>): MessageRelevance {
   const { view, n, digest } = body;
   if (signer === primaryOf(view, state.setting)) return 'needed';
   const relevance = relevanceOfVote(state, body, signer);
@@ -368,18 +368,18 @@ function relevanceOfPrepare(state: PbftState, { body, signer }: Signed<Prepare>)
   const prepared = slot?.prepared?.prePrepare.body;
   if (prepared?.view === view) return prepared.digest === digest ? 'settled' : 'needed';
   const ownVotes = sendsSamePrepare(state, slot, body) ? 1 : 0;
-  const received = slot ? countMatching(slot.prepares, body, state.self) : 0;
+  const received = slot ? countMatchingVotes(slot.prepares, body, state.self) : 0;
   return { countsFor: tallyKey(body), wanted: quorumOf(state.setting) - 1 - ownVotes - received };
 }
 
 /** A slot needs a quorum of COMMITs. This replica's own is one of them, since it always sends that first (P9). */
-function relevanceOfCommit(state: PbftState, { body, signer }: Signed<Commit>): Relevance {
+function relevanceOfCommit(state: PbftState, { body, signer }: Signed<Commit>): MessageRelevance {
   const slot = state.slots.get(body.n);
   if (isFromLeftView(body, state) && isNear(body.n, state) && !slot?.decision) return 'needed';
   const relevance = relevanceOfVote(state, body, signer);
   if (relevance !== null) return relevance;
   if (slot?.decision) return slot.decision.digest === body.digest ? 'settled' : 'needed';
-  const received = slot ? countMatching(slot.commits, body, state.self) : 0;
+  const received = slot ? countMatchingVotes(slot.commits, body, state.self) : 0;
   return { countsFor: tallyKey(body), wanted: quorumOf(state.setting) - 1 - received };
 }
 
@@ -388,7 +388,7 @@ function relevanceOfVote(
   state: PbftState,
   { view, n }: Prepare | Commit,
   signer: ReplicaId,
-): Relevance | null {
+): MessageRelevance | null {
   if (!state.setting.voters.includes(signer)) return 'needed';
   if (view < state.view || n <= state.stable.n) return 'settled';
   const mayCount = view === state.view && state.active && isNear(n, state);
@@ -407,7 +407,7 @@ function sendsSamePrepare(
   return accepted.digest === digest && slot !== undefined && batchOf(slot, digest) !== null;
 }
 
-function countMatching(
+function countMatchingVotes(
   votes: ReadonlyMap<ReplicaId, Signed<Prepare | Commit>>,
   { view, digest }: Prepare | Commit,
   self: ReplicaId,

@@ -1,14 +1,14 @@
 /** Every timer of a replica, and how long it runs. */
 import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/service/client.ts';
-import { absentInARow, type Outage } from '#protocols/shared/contract/display/outage.ts';
+import { countAbsentInARow, type Outage } from '#protocols/shared/contract/display/outage.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
-import { answersTimer } from '#protocols/shared/kit/answers.ts';
+import { rateLimitTimer } from '#protocols/shared/kit/answers.ts';
 import { fetchTimer } from '#protocols/shared/kit/peer-rotation.ts';
 import { probeTimer } from '#protocols/shared/kit/probes.ts';
 import { awaitsCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
 import { transferProgress } from '#protocols/shared/slots/transfer.ts';
 import { primaryOf } from './setting.ts';
-import { type Pbft, type PbftState, seatsChangingView, slotsInOrder } from './state.ts';
+import { type Pbft, type PbftState, viewChangeSenders, slotsInOrder } from './state.ts';
 import { committedOutcome } from '#protocols/shared/slots/state.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 
@@ -24,7 +24,7 @@ export const timers = {
   /** When it expires, the replica checks whether the response to its fetch was lost (K24). */
   probe: probeTimer,
   /** Ends the period of the rate limit on responses to peers (K11). */
-  answers: answersTimer,
+  answers: rateLimitTimer,
 } as const;
 
 /** How often the status timer doubles at most while there is no progress. */
@@ -47,26 +47,26 @@ export function setViewTimer(pbft: Pbft, timer: string): void {
  * The delay that an outage causes: one timeout per failed primary in a row. At most f fail, so there is no backoff
  * (P19).
  */
-export function waitTicks(outage: Outage): Ticks {
-  return absentInARow(outage, outage.leader) * outage.timing.electionTicksMax;
+export function failoverTicks(outage: Outage): Ticks {
+  return countAbsentInARow(outage, outage.leader) * outage.timing.electionTicksMax;
 }
 
 /** Starts the wait for the NEW-VIEW, unless it runs already (§4.5.2; P19). */
-export function armNewView(pbft: Pbft): void {
+export function startNewViewTimer(pbft: Pbft): void {
   if (pbft.state.awaitsNewView) return;
   pbft.state.awaitsNewView = true;
   setViewTimer(pbft, timers.newView);
 }
 
 /** Cancels the timer that waits for the NEW-VIEW, if it is running (P19). */
-export function disarmNewView({ state, effects }: Pbft): void {
+export function cancelNewViewTimer({ state, effects }: Pbft): void {
   if (!state.awaitsNewView) return;
   state.awaitsNewView = false;
   effects.push({ type: 'cancelTimer', timer: timers.newView });
 }
 
 /** Cancels the request timer, if it is running (P14). */
-export function disarmRequest({ state, effects }: Pbft): void {
+export function cancelRequestTimer({ state, effects }: Pbft): void {
   if (state.awaitedRequest === null) return;
   state.awaitedRequest = null;
   effects.push({ type: 'cancelTimer', timer: timers.request });
@@ -78,11 +78,11 @@ export function disarmRequest({ state, effects }: Pbft): void {
  */
 export function updateRequestTimer(pbft: Pbft): void {
   const { state, rules } = pbft;
-  if (rules.isAwaitedExecuted(state)) disarmRequest(pbft);
+  if (rules.isAwaitedExecuted(state)) cancelRequestTimer(pbft);
   const isBackup = state.active && primaryOf(state.view, state.setting) !== state.self;
-  if (!isBackup || state.stopped !== null) return disarmRequest(pbft);
+  if (!isBackup || state.stopped !== null) return cancelRequestTimer(pbft);
   if (state.awaitedRequest !== null) return;
-  state.awaitedRequest = nextPending(pbft);
+  state.awaitedRequest = nextPendingRequest(pbft);
   if (state.awaitedRequest !== null) setViewTimer(pbft, timers.request);
 }
 
@@ -90,7 +90,7 @@ export function updateRequestTimer(pbft: Pbft): void {
  * The next pending request, round robin over the members, or `null`. So a primary that censors one member is detected
  * even while it serves many requests of another.
  */
-function nextPending(pbft: Pbft): SignedRequest | null {
+function nextPendingRequest(pbft: Pbft): SignedRequest | null {
   const committed = { outcomeOf: (request: ClientRequest) => committedOutcome(pbft, request) };
   return pbft.state.requests.unanswered(committed).next().value ?? null;
 }
@@ -101,25 +101,25 @@ export function updateStatusTimer(pbft: Pbft): void {
   const isRunning = state.progressAtTimer !== null;
   if (isRunning || state.stopped !== null) return;
   if (!hasOutstandingWork(state)) return;
-  state.progressAtTimer = progressOf(state);
+  state.progressAtTimer = progressFingerprint(state);
   const ticks = Math.ceil(context.timing.electionTicksMin / 2) * 2 ** state.idleTimeouts;
   effects.push({ type: 'setTimer', timer: timers.status, ticksMin: ticks, ticksMax: ticks });
 }
 
 /** The status timer has expired. Returns whether there was no progress since it was set: a message may be lost. */
 export function endStatusPeriod({ state }: Pbft): boolean {
-  const isStalled = state.progressAtTimer === progressOf(state);
+  const isStalled = state.progressAtTimer === progressFingerprint(state);
   state.progressAtTimer = null;
   state.idleTimeouts = isStalled ? Math.min(state.idleTimeouts + 1, statusDoublingsMax) : 0;
   return isStalled && hasOutstandingWork(state);
 }
 
 function hasOutstandingWork(state: PbftState): boolean {
-  return awaitsPeers(state) || laggards(state).length > 0;
+  return isWaitingForPeers(state) || laggingReplicas(state).length > 0;
 }
 
 /** Whether this replica waits for something from the others. */
-export function awaitsPeers(state: PbftState): boolean {
+export function isWaitingForPeers(state: PbftState): boolean {
   if (!state.active || state.requests.size > 0 || awaitsCheckpoint(state)) return true;
   if (state.slots.values().some((slot) => slot.n > state.executed)) return true;
   return seesLaterView(state);
@@ -135,7 +135,7 @@ function seesLaterView({ slots, view }: PbftState): boolean {
 }
 
 /** The peers that may lag behind this replica, judging by their reported progress or by a complaint (P26). */
-export function laggards(state: PbftState): ReplicaId[] {
+export function laggingReplicas(state: PbftState): ReplicaId[] {
   const { self, setting, peerProgress, complaints, view, active, executed } = state;
   if (!active) return [];
   return setting.voters.filter((id) => {
@@ -147,17 +147,17 @@ export function laggards(state: PbftState): ReplicaId[] {
 }
 
 /** The highest slot that each peer has reported; `Infinity` for a peer in a later view. */
-export function peerSlots({ peerProgress, view }: PbftState): number[] {
+export function highestPeerSlots({ peerProgress, view }: PbftState): number[] {
   return [...peerProgress.values()].map((other) => (other.view > view ? Infinity : other.n));
 }
 
 /** A text that changes whenever this replica makes progress. */
-function progressOf(state: PbftState): string {
+function progressFingerprint(state: PbftState): string {
   const { view, active, executed, stable } = state;
   const next = slotsInOrder(state).find(({ n }) => n > executed);
   let phase = 'empty';
   if (next?.prePrepare) phase = 'pre-prepared';
   if (next?.prepared?.prePrepare.body.view === view) phase = 'prepared';
-  if (!active) phase = `${seatsChangingView(state).length} view changes`;
+  if (!active) phase = `${viewChangeSenders(state).length} view changes`;
   return `${view} ${active} ${phase} ${stable.n} ${transferProgress(state)}`;
 }

@@ -20,9 +20,9 @@ import { pbftEvents, type PbftNote } from './events.ts';
 import { pbftAccountability } from './evidence.ts';
 import { messageSchema, type PbftMessage } from './messages.ts';
 import { relevanceOf } from './ordering.ts';
-import { timers, waitTicks } from './pacemaker.ts';
+import { timers, failoverTicks } from './pacemaker.ts';
 import { createReplica } from './replica.ts';
-import { reads, repliesNeeded, switches } from './setting.ts';
+import { readModesOf, repliesNeeded, switches } from './setting.ts';
 import type { PbftState } from './state.ts';
 import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
 
@@ -137,9 +137,9 @@ export const pbft: Protocol<PbftMessage, PbftState, PbftNote> = {
   switches,
   backupsWatchRequests: true,
   neverRejoinsView: true,
-  waitTicks,
+  waitTicks: failoverTicks,
   repliesNeeded,
-  reads,
+  reads: readModesOf,
   operations: [],
   create: (context) => createReplica(context),
   guide: async () => (await import('./guide.ts')).pbftGuide,

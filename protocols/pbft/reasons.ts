@@ -1,5 +1,5 @@
 /** Why a PBFT replica refuses, removes or gives up something: the purpose of each rule, in plain words. */
-import type { Reasons } from '#protocols/shared/contract/display/events.ts';
+import type { RationaleTable } from '#protocols/shared/contract/display/events.ts';
 import {
   byzantineReasons,
   equivocationReason,
@@ -7,7 +7,7 @@ import {
 } from '#protocols/shared/contract/display/reasons.ts';
 import type { PbftNote } from './events.ts';
 
-export const reasons: Reasons<PbftNote> = {
+export const reasons: RationaleTable<PbftNote> = {
   ...byzantineReasons,
   prePrepareRefused: {
     lesson: 'find-the-liar',

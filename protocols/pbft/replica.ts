@@ -1,5 +1,5 @@
 /** One PBFT replica: passes each event to its handler and returns the effects. */
-import { onForwarded } from '#protocols/shared/slots/clients.ts';
+import { onForwardedRequests } from '#protocols/shared/slots/clients.ts';
 import * as honestRules from './rules.ts';
 import { corruptionError } from '#protocols/shared/kit/corruption.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
@@ -10,13 +10,13 @@ import { emptyHistory, snapshotOf } from '#protocols/shared/slots/execution.ts';
 import { sendMissing } from '#protocols/shared/slots/serving.ts';
 import { resendUnlessInFlight } from '#protocols/shared/slots/resending.ts';
 import {
-  loadStable,
+  loadStableCheckpoint,
   onSlotMessage,
-  refuseUnless,
+  noteIfBadProof,
   resumeSigning,
 } from '#protocols/shared/slots/replica.ts';
 import { statementBytesMax } from '#protocols/shared/slots/setting.ts';
-import { type Ordering, othersThan, stopSigning } from '#protocols/shared/slots/state.ts';
+import { type OrderingHooks, othersThan, stopSigning } from '#protocols/shared/slots/state.ts';
 import {
   catchUp,
   peerIfLagging,
@@ -32,44 +32,44 @@ import {
   type Pbft,
   type PbftEffect,
   type PbftState,
-  seatsChangingView,
+  viewChangeSenders,
   type Slot,
   slotAt,
   slotsInOrder,
 } from './state.ts';
 import { onRequest } from './clients.ts';
 import { sendComplaint, withdrawComplaintIfServed } from './complaints.ts';
-import { recover, slotPrefixes, type RecoveredState, type RecoveredSlot } from './durable.ts';
+import { recover, slotKeyPrefixes, type RecoveredState, type RecoveredSlot } from './durable.ts';
 import type { PbftNote } from './events.ts';
-import type { Decided, FetchBatch, PbftMessage, Status } from './messages.ts';
+import type { DecidedMessage, FetchBatch, PbftMessage, Status } from './messages.ts';
 import {
-  noteIgnored,
+  noteIgnoredVote,
   onBatch,
   onCommit,
   onPrepare,
   onPrePrepare,
-  proposeWaiting,
+  proposeQueuedBatches,
   sendCommit,
   sendPrepare,
   sendToAll,
-  replayBuffered,
+  replayEarlyPrePrepares,
 } from './ordering.ts';
-import { type PbftOptions, primaryOf, settingOf, optionsOf } from './setting.ts';
+import { type PbftOptions, primaryOf, settingOf, optionsFromSwitches } from './setting.ts';
 import {
-  armNewView,
-  laggards,
-  awaitsPeers,
+  startNewViewTimer,
+  laggingReplicas,
+  isWaitingForPeers,
   endStatusPeriod,
-  disarmNewView,
-  disarmRequest,
-  peerSlots,
+  cancelNewViewTimer,
+  cancelRequestTimer,
+  highestPeerSlots,
   updateRequestTimer,
   updateStatusTimer,
   timers,
 } from './pacemaker.ts';
 import {
-  fetchMissing,
-  followComplaints,
+  fetchMissingBatches,
+  joinOnComplaints,
   newViewOf,
   onComplaint,
   onNewView,
@@ -98,7 +98,10 @@ export function createReplica(
   rules: honestRules.Rules = honestRules,
   options: Partial<PbftOptions> = {},
 ): Replica<PbftMessage, PbftState, PbftNote> {
-  const setting = settingOf(context.voters, { ...options, ...optionsOf(context.switches) });
+  const setting = settingOf(context.voters, {
+    ...options,
+    ...optionsFromSwitches(context.switches),
+  });
   const genesis = { index: 0, history: emptyHistory };
   const initialSnapshot = setting.tentative ? snapshotOf(0, genesis, context.service, rules) : null;
   const state = initialState(context, setting, initialSnapshot);
@@ -107,21 +110,21 @@ export function createReplica(
     state,
     context,
     rules: { ...rules },
-    ordering: orderingOf(state, () => pbft),
+    ordering: slotLayerHooks(state, () => pbft),
     effects: [],
   };
-  let started = false;
+  let hasStarted = false;
   return {
     state,
     step(event) {
       const effects: PbftEffect[] = [];
       pbft.effects = effects;
-      if (started === (event.type === 'start')) throw new Error('start comes first, and once');
-      started = true;
-      handle(pbft, event);
-      replayBuffered(pbft);
+      if (hasStarted === (event.type === 'start')) throw new Error('start comes first, and once');
+      hasStarted = true;
+      handleEvent(pbft, event);
+      replayEarlyPrePrepares(pbft);
       updateTransfer(pbft);
-      proposeWaiting(pbft);
+      proposeQueuedBatches(pbft);
       updateRequestTimer(pbft);
       if (withdrawComplaintIfServed(pbft)) broadcastStatus(pbft);
       updateStatusTimer(pbft);
@@ -131,10 +134,10 @@ export function createReplica(
 }
 
 /** The hooks through which the shared slot layer calls PBFT. */
-function orderingOf(state: PbftState, pbft: () => Pbft): Ordering<Decided> {
+function slotLayerHooks(state: PbftState, pbft: () => Pbft): OrderingHooks<DecidedMessage> {
   const { slots } = state;
   return {
-    slotPrefixes,
+    slotKeyPrefixes,
     leader: () => primaryOf(state.view, state.setting),
     decided(n) {
       const slot = slots.get(n);
@@ -159,21 +162,21 @@ function orderingOf(state: PbftState, pbft: () => Pbft): Ordering<Decided> {
       if (isActivePrimary(state)) state.queue.add(request, pbft().context.service);
     },
     onStopped() {
-      disarmRequest(pbft());
-      disarmNewView(pbft());
+      cancelRequestTimer(pbft());
+      cancelNewViewTimer(pbft());
     },
-    tentativeIn: (outcome) => (pbft().rules.isTentative(outcome, state) ? state.view : null),
+    tentativeViewOf: (outcome) => (pbft().rules.isTentative(outcome, state) ? state.view : null),
   };
 }
 
-function handle(pbft: Pbft, event: Event<PbftMessage>): void {
+function handleEvent(pbft: Pbft, event: Event<PbftMessage>): void {
   switch (event.type) {
     case 'start':
       return onStart(pbft, event.durable);
     case 'receive':
       return onReceive(pbft, event);
     case 'unverified':
-      return onUnverified(pbft, event);
+      return onUnverifiedVote(pbft, event);
     case 'timeout':
       return onTimeout(pbft, event.timer);
     case 'wake':
@@ -214,41 +217,41 @@ function onReceive(pbft: Pbft, { from, message }: ReceiveEvent): void {
   if (pbft.state.stopped !== null) return;
   switch (message.type) {
     case 'REQUEST':
-      if (pbft.rules.acceptsForwarded(pbft.state)) onForwarded(pbft, message.requests);
+      if (pbft.rules.acceptsForwarded(pbft.state)) onForwardedRequests(pbft, message.requests);
       return;
     case 'PRE-PREPARE':
       return onPrePrepare(pbft, message.statement, message.batch);
     case 'PREPARE': {
       const { body, signer } = message.statement;
-      recordProgress(pbft, signer, body.view, body.n);
+      recordPeerProgress(pbft, signer, body.view, body.n);
       return onPrepare(pbft, message.statement);
     }
     case 'COMMIT': {
       const { body, signer } = message.statement;
-      recordProgress(pbft, signer, body.view, body.n);
+      recordPeerProgress(pbft, signer, body.view, body.n);
       return onCommit(pbft, message.statement);
     }
     case 'CHECKPOINT':
       if (!pbft.state.setting.voters.includes(message.statement.signer)) {
-        noteIgnored(pbft, message.statement);
+        noteIgnoredVote(pbft, message.statement);
       }
       return onSlotMessage(pbft, from, message);
     case 'COMPLAINT':
       return onComplaint(pbft, from, message.statement);
     case 'VIEW-CHANGE': {
       const { body, signer } = message.statement;
-      recordProgress(pbft, signer, body.view, body.stable);
-      followComplaints(pbft, message);
+      recordPeerProgress(pbft, signer, body.view, body.stable);
+      joinOnComplaints(pbft, message);
       return onViewChange(pbft, message.statement);
     }
     case 'NEW-VIEW':
       return onNewView(pbft, message.statement);
     case 'DECIDED':
-      return refuseUnless(pbft, from, onDecided(pbft, message.commits, message.batch));
+      return noteIfBadProof(pbft, from, onDecided(pbft, message.commits, message.batch));
     case 'BATCH':
       return onBatch(pbft, message.n, message.batch);
     case 'STATUS':
-      recordProgress(pbft, from, message.view, message.executed);
+      recordPeerProgress(pbft, from, message.view, message.executed);
       if (!message.complains) pbft.state.complaints.delete(from);
       return onStatus(pbft, from, message);
     case 'FETCH-BATCH':
@@ -262,14 +265,14 @@ function onReceive(pbft: Pbft, { from, message }: ReceiveEvent): void {
  * Handles a vote that arrived after its quorum and was not verified: records the sender's progress, and keeps the vote
  * for screens. Our addition, which saves signature checks.
  */
-function onUnverified(pbft: Pbft, { from, message }: UnverifiedEvent): void {
+function onUnverifiedVote(pbft: Pbft, { from, message }: UnverifiedEvent): void {
   if (pbft.state.stopped !== null) return;
   if (message.type === 'CHECKPOINT')
     recordPeerCheckpoint(pbft.state, from, message.statement.body.n);
   if (message.type !== 'PREPARE' && message.type !== 'COMMIT') return;
   const { statement } = message;
   const { kind, view, n } = statement.body;
-  recordProgress(pbft, from, view, n);
+  recordPeerProgress(pbft, from, view, n);
   const lateVotes = pbft.state.slots.get(n)?.lateVotes;
   if (!lateVotes) return;
   const index = lateVotes.findIndex(({ signer, body }) => signer === from && body.kind === kind);
@@ -286,7 +289,7 @@ function onStart(pbft: Pbft, durable: DurableState): void {
   if (durable.size === 0) return;
   const recovered = recover(durable);
   if (!recovered.ok) return stopSigning(pbft, recovered.error);
-  if (!restore(pbft, recovered)) return stopSigning(pbft, corruptionError('stable'));
+  if (!restoreFromDisk(pbft, recovered)) return stopSigning(pbft, corruptionError('stable'));
   const note = {
     note: 'recovered',
     view: state.view,
@@ -301,9 +304,9 @@ function onStart(pbft: Pbft, durable: DurableState): void {
 }
 
 /** Restores the state from disk. `false` if the disk is damaged. */
-function restore(pbft: Pbft, recovered: RecoveredState): boolean {
+function restoreFromDisk(pbft: Pbft, recovered: RecoveredState): boolean {
   const { state } = pbft;
-  if (!loadStable(pbft, recovered)) return false;
+  if (!loadStableCheckpoint(pbft, recovered)) return false;
   state.executedAtCrash = recovered.executed;
   restoreView(pbft, recovered);
   for (const slot of recovered.slots.values()) {
@@ -380,7 +383,7 @@ function onWake(pbft: Pbft): void {
   state.answered.clear();
   if (state.awaitsNewView) {
     state.awaitsNewView = false;
-    armNewView(pbft);
+    startNewViewTimer(pbft);
   }
   broadcastStatus(pbft);
   onFetchTimeout(pbft);
@@ -394,17 +397,17 @@ function onWake(pbft: Pbft): void {
 function onStatusTimeout(pbft: Pbft): void {
   const { state, effects } = pbft;
   if (!endStatusPeriod(pbft)) {
-    const peer = peerIfLagging(state, peerSlots(state));
+    const peer = peerIfLagging(state, highestPeerSlots(state));
     if (peer) effects.push({ type: 'send', to: [peer], message: statusOf(state, 'ask') });
     return;
   }
-  if (!awaitsPeers(state)) {
-    effects.push({ type: 'send', to: laggards(state), message: statusOf(state, 'ask') });
+  if (!isWaitingForPeers(state)) {
+    effects.push({ type: 'send', to: laggingReplicas(state), message: statusOf(state, 'ask') });
     return;
   }
   if (state.overdueWait !== null) sendComplaint(pbft);
   broadcastStatus(pbft);
-  fetchMissing(pbft);
+  fetchMissingBatches(pbft);
   catchUp(pbft);
   if (state.active) requeueRequests(pbft);
 }
@@ -427,7 +430,7 @@ function statusOf(state: PbftState, purpose: 'ask' | 'reply'): Status {
     executed,
     prePrepared: accepted.map(({ n }) => n),
     prepared: prepared.map(({ n }) => n),
-    ...(!active && { viewChanges: seatsChangingView(state) }),
+    ...(!active && { viewChanges: viewChangeSenders(state) }),
     reply: purpose === 'reply',
     ...(state.overdueWait !== null && { complains: true }),
   };
@@ -443,13 +446,13 @@ function onStatus(pbft: Pbft, from: ReplicaId, status: Status): void {
   if (!status.reply) effects.push({ type: 'send', to: [from], message: statusOf(state, 'reply') });
   const isCaughtUp = sendMissing(pbft, from, status);
   resendUnlessInFlight(pbft, from, () => {
-    sendView(pbft, from, status);
-    if (isCaughtUp) sendOpenSlots(pbft, from, status);
+    sendViewProof(pbft, from, status);
+    if (isCaughtUp) resendOpenSlots(pbft, from, status);
   });
 }
 
 /** Retransmits the messages that `from` lacks for slots that neither replica has executed. */
-function sendOpenSlots(pbft: Pbft, from: ReplicaId, status: Status): void {
+function resendOpenSlots(pbft: Pbft, from: ReplicaId, status: Status): void {
   const { state } = pbft;
   let bytes = 0;
   for (const slot of slotsInOrder(state)) {
@@ -464,7 +467,7 @@ function sendOpenSlots(pbft: Pbft, from: ReplicaId, status: Status): void {
 }
 
 /** Brings a lagging peer into this view: sends the NEW-VIEW, or this replica's VIEW-CHANGE if the peer lacks it. */
-function sendView(pbft: Pbft, to: ReplicaId, status: Status): void {
+function sendViewProof(pbft: Pbft, to: ReplicaId, status: Status): void {
   const { state, effects } = pbft;
   const { view, active, self, setting } = state;
   if (status.view > view || (status.view === view && status.active)) return;
@@ -506,7 +509,7 @@ function onFetchBatch(pbft: Pbft, from: ReplicaId, { n, digest }: FetchBatch): v
 }
 
 /** Records the view and slot that a peer has reached, according to its statements or its STATUS. */
-function recordProgress({ state }: Pbft, id: ReplicaId, view: number, n: number): void {
+function recordPeerProgress({ state }: Pbft, id: ReplicaId, view: number, n: number): void {
   if (id === state.self || !state.setting.voters.includes(id)) return;
   const existing = state.peerProgress.get(id);
   const isLater = !existing || view > existing.view || (view === existing.view && n > existing.n);

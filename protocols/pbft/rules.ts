@@ -157,7 +157,7 @@ export function provenDecision(
   if (!first) return null;
   const signers = new Set(commits.map(({ signer }) => signer));
   if (signers.size !== commits.length || signers.size < quorumOf(setting)) return null;
-  if (!commits.every((commit) => matches(commit, first))) return null;
+  if (!commits.every((commit) => isMatchingVote(commit, first))) return null;
   if (!commits.every(({ signer }) => setting.voters.includes(signer))) return null;
   return digestOf(batch) === first.body.digest ? first.body : null;
 }
@@ -175,12 +175,15 @@ function matchingVotes<V extends Signed<Prepare | Commit>>(
   const matching: V[] = [];
   for (const id of voters) {
     const vote = votes.get(id);
-    if (vote && matches(vote, prePrepare)) matching.push(vote);
+    if (vote && isMatchingVote(vote, prePrepare)) matching.push(vote);
   }
   return matching;
 }
 
-function matches(vote: Signed<Prepare | Commit>, other: Signed<PrePrepare | Commit>): boolean {
+function isMatchingVote(
+  vote: Signed<Prepare | Commit>,
+  other: Signed<PrePrepare | Commit>,
+): boolean {
   const { view, n, digest } = other.body;
   return vote.body.view === view && vote.body.n === n && vote.body.digest === digest;
 }
@@ -211,8 +214,8 @@ export function reasonToRefuseViewChange(
 ): ViewChangeRefusal | null {
   if (!setting.voters.includes(signer)) return 'stranger';
   const { view, stable, checkpoints, prepared } = body;
-  const proven = stable === 0 ? checkpoints.length === 0 : provesStable(body, setting);
-  if (!proven) return 'unproven-checkpoint';
+  const isProven = stable === 0 ? checkpoints.length === 0 : isCheckpointProven(body, setting);
+  if (!isProven) return 'unproven-checkpoint';
   let last = stable;
   for (const certificate of prepared) {
     const { n } = certificate.prePrepare.body;
@@ -223,7 +226,7 @@ export function reasonToRefuseViewChange(
   return null;
 }
 
-function provesStable({ stable, checkpoints }: ViewChange, setting: Setting): boolean {
+function isCheckpointProven({ stable, checkpoints }: ViewChange, setting: Setting): boolean {
   return stableProof(checkpoints, setting)?.n === stable;
 }
 
@@ -309,7 +312,7 @@ export interface NewViewPlan {
  */
 export function newViewPrePrepares(viewChanges: readonly Signed<ViewChange>[]): NewViewPlan {
   let minStable: CheckpointProof | null = null;
-  const chosen = new Map<number, { readonly view: number; readonly digest: string }>();
+  const highestPrepared = new Map<number, { readonly view: number; readonly digest: string }>();
   let maxPrepared = 0;
   for (const { body } of viewChanges) {
     const [first] = body.checkpoints;
@@ -319,13 +322,13 @@ export function newViewPrePrepares(viewChanges: readonly Signed<ViewChange>[]): 
     }
     for (const { prePrepare } of body.prepared) {
       const { n, view, digest } = prePrepare.body;
-      if (view >= (chosen.get(n)?.view ?? -1)) chosen.set(n, { view, digest });
+      if (view >= (highestPrepared.get(n)?.view ?? -1)) highestPrepared.set(n, { view, digest });
       maxPrepared = Math.max(maxPrepared, n);
     }
   }
   const slots: { n: number; digest: string }[] = [];
   for (let n = (minStable?.n ?? 0) + 1; n <= maxPrepared; n++) {
-    slots.push({ n, digest: chosen.get(n)?.digest ?? nullDigest });
+    slots.push({ n, digest: highestPrepared.get(n)?.digest ?? nullDigest });
   }
   return { minStable, slots };
 }
@@ -368,14 +371,14 @@ export function reasonToRefuseNewView(
 // The rules of timers (§4.5.2): what a replica waits for, and for how long.
 
 /** Caps the exponential backoff, because people in a room would not wait any longer. */
-const doublingsMax = 6;
+const timerDoublingsMax = 6;
 
 /**
  * The timers double with every f + 1 view changes that bring no progress (P19). f primaries in a row may be down or lie,
  * so only the next failure shows that the timers are too short.
  */
 export function backoffFactor({ failedViewChanges, setting }: PbftState): number {
-  return 2 ** Math.min(doublingsMax, Math.floor(failedViewChanges / weakQuorumOf(setting)));
+  return 2 ** Math.min(timerDoublingsMax, Math.floor(failedViewChanges / weakQuorumOf(setting)));
 }
 
 /** The timer runs for one request, and stops only when that request executes (P14). */

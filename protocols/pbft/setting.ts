@@ -37,7 +37,7 @@ const complaints: Switch = {
 export const switches: readonly Switch[] = [tentative, readOnly, complaints];
 
 /** Converts the names of the enabled switches into PBFT's options. */
-export function optionsOf(
+export function optionsFromSwitches(
   names: readonly string[] = [],
 ): Pick<PbftOptions, 'tentative' | 'readOnly' | 'complaints'> {
   return {
@@ -52,12 +52,12 @@ export function optionsOf(
  * write must reach f + 1 honest replicas, so that the quorum of every later read includes one of them.
  */
 export function repliesNeeded(n: number, enabled: readonly string[]): number {
-  return optionsOf(enabled).readOnly ? byzantineQuorum(n) : faultsTolerated(n) + 1;
+  return optionsFromSwitches(enabled).readOnly ? byzantineQuorum(n) : faultsTolerated(n) + 1;
 }
 
 /** The unordered read modes that a client may use with these switches. */
-export function reads(enabled: readonly string[]): readonly ReadMode[] {
-  return optionsOf(enabled).readOnly ? ['quorum'] : [];
+export function readModesOf(enabled: readonly string[]): readonly ReadMode[] {
+  return optionsFromSwitches(enabled).readOnly ? ['quorum'] : [];
 }
 
 export interface Setting extends SlotSetting {

@@ -18,7 +18,7 @@ import type { PbftNote } from './events.ts';
 import {
   type Commit,
   type Complaint,
-  type Decided,
+  type DecidedMessage,
   type NewView,
   nullDigest,
   type PbftMessage,
@@ -85,7 +85,7 @@ interface PeerProgress {
 /** The wait that has timed out: for a request to execute, or for a NEW-VIEW. */
 export type OverdueWait = SignedRequest | 'new view';
 
-export interface PbftState extends SlotState<Decided> {
+export interface PbftState extends SlotState<DecidedMessage> {
   readonly setting: Setting;
 
   /** Durable. The view this replica is in, or moves to; never decreases. */
@@ -101,7 +101,7 @@ export interface PbftState extends SlotState<Decided> {
   /** The last view for which this replica made a NEW-VIEW. It makes only one for each view (P22). */
   newViewSentFor: number;
   /** How often each other voter has shown that it lacks a NEW-VIEW. */
-  readonly newViewRequests: Map<ReplicaId, number>;
+  readonly newViewRequestCounts: Map<ReplicaId, number>;
   /** Each signer's VIEW-CHANGE for its highest view. Keeping only one bounds the memory (K11). */
   readonly viewChanges: Map<ReplicaId, Signed<ViewChange>>;
 
@@ -147,7 +147,7 @@ export interface PbftState extends SlotState<Decided> {
 export type PbftEffect = Effect<PbftMessage, PbftNote>;
 
 /** The context that every handler of a PBFT replica receives. */
-export interface Pbft extends SlotsCore<Decided> {
+export interface Pbft extends SlotsCore<DecidedMessage> {
   readonly state: PbftState;
   readonly rules: Rules;
   effects: PbftEffect[];
@@ -169,7 +169,7 @@ export function initialState(
     minStable: 0,
     viewChange: null,
     newViewSentFor: 0,
-    newViewRequests: new Map(),
+    newViewRequestCounts: new Map(),
     viewChanges: new Map(),
     overdueWait: null,
     complaints: new Map(),
@@ -188,7 +188,7 @@ export function initialState(
     peerProgress: new Map(),
     progressAtTimer: null,
     idleTimeouts: 0,
-    ...initialSlotState<Decided>(self, setting),
+    ...initialSlotState<DecidedMessage>(self, setting),
     setting,
   };
 }
@@ -228,7 +228,7 @@ export function slotsInOrder({ slots }: Readonly<PbftState>): Slot[] {
 }
 
 /** The decision of a slot with its proof; `null` if it is not decided, or may not be relayed. */
-export function decisionMessageOf(slot: Slot, { state, rules }: Pbft): Decided | null {
+export function decisionMessageOf(slot: Slot, { state, rules }: Pbft): DecidedMessage | null {
   const { decision } = slot;
   const batch = decision && batchOf(slot, decision.digest);
   if (!batch) return null;
@@ -237,7 +237,7 @@ export function decisionMessageOf(slot: Slot, { state, rules }: Pbft): Decided |
 }
 
 /** The roster indices of the replicas whose VIEW-CHANGE for `view` this replica holds. */
-export function seatsChangingView({ setting, viewChanges, view }: PbftState): number[] {
+export function viewChangeSenders({ setting, viewChanges, view }: PbftState): number[] {
   return setting.voters.flatMap((id, seat) =>
     viewChanges.get(id)?.body.view === view ? seat : [],
   );

@@ -3,9 +3,9 @@ import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type {
   MessageCounts,
-  Counts,
+  MessageCountSpec,
   MessageClassifier,
-  Received,
+  CausingMessage,
 } from '#protocols/shared/contract/display/counts.ts';
 import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
 import { Deduplicator } from '#protocols/shared/kit/collections/deduplicator.ts';
@@ -14,7 +14,7 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import {
   type EntrySummary,
-  type Frozen,
+  type DeepReadonly,
   logTailMax,
   type MessageSummary,
   voterIndicesSchema,
@@ -26,14 +26,14 @@ import {
   type BatchSummary,
 } from '#protocols/shared/contract/display/summary.ts';
 import { summarizeSlotMessage } from '#protocols/shared/slots/summary.ts';
-import { historyOf } from '#protocols/shared/slots/execution.ts';
+import { historyDigestOf } from '#protocols/shared/slots/execution.ts';
 import type { Commit, PbftMessage, Prepare } from './messages.ts';
 import { matchingCommits, matchingPrepares } from './rules.ts';
 import { batchOf, type PbftState, type Slot, slotsInOrder } from './state.ts';
 import { primaryOf } from './setting.ts';
 import { quorumOf } from '#protocols/shared/slots/setting.ts';
 
-const votesSchema = v.strictObject({
+const votesSummarySchema = v.strictObject({
   /** Votes that match the proposal and count towards the quorum. */
   counted: voterIndicesSchema,
   /** Votes that arrived before their proposal, or belong to a view not entered yet. */
@@ -45,9 +45,9 @@ const votesSchema = v.strictObject({
 });
 
 /** The votes of one phase that a replica holds for a slot, as the voters' roster indices. */
-export type VotesSummary = Frozen<v.InferOutput<typeof votesSchema>>;
+export type VotesSummary = DeepReadonly<v.InferOutput<typeof votesSummarySchema>>;
 
-const slotSchema = v.strictObject({
+const slotSummarySchema = v.strictObject({
   n: integerSchema,
   /** The last view in which the slot was proposed. */
   view: integerSchema,
@@ -58,23 +58,23 @@ const slotSchema = v.strictObject({
   /** Only the digest of the batch is known, not its commands. */
   missing: v.exactOptional(v.literal(true)),
   prePrepared: v.boolean(),
-  prepares: votesSchema,
-  commits: votesSchema,
+  prepares: votesSummarySchema,
+  commits: votesSummarySchema,
   executed: v.boolean(),
   /** Executed, but not committed yet. */
   tentative: v.exactOptional(v.literal(true)),
 });
 
-export type SlotSummary = Frozen<v.InferOutput<typeof slotSchema>>;
+export type SlotSummary = DeepReadonly<v.InferOutput<typeof slotSummarySchema>>;
 
 export const detailSchema = v.strictObject({
   /** The quorum size, for both the prepare phase and the commit phase. */
   quorum: integerSchema,
   /** The newest slots, oldest first. */
-  slots: v.pipe(v.array(slotSchema), v.maxLength(logTailMax)),
+  slots: v.pipe(v.array(slotSummarySchema), v.maxLength(logTailMax)),
 });
 
-export type PbftDetail = Frozen<v.InferOutput<typeof detailSchema>>;
+export type PbftDetail = DeepReadonly<v.InferOutput<typeof detailSchema>>;
 
 export function detailOf({ detail }: ReplicaSummary): PbftDetail | null {
   return (detail as PbftDetail | undefined) ?? null;
@@ -94,12 +94,12 @@ export function summarize(state: Readonly<PbftState>): ReplicaSummary {
     votes: active ? [] : viewChanges.map(({ signer }) => signer),
     commitIndex: executed,
     lastIndex: Math.max(executed, accepted.at(-1)?.n ?? 0),
-    log: accepted.slice(-logTailMax).map((slot) => entryOf(slot, view)),
+    log: accepted.slice(-logTailMax).map((slot) => entrySummaryOf(slot, view)),
     match: primary === self && active ? matchIndices(state) : {},
     snapshotIndex: stable.n,
     configuration: { voters: setting.voters, votersOld: [], learners: [] },
     assumptionBroken: stopped,
-    executed: { n: executed, history: historyOf(state) },
+    executed: { n: executed, history: historyDigestOf(state) },
     detail: {
       quorum: quorumOf(setting),
       slots: slots.slice(-logTailMax).map((slot) => summarizeSlot(slot, state)),
@@ -119,7 +119,7 @@ function matchIndices({ self, setting, peerProgress }: PbftState): ReplicaSummar
   return Object.fromEntries(others.map((id) => [id, peerProgress.get(id)?.n ?? 0]));
 }
 
-function entryOf(slot: Slot, view: number): EntrySummary {
+function entrySummaryOf(slot: Slot, view: number): EntrySummary {
   const digest = slot.decision?.digest ?? slot.prePrepare?.body.digest ?? '';
   const isNull = batchOf(slot, digest)?.length === 0;
   return {
@@ -150,14 +150,14 @@ function summarizeSlot(slot: Slot, state: PbftState): SlotSummary {
     batch: batchSummaryOf(slot, digest ?? ''),
     ...(digest !== undefined && batchOf(slot, digest) === null && { missing: true }),
     prePrepared: prePrepare !== null,
-    prepares: votesOf('PREPARE', matchingPrepares(slot, state), slot, state),
-    commits: votesOf('COMMIT', commits, slot, state),
+    prepares: summarizeVotes('PREPARE', matchingPrepares(slot, state), slot, state),
+    commits: summarizeVotes('COMMIT', commits, slot, state),
     executed: n <= state.executed,
     ...(state.tentative?.n === n && { tentative: true }),
   };
 }
 
-function votesOf(
+function summarizeVotes(
   kind: 'PREPARE' | 'COMMIT',
   matching: readonly Signed<Prepare | Commit>[],
   { prePrepare, prepares, commits, lateVotes }: Slot,
@@ -240,27 +240,27 @@ export function messagesPer(event: CountedEvent, n: number): MessageCounts<PbftM
 // each receiver. Messages repeated for it, in a later view or after a loss, are counted separately.
 
 /** How many slots the classifier remembers to recognise retransmissions. Older slots get no more messages. */
-const rememberedSlots = 2 * limits.slotsInWindowMax;
+const slotsRememberedMax = 2 * limits.slotsInWindowMax;
 
 class PbftClassifier implements MessageClassifier<PbftMessage> {
-  readonly #sent = new Map<string, Deduplicator>();
-  #answersStatus = false;
+  readonly #deduplicators = new Map<string, Deduplicator>();
+  #isAnsweringStatus = false;
 
-  begin(cause: Received<PbftMessage> | null): void {
-    this.#answersStatus = cause?.message.type === 'STATUS';
+  begin(cause: CausingMessage<PbftMessage> | null): void {
+    this.#isAnsweringStatus = cause?.message.type === 'STATUS';
   }
 
   sort(to: ReplicaId, message: PbftMessage): string {
     const { type } = message;
     // A pre-prepare that answers a STATUS is a retransmission, even if this sender has not sent it before.
-    if (type === 'PRE-PREPARE' && this.#answersStatus) return 'again';
+    if (type === 'PRE-PREPARE' && this.#isAnsweringStatus) return 'again';
     switch (type) {
       case 'PRE-PREPARE':
       case 'PREPARE':
       case 'COMMIT': {
         const key = `${type} ${to}`;
-        const deduplicator = this.#sent.get(key) ?? new Deduplicator(rememberedSlots);
-        this.#sent.set(key, deduplicator);
+        const deduplicator = this.#deduplicators.get(key) ?? new Deduplicator(slotsRememberedMax);
+        this.#deduplicators.set(key, deduplicator);
         return deduplicator.admit(message.statement.body.n) ? type : 'again';
       }
       case 'CHECKPOINT':
@@ -287,7 +287,7 @@ class PbftClassifier implements MessageClassifier<PbftMessage> {
   }
 }
 
-export const counts: Counts<PbftMessage> = {
+export const counts: MessageCountSpec<PbftMessage> = {
   kinds: [
     { id: 'PRE-PREPARE', title: 'PRE-PREPARE' },
     { id: 'PREPARE', title: 'PREPARE' },

@@ -5,7 +5,7 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { stopIfForked, rollBack } from './execution.ts';
 import { learnProof } from '#protocols/shared/slots/checkpoints.ts';
-import { forwardToPrimary, trackRequests } from './clients.ts';
+import { forwardToPrimary, markRequestsPending } from './clients.ts';
 import { collectComplaint, complain } from './complaints.ts';
 import {
   complaintsWrite,
@@ -30,7 +30,7 @@ import {
   type Slot,
 } from './state.ts';
 import { committedOutcome, othersThan } from '#protocols/shared/slots/state.ts';
-import { armNewView, disarmNewView, disarmRequest } from './pacemaker.ts';
+import { startNewViewTimer, cancelNewViewTimer, cancelRequestTimer } from './pacemaker.ts';
 import { primaryOf } from './setting.ts';
 
 /** A backup that has waited too long for a request asks for the next view (§4.4; P14). */
@@ -61,7 +61,7 @@ export function onComplaint(pbft: Pbft, from: ReplicaId, complaint: Signed<Compl
 }
 
 /** Joins a view change whose VIEW-CHANGE carries f + 1 complaints, even if some were withdrawn since (P25). */
-export function followComplaints(pbft: Pbft, { statement, complaints }: ViewChangeMessage): void {
+export function joinOnComplaints(pbft: Pbft, { statement, complaints }: ViewChangeMessage): void {
   const { state, rules } = pbft;
   const { view } = statement.body;
   if (!complaints || view <= state.view) return;
@@ -79,8 +79,8 @@ function startViewChange(
 ): void {
   const { state, effects } = pbft;
   const { setting } = state;
-  disarmRequest(pbft);
-  disarmNewView(pbft);
+  cancelRequestTimer(pbft);
+  cancelNewViewTimer(pbft);
   rollBack(pbft);
   state.view = view;
   state.active = false;
@@ -95,7 +95,7 @@ function startViewChange(
   if (certificate) writes.push(complaintsWrite(certificate));
   effects.push({ type: 'persist', writes });
   sendViewChange(pbft, state.viewChange);
-  considerViewChanges(pbft);
+  processViewChanges(pbft);
 }
 
 function viewChangeTo(view: number, { state, rules }: Pbft): ViewChange {
@@ -140,7 +140,7 @@ export function onViewChange(pbft: Pbft, viewChange: Signed<ViewChange>): void {
   state.viewChanges.set(signer, viewChange);
   const proof = rules.stableProof(body.checkpoints, state.setting);
   if (proof) learnProof(pbft, proof);
-  considerViewChanges(pbft);
+  processViewChanges(pbft);
 }
 
 /** Whether this replica has entered `view`, or is beyond it. */
@@ -149,7 +149,7 @@ function hasReachedView(state: PbftState, view: number): boolean {
 }
 
 /** About this many replicas respond when a peer lacks the NEW-VIEW. */
-const newViewSenders = 3;
+const newViewSenderCount = 3;
 
 /**
  * Sends the NEW-VIEW to a replica that lacks it (P22). It is the largest message, and that replica asks all peers. So
@@ -157,25 +157,25 @@ const newViewSenders = 3;
  */
 export function relayNewView(pbft: Pbft, to: ReplicaId): void {
   const { state, effects } = pbft;
-  const { newView, active, self, setting, newViewRequests } = state;
+  const { newView, active, self, setting, newViewRequestCounts } = state;
   if (!active || !newView) return;
   if (!mayAnswer(pbft, to, 'new view', limits.newViewsAnsweredMax)) return;
   const { voters } = setting;
-  const requestCount = newViewRequests.get(to) ?? 0;
-  newViewRequests.set(to, requestCount + 1);
-  const rotation = Math.floor((voters.length - 1) / newViewSenders);
+  const requestCount = newViewRequestCounts.get(to) ?? 0;
+  newViewRequestCounts.set(to, requestCount + 1);
+  const rotation = Math.floor((voters.length - 1) / newViewSenderCount);
   if ((voters.indexOf(self) + voters.indexOf(to) + requestCount) % rotation > 0) return;
   effects.push({ type: 'send', to: [to], message: { type: 'NEW-VIEW', statement: newView } });
 }
 
 /** Acts on the view changes collected so far. */
-function considerViewChanges(pbft: Pbft): void {
+function processViewChanges(pbft: Pbft): void {
   const { state, rules } = pbft;
   if (state.stopped !== null) return;
   const laterView = rules.viewToJoin(state.viewChanges.values(), state);
   if (laterView !== null) return startViewChange(pbft, laterView, 'others-move');
   if (state.active) return;
-  if (rules.mustAwaitNewView(state.viewChanges.values(), state)) armNewView(pbft);
+  if (rules.mustAwaitNewView(state.viewChanges.values(), state)) startNewViewTimer(pbft);
   sendNewViewIfReady(pbft);
 }
 
@@ -232,8 +232,8 @@ export function onNewView(pbft: Pbft, newView: Signed<NewView>): void {
 function enterView(pbft: Pbft, newView: Signed<NewView>): void {
   const { state, rules, effects } = pbft;
   const { view, viewChanges, prePrepares } = newView.body;
-  disarmRequest(pbft);
-  disarmNewView(pbft);
+  cancelRequestTimer(pbft);
+  cancelNewViewTimer(pbft);
   rollBack(pbft);
   state.view = view;
   state.active = true;
@@ -295,13 +295,13 @@ function prepareAgain(pbft: Pbft, prePrepare: Signed<PrePrepare>): void {
     effects.push({ type: 'send', to: othersThan(state), message });
     return;
   }
-  trackRequests(pbft, n, batch);
+  markRequestsPending(pbft, n, batch);
   sendPrepare(pbft, prePrepare.body);
   advanceSlot(pbft, slot);
 }
 
 /** Asks the others again for batches that this replica still lacks (P18). */
-export function fetchMissing({ state, effects }: Pbft): void {
+export function fetchMissingBatches({ state, effects }: Pbft): void {
   for (const slot of slotsInOrder(state)) {
     for (const digest of missingBatches(slot)) {
       const message = { type: 'FETCH-BATCH', n: slot.n, digest } as const;
@@ -314,13 +314,13 @@ export function fetchMissing({ state, effects }: Pbft): void {
 export function requeueRequests(pbft: Pbft): void {
   const { state } = pbft;
   const openSlots = state.slots.values().filter(({ n }) => n > state.executed);
-  const unproposed = [...state.requests.roundRobin(openSlots.map(proposedIn))];
+  const unproposed = [...state.requests.roundRobin(openSlots.map(proposedBatchOf))];
   state.queue = new RequestPool();
   if (!isActivePrimary(state)) return forwardToPrimary(pbft, unproposed);
   for (const request of unproposed) state.queue.add(request, pbft.context.service);
 }
 
 /** The batch that the slot's pre-prepare names; empty if it is not known. */
-function proposedIn(slot: Slot): Batch {
+function proposedBatchOf(slot: Slot): Batch {
   return (slot.prePrepare && batchOf(slot, slot.prePrepare.body.digest)) ?? [];
 }

@@ -7,7 +7,7 @@ import { corruptionError } from '#protocols/shared/kit/corruption.ts';
 import { loadLog } from '#protocols/shared/log/durable.ts';
 import type { Raft } from './state.ts';
 
-const voteSchema = v.nullable(replicaIdSchema);
+const votedForSchema = v.nullable(replicaIdSchema);
 
 /** Term and vote are always written together: otherwise a replica could vote twice in a term. */
 export function hardStateWrites(currentTerm: number, votedFor: ReplicaId | null): Write[] {
@@ -22,7 +22,7 @@ export function recover(raft: Raft, durable: DurableState): string | null {
   const currentTerm = durable.get('term') ?? 0;
   const votedFor = durable.get('vote') ?? null;
   if (!v.is(integerSchema, currentTerm)) return corruptionError('term');
-  if (!v.is(voteSchema, votedFor)) return corruptionError('vote');
+  if (!v.is(votedForSchema, votedFor)) return corruptionError('vote');
   const error = loadLog(raft, durable, currentTerm);
   if (error !== null) return error;
   raft.state.currentTerm = currentTerm;

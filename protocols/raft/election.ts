@@ -6,19 +6,19 @@ import type { VoteRefusal } from './events.ts';
 import type { RequestVote, RequestVoteResponse, TimeoutNow } from './messages.ts';
 import { becomeLeader } from './replication.ts';
 import {
-  armElection,
+  armElectionTimer,
   type Candidate,
   adoptTerm,
   otherVoters,
   persistHardState,
   type Raft,
-  refuseStale,
+  refuseStaleTerm,
   stopVoting,
 } from './state.ts';
 import { isVoter } from './voters.ts';
 
 /** `preVote` polls the voters without raising the term (R23). `transfer` is an election that the leader requested. */
-type Campaign = 'preVote' | 'vote' | 'transfer';
+type CampaignKind = 'preVote' | 'vote' | 'transfer';
 
 /** §5.2: a follower that hears no leader for its whole timeout calls an election, beginning with a pre-vote (R23). */
 export function onElectionTimeout(raft: Raft): void {
@@ -27,7 +27,7 @@ export function onElectionTimeout(raft: Raft): void {
   if (rules.mayCampaign(state)) return campaign(raft, 'preVote');
   // A learner or a removed replica cannot campaign. Its timer keeps running, since it may become a voter.
   state.leaderId = null;
-  armElection(raft);
+  armElectionTimer(raft);
 }
 
 /** Dissertation §3.10: the leader of this term hands over to this replica, which needs no pre-vote. */
@@ -42,7 +42,7 @@ export function onTimeoutNow(raft: Raft, from: ReplicaId, { term }: TimeoutNow):
 }
 
 /** §5.2: asks all other voters for their votes in the next term. Only a real election raises the term (R1). */
-function campaign(raft: Raft, kind: Campaign): void {
+function campaign(raft: Raft, kind: CampaignKind): void {
   const { state, rules, effects } = raft;
   if (state.currentTerm >= limits.integerMax) {
     stopVoting(raft, 'the term is so high that only a liar can have counted to it');
@@ -64,16 +64,16 @@ function campaign(raft: Raft, kind: Campaign): void {
   }
   const note = preVote ? 'preVoteStarted' : 'electionStarted';
   effects.push({ type: 'note', note: { note, term } });
-  armElection(raft);
+  armElectionTimer(raft);
 
   const others = otherVoters(state);
   if (others.length > 0) {
-    const last = lastPositionOf(state.log);
+    const lastPosition = lastPositionOf(state.log);
     const message: RequestVote = {
       type: 'RequestVote',
       term,
-      lastLogIndex: last.index,
-      lastLogTerm: last.term,
+      lastLogIndex: lastPosition.index,
+      lastLogTerm: lastPosition.term,
       preVote,
       transfer: kind === 'transfer',
     };
@@ -87,7 +87,7 @@ export function onRequestVote(raft: Raft, from: ReplicaId, request: RequestVote)
   const { state, rules, effects } = raft;
   const { preVote } = request;
   if (rules.mustKeepLeader(request, state)) {
-    noteRefusal(raft, from, request, 'leader-heard');
+    noteVoteRefused(raft, from, request, 'leader-heard');
     // Leader stickiness: ignore the request, since adopting its term would depose a live leader (R24).
     if (preVote) answerRequestVote(raft, from, request, 'refused');
     return;
@@ -99,10 +99,10 @@ export function onRequestVote(raft: Raft, from: ReplicaId, request: RequestVote)
     state.votedFor = from;
     persistHardState(raft);
   }
-  if (rules.restartsElectionTimer(request, isGranted)) armElection(raft);
+  if (rules.restartsElectionTimer(request, isGranted)) armElectionTimer(raft);
   if (!isGranted) {
     const reason = rules.reasonToRefuseVote(from, request, state) ?? 'log-behind';
-    noteRefusal(raft, from, request, reason);
+    noteVoteRefused(raft, from, request, reason);
     return answerRequestVote(raft, from, request, 'refused');
   }
   const { term } = request;
@@ -122,7 +122,7 @@ function answerRequestVote(
   const voteGranted = verdict === 'granted';
   // A pre-vote request carries the sender's term plus one.
   const termOfSender = preVote ? term - 1 : term;
-  if (!voteGranted && termOfSender < state.currentTerm) return refuseStale(raft, to, request);
+  if (!voteGranted && termOfSender < state.currentTerm) return refuseStaleTerm(raft, to, request);
   const message: RequestVoteResponse = {
     type: 'RequestVoteResponse',
     term: preVote && voteGranted ? term : state.currentTerm,
@@ -132,7 +132,7 @@ function answerRequestVote(
   effects.push({ type: 'send', to: [to], message });
 }
 
-function noteRefusal(
+function noteVoteRefused(
   { state, effects }: Raft,
   to: ReplicaId,
   { preVote }: RequestVote,

@@ -3,17 +3,17 @@ import {
   countField,
   event,
   eventTable,
-  type Field,
-  flag,
+  type EventField,
+  booleanField,
   type LeaderRequest,
   type NoteOf,
   number,
   oneOfField,
   operation,
-  optional,
+  optionalField,
   type ReasonOf,
   replica,
-  replicas,
+  replicasField,
   type RequestProgress,
 } from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -23,19 +23,19 @@ import type { LogPosition } from '#protocols/shared/log/log.ts';
 import { logPositionSchema } from '#protocols/shared/log/messages.ts';
 import { reasons } from './reasons.ts';
 
-const position: Field<LogPosition> = {
+const positionField: EventField<LogPosition> = {
   schema: logPositionSchema,
   format: ({ index }) => String(index),
 };
 
-const election = 'election {term}';
-const staleTerm = '{from} leads a term that is over';
-const secondLeader = 'this term has another leader, which Raft rules out';
-const invalidTerms = 'their terms are out of order, which Raft rules out';
+const electionLabel = 'election {term}';
+const staleTermText = '{from} leads a term that is over';
+const secondLeaderText = 'this term has another leader, which Raft rules out';
+const invalidTermsText = 'their terms are out of order, which Raft rules out';
 
 const logLayerEvents = logEvents('leader');
 
-const events = {
+const eventSpecs = {
   ...logLayerEvents,
   truncated: { ...logLayerEvents.truncated, rule: 'R13' },
   snapshotRestored: { ...logLayerEvents.snapshotRestored, rule: 'R35' },
@@ -47,27 +47,27 @@ const events = {
   ),
   preVoteLost: event(
     'election',
-    { term: number, refusedBy: replicas() },
+    { term: number, refusedBy: replicasField() },
     '{who} does not stand for election in term {term}: {refusedBy} would refuse',
-    { rule: 'R23', stepOf: election },
+    { rule: 'R23', stepOf: electionLabel },
   ),
   electionStarted: event(
     'election',
     { term: number },
     '{who}[ heard nothing for {waited} and] stands for election in term {term}',
-    { rule: 'R7', stepOf: election },
+    { rule: 'R7', stepOf: electionLabel },
   ),
   electionLost: event(
     'election',
-    { term: number, refusedBy: replicas() },
+    { term: number, refusedBy: replicasField() },
     '{who} loses the election of term {term}: {refusedBy} refused',
-    { rule: 'R8', stepOf: election },
+    { rule: 'R8', stepOf: electionLabel },
   ),
   becameLeader: event(
     'election',
-    { term: number, votes: replicas() },
+    { term: number, votes: replicasField() },
     '{who} leads term {term}, elected by {votes}',
-    { rule: 'R8', groupLabel: election, leads: 'term' },
+    { rule: 'R8', groupLabel: electionLabel, leads: 'term' },
   ),
   /** `term` is the term in which the replica is now a follower. */
   steppedDown: event(
@@ -90,7 +90,7 @@ const events = {
     '{who} {from}: {reason}',
     {
       rule: { 'higher-term': 'R1', 'leader-heard': 'R1', removed: 'R33', 'quorum-lost': 'R25' },
-      stepOf: { preCandidate: election, candidate: election },
+      stepOf: { preCandidate: electionLabel, candidate: electionLabel },
     },
   ),
   leaderLearned: event(
@@ -101,9 +101,9 @@ const events = {
   /** `term`: the term of the vote or pre-vote. A granted pre-vote is not shown: the vote itself follows. */
   voteGranted: event(
     'election',
-    { to: replica, term: number, preVote: flag(null, '') },
+    { to: replica, term: number, preVote: booleanField(null, '') },
     '{who} votes for {to} in term {term}',
-    { rule: 'R4', stepOf: election },
+    { rule: 'R4', stepOf: electionLabel },
   ),
   /** `term` is the voter's current term. */
   voteRefused: event(
@@ -118,8 +118,8 @@ const events = {
         'leader-heard': 'it heard a leader a moment ago',
         'log-behind': 'its own log is newer',
       }),
-      votedFor: optional(replica, 'another replica'),
-      preVote: flag('would not vote', 'does not vote'),
+      votedFor: optionalField(replica, 'another replica'),
+      preVote: booleanField('would not vote', 'does not vote'),
     },
     '{who} {preVote} for {to}: {reason}',
     {
@@ -130,7 +130,7 @@ const events = {
         'leader-heard': 'R24',
         'log-behind': 'R4',
       },
-      stepOf: { 'already-voted': election, 'leader-known': election },
+      stepOf: { 'already-voted': electionLabel, 'leader-known': electionLabel },
     },
   ),
   /** `term` is the follower's term. `hint` is the last position at which the logs may match. */
@@ -140,10 +140,10 @@ const events = {
       from: replica,
       term: number,
       reason: oneOfField({
-        'stale-term': staleTerm,
+        'stale-term': staleTermText,
         'no-match': 'it lacks the entry before them[; the logs may match up to entry {hint}]',
       }),
-      hint: optional(position),
+      hint: optionalField(positionField),
     },
     '{who} refuses entries of {from}: {reason}',
     { rule: { 'stale-term': 'R2', 'no-match': 'R12' } },
@@ -154,7 +154,7 @@ const events = {
     {
       from: replica,
       term: number,
-      reason: oneOfField({ 'second-leader': secondLeader, impossible: invalidTerms }),
+      reason: oneOfField({ 'second-leader': secondLeaderText, impossible: invalidTermsText }),
     },
     '{who} refuses entries of {from}: {reason}',
   ),
@@ -220,13 +220,18 @@ const events = {
   /** The leader reports a new configuration first. Its followers use the configuration as soon as they have the entry. */
   configurationInForce: event(
     'plain',
-    { index: number, voters: replicas(), votersOld: replicas(''), learners: replicas('') },
+    {
+      index: number,
+      voters: replicasField(),
+      votersOld: replicasField(''),
+      learners: replicasField(''),
+    },
     'From entry {index} on, decisions need a majority of {voters}[, and also a majority of {votersOld}][. Without a vote: {learners}]',
     { once: ['index'], rule: 'R27' },
   ),
   learnersAdded: event(
     'room',
-    { learners: replicas() },
+    { learners: replicasField() },
     '{who} first sends the log to {learners}, who cannot vote yet',
     { rule: 'R32' },
   ),
@@ -254,7 +259,12 @@ const events = {
   /** `promoted` lists the new voters, and `removed` lists the replicas that are no longer voters. */
   membershipChanged: event(
     'room',
-    { index: number, promoted: replicas(''), removed: replicas(''), learners: replicas('') },
+    {
+      index: number,
+      promoted: replicasField(''),
+      removed: replicasField(''),
+      learners: replicasField(''),
+    },
     'The membership change is committed at {index}[. {promoted} can vote now][. {removed} can no longer vote][. {learners} cannot vote yet]',
     { rule: 'R31' },
   ),
@@ -269,8 +279,8 @@ const events = {
       from: replica,
       term: number,
       reason: oneOfField({
-        'stale-term': staleTerm,
-        'second-leader': secondLeader,
+        'stale-term': staleTermText,
+        'second-leader': secondLeaderText,
         impossible: 'no leader can have such a snapshot',
       }),
     },
@@ -284,8 +294,8 @@ const events = {
   ),
 };
 
-export const raftEvents = eventTable(events, reasons);
-export type RaftNote = NoteOf<typeof events>;
+export const raftEvents = eventTable(eventSpecs, reasons);
+export type RaftNote = NoteOf<typeof eventSpecs>;
 
 export type VoteRefusal = ReasonOf<RaftNote, 'voteRefused'>;
 export type TransferFailure = ReasonOf<RaftNote, 'transferAborted'>;

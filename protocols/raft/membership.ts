@@ -10,11 +10,11 @@ import {
   configurationAt,
 } from '#protocols/shared/log/log.ts';
 import type { OperationRefusal, TransferFailure } from './events.ts';
-import { appendAsLeader, endLease, broadcastCommit, notifyRemoved } from './replication.ts';
+import { appendAsLeader, endLease, broadcastCommit, notifyExMembers } from './replication.ts';
 import {
-  armTransfer,
+  armTransferTimer,
   becomeFollower,
-  type CatchUp,
+  type CatchUpRound,
   type MembershipChange,
   configurationOf,
   cancelTimer,
@@ -44,7 +44,7 @@ function changeMembership(raft: Raft, target: Membership): OperationRefusal | nu
   const current = configurationOf(state);
   if (rules.isChangeUnderWay(state)) return 'change-under-way';
   if (!rules.hasCommittedInTerm(state)) return 'nothing-committed';
-  const problem = validateChange(target, current);
+  const problem = reasonToRefuseChange(target, current);
   if (problem) return problem;
 
   const newcomers = target.voters.filter((id) => !current.voters.includes(id));
@@ -60,25 +60,30 @@ function changeMembership(raft: Raft, target: Membership): OperationRefusal | nu
       next,
     });
   } else {
-    leader.change = newChange(next, current, raft, leader);
+    leader.change = beginChange(next, current, raft, leader);
   }
   return null;
 }
 
 /** Creates a membership change, and starts the first catch-up round of each new voter. */
-function newChange(
+function beginChange(
   next: NextMembers,
   current: Configuration,
   { state }: Raft,
   leader: Leader,
 ): MembershipChange {
   const targetIndex = lastIndexOf(state.log);
-  const round = (): CatchUp => ({ round: 1, targetIndex, startRound: leader.round, done: false });
+  const round = (): CatchUpRound => ({
+    round: 1,
+    targetIndex,
+    startRound: leader.round,
+    done: false,
+  });
   const newcomers = next.voters.filter((id) => !current.voters.includes(id));
   return { ...next, newcomers: new Map(newcomers.map((id) => [id, round()])) };
 }
 
-function validateChange(
+function reasonToRefuseChange(
   { voters, learners }: Membership,
   current: Configuration,
 ): OperationRefusal | null {
@@ -101,11 +106,11 @@ export function updateMembership(raft: Raft, leader: Leader): void {
   const { next } = configuration;
   // Resume a change that an earlier leader began.
   if (next && !leader.change) {
-    leader.change = newChange(next, configuration, raft, leader);
+    leader.change = beginChange(next, configuration, raft, leader);
     const learners = [...leader.change.newcomers.keys()];
     raft.effects.push({ type: 'note', note: { note: 'learnersAdded', learners } });
   }
-  if (leader.change) catchUp(raft, leader, leader.change);
+  if (leader.change) advanceCatchUp(raft, leader, leader.change);
   if (index > state.commitIndex) return;
   onConfigurationCommitted(raft, leader, index, configuration);
   if (!rules.hasCommittedInTerm(state)) return;
@@ -145,7 +150,7 @@ function appendConfiguration(raft: Raft, leader: Leader, configuration: Configur
 }
 
 /** Ends and begins catch-up rounds (R32). Abandons the change if a newcomer does not answer or never catches up. */
-function catchUp(raft: Raft, leader: Leader, change: MembershipChange): void {
+function advanceCatchUp(raft: Raft, leader: Leader, change: MembershipChange): void {
   const { state, rules, context, effects } = raft;
   const { heartbeatTicks, electionTicksMin, electionTicksMax } = context.timing;
   const lastIndex = lastIndexOf(state.log);
@@ -203,7 +208,7 @@ function onConfigurationCommitted(
   const exMembers = [...leader.progress.keys()].filter(
     (id) => id !== state.self && !members.includes(id),
   );
-  notifyRemoved(raft, leader, exMembers);
+  notifyExMembers(raft, leader, exMembers);
   for (const id of exMembers) leader.progress.delete(id);
   if (isJoint(configuration)) return;
   const previous = configurationAt(configurations, index - 1).configuration;
@@ -232,7 +237,7 @@ function startTransfer(raft: Raft, to: ReplicaId): OperationRefusal | null {
   if (leader.transfer) return 'already-transferring';
   endLease(raft);
   leader.transfer = { to, sentTimeoutNow: false };
-  armTransfer(raft);
+  armTransferTimer(raft);
   const { currentTerm: term } = state;
   effects.push({ type: 'note', note: { note: 'transferStarted', to, term } });
   return null;

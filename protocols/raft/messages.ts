@@ -1,14 +1,14 @@
 /** The messages of Raft: their fields, their schemas, and the binary form of the frequent ones. */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
-import { wellFormed } from '#protocols/shared/contract/service/commands.ts';
+import { unicodeCheck } from '#protocols/shared/contract/service/commands.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import {
-  constant,
-  integerBlock,
-  listBlock,
-  recordBlock,
-  variant,
+  constantCodec,
+  varintCodec,
+  listCodec,
+  recordCodec,
+  variantCodec,
 } from '#protocols/shared/kit/encoding/binary-blocks.ts';
 import type { Codec } from '#protocols/shared/kit/encoding/binary.ts';
 import {
@@ -231,7 +231,7 @@ export const messageSchema: v.GenericSchema<unknown, RaftMessage> = v.variant('t
     lastIncludedTerm: integerSchema,
     configuration: configurationSchema,
     offset: integerSchema,
-    data: v.pipe(v.string(), v.maxLength(limits.chunkCharactersMax), wellFormed),
+    data: v.pipe(v.string(), v.maxLength(limits.chunkCharactersMax), unicodeCheck),
     done: v.boolean(),
   }),
   v.strictObject({
@@ -254,45 +254,45 @@ export const messageSchema: v.GenericSchema<unknown, RaftMessage> = v.variant('t
 
 type BinaryMessage = AppendEntries | AppendEntriesResponse;
 
-const position = recordBlock<LogPosition>({ index: integerBlock, term: integerBlock });
+const positionCodec = recordCodec<LogPosition>({ index: varintCodec, term: varintCodec });
 
-const appendEntries = recordBlock<AppendEntries>({
-  type: constant('AppendEntries'),
-  term: integerBlock,
-  prevLogIndex: integerBlock,
-  prevLogTerm: integerBlock,
-  entries: listBlock(entryCodec),
-  leaderCommit: integerBlock,
-  round: integerBlock,
+const appendEntriesCodec = recordCodec<AppendEntries>({
+  type: constantCodec('AppendEntries'),
+  term: varintCodec,
+  prevLogIndex: varintCodec,
+  prevLogTerm: varintCodec,
+  entries: listCodec(entryCodec),
+  leaderCommit: varintCodec,
+  round: varintCodec,
 });
 
-const responseType = constant('AppendEntriesResponse' as const);
+const responseTypeCodec = constantCodec('AppendEntriesResponse' as const);
 
-const appendEntriesResponse = variant<AppendEntriesResponse, 'success'>('success', [
+const appendResponseCodec = variantCodec<AppendEntriesResponse, 'success'>('success', [
   [
     true,
-    recordBlock({
-      type: responseType,
-      success: constant(true),
-      term: integerBlock,
-      matchIndex: integerBlock,
-      round: integerBlock,
+    recordCodec({
+      type: responseTypeCodec,
+      success: constantCodec(true),
+      term: varintCodec,
+      matchIndex: varintCodec,
+      round: varintCodec,
     }),
   ],
   [
     false,
-    recordBlock({
-      type: responseType,
-      success: constant(false),
-      term: integerBlock,
-      prevLogIndex: integerBlock,
-      hint: position,
-      round: integerBlock,
+    recordCodec({
+      type: responseTypeCodec,
+      success: constantCodec(false),
+      term: varintCodec,
+      prevLogIndex: varintCodec,
+      hint: positionCodec,
+      round: varintCodec,
     }),
   ],
 ]);
 
-export const codec: Codec<RaftMessage> = variant<BinaryMessage, 'type'>('type', [
-  ['AppendEntries', appendEntries],
-  ['AppendEntriesResponse', appendEntriesResponse],
+export const codec: Codec<RaftMessage> = variantCodec<BinaryMessage, 'type'>('type', [
+  ['AppendEntries', appendEntriesCodec],
+  ['AppendEntriesResponse', appendResponseCodec],
 ]) as Codec<RaftMessage>;

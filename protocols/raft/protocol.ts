@@ -8,7 +8,7 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import { crashTerms } from '#protocols/shared/contract/display/terms.ts';
-import { logReads } from '#protocols/shared/log/messages.ts';
+import { logReadModes } from '#protocols/shared/log/messages.ts';
 import { raftEvents, type RaftNote, requestProgressOf } from './events.ts';
 import { codec, messageSchema, type RaftMessage } from './messages.ts';
 import { createReplica } from './replica.ts';
@@ -52,7 +52,7 @@ export const raft: Protocol<RaftMessage, RaftState, RaftNote> = {
   message: messageSchema,
   codec,
   counts,
-  clientMessage: v.union([clientRequestSchema, clientQuerySchema(logReads)]),
+  clientMessage: v.union([clientRequestSchema, clientQuerySchema(logReadModes)]),
   events: raftEvents,
   requestProgressOf,
   // The links prove who the sender is. Without signatures there is no evidence against a Byzantine replica.
@@ -61,10 +61,10 @@ export const raft: Protocol<RaftMessage, RaftState, RaftNote> = {
   votersMin: 1,
   votersMax: limits.votersMax,
   quorum: majority,
-  // Replicas crash but do not lie: one answer is enough.
   switches: [],
+  // Replicas crash but do not lie: one answer is enough.
   repliesNeeded: () => 1,
-  reads: () => logReads,
+  reads: () => logReadModes,
   operations: ['transferLeadership', 'changeMembership'],
   create: (context) => createReplica(context),
   guide: async () => (await import('./guide.ts')).raftGuide,

@@ -1,28 +1,28 @@
 /** Why a Raft replica refuses, removes or gives up something: the purpose of each rule, in plain words. */
-import type { Reasons, Rationale } from '#protocols/shared/contract/display/events.ts';
+import type { RationaleTable, Rationale } from '#protocols/shared/contract/display/events.ts';
 import { sharedReasons } from '#protocols/shared/contract/display/reasons.ts';
 import type { RaftNote } from './events.ts';
 
-const oldTerm: Rationale = {
+const staleTermReason: Rationale = {
   lesson: 'who-takes-over',
   text: 'The newer term always wins. A replica with an older term has missed an election, so it may also have missed committed entries.',
 };
 
-const noMajority: Rationale = {
+const noMajorityReason: Rationale = {
   lesson: 'two-are-left',
   text: 'A leader needs the votes of more than half of all replicas. With fewer, two groups could each elect their own leader in the same term.',
 };
 
-const protocolViolation: Rationale = {
+const violationReason: Rationale = {
   lesson: 'one-liar',
   text: 'No correct Raft replica sends such a message. Its sender lies or has a bug, and Raft tolerates neither.',
 };
 
-export const reasons: Reasons<RaftNote> = {
+export const reasons: RationaleTable<RaftNote> = {
   ...sharedReasons,
-  preVoteLost: noMajority,
-  electionLost: noMajority,
-  'steppedDown higher-term': oldTerm,
+  preVoteLost: noMajorityReason,
+  electionLost: noMajorityReason,
+  'steppedDown higher-term': staleTermReason,
   'steppedDown leader-heard': {
     lesson: 'who-takes-over',
     text: 'A term has at most one leader. Another replica has won this term, so all others follow it.',
@@ -43,7 +43,7 @@ export const reasons: Reasons<RaftNote> = {
     lesson: 'who-takes-over',
     text: 'Each replica supports only one candidate in a term. So only one can get a majority, and a term never has two leaders.',
   },
-  'voteRefused stale-term': oldTerm,
+  'voteRefused stale-term': staleTermReason,
   'voteRefused leader-heard': {
     lesson: 'i-am-healthy',
     text: 'The leader still seems to work. Without this rule, one replica with a bad link could force new elections again and again.',
@@ -52,19 +52,19 @@ export const reasons: Reasons<RaftNote> = {
     lesson: 'find-it-in-the-paper',
     text: 'A candidate with an older log may lack a committed entry. A majority has each committed entry and refuses such a candidate, so it cannot win.',
   },
-  'appendRefused stale-term': oldTerm,
+  'appendRefused stale-term': staleTermReason,
   'appendRefused no-match': {
     lesson: 'one-list',
     text: 'A follower adds entries only where its log equals the log of the leader. The leader now goes back to the last equal entry, and sends everything after it.',
   },
-  appendRuledOut: protocolViolation,
-  acknowledgementIgnored: protocolViolation,
+  appendRuledOut: violationReason,
+  acknowledgementIgnored: violationReason,
   entriesLost: {
-    lesson: protocolViolation.lesson,
+    lesson: violationReason.lesson,
     text: 'Raft assumes that a replica keeps what it has acknowledged, even in a crash. This one did not. The leader repairs its log, but until then a committed entry may be on too few disks.',
   },
-  snapshotRefused: protocolViolation,
-  'snapshotRefused stale-term': oldTerm,
+  snapshotRefused: violationReason,
+  'snapshotRefused stale-term': staleTermReason,
   strangerIgnored: {
     lesson: 'who-counts',
     text: 'Only the votes of replicas with a seat count. Otherwise two groups could both believe that they are a majority.',

@@ -33,8 +33,8 @@ import {
 import { compactionIndex, onInstallSnapshot } from './snapshots.ts';
 import {
   armCheckQuorum,
-  armElection,
-  armLeaderHeard,
+  armElectionTimer,
+  armLeaderHeardTimer,
   becomeFollower,
   adoptTerm,
   initialState,
@@ -55,17 +55,17 @@ export function createReplica(
   const state = initialState(context);
   // The rules are copied, because in a bundle every read from a module's namespace calls a getter.
   const raft: Raft = { state, context, rules: { ...rules }, leaderHooks, effects: [] };
-  let started = false;
+  let hasStarted = false;
   return {
     state,
     step(event) {
       const effects: RaftEffect[] = [];
       raft.effects = effects;
-      const isInOrder = started ? event.type !== 'start' : event.type === 'start';
+      const isInOrder = hasStarted ? event.type !== 'start' : event.type === 'start';
       if (!isInOrder) throw new Error('start comes first, and once');
-      started = true;
+      hasStarted = true;
       const previous = latestConfiguration(state.log);
-      handle(raft, event);
+      handleEvent(raft, event);
       if (state.role.name === 'leader') updateMembership(raft, state.role);
       // The leader may just have removed itself.
       if (state.role.name === 'leader') updateTransfer(raft, state.role);
@@ -97,7 +97,7 @@ function noteConfiguration({ state, effects }: Raft, previous: IndexedConfigurat
   effects.push({ type: 'note', note });
 }
 
-function handle(raft: Raft, event: Event<RaftMessage>): void {
+function handleEvent(raft: Raft, event: Event<RaftMessage>): void {
   switch (event.type) {
     case 'start':
       raft.state.incarnation = event.incarnation;
@@ -153,9 +153,9 @@ function onStart(raft: Raft, durable: DurableState): void {
     const note = { note: 'snapshotRestored', lastIncludedIndex, from: null } as const;
     effects.push({ type: 'note', note });
   }
-  const stopped = stopReasonIn(durable);
-  if (stopped !== null) return stopVoting(raft, stopped);
-  armElection(raft);
+  const stopReason = stopReasonIn(durable);
+  if (stopReason !== null) return stopVoting(raft, stopReason);
+  armElectionTimer(raft);
   // Refuse votes for one election timeout: a leader's lease may rest on a heartbeat acknowledged before the crash (R24,
   // R39).
   if (durable.has('term')) markLeaderHeard(raft);
@@ -198,14 +198,14 @@ function onReceive(raft: Raft, from: ReplicaId, message: RaftMessage): void {
 function onWake(raft: Raft, elapsedTicks: Ticks): void {
   const { state, rules, context } = raft;
   if (state.role.name === 'stopped') return;
-  const isShort = rules.mayLeadAfterSleep(elapsedTicks, context.timing.electionTicksMin);
+  const isShortSleep = rules.mayLeadAfterSleep(elapsedTicks, context.timing.electionTicksMin);
   if (state.role.name !== 'leader') {
-    armElection(raft);
-    if (state.heardLeader && isShort) return armLeaderHeard(raft);
+    armElectionTimer(raft);
+    if (state.heardLeader && isShortSleep) return armLeaderHeardTimer(raft);
     state.heardLeader = false;
     return;
   }
-  if (!isShort) return becomeFollower(raft, state.currentTerm, 'slept');
+  if (!isShortSleep) return becomeFollower(raft, state.currentTerm, 'slept');
   onHeartbeatTimeout(raft);
   armCheckQuorum(raft);
   // After a sleep, the remaining time of a transfer or a lease is unknown, so both end.
@@ -215,5 +215,5 @@ function onWake(raft: Raft, elapsedTicks: Ticks): void {
 
 function markLeaderHeard(raft: Raft): void {
   raft.state.heardLeader = true;
-  armLeaderHeard(raft);
+  armLeaderHeardTimer(raft);
 }

@@ -2,7 +2,7 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { retryPeriodOf } from '#protocols/shared/kit/answers.ts';
-import { replaceFrom } from '#protocols/shared/log/durable.ts';
+import { replaceLogFrom } from '#protocols/shared/log/durable.ts';
 import { applyCommitted } from '#protocols/shared/log/execution.ts';
 import {
   appendTo,
@@ -27,8 +27,8 @@ import {
 import {
   armCheckQuorum,
   armCommitNotice,
-  armHeartbeat,
-  armLease,
+  armHeartbeatTimer,
+  armLeaseTimer,
   becomeFollower,
   configurationOf,
   cancelTimer,
@@ -40,10 +40,10 @@ import {
   type Leader,
   type Progress,
   type Raft,
-  recordMatch,
-  recordNext,
-  recordSent,
-  refuseStale,
+  setMatchIndex,
+  setNextIndex,
+  recordAppendSent,
+  refuseStaleTerm,
   startProbe,
   stopVoting,
 } from './state.ts';
@@ -79,7 +79,7 @@ export function becomeLeader(raft: Raft, votes: readonly ReplicaId[]): void {
   state.leaderId = state.self;
   effects.push({ type: 'note', note: { note: 'becameLeader', term, votes: [...votes] } });
   cancelTimer(raft, 'election');
-  armHeartbeat(raft);
+  armHeartbeatTimer(raft);
   armCheckQuorum(raft);
   appendAsLeader(raft, leader, rules.leaderNoop(term));
 }
@@ -90,10 +90,10 @@ export function becomeLeader(raft: Raft, votes: readonly ReplicaId[]): void {
  */
 export function appendAsLeader(raft: Raft, leader: Leader, entries: readonly LogEntry[]): void {
   const { state, rules, effects } = raft;
-  const first = lastIndexOf(state.log) + 1;
+  const firstIndex = lastIndexOf(state.log) + 1;
   appendTo(state.log, entries);
   sendEntries(raft, leader, followersOf(leader, state.self));
-  const writes = rules.entryWrites(first, entries);
+  const writes = rules.entryWrites(firstIndex, entries);
   if (writes.length > 0) effects.push({ type: 'persist', writes });
   const message: AppendEntriesResponse = {
     type: 'AppendEntriesResponse',
@@ -112,14 +112,14 @@ export function onHeartbeatTimeout(raft: Raft): void {
   const { timing } = raft.context;
   const refillBytes = (limits.resentBytesMax * timing.heartbeatTicks) / retryPeriodOf(timing);
   for (const { quota } of leader.progress.values()) {
-    quota.repeatedBytes = Math.max(0, quota.repeatedBytes - Math.ceil(refillBytes));
+    quota.resentBytes = Math.max(0, quota.resentBytes - Math.ceil(refillBytes));
   }
-  beginRound(raft, leader);
-  armHeartbeat(raft);
+  beginHeartbeatRound(raft, leader);
+  armHeartbeatTimer(raft);
 }
 
 /** Starts a heartbeat round: one message to every follower. The answers prove that they still follow (R36). */
-function beginRound(raft: Raft, leader: Leader): void {
+function beginHeartbeatRound(raft: Raft, leader: Leader): void {
   leader.round++;
   sendHeartbeats(raft, leader);
 }
@@ -160,20 +160,20 @@ export function onAppendEntriesResponse(
   }
   leader.recentActive.add(from);
   progress.round = rules.ackedRoundAfter(progress.round, response, leader.round);
-  if (!response.success) return onRefusal(raft, leader, from, response);
+  if (!response.success) return onAppendRefused(raft, leader, from, response);
   const { transfer } = progress;
   const { matchIndex } = response;
   const isCompacted = rules.isCompacted(state.log, matchIndex + 1);
   if (transfer && (!isCompacted || matchIndex >= transfer.snapshot.lastIncludedIndex)) {
     startProbe(progress, rules.matchIndexAfter(progress.matchIndex, matchIndex) + 1);
   }
-  recordMatch(progress, rules.matchIndexAfter(progress.matchIndex, matchIndex), leader.round);
-  recordNext(progress, rules.nextIndexAfter(progress.nextIndex, matchIndex));
-  const committed = advanceCommitIndex(raft, leader);
+  setMatchIndex(progress, rules.matchIndexAfter(progress.matchIndex, matchIndex), leader.round);
+  setNextIndex(progress, rules.nextIndexAfter(progress.nextIndex, matchIndex));
+  const hasCommitted = advanceCommitIndex(raft, leader);
   const responder = from === state.self ? [] : [from];
   sendEntries(raft, leader, responder);
   if (state.commitIndex < lastIndexOf(state.log)) return;
-  const toNotify = committed ? followersOf(leader, state.self) : responder;
+  const toNotify = hasCommitted ? followersOf(leader, state.self) : responder;
   if (toNotify.some((id) => needsCommitNotice(raft, leader, id))) armCommitNotice(raft);
 }
 
@@ -181,7 +181,7 @@ export function onAppendEntriesResponse(
  * §5.3: the follower's log does not match, so the leader probes further back (R16). If the follower has lost
  * acknowledged entries, its match index is reset; the commit index stays (R42).
  */
-function onRefusal(
+function onAppendRefused(
   raft: Raft,
   leader: Leader,
   from: ReplicaId,
@@ -220,7 +220,7 @@ export function onInstallSnapshotResponse(
   progress.lastActiveRound = leader.round;
   if (installed) {
     const matchIndex = rules.matchIndexAfter(progress.matchIndex, lastIncludedIndex);
-    recordMatch(progress, matchIndex, leader.round);
+    setMatchIndex(progress, matchIndex, leader.round);
     progress.nextIndex = rules.nextIndexAfter(progress.nextIndex, lastIncludedIndex);
   }
   recordChunkAck(raft, from, progress, response);
@@ -256,7 +256,7 @@ function advanceCommitIndex(raft: Raft, leader: Leader): boolean {
 function sendEntries(raft: Raft, leader: Leader, targets: readonly ReplicaId[]): void {
   const { state, rules } = raft;
   const lastIndex = lastIndexOf(state.log);
-  const outbox: Outbox = [];
+  const outbox: AppendOutbox = [];
   for (const target of targets) {
     const progress = leader.progress.get(target);
     if (!progress) continue;
@@ -274,7 +274,7 @@ function sendEntries(raft: Raft, leader: Leader, targets: readonly ReplicaId[]):
         break;
       queueAppend(raft, outbox, target, { nextIndex, entries, leaderCommit: state.commitIndex });
       nextIndex = last + 1;
-      recordSent(progress, last);
+      recordAppendSent(progress, last);
       progress.commitSent = state.commitIndex;
     }
   }
@@ -287,7 +287,7 @@ function sendEntries(raft: Raft, leader: Leader, targets: readonly ReplicaId[]):
 export function broadcastCommit(raft: Raft, leader: Leader): void {
   const { commitIndex, log } = raft.state;
   const nextIndex = lastIndexOf(log) + 1;
-  const outbox: Outbox = [];
+  const outbox: AppendOutbox = [];
   for (const target of followersOf(leader, raft.state.self)) {
     if (!needsCommitNotice(raft, leader, target)) continue;
     const progress = leader.progress.get(target);
@@ -297,9 +297,9 @@ export function broadcastCommit(raft: Raft, leader: Leader): void {
 }
 
 /** Tells `targets`, which are no longer members, that their removal is committed (R33). */
-export function notifyRemoved(raft: Raft, leader: Leader, targets: readonly ReplicaId[]): void {
+export function notifyExMembers(raft: Raft, leader: Leader, targets: readonly ReplicaId[]): void {
   const { commitIndex: leaderCommit, log } = raft.state;
-  const outbox: Outbox = [];
+  const outbox: AppendOutbox = [];
   for (const target of targets) {
     const nextIndex = leader.progress.get(target)?.nextIndex ?? 0;
     if (nextIndex <= log.baseIndex) continue;
@@ -319,7 +319,7 @@ function needsCommitNotice({ state }: Raft, { progress }: Leader, target: Replic
 /** Sends all heartbeats. A follower that needs a snapshot gets its first chunk only after it has responded to one. */
 function sendHeartbeats(raft: Raft, leader: Leader): void {
   const { state, rules } = raft;
-  const outboxes = new Map<number, Outbox>();
+  const outboxes = new Map<number, AppendOutbox>();
   for (const target of followersOf(leader, state.self)) {
     const progress = leader.progress.get(target);
     if (!progress || !rules.needsHeartbeat(progress)) continue;
@@ -328,27 +328,27 @@ function sendHeartbeats(raft: Raft, leader: Leader): void {
     }
     const { nextIndex, matchIndex } = progress;
     const leaderCommit = rules.commitIndexToSend(matchIndex, state.commitIndex);
-    const outbox: Outbox = outboxes.get(leaderCommit) ?? [];
+    const outbox: AppendOutbox = outboxes.get(leaderCommit) ?? [];
     outboxes.set(leaderCommit, outbox);
     queueAppend(raft, outbox, target, { nextIndex, entries: [], leaderCommit });
   }
 }
 
 /** Appends of one step: followers with the same `nextIndex` get the same message, encoded once. */
-type Outbox = {
+type AppendOutbox = {
   readonly nextIndex: number;
   readonly to: ReplicaId[];
   readonly message: AppendEntries;
 }[];
 
-function queuedAppendAt(outbox: Outbox, nextIndex: number): Outbox[number] | undefined {
+function queuedAppendAt(outbox: AppendOutbox, nextIndex: number): AppendOutbox[number] | undefined {
   for (const queued of outbox) if (queued.nextIndex === nextIndex) return queued;
   return undefined;
 }
 
 function queueAppend(
   { state, effects }: Raft,
-  outbox: Outbox,
+  outbox: AppendOutbox,
   target: ReplicaId,
   append: { nextIndex: number; entries: readonly LogEntry[]; leaderCommit: number },
 ): void {
@@ -383,7 +383,7 @@ function queueAppend(
 
 // The follower's half of log replication (§5.3).
 
-type Reason = Extract<RaftNote, { note: 'appendRefused' }>['reason'];
+type AppendRefusalReason = Extract<RaftNote, { note: 'appendRefused' }>['reason'];
 
 /**
  * §5.3: a follower checks that its log matches, stores the entries and commits (R12 to R14). These are the receiver's
@@ -395,8 +395,8 @@ export function onAppendEntries(raft: Raft, from: ReplicaId, append: AppendEntri
   if (!rules.isValidAppend(append)) return noteInvalidAppend(raft, from, 'impossible');
   adoptTerm(raft, term);
   if (rules.isStale(term, state.currentTerm)) {
-    noteRefusal(raft, from, 'stale-term', null);
-    return refuseStale(raft, from, append);
+    noteAppendRefused(raft, from, 'stale-term', null);
+    return refuseStaleTerm(raft, from, append);
   }
   // Election Safety (Fig. 3) rules out a second leader in this term, so its entries must not enter the log.
   if (state.leaderId !== null && state.leaderId !== from) {
@@ -409,7 +409,7 @@ export function onAppendEntries(raft: Raft, from: ReplicaId, append: AppendEntri
       return stopVoting(raft, `the leader of term ${term} lacks a committed entry`);
     }
     const hint = rules.rejectHint(state.log, prevLogIndex, prevLogTerm);
-    noteRefusal(raft, from, 'no-match', hint);
+    noteAppendRefused(raft, from, 'no-match', hint);
     return refuseAppend(raft, from, append, hint);
   }
   const matchCount = rules.countMatching(state.log, prevLogIndex, entries);
@@ -428,19 +428,19 @@ export function onAppendEntries(raft: Raft, from: ReplicaId, append: AppendEntri
   applyCommitted(raft);
 }
 
-/** Writes `entries` from index `first` on, replacing any there (R13). `false` if that would remove a committed entry. */
+/** Writes `entries` from index `firstIndex` on, replacing any there (R13). `false` if that would remove a committed entry. */
 function storeEntries(
   raft: Raft,
   leader: ReplicaId,
-  first: number,
+  firstIndex: number,
   entries: AppendEntries['entries'],
 ): boolean {
   const { state, rules, effects } = raft;
-  if (first <= lastIndexOf(state.log) && !rules.mayTruncate(first, state.commitIndex)) {
+  if (firstIndex <= lastIndexOf(state.log) && !rules.mayTruncate(firstIndex, state.commitIndex)) {
     stopVoting(raft, `the leader of term ${state.currentTerm} contradicts a committed entry`);
     return false;
   }
-  effects.push({ type: 'persist', writes: replaceFrom(raft, leader, first, entries) });
+  effects.push({ type: 'persist', writes: replaceLogFrom(raft, leader, firstIndex, entries) });
   return true;
 }
 
@@ -461,10 +461,10 @@ function refuseAppend(
   effects.push({ type: 'send', to: [from], message });
 }
 
-function noteRefusal(
+function noteAppendRefused(
   { state, effects }: Raft,
   from: ReplicaId,
-  reason: Reason,
+  reason: AppendRefusalReason,
   hint: LogPosition | null,
 ): void {
   const { currentTerm: term } = state;
@@ -488,12 +488,12 @@ export const leaderHooks: LeaderHooks<Raft, Leader> = {
   order: appendAsLeader,
   mayGiveReadIndex: ({ state, rules }) => rules.mayGiveReadIndex(state),
   beginRound(raft, leader) {
-    beginRound(raft, leader);
+    beginHeartbeatRound(raft, leader);
     if (leader.leaseRound !== null) return;
     const wantsLease = leader.pendingReads.some(({ read }) => read === 'lease');
     if (!wantsLease || !raft.rules.mayTakeLease(leader)) return;
     leader.leaseRound = leader.round;
-    armLease(raft);
+    armLeaseTimer(raft);
   },
   roundConfirmed: ({ state, rules }, leader) =>
     rules.roundConfirmed(leader, state.self, configurationOf(state)),

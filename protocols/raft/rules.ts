@@ -35,7 +35,7 @@ import type { Leader, Progress, RaftState } from './state.ts';
 import { voterSetsOf, isJoint, isQuorum, isVoter } from './voters.ts';
 
 export type Rules = typeof import('./rules.ts');
-type Refusal = Extract<AppendEntriesResponse, { success: false }>;
+type AppendRefusal = Extract<AppendEntriesResponse, { success: false }>;
 
 // ── Terms and votes (§5.1, §5.2, §5.4.1) ────────────────────────────────────────────────────────────────────────────
 
@@ -244,7 +244,7 @@ export function nextIndexAfter(nextIndex: number, acknowledged: number): number 
  */
 export function hasLostEntries(
   { matchIndex, matchRound }: Progress,
-  { prevLogIndex, round }: Refusal,
+  { prevLogIndex, round }: AppendRefusal,
   leaderRound: number,
 ): boolean {
   return (
@@ -260,7 +260,7 @@ export function hasLostEntries(
 export function nextIndexAfterReject(
   log: Log,
   { mode, matchIndex, nextIndex }: Progress,
-  { prevLogIndex, hint }: Refusal,
+  { prevLogIndex, hint }: AppendRefusal,
 ): number | null {
   if (prevLogIndex <= matchIndex) return null;
   if (mode === 'replicate') return matchIndex + 1;

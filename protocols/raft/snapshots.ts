@@ -5,7 +5,7 @@ import { applyCommitted } from '#protocols/shared/log/execution.ts';
 import { type Configuration, type LogPosition, termAt } from '#protocols/shared/log/log.ts';
 import { appendChunk, type ChunkBuffer, chunkOf } from '#protocols/shared/log/chunks.ts';
 import { maySendChunk } from '#protocols/shared/log/quota.ts';
-import { replaceAll } from '#protocols/shared/log/snapshots.ts';
+import { replaceWithSnapshot } from '#protocols/shared/log/snapshots.ts';
 import type { Snapshot } from '#protocols/shared/log/state.ts';
 import type { RaftNote } from './events.ts';
 import type {
@@ -18,10 +18,10 @@ import {
   adoptTerm,
   type Progress,
   type Raft,
-  recordNext,
-  refuseStale,
+  setNextIndex,
+  refuseStaleTerm,
   startProbe,
-  startSnapshot,
+  startSnapshotTransfer,
 } from './state.ts';
 
 /** A partly received snapshot, assembled from chunks in order. */
@@ -46,8 +46,8 @@ export function compactionIndex(raft: Raft): number {
     const silentTicks = (role.round - lastActiveRound) * timing.heartbeatTicks;
     return id === self || silentTicks > timing.electionTicksMax ? [] : [nextIndex - 1];
   });
-  const lowest = Math.max(log.baseIndex, lastApplied - limits.entriesForFollowersMax);
-  return Math.max(lowest, Math.min(base, ...neededIndices));
+  const lowestIndex = Math.max(log.baseIndex, lastApplied - limits.entriesForFollowersMax);
+  return Math.max(lowestIndex, Math.min(base, ...neededIndices));
 }
 
 // The leader's half of InstallSnapshot: a bounded number of chunks in flight, sent again when there is no progress.
@@ -63,7 +63,7 @@ export function switchToSnapshot(
 ): void {
   const { snapshot } = state;
   if (!snapshot) throw new Error('a log that begins above 0 without a snapshot');
-  startSnapshot(progress, snapshot);
+  startSnapshotTransfer(progress, snapshot);
   const { lastIncludedIndex } = snapshot;
   effects.push({ type: 'note', note: { note: 'snapshotNeeded', to, lastIncludedIndex } });
 }
@@ -109,13 +109,13 @@ export function onRefusalDuringTransfer(
   if (progress.transfer.sentOffset === 0 && isNewer) switchToSnapshot(raft, from, progress);
   const { transfer } = progress;
   // Old heartbeats do not count as a stall: a follower that wakes up answers many of them at once.
-  const isOld = response.round <= transfer.sentRound;
+  const isOldRound = response.round <= transfer.sentRound;
   if (transfer.sentOffset > 0) {
-    if (isOld) return;
-    transfer.stalledRounds++;
-    if (transfer.stalledRounds < stalledRoundsMax) return;
+    if (isOldRound) return;
+    transfer.stalledRoundCount++;
+    if (transfer.stalledRoundCount < stalledRoundsMax) return;
   }
-  transfer.stalledRounds = 0;
+  transfer.stalledRoundCount = 0;
   transfer.sentOffset = transfer.ackedOffset;
   sendChunks(raft, from, progress);
 }
@@ -132,10 +132,10 @@ export function recordChunkAck(
   if (installed) {
     startProbe(progress, progress.matchIndex + 1);
     // The logs match, so leave probe mode at once: a late heartbeat response would resend the probe (K24).
-    return recordNext(progress, progress.nextIndex);
+    return setNextIndex(progress, progress.nextIndex);
   }
   if (offset > transfer.snapshot.data.length) return;
-  if (offset > transfer.ackedOffset) transfer.stalledRounds = 0;
+  if (offset > transfer.ackedOffset) transfer.stalledRoundCount = 0;
   transfer.ackedOffset = offset;
   transfer.sentOffset = Math.max(transfer.sentOffset, offset);
   sendChunks(raft, from, progress);
@@ -143,7 +143,7 @@ export function recordChunkAck(
 
 // The follower's half of InstallSnapshot (§7, dissertation §5.1).
 
-type Reason = Extract<RaftNote, { note: 'snapshotRefused' }>['reason'];
+type RefusalReason = Extract<RaftNote, { note: 'snapshotRefused' }>['reason'];
 
 /**
  * §7: a follower collects the chunks of a snapshot and installs it, by the receiver's steps in Figure 13. Chunks are
@@ -153,14 +153,14 @@ type Reason = Extract<RaftNote, { note: 'snapshotRefused' }>['reason'];
 export function onInstallSnapshot(raft: Raft, from: ReplicaId, message: InstallSnapshot): void {
   const { state, rules } = raft;
   const { term, lastIncludedIndex, lastIncludedTerm } = message;
-  if (!rules.isValidSnapshot(message)) return noteRefusal(raft, from, 'impossible');
+  if (!rules.isValidSnapshot(message)) return noteSnapshotRefused(raft, from, 'impossible');
   adoptTerm(raft, term);
   if (term < state.currentTerm) {
-    noteRefusal(raft, from, 'stale-term');
-    return refuseStale(raft, from, message);
+    noteSnapshotRefused(raft, from, 'stale-term');
+    return refuseStaleTerm(raft, from, message);
   }
   if (state.leaderId !== null && state.leaderId !== from) {
-    return noteRefusal(raft, from, 'second-leader');
+    return noteSnapshotRefused(raft, from, 'second-leader');
   }
   followLeader(raft, from);
 
@@ -235,8 +235,8 @@ function installSnapshot(
     data,
   };
   state.incoming = null;
-  const writes = replaceAll(raft, snapshot);
-  if (!writes) return noteRefusal(raft, from, 'impossible');
+  const writes = replaceWithSnapshot(raft, snapshot);
+  if (!writes) return noteSnapshotRefused(raft, from, 'impossible');
   state.currentTerm = rules.termAfterSnapshot(state.currentTerm, position.term);
   effects.push({ type: 'persist', writes });
   const note = { note: 'snapshotRestored', lastIncludedIndex: position.index, from } as const;
@@ -261,7 +261,11 @@ function ackChunk(
   effects.push({ type: 'send', to: [from], message: response });
 }
 
-function noteRefusal({ state, effects }: Raft, from: ReplicaId, reason: Reason): void {
+function noteSnapshotRefused(
+  { state, effects }: Raft,
+  from: ReplicaId,
+  reason: RefusalReason,
+): void {
   const { currentTerm: term } = state;
   effects.push({ type: 'note', note: { note: 'snapshotRefused', from, term, reason } });
 }

@@ -3,7 +3,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
-import { stoppedWrite } from '#protocols/shared/log/durable.ts';
+import { stopReasonWrite } from '#protocols/shared/log/durable.ts';
 import {
   type Configuration,
   latestConfiguration,
@@ -41,7 +41,7 @@ export interface Candidate {
 }
 
 /** A new voter's catch-up round. It ends once the voter has all entries that the leader had at its start (R32). */
-export interface CatchUp {
+export interface CatchUpRound {
   /** The number of this catch-up round, from 1. */
   round: number;
   /** The round ends when the newcomer's match index reaches this index. */
@@ -52,7 +52,7 @@ export interface CatchUp {
 }
 
 export interface MembershipChange extends NextMembers {
-  readonly newcomers: ReadonlyMap<ReplicaId, CatchUp>;
+  readonly newcomers: ReadonlyMap<ReplicaId, CatchUpRound>;
 }
 
 export interface Leader extends LeaderRole {
@@ -73,13 +73,13 @@ export interface Leader extends LeaderRole {
 }
 
 /** The role of a replica that saw a fault other than a crash: it no longer votes, acknowledges or leads. */
-interface Stopped {
+interface StoppedRole {
   readonly name: 'stopped';
   readonly reason: string;
 }
 
 export interface RaftState extends LogState {
-  role: Follower | Candidate | Leader | Stopped;
+  role: Follower | Candidate | Leader | StoppedRole;
   /** Durable. The candidate that got the vote in `currentTerm`; becomes `null` only when the term grows (R3). */
   votedFor: ReplicaId | null;
   /** A snapshot that has arrived in part. */
@@ -137,7 +137,7 @@ export interface SnapshotTransfer {
   /** The latest round when chunks were last sent: answers to heartbeats up to this round say nothing about them. */
   sentRound: number;
   /** How many heartbeats after `sentRound` the follower answered without acknowledging more of the snapshot. */
-  stalledRounds: number;
+  stalledRoundCount: number;
 }
 
 export interface Progress {
@@ -187,19 +187,19 @@ export function maySendAppend({ mode, inFlight }: Progress): boolean {
 }
 
 /** Records that entries up to `last` were sent. A probe does not move `nextIndex`, because it tests that very index. */
-export function recordSent(progress: Progress, last: number): void {
+export function recordAppendSent(progress: Progress, last: number): void {
   progress.inFlight.push(last);
   if (progress.mode === 'replicate') progress.nextIndex = last + 1;
 }
 
 /** Stores a follower's match index, and the heartbeat `round` if the index has grown. */
-export function recordMatch(progress: Progress, matchIndex: number, round: number): void {
+export function setMatchIndex(progress: Progress, matchIndex: number, round: number): void {
   if (matchIndex > progress.matchIndex) progress.matchRound = round;
   progress.matchIndex = matchIndex;
 }
 
 /** Stores the next index, drops acknowledged appends, and ends a probe that found a match. */
-export function recordNext(progress: Progress, nextIndex: number): void {
+export function setNextIndex(progress: Progress, nextIndex: number): void {
   const { matchIndex } = progress;
   if (progress.mode === 'probe' && matchIndex >= progress.nextIndex - 1) {
     progress.mode = 'replicate';
@@ -220,11 +220,17 @@ export function startProbe(progress: Progress, nextIndex: number): void {
 }
 
 /** The follower needs `snapshot`: the log no longer has the entries it lacks. */
-export function startSnapshot(progress: Progress, snapshot: Snapshot): void {
+export function startSnapshotTransfer(progress: Progress, snapshot: Snapshot): void {
   progress.mode = 'snapshot';
   progress.nextIndex = snapshot.lastIncludedIndex + 1;
   progress.inFlight.length = 0;
-  progress.transfer = { snapshot, sentOffset: 0, ackedOffset: 0, sentRound: 0, stalledRounds: 0 };
+  progress.transfer = {
+    snapshot,
+    sentOffset: 0,
+    ackedOffset: 0,
+    sentRound: 0,
+    stalledRoundCount: 0,
+  };
 }
 
 // Every timer of a replica, and how long it runs.
@@ -248,12 +254,12 @@ export const timers = {
  * pre-vote (R6). A candidate that cannot win must not keep others from standing. The host draws a new timeout each time
  * (R7).
  */
-export function armElection(raft: Raft): void {
+export function armElectionTimer(raft: Raft): void {
   const { electionTicksMin, electionTicksMax } = raft.context.timing;
   armTimer(raft, timers.election, electionTicksMin, electionTicksMax);
 }
 
-export function armHeartbeat(raft: Raft): void {
+export function armHeartbeatTimer(raft: Raft): void {
   armTimer(raft, timers.heartbeat, raft.context.timing.heartbeatTicks);
 }
 
@@ -263,25 +269,25 @@ export function armCommitNotice(raft: Raft): void {
 }
 
 /** Restarts the leader-stickiness timer. Every message of the leader does this, so no clock is needed (R24). */
-export function armLeaderHeard(raft: Raft): void {
-  armElectionTimeout(raft, 'leaderHeard');
+export function armLeaderHeardTimer(raft: Raft): void {
+  armForElectionTimeout(raft, 'leaderHeard');
 }
 
 export function armCheckQuorum(raft: Raft): void {
-  armElectionTimeout(raft, 'checkQuorum');
+  armForElectionTimeout(raft, 'checkQuorum');
 }
 
 /** Dissertation §3.10: a transfer fails if it takes longer than an election timeout. */
-export function armTransfer(raft: Raft): void {
-  armElectionTimeout(raft, 'transfer');
+export function armTransferTimer(raft: Raft): void {
+  armForElectionTimeout(raft, 'transfer');
 }
 
 /** Starts the lease timer, when the heartbeat round that begins the lease is sent (R39). */
-export function armLease(raft: Raft): void {
+export function armLeaseTimer(raft: Raft): void {
   armTimer(raft, timers.lease, raft.rules.leaseTicks(raft.context.timing.electionTicksMin));
 }
 
-function armElectionTimeout(raft: Raft, timer: keyof typeof timers): void {
+function armForElectionTimeout(raft: Raft, timer: keyof typeof timers): void {
   armTimer(raft, timers[timer], raft.context.timing.electionTicksMin);
 }
 
@@ -306,7 +312,7 @@ export function adoptTerm(raft: Raft, term: number): void {
 }
 
 /** Responds to a request of an older term with the current term, which makes its sender step down (R2). */
-export function refuseStale(
+export function refuseStaleTerm(
   { state, rules, effects }: Raft,
   from: ReplicaId,
   request: AppendEntries | InstallSnapshot | RequestVote,
@@ -335,7 +341,7 @@ export function becomeFollower(raft: Raft, term: number, reason: StepDownReason)
   effects.push({ type: 'note', note: { note: 'steppedDown', from, term, reason } });
   if (role.name === 'leader') {
     endLeadership(raft, role, reason);
-    armElection(raft);
+    armElectionTimer(raft);
   }
 }
 
@@ -362,8 +368,8 @@ export function followLeader(raft: Raft, leader: ReplicaId): void {
     effects.push({ type: 'note', note });
   }
   state.heardLeader = true;
-  armElection(raft);
-  armLeaderHeard(raft);
+  armElectionTimer(raft);
+  armLeaderHeardTimer(raft);
 }
 
 /** On detecting a Byzantine peer or a corrupt disk, the replica stops voting, reports it, and remembers it across restarts. */
@@ -373,6 +379,6 @@ export function stopVoting(raft: Raft, reason: string): void {
   cancelTimer(raft, 'election');
   state.role = { name: 'stopped', reason };
   state.leaderId = null;
-  effects.push({ type: 'persist', writes: [stoppedWrite(reason)] });
+  effects.push({ type: 'persist', writes: [stopReasonWrite(reason)] });
   effects.push({ type: 'note', note: { note: 'assumptionBroken', text: reason } });
 }

@@ -1,9 +1,9 @@
 /** A Raft replica and its messages as a screen shows them. */
 import type {
-  Counts,
+  MessageCountSpec,
   MessageClassifier,
   MessageCounts,
-  Received,
+  CausingMessage,
 } from '#protocols/shared/contract/display/counts.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { MessageSummary, ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
@@ -71,7 +71,7 @@ type Workload =
   | 'election';
 
 /** The expected message counts for `n` voters without faults. */
-export function messagesPer(workload: Workload, n: number): MessageCounts<RaftMessage> {
+export function expectedMessageCounts(workload: Workload, n: number): MessageCounts<RaftMessage> {
   const others = n - 1;
   switch (workload) {
     case 'streamed command':
@@ -96,7 +96,7 @@ class AppendStream {
   #lastIndex = 0;
 
   classify({ term, round, prevLogIndex, entries }: AppendEntries): AppendKind {
-    if (term !== this.#term) this.#begin(term);
+    if (term !== this.#term) this.#beginTerm(term);
     const isNewRound = round > this.#round;
     this.#round = Math.max(this.#round, round);
     if (entries.length === 0) return isNewRound ? 'heartbeat' : 'news';
@@ -105,30 +105,30 @@ class AppendStream {
     return isRepeated ? 'again' : 'append';
   }
 
-  #begin(term: number): void {
+  #beginTerm(term: number): void {
     this.#term = term;
     this.#round = 0;
     this.#lastIndex = 0;
   }
 }
 
-class RaftClassifier implements MessageClassifier<RaftMessage> {
-  readonly #sent = new Map<ReplicaId, AppendStream>();
-  readonly #received = new Map<ReplicaId, AppendStream>();
+class RaftMessageClassifier implements MessageClassifier<RaftMessage> {
+  readonly #outgoingStreams = new Map<ReplicaId, AppendStream>();
+  readonly #incomingStreams = new Map<ReplicaId, AppendStream>();
   /** The kind of the AppendEntries that this step responds to. */
   #requestKind: AppendKind = 'heartbeat';
 
-  begin(cause: Received<RaftMessage> | null): void {
+  begin(cause: CausingMessage<RaftMessage> | null): void {
     if (cause?.message.type !== 'AppendEntries') return;
-    this.#requestKind = streamOf(this.#received, cause.from).classify(cause.message);
+    this.#requestKind = streamOf(this.#incomingStreams, cause.from).classify(cause.message);
   }
 
   sort(to: ReplicaId, message: RaftMessage): string {
     switch (message.type) {
       case 'AppendEntries':
-        return streamOf(this.#sent, to).classify(message);
+        return streamOf(this.#outgoingStreams, to).classify(message);
       case 'AppendEntriesResponse':
-        return responseKinds[this.#requestKind];
+        return responseKindByAppend[this.#requestKind];
       case 'RequestVote':
       case 'RequestVoteResponse':
       case 'TimeoutNow':
@@ -146,7 +146,7 @@ class RaftClassifier implements MessageClassifier<RaftMessage> {
   }
 }
 
-const responseKinds = {
+const responseKindByAppend = {
   append: 'answer',
   news: 'newsAnswer',
   heartbeat: 'heartbeat',
@@ -160,15 +160,15 @@ function streamOf(streams: Map<ReplicaId, AppendStream>, id: ReplicaId): AppendS
 }
 
 /** The messages of one pipelined command, keyed by the kinds in `counts`. */
-function pipelinedCounts(n: number) {
-  const { AppendEntries: append = 0, AppendEntriesResponse: answer = 0 } = messagesPer(
+function pipelinedMessageCounts(n: number) {
+  const { AppendEntries: append = 0, AppendEntriesResponse: answer = 0 } = expectedMessageCounts(
     'streamed command',
     n,
   );
   return { append, answer };
 }
 
-export const counts: Counts<RaftMessage> = {
+export const counts: MessageCountSpec<RaftMessage> = {
   kinds: [
     { id: 'append', title: 'appends with entries' },
     { id: 'answer', title: 'their answers' },
@@ -187,16 +187,19 @@ export const counts: Counts<RaftMessage> = {
       title: 'by itself',
       text: '4(n − 1)',
       perDecision: (n) => {
-        const { AppendEntries = 0, AppendEntriesResponse = 0 } = messagesPer('lone command', n);
-        const { append, answer } = pipelinedCounts(n);
+        const { AppendEntries = 0, AppendEntriesResponse = 0 } = expectedMessageCounts(
+          'lone command',
+          n,
+        );
+        const { append, answer } = pipelinedMessageCounts(n);
         // A single command needs extra messages for the commit notification (R20).
         const commitNotices = AppendEntries - append;
         const noticeAcks = AppendEntriesResponse - answer;
         return { append, answer, news: commitNotices, newsAnswer: noticeAcks };
       },
     },
-    { title: 'in a stream', text: '2(n − 1)', perDecision: pipelinedCounts },
+    { title: 'in a stream', text: '2(n − 1)', perDecision: pipelinedMessageCounts },
   ],
   decided: ({ commitIndex }) => commitIndex,
-  sorter: () => new RaftClassifier(),
+  sorter: () => new RaftMessageClassifier(),
 };

@@ -28,9 +28,9 @@ export function isVoter(id: ReplicaId, { voters, votersOld }: Configuration): bo
 
 /** Whether two configurations belong to the same membership change: they lead to the same voters and learners. */
 export function isSameChange(a: Configuration, b: Configuration): boolean {
-  const endOf = ({ next, voters, learners }: Configuration): string =>
+  const finalMembersKey = ({ next, voters, learners }: Configuration): string =>
     JSON.stringify([next?.voters ?? voters, next?.learners ?? learners]);
-  return endOf(a) === endOf(b);
+  return finalMembersKey(a) === finalMembersKey(b);
 }
 
 /** Whether `tally` holds a majority of each voter set, as an election needs (R8, R31). */

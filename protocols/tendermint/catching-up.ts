@@ -13,7 +13,7 @@ import { weakQuorumOf } from '#protocols/shared/slots/setting.ts';
 import { othersThan } from '#protocols/shared/slots/state.ts';
 import { catchUp, peerIfLagging, transferProgress } from '#protocols/shared/slots/transfer.ts';
 import type { RoundStatement, Status } from './messages.ts';
-import { hasHeightBegun, steps, waitingRequests } from './rounds.ts';
+import { hasHeightBegun, roundSteps, waitingRequests } from './rounds.ts';
 import { type Height, send, stepOf, type Tendermint, type TendermintState } from './state.ts';
 import { missingBatches } from './votes.ts';
 
@@ -21,7 +21,7 @@ import { missingBatches } from './votes.ts';
 export const statusTimer = 'status';
 
 /** How often the status timer doubles at most while there is no progress. */
-const doublingsMax = 2;
+const timerDoublingsMax = 2;
 
 /** Records a peer's height. A peer that has precommitted a value counts as done: it asks for the decision itself. */
 export function recordProgress(tm: Tendermint, id: ReplicaId, body: RoundStatement): void {
@@ -50,18 +50,18 @@ function raisePeerHeight(state: TendermintState, id: ReplicaId, n: number): bool
 function awaitsPeers(tm: Tendermint): boolean {
   const { state } = tm;
   const { current, peerHeights, timerRounds, setting } = state;
-  if (hasHeightBegun(tm) && steps.every((step) => timerRounds[step] === null)) return true;
+  if (hasHeightBegun(tm) && roundSteps.every((step) => timerRounds[step] === null)) return true;
   if (awaitsCheckpoint(state) || missingBatches(current).length > 0) return true;
   return [...peerHeights.values()].filter((n) => n >= current.n).length >= weakQuorumOf(setting);
 }
 
 /** The replicas that may have missed the last decision, and would not notice it on an idle chain. */
-function laggards(state: TendermintState): ReplicaId[] {
+function laggingPeers(state: TendermintState): ReplicaId[] {
   return othersThan(state).filter((id) => (state.peerHeights.get(id) ?? 0) < state.executed);
 }
 
 /** A text that changes whenever this replica makes progress. */
-function progressOf(state: TendermintState): string {
+function progressKey(state: TendermintState): string {
   const { current, stable } = state;
   return `${current.n} ${current.round} ${stepOf(current)} ${stable.n} ${transferProgress(state)}`;
 }
@@ -71,10 +71,10 @@ export function updateStatusTimer(tm: Tendermint): void {
   const { state, effects, context } = tm;
   if (state.progressAtTimer !== null && state.idleTimeouts === 0) return;
   // Progress resets the timer's backoff.
-  const progress = progressOf(state);
+  const progress = progressKey(state);
   if (state.progressAtTimer === progress) return;
   if (state.progressAtTimer !== null) state.idleTimeouts = 0;
-  else if (!awaitsPeers(tm) && laggards(state).length === 0) return;
+  else if (!awaitsPeers(tm) && laggingPeers(state).length === 0) return;
   state.progressAtTimer = progress;
   const ticks = Math.ceil(context.timing.electionTicksMin / 2) * 2 ** state.idleTimeouts;
   effects.push({ type: 'setTimer', timer: statusTimer, ticksMin: ticks, ticksMax: ticks });
@@ -86,9 +86,9 @@ export function updateStatusTimer(tm: Tendermint): void {
  */
 export function onStatusTimeout(tm: Tendermint): void {
   const { state } = tm;
-  const hasProgressed = state.progressAtTimer !== progressOf(state);
+  const hasProgressed = state.progressAtTimer !== progressKey(state);
   const isStuck = awaitsPeers(tm);
-  const lagging = laggards(state);
+  const lagging = laggingPeers(state);
   state.progressAtTimer = null;
   state.requestedBelow = 0;
   if (hasProgressed || (!isStuck && lagging.length === 0)) {
@@ -98,7 +98,7 @@ export function onStatusTimeout(tm: Tendermint): void {
     return;
   }
 
-  state.idleTimeouts = Math.min(state.idleTimeouts + 1, doublingsMax);
+  state.idleTimeouts = Math.min(state.idleTimeouts + 1, timerDoublingsMax);
   if (!isStuck) return sendStatus(tm, lagging, 'ask');
   const others = othersThan(state);
   sendStatus(tm, others, 'ask');
@@ -140,16 +140,16 @@ export function onStatus(tm: Tendermint, from: ReplicaId, status: Status): void 
   const isCaughtUp = sendMissing(tm, from, { stable: status.stable, executed: status.height - 1 });
   resendUnlessInFlight(tm, from, () => {
     if (status.height === current.n) {
-      relay(tm, from, status);
+      relayRound(tm, from, status);
     } else if (status.height < current.n && isCaughtUp) {
-      relay(tm, from, { round: 0, hasProposal: false, lacksFrom: 0 });
+      relayRound(tm, from, { round: 0, hasProposal: false, lacksFrom: 0 });
     }
   });
   if (!status.reply) sendStatus(tm, [from], 'reply');
 }
 
 /** Sends a peer the statements that began this round, the proof of the valid value, and the round's messages. */
-function relay(
+function relayRound(
   tm: Tendermint,
   to: ReplicaId,
   peerStatus: Pick<Status, 'round' | 'hasProposal' | 'lacksFrom'>,

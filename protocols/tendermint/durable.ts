@@ -6,14 +6,14 @@
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { DurableState } from '#protocols/shared/contract/replica.ts';
-import { readAs, readAt, tryRecover } from '#protocols/shared/kit/corruption.ts';
+import { parseDurable, readDurable, tryRecover } from '#protocols/shared/kit/corruption.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
 import { type Batch, batchSchema } from '#protocols/shared/kit/requests/signed-batch.ts';
 import {
   batchWrite,
-  digits,
+  zeroPadded,
   putWrite,
-  readStored,
+  readStoredSlots,
   type StoredSlotState,
 } from '#protocols/shared/slots/durable.ts';
 import {
@@ -27,7 +27,7 @@ import {
 } from './messages.ts';
 import { heightAt, type Tendermint, type VotingState } from './state.ts';
 
-export const slotPrefixes = ['batch/', 'decision/'] as const;
+export const slotKeyPrefixes = ['batch/', 'decision/'] as const;
 
 /** Persists the round, the lock and the replica's own statements. Must be called before a statement is sent (K2). */
 export function storeVoting({ state, effects }: Tendermint): void {
@@ -51,7 +51,7 @@ export function storeBatch(
 
 /** Writes the precommits that decide height `n`. Its batch has a record of its own. */
 export function storeDecision({ effects }: Tendermint, n: number, { precommits }: Decision): void {
-  effects.push({ type: 'persist', writes: [putWrite(`decision/${digits(n)}`, precommits)] });
+  effects.push({ type: 'persist', writes: [putWrite(`decision/${zeroPadded(n)}`, precommits)] });
 }
 
 const lockFields = { round: integerSchema, digest: digestSchema };
@@ -79,24 +79,24 @@ export interface RecoveredState extends StoredSlotState {
 
 /** Reads what the writes above left on the disk; an error if a record is damaged. */
 export function recover(durable: DurableState): RecoveredState | { ok: false; error: string } {
-  return tryRecover(() => readAll(durable));
+  return tryRecover(() => readAllRecords(durable));
 }
 
-function readAll(durable: DurableState): RecoveredState {
-  const stored = readStored(durable);
+function readAllRecords(durable: DurableState): RecoveredState {
+  const stored = readStoredSlots(durable);
   const batchAt = (n: number, digest: string): Batch => {
-    const key = `batch/${digits(n)}/${digest}`;
-    return readAs(batchSchema, key, durable.get(key));
+    const key = `batch/${zeroPadded(n)}/${digest}`;
+    return parseDurable(batchSchema, key, durable.get(key));
   };
   const decisions = new Map<number, Decision>();
   for (const [key, value] of durable) {
     if (!key.startsWith('decision/')) continue;
     const n = Number(key.slice('decision/'.length));
-    const precommits = readAs(precommitsSchema, key, value);
+    const precommits = parseDurable(precommitsSchema, key, value);
     const batch = batchAt(n, precommits[0]?.body.digest ?? '');
     decisions.set(n, { type: 'DECISION', batch, precommits });
   }
-  const storedVoting = readAt(durable, votingSchema, 'voting');
+  const storedVoting = readDurable(durable, votingSchema, 'voting');
   const voting = storedVoting && storedVoting.n > (stored.stable?.n ?? 0) ? storedVoting : null;
   const batches = new Map<string, Batch>();
   for (const value of [voting?.said.PROPOSAL, voting?.locked, voting?.valid]) {

@@ -7,7 +7,7 @@ import {
   type NoteOf,
   number,
   oneOfField,
-  optional,
+  optionalField,
   type ReasonOf,
   replica,
 } from '#protocols/shared/contract/display/events.ts';
@@ -18,12 +18,12 @@ const roundFields = { height: number, round: number };
 /** Round 0, in which most heights are decided, is not mentioned. */
 const laterRoundFields = { height: number, round: countField('round 1', 'round #', '') };
 const batch = commandsField('no command');
-const kinds = { PREVOTE: 'prevote', PRECOMMIT: 'precommit' };
+const voteNames = { PREVOTE: 'prevote', PRECOMMIT: 'precommit' };
 
 const events = {
   proposed: event(
     'plain',
-    { ...laterRoundFields, validRound: optional(number), batch },
+    { ...laterRoundFields, validRound: optionalField(number), batch },
     '[In {round}, ]{who} proposes “{batch}” for height {height}[, with a proof from round {validRound}]',
     { decision: ['height', 'round'], rule: 'TM1' },
   ),
@@ -45,7 +45,7 @@ const events = {
     {
       ...roundFields,
       proposer: replica,
-      lockedRound: optional(number),
+      lockedRound: optionalField(number),
       reason: oneOfField({
         'no-proposal': 'no proposal came from {proposer}[ within {waited}]',
         locked: 'it is locked[ since round {lockedRound}], and {proposer} shows no proof',
@@ -104,19 +104,19 @@ const events = {
   ),
   voteIgnored: event(
     'warning',
-    { from: replica, kind: oneOfField(kinds), ...roundFields },
+    { from: replica, kind: oneOfField(voteNames), ...roundFields },
     '{who} does not count a second {kind} of {from} for height {height}, round {round}',
     { rule: 'TM16' },
   ),
   signingRefused: event(
     'warning',
-    { kind: oneOfField({ PROPOSAL: 'proposal', ...kinds }), ...roundFields },
+    { kind: oneOfField({ PROPOSAL: 'proposal', ...voteNames }), ...roundFields },
     '{who} does not sign a second {kind} for height {height}, round {round}',
     { rule: 'TM18' },
   ),
   recovered: event(
     'plain',
-    { ...roundFields, lockedRound: optional(number) },
+    { ...roundFields, lockedRound: optionalField(number) },
     '{who} is back in round {round} of height {height}[, with its lock of round {lockedRound}]',
     { rule: 'TM18' },
   ),

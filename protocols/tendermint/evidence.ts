@@ -4,7 +4,7 @@ import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
 import { StatementWatch, type WatchRules } from '#protocols/shared/kit/evidence/evidence-watch.ts';
 import {
-  prove,
+  buildEvidence,
   twoByOneSigner,
   type Accountability,
   type DecisionCertificate,
@@ -93,7 +93,7 @@ const proposalOutOfTurn: Offence = {
 };
 
 /** A precommit in round r locks its value, so an honest replica's later prevotes have `validRound` ≥ r (TM4, TM7). */
-const amnesia: Offence = {
+const lockViolation: Offence = {
   id: 'E14',
   title: 'a vote against its own lock',
   convicts(parts) {
@@ -128,12 +128,12 @@ const falseProof: Offence = {
   },
 };
 
-const kinds = [
+const evidenceKinds = [
   doubleProposal,
   doubleVote,
   doubleCheckpoint,
   proposalOutOfTurn,
-  amnesia,
+  lockViolation,
   falseProof,
 ];
 
@@ -145,7 +145,7 @@ const isLaterPrevote = (body: TendermintStatement): body is Prevote =>
   body.kind === 'PREVOTE' && body.round > 0;
 
 const watchRules: WatchRules<TendermintStatement> = {
-  kinds,
+  kinds: evidenceKinds,
   statementsIn,
   topicOf: (body) =>
     body.kind === 'CHECKPOINT'
@@ -165,7 +165,7 @@ const watchRules: WatchRules<TendermintStatement> = {
 };
 
 /** The precommit that a certificate's signers agree on; `null` if it holds no precommits. */
-function decidedIn([first]: DecisionCertificate<TendermintStatement>): Precommit | null {
+function precommitOf([first]: DecisionCertificate<TendermintStatement>): Precommit | null {
   return first?.body.kind === 'PRECOMMIT' ? first.body : null;
 }
 
@@ -173,8 +173,8 @@ function conflictOf(
   first: DecisionCertificate<TendermintStatement>,
   second: DecisionCertificate<TendermintStatement>,
 ): string | null {
-  const a = decidedIn(first);
-  const b = decidedIn(second);
+  const a = precommitOf(first);
+  const b = precommitOf(second);
   return a && a.height === b?.height && a.digest !== b.digest ? `height ${a.height}` : null;
 }
 
@@ -197,9 +197,9 @@ function findCulprits(
   verification: VerificationContext,
 ): ForkVerdict<TendermintStatement> {
   const roundOf = (votes: DecisionCertificate<TendermintStatement>): number =>
-    decidedIn(votes)?.round ?? 0;
+    precommitOf(votes)?.round ?? 0;
   const [earlier = [], later = []] = certificates.toSorted((a, b) => roundOf(a) - roundOf(b));
-  const decided = decidedIn(earlier);
+  const decided = precommitOf(earlier);
   if (!decided || conflictOf(earlier, later) === null) {
     return {
       verdict: 'cannot tell',
@@ -224,13 +224,13 @@ function findCulprits(
     for (const a of votes) {
       for (const b of others) {
         if (a.signer !== b.signer || bySigner.has(a.signer)) continue;
-        const evidence = prove(kind, [a, b], verification);
+        const evidence = buildEvidence(kind, [a, b], verification);
         if (evidence) bySigner.set(a.signer, evidence);
       }
     }
   };
   compare(doubleVote, earlier, later);
-  compare(amnesia, earlier, prevotes);
+  compare(lockViolation, earlier, prevotes);
   compare(doubleVote, roundPrevotes, roundPrevotes);
   const evidence = verification.voters.flatMap((id) => bySigner.get(id) ?? []);
   if (evidence.length <= faultsTolerated(verification.voters.length)) {
@@ -244,7 +244,7 @@ function findCulprits(
   }
   if (round === roundOf(later))
     return { verdict: 'liars', evidence, because: `both certificates are of round ${round}` };
-  const because = evidence.some(({ kind }) => kind === amnesia.id)
+  const because = evidence.some(({ kind }) => kind === lockViolation.id)
     ? `replicas that were locked in round ${round} prevoted another value without a newer proof`
     : `quorums prevoted two values in round ${round}`;
   const grounds = evidence.flatMap(({ parts }) =>
@@ -285,7 +285,7 @@ export const tendermintAccountability: Accountability<TendermintStatement> = {
   statement: signedSchema<TendermintStatement>(
     v.union([proposalSchema, prevoteSchema, precommitSchema, checkpointSchema]),
   ),
-  kinds,
+  kinds: evidenceKinds,
   statementsIn,
   subjectOf(body) {
     if (body.kind === 'CHECKPOINT' || body.digest === null) return null;
@@ -303,9 +303,9 @@ export const tendermintAccountability: Accountability<TendermintStatement> = {
       ? `${body.height} ${body.round} ${body.digest}`
       : null,
   decisionOf: (certificates, { n }) =>
-    certificates.filter((votes) => decidedIn(votes)?.height === n),
+    certificates.filter((votes) => precommitOf(votes)?.height === n),
   certificateProblem: (certificate, verification) =>
-    decidedIn(certificate) && isCertificate(certificate as Precommits, verification)
+    precommitOf(certificate) && isCertificate(certificate as Precommits, verification)
       ? null
       : 'it is not a quorum of equal PRECOMMITs for a value',
   conflictOf,

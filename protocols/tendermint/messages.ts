@@ -9,8 +9,8 @@ import {
   type Checkpoint,
   sequenceSchema,
   type SlotMessage,
-  slotSchemas,
-  voters,
+  slotMessageSchemas,
+  perVoterListSchema,
 } from '#protocols/shared/slots/messages.ts';
 
 /** ⟨PROPOSAL, h, r, v, vr⟩ by the proposer of the round. The batch travels beside it. */
@@ -23,7 +23,7 @@ export interface Proposal {
   readonly digest: string;
   /** vr: the round in which a quorum prevoted this value; `null` for a new value. */
   readonly validRound: number | null;
-  /** The prevotes of `validRound`; empty for a new value. The proposer signs them, so nobody can swap them (E15). */
+  /** The prevotes of `validRoundSchema`; empty for a new value. The proposer signs them, so nobody can swap them (E15). */
   readonly proof: Prevotes;
 }
 
@@ -88,22 +88,22 @@ export type TendermintMessage =
   | SlotMessage;
 
 const roundFields = { height: sequenceSchema, round: integerSchema };
-const validRound = v.nullable(integerSchema);
+const validRoundSchema = v.nullable(integerSchema);
 const voteFields = { ...roundFields, digest: v.nullable(digestSchema) };
 
 export const prevoteSchema = v.strictObject({
   kind: v.literal('PREVOTE'),
   ...voteFields,
-  validRound,
+  validRound: validRoundSchema,
 });
 export const precommitSchema = v.strictObject({ kind: v.literal('PRECOMMIT'), ...voteFields });
-export const prevotesSchema = voters(signedSchema(prevoteSchema));
-export const precommitsSchema = voters(signedSchema(precommitSchema));
+export const prevotesSchema = perVoterListSchema(signedSchema(prevoteSchema));
+export const precommitsSchema = perVoterListSchema(signedSchema(precommitSchema));
 export const proposalSchema = v.strictObject({
   kind: v.literal('PROPOSAL'),
   ...roundFields,
   digest: digestSchema,
-  validRound,
+  validRound: validRoundSchema,
   proof: prevotesSchema,
 });
 
@@ -141,5 +141,5 @@ export const messageSchema: v.GenericSchema<unknown, TendermintMessage> = v.vari
   }),
   v.strictObject({ type: v.literal('FETCH-BATCH'), height: sequenceSchema, digest: digestSchema }),
   v.strictObject({ type: v.literal('BATCH'), batch: batchSchema }),
-  ...slotSchemas,
+  ...slotMessageSchemas,
 ]);

@@ -1,20 +1,20 @@
 /** Tendermint's entry in the protocol registry. */
 import { signedRequestSchema } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { absentInARow, type Outage } from '#protocols/shared/contract/display/outage.ts';
+import { countAbsentInARow, type Outage } from '#protocols/shared/contract/display/outage.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
 import { byzantineQuorum, faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { byzantineTerms, type Terms } from '#protocols/shared/contract/display/terms.ts';
 import { seconds } from '#protocols/shared/contract/display/words.ts';
-import { answersTimer } from '#protocols/shared/kit/answers.ts';
+import { rateLimitTimer } from '#protocols/shared/kit/answers.ts';
 import { executedAbove } from '#protocols/shared/slots/execution.ts';
 import { statusTimer } from './catching-up.ts';
 import { tendermintEvents, type TendermintNote } from './events.ts';
 import { tendermintAccountability } from './evidence.ts';
 import { messageSchema, type TendermintMessage } from './messages.ts';
 import { createReplica } from './replica.ts';
-import { steps } from './rounds.ts';
+import { roundSteps } from './rounds.ts';
 import { timeoutOf } from './rules.ts';
 import type { TendermintState } from './state.ts';
 import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
@@ -92,20 +92,20 @@ const terms: Terms = {
       DECISION: 'proves a decision',
       STATUS: 'reports progress',
     })[name],
-  leaderTimers: steps,
+  leaderTimers: roundSteps,
   timers: {
     propose: { actionText: 'Prevote nil' },
     prevote: { actionText: 'Precommit nil' },
     precommit: { actionText: 'Begin the next round' },
     [statusTimer]: { actionText: 'Ask for what is missing' },
-    [answersTimer]: { actionText: 'Reset the answer quota' },
+    [rateLimitTimer]: { actionText: 'Reset the answer quota' },
   },
 };
 
 /** Each absent proposer in a row costs a round: the wait for its proposal, and the wait after the precommits. */
-function waitTicks(outage: Outage): Ticks {
+function outageWaitTicks(outage: Outage): Ticks {
   const { voters, timing } = outage;
-  const rounds = Math.max(...voters.map((first) => absentInARow(outage, first)));
+  const rounds = Math.max(...voters.map((first) => countAbsentInARow(outage, first)));
   // At most f rounds in a row fail this way, so the timeouts do not grow (TM15).
   return (
     rounds * (timeoutOf('propose', 0, timing, outage) + timeoutOf('precommit', 0, timing, outage))
@@ -130,7 +130,7 @@ export const tendermint: Protocol<TendermintMessage, TendermintState, Tendermint
   votersMax: limits.votersMax,
   quorum: byzantineQuorum,
   switches: [],
-  waitTicks,
+  waitTicks: outageWaitTicks,
   // Among f + 1 equal replies, at least one is from an honest replica.
   repliesNeeded: (n) => faultsTolerated(n) + 1,
   reads: () => [],

@@ -1,5 +1,5 @@
 /** Why a Tendermint replica refuses or gives up something: the purpose of each rule, in plain words. */
-import type { Reasons, Rationale } from '#protocols/shared/contract/display/events.ts';
+import type { RationaleTable, Rationale } from '#protocols/shared/contract/display/events.ts';
 import {
   byzantineReasons,
   equivocationReason,
@@ -9,7 +9,7 @@ import type { TendermintNote } from './events.ts';
 
 const lockReason = (text: string): Rationale => ({ lesson: 'locked-in', text });
 
-export const reasons: Reasons<TendermintNote> = {
+export const reasons: RationaleTable<TendermintNote> = {
   ...byzantineReasons,
   proposalRefused: unprovenReason,
   'proposalRefused second-digest': equivocationReason,

@@ -3,7 +3,7 @@ import { type ClientMessage, isQuery } from '#protocols/shared/contract/service/
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { DurableState, Event, Replica } from '#protocols/shared/contract/replica.ts';
-import { answersTimer } from '#protocols/shared/kit/answers.ts';
+import { rateLimitTimer } from '#protocols/shared/kit/answers.ts';
 import { corruptionError } from '#protocols/shared/kit/corruption.ts';
 import { fetchTimer } from '#protocols/shared/kit/peer-rotation.ts';
 import { bytesOfBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
@@ -11,13 +11,13 @@ import { recordPeerCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
 import { forwardTo } from '#protocols/shared/kit/requests/signed-requests.ts';
 import { takeRequests } from '#protocols/shared/slots/clients.ts';
 import {
-  loadStable,
+  loadStableCheckpoint,
   onSlotMessage,
-  refuseUnless,
+  noteIfBadProof,
   resumeSigning,
 } from '#protocols/shared/slots/replica.ts';
 import { statementBytesMax } from '#protocols/shared/slots/setting.ts';
-import { type Ordering, othersThan, stopSigning } from '#protocols/shared/slots/state.ts';
+import { type OrderingHooks, othersThan, stopSigning } from '#protocols/shared/slots/state.ts';
 import { onFetchTimeout, updateTransfer } from '#protocols/shared/slots/transfer.ts';
 import { onProbeTimeout, probeTimer } from '#protocols/shared/kit/probes.ts';
 import {
@@ -30,18 +30,18 @@ import {
   statusTimer,
   updateStatusTimer,
 } from './catching-up.ts';
-import { recover, slotPrefixes } from './durable.ts';
+import { recover, slotKeyPrefixes } from './durable.ts';
 import type { TendermintNote } from './events.ts';
 import type { Decision, TendermintMessage } from './messages.ts';
 import {
-  advance,
+  applyUponRules,
   beginHeight,
   cancelTimers,
   executeReady,
   onDecision,
   onRelay,
   onStepTimeout,
-  sign,
+  signAndBroadcast,
 } from './rounds.ts';
 import * as honestRules from './rules.ts';
 import { initialState, note, settingOf, type Tendermint, type TendermintState } from './state.ts';
@@ -61,8 +61,8 @@ export function createReplica(
     state,
     step(event) {
       tm.effects = [];
-      if (state.stopped === null || event.type === 'request') handle(tm, event);
-      advance(tm);
+      if (state.stopped === null || event.type === 'request') handleEvent(tm, event);
+      applyUponRules(tm);
       if (state.stopped !== null) return tm.effects;
       fetchMissing(tm);
       updateTransfer(tm);
@@ -73,10 +73,10 @@ export function createReplica(
 }
 
 /** What the slot layer needs from Tendermint. A slot is a height. */
-function orderingOf(state: TendermintState, tm: () => Tendermint): Ordering<Decision> {
+function orderingOf(state: TendermintState, tm: () => Tendermint): OrderingHooks<Decision> {
   const { decisions } = state;
   return {
-    slotPrefixes,
+    slotKeyPrefixes,
     // Clients are not redirected: their own replica forwards to all, while the proposer may have crashed.
     leader: () => null,
     decided: (n) => decisions.get(n) ?? null,
@@ -91,7 +91,7 @@ function orderingOf(state: TendermintState, tm: () => Tendermint): Ordering<Deci
   };
 }
 
-function handle(tm: Tendermint, event: Event<TendermintMessage>): void {
+function handleEvent(tm: Tendermint, event: Event<TendermintMessage>): void {
   switch (event.type) {
     case 'start':
       return onStart(tm, event.durable);
@@ -127,7 +127,7 @@ function onReceive(tm: Tendermint, from: ReplicaId, message: TendermintMessage):
     case 'RELAY':
       return onRelay(tm, message.statements);
     case 'DECISION':
-      return refuseUnless(tm, from, onDecision(tm, message));
+      return noteIfBadProof(tm, from, onDecision(tm, message));
     case 'STATUS':
       return onStatus(tm, from, message);
     case 'FETCH-BATCH':
@@ -160,7 +160,7 @@ function onTimeout(tm: Tendermint, timer: string): void {
       return onProbeTimeout(tm, tm.state.rotation);
     case fetchTimer:
       return onFetchTimeout(tm);
-    case answersTimer:
+    case rateLimitTimer:
       return tm.state.answered.clear();
   }
 }
@@ -187,7 +187,7 @@ function onStart(tm: Tendermint, durable: DurableState): void {
   if (durable.size === 0) return;
   const recovered = recover(durable);
   if (!recovered.ok) return stopSigning(tm, recovered.error);
-  if (!loadStable(tm, recovered)) return stopSigning(tm, corruptionError('stable'));
+  if (!loadStableCheckpoint(tm, recovered)) return stopSigning(tm, corruptionError('stable'));
   // Unstable checkpoints are not restored, because replaying the decisions takes them again.
   if (!resumeSigning(tm, { ...recovered, checkpoints: [] })) return;
   const { decisions, voting, batches } = recovered;
@@ -218,7 +218,7 @@ function onWake(tm: Tendermint): void {
 function resendStatements(tm: Tendermint): void {
   const { PROPOSAL, PREVOTE, PRECOMMIT } = tm.state.current.said;
   for (const body of [PROPOSAL, PREVOTE, PRECOMMIT]) {
-    if (body) sign(tm, body);
+    if (body) signAndBroadcast(tm, body);
   }
   sendStatus(tm, othersThan(tm.state), 'ask');
 }

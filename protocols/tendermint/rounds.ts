@@ -33,13 +33,13 @@ import {
 } from './state.ts';
 import { onProof, onVote, onePerSigner } from './votes.ts';
 
-export const steps: readonly Step[] = ['propose', 'prevote', 'precommit'];
+export const roundSteps: readonly Step[] = ['propose', 'prevote', 'precommit'];
 
 /**
  * Applies each "upon" rule of Algorithm 1 whose condition holds now. Called after every event. It goes round the loop
  * once more for each height that it decides.
  */
-export function advance(tm: Tendermint): void {
+export function applyUponRules(tm: Tendermint): void {
   const { state, rules } = tm;
   for (;;) {
     executeReady(tm);
@@ -49,12 +49,12 @@ export function advance(tm: Tendermint): void {
     joinLaterRound(tm);
     const round = roundAt(height, height.round);
     if (stepOf(height) === 'propose') {
-      updateValid(tm);
+      updateValidValue(tm);
       propose(tm);
       if (round.proposal) prevoteOn(tm, round.proposal.body);
     }
     if (stepOf(height) === 'prevote') precommitIfQuorum(tm, round);
-    updateValid(tm);
+    updateValidValue(tm);
 
     // A quorum of precommits decides (lines 49 to 51; TM11).
     const { precommits } = height;
@@ -101,7 +101,7 @@ function propose(tm: Tendermint): void {
   batches.set(digest, batch);
   storeBatch(tm, n, digest, batch);
   note(tm, { note: 'proposed', height: n, round, validRound, batch: summarizeBatch(batch) });
-  sign(tm, { kind: 'PROPOSAL', height: n, round, digest, validRound, proof });
+  signAndBroadcast(tm, { kind: 'PROPOSAL', height: n, round, digest, validRound, proof });
 }
 
 /**
@@ -120,7 +120,7 @@ function prevoteOn(tm: Tendermint, proposal: Proposal): void {
     const batch = summarizeBatch(batches.get(digest) ?? []);
     note(tm, { note: 'lockOpened', height, round, lockedRound: locked.round, validRound, batch });
   }
-  sign(tm, rules.prevoteFor(proposal));
+  signAndBroadcast(tm, rules.prevoteFor(proposal));
 }
 
 function prevoteNil(tm: Tendermint, reason: NilReason): void {
@@ -136,7 +136,7 @@ function prevoteNil(tm: Tendermint, reason: NilReason): void {
     lockedRound: locked?.round ?? null,
     reason,
   });
-  sign(tm, { kind: 'PREVOTE', height, round, digest: null, validRound: null });
+  signAndBroadcast(tm, { kind: 'PREVOTE', height, round, digest: null, validRound: null });
 }
 
 /**
@@ -150,10 +150,10 @@ function precommitIfQuorum(tm: Tendermint, roundState: Round): void {
   if (proof && rules.mayLock(proof, height)) {
     const { round, digest } = proof;
     height.locked = rules.lockOn(proof, height.locked);
-    setValid(tm, proof);
+    setValidValue(tm, proof);
     const batch = summarizeBatch(height.batches.get(digest) ?? []);
     note(tm, { note: 'locked', height: height.n, round, batch });
-    return sign(tm, { kind: 'PRECOMMIT', height: height.n, round, digest });
+    return signAndBroadcast(tm, { kind: 'PRECOMMIT', height: height.n, round, digest });
   }
   const nilVotes = [...prevotes.values()].filter(({ body }) => body.digest === null);
   if (nilVotes.length >= rules.quorum(state.setting)) precommitNil(tm, 'quorum-nil');
@@ -164,20 +164,20 @@ function precommitNil(tm: Tendermint, reason: 'quorum-nil' | 'no-quorum'): void 
   const { n: height, round } = current;
   current.locked = tm.rules.lockAfterNil(current.locked);
   note(tm, { note: 'precommittedNil', height, round, reason });
-  sign(tm, { kind: 'PRECOMMIT', height, round, digest: null });
+  signAndBroadcast(tm, { kind: 'PRECOMMIT', height, round, digest: null });
 }
 
 /** Makes the value of the newest proof the valid value (lines 42 and 43; TM7). */
-function updateValid(tm: Tendermint): void {
+function updateValidValue(tm: Tendermint): void {
   const { current } = tm.state;
   const oldValid = current.valid;
   for (const { proof } of current.rounds.values()) {
-    if (proof && tm.rules.isNewerValid(proof, current)) setValid(tm, proof);
+    if (proof && tm.rules.isNewerValid(proof, current)) setValidValue(tm, proof);
   }
   if (current.valid !== oldValid) storeVoting(tm);
 }
 
-function setValid(tm: Tendermint, proof: ProofOfLock): void {
+function setValidValue(tm: Tendermint, proof: ProofOfLock): void {
   const { current } = tm.state;
   current.valid = proof;
   const batch = current.batches.get(proof.digest);
@@ -185,7 +185,7 @@ function setValid(tm: Tendermint, proof: ProofOfLock): void {
 }
 
 /** Signs a proposal or a vote, unless that would equivocate. Persists it, and then sends it to all voters (TM18, K2). */
-export function sign(tm: Tendermint, body: RoundStatement): void {
+export function signAndBroadcast(tm: Tendermint, body: RoundStatement): void {
   const { current, setting } = tm.state;
   const { kind, height, round } = body;
   if (!tm.rules.maySign(body, current.said))
@@ -224,7 +224,7 @@ function updateTimers(tm: Tendermint, round: Round): void {
   const { state, rules } = tm;
   const { current, timerRounds } = state;
   const threshold = rules.quorum(state.setting);
-  for (const step of steps) {
+  for (const step of roundSteps) {
     const timerRound = timerRounds[step];
     if (timerRound !== null && !rules.isTimerCurrent(timerRound, current)) cancelTimer(tm, step);
     if (rules.isTimerDue(step, current, round, threshold)) startTimer(tm, step);
@@ -254,7 +254,7 @@ function cancelTimer(tm: Tendermint, step: Step): void {
 
 /** Cancels the timers of all three steps, when the height ends or the replica wakes or stops. */
 export function cancelTimers(tm: Tendermint): void {
-  for (const step of steps) cancelTimer(tm, step);
+  for (const step of roundSteps) cancelTimer(tm, step);
 }
 
 /** Gives up on a step: prevotes nil, precommits nil, or begins the next round (lines 57 to 67; TM6, TM9, TM10). */
@@ -273,19 +273,19 @@ function joinLaterRound(tm: Tendermint): void {
   const { current } = tm.state;
   for (const [number, round] of current.rounds) {
     if (number <= current.round) continue;
-    joinIfEnough(tm, onePerSigner(round));
-    if (round.proof) joinIfEnough(tm, round.proof.prevotes);
+    tryRoundSkip(tm, onePerSigner(round));
+    if (round.proof) tryRoundSkip(tm, round.proof.prevotes);
   }
   for (const { body } of current.futureVotes.values()) {
     const sameRound = [...current.futureVotes.values()].filter(
       (vote) => vote.body.round === body.round,
     );
-    joinIfEnough(tm, sameRound);
+    tryRoundSkip(tm, sameRound);
   }
 }
 
 /** Begins the round of `statements` if it is a later one, and enough distinct voters signed them. */
-function joinIfEnough(tm: Tendermint, statements: readonly Signed<RoundStatement>[]): void {
+function tryRoundSkip(tm: Tendermint, statements: readonly Signed<RoundStatement>[]): void {
   const { current, setting } = tm.state;
   const number = statements[0]?.body.round ?? 0;
   if (number <= current.round) return;
@@ -327,7 +327,7 @@ function beginRound(
  * the paper's gossip (TM13, TM14).
  */
 export function onRelay(tm: Tendermint, statements: readonly Signed<RoundStatement>[]): void {
-  joinIfEnough(tm, statements);
+  tryRoundSkip(tm, statements);
   if (statements[0]?.body.kind === 'PREVOTE') onProof(tm, statements as Prevotes);
   for (const statement of statements) {
     if (statement.body.kind !== 'PROPOSAL') onVote(tm, statement as Prevotes[0] | Precommits[0]);

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type {
-  Counts,
+  MessageCountSpec,
   MessageClassifier,
   MessageCounts,
 } from '#protocols/shared/contract/display/counts.ts';
@@ -10,7 +10,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import {
   type EntrySummary,
-  type Frozen,
+  type DeepReadonly,
   logTailMax,
   type MessageSummary,
   type ReplicaSummary,
@@ -23,7 +23,7 @@ import {
 import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
-import { historyOf } from '#protocols/shared/slots/execution.ts';
+import { historyDigestOf } from '#protocols/shared/slots/execution.ts';
 import { quorumOf } from '#protocols/shared/slots/setting.ts';
 import { summarizeSlotMessage } from '#protocols/shared/slots/summary.ts';
 import type { TendermintMessage, Vote } from './messages.ts';
@@ -37,18 +37,20 @@ const roundsShownMax = 6;
  * A summary labels the values of a height with these letters. They are hex digits, so that an untrusted summary cannot
  * spell words. Further values, which only Byzantine replicas cause, get no label.
  */
-const letters = 'abcdef0123456789';
-export const marks = { nil: '-', none: '.', unnamed: '?' } as const;
+const valueLetters = 'abcdef0123456789';
+export const voteMarks = { nil: '-', none: '.', unnamed: '?' } as const;
 
-const lettersOrMarks = v.regex<string>(/^[0-9a-f.?-]*$/);
-const letter = v.pipe(textSchema(1), lettersOrMarks);
-const lockSchema = v.nullable(v.strictObject({ round: integerSchema, value: letter }));
-/** For each voter in order, the letter of its vote or one of the {@link marks}. */
-const votesSchema = v.pipe(textSchema(limits.votersMax), lettersOrMarks);
+const voteTextPattern = v.regex<string>(/^[0-9a-f.?-]*$/);
+const letterSchema = v.pipe(textSchema(1), voteTextPattern);
+const lockSchema = v.nullable(v.strictObject({ round: integerSchema, value: letterSchema }));
+/** For each voter in order, the letter of its vote or one of the {@link voteMarks}. */
+const votesSchema = v.pipe(textSchema(limits.votersMax), voteTextPattern);
 
 const roundSchema = v.strictObject({
   round: integerSchema,
-  proposal: v.nullable(v.strictObject({ value: letter, validRound: v.nullable(integerSchema) })),
+  proposal: v.nullable(
+    v.strictObject({ value: letterSchema, validRound: v.nullable(integerSchema) }),
+  ),
   prevotes: votesSchema,
   precommits: votesSchema,
   /** Why the replica prevoted nil. */
@@ -63,9 +65,13 @@ const heightSchema = v.strictObject({
   /** The values seen at this height, each with its letter. `batch` is `null` if the replica lacks the batch. */
   values: v.pipe(
     v.array(
-      v.strictObject({ letter, digest: shortDigestSchema, batch: v.nullable(batchSummarySchema) }),
+      v.strictObject({
+        letter: letterSchema,
+        digest: shortDigestSchema,
+        batch: v.nullable(batchSummarySchema),
+      }),
     ),
-    v.maxLength(letters.length),
+    v.maxLength(valueLetters.length),
   ),
   locked: lockSchema,
   valid: lockSchema,
@@ -80,9 +86,9 @@ export const detailSchema = v.strictObject({
   heights: v.pipe(v.array(heightSchema), v.maxLength(2)),
 });
 
-export type RoundSummary = Frozen<v.InferOutput<typeof roundSchema>>;
-export type HeightSummary = Frozen<v.InferOutput<typeof heightSchema>>;
-export type TendermintDetail = Frozen<v.InferOutput<typeof detailSchema>>;
+export type RoundSummary = DeepReadonly<v.InferOutput<typeof roundSchema>>;
+export type HeightSummary = DeepReadonly<v.InferOutput<typeof heightSchema>>;
+export type TendermintDetail = DeepReadonly<v.InferOutput<typeof detailSchema>>;
 
 export function detailOf({ detail }: ReplicaSummary): TendermintDetail | null {
   return (detail as TendermintDetail | undefined) ?? null;
@@ -92,7 +98,7 @@ export function detailOf({ detail }: ReplicaSummary): TendermintDetail | null {
 export function summarize(state: Readonly<TendermintState>): ReplicaSummary {
   const { self, setting, stopped, executed, stable, current, previous, peerHeights } = state;
   const leader = proposerOf(current.n, current.round, setting);
-  const log = logOf(state);
+  const log = summarizeLog(state);
   const others = setting.voters.filter((id) => id !== self);
   const role = leader === self ? 'leader' : 'follower';
   return {
@@ -109,18 +115,18 @@ export function summarize(state: Readonly<TendermintState>): ReplicaSummary {
     snapshotIndex: stable.n,
     configuration: { voters: setting.voters, votersOld: [], learners: [] },
     assumptionBroken: stopped,
-    executed: { n: executed, history: historyOf(state) },
+    executed: { n: executed, history: historyDigestOf(state) },
     detail: {
       quorum: quorumOf(setting),
       heights: (previous ? [previous, current] : [current]).map((height) =>
-        heightOf(height, state),
+        summarizeHeight(height, state),
       ),
     } satisfies TendermintDetail,
   };
 }
 
 /** The decided heights above the stable checkpoint, and the value that the replica is locked on or was offered. */
-function logOf({ decisions, executed, current }: Readonly<TendermintState>): EntrySummary[] {
+function summarizeLog({ decisions, executed, current }: Readonly<TendermintState>): EntrySummary[] {
   const entryOf = (index: number, batch: Batch): EntrySummary => {
     const kind = batch.length === 0 ? 'noop' : 'command';
     return { index, term: index, kind, batch: summarizeBatch(batch), ...writerOf(batch) };
@@ -133,12 +139,15 @@ function logOf({ decisions, executed, current }: Readonly<TendermintState>): Ent
   return log.slice(-logTailMax);
 }
 
-function heightOf(height: Height, { self, setting }: Readonly<TendermintState>): HeightSummary {
+function summarizeHeight(
+  height: Height,
+  { self, setting }: Readonly<TendermintState>,
+): HeightSummary {
   const digests: string[] = [];
   const letterOf = (digest: string | null): string => {
-    if (digest === null) return marks.nil;
-    if (!digests.includes(digest) && digests.length < letters.length) digests.push(digest);
-    return letters[digests.indexOf(digest)] ?? marks.unnamed;
+    if (digest === null) return voteMarks.nil;
+    if (!digests.includes(digest) && digests.length < valueLetters.length) digests.push(digest);
+    return valueLetters[digests.indexOf(digest)] ?? voteMarks.unnamed;
   };
   const lockOf = (lock: Pick<Vote | Lock, 'round' | 'digest'> | null | undefined) =>
     lock ? { round: lock.round, value: letterOf(lock.digest) } : null;
@@ -149,7 +158,7 @@ function heightOf(height: Height, { self, setting }: Readonly<TendermintState>):
   const row = (votes: ReadonlyMap<ReplicaId, Signed<Vote>>, ownVote: Vote | null): string =>
     setting.voters
       .map((id) => votes.get(id)?.body ?? (id === self ? ownVote : null))
-      .map((vote) => (vote ? letterOf(vote.digest) : marks.none))
+      .map((vote) => (vote ? letterOf(vote.digest) : voteMarks.none))
       .join('');
   const shownRounds = [...height.rounds].filter(([round]) => round <= height.round);
   const rounds = shownRounds
@@ -218,28 +227,28 @@ export function messagesPer(
 /** Classifies messages for the message counts. Nil votes and the messages of extra rounds are counted separately. */
 class TendermintClassifier implements MessageClassifier<TendermintMessage> {
   /** For each message type and receiver, the last height at which that message was sent. */
-  readonly #sent = new Map<string, number>();
-  #answersStatus = false;
+  readonly #lastHeightSent = new Map<string, number>();
+  #isStatusReply = false;
 
   begin(cause: Parameters<MessageClassifier<TendermintMessage>['begin']>[0]): void {
-    this.#answersStatus = cause?.message.type === 'STATUS';
+    this.#isStatusReply = cause?.message.type === 'STATUS';
   }
 
   sort(to: ReplicaId, message: TendermintMessage): string {
     const { type } = message;
     if (type === 'CHECKPOINT') return 'checkpoint';
     if (type === 'REQUEST') return 'client';
-    if (!('statement' in message) || this.#answersStatus) return 'help';
+    if (!('statement' in message) || this.#isStatusReply) return 'help';
     const { height, digest } = message.statement.body;
     if (digest === null) return 'nil';
     const key = `${type} ${to}`;
-    if (height <= (this.#sent.get(key) ?? 0)) return 'again';
-    this.#sent.set(key, height);
+    if (height <= (this.#lastHeightSent.get(key) ?? 0)) return 'again';
+    this.#lastHeightSent.set(key, height);
     return type;
   }
 }
 
-export const counts: Counts<TendermintMessage> = {
+export const counts: MessageCountSpec<TendermintMessage> = {
   kinds: ['PROPOSAL', 'PREVOTE', 'PRECOMMIT'].map((id) => ({ id, title: id })),
   apart: [
     { id: 'nil', title: 'votes for nil' },

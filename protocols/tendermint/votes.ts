@@ -1,6 +1,6 @@
 /** Collecting proposals, votes and proofs. These handlers only keep what arrives: `rounds.ts` acts on it. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { Relevance } from '#protocols/shared/contract/protocol.ts';
+import type { MessageRelevance } from '#protocols/shared/contract/protocol.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { relevanceOfCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
@@ -185,7 +185,7 @@ export function onBatch(tm: Tendermint, batch: Batch): void {
 export function relevanceOf(
   state: Readonly<TendermintState>,
   message: TendermintMessage,
-): Relevance {
+): MessageRelevance {
   if (message.type === 'CHECKPOINT') return relevanceOfCheckpoint(state, message.statement);
   if (message.type !== 'PREVOTE' && message.type !== 'PRECOMMIT') return 'needed';
   const { body } = message.statement;

@@ -9,25 +9,25 @@ import {
   oneOfField,
   operation,
   replica,
-  replicas,
+  replicasField,
   type RequestProgress,
 } from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { logEvents } from '#protocols/shared/log/events.ts';
 import { reasons } from './reasons.ts';
 
-const viewChange = 'view {view}';
-const operations = countField('one operation', '# operations', 'no operations');
+const viewChangeLabel = 'view {view}';
+const opCountField = countField('one operation', '# operations', 'no operations');
 const logLayerEvents = logEvents('primary');
 
-const events = {
+const eventSpecs = {
   ...logLayerEvents,
   truncated: { ...logLayerEvents.truncated, rule: 'VR10' },
   viewWanted: event(
     'election',
     { view: number },
     '{who} heard no primary[ for {waited}] and asks for view {view}',
-    { rule: 'VR12', stepOf: viewChange },
+    { rule: 'VR12', stepOf: viewChangeLabel },
   ),
   viewChangeStarted: event(
     'election',
@@ -52,14 +52,14 @@ const events = {
         restarted: 'VR20',
         'goes-on': 'VR21',
       },
-      stepOf: { majority: viewChange, 'others-left': viewChange },
+      stepOf: { majority: viewChangeLabel, 'others-left': viewChangeLabel },
     },
   ),
   viewStarted: event(
     'election',
-    { view: number, offered: replicas(), winner: replica, op: operations },
+    { view: number, offered: replicasField(), winner: replica, op: opCountField },
     '{who} starts view {view}. It compared the logs of {offered}, and chose that of {winner}, with {op}',
-    { rule: 'VR9', groupLabel: viewChange, leads: 'view' },
+    { rule: 'VR9', groupLabel: viewChangeLabel, leads: 'view' },
   ),
   viewJoined: event(
     'plain',
@@ -82,7 +82,7 @@ const events = {
   ),
   recovered: event(
     'plain',
-    { view: number, op: operations },
+    { view: number, op: opCountField },
     '{who} is back with view {view} and {op} on its disk',
     { rule: 'VR20' },
   ),
@@ -119,8 +119,8 @@ const events = {
   ),
 };
 
-export const vrEvents = eventTable(events, reasons);
-export type VrNote = NoteOf<typeof events>;
+export const vrEvents = eventTable(eventSpecs, reasons);
+export type VrNote = NoteOf<typeof eventSpecs>;
 
 export function requestProgressOf(
   { note }: VrNote,

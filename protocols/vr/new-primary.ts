@@ -1,10 +1,10 @@
 /** The end of a view change (§4.2): the new primary has fetched the best log, and starts its view. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { partAfter } from '#protocols/shared/log/catching-up.ts';
+import { logPartAfter } from '#protocols/shared/log/catching-up.ts';
 import { entryAt, lastIndexOf } from '#protocols/shared/log/log.ts';
 import { initialLeaderRole } from '#protocols/shared/log/state.ts';
 import {
-  acknowledge,
+  sendPrepareOk,
   addToClientTable,
   changeRole,
   commitUpTo,
@@ -19,15 +19,15 @@ import {
 export function startView(vr: Vr, rankedOffers: readonly LogOffer[], winner: ReplicaId): void {
   const { state } = vr;
   const { currentTerm: view, log } = state;
-  const commits = rankedOffers.map((offer) => offer.log.commit);
-  commitUpTo(vr, Math.max(...commits));
+  const commitNumbers = rankedOffers.map((offer) => offer.log.commit);
+  commitUpTo(vr, Math.max(...commitNumbers));
   becomePrimary(vr, rankedOffers);
   const offered = rankedOffers.map(({ from }) => from);
   note(vr, { note: 'viewStarted', view, offered, winner, op: lastIndexOf(log) });
   // Every sender of a DoViewChange has the log up to here. Other replicas fetch what they lack.
-  const after = Math.max(log.baseIndex, Math.min(state.commitIndex, ...commits));
-  send(vr, vr.others, { type: 'StartView', view, log: partAfter(state, after) });
-  acknowledge(vr, state.self);
+  const after = Math.max(log.baseIndex, Math.min(state.commitIndex, ...commitNumbers));
+  send(vr, vr.others, { type: 'StartView', view, log: logPartAfter(state, after) });
+  sendPrepareOk(vr, state.self);
 }
 
 /**
@@ -42,12 +42,12 @@ export function becomePrimary(vr: Vr, rankedOffers: readonly LogOffer[]): void {
     ackedRounds: voters.map(() => 0),
     recentActive: new Set(),
     clientTable: new Map(),
-    firstOp: lastIndexOf(log),
+    opAtViewStart: lastIndexOf(log),
     commitSent: commitIndex,
     rankedOffers,
     ...initialLeaderRole(),
   };
-  for (let op = vr.rules.clientTableStart(vr.state) + 1; op <= primary.firstOp; op++) {
+  for (let op = vr.rules.clientTableStart(vr.state) + 1; op <= primary.opAtViewStart; op++) {
     const entry = entryAt(log, op);
     if (entry?.kind === 'command') addToClientTable(primary, entry.request);
   }

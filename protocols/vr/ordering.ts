@@ -3,13 +3,13 @@ import type { ClientRequest } from '#protocols/shared/contract/service/client.ts
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { majorityIndex } from '#protocols/shared/contract/quorum.ts';
 import { beginCopy } from '#protocols/shared/log/catching-up.ts';
-import { replaceFrom } from '#protocols/shared/log/durable.ts';
+import { replaceLogFrom } from '#protocols/shared/log/durable.ts';
 import { entriesFrom, entryAt, lastIndexOf, type LogEntry } from '#protocols/shared/log/log.ts';
 import { armTimer, commitNoticeTicks, type LeaderHooks } from '#protocols/shared/log/state.ts';
 import type { Message } from './messages.ts';
-import { addFirstPart, addLaterPart, catchUp } from './state-transfer.ts';
+import { addFirstLogPart, addLaterLogPart, catchUp } from './state-transfer.ts';
 import {
-  acknowledge,
+  sendPrepareOk,
   addToClientTable,
   armViewTimeout,
   commitUpTo,
@@ -29,9 +29,11 @@ function admitRequests(
   primary: Primary,
   requests: readonly ClientRequest[],
 ): ClientRequest[] {
-  const unseen = requests.filter(({ client, seq }) => !primary.clientTable.get(client)?.has(seq));
-  for (const request of unseen) addToClientTable(primary, request);
-  return unseen;
+  const newRequests = requests.filter(
+    ({ client, seq }) => !primary.clientTable.get(client)?.has(seq),
+  );
+  for (const request of newRequests) addToClientTable(primary, request);
+  return newRequests;
 }
 
 /**
@@ -41,7 +43,7 @@ function admitRequests(
 function prepareEntries(vr: Vr, primary: Primary, entries: readonly LogEntry[]): void {
   const { log, self, currentTerm: view, commitIndex: commit } = vr.state;
   let op = lastIndexOf(log);
-  const writes = replaceFrom(vr, self, op + 1, entries);
+  const writes = replaceLogFrom(vr, self, op + 1, entries);
   while (op < lastIndexOf(log)) {
     const batch = entriesFrom(log, op + 1);
     op += batch.length;
@@ -49,7 +51,7 @@ function prepareEntries(vr: Vr, primary: Primary, entries: readonly LogEntry[]):
   }
   primary.commitSent = commit;
   vr.effects.push({ type: 'persist', writes });
-  acknowledge(vr, self);
+  sendPrepareOk(vr, self);
 }
 
 /** §4.1, step 5: commits and executes the operations that a majority has acknowledged in this view (VR4). */
@@ -84,7 +86,7 @@ export function onCommitNoticeTimeout(vr: Vr, primary: Primary): void {
 
 /** §4.2: the primary sends a Commit as its heartbeat, so that the backups do not ask for the next view. */
 export function onHeartbeatTimeout(vr: Vr, primary: Primary): void {
-  beginRound(vr, primary);
+  beginHeartbeatRound(vr, primary);
   armTimer(vr, timers.heartbeat, vr.context.timing.heartbeatTicks);
 }
 
@@ -100,7 +102,7 @@ export function onCheckQuorumTimeout(vr: Vr, primary: Primary): void {
 }
 
 /** Sends a Commit that all backups answer. */
-function beginRound(vr: Vr, primary: Primary): void {
+function beginHeartbeatRound(vr: Vr, primary: Primary): void {
   const { voters, self } = vr.state;
   primary.round++;
   primary.ackedRounds[voters.indexOf(self)] = primary.round;
@@ -118,7 +120,7 @@ export const leaderHooks: LeaderHooks<Vr, Primary> = {
   admit: admitRequests,
   order: prepareEntries,
   mayGiveReadIndex: ({ state, rules }, primary) => rules.mayGiveReadIndex(state, primary),
-  beginRound,
+  beginRound: beginHeartbeatRound,
   roundConfirmed: (_vr, primary) => majorityIndex(primary.ackedRounds),
 };
 
@@ -131,15 +133,15 @@ export function onPrepare(vr: Vr, from: ReplicaId, message: Message<'Prepare'>):
   followPrimary(vr, from, message.view);
   if (state.role.name !== 'backup') return catchUp(vr, from, message);
 
-  const last = lastIndexOf(state.log);
-  const missingCount = message.op - last;
+  const lastOp = lastIndexOf(state.log);
+  const missingCount = message.op - lastOp;
   const hasGap = missingCount > message.entries.length;
   if (!hasGap) {
     if (missingCount > 0) {
-      const writes = replaceFrom(vr, from, last + 1, message.entries.slice(-missingCount));
+      const writes = replaceLogFrom(vr, from, lastOp + 1, message.entries.slice(-missingCount));
       vr.effects.push({ type: 'persist', writes });
     }
-    acknowledge(vr, from);
+    sendPrepareOk(vr, from);
   }
   commitUpTo(vr, message.commit);
   if (hasGap) catchUp(vr, from, message);
@@ -152,7 +154,7 @@ export function onCommit(vr: Vr, from: ReplicaId, message: Message<'Commit'>): v
   followPrimary(vr, from, message.view);
   if (state.role.name !== 'backup') return catchUp(vr, from, message);
 
-  if (message.round > 0) acknowledge(vr, from, message.round);
+  if (message.round > 0) sendPrepareOk(vr, from, message.round);
   commitUpTo(vr, message.commit);
   if (message.op > lastIndexOf(state.log)) catchUp(vr, from, message);
 }
@@ -165,9 +167,9 @@ export function onStartView(vr: Vr, from: ReplicaId, message: Message<'StartView
   // The message is repeated or late: the backup has the log of this view.
   if (state.role.name === 'backup') return;
 
-  if (state.transfer) return addLaterPart(vr, state.transfer, message.log);
+  if (state.transfer) return addLaterLogPart(vr, state.transfer, message.log);
   state.transfer = beginCopy(from, rules.commonPrefixEnd(message.view, state));
-  addFirstPart(vr, state.transfer, message.log);
+  addFirstLogPart(vr, state.transfer, message.log);
 }
 
 /** Whether `from` is the primary of `view`, and the replica has not left that view (VR1). */

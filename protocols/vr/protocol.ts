@@ -5,21 +5,21 @@ import {
   clientRequestSchema,
 } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { absentInARow, type Outage } from '#protocols/shared/contract/display/outage.ts';
+import { countAbsentInARow, type Outage } from '#protocols/shared/contract/display/outage.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { crashTerms, type Terms, viewTerms } from '#protocols/shared/contract/display/terms.ts';
 import { seconds } from '#protocols/shared/contract/display/words.ts';
-import { transfersTimer } from '#protocols/shared/log/transfers.ts';
+import { quotaPeriodTimer } from '#protocols/shared/log/transfers.ts';
 import { requestProgressOf, vrEvents, type VrNote } from './events.ts';
 import { codec, messageSchema, type VrMessage } from './messages.ts';
 import { createReplica } from './replica.ts';
-import { memoryOnly, timers, type VrState } from './state.ts';
+import { memoryOnlySwitch, timers, type VrState } from './state.ts';
 import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
 
 /** A lease would need a promise not to change views for a while, which VR does not have. */
-const reads = ['index', 'local'] as const;
+const readModes = ['index', 'local'] as const;
 
 const terms: Terms = {
   ...crashTerms,
@@ -82,15 +82,15 @@ const terms: Terms = {
     [timers.heartbeat]: { actionText: 'Send a heartbeat' },
     [timers.commitNews]: { actionText: 'Announce the commit' },
     [timers.checkQuorum]: { actionText: 'Check the majority' },
-    [transfersTimer]: { actionText: 'Check the transfers of state' },
+    [quotaPeriodTimer]: { actionText: 'Check the transfers of state' },
   },
 };
 
 /** Backups wait the longest timeout for a failed primary, then the shortest for each absent successor (VR11). */
 function waitTicks(outage: Outage): Ticks {
   const { electionTicksMin, electionTicksMax } = outage.timing;
-  const absent = absentInARow(outage, outage.leader);
-  return absent === 0 ? 0 : electionTicksMax + (absent - 1) * electionTicksMin;
+  const absentCount = countAbsentInARow(outage, outage.leader);
+  return absentCount === 0 ? 0 : electionTicksMax + (absentCount - 1) * electionTicksMin;
 }
 
 export const vr: Protocol<VrMessage, VrState, VrNote> = {
@@ -104,7 +104,7 @@ export const vr: Protocol<VrMessage, VrState, VrNote> = {
   message: messageSchema,
   codec,
   counts,
-  clientMessage: v.union([clientRequestSchema, clientQuerySchema(reads)]),
+  clientMessage: v.union([clientRequestSchema, clientQuerySchema(readModes)]),
   events: vrEvents,
   requestProgressOf,
   signed: false,
@@ -113,9 +113,9 @@ export const vr: Protocol<VrMessage, VrState, VrNote> = {
   votersMax: limits.votersMax,
   quorum: majority,
   waitTicks,
-  switches: [memoryOnly],
+  switches: [memoryOnlySwitch],
   repliesNeeded: () => 1,
-  reads: () => reads,
+  reads: () => readModes,
   operations: ['transferLeadership'],
   create: (context) => createReplica(context),
   guide: async () => (await import('./guide.ts')).vrGuide,

@@ -1,11 +1,11 @@
 /** Why a VR replica refuses, removes or asks for something: the purpose of each rule, in plain words. */
-import type { Reasons } from '#protocols/shared/contract/display/events.ts';
+import type { RationaleTable } from '#protocols/shared/contract/display/events.ts';
 import { sharedReasons } from '#protocols/shared/contract/display/reasons.ts';
 import type { VrNote } from './events.ts';
 
 const lesson = 'whose-log';
 
-export const reasons: Reasons<VrNote> = {
+export const reasons: RationaleTable<VrNote> = {
   ...sharedReasons,
   viewWanted: {
     lesson: 'i-am-healthy',

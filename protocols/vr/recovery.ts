@@ -1,9 +1,9 @@
 /** Recovery (§4.3): a replica without a disk has lost its memory in a crash, and gets a log back from the others. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { beginCopy, firstPartRequest, partFor } from '#protocols/shared/log/catching-up.ts';
+import { beginCopy, firstPartRequest, serveLogPart } from '#protocols/shared/log/catching-up.ts';
 import type { Message } from './messages.ts';
-import { addFirstPart } from './state-transfer.ts';
-import { armResend, changeRole, note, send, type Vr, type VrState } from './state.ts';
+import { addFirstLogPart } from './state-transfer.ts';
+import { armResendTimer, changeRole, note, send, type Vr, type VrState } from './state.ts';
 
 /** §4.3, step 1: stops taking part in the protocol, and sends Recovery to all others (VR16). */
 export function startRecovery(vr: Vr): void {
@@ -16,7 +16,7 @@ export function startRecovery(vr: Vr): void {
 /** The incarnation number is the paper's nonce, since it differs after every restart. A timer retransmits the request. */
 export function sendRecovery(vr: Vr): void {
   const { incarnation: nonce, incarnations } = vr.state;
-  armResend(vr);
+  armResendTimer(vr);
   send(vr, vr.others, { type: 'Recovery', nonce, lives: incarnations });
 }
 
@@ -24,7 +24,7 @@ export function sendRecovery(vr: Vr): void {
 export function onRecovery(vr: Vr, from: ReplicaId, message: Message<'Recovery'>): void {
   const { role, currentTerm: view, incarnations } = vr.state;
   if (role.name !== 'leader' && role.name !== 'backup') return;
-  const log = role.name === 'leader' ? partFor(vr, from, firstPartRequest(0)) : null;
+  const log = role.name === 'leader' ? serveLogPart(vr, from, firstPartRequest(0)) : null;
   send(vr, [from], {
     type: 'RecoveryResponse',
     view,
@@ -49,11 +49,11 @@ export function onRecoveryResponse(
   role.answers.set(from, message);
   const primary = rules.recoverySource(role, state.voters);
   if (primary === null) return;
-  const chosen = role.answers.get(primary);
-  if (!chosen?.log) return;
-  state.currentTerm = chosen.view;
+  const primaryResponse = role.answers.get(primary);
+  if (!primaryResponse?.log) return;
+  state.currentTerm = primaryResponse.view;
   state.transfer = beginCopy(primary, 0);
-  addFirstPart(vr, state.transfer, chosen.log);
+  addFirstLogPart(vr, state.transfer, primaryResponse.log);
 }
 
 /**

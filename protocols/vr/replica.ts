@@ -14,7 +14,7 @@ import { corruptionError } from '#protocols/shared/kit/corruption.ts';
 import { compactIfDue } from '#protocols/shared/log/catching-up.ts';
 import { onProxyMessage, onRequest, updateClients } from '#protocols/shared/log/clients.ts';
 import { loadLog, stopReasonIn } from '#protocols/shared/log/durable.ts';
-import { endQuotaPeriod, transfersTimer } from '#protocols/shared/log/transfers.ts';
+import { endQuotaPeriod, quotaPeriodTimer } from '#protocols/shared/log/transfers.ts';
 import { lastIndexOf } from '#protocols/shared/log/log.ts';
 import type { VrNote } from './events.ts';
 import type { VrMessage } from './messages.ts';
@@ -37,9 +37,9 @@ import {
   startRecovery,
 } from './recovery.ts';
 import * as honestRules from './rules.ts';
-import { requestNextPart, onGetState, onNewState } from './state-transfer.ts';
+import { sendGetState, onGetState, onNewState } from './state-transfer.ts';
 import {
-  armResend,
+  armResendTimer,
   changeRole,
   initialState,
   note,
@@ -72,7 +72,7 @@ export function createReplica(
     step(event) {
       const effects: VrEffect[] = [];
       vr.effects = effects;
-      handle(vr, event);
+      handleEvent(vr, event);
       updateClients(vr);
       compactIfDue(vr);
       // In memory-only mode, only the start is written, so that the replica can later detect a restart.
@@ -82,7 +82,7 @@ export function createReplica(
   };
 }
 
-function handle(vr: Vr, event: Event<VrMessage>): void {
+function handleEvent(vr: Vr, event: Event<VrMessage>): void {
   const isStopped = vr.state.role.name === 'stopped';
   switch (event.type) {
     case 'start':
@@ -122,7 +122,7 @@ function onStart(vr: Vr, durable: DurableState, incarnation: number): void {
   }
 }
 
-const viewsSchema = v.pipe(
+const storedViewsSchema = v.pipe(
   v.strictTuple([integerSchema, integerSchema]),
   v.check(([view, lastNormal]) => lastNormal <= view),
 );
@@ -131,7 +131,7 @@ const viewsSchema = v.pipe(
 function restartFromDisk(vr: Vr, durable: DurableState): void {
   const { state, rules } = vr;
   const views = durable.get('view');
-  if (!v.is(viewsSchema, views)) return stopVoting(vr, corruptionError('view'));
+  if (!v.is(storedViewsSchema, views)) return stopVoting(vr, corruptionError('view'));
   const [view, lastNormal] = views;
   state.currentTerm = view;
   state.lastNormal = lastNormal;
@@ -213,7 +213,7 @@ function onTimeout(vr: Vr, timer: string): void {
     case timers.checkQuorum:
       if (role.name === 'leader') onCheckQuorumTimeout(vr, role);
       return;
-    case transfersTimer:
+    case quotaPeriodTimer:
       return endQuotaPeriod(vr);
   }
 }
@@ -223,7 +223,7 @@ function onResendTimeout(vr: Vr): void {
   const { role, transfer } = vr.state;
   if (transfer) transfer.window.timeouts++;
   if (role.name === 'changing') resendViewChange(vr, role);
-  else if (transfer) requestNextPart(vr, transfer);
+  else if (transfer) sendGetState(vr, transfer);
   else if (role.name === 'recovering') sendRecovery(vr);
 }
 
@@ -232,7 +232,7 @@ function onWake(vr: Vr): void {
   const { role, transfer } = vr.state;
   changeRole(vr, role);
   vr.state.transfer = transfer;
-  if (transfer) armResend(vr);
+  if (transfer) armResendTimer(vr);
   endQuotaPeriod(vr);
 }
 

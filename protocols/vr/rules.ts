@@ -8,7 +8,7 @@ import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';
 import { lastIndexOf } from '#protocols/shared/log/log.ts';
 import type { Message } from './messages.ts';
-import type { ViewChanging, LogOffer, Primary, Recovering, VrState } from './state.ts';
+import type { ViewChangeRole, LogOffer, Primary, RecoveringRole, VrState } from './state.ts';
 export * from '#protocols/shared/log/rules.ts';
 
 export type Rules = typeof import('./rules.ts');
@@ -39,8 +39,8 @@ export function clientTableStart({ lastApplied }: VrState): number {
 }
 
 /** A new primary serves reads only once its initial log is committed: until then its commit number may be stale. */
-export function mayGiveReadIndex({ commitIndex }: VrState, { firstOp }: Primary): boolean {
-  return commitIndex >= firstOp;
+export function mayGiveReadIndex({ commitIndex }: VrState, { opAtViewStart }: Primary): boolean {
+  return commitIndex >= opAtViewStart;
 }
 
 // The view change (§4.2).
@@ -60,13 +60,13 @@ export function isQuorumActive({ recentActive }: Primary, voters: readonly Repli
  * whose primary was heard, and that still did not start, doubles the timeout, at most twice.
  */
 export function viewTimeoutOf(
-  { role, timedOutViews }: VrState,
+  { role, timedOutViewCount }: VrState,
   { electionTicksMin, electionTicksMax }: Timing,
 ): { readonly ticksMin: Ticks; readonly ticksMax: Ticks } {
   if (role.name === 'changing' && !role.isPrimaryHeard) {
     return { ticksMin: electionTicksMin, ticksMax: electionTicksMin };
   }
-  const factor = 2 ** Math.min(2, timedOutViews);
+  const factor = 2 ** Math.min(2, timedOutViewCount);
   return { ticksMin: factor * electionTicksMin, ticksMax: factor * electionTicksMax };
 }
 
@@ -82,7 +82,10 @@ export function isMoreRecent(a: LogOffer, b: LogOffer): boolean {
 }
 
 /** The logs to choose from, once a majority has offered them; else none (VR9). The primary's own is the first. */
-export function logsToCompare({ offers }: ViewChanging, voters: readonly ReplicaId[]): LogOffer[] {
+export function logsToCompare(
+  { offers }: ViewChangeRole,
+  voters: readonly ReplicaId[],
+): LogOffer[] {
   return offers.size >= majority(voters.length) ? [...offers.values()] : [];
 }
 
@@ -109,7 +112,7 @@ export function maySendState(from: ReplicaId, view: number, state: VrState): boo
 
 /** The replica to recover from: the primary of the highest view in a majority of responses, or `null` (VR18). */
 export function recoverySource(
-  { answers }: Recovering,
+  { answers }: RecoveringRole,
   voters: readonly ReplicaId[],
 ): ReplicaId | null {
   if (answers.size < majority(voters.length)) return null;

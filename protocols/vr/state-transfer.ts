@@ -9,19 +9,19 @@ import {
   beginCopy,
   type CatchUpPart,
   type LogCopy,
-  endOfCopy,
+  lastCopiedIndex,
   isComplete,
   bufferEntries,
-  partFor,
+  serveLogPart,
   nextPartRequest,
 } from '#protocols/shared/log/catching-up.ts';
 import { lastIndexOf } from '#protocols/shared/log/log.ts';
 import type { Message } from './messages.ts';
 import { startView } from './new-primary.ts';
 import {
-  acknowledge,
+  sendPrepareOk,
   armViewTimeout,
-  armResend,
+  armResendTimer,
   changeRole,
   commitUpTo,
   note,
@@ -46,17 +46,17 @@ export function catchUp(vr: Vr, primary: ReplicaId, message: Message<'Prepare' |
   if (isFetching) return;
   const reason = state.role.name === 'backup' ? 'gap' : 'missed-start';
   note(vr, { note: 'stateAsked', of: primary, view, reason });
-  requestNextPart(vr, state.transfer);
+  sendGetState(vr, state.transfer);
 }
 
 /** Asks for the next part of `transfer`. The timer repeats the request. */
-export function requestNextPart(vr: Vr, transfer: LogCopy): void {
+export function sendGetState(vr: Vr, transfer: LogCopy): void {
   send(vr, [transfer.from], {
     type: 'GetState',
     view: vr.state.currentTerm,
     wanted: nextPartRequest(transfer),
   });
-  armResend(vr);
+  armResendTimer(vr);
 }
 
 /** §5.2: answers with the part of its log that is asked for, but only in the view asked for (VR15). */
@@ -65,7 +65,7 @@ export function onGetState(vr: Vr, from: ReplicaId, message: Message<'GetState'>
   const { view, wanted } = message;
   if (!rules.maySendState(from, view, state)) return;
   if (state.role.name === 'leader') state.role.recentActive.add(from);
-  const log = partFor(vr, from, wanted);
+  const log = serveLogPart(vr, from, wanted);
   if (log) send(vr, [from], { type: 'NewState', view, log });
 }
 
@@ -81,13 +81,13 @@ export function onNewState(vr: Vr, from: ReplicaId, message: Message<'NewState'>
 }
 
 /** Adds the unsolicited first part of a log. No request is in flight, so the transfer continues even if `part` is useless. */
-export function addFirstPart(vr: Vr, transfer: LogCopy, part: CatchUpPart): void {
+export function addFirstLogPart(vr: Vr, transfer: LogCopy, part: CatchUpPart): void {
   addPart(transfer, part);
   continueTransfer(vr, transfer);
 }
 
 /** A duplicate or out-of-order part triggers no new request, or requests would multiply. */
-export function addLaterPart(vr: Vr, transfer: LogCopy, part: CatchUpPart): void {
+export function addLaterLogPart(vr: Vr, transfer: LogCopy, part: CatchUpPart): void {
   const isUseful = addPart(transfer, part);
   if (isUseful) continueTransfer(vr, transfer);
 }
@@ -95,7 +95,7 @@ export function addLaterPart(vr: Vr, transfer: LogCopy, part: CatchUpPart): void
 function continueTransfer(vr: Vr, transfer: LogCopy): void {
   if (isComplete(transfer)) return adoptLog(vr, transfer);
   if (vr.state.role.name === 'recovering') armViewTimeout(vr);
-  requestNextPart(vr, transfer);
+  sendGetState(vr, transfer);
 }
 
 /** The copy is complete (VR10, VR14). The log and its last normal view change in one step and in one write. */
@@ -107,7 +107,7 @@ function adoptLog(vr: Vr, transfer: LogCopy): void {
     return stopVoting(vr, `the log of view ${view} lacks a committed operation`);
   }
   // Prepares may have filled the gap meanwhile, and the backup has acknowledged them (VR13).
-  const isOutdated = wasNormal && endOfCopy(transfer) <= lastIndexOf(state.log);
+  const isOutdated = wasNormal && lastCopiedIndex(transfer) <= lastIndexOf(state.log);
   const writes = isOutdated ? [] : adoptCopy(vr, transfer);
   if (!writes) return stopVoting(vr, `the snapshot of view ${view} is damaged`);
   state.lastNormal = view;
@@ -120,6 +120,6 @@ function adoptLog(vr: Vr, transfer: LogCopy): void {
     const name = role.name === 'recovering' ? 'memoryRecovered' : 'viewJoined';
     note(vr, { note: name, view, primary: transfer.from });
   }
-  acknowledge(vr, transfer.from);
+  sendPrepareOk(vr, transfer.from);
   commitUpTo(vr, transfer.commit);
 }

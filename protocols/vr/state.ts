@@ -5,7 +5,7 @@ import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { Effect, Write } from '#protocols/shared/contract/replica.ts';
 import type { Switch } from '#protocols/shared/contract/switches.ts';
 import type { LogCopy } from '#protocols/shared/log/catching-up.ts';
-import { stoppedWrite } from '#protocols/shared/log/durable.ts';
+import { stopReasonWrite } from '#protocols/shared/log/durable.ts';
 import { applyCommitted } from '#protocols/shared/log/execution.ts';
 import { lastIndexOf } from '#protocols/shared/log/log.ts';
 import type { Receivers } from '#protocols/shared/log/transfers.ts';
@@ -31,7 +31,7 @@ export interface Primary extends LeaderRole {
   /** The client table's part for requests that are in the log and not executed: the `seq` of each, by client. */
   readonly clientTable: Map<ClientId, Set<number>>;
   /** The end of the log when the view started. */
-  readonly firstOp: number;
+  readonly opAtViewStart: number;
   /** The commit number that the primary last sent to the backups; `commitSent <= commitIndex`. */
   commitSent: number;
   /** The logs that the primary compared in the view change, the chosen one first. Only screens read them. */
@@ -44,7 +44,7 @@ export interface LogOffer extends Omit<Message<'DoViewChange'>, 'type' | 'view' 
 }
 
 /** The paper's status *view-change*: the replica has entered view `currentTerm`, but has an earlier view's log. */
-export interface ViewChanging {
+export interface ViewChangeRole {
   readonly name: 'changing';
   /** The DoViewChange messages by sender; empty except at the new primary. */
   readonly offers: Map<ReplicaId, LogOffer>;
@@ -57,7 +57,7 @@ export interface ViewChanging {
 }
 
 /** The paper's status *recovering*: the replica has lost its state, and takes no part in the protocol (VR16). */
-export interface Recovering {
+export interface RecoveringRole {
   readonly name: 'recovering';
   /** The recovery responses that carry this incarnation's nonce. */
   readonly answers: Map<ReplicaId, Message<'RecoveryResponse'>>;
@@ -69,8 +69,8 @@ export interface VrState extends LogState {
   readonly isMemoryOnly: boolean;
   role:
     | Primary
-    | ViewChanging
-    | Recovering
+    | ViewChangeRole
+    | RecoveringRole
     | { readonly name: 'backup' }
     | { readonly name: 'stopped'; readonly reason: string };
   /**
@@ -81,7 +81,7 @@ export interface VrState extends LogState {
   /** The replicas that have asked for the next view since this replica's last message from its primary (VR12). */
   readonly nextViewVotes: Set<ReplicaId>;
   /** How many view changes failed despite a live primary since the last normal status. It drives backoff (VR11). */
-  timedOutViews: number;
+  timedOutViewCount: number;
   /** The state transfer in progress for the current view. The local log stays unchanged until it completes. */
   transfer: LogCopy | null;
   /** A state transfer that was paused because the primary seemed silent. A late part resumes it (K24). */
@@ -100,7 +100,7 @@ export interface Vr extends LogCore {
   effects: VrEffect[];
 }
 
-export const memoryOnly: Switch = {
+export const memoryOnlySwitch: Switch = {
   name: 'memory-only',
   title: 'Memory only',
   benefit:
@@ -113,11 +113,11 @@ export function initialState(context: ReplicaContext): VrState {
   const { voters, switches = [] } = context;
   return {
     voters,
-    isMemoryOnly: switches.includes(memoryOnly.name),
+    isMemoryOnly: switches.includes(memoryOnlySwitch.name),
     role: { name: 'backup' },
     lastNormal: 0,
     nextViewVotes: new Set(),
-    timedOutViews: 0,
+    timedOutViewCount: 0,
     transfer: null,
     pausedTransfer: null,
     incarnations: voters.map(() => 0),
@@ -141,7 +141,7 @@ export function persistViews({ state, effects }: Vr, writes: readonly Write[] = 
 }
 
 /** Acknowledges its whole log: in status normal, that is a prefix of the primary's. */
-export function acknowledge(vr: Vr, primary: ReplicaId, round = 0): void {
+export function sendPrepareOk(vr: Vr, primary: ReplicaId, round = 0): void {
   const { log, currentTerm: view } = vr.state;
   send(vr, [primary], { type: 'PrepareOk', view, op: lastIndexOf(log), round });
 }
@@ -186,7 +186,7 @@ export function armViewTimeout(vr: Vr): void {
   armTimer(vr, timers.patience, ticksMin, ticksMax);
 }
 
-export function armResend(vr: Vr): void {
+export function armResendTimer(vr: Vr): void {
   armTimer(vr, timers.repeat, Math.ceil(vr.context.timing.electionTicksMin / 2));
 }
 
@@ -199,7 +199,7 @@ export function changeRole(vr: Vr, role: VrState['role']): void {
   state.transfer = null;
   state.pausedTransfer = null;
   state.nextViewVotes.clear();
-  if (isNormal) state.timedOutViews = 0;
+  if (isNormal) state.timedOutViewCount = 0;
   for (const timer of Object.values(timers)) effects.push({ type: 'cancelTimer', timer });
   switch (role.name) {
     case 'leader':
@@ -212,7 +212,7 @@ export function changeRole(vr: Vr, role: VrState['role']): void {
     case 'changing':
     case 'recovering':
       armViewTimeout(vr);
-      armResend(vr);
+      armResendTimer(vr);
       return;
     case 'stopped':
       return;
@@ -222,6 +222,6 @@ export function changeRole(vr: Vr, role: VrState['role']): void {
 /** On detecting a Byzantine peer or a corrupt disk, the replica stops taking part, reports it, and remembers it across restarts. */
 export function stopVoting(vr: Vr, reason: string): void {
   changeRole(vr, { name: 'stopped', reason });
-  vr.effects.push({ type: 'persist', writes: [stoppedWrite(reason)] });
+  vr.effects.push({ type: 'persist', writes: [stopReasonWrite(reason)] });
   note(vr, { note: 'assumptionBroken', text: reason });
 }

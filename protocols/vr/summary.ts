@@ -1,13 +1,13 @@
 /** A VR replica and its messages as a screen shows them, and how many messages VR sends. */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
-import type { Counts } from '#protocols/shared/contract/display/counts.ts';
+import type { MessageCountSpec } from '#protocols/shared/contract/display/counts.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import {
   entrySchema,
   type EntrySummary,
-  type Frozen,
+  type DeepReadonly,
   type MessageSummary,
   type ReplicaSummary,
 } from '#protocols/shared/contract/display/summary.ts';
@@ -22,7 +22,7 @@ import type { VrMessage } from './messages.ts';
 import type { LogOffer, VrState } from './state.ts';
 
 /** Operations of each log that the picture of a view change shows. */
-export const tailMax = 4;
+export const shownOpsMax = 4;
 
 export const detailSchema = v.strictObject({
   lastNormal: integerSchema,
@@ -36,13 +36,13 @@ export const detailSchema = v.strictObject({
         lastNormal: integerSchema,
         op: integerSchema,
         commit: integerSchema,
-        tail: v.pipe(v.array(entrySchema), v.maxLength(tailMax)),
+        tail: v.pipe(v.array(entrySchema), v.maxLength(shownOpsMax)),
       }),
     ),
     v.maxLength(limits.votersMax),
   ),
 });
-export type Detail = Frozen<v.InferOutput<typeof detailSchema>>;
+export type VrDetail = DeepReadonly<v.InferOutput<typeof detailSchema>>;
 
 export function summarize(state: Readonly<VrState>): ReplicaSummary {
   const { role, lastNormal } = state;
@@ -53,10 +53,10 @@ export function summarize(state: Readonly<VrState>): ReplicaSummary {
     role: roleOf(state),
     votedFor: null,
     votes: supportersOf(state),
-    match: matchOf(state),
+    match: ackedOpsByBackup(state),
     assumptionBroken: role.name === 'stopped' ? role.reason : null,
     ...(role.name === 'recovering' && { isRecovering: true }),
-    detail: { lastNormal, isChanging: role.name === 'changing', compared } satisfies Detail,
+    detail: { lastNormal, isChanging: role.name === 'changing', compared } satisfies VrDetail,
   };
 }
 
@@ -73,7 +73,7 @@ function supportersOf({ role, self, nextViewVotes }: Readonly<VrState>): Replica
 }
 
 /** At a primary: the last operation that each backup has acknowledged. */
-function matchOf({ role, self, voters }: Readonly<VrState>): Record<string, number> {
+function ackedOpsByBackup({ role, self, voters }: Readonly<VrState>): Record<string, number> {
   const match: Record<string, number> = {};
   if (role.name !== 'leader') return match;
   for (const [index, id] of voters.entries()) {
@@ -83,10 +83,10 @@ function matchOf({ role, self, voters }: Readonly<VrState>): Record<string, numb
 }
 
 /** Summarizes an offered log. The offer omits committed operations, so those come from the primary's own log. */
-function summarizeOffer(offer: LogOffer, log: Log): Detail['compared'][number] {
+function summarizeOffer(offer: LogOffer, log: Log): VrDetail['compared'][number] {
   const { after, entries, last: op, commit } = offer.log;
   const tail: EntrySummary[] = [];
-  for (let index = op - tailMax + 1; index <= op; index++) {
+  for (let index = op - shownOpsMax + 1; index <= op; index++) {
     const entry = index > after ? entries[index - after - 1] : entryAt(log, index);
     if (entry) tail.push(summarizeEntry(entry, index));
   }
@@ -103,7 +103,7 @@ export function summarizeMessage(message: VrMessage): MessageSummary {
 }
 
 /** Classifies `message` for the message counts. `cause` is the type of the message that triggered it. */
-function kindOf(message: VrMessage, cause: VrMessage['type'] | undefined): string {
+function messageKindOf(message: VrMessage, cause: VrMessage['type'] | undefined): string {
   if (message.type === 'Prepare') return 'prepare';
   if (message.type === 'Commit') return message.round === 0 ? 'news' : 'heartbeat';
   if (message.type === 'PrepareOk' && cause === 'Prepare') return 'answer';
@@ -112,9 +112,9 @@ function kindOf(message: VrMessage, cause: VrMessage['type'] | undefined): strin
   return 'view' in message || 'nonce' in message ? 'transfer' : 'client';
 }
 
-const pipelinedCounts = (n: number) => ({ prepare: n - 1, answer: n - 1 });
+const pipelinedMessageCounts = (n: number) => ({ prepare: n - 1, answer: n - 1 });
 
-export const counts: Counts<VrMessage> = {
+export const counts: MessageCountSpec<VrMessage> = {
   kinds: [
     { id: 'prepare', title: 'Prepare' },
     { id: 'answer', title: 'PrepareOk' },
@@ -130,9 +130,9 @@ export const counts: Counts<VrMessage> = {
     {
       title: 'by itself',
       text: '3(n − 1)',
-      perDecision: (n) => ({ ...pipelinedCounts(n), news: n - 1 }),
+      perDecision: (n) => ({ ...pipelinedMessageCounts(n), news: n - 1 }),
     },
-    { title: 'in a stream', text: '2(n − 1)', perDecision: pipelinedCounts },
+    { title: 'in a stream', text: '2(n − 1)', perDecision: pipelinedMessageCounts },
   ],
   decided: ({ commitIndex }) => commitIndex,
   sorter() {
@@ -141,7 +141,7 @@ export const counts: Counts<VrMessage> = {
       begin(received) {
         cause = received?.message.type;
       },
-      sort: (_, message) => kindOf(message, cause),
+      sort: (_, message) => messageKindOf(message, cause),
     };
   },
 };

@@ -6,15 +6,15 @@ import type { ReasonOf } from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { isMajority } from '#protocols/shared/contract/quorum.ts';
-import { beginCopy, partAfter } from '#protocols/shared/log/catching-up.ts';
+import { beginCopy, logPartAfter } from '#protocols/shared/log/catching-up.ts';
 import type { VrNote } from './events.ts';
 import type { Message } from './messages.ts';
-import { addFirstPart, requestNextPart } from './state-transfer.ts';
+import { addFirstLogPart, sendGetState } from './state-transfer.ts';
 import {
   armViewTimeout,
-  armResend,
+  armResendTimer,
   changeRole,
-  type ViewChanging,
+  type ViewChangeRole,
   note,
   type LogOffer,
   persistViews,
@@ -80,7 +80,7 @@ export function enterView(vr: Vr, view: number): void {
   const { state, rules } = vr;
   const primary = rules.primaryOf(view, state.voters);
   const hasPrimaryAsked = view === state.currentTerm + 1 && state.nextViewVotes.has(primary);
-  if (state.role.name === 'changing' && state.role.isPrimaryHeard) state.timedOutViews++;
+  if (state.role.name === 'changing' && state.role.isPrimaryHeard) state.timedOutViewCount++;
   state.currentTerm = view;
   changeRole(vr, {
     name: 'changing',
@@ -120,7 +120,7 @@ function sendDoViewChange(vr: Vr): void {
     type: 'DoViewChange',
     view,
     lastNormal: rules.lastNormalOf(state),
-    log: partAfter(state, state.commitIndex),
+    log: logPartAfter(state, state.commitIndex),
     lives: state.incarnations,
   };
   const primary = rules.primaryOf(view, state.voters);
@@ -144,26 +144,26 @@ export function onDoViewChange(vr: Vr, from: ReplicaId, message: Message<'DoView
 }
 
 /** Once a majority has offered its logs, the new primary begins to fetch the best (VR9). */
-function chooseLog(vr: Vr, role: ViewChanging): void {
+function chooseLog(vr: Vr, role: ViewChangeRole): void {
   const { state, rules } = vr;
   const bestFirst = (a: LogOffer, b: LogOffer): number => {
     if (rules.isMoreRecent(a, b)) return -1;
     return rules.isMoreRecent(b, a) ? 1 : 0;
   };
   role.rankedOffers = rules.logsToCompare(role, state.voters).sort(bestFirst);
-  const [best] = role.rankedOffers;
-  if (!best) return;
-  state.transfer = beginCopy(best.from, rules.commonPrefixEnd(best.lastNormal, state));
-  addFirstPart(vr, state.transfer, best.log);
+  const [bestOffer] = role.rankedOffers;
+  if (!bestOffer) return;
+  state.transfer = beginCopy(bestOffer.from, rules.commonPrefixEnd(bestOffer.lastNormal, state));
+  addFirstLogPart(vr, state.transfer, bestOffer.log);
 }
 
 /**
  * Chooses a log again without the unresponsive replica `silent`, since any majority of offers suffices (VR9).
  * Returns `false` if the remaining offers are not a majority.
  */
-function chooseLogWithout(vr: Vr, role: ViewChanging, silent: ReplicaId): boolean {
-  const rest = new Set([...role.offers.keys()].filter((id) => id !== silent));
-  if (!isMajority(rest, vr.state.voters)) return false;
+function chooseLogWithout(vr: Vr, role: ViewChangeRole, silent: ReplicaId): boolean {
+  const otherSenders = new Set([...role.offers.keys()].filter((id) => id !== silent));
+  if (!isMajority(otherSenders, vr.state.voters)) return false;
   role.offers.delete(silent);
   role.unreachable.add(silent);
   chooseLog(vr, role);
@@ -171,14 +171,14 @@ function chooseLogWithout(vr: Vr, role: ViewChanging, silent: ReplicaId): boolea
 }
 
 /** The view has not started yet, so the replica sends again what may have been lost (VR8). */
-export function resendViewChange(vr: Vr, role: ViewChanging): void {
+export function resendViewChange(vr: Vr, role: ViewChangeRole): void {
   const { transfer, currentTerm: view } = vr.state;
   if (transfer) {
     const hasChosenAgain = chooseLogWithout(vr, role, transfer.from);
-    if (!hasChosenAgain) requestNextPart(vr, transfer);
+    if (!hasChosenAgain) sendGetState(vr, transfer);
     return;
   }
-  armResend(vr);
+  armResendTimer(vr);
   send(vr, vr.others, { type: 'StartViewChange', view, entered: true });
   sendDoViewChange(vr);
 }

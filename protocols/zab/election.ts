@@ -15,10 +15,10 @@ import {
   armTimer,
   changeRole,
   historyOf,
-  initialLooking,
+  initialLookingRole,
   note,
   send,
-  type Looking,
+  type LookingRole,
   type Vote,
   type Zab,
   type ZabState,
@@ -27,7 +27,7 @@ import {
 /** Starts a new election round, in which the replica first votes for itself (ZB8). */
 export function startElection(zab: Zab, reason: ReasonOf<ZabNote, 'looking'>): void {
   const { state } = zab;
-  const looking = initialLooking();
+  const looking = initialLookingRole();
   // If the last election established no leader, this replica now votes for others only by invitation (ZB10).
   looking.needsInvitation = state.phase !== 'broadcast' && reason !== 'started';
   const { role } = state;
@@ -45,12 +45,12 @@ function voteForItself(state: ZabState, round: number): Vote {
 
 /** Positive if the candidate of `a` is better: by its history, and then by its seat. */
 function compareVotes({ rules, context }: Zab, a: Vote, b: Vote): number {
-  const bySeat = context.voters.indexOf(a.candidate) - context.voters.indexOf(b.candidate);
-  return rules.compareHistories(a.history, b.history) || bySeat;
+  const byVoterIndex = context.voters.indexOf(a.candidate) - context.voters.indexOf(b.candidate);
+  return rules.compareHistories(a.history, b.history) || byVoterIndex;
 }
 
 /** Changes this replica's vote, and broadcasts it. */
-function castVote(zab: Zab, looking: Looking, { round, candidate, history }: Vote): void {
+function castVote(zab: Zab, looking: LookingRole, { round, candidate, history }: Vote): void {
   const { state } = zab;
   state.vote = { round, candidate, history };
   looking.votes.set(state.self, candidate);
@@ -90,7 +90,12 @@ function answerVote(zab: Zab, to: ReplicaId, peerVote: Message<'Vote'>): void {
 }
 
 /** Counts a peer's vote. The replica joins the newest round, and adopts the best vote received in it (ZB0). */
-function countVote(zab: Zab, looking: Looking, from: ReplicaId, peerVote: Message<'Vote'>): void {
+function countVote(
+  zab: Zab,
+  looking: LookingRole,
+  from: ReplicaId,
+  peerVote: Message<'Vote'>,
+): void {
   const { state } = zab;
   const { round, candidate } = peerVote;
   const isNewRound = round > state.vote.round;
@@ -148,18 +153,18 @@ export function onInvitation(zab: Zab, from: ReplicaId, message: Message<'Invita
 }
 
 /** Takes a candidate's invitation as proof of its majority, since its followers may not reach each other. */
-function confirmMajority(zab: Zab, looking: Looking): void {
+function confirmMajority(zab: Zab, looking: LookingRole): void {
   if (!hasMajority(zab, looking)) armTimer(zab, 'quiet');
   looking.isMajorityConfirmed = true;
 }
 
 /** The replicas that vote as this one does. */
-export function supportersOf({ vote }: ZabState, { votes }: Looking): ReplicaId[] {
+export function supportersOf({ vote }: ZabState, { votes }: LookingRole): ReplicaId[] {
   return [...votes.keys()].filter((id) => votes.get(id) === vote.candidate);
 }
 
 /** Whether this replica's candidate has a majority, as shown by votes or by an invitation. */
-export function hasMajority({ state, context }: Zab, looking: Looking): boolean {
+export function hasMajority({ state, context }: Zab, looking: LookingRole): boolean {
   if (looking.isMajorityConfirmed) return true;
   return supportersOf(state, looking).length >= majority(context.voters.length);
 }

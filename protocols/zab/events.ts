@@ -13,9 +13,9 @@ import { reasons } from './reasons.ts';
 
 const epoch = number;
 const last = countField('1 transaction', '# transactions', 'no transactions');
-const step = { stepOf: 'epoch {epoch}' };
+const epochGrouping = { stepOf: 'epoch {epoch}' };
 
-const events = {
+const eventSpecs = {
   looking: event(
     'election',
     {
@@ -49,32 +49,32 @@ const events = {
   following: event('plain', { leader: replica }, '{who} asks to follow {leader}'),
   epochProposed: event('election', { epoch }, '{who} proposes epoch {epoch}', {
     rule: 'ZB1',
-    ...step,
+    ...epochGrouping,
   }),
   promised: event('plain', { epoch, leader: replica }, '{who} promises epoch {epoch} to {leader}', {
     rule: 'ZB2',
-    ...step,
+    ...epochGrouping,
   }),
   discovered: event(
     'plain',
     { epoch },
     '{who} has a majority of promises for epoch {epoch}, and sends its history',
-    { rule: 'ZB3', ...step },
+    { rule: 'ZB3', ...epochGrouping },
   ),
   synchronised: event(
     'plain',
     { epoch, last },
     '{who} writes the leader’s history of {last}, and labels it {epoch}',
-    { rule: 'ZB4', ...step },
+    { rule: 'ZB4', ...epochGrouping },
   ),
   established: event(
     'election',
     { epoch, last },
     '{who} leads epoch {epoch}: a majority holds its history of {last}',
-    { rule: 'ZB5', groupLabel: step.stepOf, leads: 'epoch' },
+    { rule: 'ZB5', groupLabel: epochGrouping.stepOf, leads: 'epoch' },
   ),
   ...logEvents('leader'),
 };
 
-export type ZabNote = NoteOf<typeof events>;
-export const zabEvents = eventTable(events, reasons);
+export type ZabNote = NoteOf<typeof eventSpecs>;
+export const zabEvents = eventTable(eventSpecs, reasons);

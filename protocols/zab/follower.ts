@@ -155,7 +155,7 @@ function onPropose(zab: Zab, follower: Follower, message: Message<'Propose'>): v
   const { log, currentTerm: epoch } = state;
   const last = lastIndexOf(log);
   if (message.after > last) {
-    fetchMissing(zab, follower);
+    fetchMissingEntries(zab, follower);
     return bufferProposal(follower, message);
   }
   const newEntries = message.entries.slice(last - message.after);
@@ -172,12 +172,12 @@ function onPropose(zab: Zab, follower: Follower, message: Message<'Propose'>): v
 function onPing(zab: Zab, follower: Follower, ping: Message<'Ping'>): void {
   commitUpTo(zab, ping.commit);
   const last = lastIndexOf(zab.state.log);
-  if (ping.last > last) fetchMissing(zab, follower);
+  if (ping.last > last) fetchMissingEntries(zab, follower);
   send(zab, [follower.leader], { type: 'Ack', epoch: ping.epoch, index: last, round: ping.round });
 }
 
 /** Starts a state transfer for everything after the end of its log, unless one is running. */
-function fetchMissing(zab: Zab, follower: Follower): void {
+function fetchMissingEntries(zab: Zab, follower: Follower): void {
   if (follower.transfer) return;
   follower.transfer = beginCopy(follower.leader, lastIndexOf(zab.state.log));
   requestFromLeader(zab, follower);

@@ -4,7 +4,7 @@
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { isMajority, majorityIndex } from '#protocols/shared/contract/quorum.ts';
-import { firstPartRequest, partFor } from '#protocols/shared/log/catching-up.ts';
+import { firstPartRequest, serveLogPart } from '#protocols/shared/log/catching-up.ts';
 import {
   entriesFrom,
   lastIndexOf,
@@ -99,7 +99,7 @@ export function onAckEpoch(
   const { epoch, history } = ack;
   if (epoch !== state.currentTerm || !hasChosenEpoch(zab, leader)) return;
   // After discovery, a late follower is just synchronised: any extra transactions of its own were never committed.
-  if (state.phase !== 'discovery') return synchronise(zab, from, history.lastZxid);
+  if (state.phase !== 'discovery') return syncFollower(zab, from, history.lastZxid);
   const comparison = rules.compareHistories(history, historyOf(state));
   if (rules.mustStepDown(comparison)) return startElection(zab, 'better-history');
 
@@ -110,13 +110,13 @@ export function onAckEpoch(
   armTimer(zab, 'quorum');
   note(zab, { note: 'discovered', epoch });
   adoptHistory(zab, state.self, []);
-  for (const [id, lastZxid] of leader.lastZxids) synchronise(zab, id, lastZxid);
+  for (const [id, lastZxid] of leader.lastZxids) syncFollower(zab, id, lastZxid);
 }
 
 // ── Phase 2: synchronisation ────────────────────────────────────────────────────────────────────────────────────────
 
 /** §IV, step ℓ.2.1: sends what follows the last zxid that both histories may share. The follower checks that they do. */
-function synchronise(zab: Zab, to: ReplicaId, lastZxid: LogPosition): void {
+function syncFollower(zab: Zab, to: ReplicaId, lastZxid: LogPosition): void {
   const { state } = zab;
   if (to === state.self) return;
   const after = lastPositionWithin(state.log, lastZxid.index, lastZxid.term).index;
@@ -126,7 +126,7 @@ function synchronise(zab: Zab, to: ReplicaId, lastZxid: LogPosition): void {
 /** Sends one part of its history, unless the follower has used up its rate limit. */
 function sendHistory(zab: Zab, to: ReplicaId, request: PartRequest): void {
   const { currentTerm: epoch, log } = zab.state;
-  const part = partFor(zab, to, request);
+  const part = serveLogPart(zab, to, request);
   if (!part) return;
   send(zab, [to], { type: 'NewLeader', epoch, afterEpoch: termAt(log, part.after) ?? 0, part });
 }

@@ -9,14 +9,14 @@ import type { Protocol } from '#protocols/shared/contract/protocol.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import { crashTerms, type Terms } from '#protocols/shared/contract/display/terms.ts';
 import { seconds } from '#protocols/shared/contract/display/words.ts';
-import { transfersTimer } from '#protocols/shared/log/transfers.ts';
+import { quotaPeriodTimer } from '#protocols/shared/log/transfers.ts';
 import { zabEvents, type ZabNote } from './events.ts';
 import { codec, messageSchema, type ZabMessage } from './messages.ts';
 import { createReplica } from './replica.ts';
 import type { ZabState } from './state.ts';
 import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
 
-const reads = ['index', 'local'] as const;
+const readModes = ['index', 'local'] as const;
 
 const terms: Terms = {
   ...crashTerms,
@@ -40,7 +40,7 @@ const terms: Terms = {
     retry: { actionText: 'Ask again' },
     heartbeat: { actionText: 'Send a ping' },
     quorum: { actionText: 'Check the majority' },
-    [transfersTimer]: { actionText: 'Check the transfers of state' },
+    [quotaPeriodTimer]: { actionText: 'Check the transfers of state' },
   },
 };
 
@@ -55,7 +55,7 @@ export const zab: Protocol<ZabMessage, ZabState, ZabNote> = {
   message: messageSchema,
   codec,
   counts,
-  clientMessage: v.union([clientRequestSchema, clientQuerySchema(reads)]),
+  clientMessage: v.union([clientRequestSchema, clientQuerySchema(readModes)]),
   events: zabEvents,
   signed: false,
   accountability: null,
@@ -64,7 +64,7 @@ export const zab: Protocol<ZabMessage, ZabState, ZabNote> = {
   quorum: majority,
   switches: [],
   repliesNeeded: () => 1,
-  reads: () => reads,
+  reads: () => readModes,
   operations: [],
   create: (context) => createReplica(context),
   guide: async () => (await import('./guide.ts')).zabGuide,

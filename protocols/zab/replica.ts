@@ -8,7 +8,7 @@ import { corruptionError } from '#protocols/shared/kit/corruption.ts';
 import { compactIfDue } from '#protocols/shared/log/catching-up.ts';
 import { onProxyMessage, onRequest, updateClients } from '#protocols/shared/log/clients.ts';
 import { loadLog } from '#protocols/shared/log/durable.ts';
-import { endQuotaPeriod, transfersTimer } from '#protocols/shared/log/transfers.ts';
+import { endQuotaPeriod, quotaPeriodTimer } from '#protocols/shared/log/transfers.ts';
 import {
   hasMajority,
   onInvitation,
@@ -38,7 +38,14 @@ import {
 } from './leader.ts';
 import type { Message, ZabMessage } from './messages.ts';
 import * as honestRules from './rules.ts';
-import { changeRole, initialState, note, type Looking, type Zab, type ZabState } from './state.ts';
+import {
+  changeRole,
+  initialState,
+  note,
+  type LookingRole,
+  type Zab,
+  type ZabState,
+} from './state.ts';
 
 /** Creates a replica. Tests and planted bugs pass other `rules`, to show what breaks without one. */
 export function createReplica(
@@ -54,7 +61,7 @@ export function createReplica(
     step(event) {
       zab.effects = [];
       // A stopped replica only refuses clients.
-      if (state.role.name !== 'stopped' || event.type === 'request') handle(zab, event);
+      if (state.role.name !== 'stopped' || event.type === 'request') handleEvent(zab, event);
       updateClients(zab);
       compactIfDue(zab);
       return zab.effects;
@@ -62,7 +69,7 @@ export function createReplica(
   };
 }
 
-function handle(zab: Zab, event: Event<ZabMessage>): void {
+function handleEvent(zab: Zab, event: Event<ZabMessage>): void {
   switch (event.type) {
     case 'start':
       zab.state.incarnation = event.incarnation;
@@ -81,14 +88,14 @@ function handle(zab: Zab, event: Event<ZabMessage>): void {
 
 /** §IV: the persistent variables come back from the disk, and the replica looks for a leader (ZB8). */
 function onStart(zab: Zab, durable: DurableState): void {
-  const reason = recover(zab, durable);
+  const reason = recoverFromDisk(zab, durable);
   if (reason === null) return startElection(zab, 'started');
   changeRole(zab, { name: 'stopped', reason });
   note(zab, { note: 'assumptionBroken', text: reason });
 }
 
 /** Reads back both epochs, the promise and the history. Returns a description of any corruption, or `null`. */
-function recover(zab: Zab, durable: DurableState): string | null {
+function recoverFromDisk(zab: Zab, durable: DurableState): string | null {
   const { state } = zab;
   const acceptedEpoch = durable.get('acceptedEpoch') ?? 0;
   const currentEpoch = durable.get('currentEpoch') ?? 0;
@@ -105,7 +112,7 @@ function recover(zab: Zab, durable: DurableState): string | null {
 /** Passes an expired timer to the handler of the current role. Timeouts detect failures, as in §V (ZB8, ZB10). */
 function onTimeout(zab: Zab, timer: string): void {
   const { role, vote, self } = zab.state;
-  if (timer === transfersTimer) return endQuotaPeriod(zab);
+  if (timer === quotaPeriodTimer) return endQuotaPeriod(zab);
   switch (role.name) {
     case 'looking':
       if (timer === 'retry') sendVote(zab);
@@ -129,7 +136,7 @@ function onTimeout(zab: Zab, timer: string): void {
  * No better vote has come for a moment, so the election ends if its candidate still has a majority (ZB0). This is
  * ZooKeeper's election, and not in the paper.
  */
-function onFinalizeTimeout(zab: Zab, looking: Looking): void {
+function onFinalizeTimeout(zab: Zab, looking: LookingRole): void {
   const { vote, self } = zab.state;
   if (!hasMajority(zab, looking)) return;
   if (vote.candidate === self) beginDiscovery(zab);
@@ -164,11 +171,11 @@ function onReceive(zab: Zab, from: ReplicaId, message: ZabMessage): void {
   }
 }
 
-type ToLeader = Message<'FollowerInfo' | 'AckEpoch' | 'GetHistory' | 'AckNewLeader' | 'Ack'>;
+type MessageToLeader = Message<'FollowerInfo' | 'AckEpoch' | 'GetHistory' | 'AckNewLeader' | 'Ack'>;
 
-function receiveAsLeader(zab: Zab, from: ReplicaId, message: ToLeader): void {
+function receiveAsLeader(zab: Zab, from: ReplicaId, message: MessageToLeader): void {
   // The sender voted for this replica, and may have finalized the election first.
-  if (message.type === 'FollowerInfo' && isWinning(zab)) beginDiscovery(zab);
+  if (message.type === 'FollowerInfo' && isWinningElection(zab)) beginDiscovery(zab);
   const { role } = zab.state;
   if (role.name !== 'prospect' && role.name !== 'leader') return;
   switch (message.type) {
@@ -184,14 +191,16 @@ function receiveAsLeader(zab: Zab, from: ReplicaId, message: ToLeader): void {
   }
 }
 
-function isWinning(zab: Zab): boolean {
+function isWinningElection(zab: Zab): boolean {
   const { role, vote, self } = zab.state;
   return role.name === 'looking' && vote.candidate === self && hasMajority(zab, role);
 }
 
-type ToFollower = Message<'NewEpoch' | 'NewLeader' | 'UpToDate' | 'Propose' | 'Commit' | 'Ping'>;
+type MessageToFollower = Message<
+  'NewEpoch' | 'NewLeader' | 'UpToDate' | 'Propose' | 'Commit' | 'Ping'
+>;
 
-function receiveAsFollower(zab: Zab, from: ReplicaId, message: ToFollower): void {
+function receiveAsFollower(zab: Zab, from: ReplicaId, message: MessageToFollower): void {
   const { role } = zab.state;
   // A replica that is looking for a leader discovers an established one through its pings.
   if (role.name === 'looking' && message.type === 'Ping') return becomeFollower(zab, from);

@@ -3,7 +3,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { majority, majorityIndex } from '#protocols/shared/contract/quorum.ts';
 import type { Write } from '#protocols/shared/contract/replica.ts';
-import type { History } from './messages.ts';
+import type { HistorySummary } from './messages.ts';
 import type { ZabEffect, ZabState } from './state.ts';
 export * from '#protocols/shared/log/rules.ts';
 /** A proposal gets the next zxid: the epoch of its leader, and the next index (ZB7). */
@@ -12,7 +12,7 @@ export { appendTo as propose } from '#protocols/shared/log/log.ts';
 export type Rules = typeof import('./rules.ts');
 
 /** Compares by `currentEpoch`, and on a tie by last zxid (ZB3). Positive if `a` is better. */
-export function compareHistories(a: History, b: History): number {
+export function compareHistories(a: HistorySummary, b: HistorySummary): number {
   if (a.currentEpoch !== b.currentEpoch) return a.currentEpoch - b.currentEpoch;
   if (a.lastZxid.term !== b.lastZxid.term) return a.lastZxid.term - b.lastZxid.term;
   return a.lastZxid.index - b.lastZxid.index;

@@ -14,7 +14,7 @@ import {
   type LogState,
 } from '#protocols/shared/log/state.ts';
 import type { ZabNote } from './events.ts';
-import type { History, Message, ZabMessage } from './messages.ts';
+import type { HistorySummary, Message, ZabMessage } from './messages.ts';
 import type { Rules } from './rules.ts';
 
 export const phases = ['election', 'discovery', 'synchronisation', 'broadcast'] as const;
@@ -23,7 +23,7 @@ export const phases = ['election', 'discovery', 'synchronisation', 'broadcast'] 
 export type Vote = Omit<Message<'Vote'>, 'type' | 'isAnswer'>;
 
 /** Phase 0; ZooKeeper calls this state LOOKING. */
-export interface Looking {
+export interface LookingRole {
   readonly name: 'looking';
   /** The candidate that each replica votes for in this round, including this replica. */
   readonly votes: Map<ReplicaId, ReplicaId>;
@@ -64,7 +64,7 @@ export type Leader = FollowerProgress & LeaderRole;
 
 export interface ZabState extends LogState {
   role:
-    | Looking
+    | LookingRole
     | Follower
     | ProspectiveLeader
     | Leader
@@ -90,7 +90,7 @@ export interface Zab extends LogCore {
   effects: ZabEffect[];
 }
 
-export function initialLooking(): Looking {
+export function initialLookingRole(): LookingRole {
   return {
     name: 'looking',
     votes: new Map(),
@@ -104,7 +104,7 @@ export function initialLooking(): Looking {
 export function initialState(context: ReplicaContext): ZabState {
   const history = { currentEpoch: 0, lastZxid: { index: 0, term: 0 } };
   return {
-    role: initialLooking(),
+    role: initialLookingRole(),
     phase: 'election',
     promisedTo: null,
     currentEpoch: 0,
@@ -114,7 +114,7 @@ export function initialState(context: ReplicaContext): ZabState {
   };
 }
 
-const timers = [
+const timerNames = [
   // Expires when the leader is silent, or the replica's candidate does not win.
   'election',
   // Finalizes the election: the candidate has a majority, and no better vote has come.
@@ -125,9 +125,9 @@ const timers = [
   // A leader checks whether a majority follows it.
   'quorum',
 ] as const;
-type Timer = (typeof timers)[number];
+type TimerName = (typeof timerNames)[number];
 
-function ticksOf(timer: Timer, timing: Timing): Ticks {
+function timerTicks(timer: TimerName, timing: Timing): Ticks {
   switch (timer) {
     case 'election':
       return timing.electionTicksMin;
@@ -142,14 +142,14 @@ function ticksOf(timer: Timer, timing: Timing): Ticks {
 }
 
 /** No timeout is random: the election picks the best history, however many replicas begin it at once. */
-export function armTimer({ context, effects }: Zab, timer: Timer): void {
-  const ticks = ticksOf(timer, context.timing);
+export function armTimer({ context, effects }: Zab, timer: TimerName): void {
+  const ticks = timerTicks(timer, context.timing);
   effects.push({ type: 'setTimer', timer, ticksMin: ticks, ticksMax: ticks });
 }
 
 /** Switches to `role`. It cancels all timers, and clears the leader that clients are directed to. */
 export function changeRole({ state, effects }: Zab, role: ZabState['role']): void {
-  for (const timer of timers) effects.push({ type: 'cancelTimer', timer });
+  for (const timer of timerNames) effects.push({ type: 'cancelTimer', timer });
   state.role = role;
   state.phase = role.name === 'looking' || role.name === 'stopped' ? 'election' : 'discovery';
   state.leaderId = null;
@@ -164,7 +164,7 @@ export function note({ effects }: Zab, event: ZabNote): void {
 }
 
 /** The summary of a log by which the election and discovery compare histories. */
-export function historyOf({ currentEpoch, log }: ZabState): History {
+export function historyOf({ currentEpoch, log }: ZabState): HistorySummary {
   return { currentEpoch, lastZxid: lastPositionOf(log) };
 }
 

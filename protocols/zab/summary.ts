@@ -1,7 +1,7 @@
 /** A Zab replica and its messages as a screen shows them, and how its messages are counted. */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
-import type { Counts } from '#protocols/shared/contract/display/counts.ts';
+import type { MessageCountSpec } from '#protocols/shared/contract/display/counts.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { MessageSummary, ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { ProxyMessage } from '#protocols/shared/log/messages.ts';
@@ -21,7 +21,7 @@ export function summarize(state: Readonly<ZabState>): ReplicaSummary {
     ...summarizeLog(state),
     role: role.name === 'looking' || role.name === 'prospect' ? 'candidate' : role.name,
     votedFor: role.name === 'looking' ? vote.candidate : state.promisedTo,
-    votes: votesFor(state),
+    votes: ownSupporters(state),
     match: Object.fromEntries(acks.map(([id, { index }]) => [id, index])),
     assumptionBroken: role.name === 'stopped' ? role.reason : null,
     detail: { phase, label } satisfies ZabDetail,
@@ -29,17 +29,17 @@ export function summarize(state: Readonly<ZabState>): ReplicaSummary {
 }
 
 /** The replicas that vote for this replica, or have promised to follow it in its new epoch. */
-function votesFor(state: Readonly<ZabState>): ReplicaId[] {
+function ownSupporters(state: Readonly<ZabState>): ReplicaId[] {
   const { role, vote, self } = state;
   if (role.name === 'looking' && vote.candidate === self) return supportersOf(state, role);
   return role.name === 'prospect' ? [...role.promisers] : [];
 }
 
-const electionTypes: readonly ZabMessage['type'][] = ['Vote', 'WouldFollow', 'Invitation'];
+const electionMessageTypes: readonly ZabMessage['type'][] = ['Vote', 'WouldFollow', 'Invitation'];
 
 export function summarizeMessage(message: ZabMessage): MessageSummary {
   const { type: name } = message;
-  if (electionTypes.includes(name) || name === 'FollowerInfo') {
+  if (electionMessageTypes.includes(name) || name === 'FollowerInfo') {
     return { name, term: null, shape: 'request', heavy: true };
   }
   if (!('epoch' in message)) return summarizeProxyMessage(message as ProxyMessage);
@@ -48,15 +48,15 @@ export function summarizeMessage(message: ZabMessage): MessageSummary {
   return { name, term: message.epoch, shape, heavy };
 }
 
-function kindOf(message: ZabMessage): string {
+function classifyMessage(message: ZabMessage): string {
   const { type } = message;
   if (type === 'Ping' || (type === 'Ack' && message.round > 0)) return 'heartbeat';
   if (type === 'Propose' || type === 'Ack' || type === 'Commit') return type;
-  if (electionTypes.includes(type)) return 'election';
+  if (electionMessageTypes.includes(type)) return 'election';
   return 'epoch' in message || type === 'FollowerInfo' ? 'recovery' : 'client';
 }
 
-export const counts: Counts<ZabMessage> = {
+export const counts: MessageCountSpec<ZabMessage> = {
   kinds: [
     { id: 'Propose', title: 'proposals' },
     { id: 'Ack', title: 'acknowledgements' },
@@ -76,5 +76,5 @@ export const counts: Counts<ZabMessage> = {
     },
   ],
   decided: ({ commitIndex }) => commitIndex,
-  sorter: () => ({ begin: () => undefined, sort: (_, message) => kindOf(message) }),
+  sorter: () => ({ begin: () => undefined, sort: (_, message) => classifyMessage(message) }),
 };

@@ -8,10 +8,10 @@ import {
   type EventTable,
   number,
   oneOfField,
-  optional,
-  quoted,
+  optionalField,
+  quotedTextField,
   replica,
-  replicas,
+  replicasField,
 } from '#protocols/shared/contract/display/events.ts';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { summarizeBatch } from '#protocols/shared/contract/display/summary.ts';
@@ -31,9 +31,9 @@ describe('an event', () => {
   const moved = event(
     'plain',
     {
-      to: optional(replica),
-      without: replicas(''),
-      key: quoted,
+      to: optionalField(replica),
+      without: replicasField(''),
+      key: quotedTextField,
       reason: oneOfField({ late: '{key} was late[ by {waited}]', calm: null }),
     },
     '{who} moves[ to {to}][ without {without}]: {reason}',

@@ -1,7 +1,7 @@
 /** A client waits no longer than the protocol needs to replace its leader. */
 import { describe, expect, test } from 'vitest';
 import { type ScriptAction, quietWorld } from '#protocols/shared/checking/schedule.ts';
-import { timersPerRetry } from '#protocols/shared/client/core.ts';
+import { periodsPerRetry } from '#protocols/shared/client/core.ts';
 import { type ProfileName, profiles } from '#protocols/shared/contract/timing.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import type { ClientCall } from '#runtime/simulator/clients.ts';
@@ -130,6 +130,6 @@ test.each(logProtocols.filter((name) => protocolNamed(name).signed))(
       return room.now - crashedAt;
     });
     // Two periods of the client's timer, and one for the timeouts that replicas draw at random.
-    expect(usual - least).toBeLessThan((3 * profiles.wifi.clientRetryTicks) / timersPerRetry);
+    expect(usual - least).toBeLessThan((3 * profiles.wifi.clientRetryTicks) / periodsPerRetry);
   },
 );

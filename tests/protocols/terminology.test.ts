@@ -1,6 +1,6 @@
 /** The terms that screens take from a protocol. */
 import { describe, expect, test } from 'vitest';
-import { typesIn } from '#protocols/shared/checking/harness.ts';
+import { messageTypesIn } from '#protocols/shared/checking/harness.ts';
 import { pbft } from '#protocols/pbft/protocol.ts';
 import type { AppendEntries, RaftMessage, RequestVote } from '#protocols/raft/messages.ts';
 import { raft } from '#protocols/raft/protocol.ts';
@@ -47,7 +47,7 @@ test.each(protocolNames)('every letter of %s stands for one of its messages', (n
   const letters = terms.letters.map((meaning) => meaning.letters);
   expect(new Set(letters).size).toBe(letters.length);
   const types = terms.letters.map((meaning) => meaning.message);
-  expect(typesIn(message)).toEqual(expect.arrayContaining(types));
+  expect(messageTypesIn(message)).toEqual(expect.arrayContaining(types));
 });
 
 test('a message that belongs to no view has the colour of none', () => {

@@ -1,5 +1,5 @@
 /** Planted bugs. Each is the honest protocol with a rule replaced: the checkers must notice. */
-import type { Bug, Variant } from '#protocols/shared/checking/harness.ts';
+import type { Bug, RuleVariant } from '#protocols/shared/checking/harness.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import type { BenOrNote } from '../events.ts';
 import type { BenOrMessage } from '../messages.ts';
@@ -15,7 +15,7 @@ function withRules(overrides: Partial<Rules>): Pick<BenOrBug, 'create'> {
   return { create: (context) => createReplica(context, rules) };
 }
 
-const thresholds = (overrides: (n: number, f: number) => Partial<Thresholds>) =>
+const withThresholds = (overrides: (n: number, f: number) => Partial<Thresholds>) =>
   withRules({
     thresholdsOf: (n, f, model) => ({
       ...honestRules.thresholdsOf(n, f, model),
@@ -23,58 +23,58 @@ const thresholds = (overrides: (n: number, f: number) => Partial<Thresholds>) =>
     }),
   });
 
-const safety = { breaks: 'safety', scripts: [] } as const;
-const liveness = { breaks: 'liveness', scripts: [] } as const;
-const byzantineSafety = { ...safety, switches: [byzantineSwitch] };
+const safetyBug = { breaks: 'safety', scripts: [] } as const;
+const livenessBug = { breaks: 'liveness', scripts: [] } as const;
+const byzantineSafetyBug = { ...safetyBug, switches: [byzantineSwitch] };
 
 export const bugs: readonly BenOrBug[] = [
   {
     name: 'crash-thresholds-for-liars',
     title: 'The thresholds for crashes are used against liars',
     seenIn: 'BO2, BO3; the paper has two protocols, which are easily confused',
-    ...byzantineSafety,
-    ...thresholds((n, f) => ({ propose: majority(n), adopt: 1, decide: f + 1 })),
+    ...byzantineSafetyBug,
+    ...withThresholds((n, f) => ({ propose: majority(n), adopt: 1, decide: f + 1 })),
   },
   {
     name: 'decides-at-f-plus-one',
     title: 'Against liars, f + 1 proposals decide',
     seenIn: 'BO3',
-    ...byzantineSafety,
-    ...thresholds((_, f) => ({ decide: f + 1 })),
+    ...byzantineSafetyBug,
+    ...withThresholds((_, f) => ({ decide: f + 1 })),
   },
   {
     name: 'one-announcement-believed',
     title: 'Against liars, one DECIDED is believed',
     seenIn: 'BO6',
-    ...byzantineSafety,
-    ...thresholds(() => ({ acceptDecision: 1 })),
+    ...byzantineSafetyBug,
+    ...withThresholds(() => ({ acceptDecision: 1 })),
   },
   {
     name: 'waits-for-all',
     title: 'A replica waits for n votes instead of n − f',
     seenIn: 'BO1',
-    ...liveness,
-    ...thresholds((n) => ({ wait: n })),
+    ...livenessBug,
+    ...withThresholds((n) => ({ wait: n })),
   },
   {
     name: 'majority-of-those-heard',
     title: 'A majority of the n − f reports makes a proposal',
     seenIn: 'BO2',
-    ...safety,
-    ...thresholds((n, f) => ({ propose: majority(n - f) })),
+    ...safetyBug,
+    ...withThresholds((n, f) => ({ propose: majority(n - f) })),
   },
   {
     name: 'flips-despite-proposal',
     title: 'A replica flips although it heard a proposal',
     seenIn: 'BO3',
-    ...safety,
-    ...thresholds((_, f) => ({ adopt: f + 1 })),
+    ...safetyBug,
+    ...withThresholds((_, f) => ({ adopt: f + 1 })),
   },
   {
     name: 'phase-not-compared',
     title: 'Votes of earlier phases count for the present one',
     seenIn: 'BO5',
-    ...safety,
+    ...safetyBug,
     ...withRules({
       phaseToCount: (phase, own) => honestRules.phaseToCount(Math.max(phase, own), own),
     }),
@@ -83,19 +83,19 @@ export const bugs: readonly BenOrBug[] = [
     name: 'proposal-not-persisted',
     title: 'A proposal is not written to the disk',
     seenIn: 'BO7',
-    ...safety,
+    ...safetyBug,
     ...withRules({ isDurable: (kind) => kind === 'REPORT' }),
   },
   {
     name: 'coin-is-own-value',
     title: 'Instead of a flip, a replica keeps its value',
     seenIn: 'BO4; Fischer, Lynch and Paterson',
-    ...liveness,
+    ...livenessBug,
     ...withRules({ nextValue: ([own]) => own ?? 0 }),
   },
 ];
 
-export const variants: readonly Variant<BenOrMessage, BenOrState, BenOrNote>[] = [
+export const variants: readonly RuleVariant<BenOrMessage, BenOrState, BenOrNote>[] = [
   {
     name: 'coin-off',
     title: 'Instead of a flip, a replica takes the last report that it counted',

@@ -1,11 +1,17 @@
 /** Byzantine behaviours (lies) for Ben-Or, and the generic ones that make sense without a leader and without clients. */
-import { editSends, halfOf, send, split, victimsOf } from '#protocols/shared/byzantine/edits.ts';
+import {
+  editSends,
+  secondHalfOf,
+  send,
+  splitReceivers,
+  victimsOf,
+} from '#protocols/shared/byzantine/edits.ts';
 import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import { forge, type Mutator } from '#protocols/shared/byzantine/mutator.ts';
-import { tampering } from '#protocols/shared/byzantine/tampering.ts';
+import { tamperingLies } from '#protocols/shared/byzantine/tampering.ts';
 import type { BehaviourKind, ClusterCounts } from '#protocols/shared/checking/behaviour.ts';
-import { otherThan, type Bit } from '#protocols/shared/contract/instances.ts';
+import { oppositeBit, type Bit } from '#protocols/shared/contract/instances.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { notYetSigned, toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import type { BenOrNote } from '../events.ts';
@@ -26,7 +32,7 @@ function withFields(
   return { ...message, statement: toBeSigned(signer, { ...body, ...fields } as BenOrStatement) };
 }
 
-const forecast = (ifTolerated: string, ifTooMany: string) => (room: ClusterCounts) =>
+const forecastOf = (ifTolerated: string, ifTooMany: string) => (room: ClusterCounts) =>
   room.liars <= room.f
     ? ifTolerated
     : `${ifTooMany} These thresholds tolerate ${['no liar', 'one liar', 'two liars'][room.f]}.`;
@@ -35,11 +41,11 @@ const forecast = (ifTolerated: string, ifTooMany: string) => (room: ClusterCount
 const equivocate =
   (type: SignedMessage['type']): LieKind['begin'] =>
   (behaviour, liar) => {
-    const half = halfOf(behaviour, liar);
+    const half = secondHalfOf(behaviour, liar);
     const others = victimsOf({ ...behaviour, to: null }, liar);
     return editSends<BenOrMessage, BenOrNote>(others, (message, to) => {
       if (message.type !== type) return send(to, message);
-      const [targeted, rest] = split(to, half);
+      const [targeted, rest] = splitReceivers(to, half);
       return [
         ...send<BenOrMessage, BenOrNote>(targeted, withFields(message, { value: 1 })),
         ...send<BenOrMessage, BenOrNote>(rest, withFields(message, { value: 0 })),
@@ -47,12 +53,12 @@ const equivocate =
     });
   };
 
-const lies: readonly LieKind[] = [
+const benOrLies: readonly LieKind[] = [
   {
     id: benOrLie.equivocateReport,
     title: 'Report tea to some, and soup to the others',
     waitsFor: 'command',
-    forecast: forecast(
+    forecast: forecastOf(
       'Still only one value can be proposed. The others show each other your two reports.',
       'Both values can be proposed in one phase, and then both can be decided.',
     ),
@@ -63,7 +69,7 @@ const lies: readonly LieKind[] = [
     id: benOrLie.equivocateProposal,
     title: 'Propose tea to some, and soup to the others',
     waitsFor: 'command',
-    forecast: forecast(
+    forecast: forecastOf(
       'Nobody adopts a value for liars alone. The others show each other your two proposals.',
       'Each half can adopt what you tell it, even after a decision.',
     ),
@@ -74,7 +80,7 @@ const lies: readonly LieKind[] = [
     id: benOrLie.proposeWithoutQuorum,
     title: 'Propose your own input without a majority',
     waitsFor: 'command',
-    forecast: forecast(
+    forecast: forecastOf(
       'Nobody adopts a value for liars alone. Nobody can prove what you heard.',
       'The others can adopt your value, even after a decision for the other one.',
     ),
@@ -102,7 +108,7 @@ const lies: readonly LieKind[] = [
     id: benOrLie.forgeDecision,
     title: 'Announce your own input as the decision',
     waitsFor: 'command',
-    forecast: forecast(
+    forecast: forecastOf(
       'Nobody believes it: that takes f + 1 announcements.',
       'The others can believe it, even if another value is decided.',
     ),
@@ -127,7 +133,7 @@ const mutator: Mutator<BenOrMessage> = {
         { ...message, phase: 1 },
       ];
     const { body } = message.statement;
-    const others = [{ value: otherThan(body.value ?? 0) }, { instance: body.instance + 1 }];
+    const others = [{ value: oppositeBit(body.value ?? 0) }, { instance: body.instance + 1 }];
     const phases = 'phase' in body ? [body.phase + 1, Math.max(0, body.phase - 1)] : [];
     const all = [...others, ...phases.map((phase) => ({ phase }))];
     return all.map((fields) => withFields(message, fields));
@@ -155,16 +161,16 @@ const genericForecasts: Readonly<Record<string, LieKind['forecast'] | null>> = {
   [genericLie.replay]: null,
   [genericLie.impersonate]: null,
   [genericLie.malformed]: null,
-  [genericLie.twin]: forecast(
+  [genericLie.twin]: forecastOf(
     'Each half hears other votes, which is safe.',
     'Two halves can decide differently.',
   ),
-  [genericLie.amnesia]: forecast(
+  [genericLie.amnesia]: forecastOf(
     'It may vote twice, which is safe.',
     'It may vote twice, and undo a decision.',
   ),
   [genericLie.flood]: null,
-  [genericLie.hugeNumber]: forecast(
+  [genericLie.hugeNumber]: forecastOf(
     'Nobody moves for one replica.',
     'The others can skip to its instance.',
   ),
@@ -173,9 +179,9 @@ const genericForecasts: Readonly<Record<string, LieKind['forecast'] | null>> = {
 };
 
 export const behaviours: readonly LieKind[] = [
-  ...lies,
+  ...benOrLies,
   ...genericBehaviours<BenOrMessage, BenOrState, BenOrNote>(mutator)
     .filter(({ id }) => id in genericForecasts)
     .map((kind) => ({ ...kind, forecast: genericForecasts[kind.id] ?? kind.forecast })),
-  ...tampering<BenOrMessage, BenOrState, BenOrNote>(),
+  ...tamperingLies<BenOrMessage, BenOrState, BenOrNote>(),
 ];

@@ -1,17 +1,17 @@
 /** The invariants of Ben-Or, checked from outside after every step of every honest replica. */
-import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
+import type { Checker, DiskLookup, Violation } from '#protocols/shared/checking/checker.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
 import { InstanceInvariants } from '#protocols/shared/instances/faults.ts';
 import type { BenOrNote } from '../events.ts';
 import type { BenOrMessage, Vote } from '../messages.ts';
-import { phasesAhead } from '../rules.ts';
+import { phasesAheadMax } from '../rules.ts';
 import type { BenOrState } from '../state.ts';
 
 type BenOrEffect = Effect<BenOrMessage, BenOrNote>;
 
-interface Instance {
+interface InstanceRecord {
   /** By phase: the values that honest replicas have reported and proposed. */
   readonly REPORT: Map<number, Set<Bit | null>>;
   readonly PROPOSAL: Map<number, Set<Bit | null>>;
@@ -20,15 +20,15 @@ interface Instance {
 }
 
 export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrNote> {
-  readonly #shared = new InstanceInvariants({ agreement: 'BOI1', validity: 'BOI2' });
-  readonly #diskOf: DiskOf;
-  readonly #instances = new Map<number, Instance>();
+  readonly #instanceChecker = new InstanceInvariants({ agreement: 'BOI1', validity: 'BOI2' });
+  readonly #diskOf: DiskLookup;
+  readonly #instances = new Map<number, InstanceRecord>();
   /** The value of every message sent, by sender, instance, phase and kind. */
-  readonly #sent = new Map<string, Bit | null>();
+  readonly #sentValues = new Map<string, Bit | null>();
   /** The instance and phase of each replica's last coin flip, to detect a second one. A crash deletes the entry. */
-  readonly #flipped = new Map<ReplicaId, string>();
+  readonly #lastFlipPhase = new Map<ReplicaId, string>();
 
-  constructor(diskOf: DiskOf) {
+  constructor(diskOf: DiskLookup) {
     this.#diskOf = diskOf;
   }
 
@@ -39,18 +39,18 @@ export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrN
   ): Violation[] {
     const violations: Violation[] = [];
     const { self } = state.series;
-    this.#shared.check(self, effects, violations);
+    this.#instanceChecker.check(self, effects, violations);
     const isByProposals = event.type === 'receive' && event.message.type === 'PROPOSAL';
     for (const effect of effects) {
       if (effect.type === 'ask') this.#checkFlip(state, violations);
       if (effect.type !== 'note' || effect.note.note !== 'instanceDecided') continue;
       if (!isByProposals) continue;
-      const instance = this.#instance(effect.note.instance);
+      const instance = this.#recordOf(effect.note.instance);
       if (effect.note.phase < (instance.decided?.phase ?? Infinity)) instance.decided = effect.note;
       checkAfterDecision(instance, effect.note.instance, violations);
     }
     const buffered = [...state.tallies.values()];
-    if (buffered.length > 2 || buffered.some(({ size }) => size > phasesAhead + 1)) {
+    if (buffered.length > 2 || buffered.some(({ size }) => size > phasesAheadMax + 1)) {
       violations.push({ id: 'K11', text: `${self} keeps votes of too many phases` });
     }
     return violations;
@@ -61,11 +61,11 @@ export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrN
     const { body } = effect.message.statement;
     const phase = body.kind === 'DECIDED' ? 0 : body.phase;
     const key = `${self} sent ${body.kind} in phase ${phase} of instance ${body.instance}`;
-    const sentValue = this.#sent.get(key);
+    const sentValue = this.#sentValues.get(key);
     if (sentValue !== undefined) {
       return sentValue === body.value ? [] : [{ id: 'BOI5', text: `${key} with two values` }];
     }
-    this.#sent.set(key, body.value);
+    this.#sentValues.set(key, body.value);
     if (body.kind === 'DECIDED') return [];
     return this.#isDurable(self, body)
       ? this.#checkVote(body)
@@ -73,14 +73,14 @@ export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrN
   }
 
   markCrashed(self: ReplicaId): void {
-    this.#flipped.delete(self);
+    this.#lastFlipPhase.delete(self);
   }
 
   markByzantine(): void {
     // Messages that the replica sent before it turned Byzantine remain valid.
   }
 
-  #instance(number: number): Instance {
+  #recordOf(number: number): InstanceRecord {
     const existing = this.#instances.get(number);
     const instance = existing ?? { REPORT: new Map(), PROPOSAL: new Map(), decided: null };
     this.#instances.set(number, instance);
@@ -98,7 +98,7 @@ export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrN
 
   #checkVote({ kind, instance: number, phase, value }: Vote): Violation[] {
     const violations: Violation[] = [];
-    const instance = this.#instance(number);
+    const instance = this.#recordOf(number);
     const values = instance[kind].get(phase) ?? new Set();
     instance[kind].set(phase, values.add(value));
     const position = `in phase ${phase} of instance ${number}`;
@@ -131,15 +131,19 @@ export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrN
       const text = `${self} flips after ${values.length} proposals, ${topCount} for a value, ${position}`;
       violations.push({ id: 'BOI6', text });
     }
-    if (this.#flipped.get(self) === position) {
+    if (this.#lastFlipPhase.get(self) === position) {
       violations.push({ id: 'BOI6', text: `${self} flips twice ${position}` });
     }
-    this.#flipped.set(self, position);
+    this.#lastFlipPhase.set(self, position);
   }
 }
 
 /** In the phase after a decision, everybody reports and proposes its value (BOI4). */
-function checkAfterDecision(instance: Instance, number: number, violations: Violation[]): void {
+function checkAfterDecision(
+  instance: InstanceRecord,
+  number: number,
+  violations: Violation[],
+): void {
   if (!instance.decided) return;
   const { phase, value } = instance.decided;
   for (const kind of ['REPORT', 'PROPOSAL'] as const) {

@@ -3,11 +3,11 @@ import type { Violation } from '#protocols/shared/checking/checker.ts';
 import { findLasso } from '#protocols/shared/checking/lasso.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { BenOrReplica } from '../replica.ts';
-import { Lockstep, splitVoteOrder } from './lockstep.ts';
+import { LockstepCluster, splitVoteOrder } from './lockstep.ts';
 
 /** Runs three replicas against the `splitter` scheduler. All coin flips agree, which is the best case for them. */
 export function findLivelock(create: (context: ReplicaContext) => BenOrReplica): Violation | null {
-  const run = new Lockstep(create, [0, 0, 1], () => 0);
+  const run = new LockstepCluster(create, [0, 0, 1], () => 0);
   const lasso = findLasso(() => {
     run.exchange(splitVoteOrder);
     run.exchange(splitVoteOrder);

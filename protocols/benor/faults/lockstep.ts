@@ -18,14 +18,14 @@ export const splitVoteOrder: DeliveryOrder = (index, votes) => {
   return differing === undefined ? others : [differing, ...others.filter((i) => i !== differing)];
 };
 
-export class Lockstep {
+export class LockstepCluster {
   /** By replica index: the decision of each replica that has made one. */
   readonly decisions = new Map<number, { readonly value: Bit; readonly phase: number }>();
   readonly #voters: readonly ReplicaId[];
   readonly #replicas: readonly BenOrReplica[];
-  readonly #flip: (index: number) => number;
+  readonly #flipCoin: (index: number) => number;
   /** By replica index: the messages of each replica, one for each step. */
-  readonly #sent: readonly SignedMessage[][];
+  readonly #sentMessages: readonly SignedMessage[][];
 
   constructor(
     create: (context: ReplicaContext) => BenOrReplica,
@@ -36,8 +36,8 @@ export class Lockstep {
     this.#voters = voters;
     const service = new Service();
     this.#replicas = voters.map((self) => create({ self, voters, timing: profiles.fast, service }));
-    this.#flip = flip;
-    this.#sent = voters.map(() => []);
+    this.#flipCoin = flip;
+    this.#sentMessages = voters.map(() => []);
     inputs.forEach((value, index) => {
       this.#step(index, { type: 'start', durable: new Map(), incarnation: 1 });
       this.#step(index, { type: 'operate', operation: { type: 'propose', instance: 1, value } });
@@ -46,7 +46,7 @@ export class Lockstep {
 
   /** The votes of the coming step, by replica index. */
   get votes(): (Bit | null)[] {
-    return this.#sent.map((sent) => (sent.at(-1) as SignedMessage).statement.body.value);
+    return this.#sentMessages.map((sent) => (sent.at(-1) as SignedMessage).statement.body.value);
   }
 
   get isOver(): boolean {
@@ -55,7 +55,7 @@ export class Lockstep {
 
   /** Delivers one step's votes to all replicas in the given order. A DECIDED arrives like a vote of the next step. */
   exchange(order: DeliveryOrder): void {
-    const steps = this.#sent.map(({ length }) => length - 1);
+    const steps = this.#sentMessages.map(({ length }) => length - 1);
     const { votes } = this;
     steps.forEach((_, index) => {
       for (const sender of [index, ...order(index, votes)]) {
@@ -74,7 +74,8 @@ export class Lockstep {
     const other = this.votes.findIndex((vote) => vote !== this.votes[0]);
     const pair = [0, other] as const;
     const third = 3 - other;
-    const stepOf = (index: number): number => (this.#sent[index] as SignedMessage[]).length - 1;
+    const stepOf = (index: number): number =>
+      (this.#sentMessages[index] as SignedMessage[]).length - 1;
     const deliverFrom = (index: number, from: number, step: number): void => {
       for (const sender of [index, from]) this.#deliver(index, sender, step);
     };
@@ -85,25 +86,25 @@ export class Lockstep {
     } while (stepOf(0) % 2 === 1 || this.votes[0] !== this.votes[other]);
     for (let step = stepOf(third); step < stepOf(0); step++) {
       const hasPairValue = (index: number) =>
-        this.#sent[index]?.[step]?.statement.body.value === this.votes[0];
+        this.#sentMessages[index]?.[step]?.statement.body.value === this.votes[0];
       deliverFrom(third, pair.find((index) => !hasPairValue(index)) ?? 0, step);
     }
   }
 
   #deliver(index: number, sender: number, step: number): void {
     const from = this.#voters[sender] as ReplicaId;
-    const message = this.#sent[sender]?.[step] as SignedMessage;
+    const message = this.#sentMessages[sender]?.[step] as SignedMessage;
     this.#step(index, { type: 'receive', from, message });
   }
 
   #step(index: number, event: Event<BenOrMessage>): void {
     for (const effect of this.#replicas[index]?.step(event) ?? []) {
       if (effect.type === 'send' && effect.message.type !== 'STATUS') {
-        this.#sent[index]?.push(effect.message);
+        this.#sentMessages[index]?.push(effect.message);
       } else if (effect.type === 'ask') {
         this.#step(index, {
           type: 'answer',
-          answer: { type: 'flipped', value: this.#flip(index) },
+          answer: { type: 'flipped', value: this.#flipCoin(index) },
         });
       } else if (effect.type === 'note' && effect.note.note === 'instanceDecided') {
         this.decisions.set(index, effect.note);

@@ -1,11 +1,17 @@
 /** Captioned scenarios of Ben-Or. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
 import type { Scenario } from '#protocols/shared/checking/scenario.ts';
-import { manualScript, flips, inputs, oneLiarOfSix, splitPhase } from './schedules.ts';
+import {
+  manualScript,
+  presetFlips,
+  presetInputs,
+  oneLiarOfSix,
+  splitVotePhase,
+} from './schedules.ts';
 
 const title = 'A network that never lets them decide';
-const afterPhase = (phase: number): number => 150 + 200 * phase;
+const tickAfterPhase = (phase: number): number => 150 + 200 * phase;
 
-const equivocationStop = {
+const equivocationCaption = {
   at: 150,
   title: 'Two faces',
   text: 'S6 lies: it tells S1 “tea”, and all others “soup”. The messages of S1 do not arrive.',
@@ -19,8 +25,8 @@ export const scenarios: readonly Scenario[] = [
       'Two replicas want tea, and one wants soup. The network lets each of them hear the other side first.',
     script: {
       ...manualScript(title, { nodes: 3 }, [
-        [...flips([1, 1], [1, 1], [0, 1]), ...inputs(0, 0, 1)],
-        ...[1, 2, 3].flatMap(splitPhase),
+        [...presetFlips([1, 1], [1, 1], [0, 1]), ...presetInputs(0, 0, 1)],
+        ...[1, 2, 3].flatMap(splitVotePhase),
       ]),
       bug: 'coin-off',
     },
@@ -31,12 +37,12 @@ export const scenarios: readonly Scenario[] = [
         bug: 'coin-off',
         stops: [
           {
-            at: afterPhase(1),
+            at: tickAfterPhase(1),
             title: 'No proposal',
             text: 'Nobody has seen a majority, so nobody proposes. By a fixed rule, each takes the value that it heard.',
           },
           {
-            at: afterPhase(2),
+            at: tickAfterPhase(2),
             title: 'As at first',
             text: 'The values are tea, tea and soup again. The network can repeat these two phases for ever.',
           },
@@ -47,17 +53,17 @@ export const scenarios: readonly Scenario[] = [
         bug: null,
         stops: [
           {
-            at: afterPhase(1),
+            at: tickAfterPhase(1),
             title: 'First flips',
             text: 'Nobody has seen a majority, so each flips its own coin. The coins differ, and the network repeats its trick.',
           },
           {
-            at: afterPhase(2),
+            at: tickAfterPhase(2),
             title: 'Equal flips',
             text: 'All three coins show soup. This script fixes the flips; by chance, equal flips come in one phase of four.',
           },
           {
-            at: afterPhase(3),
+            at: tickAfterPhase(3),
             title: 'Decided',
             text: 'There is no other side to hear any more. All three decide soup.',
           },
@@ -77,7 +83,7 @@ export const scenarios: readonly Scenario[] = [
         title: 'Thresholds for crashes',
         bug: 'crash-thresholds-for-liars',
         stops: [
-          equivocationStop,
+          equivocationCaption,
           {
             at: 290,
             title: 'Two decisions',
@@ -89,7 +95,7 @@ export const scenarios: readonly Scenario[] = [
         title: 'Thresholds for liars',
         bug: null,
         stops: [
-          equivocationStop,
+          equivocationCaption,
           {
             at: 290,
             title: 'One decision',

@@ -11,13 +11,13 @@ import { byzantineSwitch } from '../setting.ts';
 import { benOrLie } from './lie-ids.ts';
 
 /** The script actions of one tick. */
-export type Move = ScriptAction | readonly ScriptAction[];
+export type TickActions = ScriptAction | readonly ScriptAction[];
 
 /** Builds a script that freezes the clocks, and then makes one move every 100 ticks, from tick 100 on. */
 export function manualScript(
   title: string,
   { nodes, switches = [] }: { readonly nodes: number; readonly switches?: string[] },
-  moves: readonly Move[],
+  moves: readonly TickActions[],
 ): Script {
   const all = [{ type: 'freeze' } as const, ...moves];
   const steps = all.flatMap((move, i) => stepsAt(100 * i, ...[move].flat()));
@@ -28,11 +28,11 @@ export function manualScript(
 export const deliverAll: ScriptAction = { type: 'deliverAll' };
 
 /** Gives machine i the input `values[i]`, or no input if that is `null`. */
-export const inputs = (...values: readonly (Bit | null)[]): ScriptAction[] =>
+export const presetInputs = (...values: readonly (Bit | null)[]): ScriptAction[] =>
   values.flatMap((value, machine) => (value === null ? [] : { type: 'propose', machine, value }));
 
 /** Fixes the next coin flips of machine i to `all[i]`. */
-export const flips = (...all: readonly Bit[][]): ScriptAction[] =>
+export const presetFlips = (...all: readonly Bit[][]): ScriptAction[] =>
   all.map((values, machine) => ({ type: 'flips', machine, values }));
 
 /** Delivers to machine i the vote of `senders[i]`, or nothing if that is `null`. */
@@ -46,12 +46,12 @@ export const deliverVotes = (
   );
 
 /** One phase among three replicas: the first two get the third's votes, and the third gets the first's. */
-export const splitPhase = (phase: number): Move[] => [
+export const splitVotePhase = (phase: number): TickActions[] => [
   deliverVotes('REPORT', phase, [2, 2, 0]),
   deliverVotes('PROPOSAL', phase, [2, 2, 0]),
 ];
 
-const lie = (id: string): ScriptAction => ({
+const startLie = (id: string): ScriptAction => ({
   type: 'turn',
   machine: 5,
   behaviour: { what: id, to: [1, 2, 3, 4], with: [], when: null },
@@ -63,12 +63,12 @@ export const oneLiarOfSix = manualScript(
   { nodes: 6, switches: [byzantineSwitch] },
   [
     [
-      lie(benOrLie.equivocateReport),
-      lie(benOrLie.equivocateProposal),
-      ...flips([1], [1], [1], [1], [1], [1]),
+      startLie(benOrLie.equivocateReport),
+      startLie(benOrLie.equivocateProposal),
+      ...presetFlips([1], [1], [1], [1], [1], [1]),
       { type: 'cut', from: [0], to: [1, 2, 3, 4, 5], bothWays: false },
       { type: 'cut', from: [4], to: [0], bothWays: false },
-      ...inputs(0, 0, 0, 1, 1, 1),
+      ...presetInputs(0, 0, 0, 1, 1, 1),
     ],
     deliverAll,
   ],

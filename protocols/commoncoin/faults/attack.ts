@@ -6,31 +6,31 @@
  */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import { findLasso, type Lasso } from '#protocols/shared/checking/lasso.ts';
-import { otherThan, type Bit } from '#protocols/shared/contract/instances.ts';
-import { Cluster, type ReplicaFactory, type Move } from './cluster.ts';
+import { oppositeBit, type Bit } from '#protocols/shared/contract/instances.ts';
+import { Cluster, type ReplicaFactory, type PacketPick } from './cluster.ts';
 import { coinLie } from './lie-ids.ts';
 
 const a = 0;
 const b = 1;
 const c = 2;
 const liar = 3;
-const honest = [a, b, c];
+const honestSeats = [a, b, c];
 /** The inputs of A, B, C and the Byzantine replica. */
-export const inputs: readonly Bit[] = [0, 0, 1, 0];
+export const attackInputs: readonly Bit[] = [0, 0, 1, 0];
 export const attackBehaviour = { what: coinLie.peekAtCoin, to: [c], with: [], when: null };
 
-export const movesIn =
+export const moveBuilderFor =
   (round: number) =>
-  (from: number, to: number, kind: string, value?: Bit): Move => ({
+  (from: number, to: number, kind: string, value?: Bit): PacketPick => ({
     from,
     to,
     where: value === undefined ? { kind, round } : { kind, round, value },
   });
 
 /** The deliveries until the adversary has f + 1 coin shares. A and B have the estimate `v`. */
-export function movesBeforeCoin(round: number, v: Bit): Move[] {
-  const move = movesIn(round);
-  const w = otherThan(v);
+export function movesBeforeCoin(round: number, v: Bit): PacketPick[] {
+  const move = moveBuilderFor(round);
+  const w = oppositeBit(v);
   const exchange = (kind: string) => [
     move(a, b, kind),
     move(b, a, kind),
@@ -56,26 +56,26 @@ export function movesBeforeCoin(round: number, v: Bit): Move[] {
 }
 
 /** The deliveries after the adversary knows the coin: C receives only votes for the opposite value. */
-export function movesAfterCoin(round: number, coin: Bit): Move[] {
-  const move = movesIn(round);
+export function movesAfterCoin(round: number, coin: Bit): PacketPick[] {
+  const move = moveBuilderFor(round);
   const from = (kind: string) =>
-    [a, b, liar].map((sender) => move(sender, c, kind, otherThan(coin)));
+    [a, b, liar].map((sender) => move(sender, c, kind, oppositeBit(coin)));
   return [...from('BVAL'), ...from('AUX'), move(liar, c, 'CONF'), move(a, c, 'COIN')];
 }
 
 /** The most messages that one replica sends another in a round. */
-const wavesMax = 7;
+const messagesPerLinkMax = 7;
 
 /** Delivers all other messages of the round. Each wave delivers one message on every link. */
-export function remainingMoves(round: number): Move[][] {
-  const all = [...honest, liar];
+export function remainingMoves(round: number): PacketPick[][] {
+  const all = [...honestSeats, liar];
   const wave = all.flatMap((from) =>
     all.flatMap((to) => (from === to ? [] : { from, to, where: { round } })),
   );
-  return Array.from({ length: wavesMax }, () => wave);
+  return Array.from({ length: messagesPerLinkMax }, () => wave);
 }
 
-export class Attack {
+export class CoinAttack {
   readonly cluster: Cluster;
   round = 0;
 
@@ -86,16 +86,16 @@ export class Attack {
   ) {
     this.cluster = new Cluster({ create, switches, coinOf: ({ round }) => coinOf(round) });
     this.cluster.makeByzantine(liar, attackBehaviour);
-    inputs.forEach((value, i) => this.cluster.propose(i, value));
+    attackInputs.forEach((value, i) => this.cluster.propose(i, value));
   }
 
   get isDecided(): boolean {
-    return honest.every((i) => this.cluster.summary(i).commitIndex > 0);
+    return honestSeats.every((i) => this.cluster.summary(i).commitIndex > 0);
   }
 
   /** The current estimates of the honest replicas. */
   get estimates(): (Bit | null)[] {
-    return honest.map((i) => this.cluster.summary(i).instances?.open.value ?? null);
+    return honestSeats.map((i) => this.cluster.summary(i).instances?.open.value ?? null);
   }
 
   /**
@@ -111,7 +111,7 @@ export class Attack {
     if (coin !== undefined) cluster.pick(movesAfterCoin(round, coin));
     cluster.pick(remainingMoves(round).flat());
     if (this.isDecided) return null;
-    const open = honest.map((i) => cluster.summary(i).instances?.open);
+    const open = honestSeats.map((i) => cluster.summary(i).instances?.open);
     const states = open.map((instance) => ({ ...instance, phase: (instance?.phase ?? 0) - round }));
     const inFlight = cluster.packets.map(({ from, to, message }) => {
       const body = 'statement' in message ? message.statement.body : { round };
@@ -122,14 +122,14 @@ export class Attack {
 }
 
 /** A round depends only on the previous coin and on its own. These three series contain all four pairs. */
-export const coinSeries: Readonly<Record<string, (round: number) => Bit>> = {
+export const coinSequences: Readonly<Record<string, (round: number) => Bit>> = {
   'always 0': () => 0,
   'always 1': () => 1,
   'in turn': (round) => (round % 2) as Bit,
 };
 
-export function lassoOf(...setting: ConstructorParameters<typeof Attack>): Lasso | null {
-  const attack = new Attack(...setting);
+export function findAttackLoop(...setting: ConstructorParameters<typeof CoinAttack>): Lasso | null {
+  const attack = new CoinAttack(...setting);
   return findLasso(() => attack.play(), 16);
 }
 
@@ -138,7 +138,7 @@ export function lassoOf(...setting: ConstructorParameters<typeof Attack>): Lasso
  * prevent every decision.
  */
 export function findLivelock(create: ReplicaFactory): Violation | null {
-  if (!Object.values(coinSeries).every((coinOf) => lassoOf(create, coinOf))) return null;
+  if (!Object.values(coinSequences).every((coinOf) => findAttackLoop(create, coinOf))) return null;
   const text =
     'the same rounds repeat for ever, whatever the coins show, although every honest message arrives';
   return { id: 'CCS1', text };

@@ -13,10 +13,10 @@ import type { CoinState } from '../state.ts';
 import { soleValueScript } from './schedules.ts';
 
 type CoinBug = Bug<CoinMessage, CoinState, CoinNote>;
-type BugDescription = Pick<CoinBug, 'name' | 'title' | 'seenIn'> & Partial<CoinBug>;
+type PartialBugSpec = Pick<CoinBug, 'name' | 'title' | 'seenIn'> & Partial<CoinBug>;
 type StepWrapper = (replica: CoinReplica) => CoinReplica['step'];
 
-function bug(description: BugDescription, change: Partial<Rules> | StepWrapper): CoinBug {
+function plantBug(description: PartialBugSpec, change: Partial<Rules> | StepWrapper): CoinBug {
   const create: CoinBug['create'] = (context) => {
     if (typeof change !== 'function') return createReplica(context, { ...honest, ...change });
     const replica = createReplica(context);
@@ -58,7 +58,7 @@ const reusesCoins: StepWrapper = (replica) => {
   return (event) => replica.step(mapEvent(event)).map(mapEffect);
 };
 
-const refusesRepeats: StepWrapper = (replica) => (event) => {
+const throwsOnRepeatedAux: StepWrapper = (replica) => (event) => {
   if (event.type === 'receive' && event.message.type === 'AUX') {
     const { signer, body } = event.message.statement;
     const round = replica.state.agreements.get(body.instance)?.rounds.get(body.round);
@@ -68,7 +68,7 @@ const refusesRepeats: StepWrapper = (replica) => (event) => {
 };
 
 export const bugs: readonly CoinBug[] = [
-  bug(
+  plantBug(
     {
       name: 'no-conf',
       title: 'A replica gives its share after the AUX messages, without CONF',
@@ -77,7 +77,7 @@ export const bugs: readonly CoinBug[] = [
     },
     { hasConfPhase: () => false },
   ),
-  bug(
+  plantBug(
     {
       name: 'coin-without-instance',
       title: 'The name of a coin lacks the instance, so yesterday’s coins predict today’s',
@@ -85,7 +85,7 @@ export const bugs: readonly CoinBug[] = [
     },
     reusesCoins,
   ),
-  bug(
+  plantBug(
     {
       name: 'aux-for-both',
       title: 'A replica sends an AUX for each value that it accepts',
@@ -93,7 +93,7 @@ export const bugs: readonly CoinBug[] = [
     },
     { sendsAux: () => true },
   ),
-  bug(
+  plantBug(
     {
       name: 'bval-not-passed-on',
       title: 'A replica sends only its own estimate',
@@ -101,7 +101,7 @@ export const bugs: readonly CoinBug[] = [
     },
     { relaysBval: () => false },
   ),
-  bug(
+  plantBug(
     {
       name: 'bval-of-liars-passed-on',
       title: 'A replica passes on a value that only f replicas have sent',
@@ -109,7 +109,7 @@ export const bugs: readonly CoinBug[] = [
     },
     { relaysBval: (bvals, n) => bvals >= faultsTolerated(n) },
   ),
-  bug(
+  plantBug(
     {
       name: 'decides-without-coin',
       title: 'A replica decides the only value that is left, whatever the coin shows',
@@ -118,7 +118,7 @@ export const bugs: readonly CoinBug[] = [
     },
     { decides: (union) => union.length === 1 },
   ),
-  bug(
+  plantBug(
     {
       name: 'believes-f',
       title: 'A replica believes a decision that only f replicas announce',
@@ -126,7 +126,7 @@ export const bugs: readonly CoinBug[] = [
     },
     { provesDecision: (decided, n) => decided >= faultsTolerated(n) },
   ),
-  bug(
+  plantBug(
     {
       name: 'decided-counts-for-nothing',
       title: 'The others wait for the votes of a replica that has decided and stopped',
@@ -135,15 +135,15 @@ export const bugs: readonly CoinBug[] = [
     },
     { countsInRound: () => false },
   ),
-  bug(
+  plantBug(
     {
       name: 'repeated-message-throws',
       title: 'A message that comes twice is an error',
       seenIn: 'HoneyBadgerBFT in Python',
     },
-    refusesRepeats,
+    throwsOnRepeatedAux,
   ),
-  bug(
+  plantBug(
     {
       name: 'votes-not-persisted',
       title: 'A replica forgets its votes in a crash',

@@ -1,7 +1,7 @@
 /** The lies (Byzantine behaviours) that a replica of the common-coin agreement can be given. */
 import {
   editSends,
-  halfOf,
+  secondHalfOf,
   send as sendAny,
   victimsOf,
 } from '#protocols/shared/byzantine/edits.ts';
@@ -11,10 +11,10 @@ import { timingLies } from '#protocols/shared/byzantine/timing.ts';
 import { omissionLies } from '#protocols/shared/byzantine/omission.ts';
 import { twinLies } from '#protocols/shared/byzantine/twin.ts';
 import { contentLies } from '#protocols/shared/byzantine/content.ts';
-import { tampering } from '#protocols/shared/byzantine/tampering.ts';
+import { tamperingLies } from '#protocols/shared/byzantine/tampering.ts';
 import type { BehaviourKind, ClusterCounts } from '#protocols/shared/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { otherThan, type Bit } from '#protocols/shared/contract/instances.ts';
+import { oppositeBit, type Bit } from '#protocols/shared/contract/instances.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { messageOf, type AgreementStatement } from '#protocols/shared/kit/agreement/messages.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
@@ -36,8 +36,8 @@ const invalidShare =
 
 /** A copy of the vote with the opposite value. A coin share is returned unchanged. */
 function oppositeVote(body: AgreementStatement): AgreementStatement {
-  if (body.kind === 'CONF') return { ...body, values: [otherThan(body.values[0] ?? 0)] };
-  return body.kind === 'COIN' ? body : { ...body, value: otherThan(body.value) };
+  if (body.kind === 'CONF') return { ...body, values: [oppositeBit(body.values[0] ?? 0)] };
+  return body.kind === 'COIN' ? body : { ...body, value: oppositeBit(body.value) };
 }
 
 const forecastOf = (ifTolerated: string, ifTooMany: string) => (room: ClusterCounts) =>
@@ -62,7 +62,7 @@ const voteBothValues: LieKind = {
     }),
 };
 
-const splitVotes: LieKind = {
+const equivocateVotes: LieKind = {
   id: coinLie.splitVotes,
   title: 'Vote tea for some, and soup for the others',
   waitsFor: 'command',
@@ -72,7 +72,7 @@ const splitVotes: LieKind = {
   ),
   convictedBy: ['E2'],
   begin: (behaviour, liar) =>
-    editSends(halfOf(behaviour, liar), (message, to) => {
+    editSends(secondHalfOf(behaviour, liar), (message, to) => {
       if (message.type === 'AGAIN' || message.type === 'BVAL') return send(to, message);
       const other = messageOf(liar.self, oppositeVote(message.statement.body));
       // Nobody relays votes, so one victim gets both. The true vote comes too late to count, but proves equivocation.
@@ -80,7 +80,7 @@ const splitVotes: LieKind = {
     }),
 };
 
-const falseShare: LieKind = {
+const sendFalseShare: LieKind = {
   id: coinLie.falseShare,
   title: 'Give a false share of the coin',
   waitsFor: 'command',
@@ -116,7 +116,7 @@ const peekAtCoin: LieKind = {
   convictedBy: ['E2'],
   begin(behaviour, liar) {
     const { self, voters } = liar;
-    const victims = halfOf(behaviour, liar);
+    const victims = secondHalfOf(behaviour, liar);
     const others = voters.filter((id) => id !== self && !victims.includes(id));
     /** The coin shares that the liar has received in the newest rounds. */
     const rounds = new BoundedMap<string, Map<ReplicaId, Signed<CoinName>>>(limits.roundsAheadMax);
@@ -155,7 +155,7 @@ const peekAtCoin: LieKind = {
     return (event, step) => {
       const effects = withholdVotes(event, step);
       if (event.type === 'answer' && event.answer.type === 'coin') {
-        const other = otherThan(event.answer.coin);
+        const other = oppositeBit(event.answer.coin);
         return [...effects, ...sendAll(victims, ...votes(event.answer.body, other, [other]))];
       }
       if (event.type !== 'receive' || event.message.type === 'AGAIN') return effects;
@@ -165,7 +165,7 @@ const peekAtCoin: LieKind = {
   },
 };
 
-const falseDecision: LieKind = {
+const claimFalseDecision: LieKind = {
   id: coinLie.falseDecision,
   title: 'Claim that the other value is decided',
   waitsFor: 'command',
@@ -213,12 +213,12 @@ const genericLies = [
 
 export const behaviours: readonly LieKind[] = [
   voteBothValues,
-  splitVotes,
-  falseShare,
+  equivocateVotes,
+  sendFalseShare,
   withholdShare,
   peekAtCoin,
-  falseDecision,
+  claimFalseDecision,
   // This protocol has no state transfer, so the lie that corrupts one is left out.
   ...(genericLies.filter(({ id }) => id !== genericLie.corruptState) as LieKind[]),
-  ...tampering<CoinMessage, CoinState, CoinNote>(),
+  ...tamperingLies<CoinMessage, CoinState, CoinNote>(),
 ];

@@ -1,5 +1,5 @@
 /** Real cores without a simulator: their caller decides which message arrives next, and what each coin shows. */
-import { byzantine } from '#protocols/shared/byzantine/liar.ts';
+import { withLie } from '#protocols/shared/byzantine/liar.ts';
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -25,18 +25,18 @@ export interface Packet {
 }
 
 /** Selects a message to deliver: the oldest from `from` to `to` whose statement has the fields in `where`. */
-export interface Move extends Pick<Packet, 'from' | 'to'> {
+export interface PacketPick extends Pick<Packet, 'from' | 'to'> {
   readonly where: Readonly<Record<string, unknown>>;
 }
 
-function isPickedBy(move: Move, packet: Packet): boolean {
+function isPickedBy(move: PacketPick, packet: Packet): boolean {
   if (packet.from !== move.from || packet.to !== move.to) return false;
   if (!('statement' in packet.message)) return false;
   const { body } = packet.message.statement;
   return Object.entries(move.where).every(([field, value]) => Reflect.get(body, field) === value);
 }
 
-export interface Options {
+export interface CoinClusterOptions {
   readonly create: ReplicaFactory;
   readonly coinOf: (name: CoinName) => Bit;
   readonly switches?: readonly string[];
@@ -50,12 +50,12 @@ export class Cluster {
   /** The packets in flight, oldest first. */
   packets: Packet[] = [];
   readonly violations: Violation[] = [];
-  readonly #options: Options;
+  readonly #options: CoinClusterOptions;
   readonly #checker = new CoinInvariants((id) => this.disks[this.voters.indexOf(id)] ?? new Map());
   readonly #liars = new Set<number>();
   readonly #knownCoins: Map<number, Bit>[];
 
-  constructor(options: Options) {
+  constructor(options: CoinClusterOptions) {
     this.#options = options;
     const length = options.n ?? 4;
     this.voters = Array.from({ length }, (_, i) => i.toString(16).padStart(32, '0') as ReplicaId);
@@ -80,7 +80,7 @@ export class Cluster {
       createTwin: () => this.#options.create(baseContext),
       durable: () => new Map(),
     };
-    this.replicas[i] = byzantine(this.#replicaAt(i), { kind, behaviour, context, viewOf: () => 0 });
+    this.replicas[i] = withLie(this.#replicaAt(i), { kind, behaviour, context, viewOf: () => 0 });
     this.#liars.add(i);
   }
 
@@ -99,7 +99,7 @@ export class Cluster {
   }
 
   /** Delivers the message that each move selects, in order. A move that matches no message is skipped. */
-  pick(moves: readonly Move[]): void {
+  pick(moves: readonly PacketPick[]): void {
     for (const move of moves) this.deliver((packet) => isPickedBy(move, packet));
   }
 
@@ -121,7 +121,7 @@ export class Cluster {
       const effects = replica.step(event);
       if (isHonest) this.violations.push(...this.#checker.check(replica.state, effects, event));
       for (const effect of effects) {
-        if (effect.type === 'persist') this.#write(i, effect.writes);
+        if (effect.type === 'persist') this.#writeToDisk(i, effect.writes);
         if (effect.type === 'send') events.push(...this.#send(i, effect));
         if (effect.type === 'ask' && effect.job.type === 'coin') {
           events.push(...this.#openCoin(i, effect.job.shares));
@@ -130,7 +130,7 @@ export class Cluster {
     }
   }
 
-  #write(i: number, writes: readonly Write[]): void {
+  #writeToDisk(i: number, writes: readonly Write[]): void {
     const disk = this.disks[i] ?? new Map<string, Json>();
     for (const write of writes) {
       if (write.type === 'put') {

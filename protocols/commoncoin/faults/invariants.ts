@@ -1,5 +1,5 @@
 /** The invariants of the agreement, checked after every step of every honest replica (CCI1 to CCI6). */
-import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
+import type { Checker, DiskLookup, Violation } from '#protocols/shared/checking/checker.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -13,7 +13,7 @@ import { isSameStatement } from '#protocols/shared/kit/signatures/signed.ts';
 import type { CoinNote } from '../events.ts';
 import type { CoinMessage } from '../messages.ts';
 import type { CoinEffect } from '../replica.ts';
-import { withoutConf } from '../setting.ts';
+import { noConfSwitch } from '../setting.ts';
 import type { CoinState } from '../state.ts';
 
 /** One round of one instance, as all honest replicas together know it. */
@@ -30,13 +30,13 @@ const roundLabel = ({ instance, round }: RoundId): string =>
   `round ${round} of instance ${instance}`;
 
 export class CoinInvariants implements Checker<CoinMessage, CoinState, CoinNote> {
-  readonly #instances = new InstanceInvariants({ agreement: 'CCI1', validity: 'CCI2' });
-  readonly #diskOf: DiskOf;
+  readonly #instanceChecker = new InstanceInvariants({ agreement: 'CCI1', validity: 'CCI2' });
+  readonly #diskOf: DiskLookup;
   readonly #rounds = new Map<string, RoundRecord>();
   /** The first statement that each signer has sent on each topic, to detect equivocation. */
-  readonly #sent = new Map<string, AgreementStatement>();
+  readonly #sentStatements = new Map<string, AgreementStatement>();
 
-  constructor(diskOf: DiskOf) {
+  constructor(diskOf: DiskLookup) {
     this.#diskOf = diskOf;
   }
 
@@ -44,7 +44,7 @@ export class CoinInvariants implements Checker<CoinMessage, CoinState, CoinNote>
     const violations: Violation[] = [];
     const fail = (id: string, text: string) =>
       violations.push({ id, text: `${state.self} ${text}` });
-    this.#instances.check(state.self, effects, violations);
+    this.#instanceChecker.check(state.self, effects, violations);
     for (const effect of effects) {
       if (effect.type === 'send' && effect.message.type === 'CONF') {
         const { body } = effect.message.statement;
@@ -56,7 +56,7 @@ export class CoinInvariants implements Checker<CoinMessage, CoinState, CoinNote>
         this.#checkSoleValue(note, note.values, fail);
         const { boundValue } = this.#recordOf(note);
         const isLate = note.values.length === 1 && boundValue === null;
-        if (isLate && !state.switches.includes(withoutConf.name)) {
+        if (isLate && !state.switches.includes(noConfSwitch.name)) {
           fail('CCI5', `was led to one value in ${roundLabel(note)} after its coin could be known`);
         }
       }
@@ -81,14 +81,14 @@ export class CoinInvariants implements Checker<CoinMessage, CoinState, CoinNote>
     if (effect.type !== 'send' || effect.message.type === 'AGAIN') return [];
     const { body } = effect.message.statement;
     const topic = `${self} ${topicOf(body)}`;
-    const previous = this.#sent.get(topic);
+    const previous = this.#sentStatements.get(topic);
     if (previous) {
       if (isSameStatement(previous, body)) return [];
       return [
         { id: 'CCI6', text: `${self} sends two different ${body.kind} in ${roundLabel(body)}` },
       ];
     }
-    this.#sent.set(topic, body);
+    this.#sentStatements.set(topic, body);
     if (body.kind === 'COIN') {
       const round = this.#recordOf(body);
       if (round.boundValue === undefined) round.boundValue = round.soleValue;
@@ -118,7 +118,7 @@ export class CoinInvariants implements Checker<CoinMessage, CoinState, CoinNote>
   }
 
   /** Checks that honest replicas that are left with a single value in a round all have the same one (CCI4). */
-  #checkSoleValue(id: RoundId, [value, other]: readonly Bit[], fail: Fail): void {
+  #checkSoleValue(id: RoundId, [value, other]: readonly Bit[], fail: ReportViolation): void {
     if (value === undefined || other !== undefined) return;
     const round = this.#recordOf(id);
     round.soleValue ??= value;
@@ -126,13 +126,13 @@ export class CoinInvariants implements Checker<CoinMessage, CoinState, CoinNote>
   }
 }
 
-type Fail = (id: string, text: string) => void;
+type ReportViolation = (id: string, text: string) => void;
 
 /**
  * Checks that a replica accepts a value only with 2f + 1 BVALs, and relays it at f + 1. So once all messages have
  * arrived, all honest replicas have accepted the same values (CCI3).
  */
-function checkBvals({ agreements, voters }: CoinState, id: RoundId, fail: Fail): void {
+function checkBvals({ agreements, voters }: CoinState, id: RoundId, fail: ReportViolation): void {
   const agreement = agreements.get(id.instance);
   const round = agreement?.rounds.get(id.round);
   if (!agreement || !round || agreement.isHalted) return;

@@ -1,14 +1,14 @@
 /** Captioned scenarios of the agreement. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
 import type { Scenario, CaptionedStop } from '#protocols/shared/checking/scenario.ts';
-import { soleValueScript, attack, falseShare, partTicks } from './schedules.ts';
+import { soleValueScript, coinAttackScript, falseShareScript, ticksPerPart } from './schedules.ts';
 
 const captionAfter = (parts: number, title: string, text: string): CaptionedStop => ({
-  at: parts * partTicks,
+  at: parts * ticksPerPart,
   title,
   text,
 });
 
-const soleValueStop = captionAfter(
+const soleValueCaption = captionAfter(
   1,
   'Only tea',
   'Ana, Ben and Eva have heard only of tea so far. Ana has three CONF messages for tea alone. Can she decide tea?',
@@ -17,10 +17,10 @@ const soleValueStop = captionAfter(
 export const scenarios: readonly Scenario[] = [
   {
     name: 'attack',
-    title: attack.title,
+    title: coinAttackScript.title,
     intro:
       'Ana and Ben want tea, and Eva wants soup. Ida lies, and she also chooses the order of all messages. Both versions get the same moves and the same coins.',
-    script: { ...attack, bug: 'no-conf' },
+    script: { ...coinAttackScript, bug: 'no-conf' },
     showsPicture: true,
     versions: [
       {
@@ -88,7 +88,7 @@ export const scenarios: readonly Scenario[] = [
         title: 'Decide at once',
         bug: 'decides-without-coin',
         stops: [
-          soleValueStop,
+          soleValueCaption,
           captionAfter(
             2,
             'The coin',
@@ -105,7 +105,7 @@ export const scenarios: readonly Scenario[] = [
         title: 'Only if the coin agrees',
         bug: null,
         stops: [
-          soleValueStop,
+          soleValueCaption,
           captionAfter(
             2,
             'The coin',
@@ -122,9 +122,9 @@ export const scenarios: readonly Scenario[] = [
   },
   {
     name: 'false-share',
-    title: falseShare.title,
+    title: falseShareScript.title,
     intro: 'All four want soup. Ida will give a false share of the coin.',
-    script: falseShare,
+    script: falseShareScript,
     showsPicture: true,
     versions: [
       {

@@ -1,16 +1,16 @@
 /** The lies of a general. A liar can sign anything in its own name, and nothing in another's. */
 import {
   accomplicesOf,
-  audiences,
+  splitAudience,
   editSends,
-  halfOf,
+  secondHalfOf,
   send,
   victimsOf,
 } from '#protocols/shared/byzantine/edits.ts';
 import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { timingLies } from '#protocols/shared/byzantine/timing.ts';
 import { omissionLies } from '#protocols/shared/byzantine/omission.ts';
-import { tampering } from '#protocols/shared/byzantine/tampering.ts';
+import { tamperingLies } from '#protocols/shared/byzantine/tampering.ts';
 import type {
   Behaviour,
   BehaviourKind,
@@ -18,7 +18,7 @@ import type {
   ClusterCounts,
 } from '#protocols/shared/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { otherThan } from '#protocols/shared/contract/instances.ts';
+import { oppositeBit } from '#protocols/shared/contract/instances.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
 import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import type { GeneralsNote } from '../events.ts';
@@ -45,19 +45,19 @@ function withFields(
 }
 
 const oppositeOrder = (message: OrderMessage, self: ReplicaId): OrderMessage =>
-  withFields(message, self, { order: otherThan(message.order) });
+  withFields(message, self, { order: oppositeBit(message.order) });
 
 const forecastOf = (ifTolerated: string) => (room: ClusterCounts) =>
   room.liars <= room.f
     ? ifTolerated
     : 'These generals are too few for so many liars: honest ones may act differently, disobey, or never decide.';
 
-const twoOrders: LieKind['begin'] = (behaviour, liar) => {
-  const victims = halfOf(behaviour, liar);
+const sendBothOrders: LieKind['begin'] = (behaviour, liar) => {
+  const victims = secondHalfOf(behaviour, liar);
   const accomplices = accomplicesOf(behaviour, liar);
   return editSends(liar.voters, (message, to) => {
     if (message.path.length > 1) return send(to, message);
-    const [first, second] = audiences(to, victims, accomplices);
+    const [first, second] = splitAudience(to, victims, accomplices);
     return [...send(first, message), ...send(second, oppositeOrder(message, liar.self))] as Effects;
   });
 };
@@ -65,7 +65,7 @@ const twoOrders: LieKind['begin'] = (behaviour, liar) => {
 /** Two traitors collude, so that only their victims get the opposite order (scenarios BGS5 and BGS8). */
 const collude: LieKind['begin'] = (behaviour, liar) => {
   const { self, voters, state } = liar;
-  const victims = halfOf(behaviour, liar);
+  const victims = secondHalfOf(behaviour, liar);
   const accomplices = accomplicesOf(behaviour, liar);
   if (state.general.self === commander) {
     return editSends(voters, (message, to) => {
@@ -75,7 +75,7 @@ const collude: LieKind['begin'] = (behaviour, liar) => {
     });
   }
   return editSends(voters, (message, to) => {
-    const [others, targets] = audiences(to, victims, []);
+    const [others, targets] = splitAudience(to, victims, []);
     if (!state.isSigned) {
       return [...send(others, message), ...send(targets, oppositeOrder(message, self))] as Effects;
     }
@@ -94,28 +94,31 @@ function omittedReceivers(
   return behaviour.to === null ? victims.slice(-Math.min(m, n - 2)) : victims;
 }
 
-const floodSize = 20;
+const floodOrderCount = 20;
 
-const lateTimer = 'byzantine late';
+const lateSendTimer = 'byzantine late';
 
 /** Delays each message to the victims by a random time, up to m + 2 rounds. */
 const sendLate: LieKind['begin'] = (behaviour, liar) => {
   const round = roundTicks(liar.state);
   const delayed = new Map<string, Effects>();
   let count = 0;
-  const edit = editSends<OrderMessage, GeneralsNote>(halfOf(behaviour, liar), (message, to) => {
-    const timer = `${lateTimer} ${count++ % 64}`;
-    delayed.set(timer, send(to, message));
-    const ticksMax = (liar.state.general.m + 2) * round;
-    return [{ type: 'setTimer', timer, ticksMin: 1, ticksMax }];
-  });
+  const edit = editSends<OrderMessage, GeneralsNote>(
+    secondHalfOf(behaviour, liar),
+    (message, to) => {
+      const timer = `${lateSendTimer} ${count++ % 64}`;
+      delayed.set(timer, send(to, message));
+      const ticksMax = (liar.state.general.m + 2) * round;
+      return [{ type: 'setTimer', timer, ticksMin: 1, ticksMax }];
+    },
+  );
   return (event, step) => {
     const due = event.type === 'timeout' ? delayed.get(event.timer) : undefined;
     return due ?? edit(event, step);
   };
 };
 
-const ownLies: readonly LieKind[] = [
+const generalsLies: readonly LieKind[] = [
   {
     id: generalsLie.equivocate,
     title: 'As the commander, order some to attack and others to retreat',
@@ -123,7 +126,7 @@ const ownLies: readonly LieKind[] = [
     targetsHalf: true,
     forecast: forecastOf('The lieutenants compare what they were told, and all do the same.'),
     convictedBy: ['E1'],
-    begin: twoOrders,
+    begin: sendBothOrders,
   },
   {
     id: generalsLie.relayOpposite,
@@ -176,7 +179,7 @@ const ownLies: readonly LieKind[] = [
     ),
     convictedBy: ['E1'],
     begin: (behaviour, liar) =>
-      editSends(halfOf(behaviour, liar), (message, to) => {
+      editSends(secondHalfOf(behaviour, liar), (message, to) => {
         const next = withFields(message, liar.self, { instance: message.instance + 1 });
         return [...send(to, message), ...send(to, next)] as Effects;
       }),
@@ -206,20 +209,23 @@ const ownLies: readonly LieKind[] = [
   },
   {
     id: generalsLie.floodOrders,
-    title: `As the commander, first give some the next ${floodSize} orders`,
+    title: `As the commander, first give some the next ${floodOrderCount} orders`,
     waitsFor: 'leading',
     forecast: forecastOf(
       'A lieutenant begins only a few orders on your word alone. Each order is carried out by all, or by none.',
     ),
     convictedBy: ['E1'],
     begin: (behaviour, liar) =>
-      editSends(halfOf(behaviour, liar).slice(0, behaviour.to?.length ?? 1), (message, to) => {
-        if (message.path.length > 1) return send(to, message);
-        const flood = Array.from({ length: floodSize }, (_, i) =>
-          withFields(message, liar.self, { instance: message.instance + 1 + i }),
-        );
-        return [...flood, message].flatMap((order): Effects => send(to, order));
-      }),
+      editSends(
+        secondHalfOf(behaviour, liar).slice(0, behaviour.to?.length ?? 1),
+        (message, to) => {
+          if (message.path.length > 1) return send(to, message);
+          const flood = Array.from({ length: floodOrderCount }, (_, i) =>
+            withFields(message, liar.self, { instance: message.instance + 1 + i }),
+          );
+          return [...flood, message].flatMap((order): Effects => send(to, order));
+        },
+      ),
   },
 ];
 
@@ -227,9 +233,9 @@ const genericLies = [...omissionLies, ...timingLies].filter(({ id }) =>
   [genericLie.replay, genericLie.flood, genericLie.crashMidMulticast].some((lie) => lie === id),
 );
 
-export const cards = ownLies.map(({ id }) => id);
+export const generalsLieCards = generalsLies.map(({ id }) => id);
 export const behaviours = [
-  ...ownLies,
+  ...generalsLies,
   ...(genericLies as readonly unknown[] as readonly LieKind[]),
-  ...tampering<OrderMessage, GeneralsState, GeneralsNote>(),
+  ...tamperingLies<OrderMessage, GeneralsState, GeneralsNote>(),
 ];

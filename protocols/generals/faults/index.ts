@@ -4,7 +4,7 @@ import { milestoneOf } from '#protocols/shared/instances/faults.ts';
 import { generals } from '../protocol.ts';
 import { traitorsTolerated } from '../setting.ts';
 import { bugs } from './bugs.ts';
-import { behaviours, cards } from './byzantine.ts';
+import { behaviours, generalsLieCards } from './byzantine.ts';
 import { deepStates } from './deep-states.ts';
 import { GeneralsInvariants } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
@@ -14,7 +14,7 @@ export const generalsHarness = harnessOf(generals, {
   bugs,
   scenarios,
   behaviours,
-  cards,
+  cards: generalsLieCards,
   firstLies: { leader: generalsLie.equivocate, other: generalsLie.relayOpposite },
   milestoneOf: (note) => milestoneOf(note),
   messageNames: ['ATTACK', 'RETREAT'],

@@ -1,11 +1,11 @@
 /** The generals' invariants, checked from outside. A general who has ever lied, crashed or slept is not loyal. */
-import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
+import type { Checker, DiskLookup, Violation } from '#protocols/shared/checking/checker.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
-import { keyOf } from '../durable.ts';
+import { instanceKeyOf } from '../durable.ts';
 import { orderName, type GeneralsNote } from '../events.ts';
 import type { OrderMessage } from '../messages.ts';
-import { commander, valueOf, type Order, type General } from '../rules.ts';
+import { commander, majorityValueOf, type Order, type General } from '../rules.ts';
 import type { GeneralsState, Instance } from '../state.ts';
 import { TerminationChecker } from './termination.ts';
 
@@ -17,33 +17,33 @@ interface DecisionRecord {
 }
 
 export class GeneralsInvariants implements Checker<OrderMessage, GeneralsState, GeneralsNote> {
-  readonly #diskOf: DiskOf;
-  readonly #faulty = new Set<ReplicaId>();
+  readonly #diskOf: DiskLookup;
+  readonly #faultyIds = new Set<ReplicaId>();
   /** By instance: the commander's order, and the decisions of lieutenants. */
-  readonly #orders = new Map<number, Order>();
-  readonly #decided = new Map<number, DecisionRecord[]>();
+  readonly #commanderOrders = new Map<number, Order>();
+  readonly #decisions = new Map<number, DecisionRecord[]>();
   /** One key for each sent order: its sender, its instance, and its path or value. */
-  readonly #sent = new Set<string>();
-  readonly #termination = new TerminationChecker(this.#faulty);
+  readonly #sentOrderKeys = new Set<string>();
+  readonly #terminationChecker = new TerminationChecker(this.#faultyIds);
 
-  constructor(diskOf: DiskOf) {
+  constructor(diskOf: DiskLookup) {
     this.#diskOf = diskOf;
   }
 
   *check(state: Readonly<GeneralsState>, effects: Effects, event: Event<OrderMessage>) {
     const { self, instances } = state;
-    if (event.type === 'wake') this.#faulty.add(self);
-    if (this.#faulty.has(self)) return;
+    if (event.type === 'wake') this.#faultyIds.add(self);
+    if (this.#faultyIds.has(self)) return;
     for (const effect of effects) {
       if (effect.type === 'send') yield* this.#checkRelayedOnce(state, effect.message);
       if (effect.type !== 'note') continue;
       const { note } = effect;
-      if (note.note === 'inputTaken') this.#orders.set(note.instance, note.value);
+      if (note.note === 'inputTaken') this.#commanderOrders.set(note.instance, note.value);
       if (note.note !== 'instanceDecided' || state.general.self === commander) continue;
       const instance = instances.find(({ number }) => number === note.instance) as Instance;
       yield* this.#checkDecision(state, instance);
     }
-    yield* this.#termination.check(state, effects, event);
+    yield* this.#terminationChecker.check(state, effects, event);
   }
 
   /** Checks that an order is on the disk before it is relayed (K2). */
@@ -53,24 +53,25 @@ export class GeneralsInvariants implements Checker<OrderMessage, GeneralsState, 
     const disk = this.#diskOf(self);
     // The write that stored this order may also have pruned its instance.
     if (instance <= ((disk.get('forgotten') as number | undefined) ?? 0)) return;
-    const stored = disk.get(keyOf(instance)) as Instance | undefined;
+    const stored = disk.get(instanceKeyOf(instance)) as Instance | undefined;
     if (stored?.heard.some((entry) => entry.path === path.slice(0, -1).join(''))) return;
     yield { id: 'K2', text: `${self} passes on an order that is not on its disk` };
   }
 
   markCrashed(self: ReplicaId): void {
-    this.#faulty.add(self);
+    this.#faultyIds.add(self);
   }
 
   markByzantine(self: ReplicaId): void {
-    this.#faulty.add(self);
+    this.#faultyIds.add(self);
   }
 
   /** Checks that a lieutenant relays at most once for each oral path, or for each signed order (BGI4). */
   *#checkRelayedOnce({ self, isSigned }: GeneralsState, { instance, path, order }: OrderMessage) {
     const key = `${self} ${instance} ${isSigned ? order : path.join('')}`;
-    if (this.#sent.has(key)) yield { id: 'BGI4', text: `${self} passes on an order twice` };
-    this.#sent.add(key);
+    if (this.#sentOrderKeys.has(key))
+      yield { id: 'BGI4', text: `${self} passes on an order twice` };
+    this.#sentOrderKeys.add(key);
   }
 
   *#checkDecision(state: GeneralsState, instance: Instance): Iterable<Violation> {
@@ -78,13 +79,13 @@ export class GeneralsInvariants implements Checker<OrderMessage, GeneralsState, 
     const { number } = instance;
     const describe = (general: ReplicaId, { decision }: Instance) =>
       `${general} decided ${orderName(decision as Order)}`;
-    const others = (this.#decided.get(number) ?? []).filter(
-      ({ decider }) => !this.#faulty.has(decider),
+    const others = (this.#decisions.get(number) ?? []).filter(
+      ({ decider }) => !this.#faultyIds.has(decider),
     );
-    this.#decided.set(number, [...others, { decider: self, instance }]);
+    this.#decisions.set(number, [...others, { decider: self, instance }]);
     const commanderId = voters[commander] as ReplicaId;
-    const ordered = this.#orders.get(number);
-    if (!this.#faulty.has(commanderId) && ordered !== instance.decision) {
+    const ordered = this.#commanderOrders.get(number);
+    if (!this.#faultyIds.has(commanderId) && ordered !== instance.decision) {
       const order = ordered === undefined ? 'nothing' : orderName(ordered);
       yield {
         id: 'BGI2',
@@ -99,21 +100,22 @@ export class GeneralsInvariants implements Checker<OrderMessage, GeneralsState, 
         };
       } else if (isSigned && ordersIn(other.instance) !== ordersIn(instance)) {
         yield { id: 'BGI5', text: `${self} and ${other.decider} know different signed orders` };
-      } else if (!isSigned) yield* this.#checkValues(state, instance, other);
+      } else if (!isSigned) yield* this.#checkInferredOrder(state, instance, other);
     }
   }
 
   /** The other lieutenants must infer correctly which order a loyal lieutenant got from the commander (BGI3). */
-  *#checkValues(
+  *#checkInferredOrder(
     { self, voters, general }: GeneralsState,
     instance: Instance,
     other: DecisionRecord,
   ) {
     const peer: General = { ...general, self: voters.indexOf(other.decider) };
     const ownOrder = instance.heard.find(({ path }) => path === `${commander}`)?.order ?? 0;
-    const isWithinBound = this.#faulty.size <= general.m && general.n > 3 * general.m;
+    const isWithinBound = this.#faultyIds.size <= general.m && general.n > 3 * general.m;
     if (!isWithinBound || general.m === 0) return;
-    if (valueOf(`${commander}${general.self}`, other.instance.heard, peer) === ownOrder) return;
+    if (majorityValueOf(`${commander}${general.self}`, other.instance.heard, peer) === ownOrder)
+      return;
     yield { id: 'BGI3', text: `${other.decider} is wrong about what ${self} heard` };
   }
 }

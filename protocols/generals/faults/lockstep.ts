@@ -2,7 +2,7 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Event } from '#protocols/shared/contract/replica.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
-import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
+import { canonicalJson } from '#protocols/shared/kit/encoding/canonical.ts';
 import type { OrderMessage } from '../messages.ts';
 import { createReplica, type GeneralsReplica } from '../replica.ts';
 import {
@@ -32,7 +32,7 @@ export interface LockstepSetup {
   readonly rules?: Partial<Rules>;
 }
 
-export interface Result {
+export interface LockstepResult {
   /** Each general's decision; `null` if it never began the instance. */
   readonly decisions: readonly (Order | null)[];
   readonly heard: readonly (readonly ReceivedOrder[])[];
@@ -43,7 +43,7 @@ export interface Result {
   readonly violated: 'IC1' | 'IC2' | null;
 }
 
-export function play(situation: LockstepSetup): Result {
+export function playLockstep(situation: LockstepSetup): LockstepResult {
   const { n, switches = [], order, liars, lie } = situation;
   const voters = Array.from({ length: n }, (_, i) => `${i}` as ReplicaId);
   const context = { voters, switches, timing: profiles.fast };
@@ -62,7 +62,7 @@ export function play(situation: LockstepSetup): Result {
     const sent = { path: honest.path.join(''), to, order: honest.order };
     for (const value of liars.includes(from) ? lie(sent) : [sent.order]) {
       const chain = honest.chain.map((item) => ({ ...item, body: { ...item.body, order: value } }));
-      const texts = chain.map(({ signer, body }) => signer + canonical(body));
+      const texts = chain.map(({ signer, body }) => signer + canonicalJson(body));
       if (!liars.includes(from)) signed.add(texts.at(-1) ?? '');
       messages.push({ ...sent, order: value });
       // Liars share their keys, so any liar's signature is valid. A loyal general must really have signed.
@@ -98,8 +98,8 @@ export function play(situation: LockstepSetup): Result {
 
 function violatedCondition(
   situation: LockstepSetup,
-  decisions: Result['decisions'],
-): Result['violated'] {
+  decisions: LockstepResult['decisions'],
+): LockstepResult['violated'] {
   const { liars, order } = situation;
   const honest = decisions.filter((_, i) => i !== commander && !liars.includes(i));
   if (!liars.includes(commander) && honest.some((item) => item !== order)) return 'IC2';
@@ -112,7 +112,7 @@ export function* lockstepSetups(
   options: readonly (readonly Order[])[],
 ): Generator<LockstepSetup> {
   const keyOf = ({ path, to }: SentOrder): string => `${path} ${to}`;
-  const all = play({ ...base, order: 0, lie: ({ order }) => [order] }).messages;
+  const all = playLockstep({ ...base, order: 0, lie: ({ order }) => [order] }).messages;
   const keys = all.filter(({ path }) => base.liars.includes(Number(path.at(-1)))).map(keyOf);
   for (const order of [0, 1] as const) {
     for (let choice = 0; choice < options.length ** keys.length; choice++) {

@@ -9,7 +9,7 @@ import {
 import { attack } from '../rules.ts';
 import { generalsLie } from './lie-ids.ts';
 
-const names = ['Ana', 'Ben', 'Eva', 'Ida', 'Leo', 'Max', 'Noa'];
+const generalNames = ['Ana', 'Ben', 'Eva', 'Ida', 'Leo', 'Max', 'Noa'];
 export const ana = 0;
 export const ben = 1;
 export const eva = 2;
@@ -41,12 +41,12 @@ export function attackWith(
     protocol: 'generals',
     bug: null,
     until: 6_000,
-    world: { ...world, names: names.slice(0, nodes) },
+    world: { ...world, names: generalNames.slice(0, nodes) },
     steps: [...stepsAt(0, ...faults), ...order],
   };
 }
 
-const accomplices = [
+const collusionLies = [
   lie(ana, generalsLie.collude, { to: [eva], with: [ben] }),
   lie(ben, generalsLie.collude, { to: [eva], with: [ana] }),
 ];
@@ -75,8 +75,8 @@ export const twoOrders = attackWith(
   ['signed'],
   [lie(ana, generalsLie.equivocate)],
 );
-export const lastRound = attackWith('A lie in the last round', 4, ['signed'], accomplices);
-export const oneMoreRound = attackWith('One more round', 4, ['signed', 'two-liars'], accomplices);
+export const lastRound = attackWith('A lie in the last round', 4, ['signed'], collusionLies);
+export const oneMoreRound = attackWith('One more round', 4, ['signed', 'two-liars'], collusionLies);
 export const slowNetwork = attackWith(
   'Nobody lies, but the network is slow',
   4,

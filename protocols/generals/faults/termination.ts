@@ -20,37 +20,39 @@ interface InstanceRecord {
   readonly inFlight: Map<string, readonly ReplicaId[]>;
 }
 
-const keyOf = ({ path, order }: OrderMessage, to: ReplicaId): string => `${path} ${order} ${to}`;
+const messageKey = ({ path, order }: OrderMessage, to: ReplicaId): string =>
+  `${path} ${order} ${to}`;
 
 export class TerminationChecker {
-  readonly #faulty: ReadonlySet<ReplicaId>;
+  readonly #faultyIds: ReadonlySet<ReplicaId>;
   readonly #instances = new Map<number, InstanceRecord>();
   /** The instances that some general has decided, and some loyal lieutenant has not. */
-  readonly #unfinished = new Set<number>();
+  readonly #openInstances = new Set<number>();
   /** By general and timer: the instance for which the timer runs. */
-  readonly #timers = new Map<ReplicaId, Map<string, number | undefined>>();
+  readonly #timerInstances = new Map<ReplicaId, Map<string, number | undefined>>();
 
   /** @param faulty the generals that are not loyal, so far */
   constructor(faulty: ReadonlySet<ReplicaId>) {
-    this.#faulty = faulty;
+    this.#faultyIds = faulty;
   }
 
   /** Checks termination after a step of a loyal general. */
   *check(state: Readonly<GeneralsState>, effects: Effects, event: Event<OrderMessage>) {
-    this.#track(state, effects, event);
+    this.#recordStep(state, effects, event);
     const { general, isSigned, voters } = state;
-    const isWithinBound = this.#faulty.size <= general.m && (isSigned || general.n > 3 * general.m);
+    const isWithinBound =
+      this.#faultyIds.size <= general.m && (isSigned || general.n > 3 * general.m);
     if (!isWithinBound) return;
-    for (const number of this.#unfinished) yield* this.#checkInstance(number, voters);
+    for (const number of this.#openInstances) yield* this.#checkInstance(number, voters);
   }
 
-  #track(state: Readonly<GeneralsState>, effects: Effects, event: Event<OrderMessage>): void {
+  #recordStep(state: Readonly<GeneralsState>, effects: Effects, event: Event<OrderMessage>): void {
     const { self, instances } = state;
-    const timers = this.#timers.get(self) ?? new Map<string, number | undefined>();
-    this.#timers.set(self, timers);
+    const timers = this.#timerInstances.get(self) ?? new Map<string, number | undefined>();
+    this.#timerInstances.set(self, timers);
     if (event.type === 'timeout') timers.delete(event.timer);
     if (event.type === 'receive') {
-      this.#instances.get(event.message.instance)?.inFlight.delete(keyOf(event.message, self));
+      this.#instances.get(event.message.instance)?.inFlight.delete(messageKey(event.message, self));
     }
     for (const effect of effects) {
       if (effect.type === 'cancelTimer') timers.delete(effect.timer);
@@ -58,25 +60,25 @@ export class TerminationChecker {
         timers.set(effect.timer, instances.find(({ timer }) => timer === effect.timer)?.number);
       } else if (effect.type === 'send') {
         const { inFlight } = this.#recordOf(effect.message.instance);
-        for (const to of effect.to) inFlight.set(keyOf(effect.message, to), [self, to]);
+        for (const to of effect.to) inFlight.set(messageKey(effect.message, to), [self, to]);
       } else if (effect.type === 'note' && effect.note.note === 'instanceDecided') {
         this.#recordOf(effect.note.instance).decided.add(self);
-        this.#unfinished.add(effect.note.instance);
+        this.#openInstances.add(effect.note.instance);
       }
     }
   }
 
   *#checkInstance(number: number, voters: readonly ReplicaId[]): Iterable<Violation> {
-    const isLoyal = (id: ReplicaId): boolean => !this.#faulty.has(id);
+    const isLoyal = (id: ReplicaId): boolean => !this.#faultyIds.has(id);
     const { decided, inFlight } = this.#recordOf(number);
     const decider = [...decided].findLast(isLoyal);
     const undecided = voters.find((id, i) => i !== commander && isLoyal(id) && !decided.has(id));
     if (decider === undefined || undecided === undefined) {
-      this.#unfinished.delete(number);
+      this.#openInstances.delete(number);
       return;
     }
     const hasTimer = (id: ReplicaId) =>
-      [...(this.#timers.get(id)?.values() ?? [])].includes(number);
+      [...(this.#timerInstances.get(id)?.values() ?? [])].includes(number);
     if (voters.filter(isLoyal).some(hasTimer)) return;
     if ([...inFlight.values()].some((endpoints) => endpoints.every(isLoyal))) return;
     yield {

@@ -2,17 +2,22 @@
 import type { Bug } from '#protocols/shared/checking/harness.ts';
 import type { Script } from '#protocols/shared/checking/schedule.ts';
 import { byzantineQuorum, faultsTolerated } from '#protocols/shared/contract/quorum.ts';
-import { checkpointing } from '#protocols/shared/slots/setting.ts';
+import { checkpointSetting } from '#protocols/shared/slots/setting.ts';
 import type { BadgerNote } from '../events.ts';
 import type { BadgerMessage } from '../messages.ts';
 import { createReplica } from '../replica.ts';
 import * as honest from '../rules.ts';
 import type { BadgerState } from '../state.ts';
-import { partialBroadcast, differentDeliveries, oneIsDown, twoBatches } from './schedules.ts';
+import {
+  partialBroadcast,
+  halvesDeliverDifferently,
+  oneReplicaIsDown,
+  proposerSendsTwoBatches,
+} from './schedules.ts';
 
 type BadgerBug = Bug<BadgerMessage, BadgerState, BadgerNote>;
 
-const bug = (
+const plantBug = (
   description: Omit<BadgerBug, 'create' | 'scripts'>,
   wrongRules: Partial<honest.Rules>,
   ...scripts: readonly Script[]
@@ -20,11 +25,11 @@ const bug = (
   ...description,
   scripts,
   create: (context, snapshots) =>
-    createReplica(context, { ...honest, ...wrongRules }, checkpointing(snapshots)),
+    createReplica(context, { ...honest, ...wrongRules }, checkpointSetting(snapshots)),
 });
 
 export const bugs: readonly BadgerBug[] = [
-  bug(
+  plantBug(
     {
       name: 'ready-not-passed-on',
       title: 'A replica sends READY only after a quorum of ECHO, not after f + 1 READY',
@@ -34,7 +39,7 @@ export const bugs: readonly BadgerBug[] = [
     { readyFor: ({ echoes }, n) => honest.digestWithVotes(byzantineQuorum(n), echoes) },
     partialBroadcast,
   ),
-  bug(
+  plantBug(
     {
       name: 'echoes-twice',
       title: 'A replica echoes every batch that the proposer sends',
@@ -42,9 +47,9 @@ export const bugs: readonly BadgerBug[] = [
       breaks: 'safety',
     },
     { mayEcho: () => true },
-    twoBatches,
+    proposerSendsTwoBatches,
   ),
-  bug(
+  plantBug(
     {
       name: 'executes-in-order-of-delivery',
       title: 'A replica executes the batches in the order in which it delivered them',
@@ -58,7 +63,7 @@ export const bugs: readonly BadgerBug[] = [
           : (subset ?? []),
     },
   ),
-  bug(
+  plantBug(
     {
       name: 'share-with-the-batch',
       title: 'A replica releases its decryption share as soon as it has a batch',
@@ -70,7 +75,7 @@ export const bugs: readonly BadgerBug[] = [
         proposals.filter((proposal) => proposal.echoed ?? proposal.delivered),
     },
   ),
-  bug(
+  plantBug(
     {
       name: 'stops-waiting-after-deliveries',
       title: 'A replica votes against all missing batches once it has delivered n − f',
@@ -81,9 +86,9 @@ export const bugs: readonly BadgerBug[] = [
       mayVoteZero: ({ proposals: { length }, delivered }) =>
         delivered.length >= length - faultsTolerated(length),
     },
-    differentDeliveries,
+    halvesDeliverDifferently,
   ),
-  bug(
+  plantBug(
     {
       name: 'waits-for-all-batches',
       title: 'A replica never votes against a batch',
@@ -91,6 +96,6 @@ export const bugs: readonly BadgerBug[] = [
       breaks: 'liveness',
     },
     { mayVoteZero: () => false },
-    oneIsDown,
+    oneReplicaIsDown,
   ),
 ];

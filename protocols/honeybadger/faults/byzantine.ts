@@ -1,17 +1,22 @@
 /** The lies (Byzantine behaviours) that a HoneyBadger replica can be given. */
 import {
   accomplicesOf,
-  audiences,
+  splitAudience,
   editSends,
-  halfOf,
+  secondHalfOf,
   send,
   victimsOf,
 } from '#protocols/shared/byzantine/edits.ts';
 import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { sybilLies } from '#protocols/shared/byzantine/sybil.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
-import { forge, isOwn, type Mutator, withoutClient } from '#protocols/shared/byzantine/mutator.ts';
-import { tampering } from '#protocols/shared/byzantine/tampering.ts';
+import {
+  forge,
+  isOwnStatement,
+  type Mutator,
+  withoutClient,
+} from '#protocols/shared/byzantine/mutator.ts';
+import { tamperingLies } from '#protocols/shared/byzantine/tampering.ts';
 import type { BehaviourKind, LiarContext, Lie } from '#protocols/shared/checking/behaviour.ts';
 import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -47,7 +52,7 @@ function oppositeVote(message: BadgerMessage): BadgerMessage | null {
 
 const mutator: Mutator<BadgerMessage> = {
   mutations(message, received, self) {
-    if (!('statement' in message) || !isOwn(message, self)) return [];
+    if (!('statement' in message) || !isOwnStatement(message, self)) return [];
     const { body } = message.statement;
     if ('instance' in body) {
       const renumbered = [{ round: body.round + 1 }, { instance: body.instance + 1 }];
@@ -62,7 +67,7 @@ const mutator: Mutator<BadgerMessage> = {
     return [withBody(message, { n: body.n + 1 }), ...withOtherDigest];
   },
   withHugeView(message, self) {
-    if (!('statement' in message) || !isOwn(message, self)) return message;
+    if (!('statement' in message) || !isOwnStatement(message, self)) return message;
     const field = 'round' in message.statement.body ? 'round' : 'n';
     return withBody(message, { [field]: limits.integerMax });
   },
@@ -80,26 +85,26 @@ function withBatch(message: BadgerMessage, { state }: Liar, other: (payload: Pay
   if (message.type !== 'VAL' && message.type !== 'ECHO' && message.type !== 'READY') return null;
   const { body } = message.statement;
   const ownBatch = body.proposer === ownIndex(state) ? proposalAt(state, body)?.echoed : null;
-  if (!ownBatch || !isOwn(message, state.self)) return null;
+  if (!ownBatch || !isOwnStatement(message, state.self)) return null;
   const payload = other(ownBatch.payload);
   const changed = withBody(message, { digest: digestOfPayload(payload) });
   return message.type === 'VAL' ? { ...changed, payload } : changed;
 }
 
-const garbage = 'bad0'.repeat(64);
+const garbageCiphertext = 'bad0'.repeat(64);
 
 /** Equivocates: the victims get a changed version of each message that has one. Accomplices get both versions. */
 function equivocateWith(
   other: (message: BadgerMessage, liar: Liar) => BadgerMessage | null,
 ): LieKind['begin'] {
   return (behaviour, liar) => {
-    const victims = halfOf(behaviour, liar);
+    const victims = secondHalfOf(behaviour, liar);
     const accomplices = accomplicesOf(behaviour, liar);
     const others = liar.voters.filter((id) => id !== liar.self);
     return editSends<BadgerMessage, BadgerNote>(others, (message, to) => {
-      const changed = isOwn(message, liar.self) ? other(message, liar) : null;
+      const changed = isOwnStatement(message, liar.self) ? other(message, liar) : null;
       if (!changed) return send(to, message);
-      const [first, second] = audiences(to, victims, accomplices);
+      const [first, second] = splitAudience(to, victims, accomplices);
       return [
         ...send<BadgerMessage, BadgerNote>(first, message),
         ...send<BadgerMessage, BadgerNote>(second, changed),
@@ -108,7 +113,7 @@ function equivocateWith(
   };
 }
 
-const twoBatches: LieKind = {
+const sendTwoBatches: LieKind = {
   id: badgerLie.equivocate,
   title: 'Send two halves two different batches',
   waitsFor: 'command',
@@ -118,45 +123,45 @@ const twoBatches: LieKind = {
       : 'With accomplices, the two halves may execute different batches.',
   convictedBy: ['E1', 'E2'],
   begin: equivocateWith((message, liar) =>
-    withBatch(message, liar, (payload) => (payload.length > 0 ? [] : garbage)),
+    withBatch(message, liar, (payload) => (payload.length > 0 ? [] : garbageCiphertext)),
   ),
 };
 
-const withhold = (type: BadgerMessage['type'], victims: readonly ReplicaId[]) =>
+const withholdMessages = (type: BadgerMessage['type'], victims: readonly ReplicaId[]) =>
   editSends<BadgerMessage, BadgerNote>(victims, (message, to) =>
     message.type === type ? [] : send(to, message),
   );
 
-const batchToSome: LieKind = {
+const sendBatchToSome: LieKind = {
   id: badgerLie.batchToSome,
   title: 'Send your batch only to some',
   waitsFor: 'command',
   forecast: () =>
     'If enough replicas echo it, the others fetch it from them. If not, it is left out.',
   convictedBy: [],
-  begin: (behaviour, liar) => withhold('VAL', halfOf(behaviour, liar)),
+  begin: (behaviour, liar) => withholdMessages('VAL', secondHalfOf(behaviour, liar)),
 };
 
-const noEcho: LieKind = {
+const withholdEchoes: LieKind = {
   id: badgerLie.noEcho,
   title: 'Echo no batch',
   waitsFor: 'command',
   forecast: ({ f, liars }) =>
     liars <= f ? 'The echoes of the others are enough.' : 'No batch is delivered any more.',
   convictedBy: [],
-  begin: (behaviour, liar) => withhold('ECHO', victimsOf(behaviour, liar)),
+  begin: (behaviour, liar) => withholdMessages('ECHO', victimsOf(behaviour, liar)),
 };
 
 /** A well-formed but invalid share: the generator of the group G1. */
-const share =
+const invalidShare =
   '97f1d3a73197d7942695638c4fa9ac0fc3688c4f9774b905a14e3a3f171bac586c55e83ff97a1aeffb3af00adb22c6bb';
 const withFalseShare = <S extends Signed>(signed: S): S => ({
   ...signed,
   signature: notYetSigned,
-  share,
+  share: invalidShare,
 });
 
-const falseShares: LieKind = {
+const sendFalseShares: LieKind = {
   id: badgerLie.falseShares,
   title: 'Give false shares of keys and coins',
   waitsFor: 'command',
@@ -171,7 +176,7 @@ const falseShares: LieKind = {
         );
         return send(to, { ...message, shares });
       }
-      const isCoin = message.type === 'COIN' && isOwn(message, liar.self);
+      const isCoin = message.type === 'COIN' && isOwnStatement(message, liar.self);
       return send(
         to,
         isCoin ? { ...message, statement: withFalseShare(message.statement) } : message,
@@ -179,7 +184,7 @@ const falseShares: LieKind = {
     }),
 };
 
-const garbageBatch: LieKind = {
+const proposeGarbage: LieKind = {
   id: badgerLie.garbageBatch,
   title: 'Propose garbage that looks encrypted',
   waitsFor: 'command',
@@ -188,7 +193,7 @@ const garbageBatch: LieKind = {
   begin(_, liar) {
     const others = liar.voters.filter((id) => id !== liar.self);
     return editSends(others, (message, to) =>
-      send(to, withBatch(message, liar, () => garbage) ?? message),
+      send(to, withBatch(message, liar, () => garbageCiphertext) ?? message),
     );
   },
 };
@@ -204,7 +209,7 @@ function editPlaintext(change: (batch: Batch) => Batch): Lie<BadgerMessage, Badg
 
 const forgedCommand = { op: 'put', key: 'forged', value: 'by the liar' } as const;
 
-const forgedRequest: LieKind = {
+const proposeForgedRequest: LieKind = {
   id: badgerLie.forgeRequest,
   title: 'Hide a forged command in your encrypted batch',
   waitsFor: 'nothing',
@@ -218,7 +223,7 @@ const forgedRequest: LieKind = {
     }),
 };
 
-const repeatedRequests: LieKind = {
+const replayRequests: LieKind = {
   id: badgerLie.repeatRequests,
   title: 'Hide old and repeated commands in your encrypted batch',
   waitsFor: 'nothing',
@@ -233,7 +238,7 @@ const repeatedRequests: LieKind = {
   },
 };
 
-const splitVotes: LieKind = {
+const equivocateVotes: LieKind = {
   id: badgerLie.splitVotes,
   title: 'Vote for a batch towards some, and against it towards the others',
   waitsFor: 'command',
@@ -245,7 +250,7 @@ const splitVotes: LieKind = {
   begin: equivocateWith(oppositeVote),
 };
 
-const emptySlots: LieKind = {
+const forceEmptySlots: LieKind = {
   id: badgerLie.emptySlots,
   title: 'Begin slot after slot without a command',
   waitsFor: 'command',
@@ -282,15 +287,15 @@ export const behaviours: readonly LieKind[] = [
     ...kind,
     ...(leaderlessForecasts[kind.id] && { forecast: leaderlessForecasts[kind.id] }),
   })),
-  twoBatches,
-  batchToSome,
-  noEcho,
-  falseShares,
-  garbageBatch,
-  forgedRequest,
-  repeatedRequests,
-  splitVotes,
-  emptySlots,
-  ...tampering<BadgerMessage, BadgerState, BadgerNote>(),
+  sendTwoBatches,
+  sendBatchToSome,
+  withholdEchoes,
+  sendFalseShares,
+  proposeGarbage,
+  proposeForgedRequest,
+  replayRequests,
+  equivocateVotes,
+  forceEmptySlots,
+  ...tamperingLies<BadgerMessage, BadgerState, BadgerNote>(),
   ...sybilLies<BadgerMessage, BadgerState, BadgerNote>(),
 ];

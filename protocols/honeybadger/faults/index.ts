@@ -2,8 +2,8 @@
 import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { harnessOf } from '#protocols/shared/checking/harness.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
-import { checkpointing } from '#protocols/shared/slots/setting.ts';
-import { chunkEcho, slotMilestoneOf } from '#protocols/shared/slots/faults.ts';
+import { checkpointSetting } from '#protocols/shared/slots/setting.ts';
+import { chunkReplyRule, slotMilestoneOf } from '#protocols/shared/slots/faults.ts';
 import type { BadgerNote } from '../events.ts';
 import { honeyBadger } from '../protocol.ts';
 import { createReplica } from '../replica.ts';
@@ -16,11 +16,11 @@ import { scenarios } from './scenarios.ts';
 import { badgerLie } from './lie-ids.ts';
 
 export const badgerHarness = harnessOf(honeyBadger, {
-  create: (context, snapshots) => createReplica(context, rules, checkpointing(snapshots)),
+  create: (context, snapshots) => createReplica(context, rules, checkpointSetting(snapshots)),
   proposals: ['VAL'],
   fetchMessages: ['FETCH', 'FETCH-BATCH', 'FETCH-DECIDED'],
   deepStates,
-  echoRules: [chunkEcho],
+  replyMatchRules: [chunkReplyRule],
   bugs,
   scenarios,
   behaviours,

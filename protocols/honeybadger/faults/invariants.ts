@@ -1,32 +1,33 @@
 /** The invariants of HoneyBadger, checked from outside after every step of every honest replica. */
-import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
+import type { Checker, DiskLookup, Violation } from '#protocols/shared/checking/checker.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import { agreementKey } from '#protocols/shared/kit/agreement/agreement.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import { differs, SlotInvariants } from '#protocols/shared/slots/faults.ts';
-import { keyOf } from '../durable.ts';
+import { differsFromFirst, SlotInvariants } from '#protocols/shared/slots/faults.ts';
+import { broadcastKey } from '../durable.ts';
 import type { BadgerNote } from '../events.ts';
 import { topicOf } from '../evidence.ts';
 import { type BadgerMessage, type BadgerStatement, instanceOf, proposalIdOf } from '../messages.ts';
 import { digestWithVotes } from '../rules.ts';
 import type { BadgerEffect, BadgerState, Slot } from '../state.ts';
 
-type Fail = (id: string, text: string) => void;
+type ReportViolation = (id: string, text: string) => void;
 
-export function createChecker(diskOf: DiskOf): Checker<BadgerMessage, BadgerState, BadgerNote> {
+export function createChecker(diskOf: DiskLookup): Checker<BadgerMessage, BadgerState, BadgerNote> {
   const slotInvariants = new SlotInvariants({
     execution: 'HBI1',
     bounds: 'K11',
     checkpoints: 'HBI1',
   });
-  const firstSeen: FirstSeen = { subsets: new Map(), delivered: new Map(), outputs: new Map() };
+  const firstSeen: FirstOutcomes = { subsets: new Map(), delivered: new Map(), outputs: new Map() };
   /** The first statement that each signer has sent on each topic, to detect equivocation. */
-  const sent = new Map<string, BadgerStatement>();
+  const sentByTopic = new Map<string, BadgerStatement>();
   return {
     check(state, effects) {
       const violations: Violation[] = [];
-      const fail: Fail = (id, text) => violations.push({ id, text: `${state.self} ${text}` });
+      const fail: ReportViolation = (id, text) =>
+        violations.push({ id, text: `${state.self} ${text}` });
       const { slots, executed, stable, setting } = state;
       for (let n = Math.max(stable.n + 1, executed); n <= executed + 2; n++) {
         const slot = slots.get(n);
@@ -42,9 +43,9 @@ export function createChecker(diskOf: DiskOf): Checker<BadgerMessage, BadgerStat
       const { body, signer } = effect.message.statement;
       if (signer !== self) return [];
       const topic = `${self} ${topicOf(body)}`;
-      const first = sent.get(topic);
+      const first = sentByTopic.get(topic);
       if (first) return isSame(first, body) ? [] : [{ id: 'HBI6', text: `${topic}: two versions` }];
-      sent.set(topic, body);
+      sentByTopic.set(topic, body);
       return isDurable(body, diskOf, self) ? [] : [{ id: 'K2', text: `${topic}: not on its disk` }];
     },
     markCrashed: () => undefined,
@@ -53,17 +54,21 @@ export function createChecker(diskOf: DiskOf): Checker<BadgerMessage, BadgerStat
 }
 
 /** The first subset of each slot, and the first delivery and output of each instance, at any honest replica. */
-interface FirstSeen {
+interface FirstOutcomes {
   readonly subsets: Map<number, string>;
   readonly delivered: Map<number, string>;
   readonly outputs: Map<number, number>;
 }
 
-function checkSlot({ n, proposals, subset }: Slot, firstSeen: FirstSeen, fail: Fail): void {
+function checkSlot(
+  { n, proposals, subset }: Slot,
+  firstSeen: FirstOutcomes,
+  fail: ReportViolation,
+): void {
   for (const proposal of proposals) {
     const { delivered, agreement, proposer, readyDigest, readies } = proposal;
     const instance = instanceOf(proposal);
-    if (delivered && differs(firstSeen.delivered, instance, delivered.digest)) {
+    if (delivered && differsFromFirst(firstSeen.delivered, instance, delivered.digest)) {
       fail('HBI3', `delivered another batch of place ${proposer} in slot ${n}`);
     }
     if (
@@ -73,7 +78,7 @@ function checkSlot({ n, proposals, subset }: Slot, firstSeen: FirstSeen, fail: F
       fail('HBI3', `does not pass READY on in slot ${n}, so the others may never deliver`);
     }
     if (!agreement.decided) continue;
-    if (differs(firstSeen.outputs, instance, agreement.decided.value)) {
+    if (differsFromFirst(firstSeen.outputs, instance, agreement.decided.value)) {
       fail('HBI1', `has another output in agreement ${instance}`);
     }
     if (agreement.decided.value === 1 && !firstSeen.delivered.has(instance)) {
@@ -81,7 +86,7 @@ function checkSlot({ n, proposals, subset }: Slot, firstSeen: FirstSeen, fail: F
     }
   }
   if (!subset) return;
-  if (differs(firstSeen.subsets, n, subset.map(({ proposer }) => proposer).join())) {
+  if (differsFromFirst(firstSeen.subsets, n, subset.map(({ proposer }) => proposer).join())) {
     fail('HBI1', `has another subset in slot ${n}`);
   }
   if (subset.length < proposals.length - faultsTolerated(proposals.length)) {
@@ -89,7 +94,11 @@ function checkSlot({ n, proposals, subset }: Slot, firstSeen: FirstSeen, fail: F
   }
 }
 
-function checkShares({ slots }: Readonly<BadgerState>, effect: BadgerEffect, fail: Fail): void {
+function checkShares(
+  { slots }: Readonly<BadgerState>,
+  effect: BadgerEffect,
+  fail: ReportViolation,
+): void {
   if (effect.type !== 'send' || effect.message.type !== 'SHARES') return;
   for (const { instance: n, proposer } of effect.message.shares.map(({ body }) => body)) {
     const slot = slots.get(n);
@@ -99,12 +108,14 @@ function checkShares({ slots }: Readonly<BadgerState>, effect: BadgerEffect, fai
 }
 
 /** Whether the statement is on disk, or a stable checkpoint has replaced its record. */
-function isDurable(body: BadgerStatement, diskOf: DiskOf, self: ReplicaId): boolean {
+function isDurable(body: BadgerStatement, diskOf: DiskLookup, self: ReplicaId): boolean {
   if (body.kind === 'CHECKPOINT' || body.kind === 'DECRYPT') return true;
   const disk = diskOf(self);
   const stable = (disk.get('stable') as { readonly n: number } | undefined)?.n ?? 0;
   if ('instance' in body) {
     return disk.has(agreementKey(body.instance)) || proposalIdOf(body.instance).n <= stable;
   }
-  return disk.has(keyOf(body.kind === 'READY' ? 'readied' : 'echoed', body)) || body.n <= stable;
+  return (
+    disk.has(broadcastKey(body.kind === 'READY' ? 'readied' : 'echoed', body)) || body.n <= stable
+  );
 }

@@ -1,7 +1,7 @@
 /** Captioned scenarios of HoneyBadger. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
 import type { Scenario, CaptionedStop } from '#protocols/shared/checking/scenario.ts';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
-import { fixedDelay, lie, scriptOf, delayLinks, write } from './schedules.ts';
+import { fixedDelayWorld, lie, scriptOf, delayLinks, write } from './schedules.ts';
 import { badgerLie } from './lie-ids.ts';
 
 const scenario = (
@@ -13,7 +13,7 @@ const scenario = (
   name,
   title,
   versions: [{ title: '', bug: null, stops }],
-  script: scriptOf(title, steps, (stops.at(-1)?.at ?? 0) + 200, fixedDelay),
+  script: scriptOf(title, steps, (stops.at(-1)?.at ?? 0) + 200, fixedDelayWorld),
 });
 
 export const scenarios: readonly Scenario[] = [

@@ -27,7 +27,7 @@ export const delayLinks = (from: number, to: readonly number[], ticks: number): 
   to.map((receiver) => ({ type: 'clog', at: 0, from, to: receiver, ticks }));
 
 /** Every message takes 100 ticks. */
-export const fixedDelay = {
+export const fixedDelayWorld = {
   pace: 'wifi',
   network: { ...quietWorld.network, delayMin: 100 },
 } as const;
@@ -51,7 +51,7 @@ const healingScript = (title: string, ...steps: ScriptStep[]): Script =>
   scriptOf(title, [...steps, { type: 'heal', at: 500, core: [1, 2, 3] }], 500);
 
 /** Scenario HBS3: at most one of a proposer's two batches is delivered. */
-export const twoBatches = healingScript(
+export const proposerSendsTwoBatches = healingScript(
   'a proposer sends two halves two batches',
   lie(0, badgerLie.equivocate),
   write(10, 0, 'soup'),
@@ -68,10 +68,10 @@ export const partialBroadcast = scriptOf(
     { type: 'heal', at: 800, core: [1, 2, 3] },
   ],
   800,
-  fixedDelay,
+  fixedDelayWorld,
 );
 
-export const oneIsDown = healingScript(
+export const oneReplicaIsDown = healingScript(
   'one replica is down',
   { type: 'crash', at: 0, machine: 0, write: 'lost' },
   write(10, 1, 'soup'),
@@ -90,9 +90,9 @@ const lostReadies = [0, 1, 2, 3].flatMap((to) =>
 );
 
 /** All four begin at once. Two of them lose the READY messages for one batch, and the other two for another. */
-export const differentDeliveries = scriptOf(
+export const halvesDeliverDifferently = scriptOf(
   'two halves deliver different batches first',
   [...[0, 1, 2, 3].map((client) => write(0, client, 'soup')), ...lostReadies],
   5_000,
-  { ...fixedDelay, switches: ['real-coins'], seed: 8 },
+  { ...fixedDelayWorld, switches: ['real-coins'], seed: 8 },
 );

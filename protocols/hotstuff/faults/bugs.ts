@@ -1,7 +1,7 @@
 /** The planted bugs. Each is the honest protocol with a rule or two replaced: the checkers must notice. */
 import * as honest from '../chained.ts';
 import * as basic from '../basic.ts';
-import type { Bug, Variant } from '#protocols/shared/checking/harness.ts';
+import type { Bug, RuleVariant } from '#protocols/shared/checking/harness.ts';
 import type { Json, Replica, Write } from '#protocols/shared/contract/replica.ts';
 import { voteBodies, signersOf, genesisDigest } from '../certificates.ts';
 import type { HotStuffNote } from '../events.ts';
@@ -13,20 +13,20 @@ import type { Rules, SharedRules } from '../rules.ts';
 import type { HotStuffEffect, HotStuffState } from '../state.ts';
 import { checkpointOptions, quorumOf } from '../setting.ts';
 import {
-  deadNextLeader,
-  fakeCertificates,
-  falseStates,
-  longRun,
-  staleLeader,
-  corruptChunks,
+  nextLeaderCrashed,
+  liarForgesQCs,
+  liarNamesFalseState,
+  longFaultFreeRun,
+  liarExtendsStaleQC,
+  liarCorruptsChunks,
 } from './schedules.ts';
 
 export type HotStuffBug = Bug<HotStuffMessage, HotStuffState, HotStuffNote>;
-type BugDescription = Omit<HotStuffBug, 'create' | 'scripts'>;
+type BugMetadata = Omit<HotStuffBug, 'create' | 'scripts'>;
 
 /** @param scripts schedules that trigger the bug, if random runs are too slow or only a liar can exploit it */
-function bug(
-  description: BugDescription,
+function ruleBug(
+  description: BugMetadata,
   overrides: Partial<Rules>,
   scripts: HotStuffBug['scripts'] = [],
 ): HotStuffBug {
@@ -40,7 +40,7 @@ function bug(
 
 /** Builds a planted bug that passes each honest effect through `change`. A result of `null` drops the effect. */
 function effectBug(
-  description: BugDescription,
+  description: BugMetadata,
   change: (effect: HotStuffEffect) => HotStuffEffect | null,
   scripts: HotStuffBug['scripts'] = [],
 ): HotStuffBug {
@@ -91,7 +91,7 @@ function votesMatchBlock(qc: Certificate): boolean {
 }
 
 const certificateBugs: readonly HotStuffBug[] = [
-  bug(
+  ruleBug(
     {
       name: 'quorum-of-two-f',
       title: 'One vote fewer than a quorum makes a certificate.',
@@ -110,7 +110,7 @@ const certificateBugs: readonly HotStuffBug[] = [
       },
     },
   ),
-  bug(
+  ruleBug(
     {
       name: 'repeated-signers-counted',
       title: 'Votes are counted instead of distinct voters.',
@@ -122,9 +122,9 @@ const certificateBugs: readonly HotStuffBug[] = [
         honest.isCertificate(qc, setting) ||
         (signersOf(qc, setting).length >= quorumOf(setting) && votesMatchBlock(qc)),
     }),
-    [fakeCertificates('repeated-signers-counted')],
+    [liarForgesQCs('repeated-signers-counted')],
   ),
-  bug(
+  ruleBug(
     {
       name: 'genesis-certificate-anywhere',
       title: 'A certificate without votes is valid for every block, not only for genesis.',
@@ -135,9 +135,9 @@ const certificateBugs: readonly HotStuffBug[] = [
       isCertificate: (qc, setting) =>
         voteBodies(qc).length === 0 || honest.isCertificate(qc, setting),
     }),
-    [fakeCertificates('genesis-certificate-anywhere')],
+    [liarForgesQCs('genesis-certificate-anywhere')],
   ),
-  bug(
+  ruleBug(
     {
       name: 'certificate-of-another-view',
       title: 'Nobody checks the view of the votes in a certificate.',
@@ -148,9 +148,9 @@ const certificateBugs: readonly HotStuffBug[] = [
       isCertificate: (qc, setting) =>
         honest.isCertificate({ ...qc, view: voteBodies(qc)[0]?.view ?? qc.view }, setting),
     }),
-    [fakeCertificates('certificate-of-another-view')],
+    [liarForgesQCs('certificate-of-another-view')],
   ),
-  bug(
+  ruleBug(
     {
       name: 'certificate-not-verified',
       title: 'Certificates are accepted without a check.',
@@ -158,7 +158,7 @@ const certificateBugs: readonly HotStuffBug[] = [
       breaks: 'safety',
     },
     withProofChecks({ isCertificate: () => true }),
-    [fakeCertificates('certificate-not-verified')],
+    [liarForgesQCs('certificate-not-verified')],
   ),
 ];
 
@@ -177,8 +177,8 @@ const paperPacemaker: Partial<Rules> = {
   }),
 };
 
-const chainBugs: readonly HotStuffBug[] = [
-  bug(
+const lockAndCommitBugs: readonly HotStuffBug[] = [
+  ruleBug(
     {
       name: 'commits-across-gaps',
       title: 'Three certified blocks in a row commit, whatever their views.',
@@ -187,7 +187,7 @@ const chainBugs: readonly HotStuffBug[] = [
     },
     { committedBy: (certified) => certified.parent?.parent ?? null },
   ),
-  bug(
+  ruleBug(
     {
       name: 'commits-two-chain',
       title: 'Two certified blocks commit, as in Jolteon, but with the lock of the three-chain.',
@@ -196,7 +196,7 @@ const chainBugs: readonly HotStuffBug[] = [
     },
     { committedBy: committedByTwo },
   ),
-  bug(
+  ruleBug(
     {
       name: 'lock-not-checked',
       title: 'Replicas vote for any block of the leader, and timeouts prove no certificate.',
@@ -204,9 +204,9 @@ const chainBugs: readonly HotStuffBug[] = [
       breaks: 'safety',
     },
     { ...paperPacemaker, mayVote: () => true },
-    [staleLeader('lock-not-checked')],
+    [liarExtendsStaleQC('lock-not-checked')],
   ),
-  bug(
+  ruleBug(
     {
       name: 'lock-never-set',
       title: 'Replicas never lock a block, and timeouts prove no certificate.',
@@ -214,9 +214,9 @@ const chainBugs: readonly HotStuffBug[] = [
       breaks: 'safety',
     },
     { ...paperPacemaker, lockedBy: () => ({ view: 0, block: genesisDigest }) },
-    [staleLeader('lock-never-set')],
+    [liarExtendsStaleQC('lock-never-set')],
   ),
-  bug(
+  ruleBug(
     {
       name: 'executes-twice',
       title: 'A request that comes in two blocks is executed in both.',
@@ -228,7 +228,7 @@ const chainBugs: readonly HotStuffBug[] = [
         service.execute({ ...request, seq: 1_000_000 + index }, index),
     },
   ),
-  bug(
+  ruleBug(
     {
       name: 'last-commands-not-pushed',
       title: 'A leader without commands proposes nothing, even if the last ones are not committed.',
@@ -245,7 +245,7 @@ export const withPaperPacemaker = (rules: Rules): Rules => ({ ...rules, ...paper
 // Planted bugs about the phases of basic HotStuff.
 
 const phaseBugs: readonly HotStuffBug[] = [
-  bug(
+  ruleBug(
     {
       name: 'two-phases',
       title:
@@ -263,8 +263,8 @@ const phaseBugs: readonly HotStuffBug[] = [
 
 // Planted bugs in checkpoints, state transfer and the pruning of old blocks (C14, C15).
 
-const stateBugs: readonly HotStuffBug[] = [
-  bug(
+const checkpointBugs: readonly HotStuffBug[] = [
+  ruleBug(
     {
       name: 'vouches-for-any-state',
       title: 'Replicas vote for a block whatever state it names.',
@@ -272,9 +272,9 @@ const stateBugs: readonly HotStuffBug[] = [
       breaks: 'safety',
     },
     { mayVouchFor: () => true },
-    [falseStates('vouches-for-any-state')],
+    [liarNamesFalseState('vouches-for-any-state')],
   ),
-  bug(
+  ruleBug(
     {
       name: 'state-not-verified',
       title: 'A state is installed without a check.',
@@ -282,9 +282,9 @@ const stateBugs: readonly HotStuffBug[] = [
       breaks: 'safety',
     },
     { matchesCheckpoint: () => true, isValidChunk: () => true },
-    [corruptChunks('state-not-verified')],
+    [liarCorruptsChunks('state-not-verified')],
   ),
-  bug(
+  ruleBug(
     {
       name: 'prunes-above-checkpoint',
       title: 'All committed blocks are deleted, even those that no checkpoint covers.',
@@ -293,7 +293,7 @@ const stateBugs: readonly HotStuffBug[] = [
     },
     { lowestKeptHeight: ({ committed }) => committed.height },
   ),
-  bug(
+  ruleBug(
     {
       name: 'never-prunes',
       title: 'Blocks are kept even if a checkpoint covers them.',
@@ -301,7 +301,7 @@ const stateBugs: readonly HotStuffBug[] = [
       breaks: 'liveness',
     },
     { lowestKeptHeight: () => 0 },
-    [longRun('never-prunes')],
+    [longFaultFreeRun('never-prunes')],
   ),
 ];
 
@@ -321,7 +321,7 @@ function editWrite(key: string, change: (value: Json) => Json | null) {
 }
 
 const votingBugs: readonly HotStuffBug[] = [
-  bug(
+  ruleBug(
     {
       name: 'votes-after-timeout',
       title: 'A replica still votes in a view that it gave up.',
@@ -332,7 +332,7 @@ const votingBugs: readonly HotStuffBug[] = [
       isVotingOpen: (view, { view: current, vote }) => view === current && view > (vote?.view ?? 0),
     },
   ),
-  bug(
+  ruleBug(
     {
       name: 'last-vote-not-asked',
       title: 'A replica forgets that it voted in this view.',
@@ -376,9 +376,9 @@ const votingBugs: readonly HotStuffBug[] = [
 // Planted bugs about giving up views, and about how long to wait (C13, C22, C25, C27).
 
 /** Caps the backoff, because a longer timeout would not be a valid number of ticks. */
-const doublingsMax = 32;
+const timerDoublingsMax = 32;
 
-function withoutVote(effect: HotStuffEffect): HotStuffEffect {
+function withoutTimeoutVote(effect: HotStuffEffect): HotStuffEffect {
   if (effect.type !== 'send' || effect.message.type !== 'TIMEOUT') return effect;
   return { ...effect, message: { ...effect.message, vote: null } };
 }
@@ -391,10 +391,10 @@ const pacemakerBugs: readonly HotStuffBug[] = [
       seenIn: 'C27: naive round robin never commits at n = 4 with one crashed',
       breaks: 'liveness',
     },
-    withoutVote,
-    [deadNextLeader],
+    withoutTimeoutVote,
+    [nextLeaderCrashed],
   ),
-  bug(
+  ruleBug(
     {
       name: 'timer-doubles-for-ever',
       title: 'Each lost view doubles the timeout without a cap, and commits do not reset it.',
@@ -402,11 +402,11 @@ const pacemakerBugs: readonly HotStuffBug[] = [
       breaks: 'liveness',
     },
     {
-      backoffFactor: ({ failedViews }) => 2 ** Math.min(failedViews, doublingsMax),
-      failuresAfterCommit: ({ failedViews }) => failedViews,
+      backoffFactor: ({ failedViewCount }) => 2 ** Math.min(failedViewCount, timerDoublingsMax),
+      failuresAfterCommit: ({ failedViewCount }) => failedViewCount,
     },
   ),
-  bug(
+  ruleBug(
     {
       name: 'timeouts-not-collected',
       title: 'A quorum that gives up a view does not end it.',
@@ -433,17 +433,17 @@ const pacemakerBugs: readonly HotStuffBug[] = [
 
 export const bugs: readonly HotStuffBug[] = [
   ...certificateBugs,
-  ...chainBugs,
-  ...stateBugs,
+  ...lockAndCommitBugs,
+  ...checkpointBugs,
   ...votingBugs,
   ...pacemakerBugs,
 ];
 
 /** The planted bugs that only basic HotStuff can have. */
-export const basicBugs: readonly HotStuffBug[] = phaseBugs;
+export const basicHotStuffBugs: readonly HotStuffBug[] = phaseBugs;
 
 /** Chained HotStuff as in the paper, where only the lock protects a commit. */
-export const paperPacemakerVariant: Variant<HotStuffMessage, HotStuffState, HotStuffNote> = {
+export const paperPacemakerVariant: RuleVariant<HotStuffMessage, HotStuffState, HotStuffNote> = {
   name: 'paper-pacemaker',
   title: 'Timeouts prove no certificate, as in the paper.',
   create: (context, snapshots) =>

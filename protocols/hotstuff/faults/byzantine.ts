@@ -1,30 +1,35 @@
 /** The lies (Byzantine behaviours) that a HotStuff replica can be given. */
 import {
   accomplicesOf,
-  audiences,
+  splitAudience,
   editSends,
-  halfOf,
+  secondHalfOf,
   send,
-  split,
+  splitReceivers,
   victimsOf,
 } from '#protocols/shared/byzantine/edits.ts';
 import { sybilLies } from '#protocols/shared/byzantine/sybil.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
-import { forge, isOwn, type Mutator, withoutClient } from '#protocols/shared/byzantine/mutator.ts';
-import { twin } from '#protocols/shared/byzantine/twin.ts';
-import { otherBatch, awaitTwoCommands } from '#protocols/shared/byzantine/two-commands.ts';
+import {
+  forge,
+  isOwnStatement,
+  type Mutator,
+  withoutClient,
+} from '#protocols/shared/byzantine/mutator.ts';
+import { createTwinsLie } from '#protocols/shared/byzantine/twin.ts';
+import { conflictingBatch, awaitTwoCommands } from '#protocols/shared/byzantine/two-commands.ts';
 import {
   equivocateOrVoteTwice,
   fakeDigest,
-  onceProposed,
-  twoVotes,
+  watchFirstProposal,
+  doubleVoteLie,
 } from '#protocols/shared/byzantine/two-votes.ts';
-import { tampering } from '#protocols/shared/byzantine/tampering.ts';
+import { tamperingLies } from '#protocols/shared/byzantine/tampering.ts';
 import { toBeSignedWithShare } from '#protocols/shared/kit/signatures/aggregate.ts';
 import type { BehaviourKind, LiarContext, Lie } from '#protocols/shared/checking/behaviour.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
-import { isAggregated, countableVote, digestOf, genesisCertificate } from '../certificates.ts';
+import { isAggregated, voteToBeSigned, digestOf, genesisCertificate } from '../certificates.ts';
 import { currentLeader } from '../clients.ts';
 import type { HotStuffNote } from '../events.ts';
 import {
@@ -41,23 +46,23 @@ import { collectorViewOf, leaderOf } from '../rules.ts';
 import { type HotStuffEffect, type HotStuffState, syncInfoOf } from '../state.ts';
 import { hotStuffLie } from './lie-ids.ts';
 
-const mutator: Mutator<HotStuffMessage> = {
+const messageMutator: Mutator<HotStuffMessage> = {
   mutations(message, received, self) {
     const body = bodyOf(message);
-    if (!body || !isOwn(message, self)) return [];
+    if (!body || !isOwnStatement(message, self)) return [];
     const views = [body.view + 1, Math.max(1, body.view - 1)];
-    const renumbered = views.map((view) => withBody(message, { ...body, view }));
+    const withOtherView = views.map((view) => withBody(message, { ...body, view }));
     const withOtherDigest = received.flatMap((other) => {
       const otherBody = bodyOf(other);
       if (otherBody?.kind !== body.kind) return [];
       if (!('block' in otherBody) || !('block' in body)) return [];
       return [withBody(message, { ...body, block: otherBody.block })];
     });
-    return [...renumbered, ...withOtherDigest];
+    return [...withOtherView, ...withOtherDigest];
   },
   withHugeView(message, self) {
     const body = bodyOf(message);
-    if (!body || !isOwn(message, self)) return message;
+    if (!body || !isOwnStatement(message, self)) return message;
     return withBody(message, { ...body, view: limits.integerMax });
   },
   forge,
@@ -98,10 +103,10 @@ type LieKind = BehaviourKind<HotStuffMessage, HotStuffState, HotStuffNote>;
 type Liar = LiarContext<HotStuffMessage, HotStuffState, HotStuffNote>;
 type ProposalMessage = Extract<HotStuffMessage, { type: 'PROPOSAL' }>;
 
-const slowTimer = 'byzantine split';
+const proposalDelayTimer = 'byzantine split';
 
 function isProposal(message: HotStuffMessage, { self }: Liar): message is ProposalMessage {
-  return message.type === 'PROPOSAL' && isOwn(message, self);
+  return message.type === 'PROPOSAL' && isOwnStatement(message, self);
 }
 
 /** A copy of the proposal that proposes `block` instead. */
@@ -115,18 +120,18 @@ function withBlock(
 }
 
 /** The latest batch of requests in the chain below `block`. */
-function batchBelow({ justify }: Block, { state }: Liar): Batch {
+function lastAncestorBatch({ justify }: Block, { state }: Liar): Batch {
   let node = state.nodes.get(justify.block) ?? null;
   while (node?.block && node.block.batch.length === 0) node = node.parent;
   return node?.block?.batch ?? [];
 }
 
 /** A copy of the block with another batch, if the liar knows one. */
-function otherBlock(block: Block, liar: Liar): Block {
-  const batch = otherBatch(block.batch, liar.state.requests.roundRobin());
+function conflictingBlock(block: Block, liar: Liar): Block {
+  const batch = conflictingBatch(block.batch, liar.state.requests.roundRobin());
   return {
     ...block,
-    batch: batch.length + block.batch.length > 0 ? batch : batchBelow(block, liar),
+    batch: batch.length + block.batch.length > 0 ? batch : lastAncestorBatch(block, liar),
   };
 }
 
@@ -141,7 +146,7 @@ const equivocate: LieKind = {
       : 'With accomplices both can be certified, and the blocks above them committed: a fork.',
   convictedBy: ['E1'],
   begin(behaviour, liar) {
-    const victims = halfOf(behaviour, liar);
+    const victims = secondHalfOf(behaviour, liar);
     const accomplices = accomplicesOf(behaviour, liar);
     const { self, state, timing } = liar;
     const isIdle = (): boolean => currentLeader(state) === self && state.requests.size === 0;
@@ -149,8 +154,8 @@ const equivocate: LieKind = {
     return (event, step) =>
       awaitCommands(event, step).flatMap((effect) => {
         if (effect.type !== 'send' || !isProposal(effect.message, liar)) return [effect];
-        const other = withBlock(effect.message, otherBlock(effect.message.block, liar), liar);
-        const [first, second] = audiences(effect.to, victims, accomplices);
+        const other = withBlock(effect.message, conflictingBlock(effect.message.block, liar), liar);
+        const [first, second] = splitAudience(effect.to, victims, accomplices);
         const others = send<HotStuffMessage, HotStuffNote>(second, other);
         return [...send<HotStuffMessage, HotStuffNote>(first, effect.message), ...others];
       });
@@ -158,7 +163,7 @@ const equivocate: LieKind = {
 };
 
 /** Builds a lie in which the leader sends its victims a changed copy of each block that it proposes. */
-function blockLie(
+function blockEditingLie(
   id: string,
   title: string,
   {
@@ -183,7 +188,7 @@ function blockLie(
 }
 
 /** The leader extends an older block than it should, and a different one each time that it leads. */
-const staleCertificate = blockLie(
+const proposeOnStaleQC = blockEditingLie(
   hotStuffLie.staleCertificate,
   'When you lead, propose on an old certificate',
   {
@@ -204,42 +209,57 @@ const staleCertificate = blockLie(
 );
 
 /** In even views the block has a wrong height. In odd views its certificate names an unknown block. */
-const falseParent = blockLie(hotStuffLie.falseParent, 'When you lead, name a false parent', {
-  forecast: () => 'Replicas that know the parent refuse it. The others try in vain to fetch it.',
-  change: (block, { state }) =>
-    block.view % 2 === 0
-      ? { ...block, height: block.height + 1 }
-      : { ...block, justify: { ...block.justify, block: digestOf(block, state.setting) } },
-});
+const nameFalseParent = blockEditingLie(
+  hotStuffLie.falseParent,
+  'When you lead, name a false parent',
+  {
+    forecast: () => 'Replicas that know the parent refuse it. The others try in vain to fetch it.',
+    change: (block, { state }) =>
+      block.view % 2 === 0
+        ? { ...block, height: block.height + 1 }
+        : { ...block, justify: { ...block.justify, block: digestOf(block, state.setting) } },
+  },
+);
 
 /** The block claims a view whose predecessor has not ended. */
-const farView = blockLie(hotStuffLie.farView, 'When you lead, propose for a view 1,000 ahead', {
-  forecast: () => 'Refused: nothing proves that the previous view ended.',
-  convictedBy: ['E1', 'E13'],
-  change: (block) => ({ ...block, view: block.view + 1_000 }),
-});
+const proposeFarAhead = blockEditingLie(
+  hotStuffLie.farView,
+  'When you lead, propose for a view 1,000 ahead',
+  {
+    forecast: () => 'Refused: nothing proves that the previous view ended.',
+    convictedBy: ['E1', 'E13'],
+    change: (block) => ({ ...block, view: block.view + 1_000 }),
+  },
+);
 
 /** The block repeats the last commands of its own branch. */
-const repeatCommands = blockLie(
+const repeatCommands = blockEditingLie(
   hotStuffLie.repeatCommands,
   'When you lead, repeat commands that are in the chain',
   {
     forecast: () => 'Executed once; it costs bandwidth and nothing else.',
-    change: (block, liar) => ({ ...block, batch: [...block.batch, ...batchBelow(block, liar)] }),
+    change: (block, liar) => ({
+      ...block,
+      batch: [...block.batch, ...lastAncestorBatch(block, liar)],
+    }),
   },
 );
 
 /** The block carries a false checkpoint digest. The paper's blocks have no checkpoints. */
-const falseState = blockLie(hotStuffLie.falseState, 'When you lead, name a state that nobody has', {
-  forecast: () => 'Refused: a replica votes only for a state that it has too.',
-  change: (block, { state }) => {
-    const height = block.checkpoint?.height ?? state.setting.checkpointEvery;
-    return { ...block, checkpoint: { height, digest: digestOf(block, state.setting) } };
+const nameFalseState = blockEditingLie(
+  hotStuffLie.falseState,
+  'When you lead, name a state that nobody has',
+  {
+    forecast: () => 'Refused: a replica votes only for a state that it has too.',
+    change: (block, { state }) => {
+      const height = block.checkpoint?.height ?? state.setting.checkpointEvery;
+      return { ...block, checkpoint: { height, digest: digestOf(block, state.setting) } };
+    },
   },
-});
+);
 
 /** Only some replicas receive the leader's proposal, and with it the certificate that the leader collected. */
-function selectiveProposal(
+function selectiveProposalLie(
   id: string,
   title: string,
   { forecast, count }: Pick<LieKind, 'forecast'> & { count: (f: number) => number },
@@ -261,7 +281,7 @@ function selectiveProposal(
   };
 }
 
-const proposeToSome = selectiveProposal(
+const proposeToSome = selectiveProposalLie(
   hotStuffLie.proposeToSome,
   'When you lead, leave some of the others out',
   {
@@ -270,7 +290,7 @@ const proposeToSome = selectiveProposal(
   },
 );
 
-const proposeToOne = selectiveProposal(
+const proposeToOne = selectiveProposalLie(
   hotStuffLie.proposeToOne,
   'When you lead, show your certificate to one replica only',
   {
@@ -288,13 +308,13 @@ const hideCertificate: LieKind = {
     'The view is lost. The next leader has the votes too, or builds on an older certificate.',
   convictedBy: [],
   begin(behaviour, liar) {
-    let hidden: string | null = null;
+    let hiddenBlock: string | null = null;
     return editSends(victimsOf(behaviour, liar), (message, to) => {
       if (isProposal(message, liar) && message.block.justify.view === message.block.view - 1) {
-        hidden = message.block.justify.block;
+        hiddenBlock = message.block.justify.block;
         return [];
       }
-      const revealsHidden = 'sync' in message && message.sync.highQC.block === hidden;
+      const revealsHidden = 'sync' in message && message.sync.highQC.block === hiddenBlock;
       return revealsHidden ? [] : send(to, message);
     });
   },
@@ -308,18 +328,19 @@ const delayProposal: LieKind = {
   forecast: () => 'Each of its views lasts almost until the others time out.',
   convictedBy: [],
   begin(behaviour, liar) {
-    const victims = halfOf(behaviour, liar);
+    const victims = secondHalfOf(behaviour, liar);
     const ticks = Math.max(1, Math.floor((liar.timing.electionTicksMin * 9) / 10));
-    let delayed: HotStuffEffect[] = [];
+    let delayedSends: HotStuffEffect[] = [];
     return (event, step) => {
-      if (event.type === 'timeout' && event.timer === slowTimer) return delayed.splice(0);
+      if (event.type === 'timeout' && event.timer === proposalDelayTimer)
+        return delayedSends.splice(0);
       // A machine that slept has lost the timer, so the held messages leave at once.
-      const due = event.type === 'wake' ? delayed.splice(0) : [];
+      const due = event.type === 'wake' ? delayedSends.splice(0) : [];
       const effects = step(event).flatMap((effect): HotStuffEffect[] => {
         if (effect.type !== 'send' || !isProposal(effect.message, liar)) return [effect];
-        const [late, inTime] = split(effect.to, victims);
-        delayed = send<HotStuffMessage, HotStuffNote>(late, effect.message);
-        const timer = { timer: slowTimer, ticksMin: ticks, ticksMax: ticks };
+        const [late, inTime] = splitReceivers(effect.to, victims);
+        delayedSends = send<HotStuffMessage, HotStuffNote>(late, effect.message);
+        const timer = { timer: proposalDelayTimer, ticksMin: ticks, ticksMax: ticks };
         return [
           { ...effect, to: inTime },
           { type: 'setTimer', ...timer },
@@ -333,36 +354,43 @@ const delayProposal: LieKind = {
 // Lies about votes, timeouts and certificates.
 
 /** The fields of the first vote for `block` that depend on the variant. */
-export type FirstVote = (block: Block) => Pick<Vote, 'phase' | 'lockView'>;
+export type FirstVoteFields = (block: Block) => Pick<Vote, 'phase' | 'lockView'>;
 
 /** A well-formed but invalid BLS share: the generator of the group G1. */
 const invalidShare =
   '97f1d3a73197d7942695638c4fa9ac0fc3688c4f9774b905a14e3a3f171bac586c55e83ff97a1aeffb3af00adb22c6bb';
 
 /** The liar sends a TIMEOUT once in this many steps. */
-const spamInterval = 4;
+const spamIntervalSteps = 4;
 /** How many blocks and views a liar remembers, so that two liars do not answer each other for ever. */
 const knownKeysMax = 1_024;
 
 const sendTo = send<HotStuffMessage, HotStuffNote>;
 
 /** Returns a function that tells whether a key is new. It forgets all keys when its memory is full. */
-function newKeyFilter(): (key: string) => boolean {
-  const known = new Set<string>();
+function createDeduplicator(): (key: string) => boolean {
+  const knownKeys = new Set<string>();
   return (key) => {
-    if (known.has(key)) return false;
-    if (known.size >= knownKeysMax) known.clear();
-    known.add(key);
+    if (knownKeys.has(key)) return false;
+    if (knownKeys.size >= knownKeysMax) knownKeys.clear();
+    knownKeys.add(key);
     return true;
   };
 }
 
-function voteFor(block: Block, { self, state }: Liar, firstVote: FirstVote): HotStuffEffect[] {
+function voteFor(
+  block: Block,
+  { self, state }: Liar,
+  firstVote: FirstVoteFields,
+): HotStuffEffect[] {
   const { view, justify } = block;
   const fields = { view, block: digestOf(block, state.setting), justifyView: justify.view };
   const body: Vote = { kind: 'VOTE', ...fields, ...firstVote(block) };
   const collector = leaderOf(collectorViewOf(body), null, state.setting);
-  return sendTo([collector], { type: 'VOTE', statement: countableVote(self, body, state.setting) });
+  return sendTo([collector], {
+    type: 'VOTE',
+    statement: voteToBeSigned(self, body, state.setting),
+  });
 }
 
 /** The vote that a VOTE or TIMEOUT message carries, or `null`. */
@@ -372,7 +400,7 @@ function voteIn(message: HotStuffMessage): Signed<Vote> | null {
 }
 
 /** Copies the vote of each replica, and votes for every leader's block. */
-function voteForBoth(firstVote: FirstVote): LieKind {
+function voteForBoth(firstVote: FirstVoteFields): LieKind {
   return {
     id: hotStuffLie.voteForBoth,
     title: 'Vote for both sides',
@@ -384,7 +412,7 @@ function voteForBoth(firstVote: FirstVote): LieKind {
     convictedBy: ['E2', 'E9', 'E10', 'E11'],
     begin(behaviour, liar) {
       const victims = victimsOf(behaviour, liar);
-      const isNew = newKeyFilter();
+      const isNew = createDeduplicator();
       return (event, step) => {
         const effects = step(event);
         if (event.type !== 'receive' || !victims.includes(event.from)) return effects;
@@ -395,7 +423,7 @@ function voteForBoth(firstVote: FirstVote): LieKind {
         }
         const peerVote = voteIn(message);
         if (!peerVote || !isNew(`${from} ${peerVote.body.block}`)) return effects;
-        const statement = countableVote(liar.self, peerVote.body, liar.state.setting);
+        const statement = voteToBeSigned(liar.self, peerVote.body, liar.state.setting);
         const copy: HotStuffMessage = { type: 'VOTE', statement };
         return [...effects, ...sendTo([from], copy)];
       };
@@ -404,7 +432,7 @@ function voteForBoth(firstVote: FirstVote): LieKind {
 }
 
 /** The liar votes for the first block of each view, and ignores its lock and its timeouts. */
-function voteAgainstLock(firstVote: FirstVote): LieKind {
+function voteAgainstLock(firstVote: FirstVoteFields): LieKind {
   return {
     id: hotStuffLie.voteAgainstLock,
     title: 'Vote against your earlier promise',
@@ -415,13 +443,13 @@ function voteAgainstLock(firstVote: FirstVote): LieKind {
         : 'A block committed with its vote can be abandoned: a fork across views.',
     convictedBy: ['E2', 'E9', 'E10', 'E11'],
     begin(_behaviour, liar) {
-      const isFirst = newKeyFilter();
+      const isFirst = createDeduplicator();
       return (event, step) => {
         const effects = step(event);
         for (const effect of effects) {
           if (effect.type !== 'send') continue;
           const { message } = effect;
-          if (message.type === 'VOTE' && isOwn(message, liar.self)) {
+          if (message.type === 'VOTE' && isOwnStatement(message, liar.self)) {
             isFirst(String(message.statement.body.view));
           }
         }
@@ -463,7 +491,7 @@ function forgedSync(
 }
 
 /** The liar's proposals and sync info carry forged certificates, with one defect after the other. */
-const fakeCertificates: LieKind = {
+const forgeCertificates: LieKind = {
   id: hotStuffLie.fakeCertificates,
   title: 'Show certificates with too few signers, or of another view',
   waitsFor: 'message',
@@ -489,7 +517,7 @@ const fakeCertificates: LieKind = {
 };
 
 /** The liar's timeouts claim that it has never seen a certificate. */
-const falseTimeout: LieKind = {
+const hideQCInTimeouts: LieKind = {
   id: hotStuffLie.falseTimeout,
   title: 'Give up views as if you knew no certificate',
   waitsFor: 'timeout',
@@ -500,7 +528,8 @@ const falseTimeout: LieKind = {
   convictedBy: ['E11'],
   begin: (behaviour, liar) =>
     editSends(victimsOf(behaviour, liar), (message, to) => {
-      if (message.type !== 'TIMEOUT' || !isOwn(message, liar.self)) return send(to, message);
+      if (message.type !== 'TIMEOUT' || !isOwnStatement(message, liar.self))
+        return send(to, message);
       const body = { ...message.statement.body, highView: 0 };
       const sync: SyncInfo = { highQC: genesisCertificate, highTC: null, decided: null };
       return send(to, {
@@ -526,7 +555,7 @@ const spamTimeouts: LieKind = {
     let steps = 0;
     return (event, step) => {
       const effects = step(event);
-      if (++steps % spamInterval !== 0) return effects;
+      if (++steps % spamIntervalSteps !== 0) return effects;
       const { view, highQC } = liar.state;
       const body = { kind: 'TIMEOUT', view, highView: highQC.view } as const;
       const statement = toBeSigned(liar.self, body);
@@ -551,7 +580,7 @@ const withholdBlocks: LieKind = {
 };
 
 /** The liar's votes carry an invalid BLS share. If certificates are lists, any share makes a vote invalid. */
-const falseShares: LieKind = {
+const sendInvalidShares: LieKind = {
   id: hotStuffLie.falseShares,
   title: 'Vote with a false share',
   waitsFor: 'command',
@@ -562,7 +591,7 @@ const falseShares: LieKind = {
   convictedBy: ['E17'],
   begin: (behaviour, liar) =>
     editSends(victimsOf(behaviour, liar), (message, to) => {
-      if (message.type === 'VOTE' && isOwn(message, liar.self)) {
+      if (message.type === 'VOTE' && isOwnStatement(message, liar.self)) {
         return send(to, { ...message, statement: { ...message.statement, share: invalidShare } });
       }
       if (message.type !== 'TIMEOUT' || !message.vote) return send(to, message);
@@ -571,12 +600,16 @@ const falseShares: LieKind = {
 };
 
 /** The liar sends a second vote, for an invented block. If certificates are aggregates, it has a valid share too. */
-const voteTwice: LieKind = twoVotes(hotStuffLie.voteTwice, ['E2'], (message, { self, state }) => {
-  if (message.type !== 'VOTE' || !isOwn(message, self)) return null;
-  const { body } = message.statement;
-  if (!state.nodes.get(body.block)?.block?.batch.length) return null;
-  return withBody(message, { ...body, block: fakeDigest(body.block) });
-});
+const voteTwice: LieKind = doubleVoteLie(
+  hotStuffLie.voteTwice,
+  ['E2'],
+  (message, { self, state }) => {
+    if (message.type !== 'VOTE' || !isOwnStatement(message, self)) return null;
+    const { body } = message.statement;
+    if (!state.nodes.get(body.block)?.block?.batch.length) return null;
+    return withBody(message, { ...body, block: fakeDigest(body.block) });
+  },
+);
 
 /** Lies that colluding replicas combine: for forks in one view or across views, as twins, and to stall every view. */
 export const hotStuffLieCombos: readonly (readonly string[])[] = [
@@ -593,7 +626,7 @@ export const hotStuffLieCombos: readonly (readonly string[])[] = [
 ];
 
 /** The liar runs two copies of itself. Unlike the generic twins, each copy ignores messages about the other's chain. */
-const twinChains: LieKind = {
+const runTwinChains: LieKind = {
   id: hotStuffLie.twinChains,
   title: 'Run two copies, each on its own chain',
   waitsFor: 'message',
@@ -606,9 +639,9 @@ const twinChains: LieKind = {
     const context = liar as unknown as LiarContext<unknown, unknown, unknown>;
     const accepts = (state: unknown, message: unknown): boolean =>
       isOnOwnChain(state as HotStuffState, message as HotStuffMessage);
-    const second = halfOf(behaviour, liar);
+    const second = secondHalfOf(behaviour, liar);
     const accomplices = accomplicesOf(behaviour, liar);
-    const lie = twin(context, second, accomplices, accepts);
+    const lie = createTwinsLie(context, second, accomplices, accepts);
     return lie as Lie<HotStuffMessage, HotStuffNote>;
   },
 };
@@ -621,35 +654,37 @@ function isOnOwnChain({ nodes }: HotStuffState, message: HotStuffMessage): boole
   return !('sync' in message) || nodes.has(message.sync.highQC.block);
 }
 
-export function hotStuffBehaviours(firstVote: FirstVote): readonly LieKind[] {
-  const generic = genericBehaviours<HotStuffMessage, HotStuffState, HotStuffNote>(mutator);
+export function hotStuffBehaviours(firstVote: FirstVoteFields): readonly LieKind[] {
+  const genericLies = genericBehaviours<HotStuffMessage, HotStuffState, HotStuffNote>(
+    messageMutator,
+  );
   return [
     equivocate,
-    staleCertificate,
+    proposeOnStaleQC,
     hideCertificate,
     proposeToSome,
     proposeToOne,
-    falseParent,
-    farView,
+    nameFalseParent,
+    proposeFarAhead,
     delayProposal,
     repeatCommands,
-    falseState,
+    nameFalseState,
     voteForBoth(firstVote),
     voteAgainstLock(firstVote),
-    fakeCertificates,
-    falseTimeout,
+    forgeCertificates,
+    hideQCInTimeouts,
     spamTimeouts,
     withholdBlocks,
-    falseShares,
-    twinChains,
+    sendInvalidShares,
+    runTwinChains,
     voteTwice,
     equivocateOrVoteTwice(hotStuffLie.equivocateInAnyRole, {
       equivocate,
       voteTwice,
-      watchProposals: onceProposed(isProposal),
+      watchProposals: watchFirstProposal(isProposal),
     }),
-    ...generic,
-    ...tampering<HotStuffMessage, HotStuffState, HotStuffNote>(),
+    ...genericLies,
+    ...tamperingLies<HotStuffMessage, HotStuffState, HotStuffNote>(),
     ...sybilLies<HotStuffMessage, HotStuffState, HotStuffNote>(),
   ];
 }

@@ -1,6 +1,6 @@
 /** Rare states of HotStuff that random simulations must reach, and the fields that tie a response to its request. */
 import type { DeepState } from '#protocols/shared/checking/harness.ts';
-import type { EchoRule } from '#protocols/shared/checking/echo-rules.ts';
+import type { ReplyMatchRule } from '#protocols/shared/checking/echo-rules.ts';
 import type { HotStuffMessage } from '../messages.ts';
 import type { HotStuffNote } from '../events.ts';
 import type { HotStuffState } from '../state.ts';
@@ -24,16 +24,16 @@ export const deepStates: readonly DeepState<HotStuffState, HotStuffNote>[] = [
   },
 ];
 
-const chunkLabel = (height: number, chunkIndex: number) =>
+const chunkRequestLabel = (height: number, chunkIndex: number) =>
   `FETCH-STATE with height ${height}, piece ${chunkIndex}`;
 
-export const echoRules: readonly EchoRule<HotStuffMessage>[] = [
+export const replyMatchRules: readonly ReplyMatchRule<HotStuffMessage>[] = [
   {
     inRequest: (message) =>
       message.type === 'FETCH-STATE'
-        ? message.pieces.map((chunkIndex) => chunkLabel(message.height, chunkIndex))
+        ? message.pieces.map((chunkIndex) => chunkRequestLabel(message.height, chunkIndex))
         : [],
     inReply: (message) =>
-      message.type === 'DATA' ? chunkLabel(message.height, message.piece) : null,
+      message.type === 'DATA' ? chunkRequestLabel(message.height, message.piece) : null,
   },
 ];

@@ -1,15 +1,15 @@
 /** The harnesses of HotStuff's variants: their invariants, planted bugs, lies and scenarios. */
 import * as v from 'valibot';
 import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
-import { genericCards } from '#protocols/shared/byzantine/menu.ts';
+import { featuredLieIds } from '#protocols/shared/byzantine/menu.ts';
 import { harnessOf, type Milestone, type TestHarness } from '#protocols/shared/checking/harness.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import * as basicRules from '../basic.ts';
-import { basicBugs, bugs, type HotStuffBug, paperPacemakerVariant } from './bugs.ts';
-import { type FirstVote, hotStuffBehaviours, hotStuffLieCombos } from './byzantine.ts';
+import { basicHotStuffBugs, bugs, type HotStuffBug, paperPacemakerVariant } from './bugs.ts';
+import { type FirstVoteFields, hotStuffBehaviours, hotStuffLieCombos } from './byzantine.ts';
 import { digestOf, voteBodies } from '../certificates.ts';
 import * as chainedRules from '../chained.ts';
-import { deepStates, echoRules } from './deep-states.ts';
+import { deepStates, replyMatchRules } from './deep-states.ts';
 import { ClusterInvariants } from './invariants.ts';
 import * as jolteonRules from '../jolteon.ts';
 import type { HotStuffNote } from '../events.ts';
@@ -26,22 +26,22 @@ import { hotStuffLie } from './lie-ids.ts';
 export type HotStuffHarness = TestHarness<HotStuffMessage, HotStuffState, HotStuffNote>;
 
 /** In chained HotStuff, a vote implies a lock on the block's grandparent. The votes in `justify` name its view. */
-const threeChainVote: FirstVote = ({ justify }) => ({
+const threeChainVoteFields: FirstVoteFields = ({ justify }) => ({
   phase: 'generic',
   lockView: voteBodies(justify)[0]?.justifyView ?? 0,
 });
 
 /** In Jolteon, a vote implies a lock on the block's parent. */
-const twoChainVote: FirstVote = ({ justify }) => ({
+const twoChainVoteFields: FirstVoteFields = ({ justify }) => ({
   phase: 'generic',
   lockView: justify.view,
 });
 
 /** In basic HotStuff, a prepare vote implies no lock. */
-const prepareVote: FirstVote = () => ({ phase: 'prepare', lockView: 0 });
+const prepareVoteFields: FirstVoteFields = () => ({ phase: 'prepare', lockView: 0 });
 
 /** Builds a variant's harness. `chain`: how many consecutive certified blocks commit the first; 1 in basic HotStuff. */
-function harnessWith(
+function variantHarness(
   protocol: HotStuffProtocol,
   {
     rules,
@@ -51,7 +51,7 @@ function harnessWith(
   }: {
     readonly rules: Rules;
     readonly chain: number;
-    readonly firstVote: FirstVote;
+    readonly firstVote: FirstVoteFields;
     readonly bugs: readonly HotStuffBug[];
   },
 ): HotStuffHarness {
@@ -60,7 +60,7 @@ function harnessWith(
     proposals: ['PROPOSAL'],
     fetchMessages: ['FETCH', 'FETCH-STATE'],
     deepStates,
-    echoRules,
+    replyMatchRules,
     bugs,
     variants: protocol === hotStuff ? [paperPacemakerVariant] : [],
     scenarios: scenarios.filter(({ script }) => script.protocol === protocol.name),
@@ -74,7 +74,7 @@ function harnessWith(
       hotStuffLie.voteAgainstLock,
       hotStuffLie.spamTimeouts,
       genericLie.impersonate,
-      ...genericCards,
+      ...featuredLieIds,
     ],
     firstLies: { leader: hotStuffLie.equivocateInAnyRole, other: hotStuffLie.voteTwice },
     digestOf(value, { setting }) {
@@ -93,24 +93,24 @@ function harnessWith(
   });
 }
 
-export const hotStuffHarness = harnessWith(hotStuff, {
+export const hotStuffHarness = variantHarness(hotStuff, {
   rules: chainedRules,
   chain: 3,
-  firstVote: threeChainVote,
+  firstVote: threeChainVoteFields,
   bugs,
 });
 
-export const basicHotStuffHarness = harnessWith(basicHotStuff, {
+export const basicHotStuffHarness = variantHarness(basicHotStuff, {
   rules: basicRules,
   chain: 1,
-  firstVote: prepareVote,
-  bugs: basicBugs,
+  firstVote: prepareVoteFields,
+  bugs: basicHotStuffBugs,
 });
 
-export const jolteonHarness = harnessWith(jolteon, {
+export const jolteonHarness = variantHarness(jolteon, {
   rules: jolteonRules,
   chain: 2,
-  firstVote: twoChainVote,
+  firstVote: twoChainVoteFields,
   bugs: [],
 });
 

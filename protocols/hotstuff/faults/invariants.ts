@@ -1,6 +1,6 @@
 /** The invariants of HotStuff, checked from outside of the replicas. */
-import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
-import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
+import type { Checker, DiskLookup, Violation } from '#protocols/shared/checking/checker.ts';
+import { canonicalJson } from '#protocols/shared/kit/encoding/canonical.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
@@ -10,7 +10,7 @@ import { voteBodies, signersOf, type Node } from '../certificates.ts';
 import type { SafetyRecord } from '../durable.ts';
 import type { HotStuffNote } from '../events.ts';
 import type { Certificate, HotStuffMessage, HotStuffStatement, Proposal } from '../messages.ts';
-import { endedView, type HotStuffEffect, type HotStuffState } from '../state.ts';
+import { lastEndedView, type HotStuffEffect, type HotStuffState } from '../state.ts';
 import { quorumOf } from '../setting.ts';
 
 // What must hold for a whole cluster, over its history. The checker sees every replica. Give it each honest replica's
@@ -31,23 +31,23 @@ const noViolations: readonly Violation[] = [];
 export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState, HotStuffNote> {
   readonly #incarnations = new Map<ReplicaId, Incarnation>();
   /** The certified block of each phase and view. */
-  readonly #certified = new Map<string, string>();
+  readonly #certifiedBlocks = new Map<string, string>();
   /** Every block that an honest replica accepted: its parent, its height and its view. */
-  readonly #blocks = new Map<string, { parent: string; height: number; view: number }>();
+  readonly #acceptedBlocks = new Map<string, { parent: string; height: number; view: number }>();
   /** The digest of the committed block at each height. */
-  readonly #committed = new Map<number, string>();
+  readonly #committedDigests = new Map<number, string>();
   /** The height and the view of the highest committed block. */
   #lastCommitted = { height: 0, view: 0 };
   /** For each height, the number of commands executed up to it. */
   readonly #commandCounts = new Map<number, number>();
-  readonly #service = new ServiceInvariants('CI9');
-  readonly #signed: SignedInvariants;
+  readonly #serviceInvariants = new ServiceInvariants('CI9');
+  readonly #signed: SigningInvariants;
   /** How many certified blocks of consecutive views commit the first: 2 or 3, and 1 in basic HotStuff. */
   readonly #chainLength: number;
   #violations: Violation[] = [];
 
-  constructor(diskOf: DiskOf, chain: number) {
-    this.#signed = new SignedInvariants(diskOf);
+  constructor(diskOf: DiskLookup, chain: number) {
+    this.#signed = new SigningInvariants(diskOf);
     this.#chainLength = chain;
   }
 
@@ -57,9 +57,9 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
     this.#checkBlocks(incarnation);
     this.#checkHighQC(incarnation);
     this.#checkCommitted(incarnation);
-    this.#service.check(state.self, effects, this.#violations);
+    this.#serviceInvariants.check(state.self, effects, this.#violations);
     this.#signed.checkSigned(state.self, effects, this.#violations);
-    if (state.stopped !== null) this.#fail('A1', `${state.self} saw that ${state.stopped}`);
+    if (state.stopped !== null) this.#addViolation('A1', `${state.self} saw that ${state.stopped}`);
     return this.#drainViolations();
   }
 
@@ -77,7 +77,7 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
     this.markCrashed(self);
   }
 
-  #fail(id: string, text: string): void {
+  #addViolation(id: string, text: string): void {
     this.#violations.push({ id, text });
   }
 
@@ -108,7 +108,7 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
     for (const { digest, block, height, view } of incarnation.state.nodes.values()) {
       if (incarnation.nodes.has(digest) || !block) continue;
       incarnation.nodes.add(digest);
-      this.#blocks.set(digest, { parent: block.justify.block, height, view });
+      this.#acceptedBlocks.set(digest, { parent: block.justify.block, height, view });
       this.#checkCertificate(incarnation.state, block.justify);
     }
   }
@@ -127,35 +127,39 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
     const { phase, view, block } = qc;
     const key = `${phase} ${view}`;
     if (view === 0) return;
-    const known = this.#certified.get(key);
+    const known = this.#certifiedBlocks.get(key);
     if (known === undefined) {
-      this.#certified.set(key, block);
-      this.#checkOnChain(view, block);
-    } else if (known !== block) this.#fail('CI2', `two blocks are certified in view ${view}`);
+      this.#certifiedBlocks.set(key, block);
+      this.#checkExtendsCommitted(view, block);
+    } else if (known !== block)
+      this.#addViolation('CI2', `two blocks are certified in view ${view}`);
     const signers = new Set(signersOf(qc, setting));
-    const matching = voteBodies(qc).every(
+    const votesMatch = voteBodies(qc).every(
       (vote) => vote.phase === phase && vote.view === view && vote.block === block,
     );
     const areVoters = [...signers].every((signer) => setting.voters.includes(signer));
-    if (signers.size < quorumOf(setting) || !matching || !areVoters) {
-      const defect = matching ? 'too few voters signed it' : 'its votes are for something else';
-      this.#fail('CI6', `${self} accepted a certificate for view ${view}, but ${defect}`);
+    if (signers.size < quorumOf(setting) || !votesMatch || !areVoters) {
+      const defect = votesMatch ? 'too few voters signed it' : 'its votes are for something else';
+      this.#addViolation('CI6', `${self} accepted a certificate for view ${view}, but ${defect}`);
     }
   }
 
   /** Later certified blocks extend the committed ones (CI7). */
-  #checkOnChain(view: number, block: string): void {
+  #checkExtendsCommitted(view: number, block: string): void {
     const { height, view: committedIn } = this.#lastCommitted;
     if (view <= committedIn) return;
     let cursor = block;
-    let known = this.#blocks.get(cursor);
+    let known = this.#acceptedBlocks.get(cursor);
     while (known) {
       if (known.height === height) {
-        if (cursor === this.#committed.get(height)) return;
-        return this.#fail('CI7', `view ${view} certified what is not on the committed chain`);
+        if (cursor === this.#committedDigests.get(height)) return;
+        return this.#addViolation(
+          'CI7',
+          `view ${view} certified what is not on the committed chain`,
+        );
       }
       cursor = known.parent;
-      known = this.#blocks.get(cursor);
+      known = this.#acceptedBlocks.get(cursor);
     }
   }
 
@@ -168,65 +172,70 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
     const known = this.#commandCounts.get(committed.height) ?? index;
     this.#commandCounts.set(committed.height, known);
     if (known !== index) {
-      this.#fail('CI8', `${self} executed ${index} commands up to height ${committed.height}`);
+      this.#addViolation(
+        'CI8',
+        `${self} executed ${index} commands up to height ${committed.height}`,
+      );
     }
     for (let node: Node | null = committed; node && node.height > from; node = node.parent) {
-      const digest = this.#committed.get(node.height) ?? node.digest;
-      this.#committed.set(node.height, digest);
-      if (digest !== node.digest) this.#fail('CI1', `two blocks are committed at ${node.height}`);
+      const digest = this.#committedDigests.get(node.height) ?? node.digest;
+      this.#committedDigests.set(node.height, digest);
+      if (digest !== node.digest)
+        this.#addViolation('CI1', `two blocks are committed at ${node.height}`);
     }
     if (committed.height <= this.#lastCommitted.height) return;
     this.#lastCommitted = { height: committed.height, view: committed.view };
     if (!this.#isChainCertified(committed)) {
-      this.#fail('CI5', `${self} committed view ${committed.view} without what commits it`);
+      this.#addViolation('CI5', `${self} committed view ${committed.view} without what commits it`);
     }
   }
 
   /** Whether enough consecutive views are certified from `node` on, each on the one before; or `node` was decided. */
   #isChainCertified({ digest, view }: Node): boolean {
-    if (this.#chainLength === 1) return this.#certified.get(`commit ${view}`) === digest;
+    if (this.#chainLength === 1) return this.#certifiedBlocks.get(`commit ${view}`) === digest;
     let parent = digest;
     for (let step = 1; step < this.#chainLength; step++) {
-      const next = this.#certified.get(`generic ${view + step}`);
-      if (next === undefined || this.#blocks.get(next)?.parent !== parent) return false;
+      const next = this.#certifiedBlocks.get(`generic ${view + step}`);
+      if (next === undefined || this.#acceptedBlocks.get(next)?.parent !== parent) return false;
       parent = next;
     }
-    return this.#certified.get(`generic ${view}`) === digest;
+    return this.#certifiedBlocks.get(`generic ${view}`) === digest;
   }
 }
 
 // What must hold for one replica between two restarts, step by step, without looking at the others.
 
 class LocalInvariants {
-  #view = 0;
-  #lock = 0;
+  #lastView = 0;
+  #lastLockView = 0;
   #highQCView = 0;
   #votedView = 0;
-  #height = 0;
-  #index = 0;
-  #stable = 0;
+  #lastHeight = 0;
+  #lastIndex = 0;
+  #lastStableHeight = 0;
 
   /** Checks one replica after a step, and appends to `violations`. */
   check(state: Readonly<HotStuffState>, violations: Violation[]): void {
     const { self, view, lock, highQC, lastVoted, committed, index } = state;
     const fail = (id: string, text: string) => violations.push({ id, text: `${self}: ${text}` });
-    if (view < this.#view) fail('C20', `view ${view} after view ${this.#view}`);
-    if (lock.view < this.#lock) fail('CI4', 'the lock went back');
+    if (view < this.#lastView) fail('C20', `view ${view} after view ${this.#lastView}`);
+    if (lock.view < this.#lastLockView) fail('CI4', 'the lock went back');
     if (highQC.view < this.#highQCView) fail('CI4', 'the highest certificate went back');
     if (lastVoted < this.#votedView) fail('CI4', 'the last vote went back');
     if (lock.view > highQC.view) fail('CI4', 'a lock above the highest certificate');
-    if (committed.height < this.#height || index < this.#index) fail('CI8', 'committed less');
-    const proven = endedView(state);
+    if (committed.height < this.#lastHeight || index < this.#lastIndex)
+      fail('CI8', 'committed less');
+    const proven = lastEndedView(state);
     if (view !== proven + 1) fail('C20', `view ${view}, and only ${proven} is proven`);
     if (lastVoted > view) fail('C3', `voted in view ${lastVoted}, in view ${view}`);
-    this.#checkBounds(state, violations);
+    this.#checkMemoryBounds(state, violations);
     this.#checkPruning(state, violations);
-    this.#view = view;
-    this.#lock = lock.view;
+    this.#lastView = view;
+    this.#lastLockView = lock.view;
     this.#highQCView = highQC.view;
     this.#votedView = lastVoted;
-    this.#height = committed.height;
-    this.#index = index;
+    this.#lastHeight = committed.height;
+    this.#lastIndex = index;
   }
 
   /**
@@ -237,8 +246,8 @@ class LocalInvariants {
     const { self, root, stable, offered, snapshots, setting, stopped } = state;
     const fail = (id: string, text: string) => violations.push({ id, text: `${self} ${text}` });
     const height = stable?.height ?? 0;
-    if (height < this.#stable) fail('C14', 'has an older checkpoint than before');
-    this.#stable = height;
+    if (height < this.#lastStableHeight) fail('C14', 'has an older checkpoint than before');
+    this.#lastStableHeight = height;
     if (root.height > height) fail('C14', `pruned height ${height + 1} without a checkpoint`);
     const lowestKept = Math.min(height - setting.checkpointEvery, offered?.height ?? height);
     if (root.height < lowestKept) fail('K11', `keeps height ${root.height}`);
@@ -250,7 +259,7 @@ class LocalInvariants {
   }
 
   /** Checks that a replica's memory stays bounded, whatever its peers send (K11). */
-  #checkBounds(state: Readonly<HotStuffState>, violations: Violation[]): void {
+  #checkMemoryBounds(state: Readonly<HotStuffState>, violations: Violation[]): void {
     const { self, setting, votes, timeouts, newViews, requests, stable, offered } = state;
     const height = stable?.height ?? 0;
     const bounds: readonly (readonly [number, number, string])[] = [
@@ -271,23 +280,23 @@ class LocalInvariants {
 
 // What a replica signs: one vote per view, none after its timeout, and nothing that its disk does not hold (CI3, K2).
 
-class SignedInvariants {
+class SigningInvariants {
   /** The statements that were sent. A statement that a crash undid before that does not count. */
-  readonly #sent = new Map<string, string>();
+  readonly #sentStatements = new Map<string, string>();
   /** The statements that each replica asked its host to sign, across restarts. */
   readonly #signed = new Set<string>();
   /** The highest view that each replica gave up: as sent to others, and as signed since its last restart. */
-  readonly #sentTimeout = new Map<ReplicaId, number>();
-  readonly #signedTimeout = new Map<ReplicaId, number>();
-  readonly #diskOf: DiskOf;
+  readonly #sentTimeoutViews = new Map<ReplicaId, number>();
+  readonly #signedTimeoutViews = new Map<ReplicaId, number>();
+  readonly #diskOf: DiskLookup;
 
-  constructor(diskOf: DiskOf) {
+  constructor(diskOf: DiskLookup) {
     this.#diskOf = diskOf;
   }
 
   /** Forgets the unsent timeouts of a crashed replica: only statements that it has sent bind it. */
   forget(self: ReplicaId): void {
-    this.#signedTimeout.delete(self);
+    this.#signedTimeoutViews.delete(self);
   }
 
   /** Checks the statements that a step signs: after its timeout, a replica may resend a vote but cast no new one. */
@@ -299,11 +308,12 @@ class SignedInvariants {
       const { body, signer, signature } = message.statement;
       if (signer !== self || signature !== notYetSigned) continue;
       const timedOutView = Math.max(
-        this.#sentTimeout.get(self) ?? 0,
-        this.#signedTimeout.get(self) ?? 0,
+        this.#sentTimeoutViews.get(self) ?? 0,
+        this.#signedTimeoutViews.get(self) ?? 0,
       );
-      if (body.kind === 'TIMEOUT') this.#signedTimeout.set(self, Math.max(timedOutView, body.view));
-      const key = `${self} ${canonical(body as unknown as Json)}`;
+      if (body.kind === 'TIMEOUT')
+        this.#signedTimeoutViews.set(self, Math.max(timedOutView, body.view));
+      const key = `${self} ${canonicalJson(body as unknown as Json)}`;
       if (body.kind === 'VOTE' && body.view <= timedOutView && !this.#signed.has(key)) {
         const text = `${self} voted in view ${body.view} after it gave up ${timedOutView}`;
         violations.push({ id: 'CI3', text });
@@ -315,16 +325,16 @@ class SignedInvariants {
   /** Checks outgoing statements: the replica never equivocates, and each statement is on disk before it is sent. */
   checkSent(self: ReplicaId, effect: HotStuffEffect, violations: Violation[]): void {
     if (effect.type !== 'send') return;
-    for (const { body, signer } of statementsIn(effect.message)) {
+    for (const { body, signer } of ownStatementsIn(effect.message)) {
       if (signer !== self) continue;
       const { kind, view } = body;
       if (kind === 'TIMEOUT') {
-        this.#sentTimeout.set(self, Math.max(this.#sentTimeout.get(self) ?? 0, view));
+        this.#sentTimeoutViews.set(self, Math.max(this.#sentTimeoutViews.get(self) ?? 0, view));
       }
       const key = `${self} ${kind} ${view} ${'phase' in body ? body.phase : ''}`;
-      const text = canonical(body as unknown as Json);
-      const firstText = this.#sent.get(key) ?? text;
-      this.#sent.set(key, firstText);
+      const text = canonicalJson(body as unknown as Json);
+      const firstText = this.#sentStatements.get(key) ?? text;
+      this.#sentStatements.set(key, firstText);
       if (firstText !== text) {
         violations.push({ id: 'CI3', text: `${self} said two ${kind} of view ${view}` });
       }
@@ -351,7 +361,7 @@ class SignedInvariants {
 }
 
 /** The sender's own statements, not those inside certificates. */
-function* statementsIn(message: HotStuffMessage): Generator<Signed<HotStuffStatement>, void> {
+function* ownStatementsIn(message: HotStuffMessage): Generator<Signed<HotStuffStatement>, void> {
   if ('statement' in message) yield message.statement;
   if (message.type === 'TIMEOUT' && message.vote) yield message.vote;
 }

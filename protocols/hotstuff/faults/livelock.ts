@@ -29,10 +29,10 @@ interface Packet {
 
 const voters = [0, 1, 2, 3].map((i) => i.toString(16).padStart(32, '0') as ReplicaId);
 const liar = 3;
-const honest = [0, 1, 2];
+const honestIndices = [0, 1, 2];
 
 /** The request that must be decided. All replicas know it from the start. */
-const request: SignedRequest = {
+const pendingRequest: SignedRequest = {
   client: clientId(voters[0] as ReplicaId, '00000001'),
   seq: 1,
   ackedBelow: 1,
@@ -41,15 +41,15 @@ const request: SignedRequest = {
 };
 
 /** The most views to play. A livelock repeats after one rotation of leaders, or a few. */
-const roundsMax = 64;
+const viewsMax = 64;
 /** The most packets to deliver in one round. Honest replicas never send this many in a view. */
-const packetsMax = 5_000;
+const deliveriesMax = 5_000;
 
 /** Whether the adversary can stop replicas made by `create` from ever deciding, with any of them cut off first. */
 export function findLivelock(create: ReplicaFactory): Violation | null {
-  for (const cutOff of honest) {
+  for (const cutOff of honestIndices) {
     const adversary = new Adversary(create, cutOff);
-    const lasso = findLasso(() => adversary.playView(), roundsMax);
+    const lasso = findLasso(() => adversary.playView(), viewsMax);
     if (!lasso) continue;
     const { stem, loop } = lasso;
     const text = `after ${stem} views the same ${loop} repeat for ever: every honest message arrives in time, but a request stays undecided`;
@@ -63,16 +63,16 @@ export class Adversary {
   /** The packets in flight, oldest first. */
   #packets: Packet[] = [];
   /** The replica that is partitioned off in the first view, before the network is stable. */
-  #cutOff: number | null;
+  #cutOffReplica: number | null;
   /** The replica whose messages arrive last in this view, since it alone may know the highest certificate. */
   #delayedReplica: number | null = null;
   /** The last vote of an honest replica. The liar copies it later. */
-  #vote: Packet | null = null;
+  #lastHonestVote: Packet | null = null;
   /** The certificate that the liar hides, and the one that it shows instead. */
-  #hidden: { readonly qc: Certificate; readonly substitute: Certificate } | null = null;
+  #hiddenQC: { readonly qc: Certificate; readonly substitute: Certificate } | null = null;
 
   constructor(create: ReplicaFactory, cutOff: number) {
-    this.#cutOff = cutOff;
+    this.#cutOffReplica = cutOff;
     this.#replicas = voters.map((self) =>
       create(
         { self, voters, timing: profiles.fast, service: new Service() },
@@ -80,8 +80,8 @@ export class Adversary {
       ),
     );
     for (const i of voters.keys()) {
-      this.#step(i, { type: 'start', durable: new Map(), incarnation: 1 });
-      this.#step(i, { type: 'request', requests: [request] });
+      this.#stepReplica(i, { type: 'start', durable: new Map(), incarnation: 1 });
+      this.#stepReplica(i, { type: 'request', requests: [pendingRequest] });
     }
   }
 
@@ -93,28 +93,28 @@ export class Adversary {
     const isInTime = (packet: Packet): boolean => !this.#isCutOff(packet);
     this.#deliver((packet) => isInTime(packet) && packet.from !== this.#delayedReplica);
     this.#deliver(isInTime);
-    this.#cutOff = null;
+    this.#cutOffReplica = null;
     // By now the witness has sent the hidden certificate to all replicas.
-    this.#hidden = null;
-    if (honest.every((i) => this.#state(i).requests.size === 0)) return null;
+    this.#hiddenQC = null;
+    if (honestIndices.every((i) => this.#stateOf(i).requests.size === 0)) return null;
 
-    const leader = this.#leaderOf(0);
-    const witness = leader === liar ? this.#leaderOf(2) : leader;
+    const leader = this.#leaderAhead(0);
+    const witness = leader === liar ? this.#leaderAhead(2) : leader;
     for (const i of voters.keys()) if (i !== witness) this.#expireTimers(i);
-    this.#voteLate(leader, witness);
+    this.#castLateVote(leader, witness);
     this.#delayedReplica = witness;
     this.#deliver((packet) => packet.from !== witness);
-    return this.#fingerprint();
+    return this.#stateFingerprint();
   }
 
   /** The liar's vote completes a certificate, and only `witness` learns of it. */
-  #voteLate(leader: number, witness: number): void {
-    const substitute = this.#state(liar).highQC;
-    if (this.#vote) this.#packets.push(signedBy(liar, this.#vote));
+  #castLateVote(leader: number, witness: number): void {
+    const substitute = this.#stateOf(liar).highQC;
+    if (this.#lastHonestVote) this.#packets.push(voteSignedBy(liar, this.#lastHonestVote));
     this.#deliver(({ from, to }) => to === leader && (from === liar || from === leader));
     if (leader !== liar) return;
-    const qc = this.#state(liar).highQC;
-    if (qc !== substitute) this.#hidden = { qc, substitute };
+    const qc = this.#stateOf(liar).highQC;
+    if (qc !== substitute) this.#hiddenQC = { qc, substitute };
     const revealsQC = ({ from, message }: Packet): boolean =>
       from === liar && 'certificate' in message;
     this.#deliver((packet) => revealsQC(packet) && packet.to === witness);
@@ -122,35 +122,35 @@ export class Adversary {
   }
 
   #isCutOff({ from, to }: Packet): boolean {
-    return from !== to && (from === this.#cutOff || to === this.#cutOff);
+    return from !== to && (from === this.#cutOffReplica || to === this.#cutOffReplica);
   }
 
   #expireTimers(i: number): void {
-    for (const timer of Object.values(timers)) this.#step(i, { type: 'timeout', timer });
+    for (const timer of Object.values(timers)) this.#stepReplica(i, { type: 'timeout', timer });
   }
 
   /** The leader `ahead` views after the current view of the first honest replica. */
-  #leaderOf(ahead: number): number {
-    const { view, setting } = this.#state(0);
+  #leaderAhead(ahead: number): number {
+    const { view, setting } = this.#stateOf(0);
     return voters.indexOf(leaderOf(view + ahead, null, setting));
   }
 
-  #state(i: number): Readonly<HotStuffState> {
+  #stateOf(i: number): Readonly<HotStuffState> {
     return (this.#replicas[i] as Replica<HotStuffMessage, HotStuffState, HotStuffNote>).state;
   }
 
   /** Delivers all packets that match the filter, including those sent in response. */
   #deliver(filter: (packet: Packet) => boolean): void {
-    for (let count = 0; count < packetsMax; count++) {
+    for (let count = 0; count < deliveriesMax; count++) {
       const next = this.#packets.findIndex(filter);
       const [packet] = next < 0 ? [] : this.#packets.splice(next, 1);
       if (!packet) return;
       const { from, to, message } = packet;
-      this.#step(to, { type: 'receive', from: voters[from] as ReplicaId, message });
+      this.#stepReplica(to, { type: 'receive', from: voters[from] as ReplicaId, message });
     }
   }
 
-  #step(from: number, event: Event<HotStuffMessage>): void {
+  #stepReplica(from: number, event: Event<HotStuffMessage>): void {
     for (const effect of this.#replicas[from]?.step(event) ?? []) {
       if (effect.type !== 'send') continue;
       const isVote = effect.message.type === 'VOTE';
@@ -158,12 +158,12 @@ export class Adversary {
       const message = from === liar ? this.#hideQC(effect.message) : effect.message;
       const packets = effect.to.map((id): Packet => ({ from, to: voters.indexOf(id), message }));
       this.#packets.push(...packets);
-      if (isVote) this.#vote = packets[0] ?? null;
+      if (isVote) this.#lastHonestVote = packets[0] ?? null;
     }
   }
 
   #hideQC(message: HotStuffMessage): HotStuffMessage {
-    const hidden = this.#hidden;
+    const hidden = this.#hiddenQC;
     if (!hidden || !('sync' in message) || message.sync.highQC !== hidden.qc) return message;
     return { ...message, sync: { ...message.sync, highQC: hidden.substitute } };
   }
@@ -173,9 +173,9 @@ export class Adversary {
    * and is locked on, how those blocks are related, who leads, and which packets are in flight. Timer durations do not
    * matter.
    */
-  #fingerprint(): string {
-    const { view: currentView } = this.#state(0);
-    const states = [...voters.keys()].map((i) => this.#state(i));
+  #stateFingerprint(): string {
+    const { view: currentView } = this.#stateOf(0);
+    const states = [...voters.keys()].map((i) => this.#stateOf(i));
     const blocks = states.flatMap(({ highQC, lock, nodes }) =>
       [highQC.block, lock.block].map((digest) => nodes.get(digest) ?? null),
     );
@@ -187,7 +187,7 @@ export class Adversary {
     ]);
     const inFlight = this.#packets.map(({ from, to, message }) => [from, to, message.type]);
     return JSON.stringify([
-      this.#leaderOf(0),
+      this.#leaderAhead(0),
       this.#delayedReplica,
       replicaStates,
       ancestry,
@@ -197,7 +197,7 @@ export class Adversary {
 }
 
 /** The same vote, signed by another replica. */
-function signedBy(from: number, { to, message }: Packet): Packet {
+function voteSignedBy(from: number, { to, message }: Packet): Packet {
   if (message.type !== 'VOTE') return { from, to, message };
   const signer = voters[from] as ReplicaId;
   return { from, to, message: { ...message, statement: { ...message.statement, signer } } };

@@ -17,7 +17,7 @@ const putColour = (at: number, value: string): ScriptStep => ({
   command: { op: 'put', key: 'colour', value },
 });
 
-const write = (client: number, value: string) =>
+const clientPut = (client: number, value: string) =>
   ({ type: 'request', client, command: { op: 'put', key: 'x', value } }) as const;
 
 const startLie = (lieId: string): ScriptAction => ({
@@ -27,7 +27,7 @@ const startLie = (lieId: string): ScriptAction => ({
 });
 
 /** Script steps that expire the view timer of `machines`; by default of all that still run. */
-const timeOut = (at: number, machines = [1, 2, 3]): ScriptStep[] =>
+const timeoutSteps = (at: number, machines = [1, 2, 3]): ScriptStep[] =>
   stepsAt(
     at,
     ...machines.map((machine) => ({ type: 'ring', machine, timer: timers.view }) as const),
@@ -35,7 +35,7 @@ const timeOut = (at: number, machines = [1, 2, 3]): ScriptStep[] =>
   );
 
 /** A leader proposes a conflicting branch. The clocks are frozen, so a lesson can play this slowly. */
-const conflictingBranch: Script = {
+const conflictingBranchScript: Script = {
   title: 'a leader proposes a branch without the block that one replica has committed',
   protocol: 'hotstuff',
   bug: null,
@@ -48,16 +48,16 @@ const conflictingBranch: Script = {
       { type: 'filter', from: 3, to: 1, message: 'PROPOSAL' },
       { type: 'filter', from: 0, to: null, message: 'PROPOSAL' },
     ),
-    ...stepsAt(100, write(0, 'pizza'), { type: 'deliverAll' }),
+    ...stepsAt(100, clientPut(0, 'pizza'), { type: 'deliverAll' }),
     ...stepsAt(600, { type: 'crash', machine: 0, write: 'kept' }, { type: 'unfilter' }),
-    ...stepsAt(700, startLie(hotStuffLie.staleCertificate), write(1, 'soup')),
-    ...timeOut(800),
+    ...stepsAt(700, startLie(hotStuffLie.staleCertificate), clientPut(1, 'soup')),
+    ...timeoutSteps(800),
     // The liar's own vote is for its honest block. That vote is lost, and then the liar copies the vote of S3.
     { type: 'filter', at: 900, from: 1, to: null, message: 'VOTE' },
-    ...timeOut(900),
+    ...timeoutSteps(900),
     ...stepsAt(1_100, { type: 'unfilter' }, startLie(hotStuffLie.voteForBoth)),
-    ...timeOut(1_100, [2]),
-    ...timeOut(1_300),
+    ...timeoutSteps(1_100, [2]),
+    ...timeoutSteps(1_300),
   ],
 };
 
@@ -157,7 +157,7 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'no-lock',
     title: 'Without the lock, one liar causes a fork',
-    script: conflictingBranch,
+    script: conflictingBranchScript,
     showsPicture: true,
     versions: [
       {

@@ -8,7 +8,7 @@ import {
 } from '#protocols/shared/checking/schedule.ts';
 import { hotStuffLie } from './lie-ids.ts';
 
-const fourNodes: ScriptWorld = { ...quietWorld, nodes: 4, clients: 4 };
+const fourNodeWorld: ScriptWorld = { ...quietWorld, nodes: 4, clients: 4 };
 
 const putSteps = (at: number, client: number, count: number): ScriptStep[] =>
   Array.from({ length: count }, (_, i) => ({
@@ -27,21 +27,21 @@ const startLie = (at: number, machine: number, lieId: string): ScriptStep => ({
 });
 
 /** Machine 0 shows invalid certificates, one kind after the other. */
-export const fakeCertificates = (bug: string): Script => ({
+export const liarForgesQCs = (bug: string): Script => ({
   title: 'a liar shows invalid certificates',
   protocol: 'hotstuff',
   bug,
-  world: fourNodes,
+  world: fourNodeWorld,
   steps: [startLie(0, 0, hotStuffLie.fakeCertificates), ...putSteps(10, 1, 20)],
   until: 5_000,
 });
 
 /** Machine 3's proposals are lost: timeouts end its views. The liar leads next, and may choose an old certificate. */
-export const staleLeader = (bug: string): Script => ({
+export const liarExtendsStaleQC = (bug: string): Script => ({
   title: 'after each lost view a liar proposes on an old certificate',
   protocol: 'hotstuff',
   bug,
-  world: fourNodes,
+  world: fourNodeWorld,
   steps: [
     { type: 'filter', at: 0, from: 3, to: null, message: 'PROPOSAL' },
     ...putSteps(10, 1, 60),
@@ -51,11 +51,11 @@ export const staleLeader = (bug: string): Script => ({
 });
 
 /** A commit needs four live leaders in a row if votes go only to the next leader. Here one of four is down. */
-export const deadNextLeader: Script = {
+export const nextLeaderCrashed: Script = {
   title: 'one of four is down from the beginning',
   protocol: 'hotstuff',
   bug: 'votes-lost-with-leader',
-  world: fourNodes,
+  world: fourNodeWorld,
   steps: [
     { type: 'crash', at: 0, machine: 3, write: 'lost' },
     ...putSteps(10, 1, 2),
@@ -64,34 +64,34 @@ export const deadNextLeader: Script = {
   until: 1_000,
 };
 
-const frequentCheckpoints: ScriptWorld = { ...fourNodes, snapshots: { every: 5, kept: 0 } };
+const frequentCheckpointWorld: ScriptWorld = { ...fourNodeWorld, snapshots: { every: 5, kept: 0 } };
 
 /** A fault-free run that passes many checkpoints. */
-export const longRun = (bug: string): Script => ({
+export const longFaultFreeRun = (bug: string): Script => ({
   title: 'a long run without faults',
   protocol: 'hotstuff',
   bug,
-  world: frequentCheckpoints,
+  world: frequentCheckpointWorld,
   steps: putSteps(10, 1, 20),
   until: 6_000,
 });
 
 /** The liar leads every fourth view, and its blocks carry a false checkpoint digest. */
-export const falseStates = (bug: string): Script => ({
+export const liarNamesFalseState = (bug: string): Script => ({
   title: 'a liar names a state that nobody has',
   protocol: 'hotstuff',
   bug,
-  world: frequentCheckpoints,
+  world: frequentCheckpointWorld,
   steps: [startLie(0, 0, hotStuffLie.falseState), ...putSteps(10, 1, 20)],
   until: 6_000,
 });
 
 /** Machine 3 comes back when the blocks it lacks are deleted, and only the liar offers it a state. */
-export const corruptChunks = (bug: string): Script => ({
+export const liarCorruptsChunks = (bug: string): Script => ({
   title: 'a liar sends a false state to a replica that is far behind',
   protocol: 'hotstuff',
   bug,
-  world: frequentCheckpoints,
+  world: frequentCheckpointWorld,
   steps: [
     startLie(0, 2, genericLie.corruptState),
     { type: 'filter', at: 0, from: 0, to: 3, message: 'STABLE' },

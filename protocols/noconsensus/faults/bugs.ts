@@ -9,7 +9,7 @@ import { createReplica, type StoreReplica } from '../replica.ts';
 import { compareStamps, majoritiesSwitch } from '../rules.ts';
 import { requestIdOf, type StoreEffect, type StoreState } from '../state.ts';
 import { emptyVersions, setVersion } from '../versions.ts';
-import { sameMillisecond } from './schedules.ts';
+import { sameMillisecondWrites } from './schedules.ts';
 
 type StoreBug = Bug<StoreMessage, StoreState, StoreNote>;
 
@@ -101,7 +101,7 @@ export const bugs: readonly StoreBug[] = [
       createReplica(context, {
         replaces: (version, stored) => !stored || version.time > stored.time,
       }),
-    scripts: [sameMillisecond],
+    scripts: [sameMillisecondWrites],
   },
   {
     name: 'delete-removes-the-key',

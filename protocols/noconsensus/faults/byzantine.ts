@@ -1,5 +1,5 @@
 /** Byzantine behaviours (lies) for the store, which tolerates none. */
-import { editSends, halfOf, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
+import { editSends, secondHalfOf, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
 import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
 import { isStamped } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -13,7 +13,7 @@ type LieKind = BehaviourKind<StoreMessage, StoreState, StoreNote>;
 const hourMs = 3_600_000;
 
 /** Changes the writes that the Byzantine replica passes on to `receivers`. */
-const tamperWith =
+const tamperWithWrites =
   (receivers: typeof victimsOf, change: (version: Version) => Version): LieKind['begin'] =>
   (behaviour, liar) =>
     editSends(receivers(behaviour, liar), (message, to) =>
@@ -57,7 +57,7 @@ export const behaviours: readonly LieKind[] = [
     forecast: () =>
       'For an hour, only a write through your replica can change a key that you wrote. Every write is still acknowledged.',
     convictedBy: [],
-    begin: tamperWith(victimsOf, (version) => ({
+    begin: tamperWithWrites(victimsOf, (version) => ({
       ...version,
       time: Math.min(version.time + hourMs, limits.integerMax),
     })),
@@ -69,6 +69,10 @@ export const behaviours: readonly LieKind[] = [
     targetsHalf: true,
     forecast: () => 'Repair spreads the false value to all, under the name of the true writer.',
     convictedBy: [],
-    begin: tamperWith(halfOf, (version) => ({ ...version, value: 'false', seq: version.seq + 1 })),
+    begin: tamperWithWrites(secondHalfOf, (version) => ({
+      ...version,
+      value: 'false',
+      seq: version.seq + 1,
+    })),
   },
 ];

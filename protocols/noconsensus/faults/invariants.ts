@@ -1,7 +1,7 @@
 /** The safety invariants of the store. The simulator checks convergence after the network heals (NCI3). */
-import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
+import type { Checker, DiskLookup, Violation } from '#protocols/shared/checking/checker.ts';
 import { isStamped, type StampedRequest } from '#protocols/shared/contract/service/client.ts';
-import { definitionOf } from '#protocols/shared/contract/service/commands.ts';
+import { commandSpecOf } from '#protocols/shared/contract/service/commands.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Event, Write } from '#protocols/shared/contract/replica.ts';
 import { recordKeyOf } from '../durable.ts';
@@ -10,12 +10,12 @@ import type { Stamp, StoreMessage, Version } from '../messages.ts';
 import { requestIdOf, type StoreEffect, type StoreState } from '../state.ts';
 
 /** The timestamp order (NC1), implemented again so that a bug in the rules cannot hide itself. */
-function isBelow(a: Stamp, b: Stamp): boolean {
+function isOlder(a: Stamp, b: Stamp): boolean {
   if (a.time !== b.time) return a.time < b.time;
   return a.client === b.client ? a.seq < b.seq : a.client < b.client;
 }
 
-function mayWrite({ command }: StampedRequest, { key, value }: Version): boolean {
+function canProduce({ command }: StampedRequest, { key, value }: Version): boolean {
   if (command.key !== key || command.op === 'get') return false;
   if (command.op === 'delete') return value === null;
   return command.op === 'append'
@@ -24,21 +24,21 @@ function mayWrite({ command }: StampedRequest, { key, value }: Version): boolean
 }
 
 export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreNote> {
-  readonly #diskOf: DiskOf;
+  readonly #diskOf: DiskLookup;
   /** The first copy of each request that a replica got. */
   readonly #requests = new Map<string, StampedRequest>();
   /** By replica: its versions after its last step; after a crash, those on its disk. */
-  readonly #stored = new Map<ReplicaId, Map<string, Version>>();
+  readonly #versionsByReplica = new Map<ReplicaId, Map<string, Version>>();
   /** By replica: the requests that it got in this incarnation and has not answered. */
-  readonly #unanswered = new Map<ReplicaId, Set<string>>();
+  readonly #openRequests = new Map<ReplicaId, Set<string>>();
   /** By key: every version that a replica has held, and the highest timestamp of an answered write. */
-  readonly #versions = new Map<string, Version[]>();
+  readonly #versionsByKey = new Map<string, Version[]>();
   readonly #ackedStamps = new Map<string, Stamp>();
   /** By request: the highest acknowledged timestamp of its key when the request first arrived. */
-  readonly #minStamps = new Map<string, Stamp | undefined>();
+  readonly #minReadStamps = new Map<string, Stamp | undefined>();
   readonly #liars = new Set<ReplicaId>();
 
-  constructor(diskOf: DiskOf) {
+  constructor(diskOf: DiskLookup) {
     this.#diskOf = diskOf;
   }
 
@@ -48,14 +48,14 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
     event: Event<StoreMessage>,
   ): Iterable<Violation> {
     const { self } = state;
-    const unanswered = this.#unanswered.get(self) ?? new Set();
-    this.#unanswered.set(self, unanswered);
+    const unanswered = this.#openRequests.get(self) ?? new Set();
+    this.#openRequests.set(self, unanswered);
     for (const request of event.type === 'request' ? event.requests.filter(isStamped) : []) {
       const first = this.#requests.get(requestIdOf(request)) ?? request;
       this.#requests.set(requestIdOf(request), first);
       unanswered.add(requestIdOf(request));
-      if (!this.#minStamps.has(requestIdOf(request))) {
-        this.#minStamps.set(requestIdOf(request), this.#ackedStamps.get(request.command.key));
+      if (!this.#minReadStamps.has(requestIdOf(request))) {
+        this.#minReadStamps.set(requestIdOf(request), this.#ackedStamps.get(request.command.key));
       }
       if (first.time !== request.time)
         yield { id: 'NC2', text: `${requestIdOf(request)} has two stamps` };
@@ -64,13 +64,13 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
       yield* this.#checkVersions(state);
     }
     for (const effect of effects) {
-      if (effect.type === 'persist') this.#noteVersions(effect.writes);
+      if (effect.type === 'persist') this.#recordVersions(effect.writes);
       if (effect.type !== 'reply' || !('seq' in effect.reply)) continue;
       const id = requestIdOf({ client: effect.to, seq: effect.reply.seq });
       unanswered.delete(id);
       const request = this.#requests.get(id);
       if (!request || effect.reply.type !== 'done' || !effect.reply.result.ok) continue;
-      if (definitionOf(request.command.op).onlyReads) {
+      if (commandSpecOf(request.command.op).onlyReads) {
         yield* this.#checkRead(state, request, effect.reply.result.value);
       } else yield* this.#checkWrite(state, request);
     }
@@ -86,8 +86,8 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
 
   markCrashed(self: ReplicaId): void {
     const stored = [...this.#diskOf(self).values()] as Version[];
-    this.#stored.set(self, new Map(stored.map((version) => [version.key, version])));
-    this.#unanswered.delete(self);
+    this.#versionsByReplica.set(self, new Map(stored.map((version) => [version.key, version])));
+    this.#openRequests.delete(self);
   }
 
   markByzantine(self: ReplicaId): void {
@@ -95,21 +95,21 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
   }
 
   /** Collects versions from the disk writes, because one step may store a version, read it, and replace it. */
-  #noteVersions(writes: readonly Write[]): void {
+  #recordVersions(writes: readonly Write[]): void {
     for (const write of writes) {
       if (write.type !== 'put') continue;
       const version = write.value as Version;
-      if (!this.#versions.get(version.key)?.push(version))
-        this.#versions.set(version.key, [version]);
+      if (!this.#versionsByKey.get(version.key)?.push(version))
+        this.#versionsByKey.set(version.key, [version]);
     }
   }
 
   *#checkVersions({ self, versions: { byKey } }: Readonly<StoreState>): Iterable<Violation> {
-    const previous = this.#stored.get(self) ?? new Map<string, Version>();
-    this.#stored.set(self, new Map(byKey));
+    const previous = this.#versionsByReplica.get(self) ?? new Map<string, Version>();
+    this.#versionsByReplica.set(self, new Map(byKey));
     for (const [key, old] of previous) {
       const current = byKey.get(key);
-      if (!current || isBelow(current, old))
+      if (!current || isOlder(current, old))
         yield { id: 'NCI1', text: `the stamp of ${key} fell at ${self}` };
     }
     for (const [key, version] of byKey) {
@@ -121,7 +121,7 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
     const request = this.#requests.get(requestIdOf(version));
     // The checker does not see requests to Byzantine replicas, so an unknown request proves nothing here.
     if (!request && this.#liars.size > 0) return;
-    if (!request || !mayWrite(request, version)) {
+    if (!request || !canProduce(request, version)) {
       yield { id: 'NCI4', text: `${self} holds a value of ${version.key} that nobody wrote` };
     } else if (request.time !== version.time) {
       yield {
@@ -140,10 +140,10 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
     request: StampedRequest,
     value: string | null,
   ): Iterable<Violation> {
-    const minStamp = this.#minStamps.get(requestIdOf(request));
+    const minStamp = this.#minReadStamps.get(requestIdOf(request));
     if (!minStamp || 2 * quorum <= voters.length || this.#liars.size > 0) return;
-    const versions = this.#versions.get(request.command.key) ?? [];
-    if (versions.findLast((other) => other.value === value && !isBelow(other, minStamp))) return;
+    const versions = this.#versionsByKey.get(request.command.key) ?? [];
+    if (versions.findLast((other) => other.value === value && !isOlder(other, minStamp))) return;
     yield {
       id: 'NCI6',
       text: `${requestIdOf(request)} misses the answered write ${requestIdOf(minStamp)}`,
@@ -153,11 +153,11 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
   *#checkWrite({ voters, quorum }: StoreState, request: StampedRequest): Iterable<Violation> {
     const { key } = request.command;
     const highest = this.#ackedStamps.get(key);
-    if (!highest || isBelow(highest, request)) this.#ackedStamps.set(key, request);
+    if (!highest || isOlder(highest, request)) this.#ackedStamps.set(key, request);
     const record = recordKeyOf(key);
     const { length } = voters.filter((id) => {
       const stored = this.#diskOf(id).get(record) as Version | undefined;
-      return this.#liars.has(id) || (stored && !isBelow(stored, request));
+      return this.#liars.has(id) || (stored && !isOlder(stored, request));
     });
     if (length >= quorum) return;
     yield {

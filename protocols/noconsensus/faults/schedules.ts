@@ -21,7 +21,7 @@ const buyCar = (client: number, value: string) =>
   request(client, { op: 'cas', key: 'car', expected: 'for sale', value });
 
 const partitionSides = { from: [0, 1], to: [2, 3, 4] };
-const split: ScriptAction = { type: 'cut', ...partitionSides, bothWays: true };
+const splitNetwork: ScriptAction = { type: 'cut', ...partitionSides, bothWays: true };
 const reconnect: ScriptAction = { type: 'mend', ...partitionSides };
 const withMajorities = { switches: [majoritiesSwitch.name] };
 
@@ -43,7 +43,7 @@ function scriptOf(
 }
 
 const writesOnBothSides = {
-  10: [split],
+  10: [splitNetwork],
   20: [put(2, 'lunch', 'soup')],
   40: [put(0, 'lunch', 'pizza')],
 };
@@ -58,7 +58,7 @@ export const conflictingWrites = scriptOf('Both sides of a partition write the l
 /** One car is put up for sale. Then the network splits, and each side buys it by compare-and-swap (NCS2). */
 export const conflictingCas = scriptOf('Both sides of a partition buy the one car', {
   10: [put(0, 'car', 'for sale')],
-  30: [split],
+  30: [splitNetwork],
   40: [buyCar(0, 'sold to S1')],
   60: [buyCar(2, 'sold to S3')],
   100: [reconnect],
@@ -110,14 +110,14 @@ export const nonMonotonicRead = scriptOf(
 
 /** Each chat line's key is its writer and line number, so no writes conflict (NCS5). */
 export const conflictFreeChat = scriptOf('Each line of a chat has its own key', {
-  10: [split],
+  10: [splitNetwork],
   20: [put(0, 'S1/1', 'hello'), put(2, 'S3/1', 'anybody?')],
   40: [put(1, 'S2/1', 'lunch?'), put(2, 'S3/2', 'I am here')],
   100: [reconnect],
 });
 
-export const sameMillisecond = scriptOf('Two clients write one key in the same millisecond', {
-  10: [split],
+export const sameMillisecondWrites = scriptOf('Two clients write one key in the same millisecond', {
+  10: [splitNetwork],
   20: [put(0, 'lunch', 'pizza'), put(2, 'lunch', 'soup')],
   100: [{ type: 'heal', core: [0, 1, 2, 3, 4] }],
 });

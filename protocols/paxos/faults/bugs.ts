@@ -9,7 +9,7 @@ import { settingOf } from '../protocol.ts';
 import { createReplica } from '../replica.ts';
 import * as honest from '../rules.ts';
 import { timers, type PaxosEffect, type PaxosState } from '../state.ts';
-import { bugScripts } from './schedules.ts';
+import { scriptsByBug } from './schedules.ts';
 
 export type PaxosReplica = Replica<PaxosMessage, PaxosState, PaxosNote>;
 export type PaxosBug = Bug<PaxosMessage, PaxosState, PaxosNote>;
@@ -46,13 +46,13 @@ const withoutWrites =
       return { ...effect, writes };
     });
 
-const hadBallot = new WeakSet<PaxosReplica>();
+const replicasWithBallot = new WeakSet<PaxosReplica>();
 
 /** A replica that loses its ballot starts a higher one at once, without a pre-vote. */
 function outbidAtOnce(previous: readonly PaxosEffect[], replica: PaxosReplica): PaxosEffect[] {
   const { state } = replica;
   const effects = [...previous];
-  if (hadBallot.delete(replica) && !state.multiProposer) {
+  if (replicasWithBallot.delete(replica) && !state.multiProposer) {
     effects.push(...replica.step({ type: 'timeout', timer: timers.election }));
   }
   for (const from of state.voters) {
@@ -64,15 +64,18 @@ function outbidAtOnce(previous: readonly PaxosEffect[], replica: PaxosReplica): 
     } as const;
     effects.push(...replica.step({ type: 'receive', from, message }));
   }
-  if (state.multiProposer) hadBallot.add(replica);
+  if (state.multiProposer) replicasWithBallot.add(replica);
   return effects;
 }
 
 /** Replies too early to writes that are decided while an earlier slot is still undecided. */
-function answerEarly(effects: readonly PaxosEffect[], { state }: PaxosReplica): PaxosEffect[] {
+function replyBeforeExecution(
+  effects: readonly PaxosEffect[],
+  { state }: PaxosReplica,
+): PaxosEffect[] {
   const earlyReplies: PaxosEffect[] = [];
-  const behindGap = state.decided.get(state.decidedUpTo + 2);
-  for (const { client, seq, command } of behindGap?.value.requests ?? []) {
+  const decisionAfterGap = state.decided.get(state.decidedUpTo + 2);
+  for (const { client, seq, command } of decisionAfterGap?.value.requests ?? []) {
     if (command.op !== 'put') continue;
     const result = { ok: true, value: command.value } as const;
     const index = state.lastApplied + 1;
@@ -186,7 +189,7 @@ const multiPaxosBugs: readonly BugSpec[] = [
     name: 'answers-when-chosen',
     title: 'A leader answers a write when it is chosen, before the slots below it have executed',
     seenIn: 'half of MP7',
-    edit: answerEarly,
+    edit: replyBeforeExecution,
   },
   {
     name: 'old-acceptances-count',
@@ -265,10 +268,10 @@ const bugsByProtocol: Readonly<Record<string, readonly BugSpec[]>> = {
 };
 
 export function bugsOf(protocol: string): PaxosBug[] {
-  return (bugsByProtocol[protocol] ?? []).map(({ rules, edit, breaks, ...words }) => ({
-    ...words,
+  return (bugsByProtocol[protocol] ?? []).map(({ rules, edit, breaks, ...bugInfo }) => ({
+    ...bugInfo,
     breaks: breaks ?? 'safety',
-    scripts: bugScripts[words.name] ?? [],
+    scripts: scriptsByBug[bugInfo.name] ?? [],
     create(context, snapshots) {
       const buggyRules = withCompaction({ ...honest, ...rules }, snapshots);
       const replica = createReplica(context, settingOf(protocol, context), buggyRules);

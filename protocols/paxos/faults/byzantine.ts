@@ -1,5 +1,5 @@
 /** Byzantine behaviours (lies) for Paxos, which tolerates only crash faults. Nothing is signed, so nobody is caught. */
-import { editSends, halfOf, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
+import { editSends, secondHalfOf, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import type { Mutator } from '#protocols/shared/byzantine/mutator.ts';
 import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
@@ -14,7 +14,7 @@ import { paxosLie } from './lie-ids.ts';
 type LieKind = BehaviourKind<PaxosMessage, PaxosState, PaxosNote>;
 type LieInfo = Pick<LieKind, 'id' | 'title' | 'waitsFor' | 'targetsHalf'>;
 
-function lie(info: LieInfo, effect: string, begin: LieKind['begin']): LieKind {
+function defineLie(info: LieInfo, effect: string, begin: LieKind['begin']): LieKind {
   const forecast = () => `${effect} Paxos tolerates no liar: one is enough.`;
   return { ...info, forecast, convictedBy: [], begin };
 }
@@ -27,7 +27,7 @@ function forgedValue({ self, voters }: Readonly<PaxosState>, seq: number): Value
 }
 
 /** A lie that replaces some of the messages to its victims. */
-const tamperWith =
+const rewriteMessages =
   (
     edit: (message: PaxosMessage, state: Readonly<PaxosState>) => PaxosMessage,
     targetsOf = victimsOf,
@@ -36,10 +36,10 @@ const tamperWith =
     editSends(targetsOf(behaviour, liar), (message, to) => send(to, edit(message, liar.state)));
 
 /** The lie that outbids every ballot starts a new one after this many steps. */
-const stepsPerInjection = 4;
+const stepsPerOutbid = 4;
 
-const lies: readonly LieKind[] = [
-  lie(
+const protocolLies: readonly LieKind[] = [
+  defineLie(
     { id: paxosLie.breakPromise, title: 'Break your promise', waitsFor: 'election' },
     'An old ballot and a new one both choose a value.',
     (behaviour, liar) => {
@@ -55,24 +55,24 @@ const lies: readonly LieKind[] = [
         });
     },
   ),
-  lie(
+  defineLie(
     { id: paxosLie.hideVotes, title: 'Hide what you have accepted', waitsFor: 'election' },
     'The next proposer overwrites a chosen value.',
-    tamperWith((message) =>
+    rewriteMessages((message) =>
       message.type === 'Promise' ? { ...message, count: 0, votes: [] } : message,
     ),
   ),
-  lie(
+  defineLie(
     { id: paxosLie.forgeVote, title: 'Report a vote that never was', waitsFor: 'election' },
     'The proposer must take it, so a command that nobody sent is chosen.',
-    tamperWith((message, state) => {
+    rewriteMessages((message, state) => {
       if (message.type !== 'Promise') return message;
       const slot = Math.max(message.slot, message.decidedUpTo + 1);
       const vote = { slot, ballot: message.ballot - 1, step: 0, value: forgedValue(state, slot) };
       return { ...message, count: 1, votes: [vote] };
     }),
   ),
-  lie(
+  defineLie(
     {
       id: paxosLie.equivocate,
       title: 'Propose two values in one ballot',
@@ -80,15 +80,15 @@ const lies: readonly LieKind[] = [
       targetsHalf: true,
     },
     'Acceptors hold different values for one ballot, and replicas can execute both.',
-    tamperWith((message, state) => {
+    rewriteMessages((message, state) => {
       if (message.type !== 'Accept') return message;
       return {
         ...message,
         values: message.values.map((_, i) => forgedValue(state, message.slot + i)),
       };
-    }, halfOf),
+    }, secondHalfOf),
   ),
-  lie(
+  defineLie(
     {
       id: paxosLie.forgeDecision,
       title: 'Say that your own command is decided',
@@ -97,7 +97,7 @@ const lies: readonly LieKind[] = [
     },
     'Whoever hears it executes it.',
     (behaviour, liar) => {
-      const victims = halfOf(behaviour, liar);
+      const victims = secondHalfOf(behaviour, liar);
       return (event, step) => {
         const { decidedUpTo } = liar.state;
         const effects = step(event);
@@ -111,7 +111,7 @@ const lies: readonly LieKind[] = [
       };
     },
   ),
-  lie(
+  defineLie(
     { id: paxosLie.outbidAll, title: 'Outbid every ballot', waitsFor: 'message' },
     'Nothing wrong is chosen, but little or nothing else.',
     (behaviour, liar) => {
@@ -122,7 +122,7 @@ const lies: readonly LieKind[] = [
         const effects = step(event);
         const isRival =
           event.type === 'receive' && event.message.type === 'Prepare' && event.from !== self;
-        if (++steps % stepsPerInjection !== 0 && !isRival) return effects;
+        if (++steps % stepsPerOutbid !== 0 && !isRival) return effects;
         const above = Math.max(ballot, ...state.promises.values());
         ballot = nextBallot(above, voters.indexOf(self), voters.length);
         const prepare = { type: 'Prepare', ballot, slot: state.decidedUpTo + 1 } as const;
@@ -133,7 +133,7 @@ const lies: readonly LieKind[] = [
 ];
 
 /** Links authenticate the sender, so messages have no sender field to forge (K9). */
-const mutator: Mutator<PaxosMessage> = {
+const messageMutator: Mutator<PaxosMessage> = {
   mutations(message, received) {
     const sameType = received.filter((other) => other.type === message.type);
     if (!('slot' in message)) return sameType;
@@ -153,6 +153,6 @@ const mutator: Mutator<PaxosMessage> = {
 };
 
 export const paxosBehaviours: readonly LieKind[] = [
-  ...lies,
-  ...genericBehaviours<PaxosMessage, PaxosState, PaxosNote>(mutator),
+  ...protocolLies,
+  ...genericBehaviours<PaxosMessage, PaxosState, PaxosNote>(messageMutator),
 ];

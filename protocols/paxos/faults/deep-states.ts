@@ -1,13 +1,13 @@
 /** Hard-to-reach states of Paxos that random runs must cover, and the request fields that each response must echo. */
 import type { DeepState } from '#protocols/shared/checking/harness.ts';
-import { echoRulesFor } from '#protocols/shared/checking/echo-rules.ts';
-import { readIndexEcho, snapshotInstalled } from '#protocols/shared/log/faults.ts';
+import { replyMatchRuleFor } from '#protocols/shared/checking/echo-rules.ts';
+import { readIndexReplyRule, snapshotInstalledGoal } from '#protocols/shared/log/faults.ts';
 import type { PaxosMessage } from '../messages.ts';
 import type { PaxosNote } from '../events.ts';
 import type { PaxosState } from '../state.ts';
 
-const commonStates: readonly DeepState<PaxosState, PaxosNote>[] = [
-  snapshotInstalled,
+const commonDeepStates: readonly DeepState<PaxosState, PaxosNote>[] = [
+  snapshotInstalledGoal,
   {
     title: 'a recovery from a disk with undecided votes',
     isReachedBy: (note) => note.note === 'recovered' && note.votes > 0,
@@ -25,19 +25,19 @@ const singleDecreeStates: readonly DeepState<PaxosState, PaxosNote>[] = [
   },
 ];
 
-const leaderStates: readonly DeepState<PaxosState, PaxosNote>[] = [
+const leaderDeepStates: readonly DeepState<PaxosState, PaxosNote>[] = [
   {
     title: 'a new leader that proposes accepted values again',
     isReachedBy: (note) => note.note === 'becameLeader' && note.kept > 0,
   },
 ];
 
-const gapFilled: DeepState<PaxosState, PaxosNote> = {
+const gapFilledState: DeepState<PaxosState, PaxosNote> = {
   title: 'a gap filled with a no-op',
   isReachedBy: (note) => note.note === 'becameLeader' && note.gaps > 0,
 };
 
-const fastStates: readonly DeepState<PaxosState, PaxosNote>[] = [
+const fastDeepStates: readonly DeepState<PaxosState, PaxosNote>[] = [
   {
     title: 'a collision in a fast step',
     isReachedBy: (note) => note.note === 'collided',
@@ -49,15 +49,19 @@ const fastStates: readonly DeepState<PaxosState, PaxosNote>[] = [
 ];
 
 export function deepStatesOf(name: string): readonly DeepState<PaxosState, PaxosNote>[] {
-  if (name === 'paxos') return [...singleDecreeStates, ...commonStates];
-  return [...leaderStates, ...(name === 'fastpaxos' ? fastStates : [gapFilled]), ...commonStates];
+  if (name === 'paxos') return [...singleDecreeStates, ...commonDeepStates];
+  return [
+    ...leaderDeepStates,
+    ...(name === 'fastpaxos' ? fastDeepStates : [gapFilledState]),
+    ...commonDeepStates,
+  ];
 }
 
-const repeat = echoRulesFor<PaxosMessage>();
+const repeat = replyMatchRuleFor<PaxosMessage>();
 
-export const echoRules = [
+export const replyMatchRules = [
   repeat('Prepare', 'Promise', ['ballot', 'slot']),
   repeat('Accept', 'Accepted', ['ballot', 'round'], ({ round }) => round === 0),
   repeat('PreVote', 'PreVoteResponse', ['ballot']),
-  readIndexEcho,
+  readIndexReplyRule,
 ];

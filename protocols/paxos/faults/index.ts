@@ -1,6 +1,6 @@
 /** The fault-injection harness (invariants, planted bugs, scenarios and lies) of Paxos. */
-import { genericCards } from '#protocols/shared/byzantine/menu.ts';
-import { harnessOf, typesIn, type Milestone } from '#protocols/shared/checking/harness.ts';
+import { featuredLieIds } from '#protocols/shared/byzantine/menu.ts';
+import { harnessOf, messageTypesIn, type Milestone } from '#protocols/shared/checking/harness.ts';
 import type { PaxosNote } from '../events.ts';
 import { messageSchema } from '../messages.ts';
 import { settingOf, type PaxosProtocol } from '../protocol.ts';
@@ -8,12 +8,12 @@ import { createReplica } from '../replica.ts';
 import * as rules from '../rules.ts';
 import { bugsOf, withCompaction } from './bugs.ts';
 import { paxosBehaviours } from './byzantine.ts';
-import { deepStatesOf, echoRules } from './deep-states.ts';
+import { deepStatesOf, replyMatchRules } from './deep-states.ts';
 import { PaxosInvariants } from './invariants.ts';
 import { paxosLie } from './lie-ids.ts';
 import { scenarios } from './scenarios.ts';
 
-const milestones: Partial<Record<PaxosNote['note'], Milestone>> = {
+const milestoneByNote: Partial<Record<PaxosNote['note'], Milestone>> = {
   becameLeader: { type: 'leader' },
   compacted: { type: 'snapshotTaken' },
   snapshotRestored: { type: 'snapshotInstalled' },
@@ -24,10 +24,10 @@ export function paxosHarness(protocol: PaxosProtocol) {
   return harnessOf(protocol, {
     create: (context, snapshots) =>
       createReplica(context, settingOf(name, context), withCompaction(rules, snapshots)),
-    messageNames: [...typesIn(messageSchema), 'Heartbeat', 'HeartbeatResponse'],
+    messageNames: [...messageTypesIn(messageSchema), 'Heartbeat', 'HeartbeatResponse'],
     proposals: ['Accept', 'Propose'],
     fetchMessages: ['Fetch'],
-    echoRules,
+    replyMatchRules,
     deepStates: deepStatesOf(name),
     bugs: bugsOf(name),
     scenarios: scenarios.filter(({ script }) => script.protocol === name),
@@ -39,13 +39,13 @@ export function paxosHarness(protocol: PaxosProtocol) {
       paxosLie.equivocate,
       paxosLie.forgeDecision,
       paxosLie.outbidAll,
-      ...genericCards,
+      ...featuredLieIds,
     ],
     firstLies: { leader: paxosLie.equivocate, other: paxosLie.forgeDecision },
     // Without a leader, a replica that gets too few responses keeps outbidding the others. Only randomness ends that.
     ...(name === 'paxos' && { backsOff: true, answerTimeoutsMax: (failed) => 5 + 15 * failed }),
     convergence: name === 'paxos' ? 'none' : 'all',
     createChecker: (diskOf) => new PaxosInvariants(diskOf),
-    milestoneOf: ({ note }) => milestones[note] ?? null,
+    milestoneOf: ({ note }) => milestoneByNote[note] ?? null,
   });
 }

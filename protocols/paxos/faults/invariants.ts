@@ -1,5 +1,5 @@
 /** The invariants of Paxos, checked from outside. "Chosen" is a fact about all disks, which no replica can see. */
-import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
+import type { Checker, DiskLookup, Violation } from '#protocols/shared/checking/checker.ts';
 import { ServiceInvariants } from '#protocols/shared/checking/service-invariants.ts';
 import { isQuery } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -7,7 +7,7 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Event } from '#protocols/shared/contract/replica.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { requestKey } from '#protocols/shared/kit/requests/signed-batch.ts';
-import { keyOf } from '../durable.ts';
+import { diskKeyOf } from '../durable.ts';
 import type { PaxosNote } from '../events.ts';
 import type { Message, PaxosMessage, Value, Vote } from '../messages.ts';
 import type { PaxosEffect, PaxosState } from '../state.ts';
@@ -64,18 +64,18 @@ interface Incarnation {
 }
 
 export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosNote> {
-  readonly #diskOf: DiskOf;
-  readonly #service = new ServiceInvariants('MPI1');
-  readonly #slots = new Map<number, SlotHistory>();
+  readonly #diskOf: DiskLookup;
+  readonly #serviceInvariants = new ServiceInvariants('MPI1');
+  readonly #slotHistories = new Map<number, SlotHistory>();
   readonly #incarnations = new Map<ReplicaId, Incarnation>();
-  readonly #requested = new Set<string>();
+  readonly #requestKeys = new Set<string>();
   /** The incarnation that sent the Prepare of each ballot. */
-  readonly #prepared = new Map<string, Incarnation>();
+  readonly #preparerByBallot = new Map<string, Incarnation>();
   /** Whether any replica is Byzantine. Its votes are unknown, so only the honest replicas' executions are compared. */
   #hasLiar = false;
   #violations: Violation[] = [];
 
-  constructor(diskOf: DiskOf) {
+  constructor(diskOf: DiskLookup) {
     this.#diskOf = diskOf;
   }
 
@@ -89,15 +89,15 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
       this.#incarnations.set(self, incarnation);
     }
     for (const request of event.type === 'request' ? event.requests : []) {
-      if (!isQuery(request)) this.#requested.add(requestKey(request));
+      if (!isQuery(request)) this.#requestKeys.add(requestKey(request));
     }
     for (const effect of effects)
       if (effect.type === 'persist') this.#checkWrites(incarnation, effect);
-    this.#checkDecided(incarnation, effects);
+    this.#checkDecidedAreChosen(incarnation, effects);
     if ((state.multiProposer?.proposals.size ?? 0) > limits.slotsUndecidedMax) {
-      this.#fail('MPI4', `${self} has too many undecided slots`);
+      this.#addViolation('MPI4', `${self} has too many undecided slots`);
     }
-    this.#service.check(self, effects, this.#violations);
+    this.#serviceInvariants.check(self, effects, this.#violations);
     return this.#violations;
   }
 
@@ -110,14 +110,20 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
     if (message.type === 'Prepare') this.#checkPrepare(incarnation, message);
     if (message.type === 'Accept') this.#checkAccept(incarnation, message);
     if (message.type === 'Refused' && message.promised <= message.ballot) {
-      this.#fail('SP2', `${self} refuses ballot ${message.ballot} without a higher promise`);
+      this.#addViolation(
+        'SP2',
+        `${self} refuses ballot ${message.ballot} without a higher promise`,
+      );
     }
     if (message.type === 'Promise' && !this.#hasPromised(self, message)) {
-      this.#fail('SPI5', `the promise of ${self} for ballot ${message.ballot} is not on its disk`);
+      this.#addViolation(
+        'SPI5',
+        `the promise of ${self} for ballot ${message.ballot} is not on its disk`,
+      );
     }
     const vote = voteRevealedBy(message, incarnation.state);
     if (vote && !this.#isDurable(self, vote)) {
-      this.#fail('SPI5', `the vote of ${self} in slot ${vote.slot} is not on its disk`);
+      this.#addViolation('SPI5', `the vote of ${self} in slot ${vote.slot} is not on its disk`);
     }
     return this.#violations;
   }
@@ -130,17 +136,17 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
     this.#hasLiar = true;
   }
 
-  #fail(id: string, text: string): void {
+  #addViolation(id: string, text: string): void {
     this.#violations.push({ id, text });
   }
 
-  #history(slot: number): SlotHistory {
-    const history = this.#slots.get(slot) ?? {
+  #historyOf(slot: number): SlotHistory {
+    const history = this.#slotHistories.get(slot) ?? {
       votes: new Map(),
       proposed: new Map(),
       chosen: null,
     };
-    this.#slots.set(slot, history);
+    this.#slotHistories.set(slot, history);
     return history;
   }
 
@@ -153,39 +159,43 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
       if (write.type !== 'put') continue;
       if (write.key.startsWith('promise/')) {
         const hasDecreased = (write.value as number) < (incarnation.promises.get(write.key) ?? 0);
-        if (hasDecreased) this.#fail('SPI5', `the promise of ${self} fell`);
+        if (hasDecreased) this.#addViolation('SPI5', `the promise of ${self} fell`);
         incarnation.promises.set(write.key, write.value as number);
       }
       if (!write.key.startsWith('slot/')) continue;
       const vote = write.value as unknown as Vote;
       // Skip decisions. They are stored like votes, but a later write of `decided` covers their slot.
-      const upTo = writes.findLast(
+      const decidedWrite = writes.findLast(
         (other, k) => k > i && other.type === 'put' && other.key === 'decided',
       );
-      if (upTo?.type === 'put' && vote.slot <= (upTo.value as number)) continue;
+      if (decidedWrite?.type === 'put' && vote.slot <= (decidedWrite.value as number)) continue;
       incarnation.pending.push(vote);
       const promised = promises.get(0) ?? promises.get(vote.slot) ?? vote.ballot;
       if (accepted.has(vote.slot) && vote.ballot !== promised) {
-        this.#fail('SPI5', `${self} votes in ballot ${vote.ballot}, but promised ${promised}`);
+        this.#addViolation(
+          'SPI5',
+          `${self} votes in ballot ${vote.ballot}, but promised ${promised}`,
+        );
       }
     }
   }
 
-  #decidedOnDisk(self: ReplicaId): number {
+  #storedDecidedUpTo(self: ReplicaId): number {
     return (this.#diskOf(self).get('decided') ?? 0) as number;
   }
 
   #hasPromised(self: ReplicaId, { ballot, slot }: Message<'Promise'>): boolean {
     const disk = this.#diskOf(self);
-    const promised = disk.get(keyOf('promise', 0)) ?? disk.get(keyOf('promise', slot)) ?? 0;
-    return (promised as number) >= ballot || this.#decidedOnDisk(self) >= slot;
+    const promised = disk.get(diskKeyOf('promise', 0)) ?? disk.get(diskKeyOf('promise', slot)) ?? 0;
+    return (promised as number) >= ballot || this.#storedDecidedUpTo(self) >= slot;
   }
 
   /** Whether `vote` is on the disk. Writes are ordered, so a later vote or decision there implies that it was written. */
   #isDurable(self: ReplicaId, vote: VotePosition): boolean {
-    const stored = this.#diskOf(self).get(keyOf('slot', vote.slot)) as Vote | undefined;
+    const storedVote = this.#diskOf(self).get(diskKeyOf('slot', vote.slot)) as Vote | undefined;
     return (
-      (stored !== undefined && !isBefore(stored, vote)) || this.#decidedOnDisk(self) >= vote.slot
+      (storedVote !== undefined && !isBefore(storedVote, vote)) ||
+      this.#storedDecidedUpTo(self) >= vote.slot
     );
   }
 
@@ -201,22 +211,25 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
   #countVote(state: Readonly<PaxosState>, vote: Vote): void {
     const { self } = state;
     const { slot } = vote;
-    const history = this.#history(slot);
+    const history = this.#historyOf(slot);
     const ownVotes = history.votes.get(self) ?? [];
     if (ownVotes.some((earlier) => !isBefore(earlier, vote))) {
-      this.#fail('FPI1', `${self} votes twice in one step of slot ${slot}, or in an earlier one`);
+      this.#addViolation(
+        'FPI1',
+        `${self} votes twice in one step of slot ${slot}, or in an earlier one`,
+      );
     }
     history.votes.set(self, [...ownVotes, vote]);
     const allVotes = [...history.votes.values()].flat();
     const equalCount = allVotes.filter((other) => isSame(other, vote)).length;
     if (isQuorum(equalCount, vote, state)) {
       if (history.chosen && !isSame(history.chosen.value, vote.value)) {
-        return this.#fail('SPI1', `two values are chosen in slot ${slot}`);
+        return this.#addViolation('SPI1', `two values are chosen in slot ${slot}`);
       }
       const isInvented = vote.value.requests.some(
-        (other) => !this.#requested.has(requestKey(other)),
+        (other) => !this.#requestKeys.has(requestKey(other)),
       );
-      if (isInvented && !this.#hasLiar) this.#fail('SPI2', `nobody asked for slot ${slot}`);
+      if (isInvented && !this.#hasLiar) this.#addViolation('SPI2', `nobody asked for slot ${slot}`);
       if (!history.chosen || isBefore(vote, history.chosen)) history.chosen = vote;
     }
     if (history.chosen && !this.#hasLiar) this.#checkLaterVotes(state, history.chosen, allVotes);
@@ -233,35 +246,38 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
       ? 'MPI3'
       : invariantId(state, { single: 'SPI3', multi: 'SPI3', fast: 'FPI3' });
     const text = `ballot ${conflict.ballot} has another value than the chosen one in slot ${conflict.slot}`;
-    this.#fail(id, text);
+    this.#addViolation(id, text);
   }
 
   /** A replica executes only chosen values (SPI6). */
-  #checkDecided(incarnation: Incarnation, effects: readonly PaxosEffect[]): void {
+  #checkDecidedAreChosen(incarnation: Incarnation, effects: readonly PaxosEffect[]): void {
     const { self, decided, decidedUpTo, snapshot } = incarnation.state;
     const hasRestored = effects.some(({ type }) => type === 'restore');
     if (snapshot && hasRestored) incarnation.checkedUpTo = snapshot.slot;
     if (this.#hasLiar) return;
     while (incarnation.checkedUpTo < decidedUpTo) {
       const slot = ++incarnation.checkedUpTo;
-      const { chosen } = this.#history(slot);
-      const known = decided.get(slot);
+      const { chosen } = this.#historyOf(slot);
+      const decidedVote = decided.get(slot);
       if (!chosen) {
-        return this.#fail('SPI6', `${self} is past slot ${slot}, where nothing is chosen`);
+        return this.#addViolation('SPI6', `${self} is past slot ${slot}, where nothing is chosen`);
       }
-      if (known && !isSame(known.value, chosen.value)) {
+      if (decidedVote && !isSame(decidedVote.value, chosen.value)) {
         const text = `${self} executed a value in slot ${slot} that is not the chosen one`;
-        return this.#fail('SPI6', text);
+        return this.#addViolation('SPI6', text);
       }
     }
   }
 
   #checkPrepare(incarnation: Incarnation, { ballot, slot }: Message<'Prepare'>): void {
     const key = incarnation.state.setting.hasLeader ? `${ballot}` : `${ballot} ${slot}`;
-    if ((this.#prepared.get(key) ?? incarnation) !== incarnation) {
-      this.#fail('SPI4', `${incarnation.state.self} uses ballot ${ballot} again after a restart`);
+    if ((this.#preparerByBallot.get(key) ?? incarnation) !== incarnation) {
+      this.#addViolation(
+        'SPI4',
+        `${incarnation.state.self} uses ballot ${ballot} again after a restart`,
+      );
     }
-    this.#prepared.set(key, incarnation);
+    this.#preparerByBallot.set(key, incarnation);
   }
 
   /** A ballot has one value in each slot, and phase 1 allows that value. */
@@ -269,12 +285,12 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
     const { ballot } = accept;
     for (const [i, value] of accept.values.entries()) {
       const slot = accept.slot + i;
-      const { proposed } = this.#history(slot);
+      const { proposed } = this.#historyOf(slot);
       const previous = proposed.get(ballot);
       proposed.set(ballot, value);
       if (previous && !isSame(previous, value)) {
         const id = invariantId(state, { single: 'SPI4', multi: 'MPI2', fast: 'FPI2' });
-        this.#fail(id, `ballot ${ballot} has two values in slot ${slot}`);
+        this.#addViolation(id, `ballot ${ballot} has two values in slot ${slot}`);
       }
       const isNewAndClassic = !previous && state.setting.fastSteps === 0;
       if (isNewAndClassic && !this.#hasLiar) this.#checkSafeValue(state, { slot, ballot, value });
@@ -284,7 +300,7 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
   /** The paper's P2c: some majority has no vote below this ballot, or its highest one has this value (SPI3). */
   #checkSafeValue({ voters }: Readonly<PaxosState>, proposal: Omit<Vote, 'step'>): void {
     const { slot, ballot, value } = proposal;
-    const { votes } = this.#history(slot);
+    const { votes } = this.#historyOf(slot);
     const lastVotes = voters.map((id) => votes.get(id)?.findLast((other) => other.ballot < ballot));
     let highestWithValue = 0;
     for (const vote of lastVotes) {
@@ -293,7 +309,10 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
     }
     const safeVotes = lastVotes.filter((vote) => (vote?.ballot ?? 0) <= highestWithValue);
     if (2 * safeVotes.length <= voters.length) {
-      this.#fail('SPI3', `no majority allows the value of ballot ${ballot} in slot ${slot}`);
+      this.#addViolation(
+        'SPI3',
+        `no majority allows the value of ballot ${ballot} in slot ${slot}`,
+      );
     }
   }
 }

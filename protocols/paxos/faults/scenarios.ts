@@ -4,18 +4,18 @@ import { stepsAt, type Script } from '#protocols/shared/checking/schedule.ts';
 import { timers } from '../state.ts';
 import {
   manualSteps,
-  chosenUnknown,
+  chosenButNotLearned,
   deliver,
   deliverAll,
-  evenDelays,
-  logGaps,
+  equalDelayWorld,
+  newLeaderFindsGaps,
   fireTimer,
   scriptOf,
   campaign,
   write,
 } from './schedules.ts';
 
-const stop = (at: number, title: string, text: string): CaptionedStop => ({ at, title, text });
+const captionAt = (at: number, title: string, text: string): CaptionedStop => ({ at, title, text });
 
 function scenarioOf(
   name: string,
@@ -33,16 +33,16 @@ function scenarioOf(
   };
 }
 
-const chosenStop = stop(
+const valueChosenCaption = captionAt(
   590,
   'Chosen',
   'Ana, Ben and Ida have accepted “pizza” in ballot 1, so it is chosen. Ben has crashed before their answers came. Nobody knows it.',
 );
 
-const chosenButUnknown: Scenario = {
+const unlearnedValueScenario: Scenario = {
   ...scenarioOf(
     'chosen-and-unknown',
-    chosenUnknown,
+    chosenButNotLearned,
     'Ben wants pizza, and Eva will want soup.',
     [],
   ),
@@ -51,13 +51,13 @@ const chosenButUnknown: Scenario = {
       title: 'With the rule',
       bug: null,
       stops: [
-        chosenStop,
-        stop(
+        valueChosenCaption,
+        captionAt(
           890,
           'Eva asks',
           'Eva wants “soup”, and has three promises for ballot 2. Ana has reported “pizza”. Eva cannot know who else has it, so she must propose it.',
         ),
-        stop(
+        captionAt(
           1_000,
           'Known',
           'Ballot 2 has chosen “pizza” again, and now the replicas know it. “Soup” has the next slot.',
@@ -68,8 +68,8 @@ const chosenButUnknown: Scenario = {
       title: 'Without the rule',
       bug: 'own-value',
       stops: [
-        chosenStop,
-        stop(
+        valueChosenCaption,
+        captionAt(
           1_000,
           'Two values',
           'Eva has ignored the report of Ana. Ballot 1 has chosen “pizza” and ballot 2 “soup”, for the same slot.',
@@ -80,20 +80,20 @@ const chosenButUnknown: Scenario = {
 };
 
 /** Cuts the losing proposer's back-off short eight times, to keep the duel going (SPS5). */
-const retries = Array.from({ length: 8 }, (_, i) =>
+const earlyRetrySteps = Array.from({ length: 8 }, (_, i) =>
   stepsAt(220 + 120 * i, fireTimer(1 + (i % 2), timers.retry)),
 );
-const duel: Script = {
+const duelingProposers: Script = {
   ...scriptOf(
     ['paxos', 5, 'Two proposers duel'],
-    [...stepsAt(0, write(1, 'pizza'), write(2, 'soup')), ...retries.flat()],
-    evenDelays,
+    [...stepsAt(0, write(1, 'pizza'), write(2, 'soup')), ...earlyRetrySteps.flat()],
+    equalDelayWorld,
   ),
   until: 2_400,
 };
 
 /** Two values reach the acceptors in different orders, and neither gets a fast quorum (FPS3). */
-const collision = scriptOf(
+const fastVotesCollide = scriptOf(
   ['fastpaxos', 5, 'Two values collide'],
   manualSteps(
     campaign(0, 5),
@@ -107,31 +107,31 @@ const collision = scriptOf(
 );
 
 export const scenarios: readonly Scenario[] = [
-  chosenButUnknown,
+  unlearnedValueScenario,
   scenarioOf(
     'duel',
-    duel,
+    duelingProposers,
     'Ben and Eva write at the same time. At first, neither waits after a lost ballot.',
     [
-      stop(
+      captionAt(
         1_200,
         'Duel',
         'Each Prepare has arrived before the Accept of the other. After ten ballots nothing is chosen, and nobody broke a rule. From now on, the loser waits.',
       ),
-      stop(
+      captionAt(
         2_400,
         'Back-off',
         'Ben has waited, so Eva had time for both phases. The other value has the next slot.',
       ),
     ],
   ),
-  scenarioOf('gaps', logGaps, 'Ana will lead, and send three commands.', [
-    stop(
+  scenarioOf('gaps', newLeaderFindsGaps, 'Ana will lead, and send three commands.', [
+    captionAt(
       790,
       'Crash',
       'Ana has proposed slots 1, 2 and 3, and has crashed. Only slot 3 has reached Ben.',
     ),
-    stop(
+    captionAt(
       1_100,
       'No-ops',
       'Ben leads. “Pizza” may be chosen, so it keeps slot 3. No promise reports slots 1 and 2, so they get no-ops.',
@@ -139,15 +139,15 @@ export const scenarios: readonly Scenario[] = [
   ]),
   scenarioOf(
     'collision',
-    collision,
+    fastVotesCollide,
     'Ana will open the fast path. Then Ben and Leo write at the same time.',
     [
-      stop(
+      captionAt(
         590,
         'Collision',
         'Each acceptor has voted for the first value that it got: three for “pizza”, two for “soup”. A fast step needs four equal votes.',
       ),
-      stop(
+      captionAt(
         800,
         'Recovery',
         'Ana has taken the votes as promises, and has proposed one of the values in a classic step. The other has the next slot.',

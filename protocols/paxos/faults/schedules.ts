@@ -39,13 +39,13 @@ export const campaign = (machine: number, n: number): ScriptAction[] => [
   fireTimer(machine, timers.election),
 ];
 
-type Move = ScriptAction | readonly ScriptAction[];
+type ActionGroup = ScriptAction | readonly ScriptAction[];
 
 /** Freezes all timers and messages, and then schedules one move every 100 ticks. */
-export const manualSteps = (...moves: readonly Move[]): ScriptStep[] =>
+export const manualSteps = (...moves: readonly ActionGroup[]): ScriptStep[] =>
   [{ type: 'freeze' } as const, ...moves].flatMap((move, i) => stepsAt(100 * i, ...[move].flat()));
 
-const names = ['Ana', 'Ben', 'Eva', 'Ida', 'Leo'];
+const replicaNames = ['Ana', 'Ben', 'Eva', 'Ida', 'Leo'];
 
 export function scriptOf(
   [protocol, nodes, title]: readonly [string, number, string],
@@ -58,12 +58,12 @@ export function scriptOf(
     bug: null,
     steps: [...steps],
     until: (steps.at(-1)?.at ?? 0) + 100,
-    world: { ...quietWorld, nodes, clients: nodes, names: names.slice(0, nodes), ...world },
+    world: { ...quietWorld, nodes, clients: nodes, names: replicaNames.slice(0, nodes), ...world },
   };
 }
 
 /** A majority accepts pizza, and its proposer crashes before it hears of that (SPS2). */
-export const chosenUnknown = scriptOf(
+export const chosenButNotLearned = scriptOf(
   ['paxos', 5, 'Chosen, and nobody knows it'],
   manualSteps(
     write(1, 'pizza'),
@@ -79,7 +79,7 @@ export const chosenUnknown = scriptOf(
 );
 
 /** Only the last of three proposals reaches a follower before the leader crashes (MPS1). */
-export const logGaps = scriptOf(
+export const newLeaderFindsGaps = scriptOf(
   ['multipaxos', 3, 'A new leader finds gaps'],
   manualSteps(
     campaign(0, 3),
@@ -96,13 +96,13 @@ export const logGaps = scriptOf(
 );
 
 /** A network with a constant delay, so that two duelling proposers stay in lockstep. */
-export const evenDelays = {
+export const equalDelayWorld = {
   network: { ...quietWorld.network, delayMin: 100 },
   pace: 'wifi',
 } as const;
 
 /** The promise for a first ballot arrives in the second, after its acceptor has voted for soup (SPS9). */
-const latePromise = scriptOf(
+const promiseArrivesLate = scriptOf(
   ['paxos', 3, 'A promise arrives one ballot late'],
   manualSteps(
     write(1, 'pizza'),
@@ -117,7 +117,7 @@ const latePromise = scriptOf(
 );
 
 /** One promise reports pizza, and the other reports soup in a higher ballot (SPS3). */
-const twoReports = scriptOf(
+const promisesReportTwoValues = scriptOf(
   ['paxos', 3, 'Two promises report different values'],
   manualSteps(
     write(1, 'pizza'),
@@ -136,7 +136,7 @@ const twoReports = scriptOf(
 );
 
 /** An acceptance is held back until its leader has been elected a second time (MPS5). */
-const lateAcceptance = scriptOf(
+const acceptedArrivesLate = scriptOf(
   ['multipaxos', 5, 'An acceptance arrives one ballot late'],
   manualSteps(
     campaign(0, 5),
@@ -167,27 +167,27 @@ const laggingCandidate = scriptOf(
   ),
 );
 
-const slowLinks = { network: { ...quietWorld.network, delayMin: 25 } };
+const slowLinksWorld = { network: { ...quietWorld.network, delayMin: 25 } };
 
 /** On slow links, each Prepare arrives before the Accept of the other proposer (SPS5). */
-const twoProposers = scriptOf(
+const duelingProposers = scriptOf(
   ['paxos', 3, 'Two replicas write at the same time'],
   stepsAt(1, write(1, 'pizza'), write(2, 'soup'), { type: 'heal', core: [0, 1, 2] }),
-  slowLinks,
+  slowLinksWorld,
 );
 
 /** A follower's election timer expires while the leader is healthy (MPS4). */
-const twoCandidates = scriptOf(
+const followerChallengesLeader = scriptOf(
   ['multipaxos', 3, 'A second replica wants to lead'],
   [
     ...stepsAt(1, fireTimer(0, timers.election)),
     ...stepsAt(200, fireTimer(1, timers.election), { type: 'heal', core: [0, 1, 2] }),
   ],
-  slowLinks,
+  slowLinksWorld,
 );
 
 /** A fast quorum votes for pizza, one acceptor for soup, and the coordinator crashes (FPS2). */
-const chosenFast = scriptOf(
+const crashAfterFastQuorum = scriptOf(
   ['fastpaxos', 5, 'A new coordinator finds two values'],
   manualSteps(
     campaign(0, 5),
@@ -201,17 +201,17 @@ const chosenFast = scriptOf(
   ),
 );
 
-export const bugScripts: Readonly<Record<string, readonly Script[]>> = {
-  'old-promises-count': [latePromise],
-  'any-reported-value': [twoReports],
-  'vote-restamped': [twoReports],
-  'old-acceptances-count': [lateAcceptance],
+export const scriptsByBug: Readonly<Record<string, readonly Script[]>> = {
+  'old-promises-count': [promiseArrivesLate],
+  'any-reported-value': [promisesReportTwoValues],
+  'vote-restamped': [promisesReportTwoValues],
+  'old-acceptances-count': [acceptedArrivesLate],
   'decided-slots-are-free': [laggingCandidate],
-  'leader-fights-back': [twoCandidates],
-  'no-back-off': [twoProposers],
-  'any-value-of-the-step': [chosenFast],
-  'collision-frees-the-slot': [chosenFast],
-  'threshold-too-high': [chosenFast],
-  'own-value': [chosenUnknown],
-  'value-of-most-promises': [chosenUnknown],
+  'leader-fights-back': [followerChallengesLeader],
+  'no-back-off': [duelingProposers],
+  'any-value-of-the-step': [crashAfterFastQuorum],
+  'collision-frees-the-slot': [crashAfterFastQuorum],
+  'threshold-too-high': [crashAfterFastQuorum],
+  'own-value': [chosenButNotLearned],
+  'value-of-most-promises': [chosenButNotLearned],
 };

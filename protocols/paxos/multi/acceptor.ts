@@ -5,10 +5,10 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { cutIntoBatches } from '#protocols/shared/kit/requests/batches.ts';
-import { accept, hasCast, promise, refuse } from '../acceptor.ts';
-import { mayReport, sendDecidedUpTo } from '../catching-up.ts';
+import { accept, hasCastVote, promiseBallot, refuseBallot } from '../acceptor.ts';
+import { mayReportVotes, sendDecidedUpTo } from '../catching-up.ts';
 import { valueBytes, type Message, type Value, type Vote } from '../messages.ts';
-import { ownerOf, promisedIn, send, type Paxos, type PaxosState } from '../state.ts';
+import { ballotOwner, promisedIn, send, type Paxos, type PaxosState } from '../state.ts';
 import { onCommit } from './commits.ts';
 import { followLeader, forgetLeader, hearsLeader } from './leader-change.ts';
 
@@ -16,9 +16,9 @@ import { followLeader, forgetLeader, hearsLeader } from './leader-change.ts';
 export function onMultiPrepare(paxos: Paxos, from: ReplicaId, prepare: Message<'Prepare'>): void {
   const { state, rules } = paxos;
   const { ballot, slot } = prepare;
-  if (ownerOf(state, ballot) !== from) return;
+  if (ballotOwner(state, ballot) !== from) return;
   const promised = promisedIn(paxos, slot);
-  if (!rules.mayPromise(promised, ballot)) return refuse(paxos, from, prepare);
+  if (!rules.mayPromise(promised, ballot)) return refuseBallot(paxos, from, prepare);
   // Leader stickiness: while its leader is alive, a replica promises nothing to other proposers (MP10).
   const deposesLeader = ballot > promised && from !== state.leaderId;
   if (deposesLeader && !rules.mayElect(hearsLeader(state))) return;
@@ -28,16 +28,16 @@ export function onMultiPrepare(paxos: Paxos, from: ReplicaId, prepare: Message<'
     .values()
     .filter((vote) => vote.slot >= slot)
     .map((vote) => rules.voteToReport(vote, promised));
-  if (!mayReport(paxos, from, votes)) return;
+  if (!mayReportVotes(paxos, from, votes)) return;
   const { decidedUpTo } = state;
   const count = votes.length;
-  for (const chunk of chunksOf(votes)) {
+  for (const chunk of splitVotes(votes)) {
     send(paxos, [from], { type: 'Promise', ballot, slot, decidedUpTo, count, votes: chunk });
   }
 }
 
 /** Splits a promise's votes into one chunk per message. A promise without votes still needs one message. */
-function chunksOf(votes: readonly Vote[]): (readonly Vote[])[] {
+function splitVotes(votes: readonly Vote[]): (readonly Vote[])[] {
   if (votes.length === 0) return [[]];
   return cutIntoBatches(votes, ({ value }) => valueBytes(value), limits.slotsUndecidedMax);
 }
@@ -46,8 +46,8 @@ function chunksOf(votes: readonly Vote[]): (readonly Vote[])[] {
 export function onMultiAccept(paxos: Paxos, from: ReplicaId, request: Message<'Accept'>): void {
   const { state, rules } = paxos;
   const { ballot, slot, values, round } = request;
-  if (ownerOf(state, ballot) !== from) return;
-  if (!rules.mayAccept(promisedIn(paxos, slot), ballot)) return refuse(paxos, from, request);
+  if (ballotOwner(state, ballot) !== from) return;
+  if (!rules.mayAccept(promisedIn(paxos, slot), ballot)) return refuseBallot(paxos, from, request);
 
   promiseIfHigher(paxos, slot, ballot);
   if (from !== state.self) {
@@ -62,8 +62,8 @@ export function onMultiAccept(paxos: Paxos, from: ReplicaId, request: Message<'A
     if (!rules.isInWindow(state.decidedUpTo, slot + i)) continue;
     votes.push({ slot: slot + i, ballot, step, value: values[i] as Value });
   }
-  const unseen = votes.filter((vote) => !hasCast(paxos, vote));
-  accept(paxos, unseen);
+  const newVotes = votes.filter((vote) => !hasCastVote(paxos, vote));
+  accept(paxos, newVotes);
   send(paxos, [from], {
     type: 'Accepted',
     ballot,
@@ -87,6 +87,6 @@ function lastSlotUsed(state: PaxosState, ballot: number): number {
 /** Promises `ballot` if it is higher than the current promise, and then forgets the deposed leader (MP9). */
 export function promiseIfHigher(paxos: Paxos, slot: number, ballot: number): void {
   if (ballot <= promisedIn(paxos, slot)) return;
-  promise(paxos, slot, ballot);
+  promiseBallot(paxos, slot, ballot);
   forgetLeader(paxos, ballot);
 }

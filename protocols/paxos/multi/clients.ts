@@ -2,8 +2,14 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { listBytesMax } from '#protocols/shared/kit/requests/batches.ts';
-import { dequeue, enqueue, hasPending, notYetQueued, batchNextValue } from '../clients.ts';
-import { freeSlot, proposeNextFast } from '../fast.ts';
+import {
+  takeNextValue,
+  enqueueRequests,
+  hasWaitingRequests,
+  notYetQueued,
+  batchNextValue,
+} from '../clients.ts';
+import { lowestUnvotedSlot, proposeNextFast } from '../fast.ts';
 import { requestsBytes, type Value } from '../messages.ts';
 import {
   armTimer,
@@ -27,19 +33,25 @@ export function resendToNewLeader(paxos: Paxos): void {
   state.forwardedBallot = ballot;
   if (ballot === 0) return;
   state.forwardedBytes = 0;
-  enqueue(paxos, state.self, notYetQueued(state, state.self, [...state.unanswered.values()]));
+  enqueueRequests(
+    paxos,
+    state.self,
+    notYetQueued(state, state.self, [...state.unanswered.values()]),
+  );
 }
 
 /** After every step: proposes, forwards or offers the waiting requests, as far as that is possible now. */
-export function proposeWaiting(paxos: Paxos): void {
+export function proposePendingRequests(paxos: Paxos): void {
   const { state, rules } = paxos;
-  if (!hasPending(state) || state.leaderId === null) return;
+  if (!hasWaitingRequests(state) || state.leaderId === null) return;
   // A replica has at most one fast proposal in flight.
   if (state.fastProposal) return;
 
   const leader = asLeader(state);
   if (leader && !isFastSlot(state, leader.lastSlot + 1)) return proposeAsLeader(paxos, leader);
-  const slot = leader ? Math.max(freeSlot(paxos), firstFastSlot(state)) : freeSlot(paxos);
+  const slot = leader
+    ? Math.max(lowestUnvotedSlot(paxos), firstFastSlot(state))
+    : lowestUnvotedSlot(paxos);
   if (!isFastSlot(state, slot)) return forwardToLeader(paxos, state.leaderId);
   batchNextValue(state);
   if (rules.isInWindow(state.decidedUpTo, slot)) proposeNextFast(paxos, slot);
@@ -53,8 +65,8 @@ function proposeAsLeader(paxos: Paxos, leader: MultiProposer): void {
     state.decidedUpTo + limits.appendsInFlightMax,
   );
   const values: Value[] = [];
-  while (leader.lastSlot + values.length < lastSlot && hasPending(state))
-    values.push(dequeue(state));
+  while (leader.lastSlot + values.length < lastSlot && hasWaitingRequests(state))
+    values.push(takeNextValue(state));
   propose(paxos, leader, leader.lastSlot + 1, values);
 }
 
@@ -64,13 +76,13 @@ const forwardedBytesMax = 4 * listBytesMax;
 /** Forwards pending requests to the leader, with at most `forwardedBytesMax` in flight (MP16). */
 function forwardToLeader(paxos: Paxos, leader: ReplicaId): void {
   const { state, context } = paxos;
-  while (hasPending(state) && state.forwardedBytes < forwardedBytesMax) {
-    const value = dequeue(state);
+  while (hasWaitingRequests(state) && state.forwardedBytes < forwardedBytesMax) {
+    const value = takeNextValue(state);
     // Requests are forwarded at most once. Those from other replicas are dropped here, and their clients retry.
     if (contactOf(state, value) !== state.self) continue;
     send(paxos, [leader], { type: 'ForwardRequests', requests: value.requests });
     state.forwardedBytes += requestsBytes(value.requests);
   }
-  if (!hasPending(state) || state.activeTimers.has(timers.forward)) return;
+  if (!hasWaitingRequests(state) || state.activeTimers.has(timers.forward)) return;
   armTimer(paxos, timers.forward, Math.ceil(context.timing.electionTicksMin / 2));
 }

@@ -8,7 +8,7 @@ import {
   armTimer,
   contactOf,
   otherVoters,
-  ownerOf,
+  ballotOwner,
   send,
   timers,
   type MultiProposer,
@@ -25,7 +25,7 @@ export function onCommit(
   commit: Message<'Commit' | 'Accept'>,
 ): void {
   const { state, rules } = paxos;
-  if (ownerOf(state, commit.ballot) !== from) return;
+  if (ballotOwner(state, commit.ballot) !== from) return;
   const chosen: Vote[] = [];
   for (let slot = state.decidedUpTo + 1; slot <= commit.decidedUpTo; slot++) {
     const vote = state.decided.get(slot) ?? state.accepted.get(slot);

@@ -73,8 +73,10 @@ function clearLeader(state: PaxosState): void {
  */
 export function closeProposal(paxos: Paxos, leader: MultiProposer, decision: Vote): void {
   const { slot, value } = decision;
-  const proposed = leader.proposals.get(slot)?.vote.value;
-  const isOfOwnBallot = proposed ? isSame(proposed, value) : isFastSlot(paxos.state, slot);
+  const proposedValue = leader.proposals.get(slot)?.vote.value;
+  const isOfOwnBallot = proposedValue
+    ? isSame(proposedValue, value)
+    : isFastSlot(paxos.state, slot);
   if (!isOfOwnBallot) stepDown(paxos, 'outbid');
   leader.proposals.delete(slot);
   leader.lastSlot = Math.max(leader.lastSlot, slot);

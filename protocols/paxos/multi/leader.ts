@@ -5,7 +5,7 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { majorityIndex } from '#protocols/shared/contract/quorum.ts';
 import type { LeaderHooks } from '#protocols/shared/log/state.ts';
-import { closeFastPath, repairSlot } from '../fast.ts';
+import { closeFastPath, recoverOverdueSlot } from '../fast.ts';
 import type { Message } from '../messages.ts';
 import {
   armRandomTimeout,
@@ -22,7 +22,7 @@ import {
   type Paxos,
 } from '../state.ts';
 import { hearsLeader, stepDown } from './leader-change.ts';
-import { acceptOf, beginRound, newProposer, prepareAllSlots } from './proposer.ts';
+import { buildAccept, beginHeartbeatRound, newProposer, prepareAllSlots } from './proposer.ts';
 
 // ── Elections ───────────────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -89,20 +89,20 @@ export function onCheckQuorumTimeout(paxos: Paxos, leader: MultiProposer): void 
  * since a round trip may take longer than one interval. Our addition.
  */
 export function onHeartbeatTimeout(paxos: Paxos, leader: MultiProposer): void {
-  beginRound(paxos, leader);
+  beginHeartbeatRound(paxos, leader);
   armTimer(paxos, timers.heartbeat, paxos.context.timing.heartbeatTicks);
   leader.heartbeats++;
-  if (leader.heartbeats % 2 === 0) resendOverdue(paxos, leader);
+  if (leader.heartbeats % 2 === 0) resendOverdueSlots(paxos, leader);
 }
 
 /** Retries each slot that has stayed undecided since the last call. */
-function resendOverdue(paxos: Paxos, leader: MultiProposer): void {
+function resendOverdueSlots(paxos: Paxos, leader: MultiProposer): void {
   const { state } = paxos;
   for (let slot = state.decidedUpTo + 1; slot <= leader.overdueUpTo; slot++) {
     if (state.decided.has(slot)) continue;
     const proposal = leader.proposals.get(slot);
     if (proposal) resendIfLost(paxos, leader, proposal);
-    else if (isFastSlot(state, slot)) repairSlot(paxos, leader, slot);
+    else if (isFastSlot(state, slot)) recoverOverdueSlot(paxos, leader, slot);
     // The repair may have begun a new ballot (FP8).
     if (state.multiProposer !== leader) return;
   }
@@ -115,19 +115,19 @@ function resendOverdue(paxos: Paxos, leader: MultiProposer): void {
  */
 function resendIfLost(paxos: Paxos, leader: MultiProposer, proposal: LeaderProposal): void {
   const { vote, acceptors, sentInRound } = proposal;
-  const repeatedInRound = (proposal.repeatedInRound ??= new Map<ReplicaId, number>());
+  const resentInRound = (proposal.resentInRound ??= new Map<ReplicaId, number>());
   const hasAnsweredLater = (id: ReplicaId): boolean =>
-    (leader.ackedRounds.get(id) ?? 0) > (repeatedInRound.get(id) ?? sentInRound);
+    (leader.ackedRounds.get(id) ?? 0) > (resentInRound.get(id) ?? sentInRound);
   const targets = paxos.state.voters.filter(
     (id) => !acceptors.includes(id) && hasAnsweredLater(id),
   );
   if (targets.length === 0) return;
-  for (const id of targets) repeatedInRound.set(id, leader.round);
-  send(paxos, targets, acceptOf(paxos, leader, vote.slot, [vote.value]));
+  for (const id of targets) resentInRound.set(id, leader.round);
+  send(paxos, targets, buildAccept(paxos, leader, vote.slot, [vote.value]));
 }
 
 /** A lease lasts this fraction of the time for which a follower refuses other ballots (MP14). The rest is for clocks that drift. */
-const leaseFraction = 0.5;
+const leaseTimeoutRatio = 0.5;
 
 /** The hooks through which the log layer serves reads (MP13, MP14). Commands bypass it: see `../clients.ts`. */
 export const leaderHooks: LeaderHooks<Paxos, MultiProposer> = {
@@ -136,14 +136,14 @@ export const leaderHooks: LeaderHooks<Paxos, MultiProposer> = {
   mayGiveReadIndex: ({ state }, leader) => state.decidedUpTo >= leader.recoveredUpTo,
 
   beginRound(paxos, leader) {
-    beginRound(paxos, leader);
+    beginHeartbeatRound(paxos, leader);
     const wantsLease = leader.pendingReads.some(({ read }) => read === 'lease');
     if (!wantsLease || paxos.state.activeTimers.has(timers.lease)) return;
     leader.leaseRound = leader.round;
     armTimer(
       paxos,
       timers.lease,
-      Math.floor(paxos.context.timing.electionTicksMin * leaseFraction),
+      Math.floor(paxos.context.timing.electionTicksMin * leaseTimeoutRatio),
     );
   },
 

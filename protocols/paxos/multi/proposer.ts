@@ -9,7 +9,7 @@ import { cutIntoBatches } from '#protocols/shared/kit/requests/batches.ts';
 import { initialLeaderRole } from '#protocols/shared/log/state.ts';
 import { learn } from '../execution.ts';
 import { noop, valueBytes, type Message, type Value, type Vote } from '../messages.ts';
-import { pickReported, validPromises } from '../promises.ts';
+import { pickReportedVote, validPromises } from '../promises.ts';
 import { nextOwnBallot } from '../proposer.ts';
 import {
   armTimer,
@@ -31,7 +31,7 @@ import { forgetLeader } from './leader-change.ts';
 export function newProposer(
   paxos: Paxos,
   phase: MultiProposer['phase'],
-  classicSlots = 0,
+  classicSlotCount = 0,
 ): MultiProposer | null {
   const slot = paxos.state.decidedUpTo + 1;
   const ballot = nextOwnBallot(paxos, slot);
@@ -40,7 +40,7 @@ export function newProposer(
     phase,
     ballot,
     slot,
-    classicSlots,
+    classicSlotCount,
     responders: new Set([paxos.state.self]),
     reports: new Map(),
     proposals: new NumberTable(),
@@ -59,11 +59,11 @@ export function newProposer(
 /**
  * §3, phase 1a: asks for promises for all undecided slots in one message (MP1).
  *
- * @param classicSlots in Fast Paxos, how many new slots it will order itself (FP8)
+ * @param classicSlotCount in Fast Paxos, how many new slots it will order itself (FP8)
  */
-export function prepareAllSlots(paxos: Paxos, classicSlots = 0): void {
+export function prepareAllSlots(paxos: Paxos, classicSlotCount = 0): void {
   const { state } = paxos;
-  state.multiProposer = newProposer(paxos, 'preparing', classicSlots);
+  state.multiProposer = newProposer(paxos, 'preparing', classicSlotCount);
   if (!state.multiProposer) return;
   const { ballot, slot } = state.multiProposer;
   promiseIfHigher(paxos, slot, ballot);
@@ -91,40 +91,40 @@ function becomeLeader(
   const { state, rules, context } = paxos;
   const { decidedUpTo } = state;
   const reportedSlots = promises.flatMap(({ votes }) => [...votes.keys()]);
-  const highest = Math.max(decidedUpTo, ...reportedSlots);
-  const first = rules.firstToRecover(decidedUpTo, highest);
+  const highestSlot = Math.max(decidedUpTo, ...reportedSlots);
+  const firstSlot = rules.firstToRecover(decidedUpTo, highestSlot);
   const values: Value[] = [];
-  for (let slot = first; slot <= highest; slot++) {
-    values.push(pickReported(paxos, promises, slot)?.value ?? noop);
+  for (let slot = firstSlot; slot <= highestSlot; slot++) {
+    values.push(pickReportedVote(paxos, promises, slot)?.value ?? noop);
   }
 
   state.leaderId = state.self;
   // The fast path opens after the recovered slots and the slots reserved for classic steps (FP1).
-  state.anyFrom = state.setting.fastSteps > 0 ? highest + 1 + leader.classicSlots : null;
+  state.anyFrom = state.setting.fastSteps > 0 ? highestSlot + 1 + leader.classicSlotCount : null;
   const gaps = values.filter(({ requests }) => requests.length === 0).length;
   note(paxos, { note: 'becameLeader', ballot: leader.ballot, kept: values.length - gaps, gaps });
   cancelTimer(paxos, timers.election);
   armTimer(paxos, timers.checkQuorum, context.timing.electionTicksMax);
-  propose(paxos, leader, first, values);
-  leader.recoveredUpTo = rules.firstFreeSlot(decidedUpTo, highest) - 1;
+  propose(paxos, leader, firstSlot, values);
+  leader.recoveredUpTo = rules.firstFreeSlot(decidedUpTo, highestSlot) - 1;
   leader.lastSlot = leader.recoveredUpTo;
-  if (values.length === 0) beginRound(paxos, leader);
+  if (values.length === 0) beginHeartbeatRound(paxos, leader);
   armTimer(paxos, timers.heartbeat, context.timing.heartbeatTicks);
 }
 
-/** §3, phase 2a: proposes `values` in consecutive slots, from `first` on. */
+/** §3, phase 2a: proposes `values` in consecutive slots, from `firstSlot` on. */
 export function propose(
   paxos: Paxos,
   leader: MultiProposer,
-  first: number,
+  firstSlot: number,
   values: readonly Value[],
 ): void {
   const { state } = paxos;
   const { ballot } = leader;
   const step = state.setting.fastSteps;
-  let slot = first;
+  let slot = firstSlot;
   for (const batch of cutIntoBatches(values, valueBytes, limits.slotsUndecidedMax)) {
-    send(paxos, state.voters, acceptOf(paxos, leader, slot, batch));
+    send(paxos, state.voters, buildAccept(paxos, leader, slot, batch));
     for (const value of batch) {
       const vote = { slot, ballot, step, value };
       leader.proposals.set(slot, { vote, acceptors: [], sentInRound: leader.round });
@@ -136,7 +136,7 @@ export function propose(
 }
 
 /** The leader's Accept for `values` from `slot` on. It also carries the commit notification (MP8). */
-export function acceptOf(
+export function buildAccept(
   { state }: Paxos,
   leader: MultiProposer,
   slot: number,
@@ -154,12 +154,12 @@ export function acceptOf(
 }
 
 /** Sends a heartbeat to all others: an Accept without values. */
-export function beginRound(paxos: Paxos, leader: MultiProposer): void {
+export function beginHeartbeatRound(paxos: Paxos, leader: MultiProposer): void {
   const { state } = paxos;
   leader.round++;
   leader.ackedRounds.set(state.self, leader.round);
   leader.announcedUpTo = state.decidedUpTo;
-  send(paxos, otherVoters(state), acceptOf(paxos, leader, state.decidedUpTo + 1, []));
+  send(paxos, otherVoters(state), buildAccept(paxos, leader, state.decidedUpTo + 1, []));
 }
 
 /** §3: counts the acceptances of each slot, and learns the slots that a majority has accepted (SP6, MP6). */
@@ -184,10 +184,10 @@ export function onMultiAccepted(
   }
   const chosen = countAcceptances(paxos, leader, from, answer);
   if (chosen.length === 0) return;
-  const previous = state.decidedUpTo;
+  const decidedBefore = state.decidedUpTo;
   learn(paxos, chosen);
   // Learning a decision of a higher ballot may have deposed this leader (MP8).
-  if (state.multiProposer === leader) announceDecisions(paxos, leader, previous);
+  if (state.multiProposer === leader) announceDecisions(paxos, leader, decidedBefore);
 }
 
 /** Adds `from` to the acceptors of each slot in `answer`. Returns the proposals that are chosen now. */

@@ -6,7 +6,7 @@ import type { PaxosVariant } from '../variant.ts';
 import { onPromise } from '../proposer.ts';
 import { asLeader, timers } from '../state.ts';
 import { onMultiAccept, onMultiPrepare } from './acceptor.ts';
-import { resendToNewLeader, proposeWaiting } from './clients.ts';
+import { resendToNewLeader, proposePendingRequests } from './clients.ts';
 import { onCommit, onCommitNoticeTimeout } from './commits.ts';
 import {
   onCheckQuorumTimeout,
@@ -17,7 +17,7 @@ import {
 } from './leader.ts';
 import { leadIfPromised, onMultiAccepted, onMultiRefused } from './proposer.ts';
 
-export const leaderBased: PaxosVariant = {
+export const multiPaxosVariant: PaxosVariant = {
   firstTimer: timers.election,
 
   receive(paxos, from, message) {
@@ -83,6 +83,6 @@ export const leaderBased: PaxosVariant = {
     const proposer = paxos.state.multiProposer;
     if (proposer) leadIfPromised(paxos, proposer);
     resendToNewLeader(paxos);
-    proposeWaiting(paxos);
+    proposePendingRequests(paxos);
   },
 };

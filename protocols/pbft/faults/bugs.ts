@@ -19,18 +19,18 @@ import {
 import { createReplica } from '../replica.ts';
 import { batchOf, isActivePrimary, type PbftEffect, type PbftState, type Slot } from '../state.ts';
 import { primaryOf } from '../setting.ts';
-import { checkpointing, quorumOf, weakQuorumOf } from '#protocols/shared/slots/setting.ts';
+import { checkpointSetting, quorumOf, weakQuorumOf } from '#protocols/shared/slots/setting.ts';
 import {
-  checkpointTwice,
-  falseCheckpoint,
-  falseNewView,
+  liarRepeatsCheckpoint,
+  liarClaimsCheckpoint,
+  liarSendsFalseNewView,
   viewChangeSpam,
-  preparedByOne,
+  onlyOnePrepares,
   preparedTwoViewsAgo,
-  prepareTwice,
-  secondProposal,
-  manyGoodViews,
-  stalePrimary,
+  liarRepeatsPrepare,
+  primaryProposesTwice,
+  manyViewChanges,
+  oldPrimaryProposes,
 } from './schedules.ts';
 import { pbftLie } from './lie-ids.ts';
 
@@ -41,7 +41,7 @@ type PbftBug = Bug<PbftMessage, PbftState, PbftNote>;
  * @param overrides the wrong rules, or a function that makes them for one replica
  * @param scripts schedules that trigger the bug, if random runs are too slow or only a liar can exploit it
  */
-function bug(
+function ruleBug(
   description: Omit<PbftBug, 'create' | 'scripts'>,
   overrides: Partial<honest.Rules> | ((context: ReplicaContext) => Partial<honest.Rules>),
   scripts: PbftBug['scripts'] = [],
@@ -50,7 +50,7 @@ function bug(
     ...description,
     create: (context, snapshots) => {
       const wrongRules = typeof overrides === 'function' ? overrides(context) : overrides;
-      return createReplica(context, { ...honest, ...wrongRules }, checkpointing(snapshots));
+      return createReplica(context, { ...honest, ...wrongRules }, checkpointSetting(snapshots));
     },
     scripts,
   };
@@ -67,7 +67,7 @@ const deliversTwice: PbftBug = {
   breaks: 'safety',
   scripts: [],
   create: (context, snapshots) => {
-    const replica = createReplica(context, rules, checkpointing(snapshots));
+    const replica = createReplica(context, rules, checkpointSetting(snapshots));
     const state = replica.state as PbftState;
     const learnedSlots = new Set<number>();
     return {
@@ -101,7 +101,7 @@ function executeAgain(n: number, state: PbftState): PbftEffect[] {
 }
 
 /** As in BFT-SMaRt until March 2022: the timer runs although no request is waiting. */
-const awaitsDuplicates: PbftBug = {
+const awaitsExecutedRequests: PbftBug = {
   name: 'copies-waited-for',
   title:
     'A late copy of an executed request starts the timer of a backup, so a client can change views.',
@@ -109,7 +109,7 @@ const awaitsDuplicates: PbftBug = {
   breaks: 'liveness',
   scripts: [],
   create: (context, snapshots) => {
-    const replica = createReplica(context, rules, checkpointing(snapshots));
+    const replica = createReplica(context, rules, checkpointSetting(snapshots));
     const { service } = context;
     const outcomeOf = service.outcomeOf.bind(service);
     service.outcomeOf = (request) => (isActivePrimary(replica.state) ? outcomeOf(request) : null);
@@ -117,7 +117,7 @@ const awaitsDuplicates: PbftBug = {
   },
 };
 
-const wrapperBugs: readonly PbftBug[] = [deliversTwice, awaitsDuplicates];
+const wrapperBugs: readonly PbftBug[] = [deliversTwice, awaitsExecutedRequests];
 
 // Planted bugs of the normal case and of checkpoints (P2, P5 to P11).
 
@@ -135,16 +135,16 @@ function votesOfAnyView<V extends Vote>(
   });
 }
 
-const inCurrentView = <V extends Vote>(vote: V, { view }: PbftState): V => ({
+const withCurrentView = <V extends Vote>(vote: V, { view }: PbftState): V => ({
   ...vote,
   body: { ...vote.body, view: Math.max(view, vote.body.view) },
 });
 
-const isProposed = ({ body: { view, n } }: Vote, { slots }: PbftState): boolean =>
+const hasPrePrepare = ({ body: { view, n } }: Vote, { slots }: PbftState): boolean =>
   slots.get(n)?.prePrepare?.body.view === view;
 
 const orderingBugs: readonly PbftBug[] = [
-  bug(
+  ruleBug(
     {
       name: 'primary-counted-twice',
       title: 'The pre-prepare counts as one of the 2f prepares beside it.',
@@ -157,7 +157,7 @@ const orderingBugs: readonly PbftBug[] = [
         1 + honest.matchingPrepares(slot, state).length >= quorumOf(state.setting) - 1,
     },
   ),
-  bug(
+  ruleBug(
     {
       name: 'commits-for-prepares',
       title: 'A quorum of commits decides a slot, prepared or not.',
@@ -170,7 +170,7 @@ const orderingBugs: readonly PbftBug[] = [
         honest.matchingCommits(slot, state).length >= quorumOf(state.setting),
     },
   ),
-  bug(
+  ruleBug(
     {
       name: 'no-commit-phase',
       title: 'A replica executes a batch once it is prepared, and waits for no commits.',
@@ -178,9 +178,9 @@ const orderingBugs: readonly PbftBug[] = [
       breaks: 'safety',
     },
     { isCommittedLocal: honest.isPrepared },
-    [preparedByOne],
+    [onlyOnePrepares],
   ),
-  bug(
+  ruleBug(
     {
       name: 'left-view-obeyed',
       title: 'During a view change, pre-prepares are still accepted.',
@@ -195,7 +195,7 @@ const orderingBugs: readonly PbftBug[] = [
       },
     },
   ),
-  bug(
+  ruleBug(
     {
       name: 'left-view-counted',
       title: 'Votes of an earlier view count in the next view.',
@@ -204,8 +204,9 @@ const orderingBugs: readonly PbftBug[] = [
     },
     {
       mayCountPrepare: (prepare, state) =>
-        honest.mayCountPrepare(inCurrentView(prepare, state), state),
-      mayCountCommit: (commit, state) => honest.mayCountCommit(inCurrentView(commit, state), state),
+        honest.mayCountPrepare(withCurrentView(prepare, state), state),
+      mayCountCommit: (commit, state) =>
+        honest.mayCountCommit(withCurrentView(commit, state), state),
       matchingPrepares: (slot, state) => votesOfAnyView(slot.prepares, slot, state),
       matchingCommits: (slot, state) => votesOfAnyView(slot.commits, slot, state),
       isPrepared: (slot, state) =>
@@ -216,7 +217,7 @@ const orderingBugs: readonly PbftBug[] = [
         votesOfAnyView(slot.commits, slot, state).length >= quorumOf(state.setting),
     },
   ),
-  bug(
+  ruleBug(
     {
       name: 'early-votes-dropped',
       title: 'A vote that arrives before its proposal is dropped.',
@@ -225,12 +226,12 @@ const orderingBugs: readonly PbftBug[] = [
     },
     {
       mayCountPrepare: (prepare, state) =>
-        isProposed(prepare, state) && honest.mayCountPrepare(prepare, state),
+        hasPrePrepare(prepare, state) && honest.mayCountPrepare(prepare, state),
       mayCountCommit: (commit, state) =>
-        isProposed(commit, state) && honest.mayCountCommit(commit, state),
+        hasPrePrepare(commit, state) && honest.mayCountCommit(commit, state),
     },
   ),
-  bug(
+  ruleBug(
     {
       name: 'anyone-proposes',
       title: 'Nobody checks who signed a pre-prepare.',
@@ -243,9 +244,9 @@ const orderingBugs: readonly PbftBug[] = [
         return honest.reasonToRefusePrePrepare({ ...prePrepare, signer }, batch, state);
       },
     },
-    [stalePrimary],
+    [oldPrimaryProposes],
   ),
-  bug(
+  ruleBug(
     {
       name: 'second-proposal-taken',
       title: 'A second proposal for a slot replaces the first.',
@@ -258,9 +259,9 @@ const orderingBugs: readonly PbftBug[] = [
         return reason === 'second-digest' ? null : reason;
       },
     },
-    [secondProposal],
+    [primaryProposesTwice],
   ),
-  bug(
+  ruleBug(
     {
       name: 'executes-twice',
       title: 'A request that appears in two slots is executed twice.',
@@ -274,7 +275,7 @@ const orderingBugs: readonly PbftBug[] = [
       },
     },
   ),
-  bug(
+  ruleBug(
     {
       name: 'client-table-left-out',
       title: 'A checkpoint lacks the client table, so executed requests are forgotten.',
@@ -285,7 +286,7 @@ const orderingBugs: readonly PbftBug[] = [
       checkpointed: (service) => ({ ...honest.checkpointed(service), sessions: [] }),
     },
   ),
-  bug(
+  ruleBug(
     {
       name: 'checkpoint-of-its-own',
       title: 'The digest of a checkpoint covers data that only this replica has.',
@@ -296,7 +297,7 @@ const orderingBugs: readonly PbftBug[] = [
       checkpointDigest: (chunkDigests) => sha256Hex(`${self} ${chunkDigests.join(' ')}`),
     }),
   ),
-  bug(
+  ruleBug(
     {
       name: 'high-water-mark-stands',
       title: 'H does not move with h.',
@@ -312,7 +313,7 @@ const orderingBugs: readonly PbftBug[] = [
 // Planted bugs of the view change (P15 to P20).
 
 const viewChangeBugs: readonly PbftBug[] = [
-  bug(
+  ruleBug(
     {
       name: 'new-view-not-recomputed',
       title: 'Backups do not check the proposals of a new primary.',
@@ -323,9 +324,9 @@ const viewChangeBugs: readonly PbftBug[] = [
       reasonToRefuseNewView: ({ body, signer }, setting) =>
         signer === primaryOf(body.view, setting) ? null : 'not-primary',
     },
-    [falseNewView],
+    [liarSendsFalseNewView],
   ),
-  bug(
+  ruleBug(
     {
       name: 'forgets-prepared',
       title: 'Prepared batches of earlier views are forgotten when a new view begins.',
@@ -335,7 +336,7 @@ const viewChangeBugs: readonly PbftBug[] = [
     { preparedAfterNewView: () => null },
     [preparedTwoViewsAgo],
   ),
-  bug(
+  ruleBug(
     {
       name: 'ignores-prepared',
       title: 'A new view proposes null requests, whatever was prepared before.',
@@ -350,7 +351,7 @@ const viewChangeBugs: readonly PbftBug[] = [
       reasonToRefuseNewView: () => null,
     },
   ),
-  bug(
+  ruleBug(
     {
       name: 'checkpoint-not-proven',
       title: 'Nobody checks the proof of the checkpoint in a view change.',
@@ -365,9 +366,9 @@ const viewChangeBugs: readonly PbftBug[] = [
       reasonToRefuseNewView: ({ body, signer }, setting) =>
         signer === primaryOf(body.view, setting) ? null : 'not-primary',
     },
-    [falseCheckpoint],
+    [liarClaimsCheckpoint],
   ),
-  bug(
+  ruleBug(
     {
       name: 'joins-nobody',
       title: 'A replica does not join f + 1 view changes to later views.',
@@ -376,7 +377,7 @@ const viewChangeBugs: readonly PbftBug[] = [
     },
     { viewToJoin: () => null },
   ),
-  bug(
+  ruleBug(
     {
       name: 'joins-largest-view',
       title: 'After f + 1 view changes to later views, a replica joins the latest of these views.',
@@ -394,7 +395,7 @@ const viewChangeBugs: readonly PbftBug[] = [
     },
     [viewChangeSpam],
   ),
-  bug(
+  ruleBug(
     {
       name: 'shows-all-that-prepared',
       title: 'A view change shows everything that ever prepared, even below the checkpoint.',
@@ -413,7 +414,7 @@ const viewChangeBugs: readonly PbftBug[] = [
       };
     },
   ),
-  bug(
+  ruleBug(
     {
       name: 'prepares-counted-by-number',
       title: 'A certificate may contain two prepares of one signer, and both count.',
@@ -431,9 +432,9 @@ const viewChangeBugs: readonly PbftBug[] = [
       },
       reasonToRefuseNewView: trustViewChanges,
     },
-    [prepareTwice],
+    [liarRepeatsPrepare],
   ),
-  bug(
+  ruleBug(
     {
       name: 'checkpoints-counted-by-number',
       title: 'The proof of a checkpoint may contain two signatures of one signer, and both count.',
@@ -448,7 +449,7 @@ const viewChangeBugs: readonly PbftBug[] = [
       },
       reasonToRefuseNewView: trustViewChanges,
     },
-    [checkpointTwice],
+    [liarRepeatsCheckpoint],
   ),
 ];
 
@@ -463,7 +464,7 @@ function trustViewChanges(
 // Planted bugs about timers (P14, P19).
 
 const timerBugs: readonly PbftBug[] = [
-  bug(
+  ruleBug(
     {
       name: 'timer-starts-again',
       title: 'The timer of an awaited request restarts after every step.',
@@ -472,7 +473,7 @@ const timerBugs: readonly PbftBug[] = [
     },
     { isAwaitedExecuted: ({ awaitedRequest }) => awaitedRequest !== null },
   ),
-  bug(
+  ruleBug(
     {
       name: 'patience-never-reset',
       title: 'View changes double the timeout, and progress never resets it.',
@@ -480,7 +481,7 @@ const timerBugs: readonly PbftBug[] = [
       breaks: 'liveness',
     },
     { failuresAfterProgress: ({ failedViewChanges }) => failedViewChanges },
-    [manyGoodViews],
+    [manyViewChanges],
   ),
 ];
 
@@ -490,7 +491,7 @@ const dropMessages = (message: string, to: number | null): ScriptStep => {
   return { type: 'filter', at: 0, from: null, to, message };
 };
 
-const put = (at: number, client: number, value: string): ScriptStep => {
+const putStep = (at: number, client: number, value: string): ScriptStep => {
   return { type: 'request', at, client, command: { op: 'put', key: 'k', value } };
 };
 
@@ -504,9 +505,9 @@ const loneTentativeExecution: Script = {
     dropMessages('PRE-PREPARE', 1),
     ...[0, 1, 3].map((to) => dropMessages('PREPARE', to)),
     dropMessages('COMMIT', null),
-    put(10, 0, 'taken back'),
+    putStep(10, 0, 'taken back'),
     { type: 'cut', at: 60, from: [2], to: [0, 1, 3], bothWays: true },
-    put(70, 1, 'first'),
+    putStep(70, 1, 'first'),
     { type: 'unfilter', at: 650 },
     { type: 'heal', at: 4_000, core: [0, 1, 2, 3] },
   ],
@@ -526,7 +527,7 @@ const readOnlyAttack: Script = {
       machine: 0,
       behaviour: { what: pbftLie.readOnlyAttack, to: [3], with: [], when: null },
     },
-    put(10, 1, 'waits'),
+    putStep(10, 1, 'waits'),
     { type: 'query', at: 20, client: 1, key: 'k', read: 'quorum' },
     { type: 'heal', at: 4_000, core: [1, 2, 3] },
   ],
@@ -534,7 +535,7 @@ const readOnlyAttack: Script = {
 };
 
 const optimisationBugs: readonly PbftBug[] = [
-  bug(
+  ruleBug(
     {
       name: 'forgets-to-roll-back',
       title: 'A view change does not roll back tentative execution.',
@@ -548,7 +549,7 @@ const optimisationBugs: readonly PbftBug[] = [
     },
     [loneTentativeExecution],
   ),
-  bug(
+  ruleBug(
     {
       name: 'tentative-as-final',
       title: 'A tentative answer is sent as if it were committed.',
@@ -558,7 +559,7 @@ const optimisationBugs: readonly PbftBug[] = [
     },
     { isTentative: () => false },
   ),
-  bug(
+  ruleBug(
     {
       name: 'left-out-stay-behind',
       title:

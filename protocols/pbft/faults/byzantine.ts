@@ -4,25 +4,30 @@ import { forgedCommand } from '#protocols/shared/contract/service/forged-command
 import { falsifyReply } from '#protocols/shared/byzantine/clients.ts';
 import {
   accomplicesOf,
-  audiences,
+  splitAudience,
   editSend,
   editSends,
-  halfOf,
+  secondHalfOf,
   send,
-  split,
+  splitReceivers,
   victimsOf,
 } from '#protocols/shared/byzantine/edits.ts';
 import { sybilLies } from '#protocols/shared/byzantine/sybil.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
-import { forge, isOwn, type Mutator, withoutClient } from '#protocols/shared/byzantine/mutator.ts';
-import { otherBatch, awaitTwoCommands } from '#protocols/shared/byzantine/two-commands.ts';
+import {
+  forge,
+  isOwnStatement,
+  type Mutator,
+  withoutClient,
+} from '#protocols/shared/byzantine/mutator.ts';
+import { conflictingBatch, awaitTwoCommands } from '#protocols/shared/byzantine/two-commands.ts';
 import {
   equivocateOrVoteTwice,
   fakeDigest,
   type ProposalWatch,
-  twoVotes,
+  doubleVoteLie,
 } from '#protocols/shared/byzantine/two-votes.ts';
-import { tampering } from '#protocols/shared/byzantine/tampering.ts';
+import { tamperingLies } from '#protocols/shared/byzantine/tampering.ts';
 import type {
   Behaviour,
   BehaviourKind,
@@ -48,25 +53,27 @@ import { isActivePrimary, type PbftEffect, type PbftState } from '../state.ts';
 import { primaryOf, type Setting } from '../setting.ts';
 import { pbftLie } from './lie-ids.ts';
 
-const mutator: Mutator<PbftMessage> = {
+const messageMutator: Mutator<PbftMessage> = {
   mutations(message, received, self) {
     const body = bodyOf(message);
-    if (!body || !isOwn(message, self)) return [];
+    if (!body || !isOwnStatement(message, self)) return [];
     const views = 'view' in body ? [body.view + 1, Math.max(0, body.view - 1)] : [];
-    const renumbered = views.map((view) => withBody(message, { ...body, view } as PbftStatement));
-    const proofs = body.kind === 'VIEW-CHANGE' ? withOtherProofs(body) : [];
-    const unproven = proofs.map((changed) => withBody(message, changed));
+    const withOtherView = views.map((view) =>
+      withBody(message, { ...body, view } as PbftStatement),
+    );
+    const proofs = body.kind === 'VIEW-CHANGE' ? withRepeatedSigner(body) : [];
+    const withBadProof = proofs.map((changed) => withBody(message, changed));
     const withOtherDigest = received.flatMap((other) => {
       const otherBody = bodyOf(other);
       if (otherBody?.kind !== body.kind) return [];
       if (!('digest' in otherBody) || !('digest' in body)) return [];
       return [withBody(message, { ...body, digest: otherBody.digest })];
     });
-    return [...unproven, ...renumbered, ...withOtherDigest];
+    return [...withBadProof, ...withOtherView, ...withOtherDigest];
   },
   withHugeView(message, self) {
     const body = bodyOf(message);
-    if (!body || !isOwn(message, self) || !('view' in body)) return message;
+    if (!body || !isOwnStatement(message, self) || !('view' in body)) return message;
     return withBody(message, { ...body, view: limits.integerMax });
   },
   forge,
@@ -75,7 +82,7 @@ const mutator: Mutator<PbftMessage> = {
 };
 
 /** Repeats one signature in a certificate, or in the proof of a checkpoint. */
-function withOtherProofs(body: ViewChange): ViewChange[] {
+function withRepeatedSigner(body: ViewChange): ViewChange[] {
   const { checkpoints, prepared } = body;
   const changed: ViewChange[] = [];
   const last = prepared.at(-1);
@@ -107,14 +114,14 @@ function withBody(message: PbftMessage, body: PbftStatement): PbftMessage {
 
 type LieKind = BehaviourKind<PbftMessage, PbftState, PbftNote>;
 type Liar = LiarContext<PbftMessage, PbftState, PbftNote>;
-type Proposal = Extract<PbftMessage, { type: 'PRE-PREPARE' }>;
+type PrePrepareMessage = Extract<PbftMessage, { type: 'PRE-PREPARE' }>;
 
-function isProposal(message: PbftMessage, { self }: Liar): message is Proposal {
-  return message.type === 'PRE-PREPARE' && isOwn(message, self);
+function isProposal(message: PbftMessage, { self }: Liar): message is PrePrepareMessage {
+  return message.type === 'PRE-PREPARE' && isOwnStatement(message, self);
 }
 
 /** A copy of the pre-prepare that proposes another batch for the same slot. */
-function withBatch(message: Proposal, batch: Batch): PbftMessage {
+function withBatch(message: PrePrepareMessage, batch: Batch): PbftMessage {
   const { view, n } = message.statement.body;
   const body: PrePrepare = { kind: 'PRE-PREPARE', view, n, digest: digestOf(batch) };
   return { ...message, statement: toBeSigned(message.statement.signer, body), batch };
@@ -131,7 +138,7 @@ const equivocate: LieKind = {
       : 'With accomplices, the two halves commit different batches: a fork.',
   convictedBy: ['E1'],
   begin(behaviour, liar) {
-    const victims = halfOf(behaviour, liar);
+    const victims = secondHalfOf(behaviour, liar);
     const accomplices = accomplicesOf(behaviour, liar);
     const { state, timing } = liar;
     const isIdle = (): boolean => isActivePrimary(state) && state.requests.size === 0;
@@ -140,35 +147,38 @@ const equivocate: LieKind = {
       awaitCommands(event, step).flatMap((effect) => {
         if (effect.type !== 'send' || !isProposal(effect.message, liar)) return [effect];
         const { batch } = effect.message;
-        const other = withBatch(effect.message, otherBatch(batch, state.requests.roundRobin()));
-        const [first, second] = audiences(effect.to, victims, accomplices);
+        const other = withBatch(
+          effect.message,
+          conflictingBatch(batch, state.requests.roundRobin()),
+        );
+        const [first, second] = splitAudience(effect.to, victims, accomplices);
         return [{ ...effect, to: first }, ...send<PbftMessage, PbftNote>(second, other)];
       });
   },
 };
 
 /** The primary proposes only to f + 1 honest replicas. They commit with the liars' votes, and the other f stay behind. */
-const proposeToSome = droppingLie(
+const proposeToSome = omissionLie(
   pbftLie.proposeToSome,
   'When you lead, leave some of the others out',
   {
     waitsFor: 'leading',
     forecast: () => 'Those who are left out fall behind, and catch up by a checkpoint.',
-    from: halfOf,
+    from: secondHalfOf,
     drops: (message) => message.type === 'PRE-PREPARE',
   },
 );
 
 /** Half of the others never get the liar's PREPARE. */
-const withholdPrepare = droppingLie(pbftLie.withholdPrepare, 'Withhold your PREPARE from some', {
+const withholdPrepare = omissionLie(pbftLie.withholdPrepare, 'Withhold your PREPARE from some', {
   waitsFor: 'following',
   forecast: () => 'They prepare later than the others, or not in this view.',
-  from: halfOf,
+  from: secondHalfOf,
   drops: (message) => message.type === 'PREPARE',
 });
 
 /** As the primary of any view after view 0, the liar sends neither its NEW-VIEW nor proposals. */
-const silentNewPrimary = droppingLie(pbftLie.silentNewPrimary, 'As the new primary, say nothing', {
+const silentNewPrimary = omissionLie(pbftLie.silentNewPrimary, 'As the new primary, say nothing', {
   waitsFor: 'taking over',
   forecast: ({ f, liars }) =>
     liars <= f
@@ -182,7 +192,7 @@ const silentNewPrimary = droppingLie(pbftLie.silentNewPrimary, 'As the new prima
   },
 });
 
-function droppingLie(
+function omissionLie(
   id: string,
   title: string,
   {
@@ -247,9 +257,9 @@ const voteForBoth: LieKind = {
     const victims = victimsOf(behaviour, liar);
     const withoutOwnVotes = editSends<PbftMessage, PbftNote>(victims, (message, to) => {
       const isVote = message.type === 'PREPARE' || message.type === 'COMMIT';
-      return isVote && isOwn(message, liar.self) ? [] : send(to, message);
+      return isVote && isOwnStatement(message, liar.self) ? [] : send(to, message);
     });
-    const isNew = newKeyFilter();
+    const isNew = createDeduplicator();
     return (event, step) => {
       const effects = withoutOwnVotes(event, step);
       if (event.type !== 'receive' || !victims.includes(event.from)) return effects;
@@ -263,7 +273,7 @@ const voteForBoth: LieKind = {
 /** How many of its votes a liar remembers, so that two liars do not answer each other for ever. */
 const votedKeysMax = 1_024;
 
-function newKeyFilter(): (from: ReplicaId, body: SlotStatement) => boolean {
+function createDeduplicator(): (from: ReplicaId, body: SlotStatement) => boolean {
   const votedKeys = new Set<string>();
   return (from, { view, n, digest }) => {
     const key = `${from} ${view} ${n} ${digest}`;
@@ -313,7 +323,7 @@ const commitUnprepared: LieKind = {
 };
 
 /** Signs the digest of a state that no replica has. */
-const falseCheckpoint: LieKind = {
+const signFalseCheckpoint: LieKind = {
   id: pbftLie.falseCheckpoint,
   title: 'Send some a checkpoint of a false state',
   waitsFor: 'checkpoint',
@@ -323,12 +333,13 @@ const falseCheckpoint: LieKind = {
       : 'Only a quorum of liars could make it stable.',
   convictedBy: ['E3'],
   begin: (behaviour, liar) => {
-    const victims = halfOf(behaviour, liar);
+    const victims = secondHalfOf(behaviour, liar);
     return (event, step) =>
       step(event).flatMap((effect) =>
         editSend<PbftMessage, PbftNote>(effect, victims, (message, to) => {
           const body = bodyOf(message);
-          if (body?.kind !== 'CHECKPOINT' || !isOwn(message, liar.self)) return send(to, message);
+          if (body?.kind !== 'CHECKPOINT' || !isOwnStatement(message, liar.self))
+            return send(to, message);
           return send(to, withBody(message, { ...body, digest: nullDigest }));
         }),
       );
@@ -336,7 +347,7 @@ const falseCheckpoint: LieKind = {
 };
 
 /** The primary proposes a request that its client never made. */
-const forgedRequest: LieKind = {
+const proposeForgedRequest: LieKind = {
   id: pbftLie.forgeRequest,
   title: 'When you lead, invent a command',
   waitsFor: 'leading',
@@ -352,12 +363,12 @@ const forgedRequest: LieKind = {
 };
 
 /** The liar sends a second vote for an invented digest. A primary sends no PREPARE, so it does this with its COMMIT. */
-const voteTwice: LieKind = twoVotes(pbftLie.voteTwice, ['E2'], (message, { self }) => {
+const voteTwice: LieKind = doubleVoteLie(pbftLie.voteTwice, ['E2'], (message, { self }) => {
   if (message.type !== 'PREPARE' && message.type !== 'COMMIT') return null;
   const { body } = message.statement;
   if (body.digest === nullDigest) return null;
   const other = { ...body, digest: fakeDigest(body.digest) };
-  return isOwn(message, self) ? withBody(message, other) : null;
+  return isOwnStatement(message, self) ? withBody(message, other) : null;
 });
 
 /**
@@ -386,8 +397,8 @@ const orderingLies: readonly LieKind[] = [
   { ...withholdPrepare, needsOwnVote: true },
   commitUnprepared,
   silentNewPrimary,
-  falseCheckpoint,
-  forgedRequest,
+  signFalseCheckpoint,
+  proposeForgedRequest,
   voteTwice,
   equivocateOrVoteTwice(pbftLie.equivocateInAnyRole, { equivocate, voteTwice, watchProposals }),
 ];
@@ -395,7 +406,7 @@ const orderingLies: readonly LieKind[] = [
 // Lies of the view change.
 
 /** The liar sends a VIEW-CHANGE once in this many steps. */
-const spamInterval = 8;
+const spamIntervalSteps = 8;
 
 /** The liar's VIEW-CHANGE omits all its prepared certificates. */
 const hidePrepared = viewChangeLie(
@@ -412,7 +423,7 @@ const hidePrepared = viewChangeLie(
 );
 
 /** The liar's VIEW-CHANGE claims a later checkpoint than it can prove. */
-const unprovenCheckpoint = viewChangeLie(
+const claimUnprovenCheckpoint = viewChangeLie(
   pbftLie.unprovenCheckpoint,
   'In a view change, name a checkpoint without its proof',
   {
@@ -456,7 +467,8 @@ function viewChangeLie(
     convictedBy,
     begin: (behaviour, liar) =>
       editSends(victimsOf(behaviour, liar), (message, to) => {
-        if (message.type !== 'VIEW-CHANGE' || !isOwn(message, liar.self)) return send(to, message);
+        if (message.type !== 'VIEW-CHANGE' || !isOwnStatement(message, liar.self))
+          return send(to, message);
         const { setting } = liar.state;
         return send(to, withBody(message, change(message.statement.body, setting)));
       }),
@@ -478,7 +490,7 @@ const spamViewChanges: LieKind = {
     let view = 0;
     return (event, step) => {
       const effects = step(event);
-      if (++steps % spamInterval !== 0) return effects;
+      if (++steps % spamIntervalSteps !== 0) return effects;
       view = Math.max(view, liar.state.view) + 1;
       const victims = victimsOf(behaviour, liar);
       return [...effects, ...sendViewChange(view, victims, liar), ...complainTo(victims, liar)];
@@ -517,7 +529,7 @@ const forceViewChange: LieKind = {
       : 'Replicas that follow f + 1 liars decide committed slots again: a fork across views.',
   convictedBy: ['E7', 'E8'],
   begin: (behaviour, liar) => {
-    const victims = halfOf(behaviour, liar);
+    const victims = secondHalfOf(behaviour, liar);
     let last = 0;
     return (event, step) => {
       const effects = step(event);
@@ -542,7 +554,7 @@ function viewLedBy(members: readonly ReplicaId[], from: number, { state }: Liar)
 }
 
 /** The new primary changes the last pre-prepare of its NEW-VIEW, or invents one. */
-const falseNewView = newViewLie(
+const sendFalseNewView = newViewLie(
   pbftLie.falseNewView,
   'As the new primary, begin with wrong proposals',
   {
@@ -559,7 +571,7 @@ const falseNewView = newViewLie(
 );
 
 /** The new primary equivocates: some replicas get a NEW-VIEW with the same view changes in another order. */
-const twoNewViews = newViewLie(
+const sendTwoNewViews = newViewLie(
   pbftLie.twoNewViews,
   'As the new primary, send some another NEW-VIEW',
   {
@@ -589,7 +601,8 @@ function newViewLie(
       const targetsHalf = behaviour.to === null && id === pbftLie.twoNewViews;
       const victims = targetsHalf ? all.filter((_, i) => i % 2 === 1) : all;
       return editSends(victims, (message, to) => {
-        if (message.type !== 'NEW-VIEW' || !isOwn(message, liar.self)) return send(to, message);
+        if (message.type !== 'NEW-VIEW' || !isOwnStatement(message, liar.self))
+          return send(to, message);
         return send(to, withBody(message, change(message.statement.body, liar.self)));
       });
     },
@@ -598,10 +611,10 @@ function newViewLie(
 
 const viewChangeLies: readonly LieKind[] = [
   hidePrepared,
-  unprovenCheckpoint,
+  claimUnprovenCheckpoint,
   spamViewChanges,
-  falseNewView,
-  twoNewViews,
+  sendFalseNewView,
+  sendTwoNewViews,
   forceViewChange,
   duplicateSignature,
 ];
@@ -635,7 +648,7 @@ const readOnlyAttack: LieKind = {
       step(event).flatMap((effect): (typeof effect)[] => {
         if (effect.type === 'reply') return [];
         if (effect.type !== 'send') return [effect];
-        const [, to] = split(effect.to, victims);
+        const [, to] = splitReceivers(effect.to, victims);
         return to.length > 0 ? [{ ...effect, to }] : [];
       });
   },
@@ -660,7 +673,7 @@ const falseTentativeReply: LieKind = {
   },
 };
 
-const clientLies: readonly LieKind[] = [readOnlyAttack, falseTentativeReply];
+const liesToClients: readonly LieKind[] = [readOnlyAttack, falseTentativeReply];
 
 // Some attacks need no lie of their own here: the generic lies cover a slow primary (PB15) and false replies (PB17), and
 // a faulty client (PB19) is no replica.
@@ -682,8 +695,8 @@ export const pbftLieCombos: readonly (readonly string[])[] = [
 export const pbftBehaviours: readonly LieKind[] = [
   ...orderingLies,
   ...viewChangeLies,
-  ...clientLies,
-  ...genericBehaviours<PbftMessage, PbftState, PbftNote>(mutator),
-  ...tampering<PbftMessage, PbftState, PbftNote>(),
+  ...liesToClients,
+  ...genericBehaviours<PbftMessage, PbftState, PbftNote>(messageMutator),
+  ...tamperingLies<PbftMessage, PbftState, PbftNote>(),
   ...sybilLies<PbftMessage, PbftState, PbftNote>(),
 ];

@@ -1,6 +1,6 @@
 /** Rare states of PBFT that random simulations must reach, as a measure of their coverage. */
 import type { DeepState } from '#protocols/shared/checking/harness.ts';
-import { stateInstalled } from '#protocols/shared/slots/faults.ts';
+import { stateInstalledGoal } from '#protocols/shared/slots/faults.ts';
 import type { PbftNote } from '../events.ts';
 import type { PbftState } from '../state.ts';
 
@@ -29,7 +29,7 @@ export const deepStates: readonly DeepState<PbftState, PbftNote>[] = [
     isReachedBy: (note) => note.note === 'rolledBack',
     isReachableWith: (enabled) => enabled.includes('tentative-execution'),
   },
-  stateInstalled,
+  stateInstalledGoal,
   {
     title: 'a recovery from a disk with votes',
     isReachedBy: (note) => note.note === 'recovered' && note.slots > 0,

@@ -1,9 +1,9 @@
 /** The harness of PBFT: its invariants, planted bugs, lies and scenarios. */
 import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
-import { genericCards } from '#protocols/shared/byzantine/menu.ts';
+import { featuredLieIds } from '#protocols/shared/byzantine/menu.ts';
 import { harnessOf, type Milestone } from '#protocols/shared/checking/harness.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
-import { chunkEcho, slotMilestoneOf } from '#protocols/shared/slots/faults.ts';
+import { chunkReplyRule, slotMilestoneOf } from '#protocols/shared/slots/faults.ts';
 import { bugs } from './bugs.ts';
 import { pbftBehaviours, pbftLieCombos } from './byzantine.ts';
 import type { PbftNote } from '../events.ts';
@@ -13,15 +13,15 @@ import { scenarios } from './scenarios.ts';
 import { pbft } from '../protocol.ts';
 import { createReplica } from '../replica.ts';
 import * as rules from '../rules.ts';
-import { checkpointing } from '#protocols/shared/slots/setting.ts';
+import { checkpointSetting } from '#protocols/shared/slots/setting.ts';
 import { pbftLie } from './lie-ids.ts';
 
 export const pbftHarness = harnessOf(pbft, {
-  create: (context, snapshots) => createReplica(context, rules, checkpointing(snapshots)),
+  create: (context, snapshots) => createReplica(context, rules, checkpointSetting(snapshots)),
   proposals: ['PRE-PREPARE', 'NEW-VIEW'],
   fetchMessages: ['FETCH', 'FETCH-BATCH', 'FETCH-DECIDED'],
   deepStates,
-  echoRules: [chunkEcho],
+  replyMatchRules: [chunkReplyRule],
   bugs,
   scenarios,
   behaviours: pbftBehaviours,
@@ -34,7 +34,7 @@ export const pbftHarness = harnessOf(pbft, {
     pbftLie.forgeRequest,
     pbftLie.spamViewChanges,
     genericLie.impersonate,
-    ...genericCards,
+    ...featuredLieIds,
   ],
   firstLies: { leader: pbftLie.equivocateInAnyRole, other: pbftLie.voteTwice },
   lieCombos: pbftLieCombos,

@@ -1,14 +1,14 @@
 /** The invariants of PBFT, checked from outside the replicas. */
-import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
+import type { Checker, DiskLookup, Violation } from '#protocols/shared/checking/checker.ts';
 import { wasExecuted } from '#protocols/shared/contract/service/client.ts';
-import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
+import { canonicalJson } from '#protocols/shared/kit/encoding/canonical.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { Violations, Incarnations } from '#protocols/shared/kit/incarnations.ts';
 import type { Event, Json } from '#protocols/shared/contract/replica.ts';
 import { SlotInvariants } from '#protocols/shared/slots/faults.ts';
 import { notYetSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
-import { digits } from '#protocols/shared/slots/durable.ts';
+import { zeroPadded } from '#protocols/shared/slots/durable.ts';
 import type { PbftNote } from '../events.ts';
 import type {
   NewView,
@@ -53,19 +53,23 @@ interface AcceptedNewView {
 export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNote> {
   readonly #incarnations = new Incarnations<PbftState, Incarnation>(newIncarnation);
   /** The committed digest of each sequence number. */
-  readonly #decided = new Map<number, DecidedSlot>();
+  readonly #decidedSlots = new Map<number, DecidedSlot>();
   /** The prepared digest of each view and sequence number. */
-  readonly #prepared = new Map<string, string>();
+  readonly #preparedDigests = new Map<string, string>();
   /** Every NEW-VIEW that an honest replica accepted, by view. */
   readonly #newViews = new Map<number, AcceptedNewView[]>();
   /** The highest view that an honest replica was in, or asked for, also by a complaint. */
   #highestView = 0;
-  readonly #slots = new SlotInvariants({ execution: 'PI4', bounds: 'PI6', checkpoints: 'PI8' });
-  readonly #signed: SignedInvariants;
+  readonly #slotInvariants = new SlotInvariants({
+    execution: 'PI4',
+    bounds: 'PI6',
+    checkpoints: 'PI8',
+  });
+  readonly #signingInvariants: SigningInvariants;
   readonly #violations = new Violations();
 
-  constructor(diskOf: DiskOf) {
-    this.#signed = new SignedInvariants(diskOf);
+  constructor(diskOf: DiskLookup) {
+    this.#signingInvariants = new SigningInvariants(diskOf);
   }
 
   check(
@@ -74,27 +78,27 @@ export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNo
     event: Event<PbftMessage>,
   ): readonly Violation[] {
     const incarnation = this.#incarnations.of(state);
-    this.#checkView(incarnation);
+    this.#checkNoViewLeap(incarnation);
     if (state.overdueWait !== null) this.#highestView = Math.max(this.#highestView, state.view + 1);
     for (const slot of state.slots.values()) this.#checkSlot(incarnation, slot);
     this.#checkNewView(incarnation);
     checkTentative(state, effects, this.#violations.list);
-    this.#slots.check(state, effects, this.#violations.list);
-    this.#signed.checkSigned(state.self, effects, this.#violations.list);
+    this.#slotInvariants.check(state, effects, this.#violations.list);
+    this.#signingInvariants.checkSigned(state.self, effects, this.#violations.list);
     incarnation.local.check(state, effects, this.#violations.list);
     incarnation.local.checkVoteKept(state, event, this.#violations.list);
-    checkSizes(state, effects, this.#violations.list);
+    checkMessageSizes(state, effects, this.#violations.list);
     return this.#violations.drain();
   }
 
   checkSent(self: ReplicaId, effect: PbftEffect): readonly Violation[] {
-    this.#signed.checkSent(self, effect, this.#violations.list);
+    this.#signingInvariants.checkSent(self, effect, this.#violations.list);
     return this.#violations.drain();
   }
 
   markCrashed(self: ReplicaId): void {
     this.#incarnations.end(self);
-    this.#signed.forget(self);
+    this.#signingInvariants.forget(self);
   }
 
   markByzantine(self: ReplicaId): void {
@@ -102,7 +106,7 @@ export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNo
   }
 
   /** Checks that a replica advances one view at a time, unless it joins a view that an honest one has requested (P21). */
-  #checkView(incarnation: Incarnation): void {
+  #checkNoViewLeap(incarnation: Incarnation): void {
     const { self, view } = incarnation.state;
     if (view === incarnation.view) return;
     if (view > this.#highestView && view > incarnation.view + 1) {
@@ -129,19 +133,19 @@ export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNo
   /** In one view at most one batch is prepared at a number (PI2). */
   #checkPrepared(view: number, n: number, digest: string): void {
     const key = `${view} ${n}`;
-    const known = this.#prepared.get(key) ?? digest;
-    this.#prepared.set(key, known);
+    const known = this.#preparedDigests.get(key) ?? digest;
+    this.#preparedDigests.set(key, known);
     if (known !== digest)
       this.#violations.fail('PI2', `two batches prepared at ${n} in view ${view}`);
   }
 
   /** One batch is committed at each number, across all views (PI1). */
   #checkDecided(n: number, digest: string, view: number): void {
-    const known = this.#decided.get(n);
+    const known = this.#decidedSlots.get(n);
     if (known && known.digest !== digest)
       this.#violations.fail('PI1', `two batches committed at ${n}`);
     if (known && known.view <= view) return;
-    this.#decided.set(n, { digest, view });
+    this.#decidedSlots.set(n, { digest, view });
     for (const [later, newViews] of this.#newViews) {
       if (later <= view) continue;
       for (const newView of newViews) this.#checkReproposed(newView, n, digest);
@@ -158,7 +162,7 @@ export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNo
     this.#newViews.set(body.view, known);
     const accepted = { newView: body, provenStable: provenStable(body, setting) };
     known.push(accepted);
-    for (const [n, { digest, view }] of this.#decided) {
+    for (const [n, { digest, view }] of this.#decidedSlots) {
       if (view < body.view) this.#checkReproposed(accepted, n, digest);
     }
   }
@@ -191,17 +195,17 @@ function newIncarnation(state: Readonly<PbftState>): Incarnation {
 // Invariants of one replica between two restarts, checked after each step. They ignore the other replicas.
 
 class LocalInvariants {
-  #view = 0;
-  #active = true;
-  readonly #viewChanges = new Map<ReplicaId, Signed<ViewChange>>();
+  #lastView = 0;
+  #wasActive = true;
+  readonly #checkedViewChanges = new Map<ReplicaId, Signed<ViewChange>>();
   /** The requests for which the replica has sent a final reply. */
   readonly #executedRequests = new Set<string>();
 
   /** Checks one replica after a step, and appends to `violations`. */
   check(state: Readonly<PbftState>, effects: readonly PbftEffect[], violations: Violation[]): void {
-    this.#checkMonotone(state, violations);
-    this.#checkBounds(state, violations);
-    this.#checkAwaited(state, effects, violations);
+    this.#checkViewMonotone(state, violations);
+    this.#checkMemoryBounds(state, violations);
+    this.#checkAwaitedRequest(state, effects, violations);
     this.#checkViewChanges(state, violations);
     for (const slot of state.slots.values()) checkSlot(slot, state, violations);
   }
@@ -230,7 +234,7 @@ class LocalInvariants {
   }
 
   /** Checks that the request timer never waits for a request that has already executed (P14). */
-  #checkAwaited(
+  #checkAwaitedRequest(
     { self, awaitedRequest, index, stopped }: Readonly<PbftState>,
     effects: readonly PbftEffect[],
     violations: Violation[],
@@ -252,8 +256,8 @@ class LocalInvariants {
     violations: Violation[],
   ): void {
     for (const [signer, viewChange] of viewChanges) {
-      if (this.#viewChanges.get(signer) === viewChange) continue;
-      this.#viewChanges.set(signer, viewChange);
+      if (this.#checkedViewChanges.get(signer) === viewChange) continue;
+      this.#checkedViewChanges.set(signer, viewChange);
       const reason = reasonToRefuseViewChange(viewChange, setting);
       if (reason !== null)
         violations.push({ id: 'P16', text: `${self} keeps a VIEW-CHANGE: ${reason}` });
@@ -261,20 +265,25 @@ class LocalInvariants {
   }
 
   /** The view never decreases; a replica never enters an earlier view again (PI7). */
-  #checkMonotone(state: Readonly<PbftState>, violations: Violation[]): void {
+  #checkViewMonotone(state: Readonly<PbftState>, violations: Violation[]): void {
     const { view, active } = state;
     const fail = (id: string, text: string) =>
       violations.push({ id, text: `${state.self}: ${text}` });
-    if (view < this.#view) fail('PI7', `view ${view} after view ${this.#view}`);
-    if (view === this.#view && active && !this.#active && state.newView?.body.view !== view) {
+    if (view < this.#lastView) fail('PI7', `view ${view} after view ${this.#lastView}`);
+    if (
+      view === this.#lastView &&
+      active &&
+      !this.#wasActive &&
+      state.newView?.body.view !== view
+    ) {
       fail('PI7', `view ${view} is active again without a NEW-VIEW`);
     }
-    this.#view = view;
-    this.#active = active;
+    this.#lastView = view;
+    this.#wasActive = active;
   }
 
   /** Memory is bounded, whatever others send (PI6, K11). */
-  #checkBounds(state: Readonly<PbftState>, violations: Violation[]): void {
+  #checkMemoryBounds(state: Readonly<PbftState>, violations: Violation[]): void {
     const { self, setting, slots, earlyPrePrepares, viewChanges, complaints } = state;
     const slotsMax = setting.window + limits.slotsInWindowMax;
     const bounds: readonly (readonly [number, number, string])[] = [
@@ -337,20 +346,20 @@ function checkDecision(
 
 // A replica signs one statement of each kind, nothing in views it left, and nothing that is not on its disk (PI7, K2).
 
-class SignedInvariants {
+class SigningInvariants {
   /** The statements that replicas have sent. Unsent ones do not count, because a crash can undo them unseen. */
-  readonly #sent = new Map<string, string>();
+  readonly #sentStatements = new Map<string, string>();
   /** The highest view of each replica's VIEW-CHANGEs: among those sent, and among those signed since its restart. */
-  readonly #sentViewChange = new Map<ReplicaId, number>();
-  readonly #signedViewChange = new Map<ReplicaId, number>();
-  readonly #diskOf: DiskOf;
+  readonly #highestSentViews = new Map<ReplicaId, number>();
+  readonly #highestSignedViews = new Map<ReplicaId, number>();
+  readonly #diskOf: DiskLookup;
 
-  constructor(diskOf: DiskOf) {
+  constructor(diskOf: DiskLookup) {
     this.#diskOf = diskOf;
   }
 
   forget(self: ReplicaId): void {
-    this.#signedViewChange.delete(self);
+    this.#highestSignedViews.delete(self);
   }
 
   /** Checks new statements after a step: none may be in a view that the replica left. Appends to `violations`. */
@@ -359,13 +368,13 @@ class SignedInvariants {
       for (const { body, signer, signature } of statementsOf(effect)) {
         if (signer !== self || signature !== notYetSigned || body.kind === 'CHECKPOINT') continue;
         const minView = Math.max(
-          this.#sentViewChange.get(self) ?? 0,
-          this.#signedViewChange.get(self) ?? 0,
+          this.#highestSentViews.get(self) ?? 0,
+          this.#highestSignedViews.get(self) ?? 0,
         );
         if (body.kind === 'VIEW-CHANGE')
-          this.#signedViewChange.set(self, Math.max(minView, body.view));
+          this.#highestSignedViews.set(self, Math.max(minView, body.view));
         else if (body.view < minView) {
-          const text = `${self} said ${body.kind} ${positionOf(body)} in a view it left`;
+          const text = `${self} said ${body.kind} ${viewAndSlotText(body)} in a view it left`;
           violations.push({ id: 'PI7', text });
         }
       }
@@ -376,15 +385,18 @@ class SignedInvariants {
   checkSent(self: ReplicaId, effect: PbftEffect, violations: Violation[]): void {
     for (const { body, signer } of statementsOf(effect)) {
       if (signer !== self) continue;
-      const position = positionOf(body);
+      const position = viewAndSlotText(body);
       const key = `${self} ${body.kind} ${position}`;
-      const text = textOf(body);
-      const firstText = this.#sent.get(key) ?? text;
-      this.#sent.set(key, firstText);
+      const text = canonicalText(body);
+      const firstText = this.#sentStatements.get(key) ?? text;
+      this.#sentStatements.set(key, firstText);
       if (firstText !== text)
         violations.push({ id: 'PI7', text: `${self} said two ${body.kind} ${position}` });
       if (body.kind === 'VIEW-CHANGE') {
-        this.#sentViewChange.set(self, Math.max(this.#sentViewChange.get(self) ?? 0, body.view));
+        this.#highestSentViews.set(
+          self,
+          Math.max(this.#highestSentViews.get(self) ?? 0, body.view),
+        );
       }
       if (this.#isDurable(self, body)) continue;
       violations.push({
@@ -404,18 +416,23 @@ class SignedInvariants {
     switch (body.kind) {
       case 'PRE-PREPARE':
       case 'PREPARE': {
-        const stored = disk.get(`pre/${digits(body.n)}`) as Signed<PrePrepare> | undefined;
+        const stored = disk.get(`pre/${zeroPadded(body.n)}`) as Signed<PrePrepare> | undefined;
         const ownNewView = disk.get('newViewSaid') as Pick<NewView, 'view'> | undefined;
         if (ownNewView?.view === body.view && body.kind === 'PRE-PREPARE') return true;
         return stored?.body.view === body.view && stored.body.digest === body.digest;
       }
       case 'COMMIT': {
-        const stored = disk.get(`prepared/${digits(body.n)}`) as PreparedCertificate | undefined;
+        const stored = disk.get(`prepared/${zeroPadded(body.n)}`) as
+          | PreparedCertificate
+          | undefined;
         const prepared = stored?.prePrepare.body;
         return prepared?.view === body.view && prepared.digest === body.digest;
       }
       case 'CHECKPOINT':
-        return isStored(disk.get(`checkpoint/${digits(body.n)}`) as Checkpoint | undefined, body);
+        return isStored(
+          disk.get(`checkpoint/${zeroPadded(body.n)}`) as Checkpoint | undefined,
+          body,
+        );
       // A complaint need not be durable, because it promises nothing that a restart could break.
       case 'COMPLAINT':
         return true;
@@ -436,28 +453,29 @@ function statementsOf(effect: PbftEffect): readonly Signed<PbftStatement>[] {
 }
 
 function isStored(record: PbftStatement | undefined, body: PbftStatement): boolean {
-  return record !== undefined && textOf(record) === textOf(body);
+  return record !== undefined && canonicalText(record) === canonicalText(body);
 }
 
 /** Ignores signatures in a NEW-VIEW: its pre-prepares are signed only when it is first sent. */
-function unsigned(body: PbftStatement): unknown {
+function withoutSignatures(body: PbftStatement): unknown {
   if (body.kind !== 'NEW-VIEW') return body;
   return { ...body, prePrepares: body.prePrepares.map((prePrepare) => prePrepare.body) };
 }
 
 /** Caches the canonical text of statements, since a view change is large and sent to many. */
-const textCache = new WeakMap<PbftStatement, string>();
+const canonicalTextCache = new WeakMap<PbftStatement, string>();
 
-function textOf(body: PbftStatement): string {
+function canonicalText(body: PbftStatement): string {
   // For a given view and slot, the digest identifies the statement.
   if ('digest' in body) return body.digest;
-  const text = textCache.get(body) ?? canonical(unsigned(body) as unknown as Json);
-  textCache.set(body, text);
+  const text =
+    canonicalTextCache.get(body) ?? canonicalJson(withoutSignatures(body) as unknown as Json);
+  canonicalTextCache.set(body, text);
   return text;
 }
 
 /** The view and slot of a statement, as text. A replica may sign only one statement of each kind there. */
-function positionOf(body: PbftStatement): string {
+function viewAndSlotText(body: PbftStatement): string {
   switch (body.kind) {
     case 'CHECKPOINT':
       return `of ${body.n}`;
@@ -473,7 +491,7 @@ function positionOf(body: PbftStatement): string {
 // View changes and new views must fit one message, however long the history is (PI6, K11).
 
 /** Checks this replica's own VIEW-CHANGEs and NEW-VIEWs in `effects`. Appends to `violations`. */
-function checkSizes(
+function checkMessageSizes(
   { self, setting }: Readonly<PbftState>,
   effects: readonly PbftEffect[],
   violations: Violation[],
@@ -483,14 +501,16 @@ function checkSizes(
     const { body, signer } = effect.message.statement;
     if (signer !== self || !('viewChanges' in body || 'prepared' in body)) continue;
     const problem =
-      body.kind === 'NEW-VIEW' ? newViewOversize(body, setting) : viewChangeOversize(body, setting);
+      body.kind === 'NEW-VIEW'
+        ? newViewSizeProblem(body, setting)
+        : viewChangeSizeProblem(body, setting);
     if (problem !== null)
       violations.push({ id: 'PI6', text: `${self} says ${body.kind} ${problem}` });
   }
 }
 
 /** At most one certificate for each slot of the window, with no more prepares than needed (P15, P16). */
-function viewChangeOversize(
+function viewChangeSizeProblem(
   { stable, checkpoints, prepared }: ViewChange,
   setting: Setting,
 ): string | null {
@@ -506,7 +526,10 @@ function viewChangeOversize(
     : `with ${mostPrepares} prepares where fewer prove it`;
 }
 
-function newViewOversize({ viewChanges, prePrepares }: NewView, setting: Setting): string | null {
+function newViewSizeProblem(
+  { viewChanges, prePrepares }: NewView,
+  setting: Setting,
+): string | null {
   if (viewChanges.length > quorumOf(setting)) return `with ${viewChanges.length} view changes`;
   return prePrepares.length > setting.window ? `with ${prePrepares.length} pre-prepares` : null;
 }

@@ -7,7 +7,7 @@ import {
   type Script,
   type ScriptStep,
 } from '#protocols/shared/checking/schedule.ts';
-import { preparedByOne } from './schedules.ts';
+import { onlyOnePrepares } from './schedules.ts';
 import { pbftLie } from './lie-ids.ts';
 
 const putColour = (at: number, value: string, client = 1): ScriptStep => ({
@@ -17,7 +17,7 @@ const putColour = (at: number, value: string, client = 1): ScriptStep => ({
   command: { op: 'put', key: 'colour', value },
 });
 
-const scriptOf = (title: string, steps: readonly ScriptStep[]): Script => ({
+const fourNodeScript = (title: string, steps: readonly ScriptStep[]): Script => ({
   title,
   protocol: 'pbft',
   bug: null,
@@ -48,7 +48,7 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'two-proposals',
     title: 'A primary proposes two different commands for one slot',
-    script: scriptOf('a primary tells two halves different proposals', [
+    script: fourNodeScript('a primary tells two halves different proposals', [
       ...stepsAt(0, startLie(0, pbftLie.equivocate, null)),
       putColour(10, 'teal'),
       putColour(11, 'plum'),
@@ -80,7 +80,7 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'view-change',
     title: 'A view change after only one replica has executed',
-    script: scriptOf('only the primary gets the commits, and then it crashes', [
+    script: fourNodeScript('only the primary gets the commits, and then it crashes', [
       ...stepsAt(
         0,
         ...[1, 2, 3].map((to): ScriptAction => ({
@@ -122,7 +122,7 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'fork',
     title: 'Two liars of four: a fork across views',
-    script: scriptOf('two liars let each honest replica execute another command', [
+    script: fourNodeScript('two liars let each honest replica execute another command', [
       ...stepsAt(
         0,
         startLie(1, pbftLie.voteForBoth, null, [0]),
@@ -156,7 +156,7 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'commit-phase',
     title: 'Why a prepared command must wait for the commits',
-    script: { ...preparedByOne, bug: null },
+    script: { ...onlyOnePrepares, bug: null },
     showsPicture: true,
     versions: [
       {

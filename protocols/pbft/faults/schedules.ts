@@ -10,7 +10,7 @@ import {
 import { timers } from '../pacemaker.ts';
 import { pbftLie } from './lie-ids.ts';
 
-const fourNodes: ScriptWorld = { ...quietWorld, nodes: 4, clients: 4 };
+const fourNodeWorld: ScriptWorld = { ...quietWorld, nodes: 4, clients: 4 };
 
 const putSteps = (at: number, client: number, count = 1): ScriptStep[] =>
   Array.from({ length: count }, (_, i) => ({
@@ -28,7 +28,7 @@ const startLie = (machine: number, lieId: string): ScriptStep => ({
   behaviour: { what: lieId, to: null, with: [], when: null },
 });
 
-const isolate = (machine: number, at: number): ScriptStep => ({
+const isolateNode = (machine: number, at: number): ScriptStep => ({
   type: 'cut',
   at,
   from: [machine],
@@ -41,25 +41,25 @@ export const preparedTwoViewsAgo: Script = {
   title: 'two view changes in a row, with nothing prepared in between',
   protocol: 'pbft',
   bug: 'forgets-prepared',
-  world: fourNodes,
+  world: fourNodeWorld,
   steps: [
     ...putSteps(10, 1),
-    isolate(0, 200),
+    isolateNode(0, 200),
     { type: 'filter', at: 200, from: null, to: null, message: 'PREPARE' },
     ...putSteps(210, 1),
   ],
   until: 8_000,
 };
 
-const put = (client: number, value: string) =>
+const clientPut = (client: number, value: string) =>
   ({ type: 'request', client, command: { op: 'put', key: 'x', value } }) as const;
 
 /** Only machine 3 prepares “pizza”, and no view change shows it. The clocks stand still, so a lesson can play it slowly. */
-export const preparedByOne: Script = {
+export const onlyOnePrepares: Script = {
   title: 'only one replica prepares a slot, and then it crashes',
   protocol: 'pbft',
   bug: 'no-commit-phase',
-  world: fourNodes,
+  world: fourNodeWorld,
   steps: [
     ...stepsAt(
       0,
@@ -67,9 +67,9 @@ export const preparedByOne: Script = {
       { type: 'filter', from: null, to: 1, message: 'PRE-PREPARE' },
       ...[0, 1, 2].map((to) => ({ type: 'filter', from: null, to, message: 'PREPARE' }) as const),
     ),
-    ...stepsAt(100, put(3, 'pizza'), { type: 'deliverAll' }),
+    ...stepsAt(100, clientPut(3, 'pizza'), { type: 'deliverAll' }),
     ...stepsAt(600, { type: 'crash', machine: 3, write: 'kept' }, { type: 'vanish', client: 3 }),
-    ...stepsAt(700, put(1, 'soup')),
+    ...stepsAt(700, clientPut(1, 'soup')),
     ...stepsAt(
       800,
       { type: 'dropAll' },
@@ -82,30 +82,30 @@ export const preparedByOne: Script = {
 };
 
 /** View 0 commits a slot; its primary is cut off; the primary of view 1 proposes the null request there. */
-export const falseNewView: Script = {
+export const liarSendsFalseNewView: Script = {
   title: 'the proposals of a new primary do not match its view changes',
   protocol: 'pbft',
   bug: 'new-view-not-recomputed',
-  world: fourNodes,
+  world: fourNodeWorld,
   steps: [
     startLie(1, pbftLie.falseNewView),
     ...putSteps(10, 1),
-    isolate(0, 200),
+    isolateNode(0, 200),
     ...putSteps(210, 2),
   ],
   until: 4_000,
 };
 
 /** After a real checkpoint, one of the view changes claims a later one that does not exist. */
-export const falseCheckpoint: Script = {
+export const liarClaimsCheckpoint: Script = {
   title: 'a view change claims a later checkpoint, with the proof of another',
   protocol: 'pbft',
   bug: 'checkpoint-not-proven',
-  world: { ...fourNodes, snapshots: { every: 2, kept: 0 } },
+  world: { ...fourNodeWorld, snapshots: { every: 2, kept: 0 } },
   steps: [
     startLie(2, pbftLie.unprovenCheckpoint),
     ...putSteps(10, 1, 6),
-    isolate(0, 400),
+    isolateNode(0, 400),
     ...putSteps(410, 1),
     { type: 'heal', at: 4_000, core: [0, 1, 2, 3] },
   ],
@@ -116,11 +116,11 @@ export const falseCheckpoint: Script = {
 const viewCount = 22;
 
 /** The tick at which the primary of `view` is cut off. It allows for a timeout that doubles with every third view. */
-const cutTickOf = (view: number): number =>
-  view === 0 ? 600 : cutTickOf(view - 1) + 2_000 + 600 * 2 ** Math.floor((view - 1) / 3);
+const isolationTick = (view: number): number =>
+  view === 0 ? 600 : isolationTick(view - 1) + 2_000 + 600 * 2 ** Math.floor((view - 1) / 3);
 
 /** Seven machines. One primary after the other is cut off, but each view makes progress. Then two in a row crash. */
-export const manyGoodViews: Script = {
+export const manyViewChanges: Script = {
   title: 'many view changes, each followed by progress, and then two crashed primaries in a row',
   protocol: 'pbft',
   bug: 'patience-never-reset',
@@ -128,20 +128,20 @@ export const manyGoodViews: Script = {
   steps: [
     ...Array.from({ length: viewCount }, (_, view): ScriptStep[] => {
       const primary = view % 7;
-      const at = cutTickOf(view);
+      const at = isolationTick(view);
       const others = Array.from({ length: 7 }, (__, i) => i).filter((i) => i !== primary);
       return [
         { type: 'cut', at, from: [primary], to: others, bothWays: true },
         ...putSteps(at + 10, (view + 1) % 7),
-        { type: 'mend', at: cutTickOf(view + 1) - 500, from: [primary], to: others },
+        { type: 'mend', at: isolationTick(view + 1) - 500, from: [primary], to: others },
       ];
     }).flat(),
-    { type: 'crash', at: cutTickOf(viewCount), machine: 1, write: 'lost' },
-    { type: 'crash', at: cutTickOf(viewCount), machine: 2, write: 'lost' },
-    ...putSteps(cutTickOf(viewCount) + 10, 3),
-    { type: 'heal', at: cutTickOf(viewCount) + 100, core: [0, 3, 4, 5, 6] },
+    { type: 'crash', at: isolationTick(viewCount), machine: 1, write: 'lost' },
+    { type: 'crash', at: isolationTick(viewCount), machine: 2, write: 'lost' },
+    ...putSteps(isolationTick(viewCount) + 10, 3),
+    { type: 'heal', at: isolationTick(viewCount) + 100, core: [0, 3, 4, 5, 6] },
   ],
-  until: cutTickOf(viewCount) + 100,
+  until: isolationTick(viewCount) + 100,
 };
 
 // Schedules in which one machine lies. The honest rules refuse the lie; without the check it is accepted.
@@ -151,26 +151,26 @@ export const viewChangeSpam: Script = {
   title: 'the primary is cut off, and one replica asks for ever later views',
   protocol: 'pbft',
   bug: 'joins-largest-view',
-  world: fourNodes,
+  world: fourNodeWorld,
   steps: [
     startLie(3, pbftLie.spamViewChanges),
     ...putSteps(10, 1, 8),
-    isolate(0, 400),
+    isolateNode(0, 400),
     ...putSteps(410, 2),
   ],
   until: 4_000,
 };
 
 /** The primary of view 0 returns when the others are in view 1. It receives nothing, and proposes with a wrong view. */
-export const stalePrimary: Script = {
+export const oldPrimaryProposes: Script = {
   title: 'the primary of an earlier view proposes in the next',
   protocol: 'pbft',
   bug: 'anyone-proposes',
-  world: fourNodes,
+  world: fourNodeWorld,
   steps: [
     startLie(0, genericLie.mutate),
     ...putSteps(10, 1),
-    isolate(0, 200),
+    isolateNode(0, 200),
     ...putSteps(210, 1),
     { type: 'mend', at: 2_000, from: [0], to: [1, 2, 3] },
     { type: 'cut', at: 2_000, from: [1, 2, 3], to: [0], bothWays: false },
@@ -180,11 +180,11 @@ export const stalePrimary: Script = {
 };
 
 /** The primary equivocates, and the honest machine 1 gets both batches. */
-export const secondProposal: Script = {
+export const primaryProposesTwice: Script = {
   title: 'a primary proposes two batches for one slot, both to the same backup',
   protocol: 'pbft',
   bug: 'second-proposal-taken',
-  world: fourNodes,
+  world: fourNodeWorld,
   steps: [
     {
       type: 'turn',
@@ -197,29 +197,29 @@ export const secondProposal: Script = {
   until: 2_000,
 };
 
-export const prepareTwice: Script = {
+export const liarRepeatsPrepare: Script = {
   title: 'a view change contains a certificate with one prepare twice',
   protocol: 'pbft',
   bug: 'prepares-counted-by-number',
-  world: fourNodes,
+  world: fourNodeWorld,
   steps: [
     startLie(2, pbftLie.duplicateSignature),
     ...putSteps(10, 1),
-    isolate(0, 200),
+    isolateNode(0, 200),
     ...putSteps(210, 1),
   ],
   until: 4_000,
 };
 
-export const checkpointTwice: Script = {
+export const liarRepeatsCheckpoint: Script = {
   title: 'a view change counts one signature of its checkpoint twice',
   protocol: 'pbft',
   bug: 'checkpoints-counted-by-number',
-  world: { ...fourNodes, snapshots: { every: 2, kept: 0 } },
+  world: { ...fourNodeWorld, snapshots: { every: 2, kept: 0 } },
   steps: [
     startLie(2, pbftLie.duplicateSignature),
     ...putSteps(10, 1, 6),
-    isolate(0, 400),
+    isolateNode(0, 400),
     ...putSteps(410, 1),
   ],
   until: 4_000,

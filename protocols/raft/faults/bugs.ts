@@ -11,27 +11,27 @@ import { createReplica } from '../replica.ts';
 import type { RaftState } from '../state.ts';
 import { voterSetsOf, votersIn } from '../voters.ts';
 import { nondeterminismBug } from './nondeterminism.ts';
-import { oldRound } from './scenarios.ts';
+import { staleRefusalConfirmsRead } from './scenarios.ts';
 import * as schedules from './schedules.ts';
 
 type RaftBug = Bug<RaftMessage, RaftState, RaftNote>;
 
 /** @param scripts schedules that trigger the bug directly, if random runs take too long to find it */
-function bug(
-  description: Omit<RaftBug, 'create' | 'scripts'>,
-  overrides: Partial<honest.Rules>,
+function defineBug(
+  bugInfo: Omit<RaftBug, 'create' | 'scripts'>,
+  ruleOverrides: Partial<honest.Rules>,
   scripts: RaftBug['scripts'] = [],
 ): RaftBug {
-  const rules = { ...honest, ...overrides };
+  const rules = { ...honest, ...ruleOverrides };
   return {
-    ...description,
+    ...bugInfo,
     create: (context, snapshots) => createReplica(context, withSnapshotInterval(rules, snapshots)),
     scripts,
   };
 }
 
 /** How many answers were counted for a tally, including repeated ones. */
-const responseCounts = new WeakMap<ReadonlySet<ReplicaId>, number>();
+const responseCountByTally = new WeakMap<ReadonlySet<ReplicaId>, number>();
 
 /** The voting rule (R4), with a replaceable check that the candidate's log is up to date. */
 function mayVote(
@@ -49,7 +49,7 @@ function mayVote(
 
 export const bugs: readonly RaftBug[] = [
   // Bugs about terms and votes (R1–R9).
-  bug(
+  defineBug(
     {
       name: 'vote-cleared-on-step-down',
       title: 'A replica that steps down forgets its vote, and votes twice in the term',
@@ -58,7 +58,7 @@ export const bugs: readonly RaftBug[] = [
     },
     { votedForAfter: () => null },
   ),
-  bug(
+  defineBug(
     {
       name: 'vote-not-persisted',
       title: 'The vote is kept in memory only: after a crash it is given again',
@@ -67,7 +67,7 @@ export const bugs: readonly RaftBug[] = [
     },
     { hardStateWrites: (term) => [{ type: 'put', key: 'term', value: term }] },
   ),
-  bug(
+  defineBug(
     {
       name: 'term-not-persisted',
       title: 'Neither term nor vote reaches the disk: a restarted replica forgets both',
@@ -76,7 +76,7 @@ export const bugs: readonly RaftBug[] = [
     },
     { hardStateWrites: () => [] },
   ),
-  bug(
+  defineBug(
     {
       name: 'votes-twice-in-a-term',
       title: 'Every candidate gets the vote, even if another already has it',
@@ -88,7 +88,7 @@ export const bugs: readonly RaftBug[] = [
         honest.mayGrantVote(from, request, { ...voter, votedFor: null }),
     },
   ),
-  bug(
+  defineBug(
     {
       name: 'log-not-compared',
       title: 'A candidate is elected although its log lacks committed entries',
@@ -97,7 +97,7 @@ export const bugs: readonly RaftBug[] = [
     },
     { mayGrantVote: (from, request, voter) => mayVote(from, request, voter, () => true) },
   ),
-  bug(
+  defineBug(
     {
       name: 'longer-log-wins',
       title: 'The longer log counts as more up to date, whatever the terms of its entries',
@@ -110,7 +110,7 @@ export const bugs: readonly RaftBug[] = [
     },
     [schedules.manyOldEntries],
   ),
-  bug(
+  defineBug(
     {
       name: 'old-votes-counted',
       title: 'An answer from an earlier election counts for this one',
@@ -123,7 +123,7 @@ export const bugs: readonly RaftBug[] = [
     },
     [schedules.voteComesLate],
   ),
-  bug(
+  defineBug(
     {
       name: 'pre-votes-counted-as-votes',
       title: 'The answers to a pre-vote count for the election that follows it',
@@ -135,7 +135,7 @@ export const bugs: readonly RaftBug[] = [
         (role.name === 'candidate' || role.name === 'preCandidate') && term >= currentTerm,
     },
   ),
-  bug(
+  defineBug(
     {
       name: 'vote-quorum-off-by-one',
       title: 'One vote less than a majority wins',
@@ -144,7 +144,7 @@ export const bugs: readonly RaftBug[] = [
     },
     { hasWon: (granted, { voters }) => granted.size >= majority(voters.length) - 1 },
   ),
-  bug(
+  defineBug(
     {
       name: 'same-voter-counted-twice',
       title: 'Messages are counted, not voters: a repeated answer counts again',
@@ -153,16 +153,16 @@ export const bugs: readonly RaftBug[] = [
     },
     {
       addVote: (tally, from) => {
-        responseCounts.set(tally, (responseCounts.get(tally) ?? tally.size) + 1);
+        responseCountByTally.set(tally, (responseCountByTally.get(tally) ?? tally.size) + 1);
         tally.add(from);
       },
       hasWon: (granted, { voters }) =>
-        (responseCounts.get(granted) ?? granted.size) >= majority(voters.length),
+        (responseCountByTally.get(granted) ?? granted.size) >= majority(voters.length),
     },
   ),
 
   // Bugs in how a leader counts acknowledgements (R9, R15–R17), and bugs of the service (R22).
-  bug(
+  defineBug(
     {
       name: 'old-term-committed-by-counting',
       title: 'Figure 8: an entry of an older term is committed by counting',
@@ -172,7 +172,7 @@ export const bugs: readonly RaftBug[] = [
     { mayCommit: (index, { commitIndex }) => index > commitIndex, leaderNoop: () => [] },
     [schedules.figureEight],
   ),
-  bug(
+  defineBug(
     {
       name: 'old-acknowledgements-counted',
       title: 'An acknowledgement from an earlier term counts, even for entries overwritten since',
@@ -185,7 +185,7 @@ export const bugs: readonly RaftBug[] = [
     },
     [schedules.oldAcknowledgement],
   ),
-  bug(
+  defineBug(
     {
       name: 'commit-quorum-off-by-one',
       title: 'One acknowledgement less than a majority commits',
@@ -202,7 +202,7 @@ export const bugs: readonly RaftBug[] = [
         ),
     },
   ),
-  bug(
+  defineBug(
     {
       name: 'match-index-overwritten',
       title: 'An older answer lowers the match index',
@@ -211,7 +211,7 @@ export const bugs: readonly RaftBug[] = [
     },
     { matchIndexAfter: (_matchIndex, acknowledged) => acknowledged },
   ),
-  bug(
+  defineBug(
     {
       name: 'next-index-behind-match-index',
       title: 'An older answer lowers the next index below the match index',
@@ -220,7 +220,7 @@ export const bugs: readonly RaftBug[] = [
     },
     { nextIndexAfter: (_nextIndex, acknowledged) => acknowledged + 1 },
   ),
-  bug(
+  defineBug(
     {
       name: 'old-refusal-believed',
       title: 'An outdated refusal lowers the next index below the match index',
@@ -229,7 +229,7 @@ export const bugs: readonly RaftBug[] = [
     },
     { nextIndexAfterReject: (_log, _progress, { prevLogIndex }) => Math.max(1, prevLogIndex) },
   ),
-  bug(
+  defineBug(
     {
       name: 'duplicate-execution',
       title: 'A repeated request is executed again',
@@ -246,7 +246,7 @@ export const bugs: readonly RaftBug[] = [
   nondeterminismBug,
 
   // Bugs of followers about their log (R12–R14).
-  bug(
+  defineBug(
     {
       name: 'entries-not-persisted',
       title: 'Entries are acknowledged but never written: a crash loses them',
@@ -255,7 +255,7 @@ export const bugs: readonly RaftBug[] = [
     },
     { entryWrites: () => [] },
   ),
-  bug(
+  defineBug(
     {
       name: 'prev-log-term-not-checked',
       title: 'An append is accepted if the previous index exists, whatever its term',
@@ -264,7 +264,7 @@ export const bugs: readonly RaftBug[] = [
     },
     { logMatches: (log, prevLogIndex) => prevLogIndex <= lastIndexOf(log) },
   ),
-  bug(
+  defineBug(
     {
       name: 'truncates-without-conflict',
       title: 'Every append truncates the log after it, even an outdated one',
@@ -273,7 +273,7 @@ export const bugs: readonly RaftBug[] = [
     },
     { countMatching: () => 0, mayTruncate: () => true },
   ),
-  bug(
+  defineBug(
     {
       name: 'conflict-not-truncated',
       title: 'A follower keeps its entry even if the leader has another one at that index',
@@ -285,7 +285,7 @@ export const bugs: readonly RaftBug[] = [
         Math.max(0, Math.min(entries.length, lastIndexOf(log) - prevLogIndex)),
     },
   ),
-  bug(
+  defineBug(
     {
       name: 'commits-to-end-of-log',
       title: 'A follower commits up to the end of its log, not only what the message proved equal',
@@ -298,7 +298,7 @@ export const bugs: readonly RaftBug[] = [
       commitIndexToSend: (_matchIndex, commitIndex) => commitIndex,
     },
   ),
-  bug(
+  defineBug(
     {
       name: 'acknowledges-whole-log',
       title: 'A follower acknowledges its whole log, not only what the message proved equal',
@@ -307,7 +307,7 @@ export const bugs: readonly RaftBug[] = [
     },
     { indexToAcknowledge: (_append, log) => lastIndexOf(log) },
   ),
-  bug(
+  defineBug(
     {
       name: 'commit-index-goes-back',
       title: 'An old message lowers the commit index',
@@ -319,7 +319,7 @@ export const bugs: readonly RaftBug[] = [
         Math.min(leaderCommit, prevLogIndex + entries.length),
     },
   ),
-  bug(
+  defineBug(
     {
       name: 'old-leader-obeyed',
       title: 'Appends of an older term are accepted',
@@ -331,7 +331,7 @@ export const bugs: readonly RaftBug[] = [
   ),
 
   // Bugs about reads outside the log (R36, R37).
-  bug(
+  defineBug(
     {
       name: 'read-not-confirmed',
       title: 'A leader answers a read without confirming that it still leads',
@@ -340,7 +340,7 @@ export const bugs: readonly RaftBug[] = [
     },
     { roundConfirmed: () => Infinity, isQuorumActive: () => true },
   ),
-  bug(
+  defineBug(
     {
       name: 'read-before-own-entry',
       title: 'A new leader gives a read index before it has committed an entry of its own',
@@ -349,7 +349,7 @@ export const bugs: readonly RaftBug[] = [
     },
     { mayGiveReadIndex: () => true },
   ),
-  bug(
+  defineBug(
     {
       name: 'any-answer-confirms-a-round',
       title: 'An answer is not tied to its round: a late one confirms the round under way',
@@ -359,7 +359,7 @@ export const bugs: readonly RaftBug[] = [
     { ackedRoundAfter: (_ackedRound, _response, leaderRound) => leaderRound },
     [schedules.lateHeartbeatAcks],
   ),
-  bug(
+  defineBug(
     {
       name: 'old-round-confirms-a-read',
       title:
@@ -377,9 +377,9 @@ export const bugs: readonly RaftBug[] = [
       // The detection of lost entries (R42) is off, since it would fire before the stale read.
       hasLostEntries: () => false,
     },
-    [oldRound],
+    [staleRefusalConfirmsRead],
   ),
-  bug(
+  defineBug(
     {
       name: 'anyone-confirms-a-round',
       title: 'Any answer confirms a round, even from a learner or a removed voter',
@@ -396,7 +396,7 @@ export const bugs: readonly RaftBug[] = [
   ),
 
   // Bugs about membership changes (R29–R31), and about snapshots (§7).
-  bug(
+  defineBug(
     {
       name: 'joint-counted-as-one',
       title: 'A joint configuration decides by a majority of all its voters together',
@@ -412,7 +412,7 @@ export const bugs: readonly RaftBug[] = [
       },
     },
   ),
-  bug(
+  defineBug(
     {
       name: 'new-half-decides',
       title: 'In a joint configuration the new voters commit without the old ones',
@@ -424,7 +424,7 @@ export const bugs: readonly RaftBug[] = [
         honest.quorumIndex(matchIndexOf, { voters, votersOld: [], learners: [] }),
     },
   ),
-  bug(
+  defineBug(
     {
       name: 'many-voters-at-once',
       title: 'Every change of voters is made in one step',
@@ -433,7 +433,7 @@ export const bugs: readonly RaftBug[] = [
     },
     { mustBeJoint: () => false },
   ),
-  bug(
+  defineBug(
     {
       name: 'changes-overlap',
       title: 'A membership change begins before the previous one is committed',
@@ -443,7 +443,7 @@ export const bugs: readonly RaftBug[] = [
     { isChangeUnderWay: () => false },
     [schedules.overlappingChanges],
   ),
-  bug(
+  defineBug(
     {
       name: 'change-before-own-entry',
       title: 'A leader changes the membership before it has committed an entry of its own',
@@ -453,7 +453,7 @@ export const bugs: readonly RaftBug[] = [
     { hasCommittedInTerm: () => true },
     [schedules.singleServerChangeBug],
   ),
-  bug(
+  defineBug(
     {
       name: 'committed-configuration-elects',
       title: 'A candidate counts votes by the latest committed configuration, not the latest',
@@ -465,7 +465,7 @@ export const bugs: readonly RaftBug[] = [
         configurationAt(log.configurations, commitIndex).configuration,
     },
   ),
-  bug(
+  defineBug(
     {
       name: 'older-snapshot-taken-over',
       title: 'Every snapshot is installed, even an outdated one',
@@ -474,7 +474,7 @@ export const bugs: readonly RaftBug[] = [
     },
     { coversSnapshot: () => false },
   ),
-  bug(
+  defineBug(
     {
       name: 'term-lowered-by-snapshot',
       title: 'A replica that installs a snapshot adopts its term, even if its own is newer',
@@ -483,7 +483,7 @@ export const bugs: readonly RaftBug[] = [
     },
     { termAfterSnapshot: (_currentTerm, lastIncludedTerm) => lastIncludedTerm },
   ),
-  bug(
+  defineBug(
     {
       name: 'sends-what-is-gone',
       title: 'A leader sends entries that its snapshot has replaced',
@@ -494,7 +494,7 @@ export const bugs: readonly RaftBug[] = [
   ),
 
   // Bugs that break no safety rule but stop progress: they show once all faults are healed (I17).
-  bug(
+  defineBug(
     {
       name: 'newer-term-ignored',
       title: 'A newer term in a message is not adopted',
@@ -503,7 +503,7 @@ export const bugs: readonly RaftBug[] = [
     },
     { mustAdoptTerm: () => false },
   ),
-  bug(
+  defineBug(
     {
       name: 'stops-heartbeats',
       title: 'A leader with appends in flight sends no heartbeats: lost appends are never detected',
@@ -512,7 +512,7 @@ export const bugs: readonly RaftBug[] = [
     },
     { needsHeartbeat: ({ inFlight }) => inFlight.length === 0 },
   ),
-  bug(
+  defineBug(
     {
       name: 'lags-until-next-command',
       title: 'Heartbeats carry no commit index: a follower that missed the news lags for ever',
@@ -522,7 +522,7 @@ export const bugs: readonly RaftBug[] = [
     { commitIndexToSend: () => 0 },
     [schedules.commitNoticeLost],
   ),
-  bug(
+  defineBug(
     {
       name: 'leads-unheard',
       title: 'A leader that nobody answers continues to lead, and prevents an election',
@@ -531,7 +531,7 @@ export const bugs: readonly RaftBug[] = [
     },
     { isQuorumActive: () => true },
   ),
-  bug(
+  defineBug(
     {
       name: 'stops-checking-commitment',
       title:
@@ -544,7 +544,7 @@ export const bugs: readonly RaftBug[] = [
         honest.mayCommit(index, state) && index === state.commitIndex + 1,
     },
   ),
-  bug(
+  defineBug(
     {
       name: 'pre-vote-restarts-timer',
       title: 'Granting a pre-vote restarts the election timer: a hopeless candidate blocks others',
@@ -554,7 +554,7 @@ export const bugs: readonly RaftBug[] = [
     { restartsElectionTimer: (_request, isGranted) => isGranted },
     [schedules.endlessPreVotes],
   ),
-  bug(
+  defineBug(
     {
       name: 'refusal-restarts-timer',
       title: 'Refusing a vote restarts the election timer, as granting one does',
@@ -564,7 +564,7 @@ export const bugs: readonly RaftBug[] = [
     { restartsElectionTimer: ({ preVote }, isGranted) => !isGranted || !preVote },
     [schedules.endlessStalePreVotes],
   ),
-  bug(
+  defineBug(
     {
       name: 'no-stickiness',
       title: 'A replica that hears its leader still votes for another',
@@ -574,7 +574,7 @@ export const bugs: readonly RaftBug[] = [
     { mustKeepLeader: () => false },
     [schedules.cutOffFromLeader],
   ),
-  bug(
+  defineBug(
     {
       name: 'probe-never-moves',
       title: 'After a refusal, the leader tries the same index again',
@@ -583,7 +583,7 @@ export const bugs: readonly RaftBug[] = [
     },
     { nextIndexAfterReject: (_log, { nextIndex }) => nextIndex },
   ),
-  bug(
+  defineBug(
     {
       name: 'no-entry-of-its-own',
       title: 'A new leader appends nothing: earlier entries stay uncommitted',

@@ -19,7 +19,7 @@ import { Service } from '#protocols/shared/contract/service/service.ts';
 import type { EvidenceKind } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { lastIndexOf, lastPositionOf } from '#protocols/shared/log/log.ts';
-import { falsifiedEntries, withoutForwarded } from '#protocols/shared/log/faults.ts';
+import { falsifiedEntries, withoutRequestsOf } from '#protocols/shared/log/faults.ts';
 import type { RaftNote } from '../events.ts';
 import type { AppendEntries, InstallSnapshot, RaftMessage } from '../messages.ts';
 import { configurationOf, type RaftEffect, type RaftState } from '../state.ts';
@@ -75,14 +75,15 @@ export const doubleVoteOrEntry: EvidenceKind<RaftStatement> = {
 type LieKind = BehaviourKind<RaftMessage, RaftState, RaftNote>;
 type Liar = LiarContext<RaftMessage, RaftState, RaftNote>;
 
-const noToleranceText = 'Raft tolerates no liar: one is enough.';
+const oneLiarSufficesText = 'Raft tolerates no liar: one is enough.';
 
 /** Sends an AppendEntries of the next term without having been elected. */
-const unelectedLeader: LieKind = {
+const leadWithoutElection: LieKind = {
   id: raftLie.unelectedLeader,
   title: 'Act as the leader without an election',
   waitsFor: 'following',
-  forecast: () => `Followers obey any newer term and drop committed entries. ${noToleranceText}`,
+  forecast: () =>
+    `Followers obey any newer term and drop committed entries. ${oneLiarSufficesText}`,
   convictedBy: [],
   begin: (behaviour, liar) => (event, step) => {
     const isAppend = event.type === 'receive' && event.message.type === 'AppendEntries';
@@ -116,7 +117,7 @@ const poseAsLeader: LieKind = {
   targetsFollowers: true,
   waitsFor: 'following',
   forecast: () =>
-    `The other followers believe you, and commit the false command. ${noToleranceText}`,
+    `The other followers believe you, and commit the false command. ${oneLiarSufficesText}`,
   convictedBy: [],
   isSkippedByRandomRuns: true,
   begin: (behaviour, liar) => (event, step) => {
@@ -138,7 +139,7 @@ const equivocate: LieKind = {
   title: 'When you lead, send a false command',
   waitsFor: 'leading',
   targetsHalf: true,
-  forecast: () => `Replicas execute logs that differ. ${noToleranceText}`,
+  forecast: () => `Replicas execute logs that differ. ${oneLiarSufficesText}`,
   convictedBy: ['E16'],
   begin: (behaviour, liar) =>
     editSends(victimsOf(behaviour, liar), (message, to) =>
@@ -156,7 +157,7 @@ const commitWithoutQuorum: LieKind = {
   id: raftLie.commitWithoutQuorum,
   title: 'When you lead, commit entries without a majority',
   waitsFor: 'leading',
-  forecast: () => `Its victims execute entries that may still be lost. ${noToleranceText}`,
+  forecast: () => `Its victims execute entries that may still be lost. ${oneLiarSufficesText}`,
   convictedBy: [],
   begin: (behaviour, liar) =>
     editSends(victimsOf(behaviour, liar), (message, to) => {
@@ -171,21 +172,21 @@ const forgeSnapshot: LieKind = {
   id: raftLie.forgeSnapshot,
   title: 'Forge a snapshot',
   waitsFor: 'command',
-  forecast: () => `Its victims accept any state as the leader's. ${noToleranceText}`,
+  forecast: () => `Its victims accept any state as the leader's. ${oneLiarSufficesText}`,
   convictedBy: [],
   begin: (behaviour, liar) => {
-    let sent = false;
+    let hasSent = false;
     return (event, step) => {
       const effects = step(event);
-      if (sent || liar.state.commitIndex === 0) return effects;
-      sent = true;
-      const forged = send<RaftMessage, RaftNote>(victimsOf(behaviour, liar), snapshotOf(liar));
+      if (hasSent || liar.state.commitIndex === 0) return effects;
+      hasSent = true;
+      const forged = send<RaftMessage, RaftNote>(victimsOf(behaviour, liar), forgedSnapshot(liar));
       return [...effects, ...forged];
     };
   },
 };
 
-function snapshotOf({ state }: Liar): InstallSnapshot {
+function forgedSnapshot({ state }: Liar): InstallSnapshot {
   const term = state.currentTerm + 1;
   return {
     type: 'InstallSnapshot',
@@ -200,7 +201,7 @@ function snapshotOf({ state }: Liar): InstallSnapshot {
 }
 
 const leaderLies: readonly LieKind[] = [
-  unelectedLeader,
+  leadWithoutElection,
   equivocate,
   commitWithoutQuorum,
   forgeSnapshot,
@@ -240,7 +241,7 @@ const ackWithoutStoring: LieKind = {
 };
 
 /** By how many entries a candidate overstates its log. */
-const overstatedEntries = 1_000;
+const fakeEntryCount = 1_000;
 
 /** Claims a log that is more up to date than any other. */
 const overstateLog: LieKind = {
@@ -253,7 +254,7 @@ const overstateLog: LieKind = {
   begin: (behaviour, liar) =>
     editSends(victimsOf(behaviour, liar), (message, to) => {
       if (message.type !== 'RequestVote') return send(to, message);
-      const lastLogIndex = message.lastLogIndex + overstatedEntries;
+      const lastLogIndex = message.lastLogIndex + fakeEntryCount;
       return send(to, { ...message, lastLogIndex, lastLogTerm: message.term });
     }),
 };
@@ -291,7 +292,7 @@ const followerLies: readonly LieKind[] = [
 // Lies that stop progress: endless new terms and needless elections.
 
 /** The number of steps between two extra messages of the Byzantine replica. */
-const stepsPerInjection = 4;
+const stepsPerExtraMessage = 4;
 
 /** Sends responses with a higher term, which depose any leader. PreVote and leader stickiness filter only requests. */
 const inflateTerm: LieKind = {
@@ -311,7 +312,7 @@ const inflateTerm: LieKind = {
 };
 
 /** Fakes a leadership transfer to bypass leader stickiness: the victims vote, or at least adopt the new term. */
-const fakeTransfer: LieKind = {
+const fakeLeaderTransfer: LieKind = {
   id: raftLie.fakeTransfer,
   title: 'Stand for election, and claim that the leader asked you to',
   waitsFor: 'message',
@@ -331,19 +332,19 @@ const fakeTransfer: LieKind = {
     }),
 };
 
-const livenessLies: readonly LieKind[] = [inflateTerm, fakeTransfer];
+const livenessLies: readonly LieKind[] = [inflateTerm, fakeLeaderTransfer];
 
-/** Builds a lie that follows the protocol, but also sends an `extra` message every few steps. */
+/** Builds a lie that follows the protocol, but also sends an `extraMessage` message every few steps. */
 function injectMessages(
   behaviour: Behaviour,
   liar: Liar,
-  extra: () => RaftMessage,
+  extraMessage: () => RaftMessage,
 ): Lie<RaftMessage, RaftNote> {
   let steps = 0;
   return (event, step) => {
     const effects = step(event);
-    if (++steps % stepsPerInjection !== 0) return effects;
-    return [...effects, ...send<RaftMessage, RaftNote>(victimsOf(behaviour, liar), extra())];
+    if (++steps % stepsPerExtraMessage !== 0) return effects;
+    return [...effects, ...send<RaftMessage, RaftNote>(victimsOf(behaviour, liar), extraMessage())];
   };
 }
 
@@ -353,7 +354,7 @@ function injectMessages(
 type RaftBehaviour = BehaviourKind<RaftMessage, RaftState, RaftNote>;
 
 /** Links authenticate the sender, so messages have no sender field to forge (K9). */
-const mutator: Mutator<RaftMessage> = {
+const messageMutator: Mutator<RaftMessage> = {
   mutations(message, received) {
     const sameType = received.filter((other) => other.type === message.type);
     if (!('term' in message)) return sameType;
@@ -368,12 +369,12 @@ const mutator: Mutator<RaftMessage> = {
     // Replaces digits by digits, so the snapshot can still be read.
     return { ...message, data: message.data.replaceAll('1', '2') };
   },
-  withoutClient: withoutForwarded,
+  withoutClient: withoutRequestsOf,
 };
 
 export const raftBehaviours: readonly RaftBehaviour[] = [
   ...leaderLies,
   ...followerLies,
   ...livenessLies,
-  ...genericBehaviours<RaftMessage, RaftState, RaftNote>(mutator),
+  ...genericBehaviours<RaftMessage, RaftState, RaftNote>(messageMutator),
 ];

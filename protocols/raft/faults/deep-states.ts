@@ -1,7 +1,11 @@
 /** Hard-to-reach states of Raft that random runs must cover, and the request fields that each response must echo. */
 import type { DeepState } from '#protocols/shared/checking/harness.ts';
-import { echoRulesFor } from '#protocols/shared/checking/echo-rules.ts';
-import { logTruncated, readIndexEcho, snapshotInstalled } from '#protocols/shared/log/faults.ts';
+import { replyMatchRuleFor } from '#protocols/shared/checking/echo-rules.ts';
+import {
+  logTruncatedGoal,
+  readIndexReplyRule,
+  snapshotInstalledGoal,
+} from '#protocols/shared/log/faults.ts';
 import type { RaftMessage } from '../messages.ts';
 import type { RaftNote } from '../events.ts';
 import type { RaftState } from '../state.ts';
@@ -19,8 +23,8 @@ export const deepStates: readonly DeepState<RaftState, RaftNote>[] = [
     title: 'a request of a deposed leader refused',
     isReachedBy: (note) => note.note === 'appendRefused' && note.reason === 'stale-term',
   },
-  logTruncated,
-  snapshotInstalled,
+  logTruncatedGoal,
+  snapshotInstalledGoal,
   {
     title: 'a recovery from a disk with entries',
     isReachedBy: (note) => note.note === 'recovered' && note.lastIndex > 0,
@@ -31,9 +35,9 @@ export const deepStates: readonly DeepState<RaftState, RaftNote>[] = [
   },
 ];
 
-const repeat = echoRulesFor<RaftMessage>();
+const repeat = replyMatchRuleFor<RaftMessage>();
 
-export const echoRules = [
+export const replyMatchRules = [
   repeat('AppendEntries', 'AppendEntriesResponse', ['term', 'round'], ({ round }) => round === 0),
   repeat('InstallSnapshot', 'InstallSnapshotResponse', ['term', 'lastIncludedIndex']),
   repeat(
@@ -42,5 +46,5 @@ export const echoRules = [
     ['term', 'preVote'],
     ({ preVote, voteGranted }) => preVote && !voteGranted,
   ),
-  readIndexEcho,
+  readIndexReplyRule,
 ];

@@ -1,6 +1,6 @@
 /** The fault-injection harness (invariants, planted bugs, scenarios and lies) of Raft. */
-import { genericCards } from '#protocols/shared/byzantine/menu.ts';
-import { harnessOf, type Milestone, typesIn } from '#protocols/shared/checking/harness.ts';
+import { featuredLieIds } from '#protocols/shared/byzantine/menu.ts';
+import { harnessOf, type Milestone, messageTypesIn } from '#protocols/shared/checking/harness.ts';
 import { withSnapshotInterval } from '#protocols/shared/log/faults.ts';
 import type { RaftNote } from '../events.ts';
 import { messageSchema } from '../messages.ts';
@@ -8,7 +8,7 @@ import { raft } from '../protocol.ts';
 import { createReplica } from '../replica.ts';
 import { bugs } from './bugs.ts';
 import { raftBehaviours } from './byzantine.ts';
-import { deepStates, echoRules } from './deep-states.ts';
+import { deepStates, replyMatchRules } from './deep-states.ts';
 import { ClusterInvariants } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
 import * as rules from '../rules.ts';
@@ -17,11 +17,11 @@ import { raftLie } from './lie-ids.ts';
 export const raftHarness = harnessOf(raft, {
   create: (context, snapshots) => createReplica(context, withSnapshotInterval(rules, snapshots)),
   // Screens and scripts name pre-votes separately, although they travel as RequestVote.
-  messageNames: [...typesIn(messageSchema), 'PreVote', 'PreVoteResponse'],
+  messageNames: [...messageTypesIn(messageSchema), 'PreVote', 'PreVoteResponse'],
   proposals: ['AppendEntries'],
   fetchMessages: ['InstallSnapshot'],
   deepStates,
-  echoRules,
+  replyMatchRules,
   bugs,
   scenarios,
   behaviours: raftBehaviours,
@@ -32,7 +32,7 @@ export const raftHarness = harnessOf(raft, {
     raftLie.poseAsLeader,
     raftLie.overstateLog,
     raftLie.inflateTerm,
-    ...genericCards,
+    ...featuredLieIds,
   ],
   firstLies: { leader: raftLie.equivocate, other: raftLie.poseAsLeader },
   createChecker: (diskOf) => new ClusterInvariants(diskOf),

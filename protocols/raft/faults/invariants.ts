@@ -1,5 +1,5 @@
 /** The invariants of Raft, checked from outside the replicas. */
-import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
+import type { Checker, DiskLookup, Violation } from '#protocols/shared/checking/checker.ts';
 import { ServiceInvariants } from '#protocols/shared/checking/service-invariants.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -36,7 +36,7 @@ interface CommittedEntry {
 
 interface Incarnation {
   readonly state: Readonly<RaftState>;
-  readonly local: LocalInvariants;
+  readonly local: ReplicaInvariants;
   commitIndex: number;
   snapshotIndex: number;
   lastPosition: LogPosition;
@@ -50,21 +50,21 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
   /** The Byzantine replicas. Their state is not checked, but their effect on honest replicas is. */
   readonly #liars = new Set<ReplicaId>();
   readonly #incarnations = new Incarnations<RaftState, Incarnation>(newIncarnation);
-  readonly #leaders = new Map<number, ReplicaId>();
+  readonly #leaderByTerm = new Map<number, ReplicaId>();
   /** Every entry seen so far, with its predecessor's term: by index, then by term. */
   readonly #entries: Map<number, { readonly entry: LogEntry; readonly before: number }>[] = [];
-  readonly #committed: CommittedEntry[] = [];
-  readonly #service = new ServiceInvariants('I14');
-  readonly #disks: DiskInvariants;
+  readonly #committedLog: CommittedEntry[] = [];
+  readonly #serviceInvariants = new ServiceInvariants('I14');
+  readonly #diskChecker: DiskInvariants;
   readonly #violations = new Violations();
 
-  constructor(diskOf: DiskOf) {
-    this.#disks = new DiskInvariants(diskOf);
+  constructor(diskOf: DiskLookup) {
+    this.#diskChecker = new DiskInvariants(diskOf);
   }
 
   /** All entries that some replica knew to be committed, from index 1. */
   get committed(): readonly LogEntry[] {
-    return this.#committed.map(({ entry }) => entry);
+    return this.#committedLog.map(({ entry }) => entry);
   }
 
   /** Checks one step. The cost grows with the step's changes and the cluster's size, not with the log's length. */
@@ -74,21 +74,21 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
     if (role.name === 'leader') this.#checkLostEntries(incarnation, effects);
     incarnation.local.check(state, this.#violations.list);
     if (role.name === 'leader') this.#checkLeader(incarnation, role);
-    this.#checkEntries(state, incarnation.local.firstChanged);
+    this.#checkLogMatching(state, incarnation.local.firstChangedIndex);
     const last = lastPositionOf(state.log);
     const hasLogChanged =
       last.index !== incarnation.lastPosition.index || last.term !== incarnation.lastPosition.term;
     incarnation.lastPosition = last;
     if (state.commitIndex !== incarnation.commitIndex) {
-      this.#checkCommitted(incarnation);
-      this.#checkUpToDate(incarnation);
+      this.#checkNewCommits(incarnation);
+      this.#checkUpToDateLogs(incarnation);
     } else if (hasLogChanged) {
-      this.#checkUpToDate(incarnation);
+      this.#checkUpToDateLogs(incarnation);
     }
     this.#checkSnapshot(incarnation);
     this.#checkConfigurations(state);
     incarnation.configuration = configurationOf(state);
-    this.#service.check(state.self, effects, this.#violations.list);
+    this.#serviceInvariants.check(state.self, effects, this.#violations.list);
     if (role.name === 'stopped')
       this.#violations.fail('A1', `${state.self} saw that ${role.reason}`);
     return this.#violations.drain();
@@ -96,14 +96,14 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
 
   markCrashed(self: ReplicaId): void {
     const incarnation = this.#incarnations.end(self);
-    if (incarnation) this.#forgetUnwritten(incarnation);
+    if (incarnation) this.#forgetUnsavedTerm(incarnation);
   }
 
   /** A single voter leads before its term is durable. After a crash it may lead that term again. */
-  #forgetUnwritten({ state: { self, currentTerm }, configuration }: Incarnation): void {
-    if (currentTerm <= this.#disks.termOf(self)) return;
+  #forgetUnsavedTerm({ state: { self, currentTerm }, configuration }: Incarnation): void {
+    if (currentTerm <= this.#diskChecker.termOf(self)) return;
     if (!isQuorum(new Set([self]), configuration)) return;
-    this.#leaders.delete(currentTerm);
+    this.#leaderByTerm.delete(currentTerm);
     this.#entries.forEach((byTerm) => byTerm.delete(currentTerm));
   }
 
@@ -113,7 +113,7 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
   }
 
   checkSent(self: ReplicaId, effect: RaftEffect): readonly Violation[] {
-    this.#disks.checkSent(self, effect, this.#violations.list);
+    this.#diskChecker.checkSent(self, effect, this.#violations.list);
     return this.#violations.drain();
   }
 
@@ -122,7 +122,7 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
     for (const effect of effects) {
       if (effect.type !== 'note' || effect.note.note !== 'entriesLost') continue;
       const { from } = effect.note;
-      local.forgetMatch(from);
+      local.forgetMatchIndex(from);
       if (this.#liars.has(from)) continue;
       this.#violations.fail('I10', `${state.self} saw that the honest ${from} has lost entries`);
     }
@@ -134,11 +134,11 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
    */
   #checkLeader(incarnation: Incarnation, { progress }: Leader): void {
     const { self, currentTerm, log, commitIndex } = incarnation.state;
-    const recorded = this.#leaders.get(currentTerm);
+    const recorded = this.#leaderByTerm.get(currentTerm);
     if (recorded === undefined) {
-      this.#leaders.set(currentTerm, self);
+      this.#leaderByTerm.set(currentTerm, self);
       incarnation.matchIndex.clear();
-      this.#checkCompleteness(incarnation.state);
+      this.#checkLeaderCompleteness(incarnation.state);
     } else if (recorded !== self) this.#violations.fail('I1', `two leaders in term ${currentTerm}`);
     const lastIndex = lastIndexOf(log);
     for (const { state, lastPosition } of this.#incarnations.all()) {
@@ -150,7 +150,7 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
         this.#violations.fail('I8', `${state.self} is ahead of its leader in term ${currentTerm}`);
       }
     }
-    if (commitIndex !== incarnation.commitIndex && !this.#disks.hasEntry(self, commitIndex)) {
+    if (commitIndex !== incarnation.commitIndex && !this.#diskChecker.hasEntry(self, commitIndex)) {
       this.#violations.fail('I9', `leader of term ${currentTerm} committed what its disk lacks`);
     }
     for (const id of incarnation.matchIndex.keys())
@@ -158,14 +158,14 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
     for (const [id, { matchIndex }] of progress) {
       if (matchIndex === (incarnation.matchIndex.get(id) ?? 0)) continue;
       incarnation.matchIndex.set(id, matchIndex);
-      this.#checkMatch(incarnation.state, id, matchIndex);
+      this.#checkMatchIndex(incarnation.state, id, matchIndex);
     }
   }
 
   /** Checking the last committed entry is enough, since equal (index, term) means equal logs up to there (I3, I4). */
-  #checkCompleteness({ currentTerm, log }: RaftState): void {
-    for (let index = this.#committed.length; index > 0; index--) {
-      const { entry, commitTerm } = this.#committed[index - 1] as CommittedEntry;
+  #checkLeaderCompleteness({ currentTerm, log }: RaftState): void {
+    for (let index = this.#committedLog.length; index > 0; index--) {
+      const { entry, commitTerm } = this.#committedLog[index - 1] as CommittedEntry;
       if (commitTerm >= currentTerm) continue;
       if (index >= log.baseIndex && termAt(log, index) !== entry.term) {
         this.#violations.fail('I4', `leader of term ${currentTerm} lacks committed entry ${index}`);
@@ -175,10 +175,13 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
   }
 
   /** A follower acknowledges in the leader's term, and keeps the acknowledged entries while it is in that term (I11). */
-  #checkMatch({ currentTerm, log }: RaftState, id: ReplicaId, matchIndex: number): void {
-    const term = this.#disks.termOf(id);
+  #checkMatchIndex({ currentTerm, log }: RaftState, id: ReplicaId, matchIndex: number): void {
+    const term = this.#diskChecker.termOf(id);
     if (matchIndex === 0 || term > currentTerm || this.#liars.has(id)) return;
-    if (term < currentTerm || !this.#disks.hasEntry(id, matchIndex, termAt(log, matchIndex))) {
+    if (
+      term < currentTerm ||
+      !this.#diskChecker.hasEntry(id, matchIndex, termAt(log, matchIndex))
+    ) {
       this.#violations.fail(
         'I11',
         `${id} does not hold entry ${matchIndex} as its leader believes`,
@@ -187,8 +190,8 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
   }
 
   /** Log matching (I3, I13): (index, term) identifies one entry with one predecessor, and the leader of the term made it. */
-  #checkEntries({ self, role, currentTerm, log }: RaftState, firstChanged: number): void {
-    for (let index = firstChanged; index <= lastIndexOf(log); index++) {
+  #checkLogMatching({ self, role, currentTerm, log }: RaftState, firstChangedIndex: number): void {
+    for (let index = firstChangedIndex; index <= lastIndexOf(log); index++) {
       const entry = entryAt(log, index);
       const previous = termAt(log, index - 1);
       if (!entry || previous === undefined) continue;
@@ -214,16 +217,16 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
 
   /** Whether a Byzantine replica may have made the entry: no honest replica led its term. */
   #mayBeByzantine({ term }: LogEntry): boolean {
-    const leader = this.#leaders.get(term);
+    const leader = this.#leaderByTerm.get(term);
     return this.#liars.size > 0 && (leader === undefined || this.#liars.has(leader));
   }
 
   /** Newly committed entries are equal everywhere (I5), on a majority of disks (I6), and in later leaders' logs (I4). */
-  #checkCommitted(incarnation: Incarnation): void {
+  #checkNewCommits(incarnation: Incarnation): void {
     const { state } = incarnation;
     for (let index = incarnation.commitIndex + 1; index <= state.commitIndex; index++) {
       const entry = entryAt(state.log, index);
-      const recorded = this.#committed[index - 1];
+      const recorded = this.#committedLog[index - 1];
       if (recorded) {
         if (entry && !isSame(recorded.entry, entry))
           this.#violations.fail('I5', `two entries ${index}`);
@@ -234,17 +237,17 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
         this.#violations.fail('I5', `${state.self} skipped entry ${index}`);
         break;
       }
-      this.#committed.push({ entry: first, commitTerm: state.currentTerm });
-      this.#checkReplicated(incarnation, index, first.term);
+      this.#committedLog.push({ entry: first, commitTerm: state.currentTerm });
+      this.#checkStoredByMajority(incarnation, index, first.term);
     }
     incarnation.commitIndex = Math.max(incarnation.commitIndex, state.commitIndex);
   }
 
-  #checkReplicated({ state, configuration }: Incarnation, index: number, term: number): void {
+  #checkStoredByMajority({ state, configuration }: Incarnation, index: number, term: number): void {
     for (const voterSet of voterSetsOf(configuration)) {
-      const holders = voterSet.filter((id) => this.#disks.hasEntry(id, index, term)).length;
-      if (holders < majority(voterSet.length)) {
-        this.#violations.fail('I6', `entry ${index} is committed and on ${holders} disks`);
+      const copyCount = voterSet.filter((id) => this.#diskChecker.hasEntry(id, index, term)).length;
+      if (copyCount < majority(voterSet.length)) {
+        this.#violations.fail('I6', `entry ${index} is committed and on ${copyCount} disks`);
       }
     }
     for (const { state: other } of this.#incarnations.all()) {
@@ -261,8 +264,8 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
     if (!snapshot || snapshot.lastIncludedIndex === incarnation.snapshotIndex) return;
     const { lastIncludedIndex: index, lastIncludedTerm } = snapshot;
     incarnation.snapshotIndex = index;
-    this.#service.checkSnapshot(self, index, snapshot, this.#violations.list);
-    if (this.#committed[index - 1]?.entry.term !== lastIncludedTerm) {
+    this.#serviceInvariants.checkSnapshot(self, index, snapshot, this.#violations.list);
+    if (this.#committedLog[index - 1]?.entry.term !== lastIncludedTerm) {
       this.#violations.fail('I5', `${self} has a snapshot of what was not committed at ${index}`);
     }
   }
@@ -274,9 +277,9 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
    */
   #checkConfigurations({ self, log }: RaftState): void {
     const latest = latestConfiguration(log);
-    if (latest.index <= this.#committed.length) return;
+    if (latest.index <= this.#committedLog.length) return;
     const previous = configurationAt(log.configurations, latest.index - 1);
-    if (previous.index > this.#committed.length) {
+    if (previous.index > this.#committedLog.length) {
       this.#violations.fail('I15', `${self} has two uncommitted configurations`);
     }
     if (!quorumsIntersect(previous.configuration, latest.configuration)) {
@@ -285,7 +288,7 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
   }
 
   /** A replica at least as up to date as another holds all that the other committed (I7). Only `incarnation` has changed. */
-  #checkUpToDate(incarnation: Incarnation): void {
+  #checkUpToDateLogs(incarnation: Incarnation): void {
     for (const other of this.#incarnations.all()) {
       if (other === incarnation) continue;
       if (isUpToDate(incarnation.lastPosition, other.lastPosition))
@@ -307,7 +310,7 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
 function newIncarnation(state: Readonly<RaftState>): Incarnation {
   return {
     state,
-    local: new LocalInvariants(),
+    local: new ReplicaInvariants(),
     commitIndex: 0,
     snapshotIndex: 0,
     lastPosition: { index: 0, term: 0 },
@@ -327,14 +330,14 @@ const noEntries: readonly LogEntry[] = [];
 class LogDiff {
   readonly #entries: LogEntry[] = [];
   #baseIndex = 0;
-  #dropped = noEntries;
-  #firstDropped = 1;
+  #compactedEntries = noEntries;
+  #firstCompactedIndex = 1;
 
   /** Returns the first index that changed since the last call, or an index past the end if nothing changed. */
   update({ baseIndex, entries }: Log): number {
-    this.#firstDropped = this.#baseIndex + 1;
+    this.#firstCompactedIndex = this.#baseIndex + 1;
     const droppedCount = baseIndex - this.#baseIndex;
-    this.#dropped = droppedCount > 0 ? this.#entries.splice(0, droppedCount) : noEntries;
+    this.#compactedEntries = droppedCount > 0 ? this.#entries.splice(0, droppedCount) : noEntries;
     this.#baseIndex = baseIndex;
     let sameCount = Math.min(this.#entries.length, entries.length);
     while (sameCount > 0 && this.#entries[sameCount - 1] !== entries[sameCount - 1]) sameCount--;
@@ -345,29 +348,29 @@ class LogDiff {
 
   /** The entry at `index` if it was compacted between the last two updates. */
   dropped(index: number): LogEntry | undefined {
-    return this.#dropped[index - this.#firstDropped];
+    return this.#compactedEntries[index - this.#firstCompactedIndex];
   }
 }
 
 /** Checks one replica from start to crash. The cost depends on what a step changed, not on the length of the log. */
-class LocalInvariants {
+class ReplicaInvariants {
   readonly log = new LogDiff();
   /** The first log index that the latest step changed; above the last index if there is none. */
-  firstChanged = 1;
+  firstChangedIndex = 1;
   #currentTerm = 0;
   #votedFor: ReplicaId | null = null;
   #commitIndex = 0;
   #lastApplied = 0;
   #lastIndex = 0;
   #snapshotIndex = 0;
-  #ledTerm: number | null = null;
-  readonly #matchIndex = new Map<ReplicaId, number>();
+  #termAsLeader: number | null = null;
+  readonly #matchIndices = new Map<ReplicaId, number>();
 
   /** Checks the replica after each step, and appends to `violations`. */
   check(state: Readonly<RaftState>, violations: Violation[]): void {
     this.#checkMonotone(state, violations);
     this.#checkSnapshot(state, violations);
-    this.firstChanged = this.log.update(state.log);
+    this.firstChangedIndex = this.log.update(state.log);
     this.#checkLog(state, violations);
     this.#checkRole(state, violations);
     this.#currentTerm = state.currentTerm;
@@ -376,11 +379,11 @@ class LocalInvariants {
     this.#lastApplied = state.lastApplied;
     this.#lastIndex = lastIndexOf(state.log);
     this.#snapshotIndex = state.snapshot?.lastIncludedIndex ?? 0;
-    this.#ledTerm = state.role.name === 'leader' ? state.currentTerm : null;
+    this.#termAsLeader = state.role.name === 'leader' ? state.currentTerm : null;
   }
 
-  forgetMatch(follower: ReplicaId): void {
-    this.#matchIndex.delete(follower);
+  forgetMatchIndex(follower: ReplicaId): void {
+    this.#matchIndices.delete(follower);
   }
 
   /** Term and indices never decrease (I10), only committed entries are applied (I14), and a vote stays in its term (I12). */
@@ -394,8 +397,8 @@ class LocalInvariants {
       violations.push({ id: 'I10', text: 'lastApplied went down' });
     if (lastApplied > commitIndex)
       violations.push({ id: 'I14', text: 'applied what is not committed' });
-    const sameTerm = currentTerm === this.#currentTerm;
-    if (sameTerm && this.#votedFor !== null && votedFor !== this.#votedFor) {
+    const isSameTerm = currentTerm === this.#currentTerm;
+    if (isSameTerm && this.#votedFor !== null && votedFor !== this.#votedFor) {
       violations.push({ id: 'I12', text: `the vote of term ${currentTerm} was taken back` });
     }
   }
@@ -412,18 +415,18 @@ class LocalInvariants {
   }
 
   #checkLog({ log, currentTerm, commitIndex, role }: RaftState, violations: Violation[]): void {
-    const { firstChanged } = this;
+    const { firstChangedIndex } = this;
     if (commitIndex > lastIndexOf(log)) {
       violations.push({ id: 'I5', text: 'committed what is not in the log' });
     }
-    if (firstChanged <= this.#commitIndex) {
-      violations.push({ id: 'I5', text: `lost committed entry ${firstChanged}` });
+    if (firstChangedIndex <= this.#commitIndex) {
+      violations.push({ id: 'I5', text: `lost committed entry ${firstChangedIndex}` });
     }
-    const isStillLeader = role.name === 'leader' && this.#ledTerm === currentTerm;
-    if (isStillLeader && firstChanged <= this.#lastIndex) {
-      violations.push({ id: 'I2', text: `a leader changed its own entry ${firstChanged}` });
+    const isStillLeader = role.name === 'leader' && this.#termAsLeader === currentTerm;
+    if (isStillLeader && firstChangedIndex <= this.#lastIndex) {
+      violations.push({ id: 'I2', text: `a leader changed its own entry ${firstChangedIndex}` });
     }
-    for (let i = firstChanged - log.baseIndex - 1; i < log.entries.length; i++) {
+    for (let i = firstChangedIndex - log.baseIndex - 1; i < log.entries.length; i++) {
       const term = log.entries[i]?.term ?? 0;
       const previous = i === 0 ? log.baseTerm : (log.entries[i - 1]?.term ?? 0);
       if (term < previous || term > currentTerm) {
@@ -445,7 +448,7 @@ class LocalInvariants {
       }
     }
     if (role.name !== 'leader') return;
-    if (this.#ledTerm !== currentTerm) this.#matchIndex.clear();
+    if (this.#termAsLeader !== currentTerm) this.#matchIndices.clear();
     this.#checkProgress(role, lastIndexOf(state.log), violations);
     checkLeadership(role, state, violations);
   }
@@ -457,7 +460,8 @@ class LocalInvariants {
     violations: Violation[],
   ): void {
     // A replica that is added again after removal starts at 0.
-    for (const id of this.#matchIndex.keys()) if (!progress.has(id)) this.#matchIndex.delete(id);
+    for (const id of this.#matchIndices.keys())
+      if (!progress.has(id)) this.#matchIndices.delete(id);
     for (const [id, { matchIndex, nextIndex, inFlight, round }] of progress) {
       if (nextIndex <= matchIndex) {
         violations.push({ id: 'I11', text: `nextIndex <= matchIndex of ${id}` });
@@ -468,7 +472,7 @@ class LocalInvariants {
       if (nextIndex > lastIndex + 1) {
         violations.push({ id: 'I11', text: `nextIndex of ${id} beyond the log` });
       }
-      const previous = this.#matchIndex.get(id) ?? 0;
+      const previous = this.#matchIndices.get(id) ?? 0;
       if (matchIndex < previous)
         violations.push({ id: 'I10', text: `matchIndex of ${id} went down` });
       if (round > leaderRound)
@@ -476,7 +480,7 @@ class LocalInvariants {
       if (inFlight.length > limits.appendsInFlightMax) {
         violations.push({ id: 'R21', text: `too many appends on their way to ${id}` });
       }
-      if (matchIndex !== previous) this.#matchIndex.set(id, matchIndex);
+      if (matchIndex !== previous) this.#matchIndices.set(id, matchIndex);
     }
   }
 }
@@ -508,11 +512,11 @@ function checkLeadership(
 // Invariants of the disks: votes and acknowledged entries are durable before they are sent (K2, I12).
 
 class DiskInvariants {
-  readonly #votes = new Map<string, ReplicaId>();
-  readonly #keys: string[] = [];
-  readonly #diskOf: DiskOf;
+  readonly #voteByTermAndVoter = new Map<string, ReplicaId>();
+  readonly #logKeyCache: string[] = [];
+  readonly #diskOf: DiskLookup;
 
-  constructor(diskOf: DiskOf) {
+  constructor(diskOf: DiskLookup) {
     this.#diskOf = diskOf;
   }
 
@@ -525,7 +529,7 @@ class DiskInvariants {
     const disk = this.#diskOf(id);
     const snapshot = snapshotPositionOf(disk);
     if (snapshot && snapshot.index > index) return true;
-    const entry = disk.get((this.#keys[index] ??= logKey(index))) as LogEntry | undefined;
+    const entry = disk.get((this.#logKeyCache[index] ??= logKey(index))) as LogEntry | undefined;
     const storedTerm = snapshot?.index === index ? snapshot.term : entry?.term;
     return storedTerm !== undefined && (term === undefined || storedTerm === term);
   }
@@ -542,8 +546,8 @@ class DiskInvariants {
     }
     if (message.type === 'AppendEntriesResponse' && message.success) {
       const { term, matchIndex } = message;
-      const current = matchIndex > 0 && this.#diskOf(self).get('term') === term;
-      if (current && !this.hasEntry(self, matchIndex)) {
+      const isCurrentTerm = matchIndex > 0 && this.#diskOf(self).get('term') === term;
+      if (isCurrentTerm && !this.hasEntry(self, matchIndex)) {
         const text = `${self} acknowledged entry ${matchIndex}, which its disk lacks`;
         violations.push({ id: 'K2', text });
       }
@@ -559,8 +563,8 @@ class DiskInvariants {
   /** One vote per replica and term, even across crashes (I12). The vote is durable before it is sent (K2). */
   #checkVote(self: ReplicaId, term: number, candidate: ReplicaId, violations: Violation[]): void {
     const key = `${term} ${self}`;
-    const previous = this.#votes.get(key) ?? candidate;
-    this.#votes.set(key, previous);
+    const previous = this.#voteByTermAndVoter.get(key) ?? candidate;
+    this.#voteByTermAndVoter.set(key, previous);
     if (previous !== candidate) {
       violations.push({ id: 'I12', text: `${self} voted twice in term ${term}` });
     }

@@ -1,5 +1,5 @@
 /** The one planted bug that breaks no rule of Raft: the logs stay equal, and the commands in them are not deterministic. */
-import { callsRandom, withRoll } from '#protocols/shared/checking/dice.ts';
+import { callsRandom, withDieRoll } from '#protocols/shared/checking/dice.ts';
 import type { Bug } from '#protocols/shared/checking/harness.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { withSnapshotInterval } from '#protocols/shared/log/faults.ts';
@@ -22,7 +22,7 @@ export const nondeterminismBug: Bug<RaftMessage, RaftState, RaftNote> = {
     const execute: honest.Rules['execute'] = (service, request, index) => {
       if (!callsRandom(request.command)) return honest.execute(service, request, index);
       const random = Number.parseInt(sha256Hex(`${seed} ${index}`).slice(0, 8), 16);
-      const command = withRoll(request.command, random);
+      const command = withDieRoll(request.command, random);
       return honest.execute(service, { ...request, command }, index);
     };
     const core = createReplica(context, withSnapshotInterval({ ...honest, execute }, snapshots));

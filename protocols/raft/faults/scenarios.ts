@@ -1,5 +1,5 @@
 /** Captioned scenarios of Raft. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
-import type { Scenario, CaptionedStop, Task } from '#protocols/shared/checking/scenario.ts';
+import type { Scenario, CaptionedStop, ScenarioTask } from '#protocols/shared/checking/scenario.ts';
 import {
   quietWorld,
   stepsAt,
@@ -62,12 +62,12 @@ const restartAndWin = (machine: number) => [
   deliverAll,
 ];
 
-const heartbeat = (machine: number): ScriptAction[] => [
+const deliverHeartbeat = (machine: number): ScriptAction[] => [
   { type: 'ring', machine, timer: timers.heartbeat },
   deliverAll,
 ];
 
-const stepsToC: readonly ScriptStep[] = [
+const figure8StepsToC: readonly ScriptStep[] = [
   ...manualSteps(0, { type: 'freeze' }, campaign(S1), deliverAll, write(S1, 'pizza'), {
     type: 'deliver',
     from: S1,
@@ -81,19 +81,19 @@ const stepsToC: readonly ScriptStep[] = [
     dropAll,
     { type: 'link', machine: S1, peers: [S4], cut: 'both', faults: null },
     ...restartAndWin(S1),
-    ...heartbeat(S1),
+    ...deliverHeartbeat(S1),
   ),
 ];
-const stepsToD = [
-  ...stepsToC,
-  ...manualSteps(2_000, crash(S1), ...restartAndWin(S5), ...heartbeat(S5)),
+const figure8StepsToD = [
+  ...figure8StepsToC,
+  ...manualSteps(2_000, crash(S1), ...restartAndWin(S5), ...deliverHeartbeat(S5)),
 ];
-const stepsToE = [
-  ...stepsToC,
+const figure8StepsToE = [
+  ...figure8StepsToC,
   ...manualSteps(2_000, write(S1, 'rice'), deliverAll, crash(S1), ...restartAndWin(S5)),
 ];
 
-const figure8Stops = (c: string, d: string): readonly CaptionedStop[] => [
+const figure8Captions = (c: string, d: string): readonly CaptionedStop[] => [
   {
     at: 450,
     title: '(a)',
@@ -117,7 +117,7 @@ const figure8Stops = (c: string, d: string): readonly CaptionedStop[] => [
   {
     at: 2_750,
     title: '(e)',
-    steps: stepsToE,
+    steps: figure8StepsToE,
     text: '(e) Another ending after (c): S1 commits “rice” of its own term before it crashes. Now S2 and S3 refuse to vote for S5, so “pizza” is safe.',
   },
 ];
@@ -126,11 +126,11 @@ const figure8Stops = (c: string, d: string): readonly CaptionedStop[] => [
  * Panel (c) of Figure 8 needs a leader that appends no no-op, so neither version does. They differ only in whether
  * entries of older terms are committed by counting replicas (R17).
  */
-const figureVersions: Scenario['versions'] = [
+const figure8Variants: Scenario['versions'] = [
   {
     title: 'Without the rule',
     bug: 'old-term-committed-by-counting',
-    stops: figure8Stops(
+    stops: figure8Captions(
       'S1 counts the copies, and commits this entry of an older term.',
       'It overwrites “pizza”, which S1 had committed.',
     ),
@@ -138,64 +138,64 @@ const figureVersions: Scenario['versions'] = [
   {
     title: 'With the rule',
     bug: 'no-entry-of-its-own',
-    stops: figure8Stops(
+    stops: figure8Captions(
       'But S1 does not commit it: a leader counts the copies only for entries of its own term.',
       'It overwrites “pizza”. Nothing is lost: “pizza” was never committed.',
     ),
   },
 ];
 
-type Replicas = Parameters<Required<Task>['isDone']>[0];
+type ReplicaSummaries = Parameters<Required<ScenarioTask>['isDone']>[0];
 
 /** How many replicas begin with the same entry as `machine`. */
-function countCopies(replicas: Replicas, machine: number): number {
+function countEntryCopies(replicas: ReplicaSummaries, machine: number): number {
   const terms = replicas.map((replica) => replica?.log[0]?.term);
   return terms.filter((term) => term !== undefined && term === terms[machine]).length;
 }
 
 /** Whether `machine` leads the newest term. */
-function isLeader(replicas: Replicas, machine: number): boolean {
+function isLeader(replicas: ReplicaSummaries, machine: number): boolean {
   const { role, term = 0 } = replicas[machine] ?? {};
   return role === 'leader' && replicas.every((other) => (other?.term ?? 0) <= term);
 }
 
-const commitRule = 'a leader counts copies only for entries of its own term';
+const commitRuleText = 'a leader counts copies only for entries of its own term';
 const campaignTwiceHint =
   'Let it stand for election and deliver all, twice: the first time, it only learns the newer term.';
 
 /** The steps by which a user rebuilds Figure 8. A step does not count as done if its entry reached too many replicas. */
-const tasks: readonly Task[] = [
+const tasks: readonly ScenarioTask[] = [
   {
-    text: `The figure shows why Raft has this rule: ${commitRule}. (a) Let S1 stand for election, and press “Deliver all”.`,
+    text: `The figure shows why Raft has this rule: ${commitRuleText}. (a) Let S1 stand for election, and press “Deliver all”.`,
     isDone: (all) => isLeader(all, S1),
   },
   {
     text: '(a) Write at S1, and deliver the entry only to S2.',
-    isDone: (all) => countCopies(all, S1) === 2,
+    isDone: (all) => countEntryCopies(all, S1) === 2,
   },
   {
     text: '(b) Crash S1, and drop all. Let S5 stand for election, and deliver all.',
-    isDone: (all) => isLeader(all, S5) && countCopies(all, S1) === 2,
+    isDone: (all) => isLeader(all, S5) && countEntryCopies(all, S1) === 2,
   },
   {
     text: '(b) Write at S5. Deliver the entry to nobody.',
-    isDone: (all) => countCopies(all, S5) === 1,
+    isDone: (all) => countEntryCopies(all, S5) === 1,
   },
   {
     text: `(c) Crash S5, and drop all. Restart S1. ${campaignTwiceHint}`,
-    isDone: (all) => isLeader(all, S1) && countCopies(all, S5) === 1,
+    isDone: (all) => isLeader(all, S1) && countEntryCopies(all, S5) === 1,
   },
   {
     text: '(c) Let S1 send a heartbeat, and deliver all. Its old entry then has a majority.',
-    isDone: (all) => countCopies(all, S1) >= 3 && countCopies(all, S5) === 1,
+    isDone: (all) => countEntryCopies(all, S1) >= 3 && countEntryCopies(all, S5) === 1,
   },
   { text: `(d) Crash S1. Restart S5. ${campaignTwiceHint}`, isDone: (all) => isLeader(all, S5) },
   {
     text: '(d) Let S5 send a heartbeat, and deliver all.',
-    isDone: (all) => countCopies(all, S5) >= 3,
+    isDone: (all) => countEntryCopies(all, S5) >= 3,
   },
   {
-    text: `S5 has overwritten an entry that a majority had. So Raft has a rule: ${commitRule}. With the rule, S1 never commits the entry, and no promise is broken.`,
+    text: `S5 has overwritten an entry that a majority had. So Raft has a rule: ${commitRuleText}. With the rule, S1 never commits the entry, and no promise is broken.`,
   },
 ];
 
@@ -213,15 +213,19 @@ const deposeLeader = (extraSteps: readonly ScriptStep[]): ScriptStep[] => [
   ...stepsAt(410, write(S2, 'soup')),
 ];
 
-const lostWrite = scriptOf('a leader is cut off and takes a write that is lost', fiveNodes, {
-  steps: [
-    ...deposeLeader(stepsAt(110, write(S1, 'pizza'))),
-    ...stepsAt(500, ...setMinorityLinks(null)),
-  ],
-  until: 1_000,
-});
+const isolatedLeaderWrite = scriptOf(
+  'a leader is cut off and takes a write that is lost',
+  fiveNodes,
+  {
+    steps: [
+      ...deposeLeader(stepsAt(110, write(S1, 'pizza'))),
+      ...stepsAt(500, ...setMinorityLinks(null)),
+    ],
+    until: 1_000,
+  },
+);
 
-const staleRead = scriptOf('a leader that is cut off answers a local read', fiveNodes, {
+const staleLocalRead = scriptOf('a leader that is cut off answers a local read', fiveNodes, {
   steps: [
     ...deposeLeader([]),
     ...stepsAt(450, { type: 'query', client: S1, key: 'x', read: 'local' }),
@@ -236,7 +240,7 @@ const campaignAmongThree = (machine: number): ScriptAction[] =>
   campaign(machine).filter((action) => 'machine' in action && action.machine <= S3);
 
 /** S1 takes a lease under a slow clock and is cut off (LKS6). Its second read comes long after the lease should have ended. */
-const slowClock = scriptOf(
+const slowClockKeepsLease = scriptOf(
   'a leader with a slow clock answers a read by lease after it was replaced',
   { nodes: 3, clients: 3 },
   {
@@ -258,7 +262,7 @@ const slowClock = scriptOf(
 );
 
 /** S3 is down, so the majority for “pizza” is S1 and S2, whose disk skips fsync (DKS5). Then the other majority continues. */
-const lostFsync = scriptOf(
+const lyingDiskLosesWrite = scriptOf(
   'one lying disk of three loses a committed write',
   { nodes: 3, clients: 3 },
   {
@@ -281,7 +285,7 @@ const lostFsync = scriptOf(
 const fireCheckQuorum: ScriptAction = { type: 'ring', machine: S1, timer: timers.checkQuorum };
 
 /** A heartbeat of term 1 is refused in term 2. The refusal arrives while S1 awaits the same round number in term 2. */
-export const oldRound: Script = {
+export const staleRefusalConfirmsRead: Script = {
   ...scriptOf(
     'the refusal of a heartbeat of an old term arrives while a read of a new term waits',
     { nodes: 3, clients: 3 },
@@ -329,7 +333,7 @@ export const oldRound: Script = {
   bug: 'old-round-confirms-a-read',
 };
 
-const oldRoundStops = (refusal: string, outcome: string): readonly CaptionedStop[] => [
+const staleRefusalCaptions = (refusal: string, outcome: string): readonly CaptionedStop[] => [
   {
     at: 550,
     title: 'A slow heartbeat',
@@ -348,7 +352,7 @@ const oldRoundStops = (refusal: string, outcome: string): readonly CaptionedStop
   { at: 1_900, title: 'The refusal arrives', text: outcome },
 ];
 
-const splitVote = scriptOf(
+const splitVoteScript = scriptOf(
   'two replicas stand for election at the same moment',
   { nodes: 4, clients: 4 },
   {
@@ -365,7 +369,7 @@ const splitVote = scriptOf(
 );
 
 /** The no-op and “pizza” travel together, and S1 crashes before a follower hears that they are committed. */
-const staleCandidate = scriptOf('a candidate lacks a committed entry', fiveNodes, {
+const candidateLacksEntry = scriptOf('a candidate lacks a committed entry', fiveNodes, {
   steps: [
     ...manualSteps(
       0,
@@ -373,10 +377,10 @@ const staleCandidate = scriptOf('a candidate lacks a committed entry', fiveNodes
       [...campaign(S1), deliverAll],
       [write(S1, 'pizza'), deliverAll],
       [{ type: 'unfilter' }, { type: 'cut', from: [S1], to: [S4, S5], bothWays: true }],
-      heartbeat(S1),
+      deliverHeartbeat(S1),
     ),
     ...manualSteps(800, crash(S1), campaign(S5), deliverAll),
-    ...manualSteps(1_300, [write(S5, 'soup'), deliverAll], heartbeat(S5)),
+    ...manualSteps(1_300, [write(S5, 'soup'), deliverAll], deliverHeartbeat(S5)),
   ],
   until: 1_500,
 });
@@ -385,12 +389,12 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'figure-8',
     title: 'Figure 8: on a majority, and still not safe',
-    intro: `The figure shows why Raft has this rule: ${commitRule}.`,
+    intro: `The figure shows why Raft has this rule: ${commitRuleText}.`,
     script: {
-      ...scriptOf('Figure 8 of the paper', fiveNodes, { steps: stepsToD, until: 2_750 }),
+      ...scriptOf('Figure 8 of the paper', fiveNodes, { steps: figure8StepsToD, until: 2_750 }),
       bug: 'old-term-committed-by-counting',
     },
-    versions: figureVersions,
+    versions: figure8Variants,
   },
   {
     name: 'figure-8-by-hand',
@@ -403,12 +407,12 @@ export const scenarios: readonly Scenario[] = [
       bug: 'old-term-committed-by-counting',
     },
     tasks,
-    versions: figureVersions.map((version) => ({ ...version, stops: [] })),
+    versions: figure8Variants.map((version) => ({ ...version, stops: [] })),
   },
   {
     name: 'stale-read',
     title: 'An old leader gives a stale answer',
-    script: staleRead,
+    script: staleLocalRead,
     versions: [
       {
         title: '',
@@ -442,7 +446,7 @@ export const scenarios: readonly Scenario[] = [
     name: 'slow-clock',
     title: 'A slow clock keeps a lease alive',
     intro: 'A read by lease asks nobody. It is correct only while the leader’s clock keeps time.',
-    script: slowClock,
+    script: slowClockKeepsLease,
     versions: [
       {
         title: '',
@@ -476,7 +480,7 @@ export const scenarios: readonly Scenario[] = [
     name: 'lying-disk',
     title: 'The disk that lied',
     intro: 'One of three disks says “stored” too early. Is a majority still safe?',
-    script: lostFsync,
+    script: lyingDiskLosesWrite,
     versions: [
       {
         title: '',
@@ -511,12 +515,12 @@ export const scenarios: readonly Scenario[] = [
     title: 'An old refusal confirms a new read',
     intro:
       'Synod’s own Raft had this bug. It needs no liar and no bad clock, only two late messages.',
-    script: oldRound,
+    script: staleRefusalConfirmsRead,
     versions: [
       {
         title: 'With the bug',
         bug: 'old-round-confirms-a-read',
-        stops: oldRoundStops(
+        stops: staleRefusalCaptions(
           'The refusal says “term 2, round 1”: the term is new, but the round is old. The checker reports this at once.',
           'S1 takes “term 2, round 1” for the answer, and believes that it still leads. The client gets “tea”, although “soup” was committed before it asked.',
         ),
@@ -524,7 +528,7 @@ export const scenarios: readonly Scenario[] = [
       {
         title: 'Repaired',
         bug: null,
-        stops: oldRoundStops(
+        stops: staleRefusalCaptions(
           'The refusal says only “term 2”.',
           'The refusal names no round, so it confirms nothing. The read still waits, and the client gets no stale answer.',
         ),
@@ -534,7 +538,7 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'lost-write',
     title: 'A leader that is cut off takes a write',
-    script: lostWrite,
+    script: isolatedLeaderWrite,
     versions: [
       {
         title: '',
@@ -562,7 +566,7 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'split-vote',
     title: 'Two stand for election at the same moment',
-    script: splitVote,
+    script: splitVoteScript,
     versions: [
       {
         title: '',
@@ -585,7 +589,7 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'stale-candidate',
     title: 'A candidate lacks a committed entry',
-    script: staleCandidate,
+    script: candidateLacksEntry,
     showsPicture: true,
     versions: [
       {

@@ -1,13 +1,13 @@
 /** Schedules that trigger a mistake of `bugs.ts` directly. */
-import { randomCall } from '#protocols/shared/checking/dice.ts';
+import { randomCallText } from '#protocols/shared/checking/dice.ts';
 import { quietWorld, type Script, type ScriptStep } from '#protocols/shared/checking/schedule.ts';
 
-const tenfoldDrift = 9_000_000;
+const tenfoldDriftPpm = 9_000_000;
 
 /** From `from` to `to` the clock of `machine` runs ten times as fast: it stands for election before all others. */
 export function speedUpClock(machine: number, from: number, to: number): ScriptStep[] {
   return [
-    { type: 'drift', at: from, machine, millionths: tenfoldDrift },
+    { type: 'drift', at: from, machine, millionths: tenfoldDriftPpm },
     { type: 'drift', at: to, machine, millionths: 0 },
   ];
 }
@@ -51,7 +51,7 @@ export const voteComesLate: Script = {
 
 // Schedules for bugs about the log and its committed entries. Client i sends its requests to machine i.
 
-const puts = (at: number, client: number, count: number): ScriptStep[] =>
+const putRequests = (at: number, client: number, count: number): ScriptStep[] =>
   Array.from({ length: count }, (_, i) => ({
     type: 'request',
     at: at + i,
@@ -71,7 +71,7 @@ export const oneRandomCall: Script = {
       type: 'request',
       at: 300,
       client: 0,
-      command: { op: 'put', key: 'ticket', value: randomCall },
+      command: { op: 'put', key: 'ticket', value: randomCallText },
     },
     { type: 'query', at: 600, client: 1, key: 'ticket' },
     { type: 'query', at: 600, client: 2, key: 'ticket' },
@@ -90,7 +90,7 @@ export const figureEight: Script = {
     ...neverCampaign(1, 2, 3),
     // (a) S1 leads, and replicates to S2 alone.
     { type: 'cut', at: 900, from: [0], to: [2, 3, 4], bothWays: true },
-    ...puts(1_000, 0, 1),
+    ...putRequests(1_000, 0, 1),
     // (b) S1 crashes. S5 leads by the votes of S3, S4 and itself, and appends another entry.
     // Their clients give up: a request that the next leader gets again would be an entry of its own term.
     { type: 'vanish', at: 1_020, client: 0 },
@@ -98,7 +98,7 @@ export const figureEight: Script = {
     { type: 'cut', at: 1_020, from: [1], to: [0, 2, 3, 4], bothWays: true },
     ...speedUpClock(4, 1_020, 1_400),
     { type: 'cut', at: 1_400, from: [4], to: [0, 1, 2, 3], bothWays: true },
-    ...puts(1_410, 4, 1),
+    ...putRequests(1_410, 4, 1),
     // (c) S5 crashes. S1 leads again, and replicates its old entry to a majority.
     { type: 'vanish', at: 1_450, client: 4 },
     { type: 'crash', at: 1_450, machine: 4, write: 'kept' },
@@ -125,9 +125,9 @@ export const manyOldEntries: Script = {
     ...electFirst(0),
     ...neverCampaign(2),
     { type: 'cut', at: 1_000, from: [0], to: [1, 2], bothWays: true },
-    ...puts(1_010, 0, 10),
+    ...putRequests(1_010, 0, 10),
     ...speedUpClock(1, 1_010, 1_500),
-    ...puts(1_500, 1, 1),
+    ...putRequests(1_500, 1, 1),
     { type: 'cut', at: 1_550, from: [1], to: [0, 2], bothWays: true },
     { type: 'mend', at: 1_550, from: [0], to: [2] },
     ...speedUpClock(0, 1_550, 2_400),
@@ -146,9 +146,9 @@ export const oldAppend: Script = {
     ...neverCampaign(2),
     { type: 'clog', at: 1_000, from: 0, to: 2, ticks: 900 },
     { type: 'cut', at: 1_000, from: [0], to: [1], bothWays: true },
-    ...puts(1_010, 0, 1),
+    ...putRequests(1_010, 0, 1),
     ...speedUpClock(1, 1_010, 1_500),
-    ...puts(1_500, 1, 1),
+    ...putRequests(1_500, 1, 1),
     { type: 'cut', at: 1_860, from: [1], to: [2], bothWays: true },
     { type: 'crash', at: 1_870, machine: 2, write: 'kept' },
     { type: 'restart', at: 1_880, machine: 2 },
@@ -169,12 +169,12 @@ export const oldAcknowledgement: Script = {
     ...neverCampaign(2, 3, 4),
     { type: 'cut', at: 900, from: [0, 2], to: [1, 3, 4], bothWays: true },
     { type: 'clog', at: 900, from: 2, to: 0, ticks: 2_000 },
-    ...puts(950, 0, 8),
+    ...putRequests(950, 0, 8),
     ...speedUpClock(1, 910, 1_500),
     { type: 'mend', at: 1_600, from: [0, 2], to: [1, 3, 4] },
     { type: 'cut', at: 1_990, from: [0], to: [2], bothWays: false },
     { type: 'transfer', at: 2_000, machine: 1, to: 0 },
-    ...puts(2_100, 1, 10),
+    ...putRequests(2_100, 1, 10),
   ]),
   until: 3_000,
 };

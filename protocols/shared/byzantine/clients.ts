@@ -10,10 +10,10 @@ import type { Mutator } from './mutator.ts';
 type LieKind = BehaviourKind<unknown, unknown, unknown>;
 
 export function clientLies(mutator: Mutator<unknown>): readonly LieKind[] {
-  return [censor(mutator), reorder, answerWrongly];
+  return [censorClient(mutator), reorderRequests, answerWrongly];
 }
 
-function censor(mutator: Mutator<unknown>): LieKind {
+function censorClient(mutator: Mutator<unknown>): LieKind {
   return {
     id: genericLie.censor,
     title: 'Ignore the commands of one person',
@@ -44,7 +44,7 @@ function censor(mutator: Mutator<unknown>): LieKind {
   };
 }
 
-const reorder: LieKind = {
+const reorderRequests: LieKind = {
   id: genericLie.reorder,
   title: 'Reorder what clients asked for',
   waitsFor: 'two commands',

@@ -7,17 +7,17 @@ import type { Mutator } from './mutator.ts';
 type LieKind = BehaviourKind<unknown, unknown, unknown>;
 
 /** How many received messages the liar keeps. Mutations copy values from them. */
-const receivedMax = 64;
+const keptMessagesMax = 64;
 /** Nesting depth, deeper than in any honest message. */
 const nestingDepth = 500;
 
 export function contentLies(mutator: Mutator<unknown>): readonly LieKind[] {
   return [
     impersonate(mutator),
-    malformed(),
-    corruptState(mutator),
-    hugeNumber(mutator),
-    mutate(mutator),
+    sendMalformed(),
+    sendCorruptState(mutator),
+    sendHugeView(mutator),
+    mutateMessages(mutator),
   ];
 }
 
@@ -41,7 +41,7 @@ function impersonate(mutator: Mutator<unknown>): LieKind {
   };
 }
 
-function malformed(): LieKind {
+function sendMalformed(): LieKind {
   return {
     id: genericLie.malformed,
     title: 'Send malformed messages',
@@ -53,7 +53,7 @@ function malformed(): LieKind {
       let sentCount = 0;
       return editSends(victimsOf(behaviour, liar), (message, to) => {
         const fields = Object.entries(message as Record<string, unknown>);
-        const badValue = [NaN, 2 ** 53, -1, 'x'.repeat(100_000), nested(nestingDepth)][
+        const badValue = [NaN, 2 ** 53, -1, 'x'.repeat(100_000), nestedArray(nestingDepth)][
           sentCount++ % 5
         ];
         const broken = fields.map(([name, value]) => [
@@ -66,13 +66,13 @@ function malformed(): LieKind {
   };
 }
 
-function nested(levels: number): unknown {
+function nestedArray(levels: number): unknown {
   let value: unknown = 0;
   for (let i = 0; i < levels; i++) value = [value];
   return value;
 }
 
-function corruptState(mutator: Mutator<unknown>): LieKind {
+function sendCorruptState(mutator: Mutator<unknown>): LieKind {
   return {
     id: genericLie.corruptState,
     title: 'Send corrupt state to replicas that are behind',
@@ -89,7 +89,7 @@ function corruptState(mutator: Mutator<unknown>): LieKind {
   };
 }
 
-function hugeNumber(mutator: Mutator<unknown>): LieKind {
+function sendHugeView(mutator: Mutator<unknown>): LieKind {
   return {
     id: genericLie.hugeNumber,
     title: 'Send a huge number for the term, view, round or slot',
@@ -107,7 +107,7 @@ function hugeNumber(mutator: Mutator<unknown>): LieKind {
   };
 }
 
-function mutate(mutator: Mutator<unknown>): LieKind {
+function mutateMessages(mutator: Mutator<unknown>): LieKind {
   return {
     id: genericLie.mutate,
     title: 'Make small changes: a number off by one, another’s value, old messages, few receivers',
@@ -148,7 +148,7 @@ function mutate(mutator: Mutator<unknown>): LieKind {
       });
       return (event, step) => {
         if (event.type === 'receive' && event.from !== liar.self) {
-          received[sentCount % receivedMax] = event.message;
+          received[sentCount % keptMessagesMax] = event.message;
         }
         return edit(event, step);
       };

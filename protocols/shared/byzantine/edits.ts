@@ -15,7 +15,7 @@ export function victimsOf({ to }: Behaviour, { voters, self }: Roster): ReplicaI
  * The replicas that get the second version of an equivocation: those in `to`, or else those with an odd roster index. If
  * only the liar has an odd index, the last other replica gets it.
  */
-export function halfOf(behaviour: Behaviour, roster: Roster): ReplicaId[] {
+export function secondHalfOf(behaviour: Behaviour, roster: Roster): ReplicaId[] {
   const victims = victimsOf(behaviour, roster);
   if (behaviour.to !== null) return victims;
   const oddVictims = victims.filter((id) => roster.voters.indexOf(id) % 2 === 1);
@@ -23,7 +23,7 @@ export function halfOf(behaviour: Behaviour, roster: Roster): ReplicaId[] {
 }
 
 /** Splits `to` into the receivers of the first version of a message and of the second. Accomplices get both. */
-export function audiences(
+export function splitAudience(
   to: readonly ReplicaId[],
   victims: readonly ReplicaId[],
   accomplices: readonly ReplicaId[],
@@ -55,26 +55,26 @@ export function editSend<M, N>(
   edit: (message: M, to: readonly ReplicaId[]) => readonly Effect<M, N>[],
 ): readonly Effect<M, N>[] {
   if (!isSend(effect) || isMalformed(effect.message)) return [effect];
-  const [targeted, untargeted] = split(effect.to, victims);
+  const [targeted, untargeted] = splitReceivers(effect.to, victims);
   if (targeted.length === 0) return [effect];
   const edited = edit(effect.message, targeted);
   return untargeted.length > 0 ? [{ ...effect, to: untargeted }, ...edited] : edited;
 }
 
-const malformed = new WeakSet<object>();
+const malformedMessages = new WeakSet<object>();
 
 /** Marks a value that may not be a valid message, so that other lies do not try to read it. */
 export function markMalformed(value: object): object {
-  malformed.add(value);
+  malformedMessages.add(value);
   return value;
 }
 
 function isMalformed(message: unknown): boolean {
-  return typeof message === 'object' && message !== null && malformed.has(message);
+  return typeof message === 'object' && message !== null && malformedMessages.has(message);
 }
 
 /** Splits `to` into the replicas that are in `subset`, and the rest. */
-export function split(
+export function splitReceivers(
   to: readonly ReplicaId[],
   subset: readonly ReplicaId[],
 ): [ReplicaId[], ReplicaId[]] {

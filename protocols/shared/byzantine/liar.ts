@@ -8,21 +8,21 @@ import type {
 import type { Effect, Event, Replica } from '#protocols/shared/contract/replica.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 
-type Send<M, N> = Extract<Effect<M, N>, { type: 'send' }>;
+type SendEffect<M, N> = Extract<Effect<M, N>, { type: 'send' }>;
 /** Effects that leave the machine. */
-type Outgoing<M, N> = Extract<Effect<M, N>, { type: 'send' | 'reply' }>;
+type OutgoingEffect<M, N> = Extract<Effect<M, N>, { type: 'send' | 'reply' }>;
 /** Events from other machines. */
-type Incoming<M> = Extract<Event<M>, { type: 'receive' | 'request' }>;
+type IncomingEvent<M> = Extract<Event<M>, { type: 'receive' | 'request' }>;
 
 /** How one step differed from that of an honest replica, for the liar's own screen. */
 export interface Tampering<M, N> {
   /** What an honest replica would have sent, and the liar did not. */
-  readonly withheld: readonly Outgoing<M, N>[];
-  readonly sent: readonly Outgoing<M, N>[];
+  readonly withheld: readonly OutgoingEffect<M, N>[];
+  readonly sent: readonly OutgoingEffect<M, N>[];
   /** The received event, if it was altered or ignored; else empty. */
-  readonly received: readonly Incoming<M>[];
+  readonly received: readonly IncomingEvent<M>[];
   /** The altered event; empty if it was ignored, or nothing was altered. */
-  readonly substituted: readonly Incoming<M>[];
+  readonly substituted: readonly IncomingEvent<M>[];
 }
 
 /** The lie to run, its victims, and a listener for the messages that it changes. */
@@ -37,7 +37,7 @@ export interface LieSetup<M, S, N> {
 }
 
 /** Wraps the honest `replica`, so that the lie can change its events and its effects. */
-export function byzantine<M, S, N>(
+export function withLie<M, S, N>(
   replica: Replica<M, S, N>,
   options: LieSetup<M, S, N>,
 ): Replica<M, S, N> {
@@ -47,7 +47,7 @@ export function byzantine<M, S, N>(
   return {
     state,
     step(event: Event<M>) {
-      if (!isActive(behaviour, () => viewOf(state))) return replica.step(event);
+      if (!isLieActive(behaviour, () => viewOf(state))) return replica.step(event);
       const honest: Effect<M, N>[] = [];
       const inputs: Event<M>[] = [];
       const effects = lie(event, (altered) => {
@@ -56,14 +56,14 @@ export function byzantine<M, S, N>(
         honest.push(...outputs);
         return outputs;
       });
-      const received = kind.altersInput ? inputChange(event, inputs) : unchanged;
+      const received = kind.altersInput ? inputChange(event, inputs) : noInputChange;
       if (onTamper) reportTampering({ ...received, honest, effects }, onTamper);
       return effects;
     },
   };
 }
 
-function isActive({ when }: Behaviour, viewNow: () => number): boolean {
+function isLieActive({ when }: Behaviour, viewNow: () => number): boolean {
   if (when === null) return true;
   const view = viewNow();
   return view >= when.from && view <= when.until;
@@ -71,7 +71,7 @@ function isActive({ when }: Behaviour, viewNow: () => number): boolean {
 
 type InputChange<M> = Pick<Tampering<M, unknown>, 'received' | 'substituted'>;
 
-const unchanged = { received: [], substituted: [] } as const;
+const noInputChange = { received: [], substituted: [] } as const;
 
 /**
  * Reports whether the lie altered or dropped an incoming `event`.
@@ -79,17 +79,17 @@ const unchanged = { received: [], substituted: [] } as const;
  */
 function inputChange<M>(event: Event<M>, inputs: readonly Event<M>[]): InputChange<M> {
   if (!isIncoming(event) || (inputs.length === 1 && isSameEvent(event, inputs[0])))
-    return unchanged;
+    return noInputChange;
   return { received: [event], substituted: inputs.filter(isIncoming) };
 }
 
-interface Step<M, N> extends InputChange<M> {
+interface TamperedStep<M, N> extends InputChange<M> {
   readonly honest: readonly Effect<M, N>[];
   readonly effects: readonly Effect<M, N>[];
 }
 
 function reportTampering<M, N>(
-  { received, substituted, honest, effects }: Step<M, N>,
+  { received, substituted, honest, effects }: TamperedStep<M, N>,
   onTamper: (tampering: Tampering<M, N>) => void,
 ): void {
   const actual = new Set(effects);
@@ -106,7 +106,7 @@ interface Delivery {
   readonly content: unknown;
 }
 
-function deliveriesOf<M, N>(effects: readonly Outgoing<M, N>[]): Delivery[] {
+function deliveriesOf<M, N>(effects: readonly OutgoingEffect<M, N>[]): Delivery[] {
   return effects.flatMap((effect): Delivery[] =>
     effect.type === 'send'
       ? effect.to.map((to) => ({ to, content: effect.message }))
@@ -139,7 +139,7 @@ export function countChanges<M, N>(
 export const isObservable = <M, N>(tampering: Tampering<M, N>): boolean =>
   countChanges(tampering, isSame) > 0;
 
-function isSameEvent<M>(event: Incoming<M>, inputs: Event<M> | undefined): boolean {
+function isSameEvent<M>(event: IncomingEvent<M>, inputs: Event<M> | undefined): boolean {
   if (event === inputs) return true;
   if (event.type === 'receive')
     return inputs?.type === 'receive' && inputs.message === event.message;
@@ -147,14 +147,14 @@ function isSameEvent<M>(event: Incoming<M>, inputs: Event<M> | undefined): boole
   return event.requests.every((request, i) => request === inputs.requests[i]);
 }
 
-function isIncoming<M>(event: Event<M>): event is Incoming<M> {
+function isIncoming<M>(event: Event<M>): event is IncomingEvent<M> {
   return event.type === 'receive' || event.type === 'request';
 }
 
-function isOutgoing<M, N>(effect: Effect<M, N>): effect is Outgoing<M, N> {
+function isOutgoing<M, N>(effect: Effect<M, N>): effect is OutgoingEffect<M, N> {
   return effect.type === 'send' || effect.type === 'reply';
 }
 
-export function isSend<M, N>(effect: Effect<M, N>): effect is Send<M, N> {
+export function isSend<M, N>(effect: Effect<M, N>): effect is SendEffect<M, N> {
   return effect.type === 'send';
 }

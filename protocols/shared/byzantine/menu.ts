@@ -9,7 +9,7 @@ import { twinLies } from './twin.ts';
 import { contentLies } from './content.ts';
 
 /** The lies of this menu that every protocol shows as cards. */
-export const genericCards = [
+export const featuredLieIds = [
   genericLie.falseReplies,
   genericLie.censor,
   genericLie.silentToAll,

@@ -26,7 +26,7 @@ export interface Mutator<M> {
 export const falseSignature = 'f'.repeat(128);
 
 /** Whether `self` signs the statement in `message`. It cannot change statements of others. */
-export function isOwn(message: object, self: ReplicaId): boolean {
+export function isOwnStatement(message: object, self: ReplicaId): boolean {
   return 'statement' in message && (message.statement as Signed).signer === self;
 }
 

@@ -33,13 +33,13 @@ const nonceOf = (session: number): string =>
   noncePrefix + (session % 0x1_0000).toString(16).padStart(4, '0');
 
 /** The real client's command that triggers a burst. */
-interface Trigger {
+interface BurstTrigger {
   /** The command's log index. The burst's keys and request numbers derive from it, so a restart repeats none. */
   readonly index: number;
   readonly writer: MemberId;
 }
 
-interface Burst extends Trigger {
+interface RequestBurst extends BurstTrigger {
   /** The log index of the command that triggered the previous burst; 0 before the first burst. */
   readonly lastIndex: number;
   /** The requests of the first burst; empty until they are signed. */
@@ -55,7 +55,7 @@ const sybilFlood = injectRequests(floodDrafts, {
 });
 
 /** Tries to fill the client table with keys and with sessions, and the store with long values. */
-function floodDrafts({ index, lastIndex }: Burst): RequestDraft[] {
+function floodDrafts({ index, lastIndex }: RequestBurst): RequestDraft[] {
   const put = (key: string): Command => ({ op: 'put', key: `made-up ${key}`, value: longValue });
   const firstRequest = { nonce: nonceOf(0), seq: 1, ackedBelow: 1 };
   const sybilDrafts = Array.from({ length: keysPerBurst }, (_, i): RequestDraft => {
@@ -84,7 +84,7 @@ const unauthorizedAdmin = injectRequests(adminDrafts, {
 });
 
 /** Admin commands from the liar's seat and f + 1 Sybil identities. All liars send the same ones, so their seats add up. */
-function adminDrafts({ index, writer, firstBurst, seats }: Burst): RequestDraft[] {
+function adminDrafts({ index, writer, firstBurst, seats }: RequestBurst): RequestDraft[] {
   const sybils = firstBurst.slice(-1).map(({ client }) => ownerOf(client));
   const commands: Command[] = [
     { op: 'withdraw', member: writer },
@@ -107,7 +107,7 @@ export function sybilLies<M, S, N>(): readonly BehaviourKind<M, S, N>[] {
 
 /** A lie that follows the protocol, and brings at most one burst of requests in each election timeout. */
 function injectRequests(
-  draftsOf: (burst: Burst) => RequestDraft[],
+  draftsOf: (burst: RequestBurst) => RequestDraft[],
   card: Pick<LieKind, 'id' | 'title' | 'forecast'>,
 ): LieKind {
   const timer = `byzantine ${card.id}`;
@@ -132,7 +132,7 @@ function injectRequests(
         return [...send(victims, message), ...step({ type: 'receive', from: liar.self, message })];
       }
       const effects = step(event);
-      const trigger = isPausing ? null : triggerIn(effects, lastIndex);
+      const trigger = isPausing ? null : findBurstTrigger(effects, lastIndex);
       if (!trigger) return effects;
       const drafts = draftsOf({ ...trigger, lastIndex, firstBurst, seats: liar.voters.length });
       isPausing = true;
@@ -148,10 +148,10 @@ function injectRequests(
 }
 
 /** The first command of a person that these effects answer, if it executed after `lastIndex`. */
-function triggerIn(
+function findBurstTrigger(
   effects: readonly Effect<unknown, unknown>[],
   lastIndex: number,
-): Trigger | null {
+): BurstTrigger | null {
   for (const effect of effects) {
     if (effect.type !== 'reply' || effect.reply.type !== 'done') continue;
     const { to, reply } = effect;

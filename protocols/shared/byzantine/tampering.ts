@@ -16,16 +16,16 @@ import { isSend } from './liar.ts';
 import { genericLie } from './lie-ids.ts';
 
 /** How many earlier values of each field a liar keeps. */
-const valuesKept = 4;
+const valuesPerFieldMax = 4;
 /** How many messages the liar may relay for each of its own. Without a limit, two liars would relay for ever. */
 const relaysPerSend = 2;
 
 /** The lies that tamper with messages, which every protocol with signatures offers. */
-export function tampering<M, S, N>(): readonly BehaviourKind<M, S, N>[] {
-  return lies as readonly unknown[] as readonly BehaviourKind<M, S, N>[];
+export function tamperingLies<M, S, N>(): readonly BehaviourKind<M, S, N>[] {
+  return untypedLies as readonly unknown[] as readonly BehaviourKind<M, S, N>[];
 }
 
-const lies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
+const untypedLies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
   {
     id: genericLie.tamperUnsigned,
     title: 'Change the parts of messages that nobody signed',
@@ -36,7 +36,7 @@ const lies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
         : 'More liars than the protocol tolerates: the others may wait in vain, or be misled.',
     convictedBy: [],
     begin: (behaviour, liar) => {
-      const forger = new Forger();
+      const forger = new FieldMutator();
       let sentCount = 0;
       const edit = editSends<unknown, unknown>(victimsOf(behaviour, liar), (message, to) => {
         // Send the changed copy first, in case the receiver keeps only the first. Half the time, omit the original.
@@ -57,7 +57,7 @@ const lies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
       'A statement counts once, for its signer. A changed copy does not harm the replica that signed it.',
     convictedBy: [],
     begin: (behaviour, liar) => {
-      const forger = new Forger();
+      const forger = new FieldMutator();
       let sentCount = 0;
       return relayCopies(liar.self, victimsOf(behaviour, liar), (message) => {
         forger.remember(message);
@@ -75,7 +75,9 @@ const lies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
         : 'More liars than the protocol tolerates: their copies can complete a quorum for anything.',
     convictedBy: 'E1 E2 E3 E4 E5 E6 E7 E8 E9 E10 E11 E13 E14 E15 E17'.split(' '),
     begin: (behaviour, liar) =>
-      relayCopies(liar.self, victimsOf(behaviour, liar), (message) => signedBy(liar.self, message)),
+      relayCopies(liar.self, victimsOf(behaviour, liar), (message) =>
+        withSigner(liar.self, message),
+      ),
   },
 ];
 
@@ -96,11 +98,11 @@ function relayCopies(
 }
 
 /** A copy of `value` whose outermost statements name `self` as signer, but keep the original signers' shares. */
-function signedBy(self: ReplicaId, value: unknown): unknown {
+function withSigner(self: ReplicaId, value: unknown): unknown {
   if (!isObject(value) || isSignedRequest(value) || isAggregate(value)) return value;
   if (isSigned(value)) return { ...value, signer: self, signature: notYetSigned };
-  if (Array.isArray(value)) return value.map((item: unknown) => signedBy(self, item));
-  const fields = Object.entries(value).map(([name, part]) => [name, signedBy(self, part)]);
+  if (Array.isArray(value)) return value.map((item: unknown) => withSigner(self, item));
+  const fields = Object.entries(value).map(([name, part]) => [name, withSigner(self, part)]);
   return Object.fromEntries(fields);
 }
 
@@ -114,17 +116,17 @@ interface MutablePart {
 }
 
 /** Makes copies of messages that differ in one part. It compares values by content, so that replays are deterministic. */
-class Forger {
+class FieldMutator {
   /** The values that each field had in recent messages, by the path of the field. */
-  readonly #seen = new Map<string, unknown[]>();
+  readonly #valuesByField = new Map<string, unknown[]>();
   /** How many mutated copies have been made of each message type. */
   readonly #copyCounts = new Map<unknown, number>();
 
   remember(message: unknown): void {
-    for (const { name, value } of partsOf(message)) {
-      const seen = this.#seen.get(name) ?? [];
+    for (const { name, value } of mutablePartsOf(message)) {
+      const seen = this.#valuesByField.get(name) ?? [];
       if (seen.some((other) => isSame(other, value))) continue;
-      this.#seen.set(name, [...seen, value].slice(-valuesKept));
+      this.#valuesByField.set(name, [...seen, value].slice(-valuesPerFieldMax));
     }
   }
 
@@ -133,7 +135,7 @@ class Forger {
     const { type } = message as { readonly type: unknown };
     const copyCount = this.#copyCounts.get(type) ?? 0;
     this.#copyCounts.set(type, copyCount + 1);
-    const choices = partsOf(message)
+    const choices = mutablePartsOf(message)
       .map((part) => ({ part, others: this.#alternativesFor(part) }))
       .filter(({ others }) => others.length > 0);
     this.remember(message);
@@ -147,7 +149,7 @@ class Forger {
   }
 
   #alternativesFor({ name, value }: MutablePart): unknown[] {
-    const earlier = this.#seen.get(name) ?? [];
+    const earlier = this.#valuesByField.get(name) ?? [];
     return [...nearbyValues(value), ...earlier].filter((other) => !isSame(other, value));
   }
 }
@@ -163,17 +165,21 @@ function nearbyValues(value: unknown): unknown[] {
 }
 
 /** Lists the replaceable parts of a message. Its `type` is one: it can become another type with the same fields. */
-function partsOf(message: unknown): MutablePart[] {
+function mutablePartsOf(message: unknown): MutablePart[] {
   const { type, ...fields } = message as { readonly type: string };
   const name = `type of ${Object.keys(fields).toSorted().join(' ')}`;
   return [
-    ...partsIn({ name: type, value: fields, with: (other) => ({ type, ...(other as object) }) }),
+    ...nestedPartsOf({
+      name: type,
+      value: fields,
+      with: (other) => ({ type, ...(other as object) }),
+    }),
     { name, value: type, with: (other) => ({ ...fields, type: other }) },
   ];
 }
 
 /** The replaceable parts inside `parent`. It enters only the last item of a list, and never a signed value. */
-function partsIn(parent: MutablePart): MutablePart[] {
+function nestedPartsOf(parent: MutablePart): MutablePart[] {
   const { name, value } = parent;
   if (!isObject(value)) return [];
   if (isSigned(value) || isSignedRequest(value) || isAggregate(value)) return [];
@@ -188,7 +194,7 @@ function partsIn(parent: MutablePart): MutablePart[] {
         value: inner,
         with: (other) => parent.with({ ...value, [field]: other }),
       }));
-  return parts.flatMap((part) => [part, ...partsIn(part)]);
+  return parts.flatMap((part) => [part, ...nestedPartsOf(part)]);
 }
 
 function isObject(value: unknown): value is object {

@@ -5,7 +5,7 @@ import { editSends, send, victimsOf } from './edits.ts';
 import { isSend } from './liar.ts';
 import { genericLie } from './lie-ids.ts';
 
-const slowTimer = 'byzantine slow';
+const delayTimer = 'byzantine slow';
 /** How many old messages a replay keeps, and how many steps pass between two replays. */
 const replayBufferSize = 64;
 const stepsPerReplay = 4;
@@ -25,7 +25,7 @@ export const timingLies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
       const ticks = Math.max(1, Math.floor((liar.timing.electionTicksMin * 2) / 3));
       let delayed: Effect<unknown, unknown>[] = [];
       return (event, step) => {
-        if (event.type === 'timeout' && event.timer === slowTimer) {
+        if (event.type === 'timeout' && event.timer === delayTimer) {
           const due = delayed;
           delayed = [];
           return due;
@@ -39,7 +39,7 @@ export const timingLies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
         })(event, step);
         const timerEffects: Effect<unknown, unknown>[] =
           delayedBefore === 0 && delayed.length > 0
-            ? [{ type: 'setTimer', timer: slowTimer, ticksMin: ticks, ticksMax: ticks }]
+            ? [{ type: 'setTimer', timer: delayTimer, ticksMin: ticks, ticksMax: ticks }]
             : [];
         return [...due, ...effects, ...timerEffects];
       };

@@ -3,16 +3,16 @@ import type { BehaviourKind, Lie, LiarContext } from '#protocols/shared/checking
 import type { ClientMessage } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
-import { accomplicesOf, halfOf } from './edits.ts';
+import { accomplicesOf, secondHalfOf } from './edits.ts';
 import { isSend } from './liar.ts';
 import { genericLie } from './lie-ids.ts';
 
 type Effects = readonly Effect<unknown, unknown>[];
-type Context = LiarContext<unknown, unknown, unknown>;
+type AnyLiarContext = LiarContext<unknown, unknown, unknown>;
 
-type Twin = 'first' | 'second';
+type TwinSide = 'first' | 'second';
 
-const timerPrefix = 'twin ';
+const twinTimerPrefix = 'twin ';
 
 export const twinLies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
   {
@@ -27,7 +27,7 @@ export const twinLies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
     },
     convictedBy: ['E1', 'E2', 'E3', 'E6', 'E7', 'E8', 'E9', 'E10', 'E11', 'E16'],
     begin: (behaviour, liar) => {
-      return twin(liar, halfOf(behaviour, liar), accomplicesOf(behaviour, liar));
+      return createTwinsLie(liar, secondHalfOf(behaviour, liar), accomplicesOf(behaviour, liar));
     },
   },
   {
@@ -39,7 +39,7 @@ export const twinLies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
         ? 'It votes as if it were new; every quorum still has enough honest members.'
         : 'What was decided with its vote can be decided again, differently.',
     convictedBy: ['E1', 'E2', 'E7', 'E8', 'E9', 'E10', 'E11', 'E16'],
-    begin: (_behaviour, liar) => amnesia(liar),
+    begin: (_behaviour, liar) => runWithEmptyDisk(liar),
   },
 ];
 
@@ -51,27 +51,27 @@ export const twinLies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
  * @param canHandle whether a twin in this state can use a message of an accomplice; if not, it is meant for the other
  * twin
  */
-export function twin(
-  liar: Context,
+export function createTwinsLie(
+  liar: AnyLiarContext,
   secondPeers: readonly ReplicaId[],
   accomplices: readonly ReplicaId[],
   canHandle: (state: unknown, message: unknown) => boolean = () => true,
 ): Lie<unknown, unknown> {
   const { self } = liar;
-  const isPeerOf = (side: Twin, id: ReplicaId): boolean =>
+  const isPeerOf = (side: TwinSide, id: ReplicaId): boolean =>
     id === self || accomplices.includes(id) || secondPeers.includes(id) === (side === 'second');
   const second = liar.createTwin();
   const reorder = createReorderer();
   /** Which twin sent each message to itself, in the order in which they come back. */
-  const selfSenders: Twin[] = [];
+  const selfSenders: TwinSide[] = [];
   let hasStarted = false;
   const begin = (): Effects => {
     hasStarted = true;
     return second.step({ type: 'start', durable: liar.durable(), incarnation: 1 });
   };
-  const route = (effects: Effects, side: Twin): Effects =>
+  const route = (effects: Effects, side: TwinSide): Effects =>
     effects.flatMap((effect): Effects => {
-      if (side === 'second' && !isSend(effect)) return hostEffectsOfSecond(effect);
+      if (side === 'second' && !isSend(effect)) return secondTwinEffects(effect);
       if (!isSend(effect)) return [effect];
       if (effect.to.includes(self)) selfSenders.push(side);
       const to = effect.to.filter((id) => isPeerOf(side, id));
@@ -81,7 +81,7 @@ export function twin(
     const started = hasStarted || event.type === 'start' ? [] : route(begin(), 'second');
     const selfSender =
       event.type === 'receive' && event.from === self ? selfSenders.shift() : undefined;
-    const receives = (side: Twin): boolean => {
+    const receives = (side: TwinSide): boolean => {
       if (event.type !== 'receive') return true;
       if (event.from === self) return selfSender === side;
       const { state } = side === 'first' ? liar : second;
@@ -90,31 +90,33 @@ export function twin(
     };
     const firstEffects =
       receives('first') && !isTwinTimeout(event) ? route(step(event), 'first') : [];
-    const secondEvent = receives('second') && hasStarted ? eventOfSecond(event, reorder) : null;
+    const secondEvent = receives('second') && hasStarted ? secondTwinEvent(event, reorder) : null;
     const secondEffects = secondEvent ? route(second.step(secondEvent), 'second') : [];
     return [...started, ...firstEffects, ...secondEffects];
   };
 }
 
 /** Filters the second twin's effects other than messages: keeps host jobs, renames timers, and drops the rest. */
-function hostEffectsOfSecond(effect: Effect<unknown, unknown>): Effects {
+function secondTwinEffects(effect: Effect<unknown, unknown>): Effects {
   if (effect.type === 'ask') return [effect];
   if (effect.type !== 'setTimer' && effect.type !== 'cancelTimer') return [];
-  return [{ ...effect, timer: timerPrefix + effect.timer }];
+  return [{ ...effect, timer: twinTimerPrefix + effect.timer }];
 }
 
 function isTwinTimeout(event: Event<unknown>): boolean {
-  return event.type === 'timeout' && event.timer.startsWith(timerPrefix);
+  return event.type === 'timeout' && event.timer.startsWith(twinTimerPrefix);
 }
 
 /** The event that the second twin gets for `event`; `null` for none. */
-function eventOfSecond(
+function secondTwinEvent(
   event: Event<unknown>,
   reorder: (requests: readonly ClientMessage[]) => readonly ClientMessage[],
 ): Event<unknown> | null {
   if (event.type === 'start') return null;
   if (event.type === 'timeout') {
-    return isTwinTimeout(event) ? { ...event, timer: event.timer.slice(timerPrefix.length) } : null;
+    return isTwinTimeout(event)
+      ? { ...event, timer: event.timer.slice(twinTimerPrefix.length) }
+      : null;
   }
   if (event.type !== 'request') return event;
   const requests = reorder(event.requests);
@@ -134,7 +136,7 @@ function createReorderer(): (requests: readonly ClientMessage[]) => readonly Cli
   };
 }
 
-function amnesia(liar: Context): Lie<unknown, unknown> {
+function runWithEmptyDisk(liar: AnyLiarContext): Lie<unknown, unknown> {
   const fresh = liar.createTwin();
   let hasStarted = false;
   return (event, step) => {

@@ -15,7 +15,7 @@ import { requestKey, type Batch } from '#protocols/shared/kit/requests/signed-ba
 const timer = 'byzantine second command';
 
 /** Replicas forward their clients' commands in `requests`. */
-interface Message {
+interface RequestsMessage {
   readonly type: string;
   readonly requests?: Batch;
 }
@@ -24,14 +24,15 @@ interface Message {
  * Holds back a first command until a second one arrives, or until the other replicas would soon time out.
  * @param isIdleLeader whether the honest replica would propose a command at once, and has no other
  */
-export function awaitTwoCommands<M extends Message, N>(
+export function awaitTwoCommands<M extends RequestsMessage, N>(
   { electionTicksMin }: Timing,
   isIdleLeader: () => boolean,
 ): Lie<M, N> {
   const ticks = Math.floor((electionTicksMin * 2) / 3);
   const heldEvents: Event<M>[] = [];
   return (event, step) => {
-    const release = (): Effect<M, N>[] => heldEvents.splice(0).flatMap(splitOffFirst).flatMap(step);
+    const release = (): Effect<M, N>[] =>
+      heldEvents.splice(0).flatMap(splitFirstRequest).flatMap(step);
     if (event.type === 'timeout' && event.timer === timer) return release();
     // The timer is lost when the machine sleeps, so release the held commands now.
     if (event.type === 'wake') return [...step(event), ...release()];
@@ -45,21 +46,21 @@ export function awaitTwoCommands<M extends Message, N>(
   };
 }
 
-function commandsIn(event: Event<Message>): readonly ClientRequest[] {
+function commandsIn(event: Event<RequestsMessage>): readonly ClientRequest[] {
   if (event.type === 'request')
     return event.requests.flatMap((request) => (isQuery(request) ? [] : request));
   return event.type === 'receive' ? (event.message.requests ?? []) : [];
 }
 
 /** Gives the first request its own event, because requests that arrive together would go into one batch. */
-function splitOffFirst<M>(event: Event<M>): Event<M>[] {
+function splitFirstRequest<M>(event: Event<M>): Event<M>[] {
   if (event.type !== 'request' || event.requests.length < 2) return [event];
   const parts = [event.requests.slice(0, 1), event.requests.slice(1)];
   return parts.map((requests) => ({ ...event, requests }));
 }
 
 /** The second batch of an equivocation: the same commands in reverse order, or another pending command, or none. */
-export function otherBatch(batch: Batch, waiting: Iterable<SignedRequest>): Batch {
+export function conflictingBatch(batch: Batch, waiting: Iterable<SignedRequest>): Batch {
   if (batch.length > 1) return batch.toReversed();
   const batchKeys = batch.map(requestKey);
   for (const request of waiting) if (!batchKeys.includes(requestKey(request))) return [request];

@@ -16,7 +16,7 @@ export const fakeDigest = (digest: string): string => sha256Hex(`not ${digest}`)
  * @param otherVote the same vote for something else; `null` unless `message` is the liar's vote for a command. People
  * could not tell two votes about an empty block apart
  */
-export function twoVotes<M, S, N>(
+export function doubleVoteLie<M, S, N>(
   id: string,
   convictedBy: readonly string[],
   otherVote: (message: M, liar: LiarContext<M, S, N>) => M | null,
@@ -51,7 +51,7 @@ export type ProposalWatch<M, N> = (event: Event<M>, effects: readonly Effect<M, 
  * Watches whether the liar has proposed yet. With rotating leaders it will propose again, even if that proposal is
  * lost.
  */
-export function onceProposed<M, S, N>(
+export function watchFirstProposal<M, S, N>(
   isProposal: (message: M, liar: LiarContext<M, S, N>) => boolean,
 ): (liar: LiarContext<M, S, N>) => ProposalWatch<M, N> {
   return (liar) => {

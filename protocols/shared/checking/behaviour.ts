@@ -8,10 +8,15 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import type { DurableState, Effect, Event, Replica } from '#protocols/shared/contract/replica.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';
 
-const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(limits.integerMax));
+const countSchema = v.pipe(
+  v.number(),
+  v.safeInteger(),
+  v.minValue(0),
+  v.maxValue(limits.integerMax),
+);
 
-const rosterIndices = v.pipe(
-  v.array(v.pipe(count, v.maxValue(limits.votersMax))),
+const rosterIndicesSchema = v.pipe(
+  v.array(v.pipe(countSchema, v.maxValue(limits.votersMax))),
   v.maxLength(limits.votersMax),
 );
 
@@ -24,11 +29,11 @@ export const behaviourSchema = v.strictObject({
   /** The id of the lie, from a `lie-ids.ts`. */
   what: v.pipe(v.string(), v.regex(/^[A-Z]{1,2}\d{1,2}$/)),
   /** The victims' indices in the roster, from 0; `null`: everybody. */
-  to: v.nullable(rosterIndices),
+  to: v.nullable(rosterIndicesSchema),
   /** The roster indices of the accomplices. If the liar equivocates, they get both versions. */
-  with: rosterIndices,
+  with: rosterIndicesSchema,
   /** The range of terms or views in which the replica lies, both ends included; `null`: always. */
-  when: v.nullable(v.strictObject({ from: count, until: count })),
+  when: v.nullable(v.strictObject({ from: countSchema, until: countSchema })),
   /** The TypeScript source of a written lie ({@link ownLieId}). It leaves the liar's tab only in a saved run. */
   source: v.exactOptional(v.pipe(v.string(), v.maxLength(lieCharactersMax))),
 });

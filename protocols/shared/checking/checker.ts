@@ -11,7 +11,7 @@ export interface Violation {
 }
 
 /** The current content of a replica's disk. */
-export type DiskOf = (id: ReplicaId) => DurableState;
+export type DiskLookup = (id: ReplicaId) => DurableState;
 
 /** Follows one cluster from its start. Each call returns the violations it found. */
 export interface Checker<M, S, N> {

@@ -4,19 +4,21 @@
  */
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
 
-export const randomCall = 'random()';
+export const randomCallText = 'random()';
 
 /** A roll is a whole number from 1 to this. Three replicas all roll the same in one of a million cases. */
-export const dieFaces = 1_000;
+export const dieFaceCount = 1_000;
 
 export const callsRandom = (command: Command): boolean =>
-  command.op === 'put' && command.value === randomCall;
+  command.op === 'put' && command.value === randomCallText;
 
 /**
  * `command` with a roll in the place of its `random()`. Any other command stays as it is.
  *
- * @param random a whole number from 0; the roll is fair if it is uniform over a range much larger than {@link dieFaces}
+ * @param random a whole number from 0; the roll is fair if it is uniform over a range much larger than {@link dieFaceCount}
  */
-export function withRoll<C extends Command>(command: C, random: number): C {
-  return callsRandom(command) ? { ...command, value: String(1 + (random % dieFaces)) } : command;
+export function withDieRoll<C extends Command>(command: C, random: number): C {
+  return callsRandom(command)
+    ? { ...command, value: String(1 + (random % dieFaceCount)) }
+    : command;
 }

@@ -4,7 +4,7 @@
  * A replica matches a reply to its request by these fields, so they must all come from one request (K3). Both functions
  * describe the fields with the same text, for example `Ping with epoch 3, round 7`.
  */
-export interface EchoRule<M> {
+export interface ReplyMatchRule<M> {
   /** The fields of a request as text; empty if `message` is of another type. */
   inRequest(message: M): readonly string[];
   /** The echoed fields as text; `null` if `message` is of another type, or was sent without a request. */
@@ -14,7 +14,7 @@ export interface EchoRule<M> {
 type MessageOfType<M, Type> = Extract<M, { readonly type: Type }>;
 
 /** For the messages `M`, returns a function that declares the usual case: both messages have fields of the same names. */
-export function echoRulesFor<M extends { readonly type: string }>() {
+export function replyMatchRuleFor<M extends { readonly type: string }>() {
   /**
    * Declares that `answer` must echo these `fields` of `request`.
    * @param isUnsolicited recognises answers that were sent without a request
@@ -24,18 +24,18 @@ export function echoRulesFor<M extends { readonly type: string }>() {
     answer: Answer,
     fields: readonly (keyof MessageOfType<M, Request> & keyof MessageOfType<M, Answer> & string)[],
     isUnsolicited?: (answer: MessageOfType<M, Answer>) => boolean,
-  ): EchoRule<M> => {
-    const numbersOf = (message: object): string => {
+  ): ReplyMatchRule<M> => {
+    const describeFields = (message: object): string => {
       const values = message as Readonly<Record<string, unknown>>;
       const fieldTexts = fields.map((field) => `${field} ${JSON.stringify(values[field])}`);
       return `${request} with ${fieldTexts.join(', ')}`;
     };
     return {
-      inRequest: (message) => (message.type === request ? [numbersOf(message)] : []),
+      inRequest: (message) => (message.type === request ? [describeFields(message)] : []),
       inReply: (message) =>
         message.type !== answer || isUnsolicited?.(message as MessageOfType<M, Answer>)
           ? null
-          : numbersOf(message),
+          : describeFields(message),
     };
   };
 }

@@ -1,12 +1,12 @@
 /** What a protocol provides for tests: its checkers, its classic bugs, and the lies of its replicas. */
 import type * as v from 'valibot';
 import type { BehaviourKind } from './behaviour.ts';
-import type { Checker, DiskOf, Violation } from './checker.ts';
+import type { Checker, DiskLookup, Violation } from './checker.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Protocol, ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { Replica } from '#protocols/shared/contract/replica.ts';
 import type { TimingModel } from '#protocols/shared/contract/timing.ts';
-import type { EchoRule } from './echo-rules.ts';
+import type { ReplyMatchRule } from './echo-rules.ts';
 import type { Scenario } from './scenario.ts';
 import type { Script, ScriptWorld } from './schedule.ts';
 import { ServiceInvariants } from './service-invariants.ts';
@@ -28,7 +28,7 @@ export interface Bug<M, S, N> {
   readonly scripts: readonly Script[];
 }
 
-export type Variant<M, S, N> = Pick<Bug<M, S, N>, 'name' | 'title' | 'create'>;
+export type RuleVariant<M, S, N> = Pick<Bug<M, S, N>, 'name' | 'title' | 'create'>;
 
 /** The bug or variant of this name, if there is one. */
 export const variantNamed = ({ bugs, variants }: AnyHarness, name: string | null) =>
@@ -58,11 +58,11 @@ export interface TestHarness<M, S, N> {
   /** The names of the messages that propose a value and begin a phase of votes. */
   readonly proposals: readonly string[];
   /** The fields that a reply must echo from its request: rounds, offsets and nonces. */
-  readonly echoRules: readonly EchoRule<NoInfer<M>>[];
+  readonly replyMatchRules: readonly ReplyMatchRule<NoInfer<M>>[];
   readonly deepStates: readonly DeepState<S, N>[];
   readonly bugs: readonly Bug<M, S, N>[];
   /** Changes to the rules that keep the protocol correct. A script selects one by name, like a bug. */
-  readonly variants: readonly Variant<M, S, N>[];
+  readonly variants: readonly RuleVariant<M, S, N>[];
   readonly scenarios: readonly Scenario[];
   /** The menu of lies. */
   readonly behaviours: readonly BehaviourKind<M, S, N>[];
@@ -108,7 +108,7 @@ export interface TestHarness<M, S, N> {
    */
   readonly convergence: 'all' | 'quorum' | 'none';
   /** Creates a checker for one cluster, used from its first step. */
-  createChecker(diskOf: DiskOf): Checker<M, S, N>;
+  createChecker(diskOf: DiskLookup): Checker<M, S, N>;
   /**
    * Searches for a livelock of the replicas from `create`: they never decide although every message arrives in time. No
    * finite run can show that, and random runs rarely meet it. Optional.
@@ -121,7 +121,7 @@ export interface TestHarness<M, S, N> {
 /**
  * A notable event of a run:
  * - `leader`: a replica became leader
- * - `snapshotTaken`, `snapshotInstalled`: a snapshot of its own state, or one from another replica
+ * - `snapshotTaken`, `snapshotInstalledGoal`: a snapshot of its own state, or one from another replica
  * - `membership`: the change in the entry at `index` is committed; several replicas may report it
  * - `decision`: instance `index` is decided; several replicas may report this too
  */
@@ -148,10 +148,10 @@ export function harnessOf<M, S, N>(
   return {
     protocol,
     create: (context) => protocol.create(context),
-    messageNames: typesIn(protocol.message),
+    messageNames: messageTypesIn(protocol.message),
     fetchMessages: [],
     proposals: [],
-    echoRules: [],
+    replyMatchRules: [],
     deepStates: [],
     bugs: [],
     variants: [],
@@ -166,13 +166,13 @@ export function harnessOf<M, S, N>(
     backsOff: false,
     crashLosesState: () => false,
     convergence: 'all',
-    createChecker: equalStates,
+    createChecker: equalStatesChecker,
     milestoneOf: () => null,
     ...overrides,
   };
 }
 
-function equalStates(): Checker<unknown, unknown, unknown> {
+function equalStatesChecker(): Checker<unknown, unknown, unknown> {
   const service = new ServiceInvariants('K1');
   return {
     check(state, effects) {
@@ -187,16 +187,16 @@ function equalStates(): Checker<unknown, unknown, unknown> {
 }
 
 /** The message types in a schema that discriminates by `type`. */
-export function typesIn(message: v.GenericSchema): string[] {
-  const { options } = message as unknown as { readonly options: readonly Option[] };
+export function messageTypesIn(message: v.GenericSchema): string[] {
+  const { options } = message as unknown as { readonly options: readonly VariantSchema[] };
   const types = options.flatMap((option) => {
-    if ('options' in option) return typesIn(option);
+    if ('options' in option) return messageTypesIn(option);
     const { type } = option.entries;
     return 'literal' in type ? [type.literal] : type.options;
   });
   return [...new Set(types)];
 }
-type Option =
-  | (v.GenericSchema & { readonly options: readonly Option[] })
+type VariantSchema =
+  | (v.GenericSchema & { readonly options: readonly VariantSchema[] })
   | { readonly entries: { readonly type: TypeSchema } };
 type TypeSchema = { readonly literal: string } | { readonly options: readonly string[] };

@@ -14,7 +14,7 @@ export interface CaptionedStop {
 }
 
 /** One way to play the script. */
-export interface Version {
+export interface ScenarioVersion {
   /** The version's label, such as `With the rule`; empty if the scenario has only one version. */
   readonly title: string;
   /** The planted bug of all replicas; `null`: they are honest. */
@@ -23,7 +23,7 @@ export interface Version {
   readonly stops: readonly CaptionedStop[];
 }
 
-export interface Task {
+export interface ScenarioTask {
   readonly text: string;
   /** Whether the task is done, given each machine's summary. Absent in the last task, which says what was learned. */
   readonly isDone?: (replicas: readonly (ReplicaSummary | null)[]) => boolean;
@@ -40,6 +40,6 @@ export interface Scenario {
   /** Set if the scenario opens with the ring and the protocol's picture, even if its script freezes the clocks. */
   readonly showsPicture?: true;
   /** For a scenario that people play themselves: what to do, in order. */
-  readonly tasks?: readonly Task[];
-  readonly versions: readonly Version[];
+  readonly tasks?: readonly ScenarioTask[];
+  readonly versions: readonly ScenarioVersion[];
 }

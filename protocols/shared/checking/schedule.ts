@@ -18,22 +18,27 @@ import { initialRightsSchema } from '#protocols/shared/contract/service/rights.t
 import { storeSnapshotSchema } from '#protocols/shared/contract/service/state-machine.ts';
 import { paceSchema } from '#protocols/shared/contract/timing.ts';
 
-const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(limits.integerMax));
-const signedInteger = v.pipe(v.number(), v.safeInteger());
-const machine = v.pipe(count, v.maxValue(2 * limits.votersMax));
-const machines = v.pipe(v.array(machine), v.maxLength(2 * limits.votersMax));
-const at = count;
-const perMille = v.pipe(count, v.maxValue(1_000));
+const countSchema = v.pipe(
+  v.number(),
+  v.safeInteger(),
+  v.minValue(0),
+  v.maxValue(limits.integerMax),
+);
+const signedIntegerSchema = v.pipe(v.number(), v.safeInteger());
+const machine = v.pipe(countSchema, v.maxValue(2 * limits.votersMax));
+const machinesSchema = v.pipe(v.array(machine), v.maxLength(2 * limits.votersMax));
+const at = countSchema;
+const perMilleSchema = v.pipe(countSchema, v.maxValue(1_000));
 
 /** Faults of one direction of a link. Delay and jitter are in ticks; the others are rates per 1,000 packets. */
-const pathFaults = {
-  delay: count,
-  jitter: count,
-  loss: perMille,
-  duplicate: perMille,
-  reorder: perMille,
+const pathFaultSchemas = {
+  delay: countSchema,
+  jitter: countSchema,
+  loss: perMilleSchema,
+  duplicate: perMilleSchema,
+  reorder: perMilleSchema,
 };
-export type PathFaults = Readonly<Record<keyof typeof pathFaults, number>>;
+export type PathFaults = Readonly<Record<keyof typeof pathFaultSchemas, number>>;
 
 /**
  * - `request`: client `client` sends `command`
@@ -84,32 +89,37 @@ export type PathFaults = Readonly<Record<keyof typeof pathFaults, number>>;
  *   machines outside may have any links to the core, and even lead it: then only the clients' answers count
  */
 export const stepSchema = v.variant('type', [
-  v.strictObject({ type: v.literal('request'), at, client: count, command: commandSchema }),
+  v.strictObject({ type: v.literal('request'), at, client: countSchema, command: commandSchema }),
   v.strictObject({
     type: v.literal('flood'),
     at,
-    client: count,
-    texts: v.pipe(count, v.maxValue(limits.requestsPerMessageMax)),
+    client: countSchema,
+    texts: v.pipe(countSchema, v.maxValue(limits.requestsPerMessageMax)),
   }),
-  v.strictObject({ type: v.literal('writer'), at, client: count, pauseTicks: v.nullable(count) }),
+  v.strictObject({
+    type: v.literal('writer'),
+    at,
+    client: countSchema,
+    pauseTicks: v.nullable(countSchema),
+  }),
   v.strictObject({
     type: v.literal('query'),
     at,
-    client: count,
+    client: countSchema,
     key: v.string(),
     read: v.optional(v.picklist(readModes)),
   }),
-  v.strictObject({ type: v.literal('vanish'), at, client: count }),
+  v.strictObject({ type: v.literal('vanish'), at, client: countSchema }),
   v.strictObject({ type: v.literal('propose'), at, machine, value: bitSchema }),
   v.strictObject({ type: v.literal('toss'), at, machine }),
-  v.strictObject({ type: v.literal('flips'), at, machine, values: v.array(count) }),
+  v.strictObject({ type: v.literal('flips'), at, machine, values: v.array(countSchema) }),
   v.strictObject({ type: v.literal('transfer'), at, machine, to: machine }),
   v.strictObject({
     type: v.literal('membership'),
     at,
     machine,
-    voters: machines,
-    learners: machines,
+    voters: machinesSchema,
+    learners: machinesSchema,
   }),
   v.strictObject({
     type: v.literal('crash'),
@@ -121,9 +131,9 @@ export const stepSchema = v.variant('type', [
   v.strictObject({ type: v.literal('lose'), at, machine }),
   v.strictObject({ type: v.literal('pause'), at, machine }),
   v.strictObject({ type: v.literal('wake'), at, machine }),
-  v.strictObject({ type: v.literal('slow'), at, machine, ticks: count }),
-  v.strictObject({ type: v.literal('jump'), at, machine, ticks: count }),
-  v.strictObject({ type: v.literal('drift'), at, machine, millionths: signedInteger }),
+  v.strictObject({ type: v.literal('slow'), at, machine, ticks: countSchema }),
+  v.strictObject({ type: v.literal('jump'), at, machine, ticks: countSchema }),
+  v.strictObject({ type: v.literal('drift'), at, machine, millionths: signedIntegerSchema }),
   v.strictObject({ type: v.literal('clock'), at, machine, clock: clockSchema }),
   v.strictObject({ type: v.literal('disk'), at, machine, disk: diskFaultSchema }),
   v.strictObject({
@@ -135,12 +145,12 @@ export const stepSchema = v.variant('type', [
   v.strictObject({
     type: v.literal('cut'),
     at,
-    from: machines,
-    to: machines,
+    from: machinesSchema,
+    to: machinesSchema,
     bothWays: v.boolean(),
   }),
-  v.strictObject({ type: v.literal('mend'), at, from: machines, to: machines }),
-  v.strictObject({ type: v.literal('clog'), at, from: machine, to: machine, ticks: count }),
+  v.strictObject({ type: v.literal('mend'), at, from: machinesSchema, to: machinesSchema }),
+  v.strictObject({ type: v.literal('clog'), at, from: machine, to: machine, ticks: countSchema }),
   v.strictObject({
     type: v.literal('filter'),
     at,
@@ -152,10 +162,10 @@ export const stepSchema = v.variant('type', [
   v.strictObject({
     type: v.literal('block'),
     at,
-    from: machines,
-    to: machines,
+    from: machinesSchema,
+    to: machinesSchema,
     messages: v.nullable(v.array(v.string())),
-    ticks: count,
+    ticks: countSchema,
   }),
   v.strictObject({ type: v.literal('echo'), at, from: machine, to: machine, since: at, until: at }),
   v.strictObject({ type: v.literal('calm'), at }),
@@ -163,9 +173,9 @@ export const stepSchema = v.variant('type', [
     type: v.literal('link'),
     at,
     machine,
-    peers: machines,
+    peers: machinesSchema,
     cut: v.nullable(v.picklist(['both', 'out', 'in'])),
-    faults: v.nullable(v.strictObject(pathFaults)),
+    faults: v.nullable(v.strictObject(pathFaultSchemas)),
   }),
   v.strictObject({ type: v.picklist(['freeze', 'unfreeze', 'deliverAll', 'dropAll']), at }),
   v.strictObject({
@@ -173,7 +183,7 @@ export const stepSchema = v.variant('type', [
     at,
     from: machine,
     to: machine,
-    nth: count,
+    nth: countSchema,
   }),
   v.strictObject({
     type: v.literal('pick'),
@@ -184,12 +194,12 @@ export const stepSchema = v.variant('type', [
     fate: v.picklist(['deliver', 'drop']),
   }),
   v.strictObject({ type: v.literal('ring'), at, machine, timer: v.string() }),
-  v.strictObject({ type: v.literal('retry'), at, client: count }),
+  v.strictObject({ type: v.literal('retry'), at, client: countSchema }),
   v.strictObject({
     type: v.literal('heal'),
     at,
-    core: machines,
-    writeEvery: v.optional(v.pipe(count, v.minValue(1))),
+    core: machinesSchema,
+    writeEvery: v.optional(v.pipe(countSchema, v.minValue(1))),
     isTangled: v.optional(v.boolean()),
   }),
 ]);
@@ -210,7 +220,7 @@ export const stepsAt = (at: number, ...actions: readonly ScriptAction[]): Script
 const pastIncarnationSchema = v.strictObject({
   id: replicaIdSchema,
   /** How many times the replica had started. */
-  incarnation: count,
+  incarnation: countSchema,
   /** The replica's inputs since its last start: the events of its core as JSON, and each change of its lies. */
   inputs: v.array(
     v.union([
@@ -225,41 +235,41 @@ export type PastIncarnation = v.InferOutput<typeof pastIncarnationSchema>;
 
 /** The simulated world of a schedule. Everything random is drawn from the seed. */
 export const worldSchema = v.strictObject({
-  seed: count,
-  nodes: v.pipe(count, v.minValue(1), v.maxValue(limits.votersMax)),
+  seed: countSchema,
+  nodes: v.pipe(countSchema, v.minValue(1), v.maxValue(limits.votersMax)),
   /** How many of the `nodes`, counted from the end, start outside the configuration. They may be added later. */
-  newcomers: v.optional(count, 0),
-  clients: v.pipe(count, v.minValue(1), v.maxValue(limits.votersMax)),
+  newcomers: v.optional(countSchema, 0),
+  clients: v.pipe(countSchema, v.minValue(1), v.maxValue(limits.votersMax)),
   network: v.strictObject({
     /** Every packet takes `delayMin` plus an exponentially distributed time with mean `delayMean` (F1). */
-    delayMin: count,
-    delayMean: count,
+    delayMin: countSchema,
+    delayMean: countSchema,
     /** Of 1,000 packets, how many are lost (F2), and how many are duplicated (F3). */
-    lossPerMille: perMille,
-    repeatPerMille: perMille,
+    lossPerMille: perMilleSchema,
+    repeatPerMille: perMilleSchema,
     /** Packets in flight from one machine to another; any more are lost (F6). 0: no limit. */
-    pathCapacity: count,
+    pathCapacity: countSchema,
   }),
   disk: v.strictObject({
     /** A durable write takes `delayMin` plus an exponentially distributed time with mean `delayMean`. */
-    delayMin: count,
-    delayMean: count,
+    delayMin: countSchema,
+    delayMean: countSchema,
     /**
      * All disks report "written" this many ticks too early, which breaks the assumptions of every protocol. 0: never.
      * The step `disk` makes only one disk lie, until it is repaired.
      */
-    lieTicks: count,
+    lieTicks: countSchema,
   }),
   snapshots: v.strictObject({
     /** A replica takes a snapshot after this many entries. 0: as the protocol decides, which is rare in short runs. */
-    every: count,
+    every: countSchema,
     /** This many entries before the snapshot stay in the log. */
-    kept: count,
+    kept: countSchema,
   }),
   /** Written values are padded to varying lengths below this limit; most stay short. 0: no padding. */
-  charactersMax: v.optional(v.pipe(count, v.maxValue(limits.valueCharactersMax)), 0),
+  charactersMax: v.optional(v.pipe(countSchema, v.maxValue(limits.valueCharactersMax)), 0),
   /** Of 1,000 messages of a client, how many also go to a second replica (F21). */
-  clientRepeatPerMille: perMille,
+  clientRepeatPerMille: perMilleSchema,
   /** The protocol's switches that are on, by name. */
   switches: v.optional(v.array(v.string()), []),
   /** The timeouts, and the extra delay between machines; `fast` by default. */
@@ -275,7 +285,7 @@ export const worldSchema = v.strictObject({
   past: v.exactOptional(
     v.strictObject({
       /** The format version of the saved run that this state comes from. */
-      version: count,
+      version: countSchema,
       rights: initialRightsSchema,
       base: v.nullable(storeSnapshotSchema),
       /** The incarnation of each machine. Links and files store this field, so it keeps its name. */
@@ -309,6 +319,6 @@ export const scriptSchema = v.strictObject({
   world: worldSchema,
   steps: v.array(stepSchema),
   /** The run ends at this tick, or when a `heal` has succeeded. */
-  until: count,
+  until: countSchema,
 });
 export type Script = v.InferOutput<typeof scriptSchema>;

@@ -14,15 +14,15 @@ type DoneReply = Extract<ClientReply, { type: 'done' }>;
 
 /** Checks the execution invariants. Each method appends its findings to its `violations` argument. */
 export class ServiceInvariants {
-  readonly #applied: { readonly command: Command | null; readonly result: Result }[] = [];
+  readonly #appliedEntries: { readonly command: Command | null; readonly result: Result }[] = [];
   /** The first reply seen for each executed request, by client and `seq`. */
-  readonly #answered = new Map<ClientId, Map<number, DoneReply>>();
+  readonly #repliesByClient = new Map<ClientId, Map<number, DoneReply>>();
   readonly #snapshots = new Map<number, unknown>();
-  readonly #invariant: string;
+  readonly #invariantId: string;
 
   /** @param invariant the id of the invariant in the protocol's README */
   constructor(invariant: string) {
-    this.#invariant = invariant;
+    this.#invariantId = invariant;
   }
 
   /** Checks that every index has the same command and result everywhere, and every request one outcome. */
@@ -33,8 +33,8 @@ export class ServiceInvariants {
   ): void {
     for (const effect of effects) {
       if (effect.type === 'apply') {
-        const known = (this.#applied[effect.index - 1] ??= effect);
-        const id = this.#invariant;
+        const known = (this.#appliedEntries[effect.index - 1] ??= effect);
+        const id = this.#invariantId;
         const { index } = effect;
         if (!isSame(known.command, effect.command)) {
           violations.push({ id, text: `${self} applied something else at ${index}` });
@@ -58,7 +58,7 @@ export class ServiceInvariants {
     this.#snapshots.set(index, known);
     if (!isSame(known, snapshot)) {
       violations.push({
-        id: this.#invariant,
+        id: this.#invariantId,
         text: `${self} has a different snapshot of ${index}`,
       });
     }
@@ -67,14 +67,14 @@ export class ServiceInvariants {
   #checkAnswer(client: ClientId, reply: DoneReply, violations: Violation[]): void {
     const { seq, index, result } = reply;
     if (!wasExecuted(result)) return;
-    const answered = this.#answered.get(client) ?? new Map<number, DoneReply>();
+    const answered = this.#repliesByClient.get(client) ?? new Map<number, DoneReply>();
     const known = answered.get(seq);
     if (known === undefined) {
       answered.set(seq, reply);
-      this.#answered.set(client, answered);
+      this.#repliesByClient.set(client, answered);
     } else if (known.index !== index || !isSame(known.result, result)) {
       violations.push({
-        id: this.#invariant,
+        id: this.#invariantId,
         text: `request ${seq} of client ${client} had two outcomes`,
       });
     }

@@ -11,7 +11,7 @@ export interface ReplyThresholds {
 }
 
 /** `tentative`: a quorum gave this answer, but too few of the answers are final. */
-export type Certainty = 'final' | 'tentative';
+export type ReplyFinality = 'final' | 'tentative';
 
 export type ReplyResult = Pick<
   Extract<ClientReply, { type: 'done' | 'read' }>,
@@ -26,7 +26,7 @@ interface LastReply {
   readonly view: number | null;
 }
 
-export class Answers {
+export class ReplyCollector {
   /** Only the last answer of each replica: a newer one replaces it. */
   readonly #lastReplies = new Map<ReplicaId, LastReply>();
 
@@ -36,7 +36,7 @@ export class Answers {
    *
    * @returns how certain the result is now; `null`: not yet
    */
-  add(from: ReplicaId, answer: ReplyResult, needed: ReplyThresholds): Certainty | null {
+  add(from: ReplicaId, answer: ReplyResult, needed: ReplyThresholds): ReplyFinality | null {
     const { index, result, tentative = null } = answer;
     if (needed.replies === 1 && tentative === null) return 'final';
     const { ok, value } = result;

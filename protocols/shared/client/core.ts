@@ -13,9 +13,9 @@ import type {
   Result,
 } from '#protocols/shared/contract/service/client.ts';
 import { isAdminCommand, type Command } from '#protocols/shared/contract/service/commands.ts';
-import { Answers } from './answers.ts';
-import { Directory } from './directory.ts';
-import { addTo, isQuorumRead, newPending, type PendingRequest } from './pending.ts';
+import { ReplyCollector } from './answers.ts';
+import { ReplicaDirectory } from './directory.ts';
+import { addToOutbox, isQuorumRead, newPendingRequest, type PendingRequest } from './pending.ts';
 import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
@@ -54,10 +54,10 @@ export interface HistoryEntry {
 }
 
 /** Timer periods per retry time. A refused request is retried after one period, since nobody is working on it. */
-export const timersPerRetry = 8;
+export const periodsPerRetry = 8;
 
 /** How often a client without a grant retries while the common quota is full. Its grant is usually on its way. */
-export const retriesForGrant = 10;
+export const grantRetriesMax = 10;
 
 type RetryTiming = Pick<ClientOptions, 'retryTicks' | 'flightTicks'>;
 
@@ -66,12 +66,12 @@ type RetryTiming = Pick<ClientOptions, 'retryTicks' | 'flightTicks'>;
  * the shortest election timeout, so another replica has the requests when the next leader is elected.
  */
 function suspicionPeriods({ retryTicks, flightTicks }: RetryTiming): number {
-  return timersPerRetry / 4 + Math.floor((4 * flightTicks * timersPerRetry) / retryTicks);
+  return periodsPerRetry / 4 + Math.floor((4 * flightTicks * periodsPerRetry) / retryTicks);
 }
 
 /** How long the client waits for a silent replica before it sends the request to others. */
 export function suspicionTicks(timing: RetryTiming): Ticks {
-  return Math.ceil((suspicionPeriods(timing) * timing.retryTicks) / timersPerRetry);
+  return Math.ceil((suspicionPeriods(timing) * timing.retryTicks) / periodsPerRetry);
 }
 
 const bytesOf = ({ request }: PendingRequest): number => requestBytes(request);
@@ -80,41 +80,44 @@ const bytesOf = ({ request }: PendingRequest): number => requestBytes(request);
  * Whether the client ignores this `result` and retries, because it expects a quota of its own (T10). Only its own retries
  * count: a Byzantine replica can replay the request, and have it refused any number of times.
  */
-function waitsForGrant(pending: PendingRequest<ClientRequest>, result: Result): boolean {
+function shouldAwaitGrant(pending: PendingRequest<ClientRequest>, result: Result): boolean {
   if (result.ok || result.error !== 'too-many-clients' || isAdminCommand(pending.request.command))
     return false;
-  pending.retriesLeft ??= retriesForGrant;
-  pending.answers = new Answers();
+  pending.retriesLeft ??= grantRetriesMax;
+  pending.answers = new ReplyCollector();
   return pending.retriesLeft > 0;
 }
 
 export class Client {
   readonly #options: ClientOptions;
   /** Sent but unanswered commands, by ascending `seq`. */
-  readonly #pending = new Map<number, PendingRequest<ClientRequest>>();
+  readonly #pendingCommands = new Map<number, PendingRequest<ClientRequest>>();
   /** Sent but unanswered queries, by ascending number. */
-  readonly #queries = new Map<number, PendingRequest<ClientQuery>>();
+  readonly #pendingQueries = new Map<number, PendingRequest<ClientQuery>>();
   /** Queries that were turned into commands: from the command's `seq` to the query's number. */
   readonly #queryBySeq = new Map<number, number>();
   /** Commands not sent yet, because the window is full. */
-  readonly #unsent: { readonly seq: number; readonly command: Command; readonly time?: number }[] =
-    [];
+  readonly #unsentCommands: {
+    readonly seq: number;
+    readonly command: Command;
+    readonly time?: number;
+  }[] = [];
   /** The timestamp of the last command. It never decreases. */
   #lastTimestamp = 0;
   #nextSeq = 1;
-  #nextQuery = 1;
+  #nextQueryId = 1;
   /** Every `seq` below this is answered. */
   #ackedBelow = 1;
   /** The highest index that any answer reflected: later reads must not be older (R40). */
   #highestIndex = 0;
-  readonly #directory: Directory;
-  #timerRuns = false;
+  readonly #directory: ReplicaDirectory;
+  #isTimerSet = false;
   /** Timer periods since the last answer, or since the client last sent hedged requests to other replicas. */
   #silentPeriods = 0;
 
   constructor(options: ClientOptions) {
     this.#options = options;
-    this.#directory = new Directory(options);
+    this.#directory = new ReplicaDirectory(options);
   }
 
   /** The `seq` of the next submitted command; commands of one call are numbered consecutively. */
@@ -124,12 +127,12 @@ export class Client {
 
   /** The number of the next query. */
   get nextQuery(): number {
-    return this.#nextQuery;
+    return this.#nextQueryId;
   }
 
   /** The number of unanswered queries. */
-  get queriesOpen(): number {
-    return this.#queries.size;
+  get openQueryCount(): number {
+    return this.#pendingQueries.size;
   }
 
   /** The replica that gets new commands. */
@@ -139,11 +142,11 @@ export class Client {
 
   /** Commands whose outcome is unknown, by ascending `seq`. */
   unanswered(): { readonly seq: number; readonly command: Command }[] {
-    const sent = [...this.#pending].map(([seq, { request }]) => ({
+    const sent = [...this.#pendingCommands].map(([seq, { request }]) => ({
       seq,
       command: request.command,
     }));
-    return [...sent, ...this.#unsent];
+    return [...sent, ...this.#unsentCommands];
   }
 
   /**
@@ -156,11 +159,11 @@ export class Client {
     this.#lastTimestamp = Math.max(this.#lastTimestamp, timeOfDay ?? 0);
     for (const command of commands) {
       const seq = this.#nextSeq++;
-      this.#unsent.push(
+      this.#unsentCommands.push(
         timeOfDay === null ? { seq, command } : { seq, command, time: this.#lastTimestamp },
       );
     }
-    return this.#withTimer(this.#sendWaiting());
+    return this.#withTimer(this.#fillSendWindow());
   }
 
   /** Reads `key` without a command in the log. For a read through the log, submit a `get`. */
@@ -168,10 +171,10 @@ export class Client {
     const { self: client, replicas, repliesNeeded } = this.#options;
     const needsQuorum = read === 'quorum';
     if (repliesNeeded > 1 && !needsQuorum) throw new Error('one answer proves nothing here');
-    const query = this.#nextQuery++;
+    const query = this.#nextQueryId++;
     const request = { client, query, key, read, minIndex: this.#highestIndex };
-    const pending = newPending<ClientQuery>(request, this.target);
-    this.#queries.set(query, pending);
+    const pending = newPendingRequest<ClientQuery>(request, this.target);
+    this.#pendingQueries.set(query, pending);
     const targets = needsQuorum ? replicas : [this.target];
     return this.#withTimer(targets.flatMap((replica) => this.#send(replica, [pending])));
   }
@@ -186,20 +189,20 @@ export class Client {
     if (!this.#directory.has(from)) return effects;
     for (const reply of replies) {
       this.#directory.learn(from, reply.leader);
-      if (reply.type === 'done') this.#onDone(from, reply, effects);
-      else if (reply.type === 'read') this.#onRead(from, reply, effects);
+      if (reply.type === 'done') this.#onCommandReply(from, reply, effects);
+      else if (reply.type === 'read') this.#onReadReply(from, reply, effects);
       else this.#onRefused(from, reply, redirected);
       if ('result' in reply) this.#directory.markAnswered(from);
     }
     if (effects.length > 0) this.#silentPeriods = 0;
     for (const [to, list] of redirected) effects.push(...this.#send(to, list));
-    effects.push(...this.#sendWaiting());
+    effects.push(...this.#fillSendWindow());
     return this.#withTimer(effects);
   }
 
   /** One period has passed: sends again what has waited too long for an answer (Raft §8, PBFT §4.1). */
   onTimer(): readonly ClientEffect[] {
-    this.#timerRuns = false;
+    this.#isTimerSet = false;
     const open = this.#allPending();
     this.#silentPeriods = open.length > 0 ? this.#silentPeriods + 1 : 0;
     for (const pending of open) pending.age++;
@@ -208,7 +211,7 @@ export class Client {
 
   /** Sends everything again, as if it had waited long enough. For a frozen room, in which no timer runs. */
   retry(): readonly ClientEffect[] {
-    for (const pending of this.#allPending()) pending.age = timersPerRetry;
+    for (const pending of this.#allPending()) pending.age = periodsPerRetry;
     return this.#withTimer(this.#retryDue());
   }
 
@@ -227,7 +230,7 @@ export class Client {
   }
 
   #allPending(): PendingRequest[] {
-    return [...this.#pending.values(), ...this.#queries.values()];
+    return [...this.#pendingCommands.values(), ...this.#pendingQueries.values()];
   }
 
   /** Sends again whatever was refused, or has waited long enough. */
@@ -235,7 +238,7 @@ export class Client {
     const due: PendingRequest[] = [];
     for (const pending of this.#allPending()) {
       pending.redirected = false;
-      if (pending.age < timersPerRetry) continue;
+      if (pending.age < periodsPerRetry) continue;
       if (isQuorumRead(pending.request)) {
         this.#readThroughLog(pending.request);
         continue;
@@ -244,7 +247,7 @@ export class Client {
       if (pending.retriesLeft) pending.retriesLeft--;
       this.#directory.forgetLeader(pending.sentTo);
     }
-    return [...this.#retry(due), ...this.#sendWaiting()];
+    return [...this.#retry(due), ...this.#fillSendWindow()];
   }
 
   /** Hedges after a long silence: also sends the oldest requests to the next replica, or to all in a BFT protocol. */
@@ -266,19 +269,19 @@ export class Client {
   }
 
   /** Counts the answer to a command, and reports the result once enough replicas agree on it (PBFT §4.1). */
-  #onDone(
+  #onCommandReply(
     from: ReplicaId,
     reply: Extract<ClientReply, { type: 'done' }>,
     effects: ClientEffect[],
   ): void {
     const { seq, index, result } = reply;
-    const pending = this.#pending.get(seq);
+    const pending = this.#pendingCommands.get(seq);
     if (!pending) return;
     const { request, answers } = pending;
     const { repliesNeeded: needed, quorum } = this.#options;
     const certainty = answers.add(from, reply, { replies: needed, quorum });
-    if (certainty === null || waitsForGrant(pending, result)) return;
-    this.#pending.delete(seq);
+    if (certainty === null || shouldAwaitGrant(pending, result)) return;
+    this.#pendingCommands.delete(seq);
     this.#highestIndex = Math.max(this.#highestIndex, index);
     const query = this.#queryBySeq.get(seq);
     const { command } = request;
@@ -292,13 +295,13 @@ export class Client {
   }
 
   /** Reports the answer to a query. A quorum read first needs a quorum of equal answers (PBFT §5.1). */
-  #onRead(
+  #onReadReply(
     from: ReplicaId,
     reply: Extract<ClientReply, { type: 'read' }>,
     effects: ClientEffect[],
   ): void {
     const { query, served, index, result } = reply;
-    const pending = this.#queries.get(query);
+    const pending = this.#pendingQueries.get(query);
     if (!pending) return;
     const { request, answers } = pending;
     if (isQuorumRead(request)) {
@@ -309,7 +312,7 @@ export class Client {
         return;
       }
     }
-    this.#queries.delete(query);
+    this.#pendingQueries.delete(query);
     this.#highestIndex = Math.max(this.#highestIndex, index);
     const { key } = request;
     effects.push({ type: 'answered', query, key, served, index, result, tentative: false });
@@ -317,9 +320,9 @@ export class Client {
 
   /** No quorum gave equal answers in time, so the read becomes a command in the log. */
   #readThroughLog({ query, key }: ClientQuery): void {
-    this.#queries.delete(query);
+    this.#pendingQueries.delete(query);
     this.#queryBySeq.set(this.#nextSeq, query);
-    this.#unsent.push({ seq: this.#nextSeq++, command: { op: 'get', key } });
+    this.#unsentCommands.push({ seq: this.#nextSeq++, command: { op: 'get', key } });
   }
 
   /** Sends a refused request to the leader at once if another one is known (Raft §8). Otherwise the timer repeats it. */
@@ -329,40 +332,43 @@ export class Client {
     redirected: Map<ReplicaId, PendingRequest[]>,
   ): void {
     const pending: PendingRequest | undefined =
-      reply.type === 'refused' ? this.#pending.get(reply.seq) : this.#queries.get(reply.query);
+      reply.type === 'refused'
+        ? this.#pendingCommands.get(reply.seq)
+        : this.#pendingQueries.get(reply.query);
     if (pending?.sentTo !== from) return;
     const { leader } = this.#directory;
     const hintsOtherLeader = leader !== null && leader !== from;
     if (!hintsOtherLeader || pending.redirected) {
-      pending.age = timersPerRetry;
+      pending.age = periodsPerRetry;
       return;
     }
     pending.redirected = true;
-    addTo(redirected, leader, pending);
+    addToOutbox(redirected, leader, pending);
   }
 
   /** Sends the queued commands that fit into the window. The service keeps only a limited number of results per client. */
-  #sendWaiting(): ClientEffect[] {
+  #fillSendWindow(): ClientEffect[] {
     this.#advanceAckedBelow();
     const windowEnd = this.#ackedBelow + limits.resultsPerClientMax;
     const fresh: PendingRequest<ClientRequest>[] = [];
     const { target } = this;
-    for (const { seq, command, time } of this.#unsent) {
+    for (const { seq, command, time } of this.#unsentCommands) {
       if (seq >= windowEnd) break;
       const { self: client } = this.#options;
       const request = { client, seq, ackedBelow: this.#ackedBelow, command };
       const stamped = time === undefined ? request : { ...request, time };
-      const pending = newPending<ClientRequest>(stamped, target);
-      this.#pending.set(seq, pending);
+      const pending = newPendingRequest<ClientRequest>(stamped, target);
+      this.#pendingCommands.set(seq, pending);
       fresh.push(pending);
     }
-    this.#unsent.splice(0, fresh.length);
+    this.#unsentCommands.splice(0, fresh.length);
     return this.#send(target, fresh);
   }
 
   #advanceAckedBelow(): void {
-    const sentBelow = this.#nextSeq - this.#unsent.length;
-    while (this.#ackedBelow < sentBelow && !this.#pending.has(this.#ackedBelow)) this.#ackedBelow++;
+    const sentBelow = this.#nextSeq - this.#unsentCommands.length;
+    while (this.#ackedBelow < sentBelow && !this.#pendingCommands.has(this.#ackedBelow))
+      this.#ackedBelow++;
   }
 
   /** Resends each request to another replica; in a BFT protocol, to all replicas. */
@@ -379,7 +385,7 @@ export class Client {
       const next = this.#directory.nextTarget(sentTo, tried);
       // Every replica has been tried, so the next round of retries begins.
       if (tried.has(next) && next !== this.#directory.leader) tried.clear();
-      addTo(byTarget, next, pending);
+      addToOutbox(byTarget, next, pending);
     }
     return [...byTarget].flatMap(([to, list]) => this.#send(to, list));
   }
@@ -398,9 +404,10 @@ export class Client {
   }
 
   #withTimer(effects: ClientEffect[]): readonly ClientEffect[] {
-    if (this.#timerRuns || this.#pending.size + this.#queries.size === 0) return effects;
-    this.#timerRuns = true;
-    const ticks = Math.max(1, Math.ceil(this.#options.retryTicks / timersPerRetry));
+    if (this.#isTimerSet || this.#pendingCommands.size + this.#pendingQueries.size === 0)
+      return effects;
+    this.#isTimerSet = true;
+    const ticks = Math.max(1, Math.ceil(this.#options.retryTicks / periodsPerRetry));
     return [...effects, { type: 'setTimer', ticks }];
   }
 }

@@ -2,26 +2,26 @@
 import type { ClientOptions } from './core.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 
-export class Directory {
+export class ReplicaDirectory {
   readonly #replicas: readonly ReplicaId[];
-  readonly #own: ReplicaId | null;
+  readonly #ownReplica: ReplicaId | null;
   readonly #isBft: boolean;
-  readonly #hints: LeaderHints;
+  readonly #leaderHints: LeaderHints;
   /** The replicas that the host has reported as crashed or paused. */
-  readonly #down = new Set<ReplicaId>();
+  readonly #downReplicas = new Set<ReplicaId>();
   /** The replicas that let a request time out, and have answered none since. */
-  readonly #suspected = new Set<ReplicaId>();
+  readonly #suspectedIds = new Set<ReplicaId>();
 
   constructor({ replicas, own, repliesNeeded }: ClientOptions) {
     if (replicas.length === 0) throw new Error('a client needs a replica');
     this.#replicas = replicas;
-    this.#own = own;
+    this.#ownReplica = own;
     this.#isBft = repliesNeeded > 1;
-    this.#hints = new LeaderHints(repliesNeeded);
+    this.#leaderHints = new LeaderHints(repliesNeeded);
   }
 
   get leader(): ReplicaId | null {
-    return this.#hints.leader;
+    return this.#leaderHints.leader;
   }
 
   /**
@@ -30,10 +30,10 @@ export class Directory {
    * leader.
    */
   get target(): ReplicaId {
-    const { leader } = this.#hints;
+    const { leader } = this.#leaderHints;
     if (this.#isBft && leader !== null) return leader;
-    const best = this.#healthiest(this.#replicas);
-    const preferred = best.find((replica) => replica === this.#own || replica !== leader);
+    const best = this.#healthiestOf(this.#replicas);
+    const preferred = best.find((replica) => replica === this.#ownReplica || replica !== leader);
     return (preferred ?? best[0] ?? this.#replicas[0]) as ReplicaId;
   }
 
@@ -43,36 +43,36 @@ export class Directory {
 
   /** `from` says that `leader` leads; `null`: it knows no leader. */
   learn(from: ReplicaId, leader: ReplicaId | null): void {
-    if (leader === null || !this.has(leader) || this.#down.has(leader)) return;
-    this.#hints.learn(from, leader);
+    if (leader === null || !this.has(leader) || this.#downReplicas.has(leader)) return;
+    this.#leaderHints.learn(from, leader);
   }
 
   /** Stops treating `replica` as the leader, because it did not answer. */
   forgetLeader(replica: ReplicaId): void {
-    this.#hints.forgetLeader(replica);
+    this.#leaderHints.forgetLeader(replica);
   }
 
   /** Marks `replica` as suspected, because it has left a request unanswered. */
   suspect(replica: ReplicaId): void {
-    this.#suspected.add(replica);
-    this.#hints.forgetLeader(replica);
+    this.#suspectedIds.add(replica);
+    this.#leaderHints.forgetLeader(replica);
   }
 
   /** Stops suspecting `replica`, because it has sent a result. */
   markAnswered(replica: ReplicaId): void {
-    this.#suspected.delete(replica);
+    this.#suspectedIds.delete(replica);
   }
 
   /** The host says that `replica` has crashed or is paused. */
   markDown(replica: ReplicaId): void {
-    this.#down.add(replica);
-    this.#hints.forgetLeader(replica);
+    this.#downReplicas.add(replica);
+    this.#leaderHints.forgetLeader(replica);
   }
 
   /** The host says that `replica` runs again. */
   markUp(replica: ReplicaId): void {
-    this.#down.delete(replica);
-    this.#suspected.delete(replica);
+    this.#downReplicas.delete(replica);
+    this.#suspectedIds.delete(replica);
   }
 
   /**
@@ -80,32 +80,32 @@ export class Directory {
    * preferably one that is not in `tried`. If all others are down, it is `replica` again.
    */
   nextTarget(replica: ReplicaId, tried: ReadonlySet<ReplicaId>): ReplicaId {
-    const { leader } = this.#hints;
-    if (leader !== null && !this.#suspected.has(leader)) return leader;
+    const { leader } = this.#leaderHints;
+    if (leader !== null && !this.#suspectedIds.has(leader)) return leader;
     const position = this.#replicas.indexOf(replica);
     const others = [...this.#replicas.slice(position + 1), ...this.#replicas.slice(0, position)];
     const untried = others.filter((other) => !tried.has(other));
-    return this.#healthiest(untried)[0] ?? this.#healthiest(others)[0] ?? replica;
+    return this.#healthiestOf(untried)[0] ?? this.#healthiestOf(others)[0] ?? replica;
   }
 
   /** Those of `replicas` that are not down, and if possible not suspected. */
-  #healthiest(replicas: readonly ReplicaId[]): ReplicaId[] {
-    const present = replicas.filter((replica) => !this.#down.has(replica));
-    const trusted = present.filter((replica) => !this.#suspected.has(replica));
+  #healthiestOf(replicas: readonly ReplicaId[]): ReplicaId[] {
+    const present = replicas.filter((replica) => !this.#downReplicas.has(replica));
+    const trusted = present.filter((replica) => !this.#suspectedIds.has(replica));
     return trusted.length > 0 ? trusted : present;
   }
 }
 
 /** The leader that a client knows. If no replica can lie, one hint is enough; otherwise f + 1. */
 class LeaderHints {
-  readonly #needed: number;
+  readonly #hintsNeeded: number;
   /** The last hint of each replica. */
   readonly #lastHints = new Map<ReplicaId, ReplicaId>();
   #leader: ReplicaId | null = null;
 
   /** @param needed how many replicas must give the same hint. */
   constructor(needed: number) {
-    this.#needed = needed;
+    this.#hintsNeeded = needed;
   }
 
   get leader(): ReplicaId | null {
@@ -117,7 +117,7 @@ class LeaderHints {
     this.#lastHints.set(from, leader);
     let matching = 0;
     for (const hint of this.#lastHints.values()) if (hint === leader) matching++;
-    if (matching >= this.#needed) this.#leader = leader;
+    if (matching >= this.#hintsNeeded) this.#leader = leader;
   }
 
   /** `replica` is gone or did not answer, so it is no longer considered the leader. */

@@ -1,5 +1,5 @@
 /** Requests that a client has sent and that are still unanswered. */
-import { Answers } from './answers.ts';
+import { ReplyCollector } from './answers.ts';
 import {
   isQuery,
   type ClientMessage,
@@ -19,12 +19,12 @@ export interface PendingRequest<R extends ClientMessage = ClientMessage> {
   redirected: boolean;
   /** Whether the request was sent to all replicas. */
   isBroadcast: boolean;
-  answers: Answers;
+  answers: ReplyCollector;
   /** The retries that remain while the client waits for a grant; `null` until the common quota refuses the request. */
   retriesLeft: number | null;
 }
 
-export function newPending<R extends ClientMessage>(
+export function newPendingRequest<R extends ClientMessage>(
   request: R,
   sentTo: ReplicaId,
 ): PendingRequest<R> {
@@ -35,7 +35,7 @@ export function newPending<R extends ClientMessage>(
     age: 0,
     redirected: false,
     isBroadcast: false,
-    answers: new Answers(),
+    answers: new ReplyCollector(),
     retriesLeft: null,
   };
 }
@@ -46,7 +46,7 @@ export function isQuorumRead(request: ClientMessage): request is ClientQuery {
 }
 
 /** Adds `pending` to the list of requests for `to`. */
-export function addTo(
+export function addToOutbox(
   lists: Map<ReplicaId, PendingRequest[]>,
   to: ReplicaId,
   pending: PendingRequest,

@@ -17,13 +17,13 @@ export const clockSchema = v.strictObject({
 export type ClockSetting = Readonly<v.InferOutput<typeof clockSchema>>;
 export type ClockRate = ClockSetting['rate'];
 
-export const trueClock: ClockSetting = { rate: 1, offsetMs: 0 };
+export const accurateClock: ClockSetting = { rate: 1, offsetMs: 0 };
 
-export const isTrueClock = ({ rate, offsetMs }: ClockSetting): boolean =>
+export const isAccurateClock = ({ rate, offsetMs }: ClockSetting): boolean =>
   rate === 1 && offsetMs === 0;
 
 /** The true time that a timer of `ticks` takes on a clock of this rate. */
-export const trueTicks = (ticks: Ticks, rate: ClockRate): Ticks => Math.ceil(ticks / rate);
+export const realTimeTicks = (ticks: Ticks, rate: ClockRate): Ticks => Math.ceil(ticks / rate);
 
 /** The true time that a running timer still takes after a change of rate, if it had `leftTicks` to go before (CK2). */
 export const rescaleTicks = (leftTicks: Ticks, before: ClockRate, after: ClockRate): Ticks =>

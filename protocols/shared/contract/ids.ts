@@ -10,11 +10,11 @@ export type ReplicaId = MemberId;
 /** `<member>/<8 hex digits>`: one client session of a member. A reload starts a new session. */
 export type ClientId = Brand<string, 'ClientId'>;
 
-export const memberPattern = /^[0-9a-f]{32}$/;
-const clientPattern = /^[0-9a-f]{32}\/[0-9a-f]{8}$/;
+export const memberIdPattern = /^[0-9a-f]{32}$/;
+const clientIdPattern = /^[0-9a-f]{32}\/[0-9a-f]{8}$/;
 
-export const isMemberId = (text: string): text is MemberId => memberPattern.test(text);
-export const isClientId = (text: string): text is ClientId => clientPattern.test(text);
+export const isMemberId = (text: string): text is MemberId => memberIdPattern.test(text);
+export const isClientId = (text: string): text is ClientId => clientIdPattern.test(text);
 
 /** Length in characters of every {@link MemberId}. */
 export const memberIdLength = 32;

@@ -11,17 +11,17 @@ import { limits } from './limits.ts';
 export const bitSchema = v.pipe(integerSchema, v.picklist([0, 1]));
 export type Bit = 0 | 1;
 
-export const otherThan = (value: Bit): Bit => (value === 0 ? 1 : 0);
+export const oppositeBit = (value: Bit): Bit => (value === 0 ? 1 : 0);
 
 /** Describes the values and inputs of a single-decision protocol. Its word for a phase is `Terms.era`. */
-export interface Instances {
+export interface InstanceSpec {
   /** What people call the values 0 and 1: `tea`, `coffee`. */
   readonly values: readonly [string, string];
   /** Whose input an instance takes: that of every voter, or only that of the first. */
   readonly inputs: 'all' | 'first';
 }
 
-const upToVoters = <T>(item: v.GenericSchema<unknown, T>) =>
+const perVoterSchema = <T>(item: v.GenericSchema<unknown, T>) =>
   v.pipe(v.array(item), v.maxLength(limits.votersMax));
 
 const tallySchema = v.strictObject({
@@ -30,7 +30,7 @@ const tallySchema = v.strictObject({
   /** How many votes the replica waits for. */
   needed: v.pipe(integerSchema, v.maxValue(limits.votersMax)),
   /** `value` is `null` in a vote for neither value, or for both. */
-  votes: upToVoters(v.strictObject({ from: replicaIdSchema, value: v.nullable(bitSchema) })),
+  votes: perVoterSchema(v.strictObject({ from: replicaIdSchema, value: v.nullable(bitSchema) })),
 });
 
 const instanceSchema = v.strictObject({
@@ -57,6 +57,6 @@ export const instancesSummarySchema = v.strictObject({
     /** The votes that the replica has counted in this phase, one tally for each step, in order. */
     tallies: v.pipe(v.array(tallySchema), v.maxLength(4)),
     /** The peers whose messages this replica lacks for its next step. It may need only some of them. */
-    waitsFor: upToVoters(replicaIdSchema),
+    waitsFor: perVoterSchema(replicaIdSchema),
   }),
 });

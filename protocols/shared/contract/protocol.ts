@@ -1,7 +1,7 @@
 /** The interface of a protocol: everything that the host, the room and the simulator need from it. */
 import type { GenericSchema } from 'valibot';
 import type { Codec } from '#protocols/shared/kit/encoding/binary.ts';
-import type { Counts } from './display/counts.ts';
+import type { MessageCountSpec } from './display/counts.ts';
 import type { ClientMessage, ReadMode } from './service/client.ts';
 import type { TestHarness } from '#protocols/shared/checking/harness.ts';
 import type { EventTable, LeaderRequest, RequestProgress } from './display/events.ts';
@@ -9,7 +9,7 @@ import type { Guide } from './display/guide.ts';
 import type { Accountability } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { Service } from './service/service.ts';
 import type { ReplicaId } from './ids.ts';
-import type { Instances } from './instances.ts';
+import type { InstanceSpec } from './instances.ts';
 import type { Outage } from './display/outage.ts';
 import type { OperatorRequest, Replica, Ticks } from './replica.ts';
 import type { MessageSummary, ReplicaSummary } from './display/summary.ts';
@@ -46,7 +46,7 @@ export interface ExecutedSlot {
  * - `needed`: it can, whatever else has arrived
  * - `settled`: everything it could affect is already decided permanently
  */
-export type Relevance = 'needed' | 'settled' | CountedVote;
+export type MessageRelevance = 'needed' | 'settled' | CountedVote;
 
 /** The message is a vote, and only needed for counting. */
 export interface CountedVote {
@@ -56,7 +56,7 @@ export interface CountedVote {
   readonly wanted: number;
 }
 
-export interface ProtocolForm {
+export interface ProtocolVariant {
   /** The title of the protocol family that this variant belongs to. */
   readonly of: string;
   /** The title of this form, such as `Chained`. */
@@ -76,10 +76,10 @@ export interface ProtocolOutline<M, S, N> {
   /** One sentence that says when to choose this protocol. */
   readonly promise: string;
   /** Set if the protocol has several forms: people choose the protocol first, then the form. */
-  readonly form?: ProtocolForm;
+  readonly form?: ProtocolVariant;
   readonly terms: Terms;
   /** Set if the protocol decides single values. It then has neither clients nor a log. */
-  readonly instances?: Instances;
+  readonly instances?: InstanceSpec;
   /**
    * Set if the protocol serves clients without a log. Clients timestamp their requests, replicas `take` writes in any
    * order, and answers need not be linearizable.
@@ -93,7 +93,7 @@ export interface ProtocolOutline<M, S, N> {
   /** The binary format of the protocol's frequent messages. Others travel as JSON; without a codec all do. */
   readonly codec?: Codec<M>;
   /** How many messages a decision takes, in theory and as measured; without it screens count nothing. */
-  readonly counts?: Counts<M>;
+  readonly counts?: MessageCountSpec<M>;
   /** The schema of the messages that clients send to replicas. */
   readonly clientMessage: GenericSchema<unknown, ClientMessage>;
   /** The events that its replicas report to screens. */
@@ -139,7 +139,7 @@ export interface ProtocolOutline<M, S, N> {
    * How `message` can affect `state` if its signatures are valid. If it cannot, a host need not verify a single
    * statement sent by its own signer. Without this method the host verifies everything.
    */
-  relevanceOf?(state: Readonly<S>, message: M): Relevance;
+  relevanceOf?(state: Readonly<S>, message: M): MessageRelevance;
   /** The schema of `detail` in replica summaries: the data for the protocol's own picture, if it has one. */
   readonly detail?: GenericSchema;
   summarize(state: Readonly<S>): ReplicaSummary;

@@ -4,8 +4,8 @@
  */
 import type { AggregateAnswer, AggregateJob } from '#protocols/shared/kit/signatures/aggregate.ts';
 import type {
-  RequestsSigned,
-  SignRequests,
+  SignRequestsResult,
+  SignRequestsJob,
 } from '#protocols/shared/kit/signatures/request-jobs.ts';
 import type { ThresholdAnswer, ThresholdJob } from '#protocols/shared/kit/signatures/threshold.ts';
 import type { ClientMessage, ClientReply, Result } from './service/client.ts';
@@ -67,19 +67,19 @@ export type Event<M> =
   | { readonly type: 'answer'; readonly answer: JobResult };
 
 /** Work that a core must hand to its host. */
-export type Job = KeyJob | Flip | SignRequests;
-export type JobResult = KeyAnswer | Flipped | RequestsSigned;
+export type HostJob = CryptoJob | CoinFlipJob | SignRequestsJob;
+export type JobResult = CryptoResult | CoinFlipResult | SignRequestsResult;
 
 /** Work that needs keys. */
-export type KeyJob = AggregateJob | ThresholdJob;
-export type KeyAnswer = AggregateAnswer | ThresholdAnswer;
+export type CryptoJob = AggregateJob | ThresholdJob;
+export type CryptoResult = AggregateAnswer | ThresholdAnswer;
 
 /** Asks for a private random integer from 0 to `below` - 1. `below` is at most 2^32. */
-export interface Flip {
+export interface CoinFlipJob {
   readonly type: 'flip';
   readonly below: number;
 }
-export interface Flipped {
+export interface CoinFlipResult {
   readonly type: 'flipped';
   readonly value: number;
 }
@@ -113,7 +113,7 @@ export type Effect<M, N> =
   | { readonly type: 'take'; readonly command: StoreCommand; readonly writer: ReplicaId }
   | { readonly type: 'reply'; readonly to: ClientId; readonly reply: ClientReply }
   /** Asks the host to run `job`. An `answer` event brings the result later, unless the replica crashes first. */
-  | { readonly type: 'ask'; readonly job: Job }
+  | { readonly type: 'ask'; readonly job: HostJob }
   /** Something to show on screens: a change of role, a refusal with its reason. */
   | { readonly type: 'note'; readonly note: N };
 

@@ -53,10 +53,10 @@ export interface FileRuntime {
 }
 
 /** Handles a call from inside the sandbox. If it throws, the incarnation ends, and the file cannot catch that. */
-export type FileHost = (text: string) => string | undefined;
+export type HostCallHandler = (text: string) => string | undefined;
 
 /** A coverage probe: a place in a file whose execution the sandbox records. One line can have several. */
-export interface FileProbe {
+export interface CoverageProbe {
   /** The probe's line number, counted from 1. */
   readonly line: number;
   /** An `operand` is a part of `?:`, `&&`, `||` or `??` that runs only sometimes. A `statement` is any other place. */
@@ -71,13 +71,13 @@ export interface FileIncarnation {
    * @returns what the runtime returned; the empty text if that is nothing
    * @throws FileError if the file throws, or passes a limit on work, memory, depth or output. The incarnation has then ended.
    */
-  call(text: string, host?: FileHost): string;
+  call(text: string, host?: HostCallHandler): string;
   /** The line that runs now, or that ran last; `null` if none has run in this call. */
   line(): number | null;
   /** The lines that ran in the current or last call, ascending. Asking changes nothing in the file. */
   lines(): number[];
   /** The {@link CompiledFile.probes} that ran in the current or last call, in source order. */
-  probes(): FileProbe[];
+  probes(): CoverageProbe[];
   /**
    * Takes a snapshot between two calls. It costs about as much as a call.
    *
@@ -91,7 +91,7 @@ export interface FileIncarnation {
 
 export interface CompiledFile {
   /** All coverage probes of the file, in source order. */
-  readonly probes: readonly FileProbe[];
+  readonly probes: readonly CoverageProbe[];
   /** Starts an incarnation. Nothing of the file runs before the first call. @param seed of `Math.random`, below 2^32 */
   open(seed: number): FileIncarnation;
   /** The lines that assign to something called `name`, or change it with a method such as `push`. */
@@ -109,10 +109,10 @@ export interface Sandbox {
 }
 
 /** A worker that is silent for this many ms is terminated. The sandbox limits each call, so the hang is outside it. */
-export const fileSilenceMsMax = 15_000;
+export const workerSilenceMsMax = 15_000;
 
 /** The failure that is shown when a hanging worker is terminated. */
-export const silentFailure: FileFailure = {
+export const hungWorkerFailure: FileFailure = {
   text: 'The file kept its worker busy for too long, so it was stopped.',
   line: null,
 };

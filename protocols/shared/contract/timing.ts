@@ -69,7 +69,7 @@ export const delayBoundOf = ({ flightTicks, electionTicksMin }: Timing): Ticks =
 
 /** A pace based on the measured round trips between the devices. */
 export interface MeasuredPace {
-  /** The slowest round trip between two devices, in whole ms, within [1, {@link tripMsMax}]. */
+  /** The slowest round trip between two devices, in whole ms, within [1, {@link roundTripMsMax}]. */
   readonly tripMs: number;
 }
 
@@ -77,12 +77,12 @@ export interface MeasuredPace {
 export type PaceChoice = ProfileName | MeasuredPace;
 
 /** A cluster with slower round trips than this is useless. */
-export const tripMsMax = 5_000;
+export const roundTripMsMax = 5_000;
 
 export const paceSchema = v.union([
   v.picklist(['lecture', 'wifi', 'fast']),
   v.strictObject({
-    tripMs: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(tripMsMax)),
+    tripMs: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(roundTripMsMax)),
   }),
 ]);
 
@@ -95,7 +95,7 @@ const timeoutFactor = 10;
 export function timingOf(pace: PaceChoice): Timing {
   if (typeof pace === 'string') return profiles[pace];
   const timeoutMin = profiles.fast.electionTicksMin;
-  const broadcast = timeoutFactor * (Math.min(pace.tripMs, tripMsMax) + localDelayMs);
+  const broadcast = timeoutFactor * (Math.min(pace.tripMs, roundTripMsMax) + localDelayMs);
   const electionTicksMin = Math.max(timeoutMin, Math.ceil(broadcast / 50) * 50);
   const electionTicksMax = 2 * electionTicksMin;
   return {
@@ -110,7 +110,7 @@ export function timingOf(pace: PaceChoice): Timing {
 /** Clusters of up to this many seats use the timeouts of their pace unchanged. */
 const smallClusterMax = 7;
 /** The extra timeout for each further seat. With it, 25 cheap phones on one Wi-Fi keep their leader (`lab -- bench venue`). */
-const ticksPerSeat = 125;
+const extraTicksPerSeat = 125;
 
 /**
  * The timing of a cluster that begins with `seats` replicas. Where replicas sign, each seat adds signatures to every
@@ -123,7 +123,7 @@ export function clusterTiming(
 ): Timing {
   const timing = timingOf(pace);
   if (!signed || pace === 'fast' || seats <= smallClusterMax) return timing;
-  const extra = (seats - smallClusterMax) * ticksPerSeat;
+  const extra = (seats - smallClusterMax) * extraTicksPerSeat;
   return {
     ...timing,
     electionTicksMin: timing.electionTicksMin + extra,

@@ -3,21 +3,24 @@ import {
   event,
   number,
   oneOfField,
-  type Field,
+  type EventField,
   type NoteOf,
 } from '#protocols/shared/contract/display/events.ts';
-import { bitSchema, type Bit, type Instances } from '#protocols/shared/contract/instances.ts';
+import { bitSchema, type Bit, type InstanceSpec } from '#protocols/shared/contract/instances.ts';
 
 /** A field that shows a value as its word. */
-export const valueField = ({ values }: Instances): Field<Bit> => ({
+export const valueField = ({ values }: InstanceSpec): EventField<Bit> => ({
   schema: bitSchema,
   format: (value) => values[value],
 });
 
 /** @param era the protocol's word for a phase */
-export function instanceEvents(instances: Instances, era: string) {
+export function instanceEvents(instances: InstanceSpec, era: string) {
   const value = valueField(instances);
-  const phase: Field<number> = { ...number, format: (phase) => (phase === 0 ? '' : `${phase}`) };
+  const phase: EventField<number> = {
+    ...number,
+    format: (phase) => (phase === 0 ? '' : `${phase}`),
+  };
   return {
     inputTaken: event(
       'plain',

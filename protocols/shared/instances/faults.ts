@@ -17,13 +17,13 @@ export function milestoneOf(note: AnyNote): Milestone | null {
 
 /** Gets the steps of honest replicas, and adds violations to `violations`. */
 export class InstanceInvariants {
-  readonly #ids: Readonly<Record<'agreement' | 'validity', string>>;
+  readonly #invariantIds: Readonly<Record<'agreement' | 'validity', string>>;
   readonly #inputs = new Map<number, Set<Bit>>();
   readonly #decisions = new Map<number, { readonly decider: ReplicaId; readonly value: Bit }>();
 
   /** @param ids the ids of the two invariants in the protocol's README */
   constructor(ids: Readonly<Record<'agreement' | 'validity', string>>) {
-    this.#ids = ids;
+    this.#invariantIds = ids;
   }
 
   /** Agreement: all decide the same. Validity: the decision was the input of an honest replica. */
@@ -46,12 +46,12 @@ export class InstanceInvariants {
       const decisionText = `${self} decided ${value} in instance ${instance}`;
       if (first.value !== value) {
         violations.push({
-          id: this.#ids.agreement,
+          id: this.#invariantIds.agreement,
           text: `${decisionText}, and ${first.decider} ${first.value}`,
         });
       } else if (!this.#inputs.get(instance)?.has(value)) {
         violations.push({
-          id: this.#ids.validity,
+          id: this.#invariantIds.validity,
           text: `${decisionText}, which was no honest input`,
         });
       }

@@ -1,6 +1,6 @@
 /** The consensus instances of one replica: the open one, and the most recent finished ones. It keeps no others. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { Bit, Instances } from '#protocols/shared/contract/instances.ts';
+import type { Bit, InstanceSpec } from '#protocols/shared/contract/instances.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type {
   DurableState,
@@ -16,11 +16,11 @@ import type {
 import type { InstanceNote } from './events.ts';
 
 /** Collects the effects of the current step. The effect list of any protocol has this type. */
-interface Effects {
+interface EffectSink {
   push(...effects: Effect<never, InstanceNote>[]): unknown;
 }
 
-export interface Series {
+export interface InstanceSeries {
   readonly self: ReplicaId;
   readonly voters: readonly ReplicaId[];
   readonly takesInputs: boolean;
@@ -33,39 +33,39 @@ export interface Series {
 }
 
 const seriesKey = 'series';
-const openPrefix = 'open/';
-/** The first key after all keys with {@link openPrefix}. */
-const openEnd = 'open0';
+const openKeyPrefix = 'open/';
+/** The first key after all keys with {@link openKeyPrefix}. */
+const openKeysEnd = 'open0';
 
 const newInstance = (instance: number) => ({ instance, input: null, decision: null, phase: 0 });
 
 /** The series of a replica that has never run: instance 1 is open. */
 export function createSeries(
-  { self, voters }: Pick<Series, 'self' | 'voters'>,
-  { inputs }: Instances,
-): Series {
+  { self, voters }: Pick<InstanceSeries, 'self' | 'voters'>,
+  { inputs }: InstanceSpec,
+): InstanceSeries {
   const takesInputs = inputs === 'all' ? voters.includes(self) : voters[0] === self;
   return { self, voters, takesInputs, open: newInstance(1), past: [], announced: new Map() };
 }
 
 /** Loads the series, and returns the records that {@link persistWhileOpen} wrote in the open instance. */
-export function recoverSeries(series: Series, durable: DurableState): Map<string, Json> {
+export function recoverSeries(series: InstanceSeries, durable: DurableState): Map<string, Json> {
   Object.assign(series, durable.get(seriesKey));
-  const records = [...durable].filter(([key]) => key.startsWith(openPrefix));
-  return new Map(records.map(([key, value]) => [key.slice(openPrefix.length), value]));
+  const records = [...durable].filter(([key]) => key.startsWith(openKeyPrefix));
+  return new Map(records.map(([key, value]) => [key.slice(openKeyPrefix.length), value]));
 }
 
 /** Writes a record that is deleted when the replica leaves the open instance. */
-export function persistWhileOpen(key: string, value: Json, effects: Effects): void {
-  effects.push({ type: 'persist', writes: [{ type: 'put', key: openPrefix + key, value }] });
+export function persistWhileOpen(key: string, value: Json, effects: EffectSink): void {
+  effects.push({ type: 'persist', writes: [{ type: 'put', key: openKeyPrefix + key, value }] });
 }
 
-function persist({ open, past }: Series, effects: Effects): void {
+function persistSeries({ open, past }: InstanceSeries, effects: EffectSink): void {
   const value = { open, past };
   effects.push({ type: 'persist', writes: [{ type: 'put', key: seriesKey, value }] });
 }
 
-function reasonToRefuse({ takesInputs, open }: Series, instance: number) {
+function reasonToRefuse({ takesInputs, open }: InstanceSeries, instance: number) {
   if (!takesInputs) return 'not-asked';
   if (instance !== open.instance) return 'not-open';
   if (open.input !== null) return 'given';
@@ -74,9 +74,9 @@ function reasonToRefuse({ takesInputs, open }: Series, instance: number) {
 
 /** Makes the input durable, or notes why it is refused. Returns whether it is taken. */
 export function takeInput(
-  series: Series,
+  series: InstanceSeries,
   { instance, value }: Extract<OperatorRequest, { type: 'propose' }>,
-  effects: Effects,
+  effects: EffectSink,
 ): boolean {
   const reason = reasonToRefuse(series, instance);
   if (reason !== null) {
@@ -84,28 +84,33 @@ export function takeInput(
     return false;
   }
   series.open = { ...series.open, input: value };
-  persist(series, effects);
+  persistSeries(series, effects);
   effects.push({ type: 'note', note: { note: 'inputTaken', instance, value } });
   return true;
 }
 
 /** Decides the open instance, which stays open until {@link openInstance}. */
-export function decide(series: Series, value: Bit, phase: number, effects: Effects): void {
+export function decide(
+  series: InstanceSeries,
+  value: Bit,
+  phase: number,
+  effects: EffectSink,
+): void {
   const { instance } = series.open;
   series.open = { ...series.open, decision: value, phase };
-  persist(series, effects);
+  persistSeries(series, effects);
   effects.push({ type: 'note', note: { note: 'instanceDecided', instance, value, phase } });
 }
 
 /** Leaves the open instance for a later one. */
-export function openInstance(series: Series, instance: number, effects: Effects): void {
+export function openInstance(series: InstanceSeries, instance: number, effects: EffectSink): void {
   const { open, past } = series;
   const isWorthKeeping = open.input !== null || open.decision !== null;
   if (isWorthKeeping) series.past = [...past, open].slice(-limits.instancesKept);
   series.open = newInstance(instance);
-  const writes = [{ type: 'deleteRange', from: openPrefix, to: openEnd }] as const;
+  const writes = [{ type: 'deleteRange', from: openKeyPrefix, to: openKeysEnd }] as const;
   effects.push({ type: 'persist', writes });
-  persist(series, effects);
+  persistSeries(series, effects);
 }
 
 export interface InstanceDecision {
@@ -114,7 +119,7 @@ export interface InstanceDecision {
 }
 
 /** The decisions that the replica still keeps, from instance `first` on. They are sent to a lagging replica. */
-export function decisionsFrom(series: Series, first: number): InstanceDecision[] {
+export function decisionsFrom(series: InstanceSeries, first: number): InstanceDecision[] {
   const decisions: InstanceDecision[] = [];
   for (const { instance, decision } of [...series.past, series.open]) {
     if (instance >= first && decision !== null) decisions.push({ instance, value: decision });
@@ -124,7 +129,7 @@ export function decisionsFrom(series: Series, first: number): InstanceDecision[]
 
 /** Notes that the voter `from` announced a decision. Only its first announcement for an instance counts. */
 export function recordAnnouncement(
-  series: Series,
+  series: InstanceSeries,
   from: ReplicaId,
   { instance, value }: InstanceDecision,
 ): void {
@@ -136,7 +141,7 @@ export function recordAnnouncement(
 
 /** The voters that have announced this decision. */
 export function announcersOf(
-  { voters, announced }: Series,
+  { voters, announced }: InstanceSeries,
   decision: InstanceDecision,
 ): ReplicaId[] {
   return voters.filter((id) => announced.get(id)?.get(decision.instance) === decision.value);
@@ -149,7 +154,10 @@ export type InstanceProgress = Pick<
 >;
 
 /** Builds the summary for screens. `term` holds the phase, and `commitIndex` the newest decided instance. */
-export function summarizeSeries(series: Series, progress: InstanceProgress): ReplicaSummary {
+export function summarizeSeries(
+  series: InstanceSeries,
+  progress: InstanceProgress,
+): ReplicaSummary {
   const { voters, open, past } = series;
   const decided = [...past, open].findLast(({ decision }) => decision !== null)?.instance ?? 0;
   const wantsInput = reasonToRefuse(series, open.instance) === null;

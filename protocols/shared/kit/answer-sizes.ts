@@ -7,12 +7,12 @@
 /** The size limit of the first catch-up reply. At 30 kB/s it arrives within one retry period of the Wi-Fi pace. */
 export const firstAnswerSize = 20_000;
 
-const sizes = new WeakMap<object, number>();
+const sizeCache = new WeakMap<object, number>();
 
 /** The length of `value` as JSON. It is cached, so repeated requests are cheap (K11); `value` must never change. */
 export function sizeOf(value: object): number {
-  const size = sizes.get(value) ?? JSON.stringify(value).length;
-  sizes.set(value, size);
+  const size = sizeCache.get(value) ?? JSON.stringify(value).length;
+  sizeCache.set(value, size);
   return size;
 }
 

@@ -15,7 +15,7 @@ export type AnswerCounts = Map<MemberId, Map<string, number>>;
 /**
  * Whether `requester` may get `item` once more in this period, at most `timesMax` times. If so, this counts as one time.
  */
-export function takeAllowance(
+export function takeReplyQuota(
   answered: AnswerCounts,
   requester: MemberId,
   item: string,
@@ -30,7 +30,7 @@ export function takeAllowance(
 }
 
 /** The timer that ends a period of the rate limit on replies. */
-export const answersTimer = 'answers';
+export const rateLimitTimer = 'answers';
 
 /** The length of a period: the least time that an honest replica waits before it asks again. */
 export function retryPeriodOf({ electionTicksMin }: Timing): Ticks {
@@ -48,7 +48,7 @@ export interface Responder<M = never> {
   readonly effects: { push(effect: Effect<M, never>): unknown };
 }
 
-/** {@link takeAllowance} for a replica, which answers only the other voters. */
+/** {@link takeReplyQuota} for a replica, which answers only the other voters. */
 export function mayAnswer(
   { state, context, effects }: Responder,
   requester: ReplicaId,
@@ -59,9 +59,9 @@ export function mayAnswer(
   if (requester === self || !setting.voters.includes(requester)) return false;
   if (answered.size === 0) {
     const ticks = retryPeriodOf(context.timing);
-    effects.push({ type: 'setTimer', timer: answersTimer, ticksMin: ticks, ticksMax: ticks });
+    effects.push({ type: 'setTimer', timer: rateLimitTimer, ticksMin: ticks, ticksMax: ticks });
   }
-  return takeAllowance(answered, requester, item, timesMax);
+  return takeReplyQuota(answered, requester, item, timesMax);
 }
 
 /** The entry of {@link AnswerCounts} that counts the characters of large answers. */

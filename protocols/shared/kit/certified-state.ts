@@ -31,11 +31,11 @@ export function isValidChunk(data: string, digest: string): boolean {
 }
 
 /** The least size that a state transfer must save: it costs round trips, and its receiver cannot show the skipped history. */
-const savingMin = 3 * firstAnswerSize;
+const bytesSavedMin = 3 * firstAnswerSize;
 
 /** Whether a replica should fetch `state` in place of the decisions or blocks that lead to it (K24). */
 export function isCheaperThan(state: ChunkedState, history: Iterable<object>): boolean {
-  let sizeLeft = sizeOf(state.chunks) + sizeOf(state.chunkDigests) + savingMin;
+  let sizeLeft = sizeOf(state.chunks) + sizeOf(state.chunkDigests) + bytesSavedMin;
   for (const item of history) {
     sizeLeft -= sizeOf(item);
     if (sizeLeft < 0) return true;

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import type { DurableState, Json } from '#protocols/shared/contract/replica.ts';
 
-class CorruptRecord extends Error {}
+class CorruptRecordError extends Error {}
 
 /** The error message for a disk on which the record `recordName` is corrupt. */
 export function corruptionError(recordName: string): string {
@@ -16,28 +16,28 @@ export function tryRecover<T>(
   try {
     return readAll();
   } catch (error) {
-    if (!(error instanceof CorruptRecord)) throw error;
+    if (!(error instanceof CorruptRecordError)) throw error;
     return { ok: false, error: corruptionError(error.message) };
   }
 }
 
 /** The record `key`; `null` if there is none. Call it within {@link tryRecover}. */
-export function readAt<T>(
+export function readDurable<T>(
   durable: DurableState,
   schema: v.GenericSchema<unknown, T>,
   key: string,
 ): T | null {
   const value = durable.get(key);
-  return value === undefined ? null : readAs(schema, key, value);
+  return value === undefined ? null : parseDurable(schema, key, value);
 }
 
 /** Checks `value`, the record `key` or a part of it. Call it within {@link tryRecover}. */
-export function readAs<T>(
+export function parseDurable<T>(
   schema: v.GenericSchema<unknown, T>,
   key: string,
   value: Json | undefined,
 ): T {
   const parsed = v.safeParse(schema, value);
-  if (!parsed.success) throw new CorruptRecord(key);
+  if (!parsed.success) throw new CorruptRecordError(key);
   return parsed.output;
 }

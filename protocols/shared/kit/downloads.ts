@@ -15,7 +15,7 @@ import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import type { isValidChunk, ChunkedState } from './certified-state.ts';
 
 /** @typeParam P the protocol's proof that a quorum has this state */
-export interface Offer<P> {
+export interface StateOffer<P> {
   /** The slot or the height of the state. */
   readonly checkpoint: number;
   readonly proof: P;
@@ -24,7 +24,7 @@ export interface Offer<P> {
 }
 
 /** A download of one state. It continues even if newer states are certified, or it might never finish. */
-interface Download<P> extends Offer<P> {
+interface Download<P> extends StateOffer<P> {
   /** The chunks received so far, each verified against its digest. */
   readonly chunks: (string | undefined)[];
   /** The indices of the missing chunks, ascending. */
@@ -34,7 +34,7 @@ interface Download<P> extends Offer<P> {
 }
 
 /** A replica that is asked for chunks. */
-interface Source<P> {
+interface SourcePeer<P> {
   /** The download that this peer serves. All sources of one state share this object. */
   readonly download: Download<P>;
   /** The chunks that this peer was asked for and has not sent, oldest first; at most `limits.chunksInFlightMax`. */
@@ -51,7 +51,7 @@ interface Source<P> {
 
 export interface Downloads<P> {
   /** Each peer is the source of at most one state, which bounds memory (K11). A state without a source is dropped. */
-  readonly sources: Map<ReplicaId, Source<P>>;
+  readonly sources: Map<ReplicaId, SourcePeer<P>>;
   /** The replicas that have offered a state since the last timeout. */
   readonly offerers: Set<ReplicaId>;
 }
@@ -99,7 +99,7 @@ export function isIdle<P>({ sources, offerers }: Downloads<P>): boolean {
 
 interface ReceivedOffer<P> {
   readonly from: ReplicaId;
-  readonly offer: Offer<P>;
+  readonly offer: StateOffer<P>;
   /** All voters but this replica. */
   readonly others: readonly ReplicaId[];
   /** This replica's own last state. Its chunks need not be fetched. */
@@ -117,7 +117,7 @@ export function acceptOffer<P>(
   const download = known ?? beginDownload(offer, own ? [own, ...running] : [...running]);
   const unasked = known ? [] : others.filter((id) => id !== from && !sources.has(id));
   return [from, ...unasked].flatMap((id) => {
-    const source: Source<P> = {
+    const source: SourcePeer<P> = {
       download,
       inFlight: [],
       delivered: 0,
@@ -132,7 +132,7 @@ export function acceptOffer<P>(
 
 /** @param localStates other states, whole or in part; their chunks need not be fetched again */
 function beginDownload<P>(
-  offer: Offer<P>,
+  offer: StateOffer<P>,
   localStates: readonly (ChunkedState | Download<P>)[],
 ): Download<P> {
   const known = new Map<string, string>();
@@ -211,7 +211,7 @@ export function retryChunks<P>(downloads: Downloads<P>): ChunkRequest[] {
   }
   due.sort(([, a], [, b]) => a.retries - b.retries || a.inFlight.length - b.inFlight.length);
   return due.flatMap(([id, source]) => {
-    const free = takeFreeChunks(downloads, source.download, 1);
+    const free = takeUnrequested(downloads, source.download, 1);
     const chunks = free.length > 0 ? free : takeDuplicate(downloads, source);
     source.retries += chunks.length;
     return requestChunks(id, source, chunks);
@@ -220,7 +220,7 @@ export function retryChunks<P>(downloads: Downloads<P>): ChunkRequest[] {
 
 function requestChunks<P>(
   to: ReplicaId,
-  source: Source<P>,
+  source: SourcePeer<P>,
   chunks: readonly number[],
 ): ChunkRequest[] {
   source.inFlight = [...source.inFlight, ...chunks].slice(-limits.chunksInFlightMax);
@@ -228,15 +228,15 @@ function requestChunks<P>(
 }
 
 /** The next chunks to request from `source`, as far as its window allows. If it would be idle, it gets a duplicate. */
-function nextChunks<P>(downloads: Downloads<P>, source: Source<P>): number[] {
+function nextChunks<P>(downloads: Downloads<P>, source: SourcePeer<P>): number[] {
   const { download, inFlight } = source;
   const count = Math.min(chunksPerRequest, limits.chunksInFlightMax - inFlight.length);
-  const free = takeFreeChunks(downloads, download, count);
+  const free = takeUnrequested(downloads, download, count);
   return free.length > 0 || inFlight.length > 0 ? free : takeDuplicate(downloads, source);
 }
 
 /** Up to `count` missing chunks that are not in flight. Those that seem lost come last, since they may only be late. */
-function takeFreeChunks<P>(
+function takeUnrequested<P>(
   downloads: Downloads<P>,
   download: Download<P>,
   count: number,
@@ -248,26 +248,26 @@ function takeFreeChunks<P>(
     if (missing.has(chunk)) unasked.push(chunk);
   }
   if (unasked.length > 0) return unasked;
-  const inFlight = new Set(inFlightOf(downloads, download));
+  const inFlight = new Set(chunksInFlight(downloads, download));
   return [...missing].filter((chunk) => !inFlight.has(chunk)).slice(0, count);
 }
 
 /** The missing chunk with the fewest requests in flight, as a list of one; empty if the limit of duplicates is reached. */
-function takeDuplicate<P>(downloads: Downloads<P>, source: Source<P>): number[] {
+function takeDuplicate<P>(downloads: Downloads<P>, source: SourcePeer<P>): number[] {
   const { download } = source;
   const duplicateSources = [...downloads.sources.values()].filter(
     (peer) => peer.download === download && peer.hasDuplicate,
   );
   if (duplicateSources.length >= duplicatesMax) return [];
   source.hasDuplicate = true;
-  const inFlight = inFlightOf(downloads, download);
+  const inFlight = chunksInFlight(downloads, download);
   const requestCount = (chunk: number): number =>
     inFlight.filter((other) => other === chunk).length;
   return [...download.missing].toSorted((a, b) => requestCount(a) - requestCount(b)).slice(0, 1);
 }
 
 /** The chunks of this state that are in flight from any peer, with duplicates. */
-function inFlightOf<P>({ sources }: Downloads<P>, download: Download<P>): number[] {
+function chunksInFlight<P>({ sources }: Downloads<P>, download: Download<P>): number[] {
   return [...sources.values()].flatMap((peer) => (peer.download === download ? peer.inFlight : []));
 }
 
@@ -284,7 +284,7 @@ export function hasDelivered<P>({ sources }: Downloads<P>, id: ReplicaId): boole
 }
 
 /** The number of chunks that the current sources have delivered. */
-export function chunksReceived<P>(downloads: Downloads<P>): number {
+export function receivedChunkCount<P>(downloads: Downloads<P>): number {
   return rankSources(downloads).reduce((sum, { delivered }) => sum + delivered, 0);
 }
 

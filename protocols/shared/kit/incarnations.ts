@@ -28,16 +28,16 @@ interface Incarnation<S> {
 /** One incarnation per replica at a time. A crash ends it, and a state object not seen before starts a new one. */
 export class Incarnations<S extends { readonly self: ReplicaId }, L extends Incarnation<S>> {
   readonly #incarnations = new Map<ReplicaId, L>();
-  readonly #begin: (state: Readonly<S>) => L;
+  readonly #createIncarnation: (state: Readonly<S>) => L;
 
   constructor(begin: (state: Readonly<S>) => L) {
-    this.#begin = begin;
+    this.#createIncarnation = begin;
   }
 
   of(state: Readonly<S>): L {
     const known = this.#incarnations.get(state.self);
     if (known?.state === state) return known;
-    const incarnation = this.#begin(state);
+    const incarnation = this.#createIncarnation(state);
     this.#incarnations.set(state.self, incarnation);
     return incarnation;
   }

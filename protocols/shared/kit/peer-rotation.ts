@@ -44,14 +44,14 @@ export function initialRotation(): PeerRotation {
 export function startTurn(replica: Responder, rotation: PeerRotation): void {
   rotation.delivered = 0;
   rotation.isTurnEnding = false;
-  armFetch(replica, rotation);
+  armFetchTimer(replica, rotation);
 }
 
 /** A new turn requests this multiple of what the last turn delivered in one period. The reply may take two periods. */
 const growthFactor = 1.5;
 
 /** Records a reply with new history of this size, and grows the next request. Small replies say nothing about bandwidth. */
-export function countAnswer(rotation: PeerRotation, size: number): void {
+export function recordAnswerSize(rotation: PeerRotation, size: number): void {
   if (2 * size < firstAnswerSize) return;
   if (!rotation.isTurnEnding) rotation.delivered += size;
   const provenSize = Math.floor(rotation.delivered * (rotation.isTurnEnding ? growthFactor : 1));
@@ -68,7 +68,7 @@ export function extendTurn(replica: Responder, rotation: PeerRotation): boolean 
     return false;
   }
   rotation.isTurnEnding = true;
-  armFetch(replica, rotation);
+  armFetchTimer(replica, rotation);
   return true;
 }
 
@@ -86,7 +86,7 @@ export function backOff({ state }: Responder, rotation: PeerRotation): void {
   rotation.timeoutPeriods = Math.min(2 * rotation.timeoutPeriods, timeoutPeriodsMax);
 }
 
-function armFetch({ context, effects }: Responder, { timeoutPeriods }: PeerRotation): void {
+function armFetchTimer({ context, effects }: Responder, { timeoutPeriods }: PeerRotation): void {
   const ticks = retryPeriodOf(context.timing) * timeoutPeriods;
   effects.push({ type: 'setTimer', timer: fetchTimer, ticksMin: ticks, ticksMax: ticks });
 }

@@ -28,15 +28,15 @@ export interface ProbeState {
 }
 
 /** Starts the probe timer. Call it after each request to `peer`. */
-export function awaitAnswer(replica: Responder, probing: ProbeState, peer: ReplicaId): void {
+export function startProbing(replica: Responder, probing: ProbeState, peer: ReplicaId): void {
   probing.requestId++;
   probing.awaitedPeer = peer;
-  armProbe(replica);
+  armProbeTimer(replica);
 }
 
 const probesPerPeriod = 3;
 
-function armProbe({ context: { timing }, effects }: Responder): void {
+function armProbeTimer({ context: { timing }, effects }: Responder): void {
   const ticks = Math.ceil(retryPeriodOf(timing) / probesPerPeriod) + 2 * timing.flightTicks;
   effects.push({ type: 'setTimer', timer: probeTimer, ticksMin: ticks, ticksMax: ticks });
 }
@@ -55,7 +55,7 @@ export function onProbeTimeout(
   if (awaitedPeer === null) return;
   const message: Probe = { type: 'PROBE', tag: requestId, isReply: false };
   replica.effects.push({ type: 'send', to: [awaitedPeer], message });
-  armProbe(replica);
+  armProbeTimer(replica);
 }
 
 /** The rate limit on PROBEs: an honest replica probes for its own requests, and once for each STATUS (K11). */

@@ -9,10 +9,10 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Write } from '#protocols/shared/contract/replica.ts';
 import { firstAnswerSize, prefixWithin, sizeOf } from '#protocols/shared/kit/answer-sizes.ts';
-import { replaceFrom } from './durable.ts';
+import { replaceLogFrom } from './durable.ts';
 import { type FetchWindow, initialWindow, resizeWindow, sizeToAsk } from './fetch-window.ts';
 import {
-  baseDuringTransfers,
+  compactionLimit,
   mayServeEntries,
   type TransferSource,
   serveChunk,
@@ -27,8 +27,8 @@ import {
   type LogEntry,
 } from './log.ts';
 import { entriesSchema } from './messages.ts';
-import { appendChunk, type ChunkBuffer, type Chunk, chunkFields } from './chunks.ts';
-import { compact, replaceAll } from './snapshots.ts';
+import { appendChunk, type ChunkBuffer, type Chunk, chunkFieldSchemas } from './chunks.ts';
+import { compact, replaceWithSnapshot } from './snapshots.ts';
 import type { LogCore, LogState } from './state.ts';
 
 /** Entries of a log, or a chunk of the snapshot that has replaced them. */
@@ -75,7 +75,7 @@ export const partRequestSchema = v.strictObject({
 export const partSchema: v.GenericSchema<unknown, CatchUpPart> = v.strictObject({
   after: integerSchema,
   entries: entriesSchema,
-  piece: v.nullable(v.strictObject({ term: integerSchema, ...chunkFields })),
+  piece: v.nullable(v.strictObject({ term: integerSchema, ...chunkFieldSchemas })),
   last: integerSchema,
   commit: integerSchema,
 });
@@ -106,11 +106,11 @@ export function nextPartRequest(copy: LogCopy): PartRequest {
     // The replica's own position is gone from the sender's log, so any index below the base asks for the snapshot.
     return { after: 0, snapshot: copy.after, offset: copy.snapshot.data.length, size };
   }
-  return { after: endOfCopy(copy), snapshot: 0, offset: 0, size };
+  return { after: lastCopiedIndex(copy), snapshot: 0, offset: 0, size };
 }
 
 /** The last log index that `copy` has received so far. */
-export function endOfCopy(copy: LogCopy): number {
+export function lastCopiedIndex(copy: LogCopy): number {
   return copy.after + copy.entries.length;
 }
 
@@ -120,7 +120,7 @@ function lacksChunks(copy: LogCopy): boolean {
 }
 
 /** The entries after the index `after`, which is at least the base of the log, as far as they fit into `size`. */
-export function partAfter(
+export function logPartAfter(
   { log, commitIndex }: LogState,
   after: number,
   size = firstAnswerSize,
@@ -130,14 +130,14 @@ export function partAfter(
 }
 
 /** The answer to `request`; `null` if `requester` has used up its quota, and must ask again later. */
-export function partFor(
+export function serveLogPart(
   source: TransferSource,
   requester: ReplicaId,
   request: PartRequest,
 ): CatchUpPart | null {
   const { log, snapshot, commitIndex: commit } = source.state;
   if (!snapshot || request.after >= log.baseIndex) {
-    const part = partAfter(source.state, request.after, request.size);
+    const part = logPartAfter(source.state, request.after, request.size);
     const { after, entries } = part;
     const span = { after, last: after + entries.length, bytes: () => bytesOfEntries(entries) };
     return mayServeEntries(source, requester, span) ? part : null;
@@ -154,11 +154,7 @@ export function compactIfDue(source: TransferSource): void {
   const { state, rules } = source;
   if (!rules.isSnapshotDue(state)) return;
   const { log, lastApplied, receivers } = state;
-  const base = baseDuringTransfers(
-    receivers,
-    rules.baseAfterSnapshot(log, lastApplied),
-    lastApplied,
-  );
+  const base = compactionLimit(receivers, rules.baseAfterSnapshot(log, lastApplied), lastApplied);
   compact(source, Math.max(log.baseIndex, base));
 }
 
@@ -192,9 +188,9 @@ export function addPart(copy: LogCopy, part: CatchUpPart): boolean {
 function addEntries(copy: LogCopy, part: CatchUpPart): boolean {
   if (lacksChunks(copy)) return false;
   if (copy.entries.length > entriesMax) return false;
-  const leavesGap = part.after > endOfCopy(copy);
+  const leavesGap = part.after > lastCopiedIndex(copy);
   if (leavesGap) return false;
-  const fresh = part.entries.slice(endOfCopy(copy) - part.after);
+  const fresh = part.entries.slice(lastCopiedIndex(copy) - part.after);
   copy.entries.push(...fresh);
   return fresh.length > 0;
 }
@@ -203,7 +199,7 @@ function addEntries(copy: LogCopy, part: CatchUpPart): boolean {
 function appendBuffered(copy: LogCopy): void {
   if (lacksChunks(copy)) return;
   for (;;) {
-    const next = copy.ahead.get(endOfCopy(copy) + 1);
+    const next = copy.ahead.get(lastCopiedIndex(copy) + 1);
     if (!next) return;
     copy.entries.push(next);
   }
@@ -212,7 +208,7 @@ function appendBuffered(copy: LogCopy): void {
 function addChunk(copy: LogCopy, index: number, chunk: SnapshotChunk): boolean {
   // Refuses an index so large that later entries would exceed the integer limit (K7).
   if (index > limits.integerMax / 2) return false;
-  if (chunk.offset === 0 && index > endOfCopy(copy)) {
+  if (chunk.offset === 0 && index > lastCopiedIndex(copy)) {
     copy.after = index;
     copy.entries = [];
     copy.snapshot = { term: chunk.term, data: '', done: false };
@@ -224,7 +220,7 @@ function addChunk(copy: LogCopy, index: number, chunk: SnapshotChunk): boolean {
 /** Whether `copy` has all that the sender's log held when its first part was sent. */
 export function isComplete(copy: LogCopy): boolean {
   if (copy.last === null || lacksChunks(copy)) return false;
-  return endOfCopy(copy) >= copy.last;
+  return lastCopiedIndex(copy) >= copy.last;
 }
 
 /**
@@ -239,7 +235,7 @@ export function adoptCopy(core: LogCore, copy: LogCopy): Write[] | null {
   if (snapshot && after > state.commitIndex) {
     const { configuration } = latestConfiguration(state.log);
     const { term: lastIncludedTerm, data } = snapshot;
-    writes = replaceAll(core, {
+    writes = replaceWithSnapshot(core, {
       lastIncludedIndex: after,
       lastIncludedTerm,
       configuration,
@@ -252,7 +248,7 @@ export function adoptCopy(core: LogCore, copy: LogCopy): Write[] | null {
   // Entries that the log has already are not written again.
   let lastKept = Math.max(after, state.commitIndex);
   while (isSameEntry(entryAt(state.log, lastKept + 1), entries[lastKept - after])) lastKept++;
-  return [...writes, ...replaceFrom(core, from, lastKept + 1, entries.slice(lastKept - after))];
+  return [...writes, ...replaceLogFrom(core, from, lastKept + 1, entries.slice(lastKept - after))];
 }
 
 function isSameEntry(a: LogEntry | undefined, b: LogEntry | undefined): boolean {

@@ -1,7 +1,7 @@
 /** A snapshot travels in chunks of its text: the sender cuts them, and the receiver collects them in order. */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
-import { wellFormed } from '#protocols/shared/contract/service/commands.ts';
+import { unicodeCheck } from '#protocols/shared/contract/service/commands.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { sliceOf } from '#protocols/shared/kit/encoding/slices.ts';
 
@@ -14,9 +14,9 @@ export interface Chunk {
 }
 
 /** The fields of a `Chunk`, for the schema of a message that also names its snapshot. */
-export const chunkFields = {
+export const chunkFieldSchemas = {
   offset: integerSchema,
-  data: v.pipe(v.string(), v.maxLength(limits.fetchCharactersMax), wellFormed),
+  data: v.pipe(v.string(), v.maxLength(limits.fetchCharactersMax), unicodeCheck),
   done: v.boolean(),
 };
 

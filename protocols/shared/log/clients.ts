@@ -9,12 +9,18 @@ import {
 } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ProxyMessage } from './messages.ts';
-import { askNewLeader, onQueries, onReadIndex, onReadIndexResponse, updateReads } from './reads.ts';
+import {
+  retryReadIndices,
+  onQueries,
+  onReadIndex,
+  onReadIndexResponse,
+  updateReads,
+} from './reads.ts';
 import {
   onForwardReplies,
   onForwardRequests,
   forwardOrOrder,
-  queueAgain,
+  requeueOwnRequests,
   acceptRequests,
 } from './requests.ts';
 import type { LogCore, LogState } from './state.ts';
@@ -55,8 +61,8 @@ export function updateClients(core: LogCore): void {
   if (hasLeaderChanged(state)) {
     const { leaderId: leader, currentTerm: term } = state;
     state.forwardedTo = leader === null ? null : { leader, term };
-    queueAgain(core);
-    askNewLeader(core);
+    requeueOwnRequests(core);
+    retryReadIndices(core);
   }
   forwardOrOrder(core);
   updateReads(core);

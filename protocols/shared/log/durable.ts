@@ -11,7 +11,7 @@ import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { corruptionError } from '#protocols/shared/kit/corruption.ts';
 import { requestKey } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { slicesOf } from '#protocols/shared/kit/encoding/slices.ts';
-import { restore } from './execution.ts';
+import { applySnapshot } from './execution.ts';
 import {
   appendTo,
   configurationSchema,
@@ -31,11 +31,11 @@ import type { LogCore, LogState, Snapshot } from './state.ts';
 
 const logPrefix = 'log/';
 const snapshotPrefix = 'snapshot/';
-const logPrefixes = paddedPrefixes(logPrefix);
-const snapshotPrefixes = paddedPrefixes(snapshotPrefix);
+const paddedLogPrefixes = paddedPrefixes(logPrefix);
+const paddedChunkPrefixes = paddedPrefixes(snapshotPrefix);
 /** The size of one record of a snapshot: writes should stay small, and a journal's record below 64 KiB. */
 const recordCharactersMax = 8_192;
-const snapshotSchema = v.strictObject({
+const snapshotHeaderSchema = v.strictObject({
   position: logPositionSchema,
   configuration: configurationSchema,
   /** Where the log on the disk begins: at the snapshot's position, or before it. */
@@ -46,7 +46,7 @@ const snapshotSchema = v.strictObject({
 
 /** `log/0000000000000012`: 16 digits are enough for every index, and the keys sort in the order of the log. */
 export function logKey(index: number): string {
-  return numberedKey(logPrefixes, index);
+  return numberedKey(paddedLogPrefixes, index);
 }
 
 /** `prefix` with as many zeros as a number of 0, 1, 2 … digits needs to fill 16 places. */
@@ -90,20 +90,20 @@ export function snapshotWrites(
     { type: 'deleteRange', from: snapshotPrefix, to: `${snapshotPrefix}~` },
     { type: 'put', key: 'snapshot', value: header as unknown as Json },
     ...chunks.map((value, i): Write => {
-      return { type: 'put', key: numberedKey(snapshotPrefixes, i), value };
+      return { type: 'put', key: numberedKey(paddedChunkPrefixes, i), value };
     }),
     truncationWrite(from, to),
   ];
 }
 
 /** The write that keeps a replica stopped across restarts, after it has seen its fault model violated. */
-export function stoppedWrite(reason: string): Write {
+export function stopReasonWrite(reason: string): Write {
   return { type: 'put', key: 'stopped', value: reason };
 }
 
 /** The position of the snapshot in `durable`, which this replica wrote. */
 export function snapshotPositionOf(durable: DurableState): LogPosition | undefined {
-  const header = durable.get('snapshot') as v.InferOutput<typeof snapshotSchema> | undefined;
+  const header = durable.get('snapshot') as v.InferOutput<typeof snapshotHeaderSchema> | undefined;
   return header?.position;
 }
 
@@ -117,7 +117,7 @@ export function stopReasonIn(durable: DurableState): string | null {
  * Truncates the log at index `first`, where it diverges from that of `leader`, and appends `entries`. Returns the writes,
  * which the caller persists.
  */
-export function replaceFrom(
+export function replaceLogFrom(
   { state, rules, effects }: LogCore,
   leader: ReplicaId,
   first: number,
@@ -126,7 +126,7 @@ export function replaceFrom(
   const lastIndex = lastIndexOf(state.log);
   const writes = rules.entryWrites(first, entries);
   if (first <= lastIndex) {
-    rememberRemoved(state, first);
+    recordTruncatedRequests(state, first);
     truncateFrom(state.log, first);
     writes.unshift(truncationWrite(first, lastIndex));
     effects.push({ type: 'note', note: { note: 'truncated', from: first, to: lastIndex, leader } });
@@ -135,7 +135,7 @@ export function replaceFrom(
   return writes;
 }
 
-function rememberRemoved({ log, removed }: LogState, first: number): void {
+function recordTruncatedRequests({ log, removed }: LogState, first: number): void {
   for (let index = first; index <= lastIndexOf(log); index++) {
     const entry = entryAt(log, index);
     if (entry?.kind === 'command') removed.set(requestKey(entry.request), index);
@@ -175,7 +175,7 @@ export function loadLog(core: LogCore, durable: DurableState, currentTerm: numbe
     return corruptionError(`entry ${snapshot.lastIncludedIndex}`);
   }
   if (snapshot) {
-    if (!restore(core, snapshot)) return corruptionError('snapshot');
+    if (!applySnapshot(core, snapshot)) return corruptionError('snapshot');
     restartLog(state.log, { index: log.baseIndex, term: log.baseTerm }, snapshot.configuration);
   }
   appendTo(state.log, log.entries);
@@ -189,12 +189,12 @@ function recoverSnapshot(
 ): { readonly ok: true; readonly snapshot: Snapshot | null } | { readonly ok: false } {
   const record = durable.get('snapshot');
   if (record === undefined) return { ok: true, snapshot: null };
-  const parsed = v.safeParse(snapshotSchema, record);
+  const parsed = v.safeParse(snapshotHeaderSchema, record);
   if (!parsed.success) return { ok: false };
   const { position, configuration, base, pieces } = parsed.output;
   const texts: string[] = [];
   while (texts.length < pieces) {
-    const text = durable.get(numberedKey(snapshotPrefixes, texts.length));
+    const text = durable.get(numberedKey(paddedChunkPrefixes, texts.length));
     if (typeof text !== 'string') return { ok: false };
     texts.push(text);
   }

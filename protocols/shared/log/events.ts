@@ -7,13 +7,13 @@ import {
   type NoteOf,
   number,
   oneOfField,
-  optional,
+  optionalField,
   repeated,
   replica,
-  quoted,
+  quotedTextField,
 } from '#protocols/shared/contract/display/events.ts';
 
-const refusal = (verb: string, leader: string) =>
+const refusalField = (verb: string, leader: string) =>
   oneOfField({
     'no-leader': `waits for a ${leader} to ${verb} {count}`,
     'not-leader': `cannot ${verb} {count}: it is not the ${leader}`,
@@ -38,12 +38,12 @@ export const logEvents = (leader: string) => ({
   ),
   requestsRefused: event(
     'plain',
-    { reason: refusal('take', leader), count: countField('a command', '# commands') },
+    { reason: refusalField('take', leader), count: countField('a command', '# commands') },
     '{who} {reason}',
   ),
   queriesRefused: event(
     'plain',
-    { reason: refusal('answer', leader), count: countField('a read', '# reads') },
+    { reason: refusalField('answer', leader), count: countField('a read', '# reads') },
     '{who} {reason}',
   ),
   compacted: event(
@@ -54,10 +54,10 @@ export const logEvents = (leader: string) => ({
   /** The replica loaded a snapshot. `from` is its sender, or `null` if it came from the replica's own disk. */
   snapshotRestored: event(
     'plain',
-    { lastIncludedIndex: number, from: optional(replica, 'its own disk') },
+    { lastIncludedIndex: number, from: optionalField(replica, 'its own disk') },
     '{who} loads a snapshot up to entry {lastIncludedIndex} from {from}',
   ),
-  assumptionBroken: event('warning', { text: quoted }, '{who} stops voting: “{text}”'),
+  assumptionBroken: event('warning', { text: quotedTextField }, '{who} stops voting: “{text}”'),
   repeated,
   epochEnded,
 });

@@ -9,7 +9,7 @@ import {
 } from '#protocols/shared/contract/service/service.ts';
 import { requestKey } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { entryAt } from './log.ts';
-import { answerAll, type Replies, addReply } from './requests.ts';
+import { sendAllReplies, type RepliesByContact, addReply } from './requests.ts';
 import type { LogCore, Snapshot } from './state.ts';
 
 const emptyResult: Result = { ok: true, value: null };
@@ -19,7 +19,7 @@ export function applyCommitted(core: LogCore): void {
   const { state, context, rules, effects } = core;
   const { service } = context;
   if (state.lastApplied >= state.commitIndex) return;
-  const replies: Replies = new Map();
+  const replies: RepliesByContact = new Map();
   while (state.lastApplied < state.commitIndex) {
     const index = ++state.lastApplied;
     const entry = entryAt(state.log, index);
@@ -34,7 +34,7 @@ export function applyCommitted(core: LogCore): void {
     const outcome = rules.execute(service, entry.request, index);
     const { result } = outcome;
     effects.push({ type: 'apply', index, command, result, writer: ownerOf(client) });
-    noteIfRemoved(core, entry.request, index);
+    noteIfResubmitted(core, entry.request, index);
     if (isRepeat(outcome, index)) {
       effects.push({ type: 'note', note: { note: 'repeated', index, first: outcome.index } });
     }
@@ -44,11 +44,15 @@ export function applyCommitted(core: LogCore): void {
     }
     addReply(core, entry.request, outcome, replies);
   }
-  answerAll(core, replies);
+  sendAllReplies(core, replies);
 }
 
 /** Notes a request that was removed from the log and that its client has sent again. */
-function noteIfRemoved({ state, effects }: LogCore, request: ClientRequest, index: number): void {
+function noteIfResubmitted(
+  { state, effects }: LogCore,
+  request: ClientRequest,
+  index: number,
+): void {
   if (state.removed.size === 0) return;
   const key = requestKey(request);
   const before = state.removed.get(key);
@@ -58,7 +62,7 @@ function noteIfRemoved({ state, effects }: LogCore, request: ClientRequest, inde
 }
 
 /** Loads `snapshot`: everything up to it counts as applied. Returns `false` if it is malformed. */
-export function restore(core: LogCore, snapshot: Snapshot): boolean {
+export function applySnapshot(core: LogCore, snapshot: Snapshot): boolean {
   const { state, context, effects } = core;
   const checkpoint = parseCheckpoint(snapshot.data);
   if (!checkpoint) return false;

@@ -1,7 +1,7 @@
 /** The parts of a test harness that all protocols on the log layer use. */
 import { forgedCommand } from '#protocols/shared/contract/service/forged-command.ts';
 import type { DeepState } from '#protocols/shared/checking/harness.ts';
-import { echoRulesFor } from '#protocols/shared/checking/echo-rules.ts';
+import { replyMatchRuleFor } from '#protocols/shared/checking/echo-rules.ts';
 import type { ScriptWorld } from '#protocols/shared/checking/schedule.ts';
 import type { ClientRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ClientId } from '#protocols/shared/contract/ids.ts';
@@ -35,7 +35,7 @@ export function falsifiedEntries(entries: readonly LogEntry[]): LogEntry[] {
 }
 
 /** For a liar: `message` without the forwarded requests of `client`; `null` if nothing is left. */
-export function withoutForwarded<M extends { readonly type: string }>(
+export function withoutRequestsOf<M extends { readonly type: string }>(
   message: M,
   client: ClientId,
 ): M | null {
@@ -47,19 +47,21 @@ export function withoutForwarded<M extends { readonly type: string }>(
 }
 
 /** A ReadIndexResponse must echo the context of its request, by which the follower finds the waiting reads. */
-export const readIndexEcho = echoRulesFor<ProxyMessage>()('ReadIndex', 'ReadIndexResponse', [
-  'context',
-]);
+export const readIndexReplyRule = replyMatchRuleFor<ProxyMessage>()(
+  'ReadIndex',
+  'ReadIndexResponse',
+  ['context'],
+);
 
 /** A hard-to-reach state that a note of the log layer reports. Any protocol with these notes can use it. */
 type LogDeepState = DeepState<unknown, { readonly note: string }>;
 
-export const logTruncated: LogDeepState = {
+export const logTruncatedGoal: LogDeepState = {
   title: 'a log truncated',
   isReachedBy: ({ note }) => note === 'truncated',
 };
 
-export const snapshotInstalled: LogDeepState = {
+export const snapshotInstalledGoal: LogDeepState = {
   title: 'a state installed from another replica',
   isReachedBy(anyNote) {
     const note = anyNote as LogNote;

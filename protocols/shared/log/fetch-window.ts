@@ -13,7 +13,7 @@ export interface FetchWindow {
 /** The size that a retry asks for. It is small, since the reply to the first request may still be arriving. */
 const retrySize = 2_000;
 /** The largest window. One message rarely holds more. */
-const sizeMax = 16 * firstAnswerSize;
+const windowSizeMax = 16 * firstAnswerSize;
 
 export function initialWindow(): FetchWindow {
   return { size: firstAnswerSize, timeouts: 0, timeoutsMin: null };
@@ -30,7 +30,7 @@ export function sizeToAsk({ size, timeouts }: FetchWindow): number {
 export function resizeWindow(fetchWindow: FetchWindow, answerSize: number): void {
   const { size, timeouts } = fetchWindow;
   const timeoutsMin = Math.min(timeouts, fetchWindow.timeoutsMin ?? timeouts);
-  if (timeouts === timeoutsMin) fetchWindow.size = Math.min(2 * size, sizeMax);
+  if (timeouts === timeoutsMin) fetchWindow.size = Math.min(2 * size, windowSizeMax);
   else if (answerSize > firstAnswerSize) fetchWindow.size = Math.max(size / 2, firstAnswerSize);
   fetchWindow.timeouts = 0;
   fetchWindow.timeoutsMin = timeoutsMin;

@@ -14,11 +14,11 @@ import { type Command, commandOps, fieldsOf } from '#protocols/shared/contract/s
 import type { ClientId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import {
-  clientIdBlock,
-  constant,
-  integerBlock,
-  recordBlock,
-  variant,
+  clientIdCodec,
+  constantCodec,
+  varintCodec,
+  recordCodec,
+  variantCodec,
 } from '#protocols/shared/kit/encoding/binary-blocks.ts';
 import { configurationSchema, type LogEntry, type LogPosition } from './log.ts';
 
@@ -38,7 +38,7 @@ export interface ReadIndex {
   readonly type: 'ReadIndex';
   readonly context: ReadContext;
   /** The read mode, which says whether the leader may answer from its lease. */
-  readonly read: LeaderRead;
+  readonly read: LeaderReadMode;
 }
 
 /** The leader's reply to a ReadIndex. `success` is false if the replica does not lead, or has too many pending reads. */
@@ -47,7 +47,7 @@ export type ReadIndexResponse =
       readonly type: 'ReadIndexResponse';
       readonly success: true;
       readonly context: ReadContext;
-      readonly served: LeaderRead;
+      readonly served: LeaderReadMode;
       readonly index: number;
     }
   | {
@@ -57,10 +57,10 @@ export type ReadIndexResponse =
     };
 
 /** The read modes that the layer serves. */
-export const logReads = ['index', 'lease', 'local'] as const satisfies readonly ReadMode[];
+export const logReadModes = ['index', 'lease', 'local'] as const satisfies readonly ReadMode[];
 
 /** The read modes that need the leader. */
-export type LeaderRead = Exclude<(typeof logReads)[number], 'local'>;
+export type LeaderReadMode = Exclude<(typeof logReadModes)[number], 'local'>;
 
 /** A follower forwards its clients' requests to its leader (§8). Only once, so outdated hints cannot cause a loop. */
 interface ForwardRequests {
@@ -144,26 +144,26 @@ export const entriesSchema = v.pipe(
   v.array(logEntrySchema),
 );
 
-const command = variant<Command, 'op'>(
+const commandCodec = variantCodec<Command, 'op'>(
   'op',
   commandOps.map((op) => {
     const fields = Object.fromEntries(fieldsOf(op).map(({ name, codec }) => [name, codec]));
-    return [op, recordBlock({ op: constant(op), ...fields }) as Codec<Command>];
+    return [op, recordCodec({ op: constantCodec(op), ...fields }) as Codec<Command>];
   }),
 );
 
-export const requestCodec = recordBlock<ClientRequest>({
-  client: clientIdBlock,
-  seq: integerBlock,
-  ackedBelow: integerBlock,
-  command,
+export const requestCodec = recordCodec<ClientRequest>({
+  client: clientIdCodec,
+  seq: varintCodec,
+  ackedBelow: varintCodec,
+  command: commandCodec,
 });
 
 /** The binary form of an entry. A configuration has none: its message travels as JSON. */
-export const entryCodec = variant<LogEntry, 'kind'>('kind', [
+export const entryCodec = variantCodec<LogEntry, 'kind'>('kind', [
   [
     'command',
-    recordBlock({ kind: constant('command'), term: integerBlock, request: requestCodec }),
+    recordCodec({ kind: constantCodec('command'), term: varintCodec, request: requestCodec }),
   ],
-  ['noop', recordBlock({ kind: constant('noop'), term: integerBlock })],
+  ['noop', recordCodec({ kind: constantCodec('noop'), term: varintCodec })],
 ]);

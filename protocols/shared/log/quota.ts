@@ -15,7 +15,7 @@ export interface SendQuota {
   snapshot: number;
   offset: number;
   /** An upper bound for the bytes resent to the peer. The sender lowers it by one quota in each period. */
-  repeatedBytes: number;
+  resentBytes: number;
 }
 
 /** A range of log entries: from position `after` (exclusive) to `last` (inclusive). */
@@ -27,7 +27,7 @@ export interface LogSpan {
 }
 
 export function initialSendQuota(): SendQuota {
-  return { entry: 0, snapshot: 0, offset: 0, repeatedBytes: 0 };
+  return { entry: 0, snapshot: 0, offset: 0, resentBytes: 0 };
 }
 
 /** Whether the peer's quota allows sending these entries. If so, records them as sent. */
@@ -48,7 +48,7 @@ export function maySendChunk(quota: SendQuota, position: number, { offset, data 
 }
 
 function mayResend(quota: SendQuota, bytes: number): boolean {
-  if (quota.repeatedBytes + bytes > limits.resentBytesMax) return false;
-  quota.repeatedBytes += bytes;
+  if (quota.resentBytes + bytes > limits.resentBytesMax) return false;
+  quota.resentBytes += bytes;
   return true;
 }

@@ -32,7 +32,7 @@ export function onQueries(core: LogCore, queries: readonly ClientQuery[]): void 
   }
   if (waitingQueries.size > limits.queriesWaitingMax)
     refuseQueries(core, evictQueries(waitingQueries), 'overloaded');
-  askLeader(core, newQueries);
+  requestReadIndex(core, newQueries);
 }
 
 /** Evicts the oldest queries of the members that have the most, down to the limit (K11). Returns the evicted ones. */
@@ -55,21 +55,21 @@ function evictQueries(waitingQueries: Map<string, WaitingQuery>): ClientQuery[] 
 }
 
 /** Requests the read indices again after a change of leader, since the former leader will not answer (R41). */
-export function askNewLeader(core: LogCore): void {
-  askLeader(core, [...core.state.queries.values()]);
+export function retryReadIndices(core: LogCore): void {
+  requestReadIndex(core, [...core.state.queries.values()]);
 }
 
 /**
  * Queries with the same read mode share one read index. A query that is refused here waits for the next leader, while
  * its client may try another replica.
  */
-function askLeader(core: LogCore, queries: readonly WaitingQuery[]): void {
+function requestReadIndex(core: LogCore, queries: readonly WaitingQuery[]): void {
   const { state, effects } = core;
   const { self, leaderId, incarnation } = state;
   for (const read of ['index', 'lease'] as const) {
     const sameMode = queries.filter(({ query, needsIndex }) => needsIndex && query.read === read);
     if (sameMode.length === 0) continue;
-    const context = { incarnation, number: ++state.readIndicesAsked };
+    const context = { incarnation, number: ++state.readIndexCount };
     for (const waiting of sameMode) waiting.requestId = context.number;
     const leader = leaderRoleOf(state);
     if (leaderId === null) {
@@ -179,7 +179,7 @@ function updateReadIndices(core: LogCore): ReadIndexResponse[] {
     pending.index = commitIndex;
     pending.after = leader.round;
   }
-  const ownResponses = answerConfirmed(core, leader);
+  const ownResponses = answerConfirmedReads(core, leader);
   // While a round for reads is unconfirmed, new requests wait for the next one, which may be a heartbeat.
   const needsRound = leader.pendingReads.some(({ after }) => after >= leader.round);
   if (!needsRound) return ownResponses;
@@ -187,11 +187,11 @@ function updateReadIndices(core: LogCore): ReadIndexResponse[] {
   leaderHooks.beginRound(core, leader);
   leader.readRound = leader.round;
   // A single voter confirms its own round at once.
-  return [...ownResponses, ...answerConfirmed(core, leader)];
+  return [...ownResponses, ...answerConfirmedReads(core, leader)];
 }
 
 /** Answers each pending read once a quorum has confirmed a later round of heartbeats, or under a lease (R36, R39). */
-function answerConfirmed(core: LogCore, leader: LeaderRole): ReadIndexResponse[] {
+function answerConfirmedReads(core: LogCore, leader: LeaderRole): ReadIndexResponse[] {
   const { state, leaderHooks, effects } = core;
   const confirmed = leaderHooks.roundConfirmed(core, leader);
   const mayRelyOnLease = leaderHooks.holdsLease?.(core, leader, confirmed) ?? false;

@@ -32,7 +32,7 @@ export function acceptRequests(
   const overQuota: ClientRequest[] = [];
   const accepted: ClientRequest[] = [];
   for (const request of requests) {
-    if (keepOpen(core, contact, request)) accepted.push(request);
+    if (addToPool(core, contact, request)) accepted.push(request);
     else overQuota.push(request);
   }
   refuseRequests(core, contact, overQuota, 'overloaded');
@@ -42,7 +42,7 @@ export function acceptRequests(
 }
 
 /** Adds a request to the pool, or adds `contact` to a known one. Returns `false` if its member's quota is full. */
-function keepOpen(core: LogCore, contact: ReplicaId, request: ClientRequest): boolean {
+function addToPool(core: LogCore, contact: ReplicaId, request: ClientRequest): boolean {
   const { open } = core.state;
   const { service } = core.context;
   const known = open.inFlight.get(request) ?? open.queued.get(request);
@@ -68,7 +68,7 @@ function forwardAgain(core: LogCore, requests: readonly ClientRequest[]): void {
     const [first] = inFlight.roundRobin();
     if (first) resent.push(first.request);
   }
-  forward(core, resent);
+  forwardToLeader(core, resent);
 }
 
 /**
@@ -98,7 +98,7 @@ export function onForwardReplies(core: LogCore, message: ForwardReplies): void {
 }
 
 /** Requeues the requests of this replica's own clients, which the former leader may never have ordered (R41). */
-export function queueAgain(core: LogCore): void {
+export function requeueOwnRequests(core: LogCore): void {
   const { open, self } = core.state;
   const all = [...open.inFlight.roundRobin(), ...open.queued.roundRobin()];
   const own = all.filter(({ contacts }) => contacts.includes(self));
@@ -114,7 +114,7 @@ export function forwardOrOrder(core: LogCore): void {
   const { state, rules, leaderHooks } = core;
   if (state.open.queued.size === 0 || state.leaderId === null) return;
   const leader = leaderRoleOf(state);
-  if (!leader) return forward(core, dequeueFairly(core, Infinity));
+  if (!leader) return forwardToLeader(core, dequeueFairly(core, Infinity));
   if (leaderHooks.reasonToWait?.(leader)) return;
   const next = dequeueFairly(core, rules.roomForRequests(state));
   const admitted = leaderHooks.admit?.(core, leader, next) ?? next;
@@ -128,7 +128,7 @@ function dequeueFairly(core: LogCore, countMax: number): ClientRequest[] {
   const { open } = core.state;
   const { service } = core.context;
   const next: ClientRequest[] = [];
-  const replies: Replies = new Map();
+  const replies: RepliesByContact = new Map();
   for (const pending of open.queued.roundRobin()) {
     const outcome = service.outcomeOf(pending);
     if (outcome) {
@@ -142,11 +142,11 @@ function dequeueFairly(core: LogCore, countMax: number): ClientRequest[] {
     open.bytesInFlight = bytes;
     next.push(pending.request);
   }
-  answerAll(core, replies);
+  sendAllReplies(core, replies);
   return next;
 }
 
-function forward({ state, effects }: LogCore, requests: readonly ClientRequest[]): void {
+function forwardToLeader({ state, effects }: LogCore, requests: readonly ClientRequest[]): void {
   if (state.leaderId === null) return;
   for (const batch of cutIntoBatches(requests, requestBytes, limits.requestsPerMessageMax)) {
     const message = { type: 'ForwardRequests', requests: batch } as const;
@@ -159,14 +159,14 @@ function forward({ state, effects }: LogCore, requests: readonly ClientRequest[]
 type RequestId = Pick<ClientRequest, 'client' | 'seq'>;
 
 /** The client replies of one step, grouped by the replica that each client contacted. */
-export type Replies = Map<ReplicaId, AddressedReply[]>;
+export type RepliesByContact = Map<ReplicaId, AddressedReply[]>;
 
 /** A request has executed. If it is open, adds its answer to `replies`, for each of its contacts. */
 export function addReply(
   { state }: LogCore,
   name: RequestId,
   outcome: RequestOutcome,
-  replies: Replies,
+  replies: RepliesByContact,
 ): void {
   const closed = closeRequest(state, name);
   if (!closed) return;
@@ -205,7 +205,7 @@ export function refuseRequests(
 }
 
 /** Sends the answers of one step, in as few messages as possible to each contact. */
-export function answerAll(core: LogCore, replies: Replies): void {
+export function sendAllReplies(core: LogCore, replies: RepliesByContact): void {
   for (const [contact, list] of replies) sendReplies(core, contact, list);
 }
 

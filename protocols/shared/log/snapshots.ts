@@ -1,7 +1,7 @@
 /** Snapshots replace the executed beginning of the log. */
 import type { Write } from '#protocols/shared/contract/replica.ts';
 import { snapshotWrites } from './durable.ts';
-import { restore } from './execution.ts';
+import { applySnapshot } from './execution.ts';
 import { compactTo, lastIndexOf, configurationAt, restartLog, termAt } from './log.ts';
 import type { LogCore, Snapshot } from './state.ts';
 
@@ -34,8 +34,8 @@ export function compact(core: LogCore, upTo: number): void {
  * The snapshot of another replica replaces the state and the whole log. Returns the writes, which the caller
  * persists; `null` if no replica can have written the snapshot.
  */
-export function replaceAll(core: LogCore, snapshot: Snapshot): Write[] | null {
-  if (!restore(core, snapshot)) return null;
+export function replaceWithSnapshot(core: LogCore, snapshot: Snapshot): Write[] | null {
+  if (!applySnapshot(core, snapshot)) return null;
   const { log } = core.state;
   const { lastIncludedIndex, lastIncludedTerm, configuration } = snapshot;
   const base = { index: lastIncludedIndex, term: lastIncludedTerm };

@@ -11,7 +11,7 @@ import type { Effect } from '#protocols/shared/contract/replica.ts';
 import { RequestPool } from '#protocols/shared/kit/requests/request-pool.ts';
 import type { LogNote } from './events.ts';
 import { type Configuration, emptyLog, type Log, type LogEntry } from './log.ts';
-import type { ProxyMessage, LeaderRead, ReadContext } from './messages.ts';
+import type { ProxyMessage, LeaderReadMode, ReadContext } from './messages.ts';
 import type { LogRules } from './rules.ts';
 
 /** A snapshot replaces all entries up to `lastIncludedIndex`, which are applied. It is immutable. */
@@ -53,7 +53,7 @@ export interface OpenRequests {
 export interface PendingRead {
   readonly to: ReplicaId;
   readonly context: ReadContext;
-  readonly read: LeaderRead;
+  readonly read: LeaderReadMode;
   /** The commitIndex to return as the read index; `null` until the leader has committed an entry of its own term. */
   index: number | null;
   /** The heartbeat round when `index` was set. The leader replies once a quorum has confirmed a later round. */
@@ -110,7 +110,7 @@ export interface LogState {
   /** Waiting queries by client and number, oldest first; at most `limits.queriesWaitingMax`. */
   readonly queries: Map<string, WaitingQuery>;
   /** The number of read indices that this replica has requested since its start. */
-  readIndicesAsked: number;
+  readIndexCount: number;
   /**
    * The old index of each request that was removed from the log, by client and number, oldest first; at most
    * `limits.removedRequestsMax`. Only for notes, which explain why a lost write comes back.
@@ -163,7 +163,7 @@ export function initialLogState({ self, voters }: ReplicaContext): Omit<LogState
     forwardedTo: null,
     open: { queued: new RequestPool(), inFlight: new RequestPool(), bytesInFlight: 0 },
     queries: new Map(),
-    readIndicesAsked: 0,
+    readIndexCount: 0,
     removed: new Map(),
   };
 }

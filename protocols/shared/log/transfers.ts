@@ -43,13 +43,13 @@ interface Transfer {
 }
 
 /** The sender's record of a peer that has requested history since the sender started. */
-interface Receiver {
+interface ReceiverRecord {
   readonly quota: SendQuota;
   /** `null` once the receiver has stopped asking. The timer runs as long as any receiver has a transfer. */
   transfer: Transfer | null;
 }
 
-export type Receivers = Map<ReplicaId, Receiver>;
+export type Receivers = Map<ReplicaId, ReceiverRecord>;
 
 /** A replica that serves state transfers. */
 export interface TransferSource extends LogCore {
@@ -57,7 +57,7 @@ export interface TransferSource extends LogCore {
 }
 
 /** The timer that ends a period of the quota. A script's step `ring` can name it. */
-export const transfersTimer = 'loans';
+export const quotaPeriodTimer = 'loans';
 
 /** A transfer is dropped after this many periods without a request. An active requester asks in every period. */
 export const idlePeriodsMax = 4;
@@ -102,7 +102,11 @@ function snapshotInTransfer(
 }
 
 /** `requester` has asked again, so its transfer goes on from the given position. */
-function recordRequest(source: TransferSource, requester: ReplicaId, transfer: Transfer): Receiver {
+function recordRequest(
+  source: TransferSource,
+  requester: ReplicaId,
+  transfer: Transfer,
+): ReceiverRecord {
   const { receivers } = source.state;
   if (!hasTransfers(receivers)) beginQuotaPeriod(source);
   const receiver = receivers.get(requester) ?? { quota: initialSendQuota(), transfer };
@@ -112,7 +116,7 @@ function recordRequest(source: TransferSource, requester: ReplicaId, transfer: T
 }
 
 function beginQuotaPeriod(source: TransferSource): void {
-  armTimer(source, transfersTimer, retryPeriodOf(source.context.timing));
+  armTimer(source, quotaPeriodTimer, retryPeriodOf(source.context.timing));
 }
 
 function hasTransfers(receivers: Receivers): boolean {
@@ -120,13 +124,13 @@ function hasTransfers(receivers: Receivers): boolean {
 }
 
 /**
- * Renews all quotas, and forgets idle transfers. Call it when `transfersTimer` ends, and after a sleep, which cancels
+ * Renews all quotas, and forgets idle transfers. Call it when `quotaPeriodTimer` ends, and after a sleep, which cancels
  * all timers (K13).
  */
 export function endQuotaPeriod(source: TransferSource): void {
   const { receivers } = source.state;
   for (const receiver of receivers.values()) {
-    receiver.quota.repeatedBytes = 0;
+    receiver.quota.resentBytes = 0;
     if (!receiver.transfer) continue;
     receiver.transfer.idlePeriods++;
     if (receiver.transfer.idlePeriods > idlePeriodsMax) receiver.transfer = null;
@@ -138,7 +142,7 @@ export function endQuotaPeriod(source: TransferSource): void {
  * How far the log may be compacted after a snapshot at `executed`: up to `base`, unless a transfer needs earlier entries.
  * The retained entries are bounded, so a peer that falls too far behind needs another snapshot (K11).
  */
-export function baseDuringTransfers(receivers: Receivers, base: number, executed: number): number {
+export function compactionLimit(receivers: Receivers, base: number, executed: number): number {
   const needed = [...receivers.values()].map(({ transfer }) => transfer?.position ?? base);
   return Math.max(Math.min(base, ...needed), executed - limits.entriesForFollowersMax);
 }

@@ -11,34 +11,34 @@ type Effects = readonly ProgramEffect<PollResult>[];
 
 /** Polls a list of keys; each input replaces the list. Each key has at most one read in flight. */
 export class PollProgram implements Program<readonly string[], PollResult> {
-  readonly #everyTicks: Ticks;
+  readonly #intervalTicks: Ticks;
   #keys: readonly string[] = [];
   /** The key of each read in flight, by its id. */
-  readonly #inFlight = new Map<number, string>();
-  #lastId = 0;
+  readonly #keysByReadId = new Map<number, string>();
+  #lastReadId = 0;
 
   constructor(everyTicks: Ticks) {
-    this.#everyTicks = everyTicks;
+    this.#intervalTicks = everyTicks;
   }
 
   step(event: ProgramEvent<readonly string[]>): Effects {
     if (event.type === 'input') this.#keys = event.input;
-    if (event.type === 'epoch') this.#inFlight.clear();
-    if (event.type !== 'answer') return this.#read();
-    const key = this.#inFlight.get(event.id);
-    this.#inFlight.delete(event.id);
+    if (event.type === 'epoch') this.#keysByReadId.clear();
+    if (event.type !== 'answer') return this.#pollKeys();
+    const key = this.#keysByReadId.get(event.id);
+    this.#keysByReadId.delete(event.id);
     if (key === undefined || !event.result.ok) return [];
     return [{ type: 'output', output: { key, value: event.result.value } }];
   }
 
-  #read(): Effects {
+  #pollKeys(): Effects {
     if (this.#keys.length === 0) return [{ type: 'clearTimer', timer: 'poll' }];
-    const pendingKeys = new Set(this.#inFlight.values());
+    const pendingKeys = new Set(this.#keysByReadId.values());
     const effects: ProgramEffect<PollResult>[] = [];
     for (const key of this.#keys.filter((key) => !pendingKeys.has(key))) {
-      this.#inFlight.set(++this.#lastId, key);
-      effects.push({ type: 'send', id: this.#lastId, command: { op: 'get', key } });
+      this.#keysByReadId.set(++this.#lastReadId, key);
+      effects.push({ type: 'send', id: this.#lastReadId, command: { op: 'get', key } });
     }
-    return [...effects, { type: 'setTimer', timer: 'poll', ticks: this.#everyTicks }];
+    return [...effects, { type: 'setTimer', timer: 'poll', ticks: this.#intervalTicks }];
   }
 }

@@ -23,11 +23,11 @@ export interface WatchUpdate {
 }
 
 /** The fields of a replica's effect that show how far the replica has executed. */
-type Progress = { readonly type: string; readonly index?: number };
+type ProgressEffect = { readonly type: string; readonly index?: number };
 
-type Values = Map<string, string>;
+type ValuesByKey = Map<string, string>;
 
-function write(values: Values, key: string, value: string | null): void {
+function applyWrite(values: ValuesByKey, key: string, value: string | null): void {
   if (value === null) values.delete(key);
   else values.set(key, value);
 }
@@ -39,10 +39,10 @@ function write(values: Values, key: string, value: string | null): void {
  */
 export class ChangeFeed {
   readonly #service: Service;
-  readonly #prefixes: readonly string[];
+  readonly #keyPrefixes: readonly string[];
   readonly #publish: (update: WatchUpdate) => void;
   /** The changes that are not yet committed, oldest first. A `load` holds the watched keys of a loaded checkpoint. */
-  #uncommitted: (WatchEvent | { readonly type: 'load'; readonly values: Values })[];
+  #pendingChanges: (WatchEvent | { readonly type: 'load'; readonly values: ValuesByKey })[];
 
   /**
    * Replaces an earlier feed of `service`. It must be made between two steps.
@@ -55,54 +55,58 @@ export class ChangeFeed {
     publish: (update: WatchUpdate) => void,
   ) {
     this.#service = service;
-    this.#prefixes = prefixes;
+    this.#keyPrefixes = prefixes;
     this.#publish = publish;
     const index = Math.max(committed, service.executedAt);
-    this.#uncommitted = [{ type: 'gap', index, values: [...this.#values()] }];
-    service.onChange = (change) => this.#hold(change);
-    if (index === committed) publish({ events: this.#release(index), index });
+    this.#pendingChanges = [{ type: 'gap', index, values: [...this.#watchedValues()] }];
+    service.onChange = (change) => this.#bufferChange(change);
+    if (index === committed) publish({ events: this.#takeCommitted(index), index });
   }
 
   /** Publishes the changes that a step has committed. Call it with the effects of each step. */
-  afterStep(effects: readonly Progress[]): void {
+  afterStep(effects: readonly ProgressEffect[]): void {
     const index = effects.findLast(({ type }) => type === 'apply' || type === 'restore')?.index;
     if (index === undefined) return;
     const events = effects.flatMap(({ type, index: reached = 0 }) => {
-      if (type === 'restore') return [this.#restored(reached)];
-      return type === 'apply' ? this.#release(reached) : [];
+      if (type === 'restore') return [this.#gapAfterRestore(reached)];
+      return type === 'apply' ? this.#takeCommitted(reached) : [];
     });
     // Publish nothing while the watch's initial `gap` event still waits for a tentative batch to commit.
-    if (this.#uncommitted[0]?.type !== 'gap') this.#publish({ events, index });
+    if (this.#pendingChanges[0]?.type !== 'gap') this.#publish({ events, index });
   }
 
-  #hold(change: StoreChange): void {
-    if (change.type === 'load') this.#uncommitted.push({ type: 'load', values: this.#values() });
-    else if (this.#isWatched(change.key)) this.#uncommitted.push(change);
+  #bufferChange(change: StoreChange): void {
+    if (change.type === 'load')
+      this.#pendingChanges.push({ type: 'load', values: this.#watchedValues() });
+    else if (this.#isWatched(change.key)) this.#pendingChanges.push(change);
   }
 
-  #release(index: number): WatchEvent[] {
-    const end = this.#uncommitted.findIndex(
+  #takeCommitted(index: number): WatchEvent[] {
+    const end = this.#pendingChanges.findIndex(
       (change) => change.type === 'load' || change.index > index,
     );
-    return this.#uncommitted.splice(0, end < 0 ? this.#uncommitted.length : end) as WatchEvent[];
+    return this.#pendingChanges.splice(
+      0,
+      end < 0 ? this.#pendingChanges.length : end,
+    ) as WatchEvent[];
   }
 
   /** The gap event for a restored state. Changes before the load were never committed; those after it were executed again. */
-  #restored(index: number): WatchEvent {
-    const loadIndex = this.#uncommitted.findIndex(({ type }) => type === 'load');
-    const load = this.#uncommitted.splice(0, loadIndex + 1).at(-1);
-    const values = load?.type === 'load' ? load.values : this.#values();
-    for (const event of this.#release(index)) {
-      if (event.type === 'change') write(values, event.key, event.value);
+  #gapAfterRestore(index: number): WatchEvent {
+    const loadIndex = this.#pendingChanges.findIndex(({ type }) => type === 'load');
+    const load = this.#pendingChanges.splice(0, loadIndex + 1).at(-1);
+    const values = load?.type === 'load' ? load.values : this.#watchedValues();
+    for (const event of this.#takeCommitted(index)) {
+      if (event.type === 'change') applyWrite(values, event.key, event.value);
     }
     return { type: 'gap', index, values: [...values] };
   }
 
   #isWatched(key: string): boolean {
-    return this.#prefixes.some((prefix) => key.startsWith(prefix));
+    return this.#keyPrefixes.some((prefix) => key.startsWith(prefix));
   }
 
-  #values(): Values {
+  #watchedValues(): ValuesByKey {
     return new Map(this.#service.store.entries().filter(([key]) => this.#isWatched(key)));
   }
 }
@@ -114,7 +118,7 @@ export class ChangeFeed {
 export class KeyWatch {
   /** {@link values} are those after the entry at this index; -1 before the first update. */
   index = -1;
-  readonly values: Values = new Map();
+  readonly values: ValuesByKey = new Map();
 
   /** Applies an update, and returns those of its events that are new. */
   applyUpdate({ events, index }: WatchUpdate): readonly WatchEvent[] {
@@ -128,7 +132,7 @@ export class KeyWatch {
       fresh.push(event);
       if (event.type === 'gap') this.values.clear();
       const writes = event.type === 'gap' ? event.values : [[event.key, event.value] as const];
-      for (const [key, value] of writes) write(this.values, key, value);
+      for (const [key, value] of writes) applyWrite(this.values, key, value);
     }
     this.index = Math.max(this.index, index);
     return fresh;

@@ -1,10 +1,10 @@
 /** Checkpoints (§4.3) are taken every K slots. With a quorum they are stable, and replace everything before them. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { Relevance } from '#protocols/shared/contract/protocol.ts';
+import type { MessageRelevance } from '#protocols/shared/contract/protocol.ts';
 import { bytesOfText, listBytesMax } from '#protocols/shared/kit/requests/batches.ts';
 import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
-import { checkpointWrite, stableWrites } from './durable.ts';
-import { historyOf, snapshotOf } from './execution.ts';
+import { checkpointWrite, stableCheckpointWrites } from './durable.ts';
+import { historyDigestOf, snapshotOf } from './execution.ts';
 import type { Checkpoint } from './messages.ts';
 import { isNear } from './rules.ts';
 import { quorumOf, weakQuorumOf } from './setting.ts';
@@ -22,7 +22,7 @@ export function checkpointIfDue(core: SlotsCore): void {
   const { state, context, rules, effects } = core;
   const n = state.executed;
   if (!rules.isCheckpointDue(n, state.setting)) return;
-  const at = { index: state.index, history: historyOf(state) };
+  const at = { index: state.index, history: historyDigestOf(state) };
   const snapshot = snapshotOf(n, at, context.service, rules);
   state.snapshots.set(n, snapshot);
   const body: Checkpoint = { kind: 'CHECKPOINT', n, digest: snapshot.digest };
@@ -124,7 +124,10 @@ export function makeStable(core: SlotsCore, proof: CheckpointProof, snapshot: Sn
   }
   if (state.proven && state.proven.n <= n) state.proven = null;
   pruneDecisions(state);
-  effects.push({ type: 'persist', writes: stableWrites(proof, snapshot, ordering.slotPrefixes) });
+  effects.push({
+    type: 'persist',
+    writes: stableCheckpointWrites(proof, snapshot, ordering.slotKeyPrefixes),
+  });
   effects.push({ type: 'note', note: { note: 'checkpointStable', n } });
 }
 
@@ -149,7 +152,7 @@ function hasFallenBehind({ checkpoints, stable, setting }: SlotState): boolean {
 export function relevanceOfCheckpoint(
   state: SlotState,
   { body, signer }: Signed<Checkpoint>,
-): Relevance {
+): MessageRelevance {
   const { setting, stable, executed, checkpoints, self } = state;
   const { n, digest } = body;
   if (!setting.voters.includes(signer)) return 'needed';

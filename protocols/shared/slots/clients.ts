@@ -7,8 +7,8 @@ import { hasClientSignature } from '#protocols/shared/kit/requests/signed-reques
 /** Handles the signed requests of this replica's own clients. Returns those that still await execution. */
 export function takeRequests(core: SlotsCore, messages: readonly ClientMessage[]): SignedRequest[] {
   const requests = messages.filter(hasClientSignature);
-  if (core.state.stopped === null) return enqueue(core, requests);
-  refuse(core, requests, 'stopped-voting');
+  if (core.state.stopped === null) return enqueueRequests(core, requests);
+  refuseRequests(core, requests, 'stopped-voting');
   return [];
 }
 
@@ -16,26 +16,26 @@ export function takeRequests(core: SlotsCore, messages: readonly ClientMessage[]
  * Waits for the requests that another replica has forwarded, and does not forward them again (PBFT §4.1; P3). It sends
  * no answer for old ones, since their clients did not ask (K11).
  */
-export function onForwarded(core: SlotsCore, requests: readonly SignedRequest[]): void {
+export function onForwardedRequests(core: SlotsCore, requests: readonly SignedRequest[]): void {
   for (const request of requests) {
     if (committedOutcome(core, request) === null) addToPool(core, request);
   }
 }
 
 /** Answers executed requests again and keeps the rest waiting (P2, P3). Returns those that wait. */
-function enqueue(core: SlotsCore, requests: readonly SignedRequest[]): SignedRequest[] {
+function enqueueRequests(core: SlotsCore, requests: readonly SignedRequest[]): SignedRequest[] {
   const { context } = core;
   const fresh: SignedRequest[] = [];
   const overQuota: SignedRequest[] = [];
   for (const request of requests) {
     const outcome = context.service.outcomeOf(request);
-    if (outcome !== null) answer(core, request, outcome);
+    if (outcome !== null) replyToClient(core, request, outcome);
     if (committedOutcome(core, request) !== null) continue;
     const isKept = addToPool(core, request);
     if (isKept) fresh.push(request);
     else overQuota.push(request);
   }
-  refuse(core, overQuota, 'overloaded');
+  refuseRequests(core, overQuota, 'overloaded');
   return fresh;
 }
 
@@ -51,18 +51,22 @@ function addToPool(core: SlotsCore, request: SignedRequest): boolean {
 }
 
 /** Every replica answers the client directly (§4.2). */
-export function answer(core: SlotsCore, request: SignedRequest, outcome: RequestOutcome): void {
+export function replyToClient(
+  core: SlotsCore,
+  request: SignedRequest,
+  outcome: RequestOutcome,
+): void {
   const { ordering, effects } = core;
   const { client, seq } = request;
   const { index, result } = outcome;
   const leader = ordering.leader();
-  const view = ordering.tentativeIn?.(outcome) ?? null;
+  const view = ordering.tentativeViewOf?.(outcome) ?? null;
   const tentative = view === null ? {} : { tentative: view };
   const reply = { type: 'done', seq, index, result, leader, ...tentative } as const;
   effects.push({ type: 'reply', to: client, reply });
 }
 
-function refuse(
+function refuseRequests(
   core: SlotsCore,
   requests: readonly SignedRequest[],
   reason: 'overloaded' | 'stopped-voting',

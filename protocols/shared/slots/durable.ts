@@ -6,21 +6,21 @@ import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { DurableState, Json, Write } from '#protocols/shared/contract/replica.ts';
-import { readAs, readAt } from '#protocols/shared/kit/corruption.ts';
+import { parseDurable, readDurable } from '#protocols/shared/kit/corruption.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { signedSchema } from '#protocols/shared/kit/signatures/signed.ts';
 import { type Checkpoint, checkpointSchema } from './messages.ts';
 import type { CheckpointProof, Snapshot } from './state.ts';
 
-const zeros = '0'.repeat(16);
+const zeroPadding = '0'.repeat(16);
 const stablePrefix = 'stable/';
 const checkpointPrefix = 'checkpoint/';
 
 /** Always 16 digits, so that keys sort by sequence number. */
-export function digits(n: number): string {
+export function zeroPadded(n: number): string {
   const text = String(n);
-  return zeros.slice(text.length) + text;
+  return zeroPadding.slice(text.length) + text;
 }
 
 export const putWrite = (key: string, value: unknown): Write => ({
@@ -30,43 +30,43 @@ export const putWrite = (key: string, value: unknown): Write => ({
 });
 
 export function batchWrite(n: number, digest: string, batch: Batch): Write {
-  return putWrite(`batch/${digits(n)}/${digest}`, batch);
+  return putWrite(`batch/${zeroPadded(n)}/${digest}`, batch);
 }
 
 /** Deletes the batch of slot `n` with this digest. */
 export function deleteBatchWrite(n: number, digest: string): Write {
-  const key = `batch/${digits(n)}/${digest}`;
+  const key = `batch/${zeroPadded(n)}/${digest}`;
   return { type: 'deleteRange', from: key, to: `${key}~` };
 }
 
 export function checkpointWrite(checkpoint: Checkpoint): Write {
-  return putWrite(checkpointPrefix + digits(checkpoint.n), checkpoint);
+  return putWrite(checkpointPrefix + zeroPadded(checkpoint.n), checkpoint);
 }
 
 /** A replica whose fault assumption was broken stays stopped after a restart. */
-export function stoppedWrite(reason: string): Write {
+export function stopSigningWrite(reason: string): Write {
   return putWrite('stopped', reason);
 }
 
 /** Replaces the previous snapshot and all slots up to `n`. Must be one `persist`, so that a crash loses neither. */
-export function stableWrites(
+export function stableCheckpointWrites(
   { n, digest, checkpoints }: CheckpointProof,
   snapshot: Snapshot,
-  slotPrefixes: readonly string[],
+  slotKeyPrefixes: readonly string[],
 ): Write[] {
   return [
     { type: 'deleteRange', from: stablePrefix, to: `${stablePrefix}~` },
     putWrite('stable', { n, digest, checkpoints, pieces: snapshot.chunks.length }),
-    ...snapshot.chunks.map((chunk, i) => putWrite(stablePrefix + digits(i), chunk)),
-    ...[...slotPrefixes, checkpointPrefix].map((prefix): Write => ({
+    ...snapshot.chunks.map((chunk, i) => putWrite(stablePrefix + zeroPadded(i), chunk)),
+    ...[...slotKeyPrefixes, checkpointPrefix].map((prefix): Write => ({
       type: 'deleteRange',
       from: prefix,
-      to: prefix + digits(n + 1),
+      to: prefix + zeroPadded(n + 1),
     })),
   ];
 }
 
-const stableSchema = v.strictObject({
+const stableCheckpointSchema = v.strictObject({
   n: integerSchema,
   digest: digestSchema,
   checkpoints: v.array(signedSchema(checkpointSchema)),
@@ -84,16 +84,16 @@ export interface StoredSlotState {
 }
 
 /** Reads the slot layer's records from the disk. Call it within `tryRecover`. */
-export function readStored(durable: DurableState): StoredSlotState {
-  const header = readAt(durable, stableSchema, 'stable');
+export function readStoredSlots(durable: DurableState): StoredSlotState {
+  const header = readDurable(durable, stableCheckpointSchema, 'stable');
   const chunks = Array.from({ length: header?.pieces ?? 0 }, (_, i) =>
-    readAs(v.string(), 'stable', durable.get(stablePrefix + digits(i))),
+    parseDurable(v.string(), 'stable', durable.get(stablePrefix + zeroPadded(i))),
   );
   const own = [...durable].filter(([key]) => key.startsWith(checkpointPrefix));
   return {
     stable: header && { n: header.n, digest: header.digest, checkpoints: header.checkpoints },
     chunks,
-    checkpoints: own.map(([key, value]) => readAs(checkpointSchema, key, value)),
-    stopped: readAt(durable, v.string(), 'stopped'),
+    checkpoints: own.map(([key, value]) => parseDurable(checkpointSchema, key, value)),
+    stopped: readDurable(durable, v.string(), 'stopped'),
   };
 }

@@ -7,10 +7,10 @@ import {
   number,
   oneOfField,
   operation,
-  optional,
+  optionalField,
   repeated,
   replica,
-  quoted,
+  quotedTextField,
 } from '#protocols/shared/contract/display/events.ts';
 
 interface ProtocolTerms {
@@ -50,7 +50,7 @@ export const slotEvents = ({ title, slot, checkpoints, transfer }: ProtocolTerms
   /** The replica installed a state. `from` sent its last chunk, or is `null` if it came from the replica's own disk. */
   stateInstalled: event(
     'plain',
-    { n: number, from: optional(replica, null) },
+    { n: number, from: optionalField(replica, null) },
     `{who} goes on from the state after ${slot} {n}, with the last piece from {from}`,
     { rule: transfer },
   ),
@@ -70,7 +70,7 @@ export const slotEvents = ({ title, slot, checkpoints, transfer }: ProtocolTerms
     { operation },
     `{who} cannot {operation}: ${title} has no such operation`,
   ),
-  assumptionBroken: event('warning', { text: quoted }, '{who} stops signing: “{text}”'),
+  assumptionBroken: event('warning', { text: quotedTextField }, '{who} stops signing: “{text}”'),
   repeated,
   epochEnded,
 });

@@ -11,7 +11,7 @@ import { cutIntoChunks, withDigests } from '#protocols/shared/kit/certified-stat
 import { digestSchema, sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { parseSlices } from '#protocols/shared/kit/encoding/slices.ts';
-import { answer } from './clients.ts';
+import { replyToClient } from './clients.ts';
 import type { SlotRules } from './rules.ts';
 import type { SlotsCore, LedgerSlot, SlotState, Snapshot } from './state.ts';
 import { applyRequest } from '#protocols/shared/kit/requests/signed-requests.ts';
@@ -37,7 +37,7 @@ export function executeSlot(
     const execute = (index: number) =>
       outcomes?.[i] ?? rules.execute(context.service, request, index);
     const outcome = applyRequest(core, request, execute);
-    if (!outcomes) answer(core, request, outcome);
+    if (!outcomes) replyToClient(core, request, outcome);
     state.requests.delete(request);
   }
 }
@@ -56,7 +56,7 @@ function addToLedger(state: SlotState, n: number, digest: string): void {
   const slot: LedgerSlot = { n, digest, history: null };
   ledger.set(n, slot);
   ledger.delete(n - 2 * setting.window);
-  if (n % setting.checkpointEvery === 0) slot.history = historyAt(state, n);
+  if (n % setting.checkpointEvery === 0) slot.history = historyDigestAt(state, n);
 }
 
 /** Continues from a fetched state after slot `n`, a multiple of K. The digests of its slots are unknown here. */
@@ -66,12 +66,12 @@ function resumeHistory({ ledger }: SlotState, n: number, history: string): void 
 }
 
 /** The digest over the digests of all executed slots: 64 hex digits. */
-export function historyOf(state: Readonly<SlotState>): string {
-  return historyAt(state, state.executed);
+export function historyDigestOf(state: Readonly<SlotState>): string {
+  return historyDigestAt(state, state.executed);
 }
 
 /** The history digest h(n) after slot `n`, which must still be in the ledger. */
-function historyAt({ ledger, setting }: Readonly<SlotState>, n: number): string {
+function historyDigestAt({ ledger, setting }: Readonly<SlotState>, n: number): string {
   if (n === 0) return emptyHistory;
   const known = ledger.get(n)?.history ?? null;
   if (known !== null) return known;
@@ -87,12 +87,12 @@ export function executedAbove(state: Readonly<SlotState>, n: number): ExecutedSl
   return state.ledger
     .entries()
     .filter(([other]) => other > n)
-    .map(([other, { digest }]) => ({ n: other, digest, history: historyAt(state, other) }));
+    .map(([other, { digest }]) => ({ n: other, digest, history: historyDigestAt(state, other) }));
 }
 
 // The state at a checkpoint as text: everything that later execution depends on (P11).
 
-const stateSchema = v.strictObject({
+const checkpointStateSchema = v.strictObject({
   /** Commands executed. */
   index: integerSchema,
   /** The digest over the digests of all slots up to the checkpoint. */
@@ -100,7 +100,7 @@ const stateSchema = v.strictObject({
   service: serviceCheckpointSchema,
 });
 
-type CheckpointState = v.InferOutput<typeof stateSchema>;
+type CheckpointState = v.InferOutput<typeof checkpointStateSchema>;
 
 /** The state after slot `n`. It includes the client table, and nothing that differs between replicas. */
 export function snapshotOf(
@@ -121,7 +121,7 @@ export function snapshotFrom(n: number, chunks: readonly string[], rules: SlotRu
 
 /** The state in `chunks`, or `null` if they are malformed. */
 export function parseState(chunks: readonly string[]): CheckpointState | null {
-  return parseSlices(stateSchema, chunks);
+  return parseSlices(checkpointStateSchema, chunks);
 }
 
 /** Continues from `snapshot`: everything up to it counts as executed. `false` if it is malformed. */

@@ -1,7 +1,7 @@
 /** The layer's part of a protocol's harness: its invariants, its milestones and its corrupted messages. */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { DeepState, Milestone } from '#protocols/shared/checking/harness.ts';
-import type { EchoRule } from '#protocols/shared/checking/echo-rules.ts';
+import type { ReplyMatchRule } from '#protocols/shared/checking/echo-rules.ts';
 import { ServiceInvariants } from '#protocols/shared/checking/service-invariants.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
@@ -22,8 +22,8 @@ interface InvariantIds {
 
 /** Checks the slot layer's invariants in one cluster. Pass it each honest replica's state after each step. */
 export class SlotInvariants {
-  readonly #ids: InvariantIds;
-  readonly #service: ServiceInvariants;
+  readonly #invariantIds: InvariantIds;
+  readonly #serviceInvariants: ServiceInvariants;
   readonly #incarnations = new Incarnations((state: Readonly<SlotState>) => ({
     state,
     stable: 0,
@@ -31,13 +31,13 @@ export class SlotInvariants {
     index: 0,
   }));
   /** Digests of checkpoints, by slot. */
-  readonly #checkpoints = new Map<number, string>();
+  readonly #checkpointDigests = new Map<number, string>();
   /** For each slot, the number of commands that were executed up to it. */
-  readonly #indices = new Map<number, number>();
+  readonly #commandCounts = new Map<number, number>();
 
   constructor(ids: InvariantIds) {
-    this.#ids = ids;
-    this.#service = new ServiceInvariants(ids.execution);
+    this.#invariantIds = ids;
+    this.#serviceInvariants = new ServiceInvariants(ids.execution);
   }
 
   /** Checks one replica after a step, and appends its findings to `violations`. */
@@ -47,19 +47,22 @@ export class SlotInvariants {
     violations: Violation[],
   ): void {
     const { self, executed, index, stable, snapshots, stopped } = state;
-    const { execution, bounds, checkpoints } = this.#ids;
+    const { execution, bounds, checkpoints } = this.#invariantIds;
     const fail = (id: string, text: string) => violations.push({ id, text: `${self} ${text}` });
     const incarnation = this.#incarnations.of(state);
-    if (executed !== incarnation.executed && differs(this.#indices, executed, index)) {
+    if (
+      executed !== incarnation.executed &&
+      differsFromFirst(this.#commandCounts, executed, index)
+    ) {
       fail(execution, `executed ${index} commands up to ${executed}`);
     }
     const toCompare =
       stable.n === incarnation.stable ? snapshots.values() : [...snapshots.values(), stable];
     for (const { n, digest } of toCompare) {
-      if (differs(this.#checkpoints, n, digest))
+      if (differsFromFirst(this.#checkpointDigests, n, digest))
         fail(checkpoints, `has another state after slot ${n}`);
     }
-    this.#service.check(self, effects, violations);
+    this.#serviceInvariants.check(self, effects, violations);
     if (stable.n < incarnation.stable) fail(bounds, 'lowered h');
     if (executed < incarnation.executed || index < incarnation.index)
       fail(execution, 'executed less than before');
@@ -67,19 +70,19 @@ export class SlotInvariants {
     incarnation.stable = stable.n;
     incarnation.executed = executed;
     incarnation.index = index;
-    const excess = excessOf(state);
+    const excess = exceededBoundOf(state);
     if (excess !== null) fail(bounds, `keeps ${excess}`);
     if (stopped !== null) fail('A1', `saw that ${stopped}`);
   }
 }
 
 /** Remembers the first value seen for `key`, and returns whether `value` differs from it. */
-export function differs<K, V>(known: Map<K, V>, key: K, value: V): boolean {
+export function differsFromFirst<K, V>(known: Map<K, V>, key: K, value: V): boolean {
   if (!known.has(key)) known.set(key, value);
   return known.get(key) !== value;
 }
 
-function excessOf({
+function exceededBoundOf({
   setting,
   checkpoints,
   requests,
@@ -105,13 +108,13 @@ export function slotMilestoneOf(anyNote: { readonly note: string }): Milestone |
     : null;
 }
 
-export const stateInstalled: DeepState<unknown, { readonly note: string }> = {
+export const stateInstalledGoal: DeepState<unknown, { readonly note: string }> = {
   title: 'a state installed from another replica',
   isReachedBy: (note) => slotMilestoneOf(note)?.type === 'snapshotInstalled',
 };
 
 /** A DATA message must echo the checkpoint and the chunk index of a FETCH. */
-export const chunkEcho: EchoRule<unknown> = {
+export const chunkReplyRule: ReplyMatchRule<unknown> = {
   inRequest(received) {
     const message = received as SlotMessage;
     if (message.type !== 'FETCH') return [];

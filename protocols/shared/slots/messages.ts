@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { digester, digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
+import { taggedHasher, digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
 import {
   type Batch,
   batchSchema,
@@ -12,7 +12,7 @@ import { type Signed, signedSchema } from '#protocols/shared/kit/signatures/sign
 import { type Probe, probeSchema } from '#protocols/shared/kit/probes.ts';
 
 /** The digest of a batch. It does not cover the clients' signatures. */
-export const digestOf: (batch: Batch) => string = digester('synod/pbft/batch/5', writeBatch);
+export const digestOf: (batch: Batch) => string = taggedHasher('synod/pbft/batch/5', writeBatch);
 
 /** ⟨CHECKPOINT, n, d, i⟩: the state after slot `n`, client table included (§4.3). */
 export interface Checkpoint {
@@ -38,8 +38,8 @@ export type SlotMessage =
   | { readonly type: 'AHEAD'; readonly executed: number }
   | FetchDecided
   | Probe
-  | Fetch
-  | StateData;
+  | FetchChunks
+  | StateChunk;
 
 /**
  * Asks for the decisions after `executed`, with the proofs of the checkpoints above `stable`; or for a
@@ -56,7 +56,7 @@ export interface FetchDecided {
 }
 
 /** Asks for chunks of the state at checkpoint `n`, by their index. */
-export interface Fetch {
+export interface FetchChunks {
   readonly type: 'FETCH';
   readonly n: number;
   /** The indices of the chunks. */
@@ -64,7 +64,7 @@ export interface Fetch {
 }
 
 /** One chunk of the state at checkpoint `n`. */
-export interface StateData {
+export interface StateChunk {
   readonly type: 'DATA';
   readonly n: number;
   /** The index of the chunk. */
@@ -76,7 +76,7 @@ export interface StateData {
 export const sequenceSchema = v.pipe(integerSchema, v.minValue(1));
 
 /** A list with at most one item for each voter. */
-export const voters = <T>(item: v.GenericSchema<unknown, T>) =>
+export const perVoterListSchema = <T>(item: v.GenericSchema<unknown, T>) =>
   v.pipe(v.array(item), v.maxLength(limits.votersMax));
 
 export const checkpointSchema = v.strictObject({
@@ -85,12 +85,12 @@ export const checkpointSchema = v.strictObject({
   digest: digestSchema,
 });
 
-export const slotSchemas = [
+export const slotMessageSchemas = [
   v.strictObject({ type: v.literal('CHECKPOINT'), statement: signedSchema(checkpointSchema) }),
   v.strictObject({ type: v.literal('REQUEST'), requests: batchSchema }),
   v.strictObject({
     type: v.literal('STABLE'),
-    checkpoints: voters(signedSchema(checkpointSchema)),
+    checkpoints: perVoterListSchema(signedSchema(checkpointSchema)),
   }),
   v.strictObject({
     type: v.literal('FETCH-DECIDED'),
@@ -106,7 +106,7 @@ export const slotSchemas = [
   }),
   v.strictObject({
     type: v.literal('STATE'),
-    checkpoints: voters(signedSchema(checkpointSchema)),
+    checkpoints: perVoterListSchema(signedSchema(checkpointSchema)),
     pieces: v.pipe(v.array(digestSchema), v.maxLength(limits.stateChunksMax)),
   }),
   v.strictObject({

@@ -2,24 +2,24 @@
 import { answerFromHistory } from '#protocols/shared/kit/answers.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { onCheckpoint, sendCheckpoint } from './checkpoints.ts';
-import { onForwarded } from './clients.ts';
+import { onForwardedRequests } from './clients.ts';
 import type { StoredSlotState } from './durable.ts';
 import { restoreState, snapshotFrom } from './execution.ts';
 import { onFetch, onFetchDecided } from './serving.ts';
 import type { SlotMessage } from './messages.ts';
 import { endResend } from './resending.ts';
 import { type SlotsCore, segmentFrom } from './state.ts';
-import { onAhead, onProbe, onStable, onState, onStateData } from './transfer.ts';
+import { onAhead, onProbe, onStableProof, onStateOffer, onStateChunk } from './transfer.ts';
 
 /** Hands a message of the layer to its handler: requests (PBFT §4.1), checkpoints (§4.3) and state transfer. */
 export function onSlotMessage(core: SlotsCore, from: ReplicaId, message: SlotMessage): void {
   switch (message.type) {
     case 'REQUEST':
-      return onForwarded(core, message.requests);
+      return onForwardedRequests(core, message.requests);
     case 'CHECKPOINT':
       return onCheckpoint(core, message.statement);
     case 'STABLE':
-      return refuseUnless(core, from, onStable(core, message.checkpoints));
+      return noteIfBadProof(core, from, onStableProof(core, message.checkpoints));
     case 'AHEAD':
       return onAhead(core, from, message.executed);
     case 'FETCH-DECIDED':
@@ -28,21 +28,24 @@ export function onSlotMessage(core: SlotsCore, from: ReplicaId, message: SlotMes
       endResend(core, from, message);
       return onProbe(core, from, message);
     case 'STATE':
-      return onState(core, from, message);
+      return onStateOffer(core, from, message);
     case 'FETCH':
       return onFetch(core, from, message);
     case 'DATA':
-      return onStateData(core, from, message);
+      return onStateChunk(core, from, message);
   }
 }
 
 /** Tells the screens if the proof that `from` has sent is not valid. */
-export function refuseUnless({ effects }: SlotsCore, from: ReplicaId, isProof: boolean): void {
+export function noteIfBadProof({ effects }: SlotsCore, from: ReplicaId, isProof: boolean): void {
   if (!isProof) effects.push({ type: 'note', note: { note: 'proofRefused', from } });
 }
 
 /** Goes on from the stable checkpoint on the disk. `false` if its state is corrupt. */
-export function loadStable(core: SlotsCore, { stable, chunks }: StoredSlotState): boolean {
+export function loadStableCheckpoint(
+  core: SlotsCore,
+  { stable, chunks }: StoredSlotState,
+): boolean {
   const { state, rules, effects } = core;
   if (!stable) return true;
   const snapshot = snapshotFrom(stable.n, chunks, rules);

@@ -4,19 +4,19 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { sizeOf } from '#protocols/shared/kit/answer-sizes.ts';
 import { mayAnswer, sendAnswer } from '#protocols/shared/kit/answers.ts';
 import { serveChunks, isCheaperThan } from '#protocols/shared/kit/certified-state.ts';
-import type { Fetch, FetchDecided, SlotMessage } from './messages.ts';
+import type { FetchChunks, FetchDecided, SlotMessage } from './messages.ts';
 import { statusReplySize } from './resending.ts';
 import type { ProvenState, SlotsCore, SlotState } from './state.ts';
 
 /** The stable checkpoint and the last executed slot that another replica claims to have. */
-type Position = Pick<FetchDecided, 'stable' | 'executed'>;
+type PeerProgress = Pick<FetchDecided, 'stable' | 'executed'>;
 
 /**
  * Answers a STATUS with the checkpoints and decisions that its sender lacks. All replicas get that STATUS, so each sends
  * only a little. If more is missing, it sends AHEAD, and the lagging replica fetches from one peer (K24). Returns whether
  * it has sent everything.
  */
-export function sendMissing(core: SlotsCore, to: ReplicaId, position: Position): boolean {
+export function sendMissing(core: SlotsCore, to: ReplicaId, position: PeerProgress): boolean {
   const { state, effects } = core;
   const { self, stable, executed, checkpoints } = state;
   const send = (message: SlotMessage) => effects.push({ type: 'send', to: [to], message });
@@ -28,7 +28,7 @@ export function sendMissing(core: SlotsCore, to: ReplicaId, position: Position):
     if (statement.body.n > position.stable) send({ type: 'CHECKPOINT', statement });
   }
   const missing = isBelowStable ? [] : [...decisionsBetween(core, position.executed, executed)];
-  const size = missing.reduce((sum, decided) => sum + sizeOfLists(decided), 0);
+  const size = missing.reduce((sum, decided) => sum + decisionSize(decided), 0);
   if (isBelowStable || size > statusReplySize(state)) {
     send({ type: 'AHEAD', executed });
     return false;
@@ -43,7 +43,7 @@ function decisionOf({ state, ordering }: SlotsCore, n: number): object | null {
 }
 
 /** The size of a decision's requests and votes. Their sizes are cached, even if the protocol rebuilds the message (K11). */
-function sizeOfLists(decided: object): number {
+function decisionSize(decided: object): number {
   const fields = [decided].flat().flatMap((message): unknown[] => Object.values(message));
   const items = fields.filter((field): field is object[] => Array.isArray(field)).flat();
   return items.reduce<number>((sum, item) => sum + sizeOf(item), 0);
@@ -81,7 +81,7 @@ export function onFetchDecided(core: SlotsCore, from: ReplicaId, request: FetchD
   for (; n <= end; n++) {
     const decided = n > executed && decisionOf(core, n);
     if (decided) {
-      sizeLeft -= sizeOfLists(decided);
+      sizeLeft -= decisionSize(decided);
       if (sizeLeft < 0 && n > executed + 1) break;
       hasSent = sendDecision(core, from, n) || hasSent;
     }
@@ -101,13 +101,13 @@ function needsState(
   { executed, takesState }: FetchDecided,
 ): boolean {
   if (executed < core.state.past[0].start.n) return true;
-  const offer = takesState ? stateFor(core.state, requester, executed) : null;
+  const offer = takesState ? stateToOffer(core.state, requester, executed) : null;
   if (!offer) return false;
   return isCheaperThan(offer.snapshot, decisionsBetween(core, executed, offer.proof.n));
 }
 
 /** The state to offer: the one that `requester` is fetching if it is newer than slot `after`, else the newest, if any. */
-function stateFor(state: SlotState, requester: ReplicaId, after: number): ProvenState | null {
+function stateToOffer(state: SlotState, requester: ReplicaId, after: number): ProvenState | null {
   const { offered, stable: proof, stableSnapshot: snapshot } = state;
   const inTransfer = offered.get(requester);
   if (inTransfer && inTransfer.proof.n > after) return inTransfer;
@@ -115,7 +115,7 @@ function stateFor(state: SlotState, requester: ReplicaId, after: number): Proven
 }
 
 function offerState(core: SlotsCore, to: ReplicaId, after: number): void {
-  const offer = stateFor(core.state, to, after);
+  const offer = stateToOffer(core.state, to, after);
   if (!offer || !mayAnswer(core, to, `state ${offer.proof.n}`)) return;
   core.state.offered.set(to, offer);
   const { checkpoints } = offer.proof;
@@ -127,10 +127,14 @@ function offerState(core: SlotsCore, to: ReplicaId, after: number): void {
  * Sends chunks of a state, or offers another state if it lacks that one. PBFT §4.3 asks for such a transfer; the
  * messages are ours (P12).
  */
-export function onFetch(core: SlotsCore, from: ReplicaId, { n, pieces: digests }: Fetch): void {
+export function onFetch(
+  core: SlotsCore,
+  from: ReplicaId,
+  { n, pieces: digests }: FetchChunks,
+): void {
   const { state } = core;
   if (!state.setting.voters.includes(from)) return;
-  const offer = stateFor(state, from, n - 1);
+  const offer = stateToOffer(state, from, n - 1);
   if (offer?.proof.n !== n) return offerState(core, from, n);
   state.offered.set(from, offer);
   const request = { by: from, checkpoint: n, wanted: digests };

@@ -26,6 +26,8 @@ export function weakQuorumOf({ voters }: Pick<SlotSetting, 'voters'>): number {
 }
 
 /** A checkpoint every `every` slots, so that short runs have many. 0: the default. */
-export function checkpointing({ every }: ScriptWorld['snapshots']): { checkpointEvery?: number } {
+export function checkpointSetting({ every }: ScriptWorld['snapshots']): {
+  checkpointEvery?: number;
+} {
   return every === 0 ? {} : { checkpointEvery: every };
 }

@@ -15,7 +15,7 @@ import {
 } from '#protocols/shared/kit/peer-rotation.ts';
 import { RequestPool } from '#protocols/shared/kit/requests/request-pool.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
-import { stoppedWrite } from './durable.ts';
+import { stopSigningWrite } from './durable.ts';
 import type { SlotNote } from './events.ts';
 import type { Checkpoint, SlotMessage } from './messages.ts';
 import type { SlotRules } from './rules.ts';
@@ -125,9 +125,9 @@ export interface SlotState<D = unknown> {
 }
 
 /** What the layer needs from the protocol that fills the slots. */
-export interface Ordering<D> {
+export interface OrderingHooks<D> {
   /** The key prefixes of the protocol's per-slot disk records, such as `batch/`. The slot's `digits` follow. */
-  readonly slotPrefixes: readonly string[];
+  readonly slotKeyPrefixes: readonly string[];
   /** The replica that clients should ask first, if there is one. */
   leader(): ReplicaId | null;
   /** The message that carries the decision of slot `n`, above the stable checkpoint; `null` if there is none. */
@@ -150,7 +150,7 @@ export interface Ordering<D> {
   onAllSent?(requester: ReplicaId): void;
   onStopped?(): void;
   /** The view in which this outcome is only tentative; `null` if it is final. */
-  tentativeIn?(outcome: RequestOutcome): number | null;
+  tentativeViewOf?(outcome: RequestOutcome): number | null;
 }
 
 /** The state and dependencies that all handlers of one replica share. */
@@ -158,13 +158,13 @@ export interface SlotsCore<D = unknown> {
   readonly state: SlotState<D>;
   readonly context: ReplicaContext;
   readonly rules: SlotRules;
-  readonly ordering: Ordering<D>;
+  readonly ordering: OrderingHooks<D>;
   /** Effects of the event that is being handled, in order. */
   readonly effects: { push(effect: Effect<SlotMessage, SlotNote>): unknown };
 }
 
 /** Checkpoint 0 needs no proof: every replica has its state. */
-const genesis: CheckpointProof = { n: 0, digest: '', checkpoints: [] };
+const genesisCheckpoint: CheckpointProof = { n: 0, digest: '', checkpoints: [] };
 
 export function initialSlotState<D>(self: ReplicaId, setting: SlotSetting): SlotState<D> {
   return {
@@ -174,9 +174,9 @@ export function initialSlotState<D>(self: ReplicaId, setting: SlotSetting): Slot
     executed: 0,
     index: 0,
     ledger: new NumberTable(),
-    stable: genesis,
+    stable: genesisCheckpoint,
     stableSnapshot: null,
-    past: [segmentFrom(genesis)],
+    past: [segmentFrom(genesisCheckpoint)],
     offered: new Map(),
     peerCheckpoints: new Map(),
     snapshots: new Map(),
@@ -215,6 +215,6 @@ export function stopSigning(core: SlotsCore, reason: string): void {
   const { state, effects } = core;
   state.stopped = reason;
   core.ordering.onStopped?.();
-  effects.push({ type: 'persist', writes: [stoppedWrite(reason)] });
+  effects.push({ type: 'persist', writes: [stopSigningWrite(reason)] });
   effects.push({ type: 'note', note: { note: 'assumptionBroken', text: reason } });
 }

@@ -23,17 +23,17 @@ import {
 } from '#protocols/shared/kit/downloads.ts';
 import {
   backOff,
-  countAnswer,
+  recordAnswerSize,
   endRotation,
   extendTurn,
   peerAfter,
   startTurn,
 } from '#protocols/shared/kit/peer-rotation.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
-import { awaitAnswer, type Probe, handleProbe } from '#protocols/shared/kit/probes.ts';
+import { startProbing, type Probe, handleProbe } from '#protocols/shared/kit/probes.ts';
 import { keepCheckpoint, learnProof, makeStable } from './checkpoints.ts';
 import { restoreState } from './execution.ts';
-import type { Checkpoint, SlotMessage, StateData } from './messages.ts';
+import type { Checkpoint, SlotMessage, StateChunk } from './messages.ts';
 import { quorumOf, weakQuorumOf } from './setting.ts';
 import {
   type CheckpointProof,
@@ -48,7 +48,10 @@ import {
  * Learns a stable checkpoint from its proof, and catches up if it is behind (PBFT §4.3; P12). Returns whether the proof
  * is valid.
  */
-export function onStable(core: SlotsCore, checkpoints: readonly Signed<Checkpoint>[]): boolean {
+export function onStableProof(
+  core: SlotsCore,
+  checkpoints: readonly Signed<Checkpoint>[],
+): boolean {
   const { state, rules } = core;
   const proof = rules.stableProof(checkpoints, state.setting);
   if (!proof) return false;
@@ -129,7 +132,7 @@ export function onAhead(core: SlotsCore, from: ReplicaId, n: number): void {
   // If decisions carry no proofs, f + 1 matching replies are needed, and any peer's reply may be the last of them.
   const isAwaited = from === transfer.peer || core.ordering.lacksProofs;
   if (!isAwaited || transfer.received === 0) return;
-  countAnswer(state.rotation, transfer.received * fanOut(core));
+  recordAnswerSize(state.rotation, transfer.received * fanOut(core));
   if (state.rotation.isTurnEnding) beginTurn(core, transfer, nextPeer(state, transfer));
   askForDecisions(core, transfer, fanOut(core));
 }
@@ -145,7 +148,7 @@ export function onFetchTimeout(core: SlotsCore): void {
   if (downloadProgress(downloads, setting.voters) <= transfer.chunksAtTurnStart) {
     // Byzantine replicas alone must not keep a transfer going. An honest replica repeats its claim after the next STATUS.
     if (isSurelyBehind(state)) backOff(core, state.rotation);
-    else suspect(transfer, transfer.peer);
+    else suspectPeer(transfer, transfer.peer);
   }
   askNextPeer(core, transfer);
 }
@@ -156,11 +159,11 @@ export function onProbe(core: SlotsCore, from: ReplicaId, probe: Probe): void {
   const { transfer } = state;
   const isLost = handleProbe(core, state.rotation, from, probe);
   if (!isLost || !transfer || !isIdle(transfer.downloads)) return;
-  if (!isSurelyBehind(state)) suspect(transfer, from);
+  if (!isSurelyBehind(state)) suspectPeer(transfer, from);
   askNextPeer(core, transfer);
 }
 
-function suspect({ ahead, suspected }: StateTransfer, peer: ReplicaId): void {
+function suspectPeer({ ahead, suspected }: StateTransfer, peer: ReplicaId): void {
   ahead.delete(peer);
   suspected.add(peer);
 }
@@ -225,7 +228,7 @@ function askForDecisions(core: SlotsCore, transfer: StateTransfer, count: number
     takesState,
   };
   effects.push({ type: 'send', to, message });
-  awaitAnswer(core, state.rotation, peer);
+  startProbing(core, state.rotation, peer);
 }
 
 function requestChunks({ effects }: SlotsCore, requests: readonly ChunkRequest[]): void {
@@ -261,7 +264,7 @@ export function peerIfLagging(state: SlotState, positions: readonly number[]): R
  * Fetches the state that `from` offers, if a quorum signed its checkpoint and the list of chunks has that digest. PBFT
  * §4.3 asks for such a transfer; the messages are ours (P12).
  */
-export function onState(
+export function onStateOffer(
   core: SlotsCore,
   from: ReplicaId,
   { checkpoints, pieces: chunkDigests }: Extract<SlotMessage, { type: 'STATE' }>,
@@ -274,7 +277,7 @@ export function onState(
   if (!proof || rules.checkpointDigest(chunkDigests) !== proof.digest) {
     effects.push({ type: 'note', note: { note: 'stateRefused', n: proof?.n ?? 0, from } });
     if (from === transfer.peer) {
-      suspect(transfer, from);
+      suspectPeer(transfer, from);
       askNextPeer(core, transfer);
     }
     return;
@@ -293,7 +296,11 @@ export function onState(
  * Keeps a chunk of a state, and asks for more or installs the whole. The digest shows whether the chunk is right. PBFT
  * §4.3 asks for such a transfer; the messages are ours (P12).
  */
-export function onStateData(core: SlotsCore, from: ReplicaId, { n, piece, data }: StateData): void {
+export function onStateChunk(
+  core: SlotsCore,
+  from: ReplicaId,
+  { n, piece, data }: StateChunk,
+): void {
   const { state, rules, effects } = core;
   const { transfer } = state;
   if (!transfer) return;
@@ -308,7 +315,7 @@ export function onStateData(core: SlotsCore, from: ReplicaId, { n, piece, data }
     case 'whole': {
       const peer = fastestSource(downloads, state.setting.voters) ?? transfer.peer;
       dropDownloadsUpTo(downloads, n);
-      install(core, outcome.proof, outcome.state, from);
+      installState(core, outcome.proof, outcome.state, from);
       transfer.takesState = false;
       beginTurn(core, transfer, peer);
       return askForDecisions(core, transfer, fanOut(core));
@@ -317,7 +324,7 @@ export function onStateData(core: SlotsCore, from: ReplicaId, { n, piece, data }
 }
 
 /** Installs the state, the client table and the stable checkpoint in one step (P12). */
-function install(
+function installState(
   core: SlotsCore,
   proof: CheckpointProof,
   chunked: ChunkedState,

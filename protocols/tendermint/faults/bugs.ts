@@ -1,27 +1,27 @@
 /** The planted bugs. Each replaces one rule of the honest protocol; the checkers must notice. */
 import type { Bug } from '#protocols/shared/checking/harness.ts';
-import { checkpointing, quorumOf } from '#protocols/shared/slots/setting.ts';
+import { checkpointSetting, quorumOf } from '#protocols/shared/slots/setting.ts';
 import type { TendermintNote } from '../events.ts';
 import type { TendermintMessage } from '../messages.ts';
 import { createReplica } from '../replica.ts';
 import * as honest from '../rules.ts';
 import { stepOf, type TendermintState } from '../state.ts';
 import {
-  falseProof,
-  farRounds,
-  lateBatch,
-  lateDecision,
+  proposerFakesProof,
+  liarVotesFarAhead,
+  proofWithoutBatch,
+  decidedBatchArrivesLate,
   unlockByNewerProof,
-  oldProof,
+  proofOlderThanLock,
 } from './schedules.ts';
 
 type TendermintBug = Bug<TendermintMessage, TendermintState, TendermintNote>;
-type BugDescription = readonly [name: string, seenIn: string, title: string];
+type BugTexts = readonly [name: string, seenIn: string, title: string];
 
-const bug =
+const bugFactory =
   (breaks: TendermintBug['breaks']) =>
   (
-    [name, seenIn, title]: BugDescription,
+    [name, seenIn, title]: BugTexts,
     wrongRules: Partial<honest.Rules>,
     ...scripts: TendermintBug['scripts']
   ): TendermintBug => ({
@@ -31,10 +31,10 @@ const bug =
     breaks,
     scripts,
     create: (context, snapshots) =>
-      createReplica(context, { ...honest, ...wrongRules }, checkpointing(snapshots)),
+      createReplica(context, { ...honest, ...wrongRules }, checkpointSetting(snapshots)),
   });
-const safetyBug = bug('safety');
-const livenessBug = bug('liveness');
+const safetyBug = bugFactory('safety');
+const livenessBug = bugFactory('liveness');
 
 /** This bug replaces no rule: a wrapper fires the precommit timer in the step that sets it. */
 const noPrecommitWait: TendermintBug = {
@@ -44,7 +44,7 @@ const noPrecommitWait: TendermintBug = {
   breaks: 'liveness',
   scripts: [],
   create(context, snapshots) {
-    const replica = createReplica(context, honest, checkpointing(snapshots));
+    const replica = createReplica(context, honest, checkpointSetting(snapshots));
     const step: typeof replica.step = (event) => {
       const effects = replica.step(event);
       if (replica.state.timerRounds.precommit === null) return effects;
@@ -67,12 +67,12 @@ export const bugs: readonly TendermintBug[] = [
   safetyBug(
     ['any-proof-unlocks', 'TM4, TMS5', 'Any proof opens a lock, however old it is.'],
     { isAllowedByLock: ({ validRound }, locked) => locked === null || validRound !== null },
-    oldProof,
+    proofOlderThanLock,
   ),
   safetyBug(
     ['proof-not-checked', 'TM4, TMS10', 'The vr of a proposal is believed without its proof.'],
     { isProven: () => true },
-    falseProof,
+    proposerFakesProof,
   ),
   safetyBug(
     [
@@ -94,7 +94,7 @@ export const bugs: readonly TendermintBug[] = [
   safetyBug(
     ['locks-without-batch', 'TM7, TMS7', 'A replica locks on a value whose batch it lacks.'],
     { mayLock: ({ round }, height) => round === height.round && stepOf(height) === 'prevote' },
-    lateBatch,
+    proofWithoutBatch,
   ),
   safetyBug(
     [
@@ -131,7 +131,7 @@ export const bugs: readonly TendermintBug[] = [
       mayDecide: (precommits, height) =>
         precommits[0]?.body.round === height.round && honest.mayDecide(precommits, height),
     },
-    lateDecision,
+    decidedBatchArrivesLate,
   ),
   livenessBug(['past-votes-dropped', 'TM16, TMS8', 'Votes of past rounds are dropped.'], {
     keepsRound: (round, height) => round >= height.round && honest.keepsRound(round, height),
@@ -139,7 +139,7 @@ export const bugs: readonly TendermintBug[] = [
   livenessBug(
     ['follows-one-replica', 'TM12, TMS9', 'One message of a later round is enough to go there.'],
     { roundSkipThreshold: () => 1 },
-    farRounds,
+    liarVotesFarAhead,
   ),
   livenessBug(
     [

@@ -1,24 +1,29 @@
 /** The lies (Byzantine behaviours) that a Tendermint replica can be given. */
 import {
   accomplicesOf,
-  audiences,
+  splitAudience,
   editSends,
-  halfOf,
+  secondHalfOf,
   send,
   victimsOf,
 } from '#protocols/shared/byzantine/edits.ts';
 import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { sybilLies } from '#protocols/shared/byzantine/sybil.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
-import { forge, isOwn, type Mutator, withoutClient } from '#protocols/shared/byzantine/mutator.ts';
-import { otherBatch, awaitTwoCommands } from '#protocols/shared/byzantine/two-commands.ts';
+import {
+  forge,
+  isOwnStatement,
+  type Mutator,
+  withoutClient,
+} from '#protocols/shared/byzantine/mutator.ts';
+import { conflictingBatch, awaitTwoCommands } from '#protocols/shared/byzantine/two-commands.ts';
 import {
   equivocateOrVoteTwice,
   fakeDigest,
-  onceProposed,
-  twoVotes,
+  watchFirstProposal,
+  doubleVoteLie,
 } from '#protocols/shared/byzantine/two-votes.ts';
-import { tampering } from '#protocols/shared/byzantine/tampering.ts';
+import { tamperingLies } from '#protocols/shared/byzantine/tampering.ts';
 import type { BehaviourKind, LiarContext } from '#protocols/shared/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -54,7 +59,7 @@ function withBody(message: TendermintMessage, change: Partial<RoundStatement>): 
 const mutator: Mutator<TendermintMessage> = {
   mutations(message, received, self) {
     const body = bodyOf(message);
-    if (!body || !isOwn(message, self)) return [];
+    if (!body || !isOwnStatement(message, self)) return [];
     const { kind, height, round } = body;
     const changes: Partial<RoundStatement>[] = [
       { round: round + 1 },
@@ -68,7 +73,7 @@ const mutator: Mutator<TendermintMessage> = {
     return changes.map((change) => withBody(message, change));
   },
   withHugeView: (message, self) =>
-    bodyOf(message) && isOwn(message, self)
+    bodyOf(message) && isOwnStatement(message, self)
       ? withBody(message, { round: limits.integerMax })
       : message,
   forge,
@@ -77,7 +82,7 @@ const mutator: Mutator<TendermintMessage> = {
 };
 
 const isProposal = (message: TendermintMessage, { self }: Liar): message is ProposalMessage =>
-  message.type === 'PROPOSAL' && isOwn(message, self);
+  message.type === 'PROPOSAL' && isOwnStatement(message, self);
 
 /** A copy of the proposal with a new value for the same round. */
 function withBatch(message: ProposalMessage, batch: Batch): TendermintMessage {
@@ -94,13 +99,13 @@ const asNilVote = (vote: Vote): Vote =>
 
 /** The vote that `event` delivers, if its sender also signed it; otherwise `null`. */
 function voteIn(event: Event<TendermintMessage>): { from: ReplicaId; vote: Vote } | null {
-  if (event.type !== 'receive' || !isOwn(event.message, event.from)) return null;
+  if (event.type !== 'receive' || !isOwnStatement(event.message, event.from)) return null;
   const vote = bodyOf(event.message);
   return vote && vote.kind !== 'PROPOSAL' ? { from: event.from, vote } : null;
 }
 
 /** Returns a function that tells whether a key is new. Without it, two liars would answer each other for ever. */
-function newKeyFilter(): (key: string) => boolean {
+function duplicateFilter(): (key: string) => boolean {
   const keys = new Set<string>();
   return (key) => {
     if (keys.size >= limits.statementsWatchedMax) keys.clear();
@@ -111,7 +116,7 @@ function newKeyFilter(): (key: string) => boolean {
 }
 
 /** A lie that only changes the messages that the liar sends to its targets. */
-function editingLie(
+function sendEditingLie(
   description: Omit<LieKind, 'begin'>,
   targetsOf: typeof victimsOf,
   edit: (liar: Liar) => SendEditor,
@@ -132,7 +137,7 @@ const equivocate: LieKind = {
       : 'With accomplices that vote for both, the two halves decide differently: a fork.',
   convictedBy: ['E1'],
   begin(behaviour, liar) {
-    const victims = halfOf(behaviour, liar);
+    const victims = secondHalfOf(behaviour, liar);
     const accomplices = accomplicesOf(behaviour, liar);
     const { state, timing, self } = liar;
     const isIdle = (): boolean =>
@@ -143,9 +148,9 @@ const equivocate: LieKind = {
         if (effect.type !== 'send' || !isProposal(effect.message, liar)) return [effect];
         const other = withBatch(
           effect.message,
-          otherBatch(effect.message.batch, state.requests.roundRobin()),
+          conflictingBatch(effect.message.batch, state.requests.roundRobin()),
         );
-        const [first, second] = audiences(effect.to, victims, accomplices);
+        const [first, second] = splitAudience(effect.to, victims, accomplices);
         return [...sendTo(first, effect.message), ...sendTo(second, other)];
       });
   },
@@ -172,7 +177,7 @@ function voteForBoth(id: string, kind: Vote['kind'], title: string): LieKind {
           ? []
           : sendTo(to, message),
       );
-      const isNew = newKeyFilter();
+      const isNew = duplicateFilter();
       return (event, step) => {
         const effects = withholdVotes(event, step);
         const { from, vote } = voteIn(event) ?? {};
@@ -194,7 +199,7 @@ function voteForBoth(id: string, kind: Vote['kind'], title: string): LieKind {
  * The liar drops its lock, and shows the victims nothing but its votes. After its own replica has decided, it votes with
  * the victims in the rounds that it has not voted in. So it never votes twice in a round.
  */
-const amnesia: LieKind = {
+const forgetLock: LieKind = {
   id: tendermintLie.amnesia,
   title: 'Forget your lock',
   waitsFor: 'command',
@@ -205,10 +210,10 @@ const amnesia: LieKind = {
   convictedBy: ['E14'],
   begin(behaviour, liar) {
     const { state, self } = liar;
-    const victims = halfOf(behaviour, liar);
+    const victims = secondHalfOf(behaviour, liar);
     const accomplices = accomplicesOf(behaviour, liar);
     const targets = victims.filter((id) => !accomplices.includes(id));
-    const isFirst = newKeyFilter();
+    const isFirst = duplicateFilter();
     const voteKey = ({ kind, height, round }: RoundStatement): string =>
       `${kind} ${height} ${round}`;
     const sendOnlyVotes = editSends<TendermintMessage, TendermintNote>(targets, (message, to) => {
@@ -229,7 +234,7 @@ const amnesia: LieKind = {
   },
 };
 
-const ignoreValidValue = editingLie(
+const ignoreValidValue = sendEditingLie(
   {
     id: tendermintLie.ignoreValidValue,
     title: 'Propose a new value instead of the valid one',
@@ -249,7 +254,7 @@ const ignoreValidValue = editingLie(
 );
 
 /** In each round only one replica gets the liar's prevote, and none gets its precommit. */
-const hiddenLock = editingLie(
+const helpOnlyOneLock = sendEditingLie(
   {
     id: tendermintLie.hiddenLock,
     title: 'Help only one replica to lock',
@@ -270,7 +275,7 @@ const hiddenLock = editingLie(
   },
 );
 
-const silentProposer = editingLie(
+const silentProposer = sendEditingLie(
   {
     id: tendermintLie.silentProposer,
     title: 'When it is your turn, propose nothing',
@@ -283,7 +288,7 @@ const silentProposer = editingLie(
   (liar) => (message, to) => (isProposal(message, liar) ? [] : sendTo(to, message)),
 );
 
-const farRounds = editingLie(
+const voteFarAhead = sendEditingLie(
   {
     id: tendermintLie.farRounds,
     title: 'Vote in rounds far ahead',
@@ -306,7 +311,7 @@ const farRounds = editingLie(
     },
 );
 
-const falseProof = editingLie(
+const claimFalseProof = sendEditingLie(
   {
     id: tendermintLie.falseProof,
     title: 'When you propose, claim a proof that you lack',
@@ -324,12 +329,16 @@ const falseProof = editingLie(
 );
 
 /** The liar sends a second prevote, for an invented value. After a failed round, that also violates its lock. */
-const voteTwice: LieKind = twoVotes(tendermintLie.voteTwice, ['E2', 'E14'], (message, { self }) => {
-  if (message.type !== 'PREVOTE' || !isOwn(message, self)) return null;
-  const { digest } = message.statement.body;
-  if (digest === null) return null;
-  return withBody(message, { digest: fakeDigest(digest), validRound: null });
-});
+const voteTwice: LieKind = doubleVoteLie(
+  tendermintLie.voteTwice,
+  ['E2', 'E14'],
+  (message, { self }) => {
+    if (message.type !== 'PREVOTE' || !isOwnStatement(message, self)) return null;
+    const { digest } = message.statement.body;
+    if (digest === null) return null;
+    return withBody(message, { digest: fakeDigest(digest), validRound: null });
+  },
+);
 
 /** Lies that colluding replicas combine: for forks in one round or across rounds, for hidden locks, and as twins. */
 export const lieCombos: readonly (readonly string[])[] = [
@@ -344,19 +353,19 @@ export const behaviours: readonly LieKind[] = [
   equivocate,
   voteForBoth(tendermintLie.prevoteForBoth, 'PREVOTE', 'Prevote for both sides'),
   voteForBoth(tendermintLie.precommitForBoth, 'PRECOMMIT', 'Precommit for both sides'),
-  amnesia,
+  forgetLock,
   ignoreValidValue,
-  hiddenLock,
+  helpOnlyOneLock,
   silentProposer,
-  farRounds,
-  falseProof,
+  voteFarAhead,
+  claimFalseProof,
   voteTwice,
   equivocateOrVoteTwice(tendermintLie.equivocateInAnyRole, {
     equivocate,
     voteTwice,
-    watchProposals: onceProposed(isProposal),
+    watchProposals: watchFirstProposal(isProposal),
   }),
   ...genericBehaviours<TendermintMessage, TendermintState, TendermintNote>(mutator),
-  ...tampering<TendermintMessage, TendermintState, TendermintNote>(),
+  ...tamperingLies<TendermintMessage, TendermintState, TendermintNote>(),
   ...sybilLies<TendermintMessage, TendermintState, TendermintNote>(),
 ];

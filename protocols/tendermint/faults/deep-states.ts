@@ -1,6 +1,6 @@
 /** Rare states of Tendermint that random simulations must reach, as a measure of their coverage. */
 import type { DeepState } from '#protocols/shared/checking/harness.ts';
-import { stateInstalled } from '#protocols/shared/slots/faults.ts';
+import { stateInstalledGoal } from '#protocols/shared/slots/faults.ts';
 import type { TendermintNote } from '../events.ts';
 import type { TendermintState } from '../state.ts';
 
@@ -18,7 +18,7 @@ export const deepStates: readonly DeepState<TendermintState, TendermintNote>[] =
     title: 'a lock opened',
     isReachedBy: (note) => note.note === 'lockOpened',
   },
-  stateInstalled,
+  stateInstalledGoal,
   {
     title: 'a recovery from a disk with a lock',
     isReachedBy: (note) => note.note === 'recovered' && note.lockedRound !== null,

@@ -1,10 +1,10 @@
 /** The harness of Tendermint: its invariants, planted bugs, lies and scenarios. */
 import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
-import { genericCards } from '#protocols/shared/byzantine/menu.ts';
+import { featuredLieIds } from '#protocols/shared/byzantine/menu.ts';
 import { harnessOf } from '#protocols/shared/checking/harness.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
-import { checkpointing } from '#protocols/shared/slots/setting.ts';
-import { chunkEcho, slotMilestoneOf } from '#protocols/shared/slots/faults.ts';
+import { checkpointSetting } from '#protocols/shared/slots/setting.ts';
+import { chunkReplyRule, slotMilestoneOf } from '#protocols/shared/slots/faults.ts';
 import { tendermint } from '../protocol.ts';
 import { createReplica } from '../replica.ts';
 import * as rules from '../rules.ts';
@@ -17,11 +17,11 @@ import { scenarios } from './scenarios.ts';
 import { tendermintLie } from './lie-ids.ts';
 
 export const tendermintHarness = harnessOf(tendermint, {
-  create: (context, snapshots) => createReplica(context, rules, checkpointing(snapshots)),
+  create: (context, snapshots) => createReplica(context, rules, checkpointSetting(snapshots)),
   proposals: ['PROPOSAL'],
   fetchMessages: ['FETCH', 'FETCH-BATCH', 'FETCH-DECIDED'],
   deepStates,
-  echoRules: [chunkEcho],
+  replyMatchRules: [chunkReplyRule],
   bugs,
   scenarios,
   behaviours,
@@ -34,7 +34,7 @@ export const tendermintHarness = harnessOf(tendermint, {
     tendermintLie.amnesia,
     tendermintLie.silentProposer,
     tendermintLie.falseProof,
-    ...genericCards,
+    ...featuredLieIds,
   ],
   firstLies: { leader: tendermintLie.equivocateInAnyRole, other: tendermintLie.voteTwice },
   lieCombos,

@@ -1,12 +1,12 @@
 /** The invariants of Tendermint, checked from outside the replicas. */
-import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
+import type { Checker, DiskLookup, Violation } from '#protocols/shared/checking/checker.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Event } from '#protocols/shared/contract/replica.ts';
 import { Violations, Incarnations } from '#protocols/shared/kit/incarnations.ts';
-import { digits } from '#protocols/shared/slots/durable.ts';
+import { zeroPadded } from '#protocols/shared/slots/durable.ts';
 import { quorumOf, weakQuorumOf } from '#protocols/shared/slots/setting.ts';
-import { differs, SlotInvariants } from '#protocols/shared/slots/faults.ts';
+import { differsFromFirst, SlotInvariants } from '#protocols/shared/slots/faults.ts';
 import type { TendermintNote } from '../events.ts';
 import type { RoundStatement, Prevote, TendermintMessage } from '../messages.ts';
 import { decidedIn } from '../rounds.ts';
@@ -23,7 +23,7 @@ import {
 type State = Readonly<TendermintState>;
 
 /** The last values seen of one replica since its start. */
-interface Incarnation {
+interface LastSeenState {
   readonly state: State;
   executed: number;
   height: number;
@@ -47,19 +47,23 @@ export class ClusterInvariants implements Checker<
   TendermintState,
   TendermintNote
 > {
-  readonly #incarnations = new Incarnations<TendermintState, Incarnation>((state) => {
+  readonly #incarnations = new Incarnations<TendermintState, LastSeenState>((state) => {
     return { state, executed: 0, height: 0, round: 0, lockedRound: -1, validRound: -1 };
   });
-  readonly #slots = new SlotInvariants({ execution: 'TMI8', bounds: 'K11', checkpoints: 'TMI8' });
-  readonly #heights = new Map<number, HeightRecord>();
+  readonly #slotChecker = new SlotInvariants({
+    execution: 'TMI8',
+    bounds: 'K11',
+    checkpoints: 'TMI8',
+  });
+  readonly #heightRecords = new Map<number, HeightRecord>();
   /** The statements that replicas have sent, keyed by signer, kind, height and round. */
-  readonly #sent = new Map<string, string>();
+  readonly #sentStatements = new Map<string, string>();
   /** By step and round: how long the timer runs. */
-  readonly #timeouts = new Map<string, number>();
+  readonly #timeoutTicks = new Map<string, number>();
   readonly #violations = new Violations();
-  readonly #diskOf: DiskOf;
+  readonly #diskOf: DiskLookup;
 
-  constructor(diskOf: DiskOf) {
+  constructor(diskOf: DiskLookup) {
     this.#diskOf = diskOf;
   }
 
@@ -71,7 +75,7 @@ export class ClusterInvariants implements Checker<
     const incarnation = this.#incarnations.of(state);
     this.#checkProofs(state.current);
     this.#checkDecisions(incarnation);
-    this.#checkVoting(incarnation);
+    this.#checkMonotonicity(incarnation);
     this.#checkRetention(state, event);
     for (const effect of effects) {
       if (effect.type === 'setTimer') this.#checkTimer(state, effect.timer, effect.ticksMin);
@@ -81,9 +85,9 @@ export class ClusterInvariants implements Checker<
         event.type === 'start' ||
         event.type === 'wake' ||
         (effect.type === 'send' && !effect.to.includes(state.self));
-      if (body && !isRepeated) this.#checkSigned(state, body);
+      if (body && !isRepeated) this.#checkNewStatement(state, body);
     }
-    this.#slots.check(state, effects, this.#violations.list);
+    this.#slotChecker.check(state, effects, this.#violations.list);
     return this.#violations.drain();
   }
 
@@ -93,7 +97,7 @@ export class ClusterInvariants implements Checker<
     if (!body) return this.#violations.drain();
     const { kind, height, round, digest } = body;
     const label = `${kind} in height ${height}, round ${round}`;
-    if (differs(this.#sent, `${self} ${label}`, contentOf(body)))
+    if (differsFromFirst(this.#sentStatements, `${self} ${label}`, valueKeyOf(body)))
       this.#violations.fail('TMI5', `${self} signed a second ${label}`);
     if (!this.#isDurable(self, body))
       this.#violations.fail('K2', `${self} sent a ${label} that its disk does not hold`);
@@ -120,26 +124,33 @@ export class ClusterInvariants implements Checker<
   }
 
   #recordOf(n: number): HeightRecord {
-    const record = this.#heights.get(n) ?? { proofs: new Map(), decided: null, locks: new Map() };
-    this.#heights.set(n, record);
+    const record = this.#heightRecords.get(n) ?? {
+      proofs: new Map(),
+      decided: null,
+      locks: new Map(),
+    };
+    this.#heightRecords.set(n, record);
     return record;
   }
 
   #isDurable(self: ReplicaId, body: RoundStatement): boolean {
     const disk = this.#diskOf(self) as ReadonlyMap<string, unknown>;
     const stable = disk.get('stable') as { readonly n: number } | undefined;
-    if ((stable?.n ?? 0) >= body.height || disk.has(`decision/${digits(body.height)}`)) return true;
+    if ((stable?.n ?? 0) >= body.height || disk.has(`decision/${zeroPadded(body.height)}`))
+      return true;
     const voting = disk.get('voting') as VotingState | undefined;
     if (voting?.n !== body.height || voting.round < body.round) return false;
     const stored = voting.said[body.kind];
-    return voting.round > body.round || (stored !== null && contentOf(stored) === contentOf(body));
+    return (
+      voting.round > body.round || (stored !== null && valueKeyOf(stored) === valueKeyOf(body))
+    );
   }
 
   /** All proofs of one round have one value (TMI2). After a decision, all proofs are for its value (TMI3). */
   #checkProofs({ n, rounds }: Height): void {
     const { proofs, decided } = this.#recordOf(n);
     for (const { proof } of rounds.values()) {
-      if (proof && differs(proofs, proof.round, proof.digest)) {
+      if (proof && differsFromFirst(proofs, proof.round, proof.digest)) {
         this.#violations.fail(
           'TMI2',
           `quorums prevoted two values in height ${n}, round ${proof.round}`,
@@ -157,7 +168,7 @@ export class ClusterInvariants implements Checker<
   }
 
   /** One value is decided in each height, by a quorum (TM11; TMI1). */
-  #checkDecisions(incarnation: Incarnation): void {
+  #checkDecisions(incarnation: LastSeenState): void {
     const { self, executed, decisions, previous, setting } = incarnation.state;
     if (executed === incarnation.executed) return;
     for (let n = incarnation.executed + 1; n <= executed; n++) {
@@ -176,7 +187,7 @@ export class ClusterInvariants implements Checker<
   }
 
   /** Within a height, the rounds of the replica, of its lock and of its valid value never decrease (TMI4). */
-  #checkVoting(incarnation: Incarnation): void {
+  #checkMonotonicity(incarnation: LastSeenState): void {
     const { self, current, setting } = incarnation.state;
     const { n: height, round, locked, valid, entry } = current;
     const lockedRound = locked?.round ?? -1;
@@ -207,7 +218,7 @@ export class ClusterInvariants implements Checker<
   }
 
   /** Checks that a replica proposes its valid value, and votes for a value only with its proof (TM1, TM4, TM7, TMI6). */
-  #checkSigned({ self, current, previous, setting }: State, body: RoundStatement): void {
+  #checkNewStatement({ self, current, previous, setting }: State, body: RoundStatement): void {
     const height = [current, previous].find((candidate) => candidate?.n === body.height);
     if (!height || body.digest === null) return;
     const { valid, locked, rounds, batches } = height;
@@ -270,9 +281,9 @@ export class ClusterInvariants implements Checker<
     const { self, timerRounds, setting } = state;
     const { round } = state.current;
     if (!(timer in timerRounds)) return;
-    this.#timeouts.set(`${timer} ${round}`, ticks);
+    this.#timeoutTicks.set(`${timer} ${round}`, ticks);
     const earlierRound = round - Math.ceil(setting.voters.length / 3);
-    if (ticks > (this.#timeouts.get(`${timer} ${earlierRound}`) ?? 0)) return;
+    if (ticks > (this.#timeoutTicks.get(`${timer} ${earlierRound}`) ?? 0)) return;
     this.#violations.fail(
       'TM15',
       `${self} waits no longer in round ${round} than in round ${earlierRound}`,
@@ -287,5 +298,5 @@ function statementIn(effect: TendermintEffect, self: ReplicaId): RoundStatement 
   return signer === self && body.kind !== 'CHECKPOINT' ? body : null;
 }
 
-const contentOf = (body: RoundStatement): string =>
+const valueKeyOf = (body: RoundStatement): string =>
   `${body.digest} ${(body as Prevote).validRound}`;

@@ -27,8 +27,8 @@ interface Packet {
 }
 
 const voters = [0, 1, 2, 3].map((i) => i.toString(16).padStart(32, '0') as ReplicaId);
-const liar = 3;
-const honest = [0, 1, 2];
+const liarSeat = 3;
+const honestSeats = [0, 1, 2];
 
 /** The request that must be decided. All replicas know it from the start. */
 const request: SignedRequest = {
@@ -75,29 +75,32 @@ export class Adversary {
   playRound(): string | null {
     const round = this.round++;
     const proposer = round % voters.length;
-    const witness = (proposer + 2) % honest.length;
+    const witness = (proposer + 2) % honestSeats.length;
     const hasType = ({ message }: Packet, kind: string): boolean => message.type === kind;
     // One replica gets the proposal too late: in round 0, and whenever the liar proposes.
     let lateReceiver: number | null = null;
     if (round === 0) lateReceiver = 1;
-    if (proposer === liar) lateReceiver = 0;
+    if (proposer === liarSeat) lateReceiver = 0;
     const isLate = (packet: Packet): boolean =>
       hasType(packet, 'PROPOSAL') && packet.to === lateReceiver;
     this.#deliver((packet) => !hasType(packet, 'PRECOMMIT') && !isLate(packet));
-    this.#expire('propose', round);
+    this.#expireTimers('propose', round);
     this.#deliver((packet) => !hasType(packet, 'PRECOMMIT'));
 
-    const self = voters[liar] as ReplicaId;
-    const proposal = this.#state(witness).current.rounds.get(round)?.proposal?.body;
+    const self = voters[liarSeat] as ReplicaId;
+    const proposal = this.#stateOf(witness).current.rounds.get(round)?.proposal?.body;
     if (proposal) {
       const message = {
         type: 'PREVOTE',
         statement: toBeSigned(self, prevoteFor(proposal)),
       } as const;
-      this.#packets.push({ from: liar, to: witness, message }, { from: liar, to: liar, message });
+      this.#packets.push(
+        { from: liarSeat, to: witness, message },
+        { from: liarSeat, to: liarSeat, message },
+      );
     }
     this.#deliver((packet) => !hasType(packet, 'PRECOMMIT'));
-    this.#expire('prevote', round);
+    this.#expireTimers('prevote', round);
 
     const statement = toBeSigned(self, {
       kind: 'PRECOMMIT',
@@ -106,7 +109,11 @@ export class Adversary {
       digest: null,
     } as const);
     for (const to of voters.keys()) {
-      this.#packets.push({ from: liar, to, message: { type: 'PRECOMMIT', statement, proof: [] } });
+      this.#packets.push({
+        from: liarSeat,
+        to,
+        message: { type: 'PRECOMMIT', statement, proof: [] },
+      });
     }
     // The witness's messages arrive last. Messages of the next round are held back until that round.
     const isDue = ({ message }: Packet): boolean => {
@@ -115,17 +122,17 @@ export class Adversary {
     };
     this.#deliver((packet) => isDue(packet) && packet.from !== witness);
     this.#deliver(isDue);
-    this.#expire('precommit', round);
-    return honest.some((i) => this.#state(i).executed > 0) ? null : this.#fingerprint();
+    this.#expireTimers('precommit', round);
+    return honestSeats.some((i) => this.#stateOf(i).executed > 0) ? null : this.#fingerprint();
   }
 
-  #expire(timer: Step, round: number): void {
+  #expireTimers(timer: Step, round: number): void {
     for (const i of voters.keys()) {
-      if (this.#state(i).timerRounds[timer] === round) this.#step(i, { type: 'timeout', timer });
+      if (this.#stateOf(i).timerRounds[timer] === round) this.#step(i, { type: 'timeout', timer });
     }
   }
 
-  #state(i: number): Readonly<TendermintState> {
+  #stateOf(i: number): Readonly<TendermintState> {
     return this.#replicas[i]?.state as TendermintState;
   }
 
@@ -144,7 +151,7 @@ export class Adversary {
     for (const effect of this.#replicas[from]?.step(event) ?? []) {
       if (effect.type !== 'send') continue;
       const { message } = effect;
-      if (from === liar && message.type !== 'PROPOSAL') continue;
+      if (from === liarSeat && message.type !== 'PROPOSAL') continue;
       for (const id of effect.to) this.#packets.push({ from, to: voters.indexOf(id), message });
     }
   }
@@ -152,7 +159,7 @@ export class Adversary {
   /** The cluster's state as text, with rounds relative to the current one, so that a repetition can be detected. */
   #fingerprint(): string {
     const replicaStates = [...voters.keys()].map((i) => {
-      const { round, locked, valid, said } = this.#state(i).current;
+      const { round, locked, valid, said } = this.#stateOf(i).current;
       const rounds = [round, locked?.round, valid?.round, said.PROPOSAL?.validRound];
       return rounds.map((absolute) =>
         typeof absolute === 'number' ? absolute - this.round : null,

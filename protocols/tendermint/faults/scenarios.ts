@@ -1,6 +1,11 @@
 /** Captioned scenarios of Tendermint. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
 import type { Scenario, CaptionedStop } from '#protocols/shared/checking/scenario.ts';
-import { amnesia, deadProposer, unlockByNewerProof, oldProof } from './schedules.ts';
+import {
+  liarsForgetLocks,
+  deadProposer,
+  unlockByNewerProof,
+  proofOlderThanLock,
+} from './schedules.ts';
 
 /** A caption that is shown after move number `move` of a schedule. */
 const captionAfter = (move: number, title: string, text: string): CaptionedStop => ({
@@ -13,7 +18,7 @@ const singleVersion = (...stops: CaptionedStop[]): Scenario['versions'] => [
   { title: '', bug: null, stops },
 ];
 
-const twoLocks = [
+const twoLocksCaptions = [
   captionAfter(
     7,
     'S3 locks',
@@ -63,10 +68,10 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'old-proof',
     title: 'A proof that is older than the lock',
-    script: oldProof,
+    script: proofOlderThanLock,
     showsPicture: true,
     versions: singleVersion(
-      ...twoLocks,
+      ...twoLocksCaptions,
       captionAfter(
         13,
         'An old proof',
@@ -110,7 +115,7 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'amnesia',
     title: 'Two liars of four forget their locks: a fork',
-    script: amnesia,
+    script: liarsForgetLocks,
     showsPicture: true,
     versions: singleVersion(
       captionAfter(

@@ -9,7 +9,7 @@ import type { Step } from '../state.ts';
 import { tendermintLie } from './lie-ids.ts';
 
 /** The script actions of one tick. */
-type Move = ScriptAction | readonly ScriptAction[];
+type TickActions = ScriptAction | readonly ScriptAction[];
 
 const S1 = 0;
 const S2 = 1;
@@ -18,8 +18,8 @@ const S4 = 3;
 const allSeats = [S1, S2, S3, S4];
 
 /** One move every 100 ticks, from tick 100 on. Each replica knows only its own client's commands. */
-function manualSchedule(title: string, moves: readonly Move[]): Script {
-  const first: Move = [
+function manualSchedule(title: string, moves: readonly TickActions[]): Script {
+  const first: TickActions = [
     { type: 'freeze' },
     { type: 'filter', from: null, to: null, message: 'REQUEST' },
   ];
@@ -68,7 +68,7 @@ const cutLink = (from: number, to: number): ScriptAction => ({
 });
 
 /** Round 0: S4 misses the proposal of S1, and only `witness` gets all three prevotes for it. */
-function onlyOneLocks(witness: number): Move[] {
+function onlyOneLocks(witness: number): TickActions[] {
   const others = [S1, S2, S3].filter((machine) => machine !== witness);
   return [
     [write(S1, 'pizza'), write(S2, 'soup')],
@@ -83,7 +83,7 @@ function onlyOneLocks(witness: number): Move[] {
 }
 
 /** Round 1: S2 proposes a new value. Only `lockingSeat` gets the prevote of S4; `others` time out and precommit nil. */
-function twoReplicasLock(lockingSeat: number, ...others: number[]): Move[] {
+function twoReplicasLock(lockingSeat: number, ...others: number[]): TickActions[] {
   const first = (from: number): ScriptAction[] =>
     deliver(from, ...allSeats.filter((to) => to !== from));
   return [
@@ -107,7 +107,7 @@ export const unlockByNewerProof = manualSchedule(
 );
 
 /** S3 never learns that S4 locked in round 1, so it proposes its older value again in round 2. */
-export const oldProof = manualSchedule('[TMS5] a proof that is older than a lock', [
+export const proofOlderThanLock = manualSchedule('[TMS5] a proof that is older than a lock', [
   ...onlyOneLocks(S3),
   deliver(S2, S1, S3, S4),
   [
@@ -121,13 +121,13 @@ export const oldProof = manualSchedule('[TMS5] a proof that is older than a lock
   deliverAll,
 ]);
 
-export const lateBatch = manualSchedule('[TMS7] a proof arrives without its batch', [
+export const proofWithoutBatch = manualSchedule('[TMS7] a proof arrives without its batch', [
   [write(S1, 'pizza'), write(S4, 'soup')],
   [...drop(S1, S4), ...deliver(S1, S2, S3), ...expireTimer('propose', S4)],
   deliverAll,
 ]);
 
-export const lateDecision = manualSchedule(
+export const decidedBatchArrivesLate = manualSchedule(
   '[TMS8] the batch of a decision arrives one round late',
   [
     write(S1, 'pizza'),
@@ -137,12 +137,12 @@ export const lateDecision = manualSchedule(
   ],
 );
 
-export const falseProof = manualSchedule('[TMS10] a proposer claims a proof that it lacks', [
-  [startLie(S1, tendermintLie.falseProof), write(S1, 'pizza')],
-  deliverAll,
-]);
+export const proposerFakesProof = manualSchedule(
+  '[TMS10] a proposer claims a proof that it lacks',
+  [[startLie(S1, tendermintLie.falseProof), write(S1, 'pizza')], deliverAll],
+);
 
-export const farRounds = manualSchedule('[TMS9] one replica votes in rounds far ahead', [
+export const liarVotesFarAhead = manualSchedule('[TMS9] one replica votes in rounds far ahead', [
   [startLie(S1, tendermintLie.farRounds), write(S1, 'pizza')],
   deliverAll,
 ]);
@@ -156,7 +156,7 @@ export const deadProposer = manualSchedule('[TMS2] the proposer has crashed', [
   deliverAll,
 ]);
 
-export const amnesia = manualSchedule('[TMS15] two liars forget their locks', [
+export const liarsForgetLocks = manualSchedule('[TMS15] two liars forget their locks', [
   [
     startLie(S3, tendermintLie.amnesia, [S2], [S4]),
     startLie(S4, tendermintLie.amnesia, [S2], [S3]),

@@ -13,20 +13,20 @@ import type { Rules } from '../rules.ts';
 import type { VrState } from '../state.ts';
 
 type VrBug = Bug<VrMessage, VrState, VrNote>;
-type Description = Omit<VrBug, 'create' | 'scripts' | 'breaks'> & Partial<VrBug>;
+type BugSpec = Omit<VrBug, 'create' | 'scripts' | 'breaks'> & Partial<VrBug>;
 
-function bug(description: Description, overrides: Partial<Rules>): VrBug {
+function defineBug(spec: BugSpec, overrides: Partial<Rules>): VrBug {
   const rules = { ...honest, ...overrides };
   return {
     breaks: 'safety',
     scripts: [],
     create: (context, snapshots) => createReplica(context, withSnapshotInterval(rules, snapshots)),
-    ...description,
+    ...spec,
   };
 }
 
 /** §5.2 of the paper: a replica that hears of a later view truncates its log to its commit number before state transfer. */
-function truncatesFirst({ adoptsView }: { readonly adoptsView: boolean }): VrBug['create'] {
+function truncateBeforeTransfer({ adoptsView }: { readonly adoptsView: boolean }): VrBug['create'] {
   return (context, snapshots) => {
     const replica = createReplica(context, withSnapshotInterval(honest, snapshots));
     const state = replica.state as VrState;
@@ -39,48 +39,48 @@ function truncatesFirst({ adoptsView }: { readonly adoptsView: boolean }): VrBug
           effect.note.reason === 'missed-start',
       );
       if (!requestsState) return effects;
-      const removal = truncationWrite(state.commitIndex + 1, lastIndexOf(state.log));
+      const logTruncation = truncationWrite(state.commitIndex + 1, lastIndexOf(state.log));
       truncateFrom(state.log, state.commitIndex + 1);
       if (adoptsView) {
         state.lastNormal = state.currentTerm;
         state.role = { name: 'backup' };
       }
-      const label = {
+      const viewWrite = {
         type: 'put',
         key: 'view',
         value: [state.currentTerm, state.lastNormal],
       } as const;
       return state.isMemoryOnly
         ? effects
-        : [...effects, { type: 'persist', writes: [removal, label] }];
+        : [...effects, { type: 'persist', writes: [logTruncation, viewWrite] }];
     };
     return { state, step };
   };
 }
 
 export const bugs: readonly VrBug[] = [
-  bug(
+  defineBug(
     {
       name: 'transfer-as-published',
       title:
         'State transfer as in the paper: a replica cuts its log and takes the new view, and only then asks',
       seenIn: '§5.2 of the paper; found by Vanlightly with TLA+',
-      create: truncatesFirst({ adoptsView: true }),
+      create: truncateBeforeTransfer({ adoptsView: true }),
       scripts: [schedules.oneMissesStartView],
     },
     {},
   ),
-  bug(
+  defineBug(
     {
       name: 'log-cut-before-transfer',
       title: 'A replica keeps its label during state transfer, but cuts its log first',
       seenIn: 'half a repair of §5.2',
-      create: truncatesFirst({ adoptsView: false }),
+      create: truncateBeforeTransfer({ adoptsView: false }),
       scripts: [schedules.bothMissStartView],
     },
     {},
   ),
-  bug(
+  defineBug(
     {
       name: 'longest-log-wins',
       title: 'The new primary chooses the longest log, whatever its label',
@@ -89,7 +89,7 @@ export const bugs: readonly VrBug[] = [
     },
     { isMoreRecent: (a, b) => a.log.last > b.log.last },
   ),
-  bug(
+  defineBug(
     {
       name: 'last-operation-is-label',
       title: 'Logs are compared by the view of their last operation, as in Raft',
@@ -98,11 +98,13 @@ export const bugs: readonly VrBug[] = [
     },
     {
       lastNormalOf: ({ log }) => lastPositionOf(log).term,
-      commonPrefixEnd: (label, state) =>
-        label < state.currentTerm ? state.commitIndex : honest.commonPrefixEnd(label, state),
+      commonPrefixEnd: (viewWrite, state) =>
+        viewWrite < state.currentTerm
+          ? state.commitIndex
+          : honest.commonPrefixEnd(viewWrite, state),
     },
   ),
-  bug(
+  defineBug(
     {
       name: 'primary-goes-on',
       title: 'A primary goes on in its view after a restart',
@@ -111,7 +113,7 @@ export const bugs: readonly VrBug[] = [
     },
     { mayLeadAfterRestart: () => true },
   ),
-  bug(
+  defineBug(
     {
       name: 'former-life-counted',
       title:
@@ -122,7 +124,7 @@ export const bugs: readonly VrBug[] = [
     },
     { isOldIncarnation: () => false },
   ),
-  bug(
+  defineBug(
     {
       name: 'old-acknowledgements-counted',
       title: 'A PrepareOk of an earlier view counts',
@@ -131,7 +133,7 @@ export const bugs: readonly VrBug[] = [
     },
     { mayCountAck: ({ op }, { log }) => op <= lastIndexOf(log) },
   ),
-  bug(
+  defineBug(
     {
       name: 'own-log-left-out',
       title: 'The new primary counts itself, but does not compare its own log',
@@ -140,7 +142,7 @@ export const bugs: readonly VrBug[] = [
     },
     { logsToCompare: (role, voters) => honest.logsToCompare(role, voters).slice(1) },
   ),
-  bug(
+  defineBug(
     {
       name: 'client-table-not-rebuilt',
       title: 'A new primary does not know the requests in its log, and orders a retry again',
@@ -149,7 +151,7 @@ export const bugs: readonly VrBug[] = [
     },
     { clientTableStart: ({ log }) => lastIndexOf(log) },
   ),
-  bug(
+  defineBug(
     {
       name: 'recovers-from-old-primary',
       title: 'A recovering replica takes the log of any primary, even of an older view',
@@ -165,7 +167,7 @@ export const bugs: readonly VrBug[] = [
       },
     },
   ),
-  bug(
+  defineBug(
     {
       name: 'read-before-log-is-committed',
       title: 'A new primary answers reads before the log that it chose is committed',
@@ -174,7 +176,7 @@ export const bugs: readonly VrBug[] = [
     },
     { mayGiveReadIndex: () => true },
   ),
-  bug(
+  defineBug(
     {
       name: 'leaves-view-alone',
       title: 'One replica that hears nobody forces view changes again and again',
@@ -183,7 +185,7 @@ export const bugs: readonly VrBug[] = [
     },
     { mayLeaveView: () => true },
   ),
-  bug(
+  defineBug(
     {
       name: 'leads-unheard',
       title: 'A primary that nobody answers goes on, and its heartbeats prevent a view change',

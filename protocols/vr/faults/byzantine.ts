@@ -1,10 +1,10 @@
 /** Byzantine behaviours (lies) for VR, which tolerates only crash faults. */
-import { editSends, halfOf, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
+import { editSends, secondHalfOf, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import type { Mutator } from '#protocols/shared/byzantine/mutator.ts';
 import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { falsifiedEntries, withoutForwarded } from '#protocols/shared/log/faults.ts';
+import { falsifiedEntries, withoutRequestsOf } from '#protocols/shared/log/faults.ts';
 import type { VrNote } from '../events.ts';
 import type { VrMessage } from '../messages.ts';
 import type { VrState } from '../state.ts';
@@ -12,11 +12,11 @@ import { vrLie } from './lie-ids.ts';
 
 type LieKind = BehaviourKind<VrMessage, VrState, VrNote>;
 
-const noToleranceText = 'VR tolerates no liar: one is enough.';
-const noLog = { after: 0, entries: [], piece: null, last: 0, commit: 0 } as const;
+const oneLiarSufficesText = 'VR tolerates no liar: one is enough.';
+const emptyLog = { after: 0, entries: [], piece: null, last: 0, commit: 0 } as const;
 
 /** Builds a lie that applies `change` to every message sent to the victims. */
-const tamperWith =
+const rewriteMessages =
   (change: (message: VrMessage) => VrMessage): LieKind['begin'] =>
   (behaviour, liar) =>
     editSends(victimsOf(behaviour, liar), (message, to) => send(to, change(message)));
@@ -37,7 +37,7 @@ const injectMessages =
   };
 
 /** A later view in which the Byzantine replica is the primary. */
-function laterOwnView({ currentTerm, voters, self }: Readonly<VrState>): number {
+function laterViewAsPrimary({ currentTerm, voters, self }: Readonly<VrState>): number {
   const view = currentTerm - (currentTerm % voters.length) + voters.length + voters.indexOf(self);
   return Math.min(view, limits.integerMax);
 }
@@ -46,25 +46,25 @@ function laterOwnView({ currentTerm, voters, self }: Readonly<VrState>): number 
 const posingAsPrimary: LieKind['begin'] = (behaviour, liar) => (event, step) => {
   if (event.type !== 'receive' || event.message.type !== 'Prepare') return step(event);
   const { op } = event.message;
-  const view = laterOwnView(liar.state);
+  const view = laterViewAsPrimary(liar.state);
   const entries = falsifiedEntries(event.message.entries).map((entry) => ({
     ...entry,
     term: view,
   }));
-  const log = { ...noLog, after: op - entries.length, entries, last: op, commit: op };
+  const log = { ...emptyLog, after: op - entries.length, entries, last: op, commit: op };
   const victims = victimsOf(behaviour, liar).filter((id) => id !== event.from);
   return [...send<VrMessage, VrNote>(victims, { type: 'StartView', view, log }), ...step(event)];
 };
 
-const lies: readonly Omit<LieKind, 'convictedBy'>[] = [
+const protocolLies: readonly Omit<LieKind, 'convictedBy'>[] = [
   {
     id: vrLie.hideLog,
     title: 'Say “I stored it”, and store nothing',
     waitsFor: 'election',
     forecast: () =>
-      `It offers an empty log at a view change, so committed operations can vanish. ${noToleranceText}`,
-    begin: tamperWith((message) =>
-      message.type === 'DoViewChange' ? { ...message, log: noLog } : message,
+      `It offers an empty log at a view change, so committed operations can vanish. ${oneLiarSufficesText}`,
+    begin: rewriteMessages((message) =>
+      message.type === 'DoViewChange' ? { ...message, log: emptyLog } : message,
     ),
   },
   {
@@ -72,11 +72,11 @@ const lies: readonly Omit<LieKind, 'convictedBy'>[] = [
     title: 'Claim that your empty log is the newest',
     waitsFor: 'election',
     forecast: () =>
-      `The next view change chooses its log, which lacks all committed operations. Replicas that notice this stop. ${noToleranceText}`,
+      `The next view change chooses its log, which lacks all committed operations. Replicas that notice this stop. ${oneLiarSufficesText}`,
     // The liar reports the new view as `lastNormal`. With the previous view, a longer log would still win.
-    begin: tamperWith((message) =>
+    begin: rewriteMessages((message) =>
       message.type === 'DoViewChange'
-        ? { ...message, lastNormal: message.view, log: noLog }
+        ? { ...message, lastNormal: message.view, log: emptyLog }
         : message,
     ),
   },
@@ -85,9 +85,9 @@ const lies: readonly Omit<LieKind, 'convictedBy'>[] = [
     title: 'When you lead, send a false command',
     waitsFor: 'leading',
     targetsHalf: true,
-    forecast: () => `Replicas execute logs that differ. ${noToleranceText}`,
+    forecast: () => `Replicas execute logs that differ. ${oneLiarSufficesText}`,
     begin: (behaviour, liar) =>
-      editSends(halfOf(behaviour, liar), (message, to) =>
+      editSends(secondHalfOf(behaviour, liar), (message, to) =>
         send(
           to,
           message.type === 'Prepare'
@@ -101,10 +101,10 @@ const lies: readonly Omit<LieKind, 'convictedBy'>[] = [
     title: 'Act as the leader, although nobody asked for it',
     waitsFor: 'message',
     forecast: () =>
-      `Backups obey any later view, and drop what they have not executed. ${noToleranceText}`,
+      `Backups obey any later view, and drop what they have not executed. ${oneLiarSufficesText}`,
     begin: injectMessages((state) => {
-      const log = { ...noLog, after: state.commitIndex, last: state.commitIndex };
-      return { type: 'StartView', view: laterOwnView(state), log };
+      const log = { ...emptyLog, after: state.commitIndex, last: state.commitIndex };
+      return { type: 'StartView', view: laterViewAsPrimary(state), log };
     }),
   },
   {
@@ -123,7 +123,7 @@ const lies: readonly Omit<LieKind, 'convictedBy'>[] = [
     title: 'Force a new leader all the time',
     waitsFor: 'message',
     forecast: () =>
-      `It claims to have left the view, so all must follow: endless view changes. ${noToleranceText}`,
+      `It claims to have left the view, so all must follow: endless view changes. ${oneLiarSufficesText}`,
     begin: injectMessages(({ currentTerm }) => ({
       type: 'StartViewChange',
       view: Math.min(currentTerm + 1, limits.integerMax),
@@ -136,13 +136,13 @@ const lies: readonly Omit<LieKind, 'convictedBy'>[] = [
     targetsFollowers: true,
     waitsFor: 'following',
     forecast: () =>
-      `The other backups believe you, and commit the false command. ${noToleranceText}`,
+      `The other backups believe you, and commit the false command. ${oneLiarSufficesText}`,
     isSkippedByRandomRuns: true,
     begin: posingAsPrimary,
   },
 ];
 
-const mutator: Mutator<VrMessage> = {
+const messageMutator: Mutator<VrMessage> = {
   mutations(message, received) {
     const sameType = received.filter((other) => other.type === message.type);
     if (!('view' in message)) return sameType;
@@ -157,10 +157,10 @@ const mutator: Mutator<VrMessage> = {
     const chunk = { ...message.log.piece, data: message.log.piece.data.replaceAll('1', '2') };
     return { ...message, log: { ...message.log, piece: chunk } };
   },
-  withoutClient: withoutForwarded,
+  withoutClient: withoutRequestsOf,
 };
 
 export const behaviours: readonly LieKind[] = [
-  ...lies.map((lie) => ({ ...lie, convictedBy: [] })),
-  ...genericBehaviours<VrMessage, VrState, VrNote>(mutator),
+  ...protocolLies.map((lie) => ({ ...lie, convictedBy: [] })),
+  ...genericBehaviours<VrMessage, VrState, VrNote>(messageMutator),
 ];

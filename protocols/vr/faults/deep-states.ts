@@ -1,10 +1,14 @@
 /** Hard-to-reach states of VR that random runs must cover, and the request fields that each response must echo. */
 import type { DeepState } from '#protocols/shared/checking/harness.ts';
-import { echoRulesFor } from '#protocols/shared/checking/echo-rules.ts';
-import { logTruncated, readIndexEcho, snapshotInstalled } from '#protocols/shared/log/faults.ts';
+import { replyMatchRuleFor } from '#protocols/shared/checking/echo-rules.ts';
+import {
+  logTruncatedGoal,
+  readIndexReplyRule,
+  snapshotInstalledGoal,
+} from '#protocols/shared/log/faults.ts';
 import type { VrMessage } from '../messages.ts';
 import type { VrNote } from '../events.ts';
-import { memoryOnly, type VrState } from '../state.ts';
+import { memoryOnlySwitch, type VrState } from '../state.ts';
 
 export const deepStates: readonly DeepState<VrState, VrNote>[] = [
   {
@@ -15,25 +19,25 @@ export const deepStates: readonly DeepState<VrState, VrNote>[] = [
     title: 'the start of a view missed',
     isReachedBy: (note) => note.note === 'stateAsked' && note.reason === 'missed-start',
   },
-  logTruncated,
-  snapshotInstalled,
+  logTruncatedGoal,
+  snapshotInstalledGoal,
   {
     title: 'a recovery from a disk with operations',
     isReachedBy: (note) => note.note === 'recovered' && note.op > 0,
-    isReachableWith: (switches) => !switches.includes(memoryOnly.name),
+    isReachableWith: (switches) => !switches.includes(memoryOnlySwitch.name),
   },
   {
     title: 'a recovery without a disk',
     isReachedBy: (note) => note.note === 'memoryRecovered',
-    isReachableWith: (switches) => switches.includes(memoryOnly.name),
+    isReachableWith: (switches) => switches.includes(memoryOnlySwitch.name),
   },
 ];
 
-const repeat = echoRulesFor<VrMessage>();
+const repeat = replyMatchRuleFor<VrMessage>();
 
-export const echoRules = [
+export const replyMatchRules = [
   repeat('Commit', 'PrepareOk', ['view', 'round'], ({ round }) => round === 0),
   repeat('GetState', 'NewState', ['view']),
   repeat('Recovery', 'RecoveryResponse', ['nonce']),
-  readIndexEcho,
+  readIndexReplyRule,
 ];

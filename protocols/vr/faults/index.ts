@@ -1,14 +1,14 @@
 /** The fault-injection harness (invariants, planted bugs, scenarios and lies) of VR. */
 import * as rules from '../rules.ts';
-import { genericCards } from '#protocols/shared/byzantine/menu.ts';
+import { featuredLieIds } from '#protocols/shared/byzantine/menu.ts';
 import { harnessOf } from '#protocols/shared/checking/harness.ts';
 import { withSnapshotInterval } from '#protocols/shared/log/faults.ts';
 import { vr } from '../protocol.ts';
 import { createReplica } from '../replica.ts';
-import { memoryOnly } from '../state.ts';
+import { memoryOnlySwitch } from '../state.ts';
 import { bugs } from './bugs.ts';
 import { behaviours } from './byzantine.ts';
-import { deepStates, echoRules } from './deep-states.ts';
+import { deepStates, replyMatchRules } from './deep-states.ts';
 import { VrInvariants } from './invariants.ts';
 import { vrLie } from './lie-ids.ts';
 import { scenarios } from './scenarios.ts';
@@ -18,7 +18,7 @@ export const vrHarness = harnessOf(vr, {
   proposals: ['Prepare', 'StartView'],
   fetchMessages: ['GetState', 'Recovery'],
   deepStates,
-  echoRules,
+  replyMatchRules,
   bugs,
   scenarios,
   behaviours,
@@ -29,10 +29,10 @@ export const vrHarness = harnessOf(vr, {
     vrLie.forgeStartView,
     vrLie.requestViewChanges,
     vrLie.forceViewChanges,
-    ...genericCards,
+    ...featuredLieIds,
   ],
   firstLies: { leader: vrLie.equivocate, other: vrLie.poseAsPrimary },
-  crashLosesState: (switches) => switches.includes(memoryOnly.name),
+  crashLosesState: (switches) => switches.includes(memoryOnlySwitch.name),
   createChecker: (diskOf) => new VrInvariants(diskOf),
   milestoneOf(note) {
     if (note.note === 'viewStarted') return { type: 'leader' };

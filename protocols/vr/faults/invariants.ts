@@ -1,5 +1,5 @@
 /** The safety invariants of VR, checked from outside after every step. The simulator checks convergence (VRI8). */
-import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
+import type { Checker, DiskLookup, Violation } from '#protocols/shared/checking/checker.ts';
 import { ServiceInvariants } from '#protocols/shared/checking/service-invariants.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { DurableState } from '#protocols/shared/contract/replica.ts';
@@ -21,9 +21,9 @@ interface Incarnation {
 }
 
 export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
-  readonly #diskOf: DiskOf;
+  readonly #diskOf: DiskLookup;
   readonly #violations = new Violations();
-  readonly #service = new ServiceInvariants('VRI1');
+  readonly #serviceInvariants = new ServiceInvariants('VRI1');
   readonly #incarnations = new Incarnations<VrState, Incarnation>((state) => ({
     state,
     role: null,
@@ -32,13 +32,13 @@ export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
     commit: 0,
   }));
   /** Each committed entry, and the view in which its commit was first seen, by operation number. */
-  readonly #committed = new Map<number, { readonly entry: LogEntry; readonly view: number }>();
-  /** Each primary's log (`#logs`) and the entries of its Prepares (`#prepared`), by view and operation number. */
-  readonly #logs = new Map<number, Map<number, LogEntry>>();
-  readonly #prepared = new Map<string, LogEntry>();
+  readonly #committedByOp = new Map<number, { readonly entry: LogEntry; readonly view: number }>();
+  /** Each primary's log (`#primaryLogs`) and the entries of its Prepares (`#preparedEntries`), by view and operation number. */
+  readonly #primaryLogs = new Map<number, Map<number, LogEntry>>();
+  readonly #preparedEntries = new Map<string, LogEntry>();
   #isMemoryOnly = false;
 
-  constructor(diskOf: DiskOf) {
+  constructor(diskOf: DiskLookup) {
     this.#diskOf = diskOf;
   }
 
@@ -50,9 +50,9 @@ export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
     if (role.name === 'leader') this.#checkPrimary(state, incarnation.role !== role);
     if (role.name === 'stopped') violations.fail('VRI2', `${self} stopped: ${role.reason}`);
     this.#checkMonotonic(incarnation);
-    this.#checkCommitted(incarnation);
-    this.#checkLastNormal(state);
-    this.#service.check(self, effects, violations.list);
+    this.#checkCommitsAgree(incarnation);
+    this.#checkLastNormalView(state);
+    this.#serviceInvariants.check(self, effects, violations.list);
     for (const effect of effects) {
       if (effect.type === 'note') this.#checkNote(state, effect.note);
     }
@@ -75,14 +75,14 @@ export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
   }
 
   /** Checks that the entries committed in this step equal those that others committed at the same numbers (VRI1). */
-  #checkCommitted(incarnation: Incarnation): void {
+  #checkCommitsAgree(incarnation: Incarnation): void {
     const { self, currentTerm: view, commitIndex, log } = incarnation.state;
     for (let op = incarnation.commit + 1; op <= commitIndex; op++) {
       const entry = entryAt(log, op);
       if (!entry) continue;
-      const recorded = this.#committed.get(op);
+      const recorded = this.#committedByOp.get(op);
       if (!recorded) {
-        this.#committed.set(op, { entry, view });
+        this.#committedByOp.set(op, { entry, view });
       } else if (!isSame(entry, recorded.entry)) {
         this.#violations.fail('VRI1', `${self} committed another operation ${op}`);
       }
@@ -90,12 +90,13 @@ export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
   }
 
   /** The log's last operation was in the log of the primary of view `lastNormal` (VRI5). */
-  #checkLastNormal({ self, lastNormal, commitIndex, log }: Readonly<VrState>): void {
+  #checkLastNormalView({ self, lastNormal, commitIndex, log }: Readonly<VrState>): void {
     const op = lastIndexOf(log);
     const last = log.entries.at(-1);
     if (!last || op <= commitIndex) return;
     // The primary may have had this operation only in a snapshot.
-    const primaryEntry = this.#logs.get(lastNormal)?.get(op) ?? this.#committed.get(op)?.entry;
+    const primaryEntry =
+      this.#primaryLogs.get(lastNormal)?.get(op) ?? this.#committedByOp.get(op)?.entry;
     if (isSame(last, primaryEntry)) return;
     const text = `${self} has label ${lastNormal} on a log that the primary never had`;
     this.#violations.fail('VRI5', text);
@@ -107,7 +108,7 @@ export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
       this.#violations.fail('VRI7', `operation ${note.index} repeats operation ${note.first}`);
     }
     if (note.note === 'compacted') {
-      this.#service.checkSnapshot(
+      this.#serviceInvariants.checkSnapshot(
         self,
         note.lastIncludedIndex,
         snapshot?.data,
@@ -118,13 +119,13 @@ export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
 
   /** Records the log of a primary. A new one must hold all that earlier views committed (VRI2). */
   #checkPrimary({ self, currentTerm: view, log }: Readonly<VrState>, isNew: boolean): void {
-    const recorded = this.#logs.get(view) ?? new Map<number, LogEntry>();
-    this.#logs.set(view, recorded);
+    const recorded = this.#primaryLogs.get(view) ?? new Map<number, LogEntry>();
+    this.#primaryLogs.set(view, recorded);
     for (let op = lastIndexOf(log); op > log.baseIndex && (isNew || !recorded.has(op)); op--) {
       recorded.set(op, entryAt(log, op) as LogEntry);
     }
     if (!isNew) return;
-    for (const [op, committed] of this.#committed) {
+    for (const [op, committed] of this.#committedByOp) {
       if (committed.view >= view || op <= log.baseIndex) continue;
       if (isSame(committed.entry, entryAt(log, op))) continue;
       return this.#violations.fail(
@@ -141,13 +142,13 @@ export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
       const first = message.op - message.entries.length + 1;
       for (const [i, entry] of message.entries.entries()) {
         const key = `${first + i} in view ${message.view}`;
-        if (!isSame(entry, this.#prepared.get(key) ?? entry)) {
+        if (!isSame(entry, this.#preparedEntries.get(key) ?? entry)) {
           this.#violations.fail('VRI3', `${self} prepared two operations ${key}`);
         }
-        this.#prepared.set(key, entry);
+        this.#preparedEntries.set(key, entry);
       }
     }
-    if (!this.#isMemoryOnly && !isDurable(message, this.#diskOf(self))) {
+    if (!this.#isMemoryOnly && !isBackedByDisk(message, this.#diskOf(self))) {
       this.#violations.fail('VRI4', `${self} sent a ${message.type} that its disk does not back`);
     }
     return this.#violations.drain();
@@ -160,8 +161,8 @@ export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
     // In memory-only mode, the disk records only the start of view 0.
     if (!voters || (this.#isMemoryOnly && disk.size > 0)) return;
     const [, lastNormal] = storedViews(disk);
-    for (const view of this.#logs.keys()) {
-      if (view > lastNormal && primaryOf(view, voters) === self) this.#logs.delete(view);
+    for (const view of this.#primaryLogs.keys()) {
+      if (view > lastNormal && primaryOf(view, voters) === self) this.#primaryLogs.delete(view);
     }
   }
 
@@ -175,7 +176,7 @@ function storedViews(disk: DurableState): readonly [number, number] {
 }
 
 /** Whether the disk holds the state that `message` promises, or the state of a later view (K2). */
-function isDurable(message: VrMessage, disk: DurableState): boolean {
+function isBackedByDisk(message: VrMessage, disk: DurableState): boolean {
   const [view, lastNormal] = storedViews(disk);
   if (message.type === 'DoViewChange') return view >= message.view;
   if (message.type === 'StartView' || message.type === 'Prepare') return lastNormal >= message.view;

@@ -1,8 +1,8 @@
 /** Captioned scenarios of VR. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
 import type { Scenario, CaptionedStop } from '#protocols/shared/checking/scenario.ts';
-import { longestLogLoses, oneMissesStartView, withoutDisks } from './schedules.ts';
+import { longestLogLoses, oneMissesStartView, disklessRecovery } from './schedules.ts';
 
-const openingStops: readonly CaptionedStop[] = [
+const openingCaptions: readonly CaptionedStop[] = [
   {
     at: 39,
     title: 'A long log',
@@ -15,7 +15,7 @@ const openingStops: readonly CaptionedStop[] = [
   },
 ];
 
-const pizzaIsCommitted: CaptionedStop = {
+const committedCaption: CaptionedStop = {
   at: 29,
   title: 'Committed',
   text: 'S1 has committed “pizza”, and its client got the answer. All three have it, but S2 and S3 do not know yet that it is committed.',
@@ -31,7 +31,7 @@ export const scenarios: readonly Scenario[] = [
         title: 'By label',
         bug: null,
         stops: [
-          ...openingStops,
+          ...openingCaptions,
           {
             at: 150,
             title: 'The choice',
@@ -43,7 +43,7 @@ export const scenarios: readonly Scenario[] = [
         title: 'By length',
         bug: 'longest-log-wins',
         stops: [
-          ...openingStops,
+          ...openingCaptions,
           {
             at: 150,
             title: 'The choice',
@@ -62,7 +62,7 @@ export const scenarios: readonly Scenario[] = [
         title: 'As published',
         bug: 'transfer-as-published',
         stops: [
-          pizzaIsCommitted,
+          committedCaption,
           {
             at: 79,
             title: 'The cut',
@@ -79,7 +79,7 @@ export const scenarios: readonly Scenario[] = [
         title: 'Repaired',
         bug: null,
         stops: [
-          pizzaIsCommitted,
+          committedCaption,
           {
             at: 79,
             title: 'No cut',
@@ -97,7 +97,7 @@ export const scenarios: readonly Scenario[] = [
   {
     name: 'without-disks',
     title: 'Without disks: one replica may crash, but not two at once',
-    script: withoutDisks,
+    script: disklessRecovery,
     versions: [
       {
         title: '',

@@ -6,7 +6,7 @@ import {
   stepsAt,
   type ScriptWorld,
 } from '#protocols/shared/checking/schedule.ts';
-import { memoryOnly, timers } from '../state.ts';
+import { memoryOnlySwitch, timers } from '../state.ts';
 
 export const write = (client: number, value: string): ScriptAction => ({
   type: 'request',
@@ -33,7 +33,11 @@ export const crash = (machine: number): ScriptAction => ({ type: 'crash', machin
 export const restart = (machine: number): ScriptAction => ({ type: 'restart', machine });
 export const suspectPrimary = (...machines: number[]): ScriptAction[] =>
   machines.map((machine) => ({ type: 'ring', machine, timer: timers.patience }));
-const handOver = (machine: number, to: number): ScriptAction => ({ type: 'transfer', machine, to });
+const transferLead = (machine: number, to: number): ScriptAction => ({
+  type: 'transfer',
+  machine,
+  to,
+});
 const removeClient = (client: number): ScriptAction => ({ type: 'vanish', client });
 const clearFilters: ScriptAction = { type: 'unfilter' };
 
@@ -56,7 +60,7 @@ export function scriptOf(
   };
 }
 
-export const inMemory = { switches: [memoryOnly.name] };
+export const inMemory = { switches: [memoryOnlySwitch.name] };
 
 export const longestLogLoses = scriptOf(
   'the longest log has an old label',
@@ -77,22 +81,22 @@ export const longestLogLoses = scriptOf(
   { nodes: 5 },
 );
 
-const missedStart = (title: string, extraActions: readonly ScriptAction[]): Script =>
+const missedStartViewScript = (title: string, extraActions: readonly ScriptAction[]): Script =>
   scriptOf(title, {
     5: [dropMessages('Commit'), dropMessages('StartView'), dropMessages('GetState')],
     10: [write(0, 'pizza')],
-    30: [dropMessages('DoViewChange', 2), handOver(0, 1)],
+    30: [dropMessages('DoViewChange', 2), transferLead(0, 1)],
     45: [crash(0), restart(0), ...extraActions],
     60: [write(1, 'cake')],
     80: [cutLinks([1], [0, 2]), removeClient(1), clearFilters, ...suspectPrimary(0, 2)],
     110: [write(2, 'soup')],
   });
 
-export const oneMissesStartView = missedStart(
+export const oneMissesStartView = missedStartViewScript(
   'a replica hears of a view whose start it has missed',
   [cutLinks([1], [0])],
 );
-export const bothMissStartView = missedStart(
+export const bothMissStartView = missedStartViewScript(
   'two replicas hear of a view whose start they have missed',
   [],
 );
@@ -113,7 +117,7 @@ export const figureEight = scriptOf(
 export const commitOnlyInOwnLog = scriptOf(
   'of the logs that the new primary compares, only its own has a committed operation',
   {
-    5: [cutLinks([1], [0, 2]), dropMessages('Commit'), handOver(0, 2)],
+    5: [cutLinks([1], [0, 2]), dropMessages('Commit'), transferLead(0, 2)],
     30: [write(2, 'pizza')],
     50: [crash(2), reconnect([0], [1]), ...suspectPrimary(0)],
     60: suspectPrimary(1),
@@ -131,7 +135,7 @@ export const retryInLog = scriptOf(
   {
     5: [dropMessages('PrepareOk')],
     10: [write(0, 'pizza')],
-    20: [handOver(0, 1)],
+    20: [transferLead(0, 1)],
     40: [{ type: 'retry', client: 0 }],
     60: [clearFilters],
     100: [{ type: 'retry', client: 0 }],
@@ -185,7 +189,7 @@ export const lateAcknowledgement = scriptOf(
       dropMessages('Commit', 0, 4),
       dropMessages('Prepare', 0, 4),
     ],
-    80: [handOver(1, 0)],
+    80: [transferLead(1, 0)],
     92: [cutLinks([0, 1], [2, 3]), write(0, 'soup')],
     110: [removeClient(0), cutLinks([0, 1], [4]), reconnect([4], [2, 3]), ...suspectPrimary(2, 3)],
     120: [...suspectPrimary(4)],
@@ -194,7 +198,7 @@ export const lateAcknowledgement = scriptOf(
   { nodes: 5 },
 );
 
-export const withoutDisks = scriptOf(
+export const disklessRecovery = scriptOf(
   'one replica without a disk recovers, and two at once do not',
   {
     10: [write(0, 'pizza')],

@@ -19,7 +19,7 @@ const bugScripts: Readonly<Record<string, ZabBug['scripts']>> = {
   'epoch-promised-twice': [schedules.twoProspectiveLeaders],
 };
 
-function bug(
+function ruleBug(
   name: string,
   title: string,
   seenIn: string,
@@ -37,7 +37,7 @@ function bug(
 }
 
 export const bugs: readonly ZabBug[] = [
-  bug(
+  ruleBug(
     'acknowledges-before-writing',
     'A follower acknowledges the new leader before the history is on its disk',
     'ZooKeeper 4646',
@@ -45,7 +45,7 @@ export const bugs: readonly ZabBug[] = [
       persistThenAck: (...parts) => honest.persistThenAck(...parts).toReversed(),
     },
   ),
-  bug('counter-goes-on', 'A new leader counts on from its last zxid, in the old epoch', 'ZB7', {
+  ruleBug('counter-goes-on', 'A new leader counts on from its last zxid, in the old epoch', 'ZB7', {
     propose(log, entries) {
       const { term } = lastPositionOf(log);
       appendTo(
@@ -54,13 +54,18 @@ export const bugs: readonly ZabBug[] = [
       );
     },
   }),
-  bug('old-acks-counted', 'A leader counts acknowledgements of an older epoch', 'ZB7', {
+  ruleBug('old-acks-counted', 'A leader counts acknowledgements of an older epoch', 'ZB7', {
     mayCountAck: (epoch, { currentTerm }) => epoch <= currentTerm,
   }),
-  bug('serves-before-synchronised', 'A leader serves before a majority holds its history', 'ZB5', {
-    isEstablished: () => true,
-  }),
-  bug(
+  ruleBug(
+    'serves-before-synchronised',
+    'A leader serves before a majority holds its history',
+    'ZB5',
+    {
+      isEstablished: () => true,
+    },
+  ),
+  ruleBug(
     'label-ignored',
     'Histories are compared by their last zxid alone',
     'ZB3; Figure 8 of the Raft paper',
@@ -69,7 +74,7 @@ export const bugs: readonly ZabBug[] = [
         honest.compareHistories({ ...a, currentEpoch: 0 }, { ...b, currentEpoch: 0 }),
     },
   ),
-  bug(
+  ruleBug(
     'election-trusted',
     'The elected replica leads although a follower has a better history',
     'ZB3',
@@ -77,7 +82,7 @@ export const bugs: readonly ZabBug[] = [
       mustStepDown: () => false,
     },
   ),
-  bug('epoch-promised-twice', 'A replica promises the same epoch to two leaders', 'ZB2', {
+  ruleBug('epoch-promised-twice', 'A replica promises the same epoch to two leaders', 'ZB2', {
     hasPromised: () => true,
   }),
 ];

@@ -1,27 +1,27 @@
 /** Byzantine behaviours (lies) for Zab, which tolerates only crash faults. */
-import { editSends, halfOf, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
+import { editSends, secondHalfOf, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import type { Mutator } from '#protocols/shared/byzantine/mutator.ts';
 import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { falsifiedEntries, withoutForwarded } from '#protocols/shared/log/faults.ts';
+import { falsifiedEntries, withoutRequestsOf } from '#protocols/shared/log/faults.ts';
 import type { ZabNote } from '../events.ts';
 import type { ZabMessage } from '../messages.ts';
 import type { ZabState } from '../state.ts';
 import { zabLie } from './lie-ids.ts';
 
 type LieKind = BehaviourKind<ZabMessage, ZabState, ZabNote>;
-type LieInfo = Pick<LieKind, 'id' | 'title' | 'waitsFor' | 'targetsHalf'>;
+type LieMetadata = Pick<LieKind, 'id' | 'title' | 'waitsFor' | 'targetsHalf'>;
 
-const lie = (info: LieInfo, effect: string, begin: LieKind['begin']): LieKind => ({
+const defineLie = (info: LieMetadata, effect: string, begin: LieKind['begin']): LieKind => ({
   ...info,
   begin,
   convictedBy: [],
   forecast: () => `${effect} Zab tolerates no liar: one is enough.`,
 });
 
-const lies: readonly LieKind[] = [
-  lie(
+const zabSpecificLies: readonly LieKind[] = [
+  defineLie(
     {
       id: zabLie.ackWithoutStoring,
       title: 'Acknowledge commands, and throw them away',
@@ -38,7 +38,7 @@ const lies: readonly LieKind[] = [
       return send([from], { type: 'Ack', epoch: message.epoch, index, round: 0 });
     },
   ),
-  lie(
+  defineLie(
     {
       id: zabLie.claimBestHistory,
       title: 'Claim the best history in the next election',
@@ -64,7 +64,7 @@ const lies: readonly LieKind[] = [
       };
     },
   ),
-  lie(
+  defineLie(
     {
       id: zabLie.equivocate,
       title: 'When you lead, send a false command to half of the others',
@@ -73,29 +73,32 @@ const lies: readonly LieKind[] = [
     },
     'Replicas execute logs that differ.',
     (behaviour, liar) =>
-      editSends(halfOf(behaviour, liar), (message, to) => {
+      editSends(secondHalfOf(behaviour, liar), (message, to) => {
         if (message.type !== 'Propose') return send(to, message);
         return send(to, { ...message, entries: falsifiedEntries(message.entries) });
       }),
   ),
 ];
 
-const inEpoch = (message: ZabMessage, epoch: (old: number) => number): ZabMessage =>
+const mapEpoch = (message: ZabMessage, epoch: (old: number) => number): ZabMessage =>
   'epoch' in message ? { ...message, epoch: epoch(message.epoch) } : message;
 
-const mutator: Mutator<ZabMessage> = {
+const messageMutator: Mutator<ZabMessage> = {
   mutations: (message, received) => [
-    ...[1, -1].map((by) => inEpoch(message, (epoch) => Math.max(0, epoch + by))),
+    ...[1, -1].map((by) => mapEpoch(message, (epoch) => Math.max(0, epoch + by))),
     ...received.filter(({ type }) => type === message.type),
   ],
-  withHugeView: (message) => inEpoch(message, () => limits.integerMax),
+  withHugeView: (message) => mapEpoch(message, () => limits.integerMax),
   forge: () => null,
   corrupt(message) {
     if (message.type !== 'NewLeader' || !message.part.piece) return null;
     const chunk = { ...message.part.piece, data: message.part.piece.data.replaceAll('1', '2') };
     return { ...message, part: { ...message.part, piece: chunk } };
   },
-  withoutClient: withoutForwarded,
+  withoutClient: withoutRequestsOf,
 };
 
-export const behaviours = [...lies, ...genericBehaviours<ZabMessage, ZabState, ZabNote>(mutator)];
+export const behaviours = [
+  ...zabSpecificLies,
+  ...genericBehaviours<ZabMessage, ZabState, ZabNote>(messageMutator),
+];

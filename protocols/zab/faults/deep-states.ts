@@ -1,7 +1,11 @@
 /** Hard-to-reach states of Zab that random runs must cover, and the request fields that each response must echo. */
 import type { DeepState } from '#protocols/shared/checking/harness.ts';
-import { echoRulesFor } from '#protocols/shared/checking/echo-rules.ts';
-import { logTruncated, readIndexEcho, snapshotInstalled } from '#protocols/shared/log/faults.ts';
+import { replyMatchRuleFor } from '#protocols/shared/checking/echo-rules.ts';
+import {
+  logTruncatedGoal,
+  readIndexReplyRule,
+  snapshotInstalledGoal,
+} from '#protocols/shared/log/faults.ts';
 import type { ZabMessage } from '../messages.ts';
 import type { ZabNote } from '../events.ts';
 import type { ZabState } from '../state.ts';
@@ -17,8 +21,8 @@ export const deepStates: readonly DeepState<ZabState, ZabNote>[] = [
       note.note === 'looking' &&
       (note.reason === 'better-history' || note.reason === 'higher-epoch'),
   },
-  logTruncated,
-  snapshotInstalled,
+  logTruncatedGoal,
+  snapshotInstalledGoal,
   {
     title: 'a recovery from a disk with transactions',
     isReachedBy: (note, state) =>
@@ -26,12 +30,12 @@ export const deepStates: readonly DeepState<ZabState, ZabNote>[] = [
   },
 ];
 
-const repeat = echoRulesFor<ZabMessage>();
+const repeat = replyMatchRuleFor<ZabMessage>();
 
-export const echoRules = [
+export const replyMatchRules = [
   repeat('Ping', 'Ack', ['epoch', 'round'], ({ round }) => round === 0),
   repeat('Vote', 'WouldFollow', ['round']),
   repeat('NewEpoch', 'AckEpoch', ['epoch']),
   repeat('NewLeader', 'AckNewLeader', ['epoch']),
-  readIndexEcho,
+  readIndexReplyRule,
 ];

@@ -1,5 +1,5 @@
 /** The fault-injection harness (invariants, planted bugs, scenarios and lies) of Zab. */
-import { genericCards } from '#protocols/shared/byzantine/menu.ts';
+import { featuredLieIds } from '#protocols/shared/byzantine/menu.ts';
 import { harnessOf } from '#protocols/shared/checking/harness.ts';
 import { withSnapshotInterval } from '#protocols/shared/log/faults.ts';
 import { zab } from '../protocol.ts';
@@ -7,7 +7,7 @@ import { createReplica } from '../replica.ts';
 import * as rules from '../rules.ts';
 import { bugs } from './bugs.ts';
 import { behaviours } from './byzantine.ts';
-import { deepStates, echoRules } from './deep-states.ts';
+import { deepStates, replyMatchRules } from './deep-states.ts';
 import { ZabInvariants } from './invariants.ts';
 import { zabLie } from './lie-ids.ts';
 import { scenarios } from './scenarios.ts';
@@ -17,11 +17,11 @@ export const zabHarness = harnessOf(zab, {
   proposals: ['Propose', 'NewLeader'],
   fetchMessages: ['GetHistory'],
   deepStates,
-  echoRules,
+  replyMatchRules,
   bugs,
   scenarios,
   behaviours,
-  cards: [zabLie.equivocate, zabLie.claimBestHistory, zabLie.ackWithoutStoring, ...genericCards],
+  cards: [zabLie.equivocate, zabLie.claimBestHistory, zabLie.ackWithoutStoring, ...featuredLieIds],
   firstLies: { leader: zabLie.equivocate, other: zabLie.ackWithoutStoring },
   createChecker: (diskOf) => new ZabInvariants(diskOf),
   milestoneOf(note) {

@@ -1,5 +1,5 @@
 /** The invariants of Zab, checked from outside the replicas. */
-import type { Checker, DiskOf, Violation } from '#protocols/shared/checking/checker.ts';
+import type { Checker, DiskLookup, Violation } from '#protocols/shared/checking/checker.ts';
 import { ServiceInvariants } from '#protocols/shared/checking/service-invariants.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
@@ -18,33 +18,33 @@ import type { ZabMessage } from '../messages.ts';
 import type { ZabEffect, ZabState } from '../state.ts';
 
 export class ZabInvariants implements Checker<ZabMessage, ZabState, ZabNote> {
-  readonly #diskOf: DiskOf;
+  readonly #diskOf: DiskLookup;
   readonly #violations = new Violations();
-  readonly #service = new ServiceInvariants('ZBI1');
+  readonly #serviceInvariants = new ServiceInvariants('ZBI1');
   readonly #liars = new Set<ReplicaId>();
   /** The epochs whose discovery has succeeded. */
   readonly #discoveredEpochs = new Set<number>();
   /** Every proposed transaction, by index and then by epoch. */
-  readonly #proposed: Map<number, LogEntry>[] = [];
+  readonly #proposedEntries: Map<number, LogEntry>[] = [];
   /** From index 1: the epoch of each committed transaction, and the epoch in which it was committed. */
-  readonly #committed: { readonly term: number; readonly inEpoch: number }[] = [];
+  readonly #committedEpochs: { readonly term: number; readonly inEpoch: number }[] = [];
 
-  constructor(diskOf: DiskOf) {
+  constructor(diskOf: DiskLookup) {
     this.#diskOf = diskOf;
   }
 
   check(state: Readonly<ZabState>, effects: readonly ZabEffect[]): readonly Violation[] {
     const { self, role, currentEpoch, currentTerm, commitIndex, log } = state;
     for (const effect of effects) {
-      if (effect.type === 'note' && effect.note.note === 'discovered') this.#checkDiscovered(state);
+      if (effect.type === 'note' && effect.note.note === 'discovered') this.#checkNewLeader(state);
       if (effect.type !== 'persist') continue;
       for (const write of effect.writes) {
         const index = write.type === 'put' && /^log\/(\d+)$/.exec(write.key)?.[1];
-        if (index) this.#checkWritten(state, Number(index));
+        if (index) this.#checkWrittenEntry(state, Number(index));
       }
     }
-    while (this.#committed.length < commitIndex) this.#checkCommitted(state);
-    const known = this.#committed[commitIndex - 1];
+    while (this.#committedEpochs.length < commitIndex) this.#checkCommitted(state);
+    const known = this.#committedEpochs[commitIndex - 1];
     const ownEpoch = termAt(log, commitIndex);
     if (known && known.term !== ownEpoch) {
       this.#violations.fail('ZBI1', `${self} has committed another entry ${commitIndex}`);
@@ -53,7 +53,7 @@ export class ZabInvariants implements Checker<ZabMessage, ZabState, ZabNote> {
       this.#violations.fail('ZBI7', `the label of ${self} is above its promise`);
     }
     if (role.name === 'stopped') this.#violations.fail('A1', `${self} saw that ${role.reason}`);
-    this.#service.check(self, effects, this.#violations.list);
+    this.#serviceInvariants.check(self, effects, this.#violations.list);
     return this.#violations.drain();
   }
 
@@ -74,7 +74,7 @@ export class ZabInvariants implements Checker<ZabMessage, ZabState, ZabNote> {
       case 'Ack': {
         const currentEpoch = this.#storedEpoch(self, 'currentEpoch');
         if (currentEpoch !== message.epoch) return currentEpoch > message.epoch;
-        return this.#hasEntry(self, message.index);
+        return this.#hasStoredEntry(self, message.index);
       }
       default:
         return true;
@@ -88,13 +88,13 @@ export class ZabInvariants implements Checker<ZabMessage, ZabState, ZabNote> {
   }
 
   /** An epoch has one leader (ZBI2), which holds all that older epochs committed (ZBI4). */
-  #checkDiscovered({ self, currentTerm: epoch, log }: ZabState): void {
+  #checkNewLeader({ self, currentTerm: epoch, log }: ZabState): void {
     if (this.#discoveredEpochs.has(epoch))
       this.#violations.fail('ZBI2', `two leaders in epoch ${epoch}`);
     this.#discoveredEpochs.add(epoch);
     // Equal zxids imply equal histories up to there, so checking the last committed transaction is enough.
-    const index = 1 + this.#committed.findLastIndex(({ inEpoch }) => inEpoch < epoch);
-    if (index > log.baseIndex && termAt(log, index) !== this.#committed[index - 1]?.term) {
+    const index = 1 + this.#committedEpochs.findLastIndex(({ inEpoch }) => inEpoch < epoch);
+    if (index > log.baseIndex && termAt(log, index) !== this.#committedEpochs[index - 1]?.term) {
       this.#violations.fail(
         'ZBI4',
         `${self} begins epoch ${epoch}, and lacks committed entry ${index}`,
@@ -103,10 +103,10 @@ export class ZabInvariants implements Checker<ZabMessage, ZabState, ZabNote> {
   }
 
   /** A zxid names one transaction, made by the leader of its epoch (ZBI3). Epochs never decrease along a log (ZBI7). */
-  #checkWritten({ self, role, currentTerm, log }: ZabState, index: number): void {
+  #checkWrittenEntry({ self, role, currentTerm, log }: ZabState, index: number): void {
     const entry = entryAt(log, index);
     if (!entry) return;
-    const byEpoch = (this.#proposed[index] ??= new Map());
+    const byEpoch = (this.#proposedEntries[index] ??= new Map());
     const known = byEpoch.get(entry.term) ?? entry;
     const isOwn = role.name === 'leader' && entry.term === currentTerm;
     if (!byEpoch.has(entry.term) && !isOwn && this.#liars.size === 0) {
@@ -126,15 +126,15 @@ export class ZabInvariants implements Checker<ZabMessage, ZabState, ZabNote> {
 
   /** Records the next newly committed transaction, and checks that a majority of disks holds it (ZBI5). */
   #checkCommitted({ self, currentTerm: inEpoch, log }: ZabState): void {
-    const index = this.#committed.length + 1;
-    const term = termAt(log, index) ?? this.#proposed[index]?.keys().next().value ?? 0;
-    this.#committed.push({ term, inEpoch });
+    const index = this.#committedEpochs.length + 1;
+    const term = termAt(log, index) ?? this.#proposedEntries[index]?.keys().next().value ?? 0;
+    this.#committedEpochs.push({ term, inEpoch });
     if (index > lastIndexOf(log) || index < log.baseIndex) return;
     const { voters } = latestConfiguration(log).configuration;
     const holders = voters.filter(
       (id) =>
         this.#liars.has(id) ||
-        (this.#storedEpoch(id, 'currentEpoch') >= inEpoch && this.#hasEntry(id, index, term)),
+        (this.#storedEpoch(id, 'currentEpoch') >= inEpoch && this.#hasStoredEntry(id, index, term)),
     );
     if (holders.length >= majority(voters.length)) return;
     this.#violations.fail(
@@ -147,7 +147,7 @@ export class ZabInvariants implements Checker<ZabMessage, ZabState, ZabNote> {
     return Number(this.#diskOf(id).get(key) ?? 0);
   }
 
-  #hasEntry(id: ReplicaId, index: number, term?: number): boolean {
+  #hasStoredEntry(id: ReplicaId, index: number, term?: number): boolean {
     const disk = this.#diskOf(id);
     const entry = disk.get(logKey(index)) as { readonly term: number } | undefined;
     if (!entry) return index <= (snapshotPositionOf(disk)?.index ?? 0);

@@ -1,7 +1,7 @@
 /** A captioned scenario of Zab's four phases. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
 import type { Scenario } from '#protocols/shared/checking/scenario.ts';
 import {
-  manualScript,
+  frozenTimerScript,
   crash,
   deliver,
   deliverAll,
@@ -18,11 +18,11 @@ const S3 = 2;
 const S4 = 3;
 const S5 = 4;
 const followers = [S1, S3, S4];
-const toLeader = followers.map((follower) => deliver(follower, S2));
-const fromLeader = followers.map((follower) => deliver(S2, follower));
+const deliverToLeader = followers.map((follower) => deliver(follower, S2));
+const deliverFromLeader = followers.map((follower) => deliver(S2, follower));
 
 /** The stages of the scenario: each has a caption, and the moves that lead to it. */
-const stages: readonly (readonly [title: string, text: string, ...moves: Move[]])[] = [
+const captionedStages: readonly (readonly [title: string, text: string, ...moves: Move[]])[] = [
   [
     'The crash',
     'S5 led epoch 1, and has crashed. “pizza” is on three of five disks, but nobody knows that. “soup” is only on S5.',
@@ -46,14 +46,14 @@ const stages: readonly (readonly [title: string, text: string, ...moves: Move[]]
   [
     'Discovery',
     'Phase 1: a majority has promised epoch 2 to S2, so epoch 1 can commit nothing more. None of them has a better history. The followers’ labels are still 1.',
-    toLeader,
-    fromLeader,
-    toLeader,
+    deliverToLeader,
+    deliverFromLeader,
+    deliverToLeader,
   ],
   [
     'Synchronisation',
     'Phase 2: S3 and S4 have copied “pizza”. Each follower wrote the label 2 together with the history, never before it.',
-    fromLeader,
+    deliverFromLeader,
   ],
   [
     'Broadcast',
@@ -69,7 +69,7 @@ const stages: readonly (readonly [title: string, text: string, ...moves: Move[]]
   ],
 ];
 
-const movesOf = (playedStages: typeof stages): Move[] =>
+const movesOf = (playedStages: typeof captionedStages): Move[] =>
   playedStages.flatMap(([, , ...moves]) => moves);
 const title = 'Four phases: first equal logs, then new commands';
 
@@ -78,16 +78,16 @@ export const scenarios: readonly Scenario[] = [
     name: 'four-phases',
     title,
     intro: 'A leader crashes with two open transactions. Which of them survives?',
-    script: manualScript(title, 5, movesOf(stages)),
+    script: frozenTimerScript(title, 5, movesOf(captionedStages)),
     showsPicture: true,
     versions: [
       {
         title: '',
         bug: null,
-        stops: stages.map(([title, text], i) => ({
+        stops: captionedStages.map(([title, text], i) => ({
           title,
           text,
-          at: 100 * movesOf(stages.slice(0, i + 1)).length + 50,
+          at: 100 * movesOf(captionedStages.slice(0, i + 1)).length + 50,
         })),
       },
     ],

@@ -10,7 +10,7 @@ import {
 export type Move = ScriptAction | readonly ScriptAction[];
 
 /** One move every 100 ticks, from tick 100 on. Client i sends its requests to machine i. */
-export function manualScript(title: string, nodes: number, moves: readonly Move[]): Script {
+export function frozenTimerScript(title: string, nodes: number, moves: readonly Move[]): Script {
   const all = [{ type: 'freeze' } as const, ...moves];
   const steps = all.flatMap((move, i) => stepsAt(100 * i, ...[move].flat()));
   const world = { ...quietWorld, nodes, clients: nodes };
@@ -41,67 +41,72 @@ const dropMessages = (message: string): ScriptAction => ({
   message,
 });
 const clearFilters: ScriptAction = { type: 'unfilter' };
-const hold = (from: number, to: number, nth = 0): ScriptAction => ({ type: 'hold', from, to, nth });
+const holdMessage = (from: number, to: number, nth = 0): ScriptAction => ({
+  type: 'hold',
+  from,
+  to,
+  nth,
+});
 
 const S1 = 0;
 const S2 = 1;
 const S3 = 2;
-const powerCut = [crash(S1), crash(S2), crash(S3), dropAll];
+const crashAll = [crash(S1), crash(S2), crash(S3), dropAll];
 
 /** Runs an election: the machines without a leader vote, and then follow the winner. */
-const elect = (...machines: number[]): Move[] => [
+const runElection = (...machines: number[]): Move[] => [
   deliverAll,
   fireTimer('quiet', ...machines),
   deliverAll,
 ];
 
 /** Crashes all machines. Then only `machines` restart, and elect a leader. */
-const restartOnly = (...machines: number[]): Move[] => [
-  [...powerCut, ...machines.map(restart)],
-  ...elect(...machines),
+const restartAndElect = (...machines: number[]): Move[] => [
+  [...crashAll, ...machines.map(restart)],
+  ...runElection(...machines),
 ];
 
-export const newerCurrentEpoch = manualScript(
+export const newerCurrentEpoch = frozenTimerScript(
   '[ZB3] the newer label wins against the newer zxid',
   3,
   [
-    ...restartOnly(S1, S2, S3),
+    ...restartAndElect(S1, S2, S3),
     write(S3, 'pizza'),
-    ...restartOnly(S1, S2),
+    ...restartAndElect(S1, S2),
     write(S2, 'soup'),
-    ...restartOnly(S1, S3),
-    ...restartOnly(S1, S2),
+    ...restartAndElect(S1, S3),
+    ...restartAndElect(S1, S2),
   ],
 );
 
-export const lateAck = manualScript(
+export const lateAck = frozenTimerScript(
   '[ZB7] an acknowledgement of an older epoch does not count',
   3,
   [
-    ...restartOnly(S1, S3),
+    ...restartAndElect(S1, S3),
     write(S3, 'pizza'),
     deliver(S3, S1),
-    hold(S1, S3),
+    holdMessage(S1, S3),
     dropMessages('NewLeader'),
-    ...restartOnly(S2, S3),
+    ...restartAndElect(S2, S3),
     deliver(S1, S3),
   ],
 );
 
-export const staleElection = manualScript(
+export const staleElection = frozenTimerScript(
   '[ZB3] late messages elect a replica that lacks a transaction',
   3,
   [
     // Two votes of S2 and a ping of S3 stay in flight.
     deliver(S3, S2),
-    [hold(S2, S3), hold(S2, S3, 1)],
-    ...elect(S1, S3),
+    [holdMessage(S2, S3), holdMessage(S2, S3, 1)],
+    ...runElection(S1, S3),
     fireTimer('heartbeat', S3),
-    hold(S3, S1),
-    ...restartOnly(S1, S2),
+    holdMessage(S3, S1),
+    ...restartAndElect(S1, S2),
     write(S2, 'pizza'),
     deliverAll,
-    [...powerCut, restart(S1), restart(S3)],
+    [...crashAll, restart(S1), restart(S3)],
     dropAll,
     deliver(S2, S3),
     deliver(S2, S3),
@@ -111,35 +116,39 @@ export const staleElection = manualScript(
   ],
 );
 
-export const twoProspectiveLeaders = manualScript('[ZBS4] two replicas propose the same epoch', 3, [
-  dropMessages('NewEpoch'),
-  ...restartOnly(S1, S3),
+export const twoProspectiveLeaders = frozenTimerScript(
+  '[ZBS4] two replicas propose the same epoch',
+  3,
   [
-    clearFilters,
-    dropMessages('NewLeader'),
-    { type: 'cut', from: [S1, S2], to: [S3], bothWays: true },
+    dropMessages('NewEpoch'),
+    ...restartAndElect(S1, S3),
+    [
+      clearFilters,
+      dropMessages('NewLeader'),
+      { type: 'cut', from: [S1, S2], to: [S3], bothWays: true },
+    ],
+    [crash(S1), restart(S1), restart(S2)],
+    ...runElection(S1, S2),
+    [
+      crash(S1),
+      crash(S2),
+      { type: 'mend', from: [S1], to: [S3] } satisfies ScriptAction,
+      restart(S1),
+    ],
+    ...runElection(S1),
   ],
-  [crash(S1), restart(S1), restart(S2)],
-  ...elect(S1, S2),
-  [
-    crash(S1),
-    crash(S2),
-    { type: 'mend', from: [S1], to: [S3] } satisfies ScriptAction,
-    restart(S1),
-  ],
-  ...elect(S1),
-]);
+);
 
-export const higherEpoch = manualScript(
+export const higherEpoch = frozenTimerScript(
   '[ZBS5] a follower has accepted a higher epoch than its leader',
   3,
   [
     dropMessages('NewEpoch'),
-    ...restartOnly(S1, S3),
-    ...restartOnly(S1, S3),
-    ...restartOnly(S1, S3),
+    ...restartAndElect(S1, S3),
+    ...restartAndElect(S1, S3),
+    ...restartAndElect(S1, S3),
     clearFilters,
-    ...restartOnly(S1, S2),
+    ...restartAndElect(S1, S2),
     restart(S3),
     fireTimer('heartbeat', S2),
     deliverAll,

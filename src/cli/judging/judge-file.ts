@@ -1,5 +1,5 @@
 /** Judges one file in its own thread, so that a file that hangs or crashes does not affect the others. */
-import { fileSilenceMsMax } from '#protocols/shared/contract/sandbox.ts';
+import { workerSilenceMsMax } from '#protocols/shared/contract/sandbox.ts';
 import { OverBudgetError } from '#runtime/budget/limits.ts';
 import { JobStalledError, superviseJob } from '#runtime/budget/supervisor.ts';
 import type { JudgeJobInput } from '#features/own-code/judge/jobs.ts';
@@ -125,7 +125,7 @@ export async function judgeFile(
         },
         signal: AbortSignal.timeout(1_000 * seconds),
         // The clock adds up the processor time of all threads, so the limit grows with their number.
-        stallMs: fileSilenceMsMax * jobs,
+        stallMs: workerSilenceMsMax * jobs,
       },
     );
     return judgedFileOf(subject, verdict, given, ({ stage, trace }) => {

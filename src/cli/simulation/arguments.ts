@@ -1,5 +1,5 @@
 /** Checks the options of `simulate` and `bugs` against their protocol, and loads what they name. */
-import type { AnyHarness, Bug, Variant } from '#protocols/shared/checking/harness.ts';
+import type { AnyHarness, Bug, RuleVariant } from '#protocols/shared/checking/harness.ts';
 import type { Script } from '#protocols/shared/checking/schedule.ts';
 import { switchesProblem, votersMinOf } from '#protocols/shared/contract/switches.ts';
 import { defaultProtocol, protocolNamed, protocolNames } from '#protocols/registry.ts';
@@ -36,7 +36,7 @@ export interface SimulateOptions {
 
 export interface SimulateArguments {
   readonly harness: AnyHarness;
-  readonly bug: Variant<unknown, unknown, unknown> | null;
+  readonly bug: RuleVariant<unknown, unknown, unknown> | null;
   readonly plan: CampaignPlan;
   /** Whether the checkers run. `null`: they do, unless more replicas are Byzantine than the protocol tolerates. */
   readonly checkers: 'on' | 'off' | null;

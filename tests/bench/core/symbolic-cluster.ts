@@ -5,7 +5,7 @@
  */
 import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { Event, KeyAnswer, Replica } from '#protocols/shared/contract/replica.ts';
+import type { Event, CryptoResult, Replica } from '#protocols/shared/contract/replica.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { createKeyJobRunner } from '#runtime/host/crypto/key-jobs.ts';
 import { signatureClaimsIn, type SignatureClaims } from '#runtime/host/crypto/signature-claims.ts';
@@ -122,7 +122,7 @@ export class SymbolicCluster<M, S, N> implements BenchCluster {
         effect.job.type !== 'flip' &&
         effect.job.type !== 'signRequests'
       ) {
-        const answer = createKeyJobRunner(this.#keys, () => undefined)(effect.job) as KeyAnswer;
+        const answer = createKeyJobRunner(this.#keys, () => undefined)(effect.job) as CryptoResult;
         this.#step(node, { type: 'answer', answer });
       }
       if (effect.type !== 'send') continue;

@@ -1,6 +1,6 @@
 /** The controls of a replica and the tools of the bar, in a room and alone. */
 import type { Locator, Page } from '@playwright/test';
-import { trueClock, type ClockRate } from '#protocols/shared/contract/device-clock.ts';
+import { accurateClock, type ClockRate } from '#protocols/shared/contract/device-clock.ts';
 import { expect } from './expect.ts';
 import { openMyLinks, press, type NamedTab } from './room.ts';
 
@@ -51,7 +51,7 @@ export async function setClockRate(tabs: readonly NamedTab[], rate: ClockRate): 
         if (!controls) throw new Error('this tab is in no room');
         controls.perform({ type: 'setDevice', device: { clock } });
       },
-      { ...trueClock, rate },
+      { ...accurateClock, rate },
     );
   }
 }

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { timingOf, tripMsMax, type PaceChoice } from '#protocols/shared/contract/timing.ts';
+import { timingOf, roundTripMsMax, type PaceChoice } from '#protocols/shared/contract/timing.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { ttlMsMax } from '#features/printer/program/lock-encoding.ts';
 import { timeToLiveOf } from '#features/printer/program/time-to-live.ts';
@@ -49,7 +49,7 @@ test.each(settings.filter(([name]) => protocolNamed(name).waitTicks))(
 );
 
 test('the longest T fits into the text of a lock', () => {
-  const slowest = { tripMs: tripMsMax };
+  const slowest = { tripMs: roundTripMsMax };
   const all = settings.map(([name, on]) => ttlOf(name, limits.votersMax, slowest, [...on]).full);
   expect(Math.max(...all)).toBeLessThan(ttlMsMax);
 });

@@ -1,6 +1,6 @@
 /** `npm run lab -- benor-phases`: prints the exact distribution of Ben-Or's phases beside that of real replicas. */
 import { printLine, showProgress } from '#cli/command-support.ts';
-import { delayedReplicaMean, splitterMean } from '#protocols/benor/probabilities.ts';
+import { laggardMeanPhases, splitVoteMeanPhases } from '#protocols/benor/probabilities.ts';
 import {
   distributionCases,
   chiSquare,
@@ -44,12 +44,12 @@ function printAdversaries(runs: number): void {
     const mean = meanPhaseOf(
       samplePhaseDistribution({ n, f: (n - 1) / 2, ones: 1 }, 'splitter', fewer),
     );
-    printLine(`  n = ${n}: exact ${splitterMean(n)}, played ${mean.toFixed(2)}`);
+    printLine(`  n = ${n}: exact ${splitVoteMeanPhases(n)}, played ${mean.toFixed(2)}`);
   }
   showProgress('one of three kept in the past');
   const past = meanPhaseOf(samplePhaseDistribution({ n: 3, f: 1, ones: 1 }, 'past', runs));
   printLine(
-    `One of three kept in the past, ${runs} runs: exact ${delayedReplicaMean}, played ${past.toFixed(2)}`,
+    `One of three kept in the past, ${runs} runs: exact ${laggardMeanPhases}, played ${past.toFixed(2)}`,
   );
 }
 

@@ -9,7 +9,7 @@ import {
   proposalOf,
   thresholdsOf,
 } from '#protocols/benor/rules.ts';
-import { resultsMax } from '#protocols/benor/state.ts';
+import { resultsKeptMax } from '#protocols/benor/state.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { r } from '../fixtures/ids.ts';
@@ -318,7 +318,7 @@ describe('the end of an instance', () => {
     const bench = new BenOrTestBench();
     for (let instance = 1; instance <= 60; instance++) bench.announce(instance, 1, 1);
     const results = detailOf(bench.summary)?.results;
-    expect([results?.length, results?.at(-1)]).toEqual([resultsMax, [60, null, 0]]);
+    expect([results?.length, results?.at(-1)]).toEqual([resultsKeptMax, [60, null, 0]]);
   });
 });
 

@@ -2,7 +2,11 @@
 import { lastPhaseChances } from '#protocols/benor/probabilities.ts';
 import { createReplica } from '#protocols/benor/replica.ts';
 import { honestRules } from '#protocols/benor/rules.ts';
-import { Lockstep, splitVoteOrder, type DeliveryOrder } from '#protocols/benor/faults/lockstep.ts';
+import {
+  LockstepCluster,
+  splitVoteOrder,
+  type DeliveryOrder,
+} from '#protocols/benor/faults/lockstep.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 
@@ -43,7 +47,7 @@ export function samplePhaseDistribution(
   const flip = () => Number(random.chance(onesPerMille));
   const counts: number[] = [];
   for (let i = 0; i < runs; i++) {
-    const run = new Lockstep((context) => createReplica(context, rules), inputs, flip);
+    const run = new LockstepCluster((context) => createReplica(context, rules), inputs, flip);
     if (network === 'past') while (new Set(run.votes).size > 1) run.delayOneReplica();
     while (!run.isOver) run.exchange(network === 'fair' ? fair : splitVoteOrder);
     const last = Math.max(...[...run.decisions.values()].map(({ phase }) => phase));

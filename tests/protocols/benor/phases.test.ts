@@ -1,9 +1,9 @@
 /** "With probability 1", tested: the phases of real replicas against calculated ones. */
 import { expect, test } from 'vitest';
 import {
-  delayedReplicaMean,
-  splitterMean,
-  splitterSurvives,
+  laggardMeanPhases,
+  splitVoteMeanPhases,
+  flipsDifferChance,
 } from '#protocols/benor/probabilities.ts';
 import { variantNamed } from '#protocols/shared/checking/harness.ts';
 import { benOrExpectedPhases } from '#features/workshop/lessons/content/randomized/toss-for-it.ts';
@@ -63,9 +63,9 @@ test('the test notices a coin that shows 1 in two of three flips', () => {
 test.each(bySuiteSize({ quick: [3], full: [3, 5] }))(
   'against the splitter, %i replicas need 1 + 2^(n − 1) phases',
   (n) => {
-    const p = splitterSurvives(n);
+    const p = flipsDifferChance(n);
     const chances = Array.from({ length: 600 }, (_, i) => (i === 0 ? 0 : (1 - p) * p ** (i - 1)));
-    expect(meanPhaseOf(chances)).toBeCloseTo(splitterMean(n), 6);
+    expect(meanPhaseOf(chances)).toBeCloseTo(splitVoteMeanPhases(n), 6);
     const shares = samplePhaseDistribution({ n, f: (n - 1) / 2, ones: 1 }, 'splitter', 500);
     const { value, limit } = chiSquare(chances, shares, 500);
     expect(value).toBeLessThan(limit);
@@ -75,7 +75,7 @@ test.each(bySuiteSize({ quick: [3], full: [3, 5] }))(
 test('a network that keeps one of three in the past lasts longer than the splitter', () => {
   const mean = meanPhaseOf(samplePhaseDistribution({ n: 3, f: 1, ones: 1 }, 'past', 1_000));
   // About five standard errors.
-  expect(Math.abs(mean - delayedReplicaMean)).toBeLessThan(2);
+  expect(Math.abs(mean - laggardMeanPhases)).toBeLessThan(2);
 });
 
 test('the lasso proves a loop for both rules without a coin, and finds none with the coin', () => {

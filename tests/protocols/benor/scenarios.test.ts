@@ -7,11 +7,11 @@ import { faultsOf, thresholdsOf } from '#protocols/benor/rules.ts';
 import {
   manualScript,
   deliverAll,
-  flips,
+  presetFlips,
   deliverVotes,
-  inputs,
-  splitPhase,
-  type Move,
+  presetInputs,
+  splitVotePhase,
+  type TickActions,
 } from '#protocols/benor/faults/schedules.ts';
 import { variantNamed } from '#protocols/shared/checking/harness.ts';
 import type { ScriptAction, Script } from '#protocols/shared/checking/schedule.ts';
@@ -32,7 +32,7 @@ import { testService } from '../fixtures/service.ts';
 const harness = harnessOf('benor');
 const byzantine = ['byzantine'];
 
-function play(nodes: number, moves: readonly Move[], switches: string[] = []) {
+function play(nodes: number, moves: readonly TickActions[], switches: string[] = []) {
   const played = run(manualScript('', { nodes, switches }, moves));
   expect(played.violation).toBeNull();
   return played;
@@ -72,7 +72,7 @@ const ring = (timer: string, ...machines: number[]): ScriptAction[] =>
 const dropAll: ScriptAction = { type: 'dropAll' };
 
 /** All honest replicas want 0. The last replica helps the first to decide that, and tells the others 1. */
-function attack(n: number): Move[] {
+function attack(n: number): TickActions[] {
   const all = Array.from({ length: n }, (_, i) => i);
   const liar = n - 1;
   const victims = all.slice(1, -1);
@@ -82,8 +82,8 @@ function attack(n: number): Move[] {
   return [
     [
       ...lies,
-      ...flips(...all.map((): Bit[] => [1])),
-      ...inputs(...all.map((i): Bit => (i === liar ? 1 : 0))),
+      ...presetFlips(...all.map((): Bit[] => [1])),
+      ...presetInputs(...all.map((i): Bit => (i === liar ? 1 : 0))),
     ],
     ...[0, ...victims].map((from) => deliverVotes('REPORT', 1, Array<number>(n).fill(from))),
     ...[liar, ...victims].map((from) => deliverVotes('PROPOSAL', 1, [from])),
@@ -93,16 +93,16 @@ function attack(n: number): Move[] {
 
 describe('scenarios', () => {
   test('[BOS1] equal inputs decide in phase 1, although f are down', () => {
-    const { all } = play(5, [crash(3, 4), inputs(1, 1, 1), deliverAll]);
+    const { all } = play(5, [crash(3, 4), presetInputs(1, 1, 1), deliverAll]);
     expect(all('instanceDecided')).toEqual(['1@1', '1@1', '1@1', '', '']);
   });
 
   test('[BOS2] [BO4] without a proposal all flip, and equal flips decide in phase 2', () => {
     const { all } = play(3, [
-      flips([1], [1], [1]),
-      inputs(0, 0, 1),
-      ...splitPhase(1),
-      ...splitPhase(2),
+      presetFlips([1], [1], [1]),
+      presetInputs(0, 0, 1),
+      ...splitVotePhase(1),
+      ...splitVotePhase(2),
     ]);
     expect(all('proposed')).toEqual(Array(3).fill('null@1 1@2'));
     expect(all('flipped')).toEqual(['1@1', '1@1', '1@1']);
@@ -111,7 +111,7 @@ describe('scenarios', () => {
 
   test('[BOS3] [BO3] one adopts and two flip the other value: nothing is decided', () => {
     const phase = [deliverVotes('REPORT', 1, [1, 2, 0]), deliverVotes('PROPOSAL', 1, [1, 2, 1])];
-    const { all, of } = play(3, [flips([], [1], [1]), inputs(0, 0, 1), ...phase]);
+    const { all, of } = play(3, [presetFlips([], [1], [1]), presetInputs(0, 0, 1), ...phase]);
     expect(all('proposed')).toEqual(['0@1', 'null@1', 'null@1']);
     expect(all('adopted')).toEqual(['0@1', '', '']);
     expect([0, 1, 2].map((i) => of(i)?.open)).toMatchObject(
@@ -121,7 +121,7 @@ describe('scenarios', () => {
 
   test('[BOS4] [BO6] a replica that hears the proposals late decides by DECIDED', () => {
     const phase = [
-      inputs(0, 0, 0),
+      presetInputs(0, 0, 0),
       deliverVotes('REPORT', 1, [1, 0, 0]),
       deliverVotes('PROPOSAL', 1, [1, 0]),
     ];
@@ -132,7 +132,12 @@ describe('scenarios', () => {
   });
 
   test('[BOS5] two of five wait, say for whom, and go on when a third returns', () => {
-    const away = [inputs(1, 1, 1), [...crash(2, 3, 4), dropAll], ring('status', 0, 1), deliverAll];
+    const away = [
+      presetInputs(1, 1, 1),
+      [...crash(2, 3, 4), dropAll],
+      ring('status', 0, 1),
+      deliverAll,
+    ];
     const waiting = play(5, away);
     expect(waiting.all('proposed')).toEqual(['', '', '', '', '']);
     expect(waiting.of(0)?.open.waitsFor.map((id) => parseInt(id, 16))).toEqual([2, 3, 4]);
@@ -185,30 +190,30 @@ describe('rules', () => {
   });
 
   test('[BO1] a replica without an input says nothing, and learns the decision', () => {
-    const { all, of } = play(3, [inputs(1, 1), deliverAll]);
+    const { all, of } = play(3, [presetInputs(1, 1), deliverAll]);
     expect(all('proposed')).toEqual(['1@1', '1@1', '']);
     expect(of(2)?.past).toEqual([{ instance: 1, input: null, decision: 1, phase: 0 }]);
     expect(of(2)?.open).toMatchObject({ instance: 2, wantsInput: true });
   });
 
   test('[BO1] a second input is refused, also after a restart', () => {
-    const { all, of } = play(3, [inputs(1), crash(0), restart(0), inputs(0)]);
+    const { all, of } = play(3, [presetInputs(1), crash(0), restart(0), presetInputs(0)]);
     expect(all('inputRefused')).toEqual(['inputRefused', '', '']);
     expect(of(0)?.open.value).toBe(1);
   });
 
   test('[BO2] only the first n − f reports count, even if more came before the input', () => {
     const early = [
-      inputs(null, 1, 0),
+      presetInputs(null, 1, 0),
       deliverVotes('REPORT', 1, [1]),
       deliverVotes('REPORT', 1, [2]),
-      inputs(0),
+      presetInputs(0),
     ];
     expect(play(3, early).all('proposed')[0]).toBe('null@1');
   });
 
   test('[BO4] by hand, a replica flips when its person does, or after the timeout; and only once', () => {
-    const waiting = [flips([1, 0], [0, 1]), inputs(0, 0, 1), ...splitPhase(1)];
+    const waiting = [presetFlips([1, 0], [0, 1]), presetInputs(0, 0, 1), ...splitVotePhase(1)];
     expect(play(3, waiting, ['toss-by-hand']).all('flipped')).toEqual(['', '', '']);
     const toss: ScriptAction = { type: 'toss', machine: 0 };
     const { all } = play(3, [...waiting, [toss, toss], toss, ring('toss', 1)], ['toss-by-hand']);
@@ -246,7 +251,7 @@ describe('rules', () => {
       to: 0,
       message: 'DECIDED',
     });
-    const moves = [[lose(1), lose(2)], inputs(1, 1, 1, 1, 1, 1), deliverAll];
+    const moves = [[lose(1), lose(2)], presetInputs(1, 1, 1, 1, 1, 1), deliverAll];
     const before = play(6, moves, byzantine).of(0)?.open;
     expect(before).toMatchObject({ instance: 1, decision: 1 });
     expect(before?.waitsFor).toHaveLength(2);
@@ -262,14 +267,14 @@ describe('rules', () => {
     const lose = (from: number) =>
       [0, 1, 2, 3, 4].map((to): ScriptAction => ({ type: 'filter', from, to, message: 'DECIDED' }));
     const again = [...crash(0), restart(0), ...ring('status', 1, 2, 3, 4)];
-    const moves = [[...lose(3), ...lose(4), ...crash(5)], inputs(1, 1, 1, 1, 1), deliverAll];
+    const moves = [[...lose(3), ...lose(4), ...crash(5)], presetInputs(1, 1, 1, 1, 1), deliverAll];
     const { all, of } = play(6, [...moves, again, deliverAll], byzantine);
     expect(all('proposed').slice(0, 5)).toEqual(Array(5).fill('1@1 1@2'));
     expect(of(0)?.open).toMatchObject({ instance: 1, decision: 1 });
   });
 
   test('[BO7] a restart keeps the flip, and repeats the report', () => {
-    const flipped = [flips([1, 0], [1], [1]), inputs(0, 0, 1), ...splitPhase(1)];
+    const flipped = [presetFlips([1, 0], [1], [1]), presetInputs(0, 0, 1), ...splitVotePhase(1)];
     const { all } = play(3, [
       ...flipped,
       [...crash(0), dropAll],
@@ -282,20 +287,23 @@ describe('rules', () => {
 
   test('[BO8] a replica that lost the messages of several phases gets them again', () => {
     const cut: ScriptAction = { type: 'cut', from: [2], to: [0, 1], bothWays: true };
-    const differ = flips([0, 0, 0, 0, 0, 0, 1], [1, 1, 1, 1, 1, 1, 1]);
+    const differ = presetFlips([0, 0, 0, 0, 0, 0, 1], [1, 1, 1, 1, 1, 1, 1]);
     const phases = [1, 2, 3, 4, 5, 6].flatMap((k) => [
       deliverVotes('REPORT', k, [1, 0]),
       deliverVotes('PROPOSAL', k, [1, 0]),
     ]);
     const back: ScriptAction[] = [...crash(1), { type: 'mend', from: [2], to: [0, 1] }];
     const asks = [1, 2, 3].flatMap(() => [ring('status', 0, 2), deliverAll]);
-    const { of } = play(3, [cut, differ, inputs(0, 1, 0), ...phases, back, ...asks]);
+    const { of } = play(3, [cut, differ, presetInputs(0, 1, 0), ...phases, back, ...asks]);
     expect(of(2)?.past).toMatchObject([{ decision: 0 }]);
     expect(of(2)?.past[0]?.phase).toBeGreaterThanOrEqual(7);
   });
 
   test.each([[[]], [byzantine]])('[BO9] a replica skips what nobody keeps %j', (switches) => {
-    const twelve = Array.from({ length: 12 }, () => [inputs(1, 1, 1, 1, 1), deliverAll]).flat();
+    const twelve = Array.from({ length: 12 }, () => [
+      presetInputs(1, 1, 1, 1, 1),
+      deliverAll,
+    ]).flat();
     const { of } = play(
       6,
       [crash(5), ...twelve, restart(5), ring('status', 5), deliverAll],
@@ -313,7 +321,7 @@ describe('rules', () => {
     };
     const script = manualScript('', { nodes: 6, switches: byzantine }, [
       turn,
-      inputs(1, 1, 1, 1, 1, 1),
+      presetInputs(1, 1, 1, 1, 1, 1),
       deliverAll,
     ]);
     const values = new Set<unknown>();
@@ -334,7 +342,10 @@ describe('rules', () => {
 describe('the cards', () => {
   test.each(harness.cards)('%s: one liar of six stops nobody, and changes no decision', (what) => {
     const behaviour = { what, to: null, with: [], when: null };
-    const moves = [{ type: 'turn', machine: 0, behaviour } as const, inputs(0, 1, 1, 1, 1, 1)];
+    const moves = [
+      { type: 'turn', machine: 0, behaviour } as const,
+      presetInputs(0, 1, 1, 1, 1, 1),
+    ];
     const { all } = play(6, [...moves, deliverAll], byzantine);
     expect(all('instanceDecided').slice(1)).toEqual(Array(5).fill(expect.stringMatching(/^1@\d$/)));
   });
@@ -342,16 +353,16 @@ describe('the cards', () => {
 
 describe('messages', () => {
   test.each([3, 4, 6])('%i replicas send 2n(n − 1) in a phase, and n(n − 1) DECIDED', (n) => {
-    const { sent } = play(n, [inputs(...Array<Bit>(n).fill(1)), deliverAll]);
+    const { sent } = play(n, [presetInputs(...Array<Bit>(n).fill(1)), deliverAll]);
     expect(sent).toEqual({ ...benOr.counts?.formulas[0]?.perDecision(n), DECIDED: n * (n - 1) });
     expect(sent['REPORT']).toBe(n * (n - 1));
   });
 
   test('three phases cost three times as many votes', () => {
     const moves = [
-      flips([1, 1], [1, 1], [0, 1]),
-      inputs(0, 0, 1),
-      ...[1, 2, 3].flatMap(splitPhase),
+      presetFlips([1, 1], [1, 1], [0, 1]),
+      presetInputs(0, 0, 1),
+      ...[1, 2, 3].flatMap(splitVotePhase),
     ];
     expect(play(3, moves).sent).toEqual({ REPORT: 18, PROPOSAL: 18, DECIDED: 6 });
   });

@@ -3,9 +3,9 @@ import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import {
   lastPhaseChances,
-  delayedReplicaMean,
-  splitterMean,
-  splitterSurvives,
+  laggardMeanPhases,
+  splitVoteMeanPhases,
+  flipsDifferChance,
 } from '#protocols/benor/probabilities.ts';
 import type { BenOrNote } from '#protocols/benor/events.ts';
 import { accountability } from '#protocols/benor/evidence.ts';
@@ -233,5 +233,9 @@ test('the calculated chances: equal inputs decide at once, and all phases add up
   const ofFive = lastPhaseChances(thresholdsOf(5, 1, 'crash'), [3, 2], 2);
   expect(ofFive.map((chance) => chance.toFixed(4))).toEqual(['0.3378', '0.6197']);
   expect(chances.reduce((sum, chance) => sum + chance)).toBeCloseTo(1);
-  expect([splitterSurvives(3), splitterMean(5), delayedReplicaMean]).toEqual([3 / 4, 17, 13]);
+  expect([flipsDifferChance(3), splitVoteMeanPhases(5), laggardMeanPhases]).toEqual([
+    3 / 4,
+    17,
+    13,
+  ]);
 });

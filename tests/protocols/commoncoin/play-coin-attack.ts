@@ -1,8 +1,8 @@
 /** `npm run lab -- coin-attack`: plays CCS1 against the real core, without the CONF phase and with it, on the same coins. */
 import { printLine, printLines, showProgress } from '#cli/command-support.ts';
 import { createReplica } from '#protocols/commoncoin/replica.ts';
-import { instances, withoutConf } from '#protocols/commoncoin/setting.ts';
-import { Attack, coinSeries, lassoOf } from '#protocols/commoncoin/faults/attack.ts';
+import { instances, noConfSwitch } from '#protocols/commoncoin/setting.ts';
+import { CoinAttack, coinSequences, findAttackLoop } from '#protocols/commoncoin/faults/attack.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 
@@ -16,7 +16,7 @@ const wordFor = (value: Bit | null): string =>
 
 function printAttack(switches: string[]): void {
   printLines(switches.length > 0 ? 'Without CONF' : '\nWith CONF');
-  const shown = new Attack(createReplica, coinsOf(1), switches);
+  const shown = new CoinAttack(createReplica, coinsOf(1), switches);
   while (shown.round < roundsShown && !shown.isDecided) {
     const before = shown.estimates.map(wordFor).join(' ');
     const end = shown.play() === null ? ': decided' : '';
@@ -27,15 +27,15 @@ function printAttack(switches: string[]): void {
   const decided: number[] = [];
   for (let seed = 1; seed <= runs; seed++) {
     showProgress(`run ${seed} of ${runs}`);
-    const attack = new Attack(createReplica, coinsOf(seed), switches);
+    const attack = new CoinAttack(createReplica, coinsOf(seed), switches);
     while (attack.round < roundsMax && attack.play() !== null);
     if (attack.isDecided) decided.push(attack.round);
   }
   const mean = decided.reduce((sum, round) => sum + round, 0) / decided.length;
   const after = decided.length > 0 ? `, after ${mean.toFixed(2)} rounds on average` : '';
   printLine(`  ${decided.length} of ${runs} runs decide within ${roundsMax} rounds${after}`);
-  for (const [name, coinOf] of Object.entries(coinSeries)) {
-    const lasso = lassoOf(createReplica, coinOf, switches);
+  for (const [name, coinOf] of Object.entries(coinSequences)) {
+    const lasso = findAttackLoop(createReplica, coinOf, switches);
     const end =
       lasso &&
       `the state after round ${lasso.stem + 1} returns after round ${lasso.stem + 1 + lasso.loop}, so it loops for ever`;
@@ -44,6 +44,6 @@ function printAttack(switches: string[]): void {
 }
 
 export function playCoinAttack(): void {
-  printAttack([withoutConf.name]);
+  printAttack([noConfSwitch.name]);
   printAttack([]);
 }

@@ -1,11 +1,19 @@
 /** The scenarios of the README on real cores. The test chooses each message that arrives, and each coin. */
 import { afterEach, describe, expect, test } from 'vitest';
 import { createReplica } from '#protocols/commoncoin/replica.ts';
-import { fixedCoins, manualShares, withoutConf } from '#protocols/commoncoin/setting.ts';
+import {
+  fixedCoinsSwitch,
+  manualSharesSwitch,
+  noConfSwitch,
+} from '#protocols/commoncoin/setting.ts';
 import { timers } from '#protocols/commoncoin/state.ts';
-import { Attack, coinSeries, lassoOf } from '#protocols/commoncoin/faults/attack.ts';
-import { Cluster, type Options, type Packet } from '#protocols/commoncoin/faults/cluster.ts';
-import { leaveSoleValue } from '#protocols/commoncoin/faults/schedules.ts';
+import { CoinAttack, coinSequences, findAttackLoop } from '#protocols/commoncoin/faults/attack.ts';
+import {
+  Cluster,
+  type CoinClusterOptions,
+  type Packet,
+} from '#protocols/commoncoin/faults/cluster.ts';
+import { soleValueMoves } from '#protocols/commoncoin/faults/schedules.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { messageOf, type AgreementStatement } from '#protocols/shared/kit/agreement/messages.ts';
@@ -19,9 +27,10 @@ afterEach(() => expect(made.splice(0).flatMap(({ violations }) => violations)).t
 function clusterOf(
   inputs: readonly Bit[],
   coins: readonly Bit[],
-  more: Partial<Options> = {},
+  more: Partial<CoinClusterOptions> = {},
 ): Cluster {
-  const coinOf: Options['coinOf'] = ({ round }) => coins[Math.min(round, coins.length) - 1] ?? 0;
+  const coinOf: CoinClusterOptions['coinOf'] = ({ round }) =>
+    coins[Math.min(round, coins.length) - 1] ?? 0;
   const cluster = new Cluster({ create: createReplica, coinOf, ...more });
   inputs.forEach((value, i) => cluster.propose(i, value));
   made.push(cluster);
@@ -63,16 +72,16 @@ function askAgain(cluster: Cluster, ...places: number[]): void {
 }
 
 describe('[CCS1] the attack', () => {
-  test.each(Object.entries(coinSeries))(
+  test.each(Object.entries(coinSequences))(
     'loops without CONF, and not with it: coins %s',
     (_, coinOf) => {
-      expect(lassoOf(createReplica, coinOf, [withoutConf.name])).not.toBeNull();
-      expect(lassoOf(createReplica, coinOf)).toBeNull();
+      expect(findAttackLoop(createReplica, coinOf, [noConfSwitch.name])).not.toBeNull();
+      expect(findAttackLoop(createReplica, coinOf)).toBeNull();
     },
   );
 
   test('without CONF nobody decides in 100 rounds, although every honest message of a round arrives', () => {
-    const attack = new Attack(createReplica, seeded(1), [withoutConf.name]);
+    const attack = new CoinAttack(createReplica, seeded(1), [noConfSwitch.name]);
     made.push(attack.cluster);
     while (attack.round < 100) {
       expect(attack.play()).not.toBeNull();
@@ -83,7 +92,7 @@ describe('[CCS1] the attack', () => {
   test('[CCI5] with CONF, the same moves leave all with the first coin, which they decide when it returns', () => {
     for (let seed = 1; seed <= 20; seed++) {
       const coinOf = seeded(seed);
-      const attack = new Attack(createReplica, coinOf);
+      const attack = new CoinAttack(createReplica, coinOf);
       made.push(attack.cluster);
       attack.play();
       expect(attack.estimates).toEqual([1, 1, 1].map(coinOf));
@@ -155,7 +164,7 @@ test('[CCS6] [CCI3] in any order and with any lie, all accept the same values an
   for (let seed = 1; seed <= 240; seed++) {
     const random = new SeededRandom(seed, 'order');
     const n = [4, 4, 5, 7][seed % 4] as number;
-    const switches = seed % 5 === 0 ? [fixedCoins.name] : [];
+    const switches = seed % 5 === 0 ? [fixedCoinsSwitch.name] : [];
     const cluster = clusterOf([], [], { n, switches, coinOf: ({ round }) => seeded(seed)(round) });
     const liars = n < 7 ? 1 : 2;
     for (let i = 0; i < liars; i++)
@@ -182,7 +191,7 @@ test('[CCI3] a value that one replica accepts with the liar’s help reaches all
 
 test('[CC9] one replica has decided and stopped, one has crashed: its DECIDED lets the other two go on', () => {
   const cluster = clusterOf([0, 0, 1, 1], [0]);
-  cluster.pick(leaveSoleValue.flat());
+  cluster.pick(soleValueMoves.flat());
   expect(decisions(cluster)).toEqual(['0 in 1', '-', '-', '-']);
   flow(cluster, without(3));
   expect(decisions(cluster)).toEqual(['0 in 1', '0 in 2', '0 in 2', '-']);
@@ -251,7 +260,7 @@ test('[K11] a liar can neither fill the memory nor make a replica repeat itself 
 
 test('[CC11] with fixed coins, equal inputs are decided by round 2 without any share', () => {
   for (const value of [0, 1] as const) {
-    const cluster = clusterOf(Array<Bit>(4).fill(value), [], { switches: [fixedCoins.name] });
+    const cluster = clusterOf(Array<Bit>(4).fill(value), [], { switches: [fixedCoinsSwitch.name] });
     flow(cluster, ({ message }) => message.type !== 'COIN' && message.type !== 'CONF');
     expect([decisions(cluster), cluster.packets]).toEqual([
       Array(4).fill(`${value} in ${2 - value}`),
@@ -261,7 +270,7 @@ test('[CC11] with fixed coins, equal inputs are decided by round 2 without any s
 });
 
 test('[CC7] by hand, f shares open nothing, not even after an AGAIN, and f + 1 open the coin for all', () => {
-  const cluster = clusterOf([1, 1, 1, 1], [1], { switches: [manualShares.name] });
+  const cluster = clusterOf([1, 1, 1, 1], [1], { switches: [manualSharesSwitch.name] });
   const give = (i: number) => cluster.step(i, { type: 'operate', operation: { type: 'toss' } });
   give(2);
   flow(cluster);

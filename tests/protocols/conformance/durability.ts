@@ -3,7 +3,7 @@ import { hasLog } from '#protocols/shared/contract/protocol.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import { votersMinOf } from '#protocols/shared/contract/switches.ts';
-import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
+import { canonicalJson } from '#protocols/shared/kit/encoding/canonical.ts';
 import { applyWrites } from '#runtime/host/storage.ts';
 import {
   RecordingCluster,
@@ -35,7 +35,7 @@ export const writesComeFirst: ConformanceCheck = (subject) => {
         if (effect.type !== 'send' || !isVote(subject, self, effect.message)) continue;
         const bodies = statementsBy(self, effect.message).map(({ body }) => body);
         for (const vote of bodies.length > 0 ? bodies : [effect.message]) {
-          const text = `${self} ${canonical(vote as Json)}`;
+          const text = `${self} ${canonicalJson(vote as Json)}`;
           if (!sent.has(text) && early.includes(effect)) {
             found.add(`${messageNameOf(subject, effect.message)} leaves before the write.`);
           }
@@ -170,7 +170,7 @@ export const noCommitInOneStep: ConformanceCheck = (subject) => {
   ];
 };
 
-const textOf = (disk: ReadonlyMap<string, Json>): string => canonical(Object.fromEntries(disk));
+const textOf = (disk: ReadonlyMap<string, Json>): string => canonicalJson(Object.fromEntries(disk));
 
 /** The disks that a replica may find after this incarnation: those after a whole number of steps. */
 function disksAfter({ steps }: Incarnation): Set<string> {

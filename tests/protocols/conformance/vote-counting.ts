@@ -3,7 +3,7 @@
  * must not count. The replica must then do nothing that it would not also do without them.
  */
 import * as v from 'valibot';
-import { typesIn } from '#protocols/shared/checking/harness.ts';
+import { messageTypesIn } from '#protocols/shared/checking/harness.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { SigningDomain } from '#protocols/shared/kit/signatures/signed.ts';
 import { signatureClaimsIn } from '#runtime/host/crypto/signature-claims.ts';
@@ -153,7 +153,7 @@ export const statementsKeepTheirKind: ConformanceCheck = (subject) => {
   const { message: schema } = subject.harness.protocol;
   const relabelled = (vote: ReceiveEvent): ReceiveEvent[] => {
     const message = vote.message as { readonly type: string };
-    const others = typesIn(schema).filter((type) => type !== message.type);
+    const others = messageTypesIn(schema).filter((type) => type !== message.type);
     const all = others.map((type) => ({ ...vote, message: { ...message, type } }));
     return all.filter((one) => v.is(schema, one.message));
   };

@@ -3,7 +3,11 @@ import { describe, expect, test } from 'vitest';
 import { attack, retreat, type Order } from '#protocols/generals/rules.ts';
 import { counts } from '#protocols/generals/summary.ts';
 import { bugSpecs } from '#protocols/generals/faults/bugs.ts';
-import { play, lockstepSetups, type LockstepSetup } from '#protocols/generals/faults/lockstep.ts';
+import {
+  playLockstep,
+  lockstepSetups,
+  type LockstepSetup,
+} from '#protocols/generals/faults/lockstep.ts';
 import { subsetsOf } from '#runtime/simulator/faults/healing.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import {
@@ -24,7 +28,8 @@ const everywhere = (base: Base, count: number, said = words): LockstepSetup[] =>
   subsetsOf(generals(base.n), count).flatMap((liars) => [
     ...lockstepSetups({ ...base, liars }, said),
   ]);
-const violated = (all: readonly LockstepSetup[]) => all.flatMap((one) => play(one).violated ?? []);
+const violated = (all: readonly LockstepSetup[]) =>
+  all.flatMap((one) => playLockstep(one).violated ?? []);
 
 /** Two liars who say something random each time. */
 function drawn(base: Base, runs: number, said = words): LockstepSetup[] {
@@ -41,7 +46,7 @@ describe('oral orders', () => {
   test('[BGS1] three generals fail in 2 of 16 worlds: a lieutenant turns an attack into a tie', () => {
     const all = everywhere({ n: 3 }, 1);
     expect(all).toHaveLength(16);
-    const failed = all.filter((one) => play(one).violated);
+    const failed = all.filter((one) => playLockstep(one).violated);
     expect(violated(failed)).toEqual(['IC2', 'IC2']);
     expect(failed.map(({ order }) => order)).toEqual([attack, attack]);
   });
@@ -58,12 +63,12 @@ describe('oral orders', () => {
     const all = everywhere({ n: 4 }, 1, orSilence);
     expect(all).toHaveLength(108);
     expect(violated(all)).toEqual([]);
-    expect(all.filter((one) => play(one).decisions.includes(null))).toHaveLength(14);
+    expect(all.filter((one) => playLockstep(one).decisions.includes(null))).toHaveLength(14);
   });
 
   test('[BGS3] [BG7] nobody begins only if the commander speaks to fewer than two', () => {
     for (const { decisions, messages } of nonEmpty(
-      [...lockstepSetups({ n: 4, liars: [0] }, orSilence)].map(play),
+      [...lockstepSetups({ n: 4, liars: [0] }, orSilence)].map(playLockstep),
     )) {
       const told = messages.filter(({ path }) => path === '0').length;
       expect(decisions.slice(1).map((one) => one !== null)).toEqual(Array(3).fill(told >= 2));
@@ -128,7 +133,9 @@ test.each([
   [['two-liars'], 0, [4, 15, 156]],
 ])('[BGI4] with the switches %j, the messages equal the formula', (switches, formula, expected) => {
   const sizes = [3, 4, 7];
-  const sent = sizes.map((n) => play({ n, switches, order: attack, liars: [], lie: () => [] }));
+  const sent = sizes.map((n) =>
+    playLockstep({ n, switches, order: attack, liars: [], lie: () => [] }),
+  );
   expect(sent.map(({ messages }) => messages.length)).toEqual(expected);
   const theory = sizes.map((n) => Object.values(counts.formulas[formula]?.perDecision(n) ?? {}));
   expect(theory.map((kinds) => kinds.reduce((sum, count) => sum + count))).toEqual(expected);

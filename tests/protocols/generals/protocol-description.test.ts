@@ -7,7 +7,7 @@ import type { GeneralsNote } from '#protocols/generals/events.ts';
 import { accountability } from '#protocols/generals/evidence.ts';
 import type { OrderMessage } from '#protocols/generals/messages.ts';
 import { generals } from '#protocols/generals/protocol.ts';
-import { attack, pathsOf, retreat } from '#protocols/generals/rules.ts';
+import { attack, expectedPaths, retreat } from '#protocols/generals/rules.ts';
 import { counts, detailOf } from '#protocols/generals/summary.ts';
 import type { VerificationContext } from '#protocols/shared/kit/evidence/evidence.ts';
 import { r, roster } from '../fixtures/ids.ts';
@@ -127,7 +127,7 @@ describe('the summary', () => {
 
   test('fits its schema with ten generals, many orders and the highest number', () => {
     const bench = new GeneralsTestBench(10, ['two-liars']);
-    const paths = [1, 2, 3].flatMap((round) => pathsOf(round, bench.general.state.general));
+    const paths = [1, 2, 3].flatMap((round) => expectedPaths(round, bench.general.state.general));
     for (let number = limits.integerMax - 9; number <= limits.integerMax; number++) {
       for (const path of paths.slice(0, -1)) bench.receiveOrder(path, attack, number);
       bench.endRound(number);

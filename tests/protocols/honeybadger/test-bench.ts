@@ -13,7 +13,7 @@ import {
 } from '#protocols/honeybadger/messages.ts';
 import { createReplica } from '#protocols/honeybadger/replica.ts';
 import * as rules from '#protocols/honeybadger/rules.ts';
-import type { Options } from '#protocols/honeybadger/setting.ts';
+import type { BadgerOptions } from '#protocols/honeybadger/setting.ts';
 import { type BadgerEffect, type BadgerState, proposalAt } from '#protocols/honeybadger/state.ts';
 import { type AgreementStatement, messageOf } from '#protocols/shared/kit/agreement/messages.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
@@ -55,7 +55,7 @@ export const statusMessage = (fields: Partial<Status> = {}): Status => ({
   ...fields,
 });
 
-interface Setup extends Options {
+interface Setup extends BadgerOptions {
   readonly disk?: ReadonlyMap<string, Json>;
   readonly switches?: readonly string[];
 }

@@ -2,11 +2,15 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { profiles } from '#protocols/shared/contract/timing.ts';
-import { threeChain } from '#protocols/hotstuff/certificates.ts';
+import { threeChainRule } from '#protocols/hotstuff/certificates.ts';
 import { accountabilityOf } from '#protocols/hotstuff/evidence.ts';
 import type { HotStuffStatement } from '#protocols/hotstuff/messages.ts';
 import { hotStuff } from '#protocols/hotstuff/protocol.ts';
-import { chainCounts, messagesPer, phaseCounts } from '#protocols/hotstuff/summary.ts';
+import {
+  chainedMessageCounts,
+  messagesPer,
+  basicMessageCounts,
+} from '#protocols/hotstuff/summary.ts';
 import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
 import type { VerificationContext } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
@@ -16,7 +20,7 @@ import { signedBy, digest, verificationContextOf } from '../pbft/forensic-statem
 import { proposal, timeout, vote } from './forensic-statements.ts';
 
 type Part = Signed<HotStuffStatement>;
-const accountability = accountabilityOf(threeChain);
+const accountability = accountabilityOf(threeChainRule);
 const [a, b] = ['a', 'b'].map((name) => shortDigest(digest(name)));
 
 /** Certificates are aggregates, and every share is false. */
@@ -114,7 +118,7 @@ test('proposals and votes have a subject, only votes decide, and no statement ho
 });
 
 test('the formulas for seven replicas', () => {
-  const [chained, phased] = [chainCounts, phaseCounts].map(({ formulas }) =>
+  const [chained, phased] = [chainedMessageCounts, basicMessageCounts].map(({ formulas }) =>
     formulas[0]?.perDecision(7),
   );
   expect([chained, messagesPer('timeout', 7)]).toEqual([{ PROPOSAL: 6, VOTE: 6 }, { TIMEOUT: 42 }]);
@@ -126,7 +130,7 @@ test('the formulas for seven replicas', () => {
     DECIDE: 6,
     'NEW-VIEW': 6,
   });
-  expect(chainCounts.kinds.map(({ id }) => id)).toEqual(['PROPOSAL', 'VOTE']);
+  expect(chainedMessageCounts.kinds.map(({ id }) => id)).toEqual(['PROPOSAL', 'VOTE']);
 });
 
 test.each<[ProtocolName, string[], number[], number]>([

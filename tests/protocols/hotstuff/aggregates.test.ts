@@ -7,7 +7,7 @@ import {
 } from '#protocols/shared/kit/signatures/aggregate.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { accountabilityOf } from '#protocols/hotstuff/evidence.ts';
-import { threeChain } from '#protocols/hotstuff/certificates.ts';
+import { threeChainRule } from '#protocols/hotstuff/certificates.ts';
 import type { Block, Certificate, Vote } from '#protocols/hotstuff/messages.ts';
 import { isCertificate } from '#protocols/hotstuff/rules.ts';
 import { type HotStuffEffect } from '#protocols/hotstuff/state.ts';
@@ -121,7 +121,7 @@ describe('[H2] an aggregate', () => {
 });
 
 describe('[V2] forensics, by aggregates alone', () => {
-  const rules = accountabilityOf(threeChain);
+  const rules = accountabilityOf(threeChainRule);
   const verification = verificationContextOf(4);
   const shownBy = (signers: readonly number[], body: Vote) =>
     statementsOf(

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
-import { conflictOf, threePhase } from '#protocols/hotstuff/certificates.ts';
+import { conflictOf, threePhaseRule } from '#protocols/hotstuff/certificates.ts';
 import { currentLeader } from '#protocols/hotstuff/clients.ts';
 import type { Block, Phase } from '#protocols/hotstuff/messages.ts';
 import { basicHotStuff, hotStuff, jolteon } from '#protocols/hotstuff/protocol.ts';
@@ -87,7 +87,7 @@ test('[HI2] certificates of one view conflict only in one phase and for two bloc
     phaseVote('prepare', 1, 'a'),
     phaseVote('pre-commit', 1, 'b'),
   ];
-  expect(others.map((body) => conflictOf(threePhase, first, votes([1, 2, 3], body)))).toEqual([
+  expect(others.map((body) => conflictOf(threePhaseRule, first, votes([1, 2, 3], body)))).toEqual([
     'view 1',
     null,
     null,
@@ -119,11 +119,11 @@ test('[C19] the timer runs until the head proves that the last commands are comm
   const blocks = [{ ...block1, batch: batch(1) }];
   for (const view of [2, 3]) blocks.push(blockOf(view, blocks.at(-1) as Block));
   const bench = benchMissingBlock(blocks[2] as Block, benchWithBlocks(...blocks));
-  expect([bench.state.requests.size, bench.state.timedView]).toEqual([0, null]);
+  expect([bench.state.requests.size, bench.state.viewTimerFor]).toEqual([0, null]);
   // A later certificate leaves out the block that committed them.
   const branch = blockOf(6, blocks[1] as Block);
   benchMissingBlock(branch, bench).propose(branch);
-  expect([bench.state.requests.size, bench.state.timedView]).toEqual([0, 7]);
+  expect([bench.state.requests.size, bench.state.viewTimerFor]).toEqual([0, 7]);
 });
 
 test('[C25] after 2f + 1 views without a commit, both ends of the timer double', () => {

@@ -1,6 +1,6 @@
 /** Blocks, certificates and statements that differ in one field are not taken for each other. */
 import { expect, test } from 'vitest';
-import { threeChain } from '#protocols/hotstuff/certificates.ts';
+import { threeChainRule } from '#protocols/hotstuff/certificates.ts';
 import { accountabilityOf } from '#protocols/hotstuff/evidence.ts';
 import type { Block, HotStuffStatement } from '#protocols/hotstuff/messages.ts';
 import { hotStuff } from '#protocols/hotstuff/protocol.ts';
@@ -54,7 +54,7 @@ test.each<[string, HotStuffStatement, HotStuffStatement, HotStuffStatement]>([
     said.phaseVote('pre-commit', 5, 'b'),
   ],
 ])('[E2] %s does not hide two votes that come after it', (_what, ...bodies) => {
-  const watch = accountabilityOf(threeChain).createWatch(verificationContextOf(4));
+  const watch = accountabilityOf(threeChainRule).createWatch(verificationContextOf(4));
   const found = bodies.flatMap((body) => watch.addVerified(signedBy(1, body)));
   expect(found.map(({ kind }) => kind)).toContain('E2');
 });
@@ -84,7 +84,7 @@ test('[K11] the votes of a replica that gave a false share are not verified any 
 });
 
 test('[V1] votes of one view in two phases convict nobody, also for two blocks', () => {
-  const doubleVote = accountabilityOf(threeChain).kinds.find(({ id }) => id === 'E2');
+  const doubleVote = accountabilityOf(threeChainRule).kinds.find(({ id }) => id === 'E2');
   const parts = [
     signedBy(1, said.phaseVote('prepare', 5, 'a')),
     signedBy(1, said.phaseVote('pre-commit', 5, 'b')),

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import * as basicRules from '#protocols/hotstuff/basic.ts';
 import { accountabilityOf } from '#protocols/hotstuff/evidence.ts';
-import { threeChain } from '#protocols/hotstuff/certificates.ts';
+import { threeChainRule } from '#protocols/hotstuff/certificates.ts';
 import type { Block, Certificate } from '#protocols/hotstuff/messages.ts';
 import { r } from '../fixtures/ids.ts';
 import { batch } from '../pbft/statements.ts';
@@ -64,7 +64,7 @@ test('[HB1] [E1] one of four proposes two blocks: every honest replica sees both
   cluster.run(8_000);
   const heard = cluster.sent.filter(({ message }) => message.type === 'HEARD');
   expect(heard.length).toBeGreaterThan(0);
-  const watch = accountabilityOf(threeChain).createWatch({
+  const watch = accountabilityOf(threeChainRule).createWatch({
     ...verificationContextOf(4),
     isSigned: () => true,
   });

@@ -10,7 +10,7 @@ import {
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { accountabilityOf } from '#protocols/hotstuff/evidence.ts';
-import { threePhase, threeChain, twoChain } from '#protocols/hotstuff/certificates.ts';
+import { threePhaseRule, threeChainRule, twoChainRule } from '#protocols/hotstuff/certificates.ts';
 import type { HotStuffStatement } from '#protocols/hotstuff/messages.ts';
 import { r } from '../fixtures/ids.ts';
 import { signedBy, verificationContextOf } from '../pbft/forensic-statements.ts';
@@ -18,9 +18,9 @@ import { phaseVote, proposal, timeout, vote } from './forensic-statements.ts';
 
 type Part = Signed<HotStuffStatement>;
 const verification = verificationContextOf(4);
-const chained = accountabilityOf(threeChain);
-const jolteon = accountabilityOf(twoChain);
-const basic = accountabilityOf(threePhase);
+const chained = accountabilityOf(threeChainRule);
+const jolteon = accountabilityOf(twoChainRule);
+const basic = accountabilityOf(threePhaseRule);
 
 /** What a watch reports that saw `parts` in this order: kind and accused, as `E2 1`. */
 function reported(

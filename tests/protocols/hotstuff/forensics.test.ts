@@ -7,7 +7,7 @@ import {
 } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { accountabilityOf } from '#protocols/hotstuff/evidence.ts';
-import { threePhase, threeChain, twoChain } from '#protocols/hotstuff/certificates.ts';
+import { threePhaseRule, threeChainRule, twoChainRule } from '#protocols/hotstuff/certificates.ts';
 import type { HotStuffStatement, Vote } from '#protocols/hotstuff/messages.ts';
 import { signedBy, digest, verificationContextOf } from '../pbft/forensic-statements.ts';
 import { phaseVote, timeout, timeouts, vote, votes } from './forensic-statements.ts';
@@ -15,9 +15,9 @@ import { phaseVote, timeout, timeouts, vote, votes } from './forensic-statements
 type Rules = Accountability<HotStuffStatement>;
 type Statement = Signed<HotStuffStatement>;
 
-const chained = accountabilityOf(threeChain);
-const jolteon = accountabilityOf(twoChain);
-const basic = accountabilityOf(threePhase);
+const chained = accountabilityOf(threeChainRule);
+const jolteon = accountabilityOf(twoChainRule);
+const basic = accountabilityOf(threePhaseRule);
 
 interface Case {
   readonly certificates: readonly [Signed<Vote>[], Signed<Vote>[]];
@@ -120,7 +120,7 @@ describe('in two views, three chains', () => {
     ['genesis', vote(2, 'c', 1, 0)],
   ])('[C6] with %s nothing is committed, and nothing is departed from', (_what, body) => {
     const uncommitted = votes([0, 2, 3], body);
-    expect(threeChain.committedView(body)).toBeNull();
+    expect(threeChainRule.committedView(body)).toBeNull();
     expect(chained.conflictOf(uncommitted, votes([1, 2, 3], vote(11, 'x', 0, 0)))).toBeNull();
   });
 });

@@ -14,7 +14,11 @@ import {
   type Phase,
 } from '#protocols/hotstuff/messages.ts';
 import { basicHotStuff, hotStuff, jolteon } from '#protocols/hotstuff/protocol.ts';
-import { certificateFormOf, checkpointOptions, rotationOf } from '#protocols/hotstuff/setting.ts';
+import {
+  certificateFormOf,
+  checkpointOptions,
+  leaderRotationOf,
+} from '#protocols/hotstuff/setting.ts';
 import {
   noteLines,
   replyLines,
@@ -489,7 +493,7 @@ test.each([
 ])(
   '[C28] the switches %j choose the leaders and the form of certificates',
   (on, rotation, form) => {
-    expect([rotationOf(on), certificateFormOf(on), hotStuff.usesAggregates?.(on)]).toEqual([
+    expect([leaderRotationOf(on), certificateFormOf(on), hotStuff.usesAggregates?.(on)]).toEqual([
       rotation,
       form,
       form === 'aggregate',

@@ -149,7 +149,7 @@ describe('a replica that has stopped signing', () => {
   test('gives no vote for the block that showed it, and says why after a restart', () => {
     const { state, disk } = stoppedBench();
     const { startEffects } = new HotStuffTestBench({ self: r(2), ...frequentCheckpoints, disk });
-    expect([state.vote?.view, state.timedView, sendLines(startEffects)]).toEqual([7, null, []]);
+    expect([state.vote?.view, state.viewTimerFor, sendLines(startEffects)]).toEqual([7, null, []]);
     expect(noteLines(startEffects).at(-1)).toBe(`assumptionBroken text=${state.stopped}`);
   });
 });

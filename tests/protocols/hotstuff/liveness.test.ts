@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import { hotStuffHarness, jolteonHarness } from '#protocols/hotstuff/faults/index.ts';
-import type { Rotation } from '#protocols/hotstuff/rules.ts';
+import type { LeaderRotation } from '#protocols/hotstuff/rules.ts';
 import { HotStuffTestCluster, harnessWithRotation } from './test-cluster.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 import { nonEmpty } from '../../setup/present.ts';
@@ -54,7 +54,7 @@ test.each(placements(4, 1))('[CI10] Jolteon, n = 4, without %i', (gone) => {
   expect(writeWithout([gone], 4, jolteonHarness).settled.size).toBe(3);
 });
 
-test.each<[string, Rotation]>([
+test.each<[string, LeaderRotation]>([
   ['two views each', { type: 'round-robin', views: 2 }],
   ['four views each', { type: 'round-robin', views: 4 }],
   ['reputation', { type: 'reputation' }],
@@ -72,7 +72,7 @@ test.each<[string, Rotation]>([
 });
 
 test('[C28] reputation skips a crashed replica: it costs views once, not in every turn', () => {
-  const timeoutsOf = (rotation: Rotation): number => {
+  const timeoutsOf = (rotation: LeaderRotation): number => {
     const cluster = new HotStuffTestCluster(4, { harness: harnessWithRotation(rotation) });
     cluster.writeEach(2);
     cluster.crash(2);

@@ -1,6 +1,10 @@
 /** What each message of a room that runs HotStuff is for, as its screens count it. */
 import { describe, expect, test } from 'vitest';
-import { chainCounts, phaseCounts, summarize } from '#protocols/hotstuff/summary.ts';
+import {
+  chainedMessageCounts,
+  basicMessageCounts,
+  summarize,
+} from '#protocols/hotstuff/summary.ts';
 import {
   basicHotStuffHarness,
   hotStuffHarness,
@@ -11,7 +15,10 @@ import { HotStuffTestCluster } from './test-cluster.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 
 /** All that was sent, by the kinds that a screen counts. */
-function sorted(cluster: HotStuffTestCluster, counts = chainCounts): Record<string, number> {
+function sorted(
+  cluster: HotStuffTestCluster,
+  counts = chainedMessageCounts,
+): Record<string, number> {
   const sorters = new Map<string, ReturnType<typeof counts.sorter>>();
   const totals: Record<string, number> = {};
   for (const { from, to, message } of cluster.sent.splice(0)) {
@@ -24,12 +31,12 @@ function sorted(cluster: HotStuffTestCluster, counts = chainCounts): Record<stri
 }
 
 const decidedIn = (cluster: HotStuffTestCluster): number =>
-  Math.max(...cluster.states().map((state) => chainCounts.decided(summarize(state))));
+  Math.max(...cluster.states().map((state) => chainedMessageCounts.decided(summarize(state))));
 
 describe.each([
-  ['chained', hotStuffHarness, chainCounts],
-  ['Jolteon', jolteonHarness, chainCounts],
-  ['[BH1] basic', basicHotStuffHarness, phaseCounts],
+  ['chained', hotStuffHarness, chainedMessageCounts],
+  ['Jolteon', jolteonHarness, chainedMessageCounts],
+  ['[BH1] basic', basicHotStuffHarness, basicMessageCounts],
 ])('%s', (_name, harness, counts) => {
   test.each(bySuiteSize({ quick: [4], full: [4, 7, 16] }))(
     'n = %i: the measured messages for each block match the formula',

@@ -212,15 +212,15 @@ test.each<[number, number, number]>([
   [7, 5, 2],
 ])(
   '[C25] n = %i, after %i failed views a timer runs %i times as long',
-  (n, failedViews, factor) => {
-    const state = { failedViews, setting: settingOf(roster(n), {}) };
+  (n, failedViewCount, factor) => {
+    const state = { failedViewCount, setting: settingOf(roster(n), {}) };
     expect(chained.backoffFactor(state as HotStuffState)).toBe(factor);
   },
 );
 
 test('[C25] f steady leaders that are down cost five views each, and do not double the timer', () => {
   const setting = settingOf(roster(7), { rotation: { type: 'round-robin', views: 4 } });
-  const factorAfter = (failedViews: number): number =>
-    chained.backoffFactor({ failedViews, setting } as HotStuffState);
+  const factorAfter = (failedViewCount: number): number =>
+    chained.backoffFactor({ failedViewCount, setting } as HotStuffState);
   expect([10, 11].map(factorAfter)).toEqual([1, 2]);
 });

@@ -3,11 +3,11 @@ import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
 import {
-  blocksMax,
-  chainCounts,
+  blocksShownMax,
+  chainedMessageCounts,
   detailSchema,
-  leadersMax,
-  phaseCounts,
+  leadersShownMax,
+  basicMessageCounts,
   treeOf,
   type TreeSummary,
 } from '#protocols/hotstuff/summary.ts';
@@ -97,7 +97,7 @@ test('branches are shown with the chain, and older blocks are left out', () => {
   const fork = blockOf(22, blocks[18] as Block);
   bench.propose(...blocks, fork, blockOf(23, fork));
   const shown = tree(bench).blocks;
-  expect(shown).toHaveLength(blocksMax);
+  expect(shown).toHaveLength(blocksShownMax);
   expect(shown.slice(-3).map(({ view, parentView }) => [view, parentView])).toEqual([
     [20, 19],
     [22, 19],
@@ -150,7 +150,7 @@ test('[C20] [C21] timeouts of a view, and the certificate that began the next', 
 });
 
 test('[C28] by reputation only the leader of this view is known', () => {
-  expect(tree(new HotStuffTestBench()).leaders).toHaveLength(leadersMax);
+  expect(tree(new HotStuffTestBench()).leaders).toHaveLength(leadersShownMax);
   const options = { rotation: { type: 'reputation' } } as const;
   expect(tree(new HotStuffTestBench({ options })).leaders).toEqual([1]);
 });
@@ -284,7 +284,7 @@ describe('the summary of', () => {
       summary(long).log[0]?.index,
       summary(pruned).snapshotIndex,
     ]).toEqual([logTailMax, 5, 4]);
-    expect(chainCounts.decided(summary(long))).toBe(logTailMax + 5);
+    expect(chainedMessageCounts.decided(summary(long))).toBe(logTailMax + 5);
   });
 
   test('[C27] collected votes are those of the highest view and last phase that are equal and have no certificate', () => {
@@ -369,10 +369,10 @@ test.each<[HotStuffMessage, number | null, boolean, string]>([
     heavy,
     shape: name === 'VOTE' ? 'granted' : 'request',
   });
-  const sorter = phaseCounts.sorter();
+  const sorter = basicMessageCounts.sorter();
   const sorted = [1, 2, 1].map((to) => sorter.sort(r(to), message));
   expect(sorted).toEqual([counted, counted, counted === name ? 'again' : counted]);
-  expect([...phaseCounts.kinds, ...phaseCounts.apart].map(({ id }) => id)).toEqual(
+  expect([...basicMessageCounts.kinds, ...basicMessageCounts.apart].map(({ id }) => id)).toEqual(
     expect.arrayContaining(sorted),
   );
 });

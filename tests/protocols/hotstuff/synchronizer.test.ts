@@ -52,7 +52,7 @@ describe('[C21] a view', () => {
     expect(bench.disk.get('safety')).toMatchObject({ lastVoted: 1, timeout: { view: 1 } });
     const [again] = sentOfType(bench.timeout('view'), 'TIMEOUT');
     expect(again?.statement.body).toEqual(present(first).statement.body);
-    expect(bench.state.failedViews).toBe(1);
+    expect(bench.state.failedViewCount).toBe(1);
   });
 
   test('[C27] [CS18] its timeout carries the last vote, as long as nobody has the certificate', () => {
@@ -191,7 +191,7 @@ describe('[C25] a timer', () => {
     const nine = blockOf(9, eight);
     const ten = blockOf(10, nine);
     bench.propose(eight, nine, ten, blockOf(11, ten));
-    expect(bench.state.failedViews).toBe(0);
+    expect(bench.state.failedViewCount).toBe(0);
   });
 });
 

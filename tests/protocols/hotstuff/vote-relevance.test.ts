@@ -1,6 +1,6 @@
 /** Whether a vote can still matter: replica 2 of four on the bench, which counts the votes of view 1. */
 import { describe, expect, test } from 'vitest';
-import type { Relevance } from '#protocols/shared/contract/protocol.ts';
+import type { MessageRelevance } from '#protocols/shared/contract/protocol.ts';
 import * as basicRules from '#protocols/hotstuff/basic.ts';
 import type { Block, HotStuffMessage, Vote } from '#protocols/hotstuff/messages.ts';
 import { relevanceOf } from '#protocols/hotstuff/ordering.ts';
@@ -20,7 +20,7 @@ const carrying = (by: number, block: Block, rest: Partial<Vote> = {}): HotStuffM
 function use(
   bench: HotStuffTestBench,
   message: HotStuffMessage,
-): Exclude<Relevance, object> | number {
+): Exclude<MessageRelevance, object> | number {
   const found = relevanceOf(bench.state, message);
   return typeof found === 'object' ? found.wanted : found;
 }

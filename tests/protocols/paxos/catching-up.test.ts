@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
-import { transfersTimer } from '#protocols/shared/log/transfers.ts';
+import { quotaPeriodTimer } from '#protocols/shared/log/transfers.ts';
 import { noop, type Value } from '#protocols/paxos/messages.ts';
 import { fastPaxos, paxos } from '#protocols/paxos/protocol.ts';
 import { timers } from '#protocols/paxos/state.ts';
@@ -183,7 +183,7 @@ describe('a replica that is asked', () => {
       const answers = () =>
         Array.from({ length: 30 }, () => bench.receive(0, fetch(1)).sent).flat().length;
       expect(answers()).toBeLessThan(15);
-      bench.timeout(transfersTimer);
+      bench.timeout(quotaPeriodTimer);
       expect(answers()).toBeGreaterThan(0);
       bench.on({ type: 'wake', elapsedTicks: 1 });
       expect(answers()).toBeGreaterThan(0);

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
-import { keyOf } from '#protocols/paxos/durable.ts';
+import { diskKeyOf } from '#protocols/paxos/durable.ts';
 import { noop } from '#protocols/paxos/messages.ts';
 import { multiPaxos, paxos } from '#protocols/paxos/protocol.ts';
 import { timers } from '#protocols/paxos/state.ts';
@@ -79,8 +79,8 @@ describe('the disk', () => {
     expect(bench.receive(2, decided(vote(1, 2, X), vote(2, 5, Y))).writes).toEqual([]);
     const keys = (slot: number) =>
       bench.receive(2, accept(2, slot, [X])).writes.map((one) => 'key' in one && one.key);
-    expect(keys(3)).toEqual([keyOf('slot', 3), keyOf('slot', 2), 'decided']);
-    expect(keys(4)).toEqual([keyOf('slot', 4)]);
+    expect(keys(3)).toEqual([diskKeyOf('slot', 3), diskKeyOf('slot', 2), 'decided']);
+    expect(keys(4)).toEqual([diskKeyOf('slot', 4)]);
   });
 
   test('[MP11] a restart executes the stored decisions without answers, and restores votes and promise', () => {
@@ -121,8 +121,8 @@ describe('the disk', () => {
     expect(notes).toEqual([{ note: 'compacted', lastIncludedIndex: 2, baseIndex: 2 }]);
     expect(keysOf(bench).filter((key) => !key.startsWith('snapshot/'))).toEqual([
       'decided',
-      keyOf('promise', 3),
-      keyOf('slot', 3),
+      diskKeyOf('promise', 3),
+      diskKeyOf('slot', 3),
       'snapshot',
     ]);
     expect(bench.state.decided.keys()).toEqual([2]);
@@ -132,7 +132,7 @@ describe('the disk', () => {
       requests: [{ ...request(9, undefined, c(2)), ackedBelow: 9 }],
     };
     bench.receive(2, decided(vote(3, 2, acknowledged), vote(4, 2, valueOf(0, 2))));
-    expect(keysOf(bench)).toEqual(['decided', 'snapshot', keyOf('snapshot', 0)]);
+    expect(keysOf(bench)).toEqual(['decided', 'snapshot', diskKeyOf('snapshot', 0)]);
     expect(bench.restarted().state).toMatchObject({
       decidedUpTo: 4,
       lastApplied: 4,
@@ -155,21 +155,21 @@ describe('a damaged disk', () => {
     new PaxosTestBench(multiPaxos, { disk: new Map(records) });
 
   test.each<[string, [string, Json][]]>([
-    ['promise', [[keyOf('promise', 0), -1]]],
-    ['slot', [[keyOf('slot', 1), 7]]],
-    ['slot 1', [[keyOf('slot', 1), stored(2)]]],
+    ['promise', [[diskKeyOf('promise', 0), -1]]],
+    ['slot', [[diskKeyOf('slot', 1), 7]]],
+    ['slot 1', [[diskKeyOf('slot', 1), stored(2)]]],
     ['slot 1', [['decided', 1]]],
     [
       'slot 1',
       [
         ['decided', 1],
-        [keyOf('slot', 1), stored(2)],
+        [diskKeyOf('slot', 1), stored(2)],
       ],
     ],
     ['decided', [['decided', 'one']]],
     ['snapshot', [['snapshot', [1]]]],
     ['snapshot', [['snapshot', [1, 1]]]],
-    ['snapshot', [[keyOf('snapshot', 0), 7]]],
+    ['snapshot', [[diskKeyOf('snapshot', 0), 7]]],
   ])('stops the replica: %s', (what, records) => {
     const bench = damaged(...records);
     const { notes, timers: set } = groupEffects(bench.startEffects);

@@ -8,7 +8,7 @@ import { Reader, Writer } from '#protocols/shared/kit/encoding/binary.ts';
 import { paxosEvents, type PaxosNote } from '#protocols/paxos/events.ts';
 import { codec, noop, type PaxosMessage } from '#protocols/paxos/messages.ts';
 import { fastPaxos, multiPaxos, paxos } from '#protocols/paxos/protocol.ts';
-import { actionsMax, timers } from '#protocols/paxos/state.ts';
+import { ballotActionsMax, timers } from '#protocols/paxos/state.ts';
 import { detailOf, summarize, summarizeMessage, summarizeValue } from '#protocols/paxos/summary.ts';
 import { anySize } from '../fixtures/answer-sizes.ts';
 import { c, r, request, roster, firstClientOwner, putSummary } from '../fixtures/ids.ts';
@@ -158,9 +158,9 @@ describe('the summary of a replica', () => {
     const { log, snapshotIndex, detail } = shown(bench);
     expect([log.length, log.at(-1)?.index, snapshotIndex]).toEqual([logTailMax, 100, 60]);
     expect(details(bench)?.deeds.map(({ slot }) => slot)).toEqual(
-      Array.from({ length: actionsMax }, (_, i) => 101 - actionsMax + i),
+      Array.from({ length: ballotActionsMax }, (_, i) => 101 - ballotActionsMax + i),
     );
-    expect([details(bench)?.steps, bench.state.actions.length <= 2 * actionsMax]).toEqual([
+    expect([details(bench)?.steps, bench.state.actions.length <= 2 * ballotActionsMax]).toEqual([
       2,
       true,
     ]);

@@ -1,6 +1,6 @@
 /** Checkpoints and state transfer (OSDI '99 §4.3, P11 and P12), and recovery from disk (P22). */
 import { describe, expect, test } from 'vitest';
-import { historyOf } from '#protocols/shared/slots/execution.ts';
+import { historyDigestOf } from '#protocols/shared/slots/execution.ts';
 import { r } from '../fixtures/ids.ts';
 import { PbftTestBench, appliedIndices, noteEffectsOf, sentOfType } from './test-bench.ts';
 import { falseDigestsLiar, falseStateLiar } from './liars.ts';
@@ -76,7 +76,7 @@ describe('a checkpoint', () => {
       const bench = new PbftTestBench({ options: { checkpointEvery: 1 } });
       bench.decide(1, requests);
       const text = bench.state.snapshots.get(1)?.chunks.join('') ?? '';
-      return text.replace(historyOf(bench.state), '');
+      return text.replace(historyDigestOf(bench.state), '');
     };
     const get = signedRequest(1, { op: 'get', key: 'x' });
     const again = signedRequest(2, { op: 'get', key: 'x' });

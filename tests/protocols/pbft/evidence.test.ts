@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import {
   evidenceProblem,
   evidenceSchema,
-  prove,
+  buildEvidence,
   type Evidence,
 } from '#protocols/shared/kit/evidence/evidence.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -87,7 +87,7 @@ describe('what convicts', () => {
     ['no primary', signedBy(1, prePrepare(0, 1, 'a')), signedBy(1, commit(0, 1, 'b')), null],
     ['two proposals', signedBy(0, prePrepare(0, 1, 'a')), signedBy(0, prePrepare(0, 1, 'b')), null],
   ])('[E2] of two kinds: %s', (_what, first, second, claim) => {
-    const evidence = prove(doubleVote, [first, second], verification);
+    const evidence = buildEvidence(doubleVote, [first, second], verification);
     if (claim === null) return expect(evidence).toBeNull();
     expect(evidence?.claim).toContain(claim);
     expect(evidenceProblem(pbft, evidence as Evidence<PbftStatement>, verification)).toBeNull();

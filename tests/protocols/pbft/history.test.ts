@@ -1,7 +1,7 @@
 /** The history is one digest over all executed slots. If replicas differ in one slot, it differs in all later ones. */
 import { describe, expect, test } from 'vitest';
 import { r } from '../fixtures/ids.ts';
-import { executedAbove, historyOf } from '#protocols/shared/slots/execution.ts';
+import { executedAbove, historyDigestOf } from '#protocols/shared/slots/execution.ts';
 import { PbftTestBench } from './test-bench.ts';
 import { batch, messageWith, checkpoint, signedRequest } from './statements.ts';
 import { PbftTestCluster } from './test-cluster.ts';
@@ -22,7 +22,7 @@ describe('[PI8] the history', () => {
     cluster.run(8_000);
     const states = [0, 1, 2, 3].map((i) => cluster.state(i));
     expect(new Set(states.map(({ executed }) => executed)).size).toBe(1);
-    expect(new Set(states.map(historyOf)).size).toBe(1);
+    expect(new Set(states.map(historyDigestOf)).size).toBe(1);
     const fetched = executedAbove(cluster.state(3), 0)[0];
     expect(fetched?.digest).toBeNull();
     expect(executedAbove(cluster.state(0), fetched?.n ?? 0)).toEqual(
@@ -43,12 +43,12 @@ describe('[PI8] the history', () => {
       (JSON.parse(state.snapshots.get(2)?.chunks.join('') ?? '{}') as { service?: unknown })
         .service;
     expect(service(one)).toEqual(service(other));
-    expect(historyOf(one.state)).not.toBe(historyOf(other.state));
+    expect(historyDigestOf(one.state)).not.toBe(historyDigestOf(other.state));
     expect(present(one.state.snapshots.get(2)).digest).not.toBe(
       present(other.state.snapshots.get(2)).digest,
     );
     for (const bench of [one, other]) bench.decide(3, batch(3));
-    expect(historyOf(one.state)).not.toBe(historyOf(other.state));
+    expect(historyDigestOf(one.state)).not.toBe(historyDigestOf(other.state));
   });
 
   test('[PI6] remembers two windows of slots, each with its digest', () => {

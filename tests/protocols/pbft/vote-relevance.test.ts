@@ -1,6 +1,6 @@
 /** Whether a vote can still affect a replica. Tests replica 1 of four alone, a backup in view 0. */
 import { describe, expect, test } from 'vitest';
-import type { Relevance } from '#protocols/shared/contract/protocol.ts';
+import type { MessageRelevance } from '#protocols/shared/contract/protocol.ts';
 import type { PbftMessage } from '#protocols/pbft/messages.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { relevanceOf } from '#protocols/pbft/ordering.ts';
@@ -10,7 +10,10 @@ import { batch, messageWith, checkpoint, commit, prepare } from './statements.ts
 import { present } from '../../setup/present.ts';
 
 /** `settled`, `needed`, or how many more votes are wanted. */
-function use(bench: PbftTestBench, message: PbftMessage): Exclude<Relevance, object> | number {
+function use(
+  bench: PbftTestBench,
+  message: PbftMessage,
+): Exclude<MessageRelevance, object> | number {
   const found = relevanceOf(bench.state, message);
   return typeof found === 'object' ? found.wanted : found;
 }

@@ -4,7 +4,7 @@ import type { ClientReply, ClientRequest } from '#protocols/shared/contract/serv
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Configuration, LogEntry } from '#protocols/shared/log/log.ts';
-import { logReads } from '#protocols/shared/log/messages.ts';
+import { logReadModes } from '#protocols/shared/log/messages.ts';
 import type { RaftMessage } from '#protocols/raft/messages.ts';
 import { c, r } from '../fixtures/ids.ts';
 import { testService } from '../fixtures/service.ts';
@@ -56,7 +56,7 @@ const reply: fc.Arbitrary<ClientReply> = fc.oneof(
   fc.record({
     type: fc.constant('read' as const),
     query: hostileInteger,
-    served: fc.constantFrom(...logReads),
+    served: fc.constantFrom(...logReadModes),
     index: hostileInteger,
     result: fc.record({ ok: fc.constant(true as const), value: fc.option(text) }),
     leader: fc.option(replica),

@@ -1,6 +1,9 @@
 /** [E16] Evidence that would convict a replica of Raft, if its messages were signed. */
 import { describe, expect, test } from 'vitest';
-import { prove, type VerificationContext } from '#protocols/shared/kit/evidence/evidence.ts';
+import {
+  buildEvidence,
+  type VerificationContext,
+} from '#protocols/shared/kit/evidence/evidence.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import {
   doubleVoteOrEntry,
@@ -27,7 +30,7 @@ const append = (term: number, index: number, digest: string): SignedAppend => {
   return { kind: 'APPEND', term, index, digest: digest.repeat(64) };
 };
 const claim = (...parts: Signed<RaftStatement>[]): string | null =>
-  prove(doubleVoteOrEntry, parts, verification)?.claim ?? null;
+  buildEvidence(doubleVoteOrEntry, parts, verification)?.claim ?? null;
 
 test('[RB2] two votes in one term', () => {
   expect(claim(by(0, vote(3, 1)), by(0, vote(3, 2)))).toBe('voted for two candidates in term 3');

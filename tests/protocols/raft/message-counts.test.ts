@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ReadMode } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { messagesPer } from '#protocols/raft/summary.ts';
+import { expectedMessageCounts } from '#protocols/raft/summary.ts';
 import { countByKind, sumCounts, type MessageCounts } from '../fixtures/message-counts.ts';
 import type { RaftMessage } from '#protocols/raft/messages.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -215,8 +215,8 @@ describe('theory and measurement over many decisions', () => {
     const lonely = decisionsOf(n) / 5;
     const streaming = decisionsOf(n) - lonely;
     const counted = new Counted(n).elect();
-    const noop = messagesPer('lone command', n);
-    const election = sumCounts([messagesPer('election', n), 1], [noop, 1]);
+    const noop = expectedMessageCounts('lone command', n);
+    const election = sumCounts([expectedMessageCounts('election', n), 1], [noop, 1]);
     expect(takeCounts(counted, n - 1)).toEqual(named(election));
 
     for (let i = 0; i < lonely; i++) {
@@ -224,7 +224,7 @@ describe('theory and measurement over many decisions', () => {
       counted.world.run(12);
     }
     expect(counted.replies).toBe(lonely);
-    const lone = sumCounts([messagesPer('lone command', n), lonely]);
+    const lone = sumCounts([expectedMessageCounts('lone command', n), lonely]);
     expect(takeCounts(counted, lonely * (n - 1))).toEqual(named(lone));
 
     for (let i = 0; i < streaming; i++) {
@@ -233,9 +233,12 @@ describe('theory and measurement over many decisions', () => {
     }
     counted.world.run(50);
     expect(counted.replies).toBe(lonely + streaming);
-    const streamed = messagesPer('streamed command', n);
+    const streamed = expectedMessageCounts('streamed command', n);
     // No append follows the last one to carry the news of its commit.
-    const stream = sumCounts([streamed, streaming - 1], [messagesPer('lone command', n), 1]);
+    const stream = sumCounts(
+      [streamed, streaming - 1],
+      [expectedMessageCounts('lone command', n), 1],
+    );
     expect(takeCounts(counted, streaming * (n - 1))).toEqual(named(stream));
   });
 });

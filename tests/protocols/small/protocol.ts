@@ -33,7 +33,11 @@ import {
   summarizeBatch,
 } from '#protocols/shared/contract/display/summary.ts';
 import { crashTerms } from '#protocols/shared/contract/display/terms.ts';
-import { type AnswerCounts, answersTimer, takeAllowance } from '#protocols/shared/kit/answers.ts';
+import {
+  type AnswerCounts,
+  rateLimitTimer,
+  takeReplyQuota,
+} from '#protocols/shared/kit/answers.ts';
 
 const voteSchema = v.strictObject({
   slot: integerSchema,
@@ -104,7 +108,7 @@ class SmallReplica implements Replica<Message, State, Note> {
     if (event.type === 'wake') this.#arm();
     if (event.type === 'timeout' && event.timer === 'election') this.#stand();
     if (event.type === 'timeout' && event.timer === 'heartbeat') this.#beat();
-    const isNewPeriod = event.type === 'timeout' && event.timer === answersTimer;
+    const isNewPeriod = event.type === 'timeout' && event.timer === rateLimitTimer;
     if (isNewPeriod || event.type === 'wake') this.#answered.clear();
     if (event.type === 'request') {
       for (const request of event.requests) if (!isQuery(request)) this.#onRequest(request);
@@ -284,12 +288,12 @@ class SmallReplica implements Replica<Message, State, Note> {
     if (this.#answered.size === 0) {
       this.#effects.push({
         type: 'setTimer',
-        timer: answersTimer,
+        timer: rateLimitTimer,
         ticksMin: ticks,
         ticksMax: ticks,
       });
     }
-    return takeAllowance(this.#answered, to, 'chosen');
+    return takeReplyQuota(this.#answered, to, 'chosen');
   }
 
   #onChosen(votes: readonly Vote[]): void {

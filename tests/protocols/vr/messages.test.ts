@@ -5,7 +5,7 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { requestProgressOf, type VrNote } from '#protocols/vr/events.ts';
 import { codec, type VrMessage } from '#protocols/vr/messages.ts';
 import { vr } from '#protocols/vr/protocol.ts';
-import { counts, type Detail, detailSchema } from '#protocols/vr/summary.ts';
+import { counts, type VrDetail, detailSchema } from '#protocols/vr/summary.ts';
 import { c, r, request } from '../fixtures/ids.ts';
 import { catchUpPart } from '../fixtures/log-test-bench.ts';
 import { expectRoundTrip, expectStrictSchema } from '../fixtures/wire-assertions.ts';
@@ -135,7 +135,7 @@ describe('the summary', () => {
     bench.receive(2, heartbeat(2, 4, 3));
     bench.receive(2, enteredViewChange(4));
     bench.receive(0, doViewChange(4, 0, catchUpPart(2, [0, 0, 0], { commit: 2 })));
-    const detail = bench.summary.detail as Detail;
+    const detail = bench.summary.detail as VrDetail;
     expect(detail.compared).toMatchObject([
       { from: r(1), lastNormal: 2, op: 4, commit: 3 },
       { from: r(0), lastNormal: 0, op: 5, commit: 2 },

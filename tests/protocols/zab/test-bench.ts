@@ -1,7 +1,7 @@
 /** One Zab replica fed by hand, and the messages that it gets. The timing is `fast`. */
 import type { CatchUpPart } from '#protocols/shared/log/catching-up.ts';
 import type { ZabNote } from '#protocols/zab/events.ts';
-import type { History, ZabMessage } from '#protocols/zab/messages.ts';
+import type { HistorySummary, ZabMessage } from '#protocols/zab/messages.ts';
 import { zab } from '#protocols/zab/protocol.ts';
 import type { ZabState } from '#protocols/zab/state.ts';
 import { firstAnswerSize } from '#protocols/shared/kit/answer-sizes.ts';
@@ -83,7 +83,7 @@ export function leaderBench(): ZabTestBench {
   return bench;
 }
 
-export function history(currentEpoch = 0, index = 0, term = currentEpoch): History {
+export function history(currentEpoch = 0, index = 0, term = currentEpoch): HistorySummary {
   return { currentEpoch, lastZxid: { index, term } };
 }
 

@@ -1,5 +1,5 @@
 /** The writes of a room's people: which were acknowledged, and which stores must have them. */
-import type { Served } from '#protocols/shared/contract/service/client.ts';
+import type { ServedReadMode } from '#protocols/shared/contract/service/client.ts';
 import { detailOf } from '#protocols/pbft/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { clusterIdOf, genesisDigest, type Genesis } from '#runtime/room/epoch/genesis.ts';
@@ -88,7 +88,7 @@ export class WriteLedger {
    * @param mayBeStale the ways of reading that promise no fresh value
    * @throws RoomFailure if a read in `cluster` has missed a write that was acknowledged before it, or has another value
    */
-  checkReads(cluster: string, mayBeStale: readonly Served[]): void {
+  checkReads(cluster: string, mayBeStale: readonly ServedReadMode[]): void {
     const clusters = [cluster, ...this.#carriedInto(cluster)];
     const puts = this.#durable.filter((put) => clusters.includes(put.cluster));
     for (const { name, answeredGets } of this.#room.world.devices) {

@@ -1,6 +1,6 @@
 /** What a room measures: its messages beside theory, and its clients' histories. */
 import { describe, expect, test } from 'vitest';
-import { trueClock } from '#protocols/shared/contract/device-clock.ts';
+import { accurateClock } from '#protocols/shared/contract/device-clock.ts';
 import {
   describeTheoryComparison,
   describeMeasuredCounts,
@@ -93,7 +93,7 @@ describe('messages beside theory', () => {
       async (room) => {
         // Theory counts a run without timers. A STATUS that crosses a slot's messages makes others repeat them.
         await room.pass(1_000);
-        const device = { clock: { ...trueClock, rate: 0.01 } } as const;
+        const device = { clock: { ...accurateClock, rate: 0.01 } } as const;
         for (const person of room.people) performAction(person, { type: 'setDevice', device });
         // The sixteenth slot ends with a checkpoint.
         await writeInTurn(room, 16);

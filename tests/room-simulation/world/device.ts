@@ -1,5 +1,5 @@
 /** A phone, a laptop or the server's machine: its clocks, its sleep, and its place in the network. */
-import type { Served } from '#protocols/shared/contract/service/client.ts';
+import type { ServedReadMode } from '#protocols/shared/contract/service/client.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import type { ReplicaProcess } from '#runtime/tab/replica/replica-process.ts';
 import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
@@ -72,7 +72,7 @@ export interface AnsweredGet extends Pick<EpochConfig, 'cluster'> {
   readonly key: string;
   readonly value: string | null;
   /** What the client has asked for. An answer's own label must not excuse it. */
-  readonly mode: Served;
+  readonly mode: ServedReadMode;
   /** The world's time at which the client got the command, in ms. */
   readonly sentAt: number;
 }

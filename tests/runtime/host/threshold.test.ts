@@ -3,7 +3,7 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { clientId } from '#protocols/shared/contract/ids.ts';
-import type { KeyAnswer, KeyJob } from '#protocols/shared/contract/replica.ts';
+import type { CryptoResult, CryptoJob } from '#protocols/shared/contract/replica.ts';
 import {
   notYetSigned,
   type Signed,
@@ -68,7 +68,7 @@ describe.each<[string, Verifier, Signer[]]>([
   ['symbolic', symbolic, voters.map((id) => symbolic.signerOf(id))],
 ])('%s', (_, verifier, signers) => {
   const refused: Signed[] = [];
-  const run = async (job: KeyJob): Promise<KeyAnswer> =>
+  const run = async (job: CryptoJob): Promise<CryptoResult> =>
     createKeyJobRunner(verifier, (one) => refused.push(one))(job);
   const signer = (place: number) => signers[place] as Signer;
   const sharesOf = <B extends Statement>(body: B, ...places: number[]) =>
@@ -80,7 +80,7 @@ describe.each<[string, Verifier, Signer[]]>([
       ackedBelow: 1,
       command: { op: 'put', key: 'lunch', value: 'soupe à l’oignon' },
     });
-  const encrypted = async (job: Omit<Extract<KeyJob, { type: 'encrypt' }>, 'type'>) => {
+  const encrypted = async (job: Omit<Extract<CryptoJob, { type: 'encrypt' }>, 'type'>) => {
     const answer = await run({ type: 'encrypt', ...job });
     return v.parse(ciphertextSchema, answer.type === 'encrypted' && answer.ciphertext);
   };

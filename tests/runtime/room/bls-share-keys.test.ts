@@ -7,7 +7,7 @@ import { describe, expect, test } from 'vitest';
 import { bitmapOf, statementsOf } from '#protocols/shared/kit/signatures/aggregate.ts';
 import {
   evidenceProblem,
-  prove,
+  buildEvidence,
   proveFalseShare,
 } from '#protocols/shared/kit/evidence/evidence.ts';
 import { shareText, signedText, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
@@ -168,7 +168,8 @@ describe('[E2] evidence from two aggregates', () => {
     const kind = rules.kinds.find(({ id }) => id === 'E2') ?? createNobody();
     const first = shownBy([0, 2, 3], 'a');
     const second = shownBy([1, 2, 3], 'b');
-    const evidence = prove(kind, [at(first, 1), at(second, 1)], verification) ?? createNobody();
+    const evidence =
+      buildEvidence(kind, [at(first, 1), at(second, 1)], verification) ?? createNobody();
     expect(evidence.accused).toBe(voters[2]);
     expect(v.safeParse(rules.statement, evidence.parts[0]).success).toBe(true);
     expect(evidenceProblem(rules, evidence, verificationContextOf(genesis))).toBeNull();

@@ -1,7 +1,7 @@
 /** What a page accepts as proved: only what it has checked, so nobody is framed. */
 import { describe, expect, test } from 'vitest';
 import {
-  prove,
+  buildEvidence,
   type Accountability,
   type DecisionCertificate,
   type Evidence,
@@ -36,7 +36,7 @@ const certificate = (one: unknown) => ({ slot: 1, votes: one });
 
 function doubleVoteOf(i: number): Evidence {
   const parts = [signedBySeat(i, commit(0, 1, 'a')), signedBySeat(i, commit(0, 1, 'b'))];
-  const evidence = prove(doubleVote, parts, pbftVerificationContext);
+  const evidence = buildEvidence(doubleVote, parts, pbftVerificationContext);
   if (!evidence) throw new Error('no evidence');
   return evidence;
 }
@@ -75,7 +75,7 @@ describe('evidence', () => {
     const { archive, sent } = open();
     const shown = doubleVoteOf(3);
     const parts = ['a', 'b'].map((name) => signedBySeat(3, commit(0, 2, name)));
-    const later = present(prove(doubleVote, parts, pbftVerificationContext));
+    const later = present(buildEvidence(doubleVote, parts, pbftVerificationContext));
     archive.offer(memberIdOfSeat(0), shown);
     archive.offer(memberIdOfSeat(0), later, { isHeld: true });
     archive.offer(memberIdOfSeat(1), shown, { isHeld: true });

@@ -1,7 +1,7 @@
 /** Merges histories of several clocks (I16). Uncertainty about a clock can hide violations, but never create one. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Served } from '#protocols/shared/contract/service/client.ts';
+import type { ServedReadMode } from '#protocols/shared/contract/service/client.ts';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { checkLinearizability } from '#protocols/shared/checking/linearizability/index.ts';
 import type { RecordedOperation } from '#runtime/tab/client/client-history.ts';
@@ -12,7 +12,7 @@ import {
   type CollectedHistory,
 } from '#runtime/room/epoch/merge-histories.ts';
 
-const all = new Set<Served>(['log', 'index', 'lease', 'local']);
+const all = new Set<ServedReadMode>(['log', 'index', 'lease', 'local']);
 
 /** A clock that was at `offset` at true time 0, and gains `drift` of every ms. */
 interface Clock {
@@ -105,7 +105,7 @@ test('a linearizable history is never called a violation, whatever the clocks sh
 
 describe('a read that misses a write of another tab', () => {
   const ideal: Clock = { offset: 5_000, drift: 0 };
-  /** Written until 100 by client 1, read by client 0 at `readAt` as absent. */
+  /** Written until 100 by client 1, read by client 0 at `readDurable` as absent. */
   function verdictOf(readAt: number, judged = all) {
     const write: TrueOperation = { client: 1, called: 50, at: 60, answered: 100, value: 'a' };
     const [own, other] = reportedHistories(
@@ -135,7 +135,7 @@ describe('a read that misses a write of another tab', () => {
   });
 
   test('is ignored if such reads are not checked', () => {
-    expect(verdictOf(500, new Set<Served>(['log', 'index']))).toBe('ok');
+    expect(verdictOf(500, new Set<ServedReadMode>(['log', 'index']))).toBe('ok');
   });
 });
 

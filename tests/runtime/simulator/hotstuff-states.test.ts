@@ -1,7 +1,7 @@
 /** C14, C15 in a cluster: a replica was away so long that others dropped the blocks. A checkpoint comes every five. */
 import { describe, expect, test } from 'vitest';
 import type { DurableState } from '#protocols/shared/contract/replica.ts';
-import type { DiskOf } from '#protocols/shared/checking/checker.ts';
+import type { DiskLookup } from '#protocols/shared/checking/checker.ts';
 import type { HotStuffMessage } from '#protocols/hotstuff/messages.ts';
 import {
   basicHotStuffHarness,
@@ -26,10 +26,10 @@ describe.each(bySuiteSize({ quick: variants.slice(0, 1), full: [...variants] }))
   (_name, harness) => {
     /** Replica 3 is cut off while 60 requests are answered, one after the other. */
     function left(): { world: HotStuffTestCluster; disk: (i: number) => DurableState } {
-      let diskOf: DiskOf | null = null;
+      let diskOf: DiskLookup | null = null;
       const watched = {
         ...harness,
-        createChecker: (of: DiskOf) => harness.createChecker((diskOf = of)),
+        createChecker: (of: DiskLookup) => harness.createChecker((diskOf = of)),
       };
       const world = new HotStuffTestCluster(4, { harness: watched, snapshots: { every, kept: 0 } });
       world.writeEach(2);

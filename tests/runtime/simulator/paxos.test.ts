@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import {
   manualSteps,
-  chosenUnknown,
+  chosenButNotLearned,
   deliver,
   deliverAll,
   deliverTo,
@@ -65,7 +65,12 @@ describe('one liar is enough', () => {
   });
 
   test.each(['SB4', 'SB5', 'SB6'])('[%s] changes what is sent', (what) => {
-    const { lies } = run(what, 2, chosenUnknown.steps.concat({ ...deliverAll, at: 1_000 }), 5);
+    const { lies } = run(
+      what,
+      2,
+      chosenButNotLearned.steps.concat({ ...deliverAll, at: 1_000 }),
+      5,
+    );
     expect(lies[what]).toBeGreaterThan(0);
   });
 });

@@ -113,7 +113,7 @@ describe('the stale read of a leader that was elected twice', () => {
 
   if (isFullSize) {
     test('without that check, tactics find the stale read itself, and it shrinks to a few steps', () => {
-      const options = { harness: { ...raftHarness, echoRules: [] }, bug };
+      const options = { harness: { ...raftHarness, replyMatchRules: [] }, bug };
       const tactics: TacticName[] = ['quiet', 'coup', 'sentry', 'aim'];
       const runOf = (seed: number) =>
         runSeed(options, { seed, nodes: 3, mode: 'safety', eventsMax: 6_000, tactics });

@@ -1,6 +1,6 @@
 /** What an honest tab accepts from the attackers, and what its screen shows. Runs in the page. */
 import { ownerOf, type MemberId } from '#protocols/shared/contract/ids.ts';
-import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
+import { canonicalJson } from '#protocols/shared/kit/encoding/canonical.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { decodeReplies } from '#runtime/host/wire.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
@@ -43,7 +43,7 @@ function ordersOf({ policy, roomConfig }: RoomSession): string {
   if (!policy || !roomConfig) return 'none';
   const moderation = { ...roomConfig.moderation, proxies: [] };
   const settings = { ...roomConfig, moderation, changes: [] };
-  return sha256Hex(canonical([policy.signerKey, policy.delegation, policy.door, settings]));
+  return sha256Hex(canonicalJson([policy.signerKey, policy.delegation, policy.door, settings]));
 }
 
 /** The state of an honest tab at one moment. */

@@ -1,5 +1,5 @@
 /** Limits a search by its steps, since a core has no clock. */
-export class Budget {
+export class StepBudget {
   spent = 0;
   constructor(readonly max: number) {}
 
@@ -12,7 +12,7 @@ export class Budget {
   }
 
   /** A new budget with the remaining steps divided by `parts`, but at least one step. */
-  slice(parts: number): Budget {
-    return new Budget(Math.max(1, Math.floor((this.max - this.spent) / parts)));
+  slice(parts: number): StepBudget {
+    return new StepBudget(Math.max(1, Math.floor((this.max - this.spent) / parts)));
   }
 }

@@ -23,10 +23,10 @@
  */
 import type { Result } from '#protocols/shared/contract/service/client.ts';
 import { type Command, textsIn } from '#protocols/shared/contract/service/commands.ts';
-import { Budget } from './budget.ts';
-import { stepsOf, isRegisterCommand } from './model.ts';
+import { StepBudget } from './budget.ts';
+import { modelStepsOf, isRegisterCommand } from './model.ts';
 import { replayKey, replayedWitness } from './replay.ts';
-import { search } from './search.ts';
+import { searchOrder } from './search.ts';
 import { smallestWitness, violationIn, type ViolationWitness } from './witness.ts';
 
 /** One line of a history. All times are from one clock; `answeredAt >= calledAt`. */
@@ -59,7 +59,7 @@ export function checkLinearizability(
   { stepsMax = stepsMaxDefault, initial = new Map() }: CheckOptions = {},
 ): HistoryVerdict {
   const byKey = operationsByKey(history);
-  const budget = new Budget(stepsMax);
+  const budget = new StepBudget(stepsMax);
   let undecided: HistoryVerdict | null = null;
   let keysLeft = byKey.size;
   for (const [key, operations] of byKey) {
@@ -78,25 +78,25 @@ export function checkLinearizability(
   return undecided ?? { verdict: 'ok' };
 }
 
-interface KeyOptions extends Required<CheckOptions> {
+interface KeyCheckOptions extends Required<CheckOptions> {
   /** The budget for the search of this key. Shrinking a witness has its own budget. */
-  readonly slice: Budget;
+  readonly slice: StepBudget;
 }
 
 /** The result for one key: `some` if a linearization exists, `open` if the budget ran out, or else a violation. */
-type KeyFinding = 'some' | 'open' | ViolationWitness;
+type KeyVerdict = 'some' | 'open' | ViolationWitness;
 
 function checkRegister(
   key: string,
   operations: readonly HistoryOperation[],
-  { initial, slice, stepsMax }: KeyOptions,
-): KeyFinding {
-  const steps = stepsOf(operations, initial.get(key) ?? null);
+  { initial, slice, stepsMax }: KeyCheckOptions,
+): KeyVerdict {
+  const steps = modelStepsOf(operations, initial.get(key) ?? null);
   // A short search finds most linearizations, and most violations that involve one value. So it runs first.
   for (const attemptBudget of [slice.slice(16), slice]) {
-    const outcome = search(steps, attemptBudget);
+    const outcome = searchOrder(steps, attemptBudget);
     const part = violationIn(steps, outcome, slice.slice(8));
-    if (part) return smallestWitness(key, part, new Budget(stepsMax / 2));
+    if (part) return smallestWitness(key, part, new StepBudget(stepsMax / 2));
     if (outcome.order === 'some') return 'some';
   }
   return 'open';
@@ -105,11 +105,11 @@ function checkRegister(
 function checkByReplay(
   key: string,
   operations: readonly HistoryOperation[],
-  { initial, slice, stepsMax }: KeyOptions,
-): KeyFinding {
+  { initial, slice, stepsMax }: KeyCheckOptions,
+): KeyVerdict {
   const outcome = replayKey(operations, initial, slice);
   if (outcome.order !== 'none') return outcome.order;
-  const budget = new Budget(stepsMax / 2);
+  const budget = new StepBudget(stepsMax / 2);
   return { key, ...replayedWitness(operations, outcome.unexplained, { initial, budget }) };
 }
 
@@ -120,7 +120,7 @@ function checkByReplay(
 export function operationsByKey(
   history: readonly HistoryOperation[],
 ): Map<string, HistoryOperation[]> {
-  const listKeyOf = joinedKeys(history);
+  const listKeyOf = unionFindOfKeys(history);
   const byKey = new Map<string, HistoryOperation[]>();
   for (const operation of [...history].sort((a, b) => a.calledAt - b.calledAt)) {
     const { command, calledAt, answeredAt } = operation;
@@ -136,7 +136,7 @@ export function operationsByKey(
 }
 
 /** Union-find: the function gives the same key for all keys that commands connect. */
-function joinedKeys(history: readonly HistoryOperation[]): (key: string) => string {
+function unionFindOfKeys(history: readonly HistoryOperation[]): (key: string) => string {
   const parents = new Map<string, string>();
   const rootOf = (key: string): string => {
     let root = key;

@@ -1,5 +1,5 @@
 /** The remaining moves of a search: linked lists whose removals can be undone, and the moves without an answer. */
-import type { Budget } from './budget.ts';
+import type { StepBudget } from './budget.ts';
 import { anyValue, type ModelStep } from './model.ts';
 
 /** A linked list of the items 0 to n - 1; n marks the end. Restore items in the reverse order of their removal. */
@@ -45,19 +45,19 @@ interface MoveGroup {
   used: number;
 }
 
-export class OptionalMoves {
-  readonly #kinds: MoveGroup[] = [];
+export class UnansweredMoves {
+  readonly #moveGroups: MoveGroup[] = [];
   /** For each value: the groups of moves that write it. */
-  readonly #writersOf = new Map<number, number[]>();
+  readonly #writersByValue = new Map<number, number[]>();
   /** For each value: how many unused moves read it, and how many write it. */
   readonly #readerCounts: Int32Array;
   readonly #writerCounts: Int32Array;
-  readonly #keys = new Map<string, number>([['', 0]]);
-  #key: number | null = 0;
+  readonly #usedSetIds = new Map<string, number>([['', 0]]);
+  #usedSetId: number | null = 0;
 
-  readonly #budget: Budget;
+  readonly #budget: StepBudget;
 
-  constructor(optional: readonly ModelStep[], values: number, budget: Budget) {
+  constructor(optional: readonly ModelStep[], values: number, budget: StepBudget) {
     this.#budget = budget;
     this.#readerCounts = new Int32Array(values);
     this.#writerCounts = new Int32Array(values);
@@ -66,25 +66,27 @@ export class OptionalMoves {
       const name = `${reads} ${writes}`;
       let number = numbers.get(name);
       if (number === undefined) {
-        number = this.#kinds.push({ reads, writes, calledAt: [], used: 0 }) - 1;
+        number = this.#moveGroups.push({ reads, writes, calledAt: [], used: 0 }) - 1;
         numbers.set(name, number);
-        const list = this.#writersOf.get(writes);
+        const list = this.#writersByValue.get(writes);
         if (list) list.push(number);
-        else this.#writersOf.set(writes, [number]);
+        else this.#writersByValue.set(writes, [number]);
       }
-      const kind = this.#kind(number);
+      const kind = this.#groupAt(number);
       kind.calledAt.push(calledAt);
-      this.#count(kind, 1);
+      this.#adjustCounts(kind, 1);
     }
   }
 
   /** Identifies the set of used moves: equal sets have equal keys. */
   get key(): number {
-    if (this.#key !== null) return this.#key;
-    const text = this.#kinds.map(({ used }, kind) => (used > 0 ? `${kind}:${used} ` : '')).join('');
-    const key = this.#keys.get(text) ?? this.#keys.size;
-    this.#keys.set(text, key);
-    this.#key = key;
+    if (this.#usedSetId !== null) return this.#usedSetId;
+    const text = this.#moveGroups
+      .map(({ used }, kind) => (used > 0 ? `${kind}:${used} ` : ''))
+      .join('');
+    const key = this.#usedSetIds.get(text) ?? this.#usedSetIds.size;
+    this.#usedSetIds.set(text, key);
+    this.#usedSetId = key;
     return key;
   }
 
@@ -99,27 +101,27 @@ export class OptionalMoves {
   }
 
   use(number: number): void {
-    const kind = this.#kind(number);
+    const kind = this.#groupAt(number);
     kind.used++;
-    this.#count(kind, -1);
-    this.#key = null;
+    this.#adjustCounts(kind, -1);
+    this.#usedSetId = null;
   }
 
   release(number: number): void {
-    const kind = this.#kind(number);
+    const kind = this.#groupAt(number);
     kind.used--;
-    this.#count(kind, 1);
-    this.#key = null;
+    this.#adjustCounts(kind, 1);
+    this.#usedSetId = null;
   }
 
   /** Whether `chain` begins with a move that does not depend on the current value. */
   overwrites(chain: readonly number[]): boolean {
     const first = chain[0];
-    return first !== undefined && this.#kind(first).reads === anyValue;
+    return first !== undefined && this.#groupAt(first).reads === anyValue;
   }
 
   valuesWrittenBy(chain: readonly number[]): number[] {
-    return chain.map((kind) => this.#kind(kind).writes);
+    return chain.map((kind) => this.#groupAt(kind).writes);
   }
 
   /** The shortest chains of unused moves that lead from value `from` to `to`, all invoked no later than `horizon`. */
@@ -128,8 +130,8 @@ export class OptionalMoves {
     this.#budget.spend(1);
     // Chains are rare, but a liar could cause many. Running out of budget here ends the whole search.
     if (this.#budget.isSpent) return chains;
-    for (const number of this.#writersOf.get(to) ?? []) {
-      const { reads, calledAt, used } = this.#kind(number);
+    for (const number of this.#writersByValue.get(to) ?? []) {
+      const { reads, calledAt, used } = this.#groupAt(number);
       if ((calledAt[used] ?? Infinity) > horizon) continue;
       if (reads === anyValue || reads === from) {
         chains.push([number]);
@@ -141,11 +143,11 @@ export class OptionalMoves {
     return chains;
   }
 
-  #kind(number: number): MoveGroup {
-    return this.#kinds[number] as MoveGroup;
+  #groupAt(number: number): MoveGroup {
+    return this.#moveGroups[number] as MoveGroup;
   }
 
-  #count({ reads, writes }: MoveGroup, delta: 1 | -1): void {
+  #adjustCounts({ reads, writes }: MoveGroup, delta: 1 | -1): void {
     if (reads >= 0) this.#readerCounts[reads] = (this.#readerCounts[reads] ?? 0) + delta;
     this.#writerCounts[writes] = (this.#writerCounts[writes] ?? 0) + delta;
   }

@@ -12,7 +12,7 @@ export type KeyContent = string | null;
 /** Stands in a step's `reads` if the step does not depend on the current value. */
 export const anyValue = -1;
 /** Stands in a step's `reads` if no value can explain its result, such as a `put x` answered with `y`. */
-const noValue = -2;
+const impossibleValue = -2;
 /** The number of the initial value. */
 export const initialValue = 0;
 
@@ -41,10 +41,13 @@ export const isRegisterCommand = (command: Command): command is RegisterCommand 
   registerOps.some((op) => op === command.op);
 
 /** The value that an operation finds, and the value it leaves. `reads` is `undefined` if any value will do. */
-type Effect = { readonly reads: KeyContent | undefined; readonly writes: KeyContent };
+type RegisterEffect = { readonly reads: KeyContent | undefined; readonly writes: KeyContent };
 
 /** Converts the `operations` of one key, in order of calls. Leaves out those without any effect that can be seen. */
-export function stepsOf(operations: readonly HistoryOperation[], initial: KeyContent): ModelStep[] {
+export function modelStepsOf(
+  operations: readonly HistoryOperation[],
+  initial: KeyContent,
+): ModelStep[] {
   const numbers = new Map<KeyContent, number>([[initial, initialValue]]);
   const numberOf = (value: KeyContent): number => {
     const number = numbers.get(value) ?? numbers.size;
@@ -61,8 +64,8 @@ export function stepsOf(operations: readonly HistoryOperation[], initial: KeyCon
     return {
       operation,
       times: 1,
-      reads: effect ? reads : noValue,
-      writes: effect ? numberOf(effect.writes) : noValue,
+      reads: effect ? reads : impossibleValue,
+      writes: effect ? numberOf(effect.writes) : impossibleValue,
       calledAt,
       answeredAt: answer?.at ?? null,
     };
@@ -79,7 +82,7 @@ export function neverExecutes(result: Result | null): boolean {
 }
 
 /** What `command` did, judging by its answer; `null` if it can never get that answer. */
-function observedEffect(command: RegisterCommand, result: Result): Effect | null {
+function observedEffect(command: RegisterCommand, result: Result): RegisterEffect | null {
   const { value } = result;
   if (!result.ok) {
     if (command.op !== 'put' && command.op !== 'cas') return null;
@@ -99,7 +102,7 @@ function observedEffect(command: RegisterCommand, result: Result): Effect | null
 }
 
 /** What a write does if it takes effect. */
-function effectOf(command: RegisterCommand): Effect {
+function effectOf(command: RegisterCommand): RegisterEffect {
   switch (command.op) {
     case 'cas':
       return { reads: command.expected, writes: command.value };
@@ -131,7 +134,7 @@ export function isReadStep({ reads, writes }: ModelStep): boolean {
   return reads === writes;
 }
 
-export function isRequired(step: ModelStep): step is AnsweredStep {
+export function isAnsweredStep(step: ModelStep): step is AnsweredStep {
   return step.answeredAt !== null;
 }
 
@@ -140,11 +143,13 @@ export function isRequired(step: ModelStep): step is AnsweredStep {
  * chain of unanswered compare-and-swaps is checked from its end backwards.
  */
 export function pruneUnanswered(steps: readonly ModelStep[]): ModelStep[] {
-  const unknown = steps.filter((step) => !isRequired(step) && !isReadStep(step));
-  const needed = new Set(steps.filter(isRequired).map(({ reads }) => reads));
+  const unknown = steps.filter((step) => !isAnsweredStep(step) && !isReadStep(step));
+  const needed = new Set(steps.filter(isAnsweredStep).map(({ reads }) => reads));
   for (let before = -1; before < needed.size;) {
     before = needed.size;
     for (const { reads, writes } of unknown) if (needed.has(writes)) needed.add(reads);
   }
-  return steps.filter((step) => isRequired(step) || (!isReadStep(step) && needed.has(step.writes)));
+  return steps.filter(
+    (step) => isAnsweredStep(step) || (!isReadStep(step) && needed.has(step.writes)),
+  );
 }

@@ -3,29 +3,29 @@
  * own. It remembers configurations as Lowe does, but lacks the rules that make `search.ts` fast for a register.
  */
 import {
-  definitionOf,
+  commandSpecOf,
   executionOf,
   type StoreCommand,
   textsIn,
 } from '#protocols/shared/contract/service/commands.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import type { Budget } from './budget.ts';
+import type { StepBudget } from './budget.ts';
 import type { HistoryOperation } from './index.ts';
 import { answerOf, neverExecutes } from './model.ts';
-import { rowsMax, type ViolationWitness } from './witness.ts';
+import { witnessRowsMax, type ViolationWitness } from './witness.ts';
 
 /** The values of the keys; `null`: absent. */
-type Values = ReadonlyMap<string, string | null>;
+type ValuesByKey = ReadonlyMap<string, string | null>;
 
 /** A point of the search: of the operations before `next`, all have executed except the `pending` ones. */
-interface Configuration {
+interface SearchState {
   readonly next: number;
   readonly pending: readonly number[];
-  readonly values: Values;
+  readonly values: ValuesByKey;
 }
 
 /** Whether some order explains every answer. If none does, no order gets beyond the answer of `unexplained`. */
-export type KeyReplay =
+export type KeyReplayResult =
   | { readonly order: 'some' | 'open' }
   | { readonly order: 'none'; readonly unexplained: HistoryOperation };
 
@@ -33,8 +33,8 @@ export type KeyReplay =
 const charactersPerStep = 64;
 
 const commandOf = ({ command }: HistoryOperation) => command as StoreCommand;
-const onlyReads = (operation: HistoryOperation): boolean =>
-  definitionOf(commandOf(operation).op).onlyReads === true;
+const isReadOnly = (operation: HistoryOperation): boolean =>
+  commandSpecOf(commandOf(operation).op).onlyReads === true;
 /** The latest time at which an operation can take effect. Without a useful answer, it may do so at any time, or never. */
 const deadlineOf = (operation: HistoryOperation): number => answerOf(operation)?.at ?? Infinity;
 
@@ -42,13 +42,13 @@ const deadlineOf = (operation: HistoryOperation): number => answerOf(operation)?
 export function replayKey(
   history: readonly HistoryOperation[],
   initial: ReadonlyMap<string, string>,
-  budget: Budget,
-): KeyReplay {
+  budget: StepBudget,
+): KeyReplayResult {
   const operations = history.filter(isRelevant);
   const deadlines = operations.map(deadlineOf);
   const keys = new Set(operations.flatMap(({ command }) => textsIn(command, 'key')));
   const first = new Map([...keys].map((key) => [key, initial.get(key) ?? null]));
-  const stack: Configuration[] = [{ next: 0, pending: [], values: first }];
+  const stack: SearchState[] = [{ next: 0, pending: [], values: first }];
   const seen = new Set<string>();
   let furthest: HistoryOperation | null = null;
   for (let top = stack.pop(); top; top = stack.pop()) {
@@ -62,7 +62,7 @@ export function replayKey(
     if (!furthest || horizon > deadlineOf(furthest)) {
       furthest = operations[pending.find((i) => deadlines[i] === horizon) as number] ?? null;
     }
-    const moves = movesFrom({ next, pending, values: top.values }, operations);
+    const moves = successorsOf({ next, pending, values: top.values }, operations);
     budget.spend(moves.length * pending.length);
     stack.push(...moves.reverse());
   }
@@ -72,12 +72,12 @@ export function replayKey(
 /** Whether an order must explain the operation, or may need it to explain another one. */
 function isRelevant(operation: HistoryOperation): boolean {
   if (answerOf(operation)) return true;
-  return !onlyReads(operation) && !neverExecutes(operation.result);
+  return !isReadOnly(operation) && !neverExecutes(operation.result);
 }
 
 /** Adds to `pending` the operations that were invoked no later than the earliest response not yet linearized. */
 function admitCalls(
-  from: Configuration,
+  from: SearchState,
   operations: readonly HistoryOperation[],
   deadlines: readonly number[],
 ) {
@@ -93,26 +93,26 @@ function admitCalls(
 }
 
 /** The configurations after each pending operation that can execute now; those with an answer first. */
-function movesFrom(
-  { next, pending, values }: Configuration,
+function successorsOf(
+  { next, pending, values }: SearchState,
   operations: readonly HistoryOperation[],
-): Configuration[] {
-  const answered: Configuration[] = [];
-  const unanswered: Configuration[] = [];
+): SearchState[] {
+  const answered: SearchState[] = [];
+  const unanswered: SearchState[] = [];
   for (const i of pending) {
     const operation = operations[i] as HistoryOperation;
     const after = valuesAfter(operation, values);
     if (!after) continue;
     const move = { next, pending: pending.filter((other) => other !== i), values: after };
     // A read that matches the current value is linearized at once, since delaying it never helps.
-    if (onlyReads(operation)) return [move];
+    if (isReadOnly(operation)) return [move];
     (answerOf(operation) ? answered : unanswered).push(move);
   }
   return [...answered, ...unanswered];
 }
 
 /** The values after `operation` executes; `null` if its result would differ from the recorded answer. */
-function valuesAfter(operation: HistoryOperation, values: Values): Values | null {
+function valuesAfter(operation: HistoryOperation, values: ValuesByKey): ValuesByKey | null {
   const read = (key: string): string | null => values.get(key) ?? null;
   const { result, writes } = executionOf(commandOf(operation), read);
   const observed = answerOf(operation)?.result;
@@ -130,12 +130,15 @@ function valuesAfter(operation: HistoryOperation, values: Values): Values | null
 export function replayedWitness(
   history: readonly HistoryOperation[],
   unexplained: HistoryOperation,
-  { initial, budget }: { readonly initial: ReadonlyMap<string, string>; readonly budget: Budget },
+  {
+    initial,
+    budget,
+  }: { readonly initial: ReadonlyMap<string, string>; readonly budget: StepBudget },
 ): Omit<ViolationWitness, 'key'> {
   const end = deadlineOf(unexplained);
   let remaining = history.filter((operation) => isRelevant(operation) && operation.calledAt <= end);
   for (const read of remaining
-    .filter((other) => onlyReads(other) && other !== unexplained)
+    .filter((other) => isReadOnly(other) && other !== unexplained)
     .reverse()) {
     if (budget.isSpent) break;
     const reduced = remaining.filter((operation) => operation !== read);
@@ -143,7 +146,7 @@ export function replayedWitness(
     const outcome = replayKey(reduced, initial, budget);
     if (outcome.order === 'none' && outcome.unexplained === unexplained) remaining = reduced;
   }
-  const last = remaining.filter((operation) => operation !== unexplained).slice(1 - rowsMax);
+  const last = remaining.filter((operation) => operation !== unexplained).slice(1 - witnessRowsMax);
   const witness = [...last, unexplained].sort((a, b) => a.calledAt - b.calledAt);
   return {
     witness,

@@ -9,17 +9,17 @@
  * - a value that is still needed and that no move can restore is not overwritten;
  * - of two equal writes, the one that was called and answered first is taken first.
  */
-import type { Budget } from './budget.ts';
+import type { StepBudget } from './budget.ts';
 import {
   anyValue,
   expandSteps,
   initialValue,
-  isRequired,
+  isAnsweredStep,
   pruneUnanswered,
   type AnsweredStep,
   type ModelStep,
 } from './model.ts';
-import { linkedList, OptionalMoves, type LinkedList } from './lists.ts';
+import { linkedList, UnansweredMoves, type LinkedList } from './lists.ts';
 
 export interface OrderSearchResult {
   /** Whether some order explains every answer; `open`: the budget ran out first. */
@@ -29,12 +29,12 @@ export interface OrderSearchResult {
 }
 
 /** Searches an order for the `steps` of one key, given in order of calls. */
-export function search(steps: readonly ModelStep[], budget: Budget): OrderSearchResult {
-  return new Search(expandSteps(steps), budget).run();
+export function searchOrder(steps: readonly ModelStep[], budget: StepBudget): OrderSearchResult {
+  return new OrderSearch(expandSteps(steps), budget).run();
 }
 
 /** A frame of the backtracking stack: one move, with everything needed to undo it. */
-interface Frame {
+interface StackFrame {
   readonly move: number;
   readonly chains: readonly (readonly number[])[];
   readonly chainIndex: number;
@@ -45,59 +45,59 @@ interface Frame {
 
 const emptyChainOnly: readonly (readonly number[])[] = [[]];
 
-class Search {
-  readonly #required: readonly AnsweredStep[];
-  readonly #optional: OptionalMoves;
-  readonly #budget: Budget;
+class OrderSearch {
+  readonly #answeredSteps: readonly AnsweredStep[];
+  readonly #optionalMoves: UnansweredMoves;
+  readonly #budget: StepBudget;
   /** The required moves that are not linearized yet, sorted by call time and by response time. */
-  readonly #calls: LinkedList;
-  readonly #answers: LinkedList;
+  readonly #movesByCall: LinkedList;
+  readonly #movesByAnswer: LinkedList;
   /** A bitset of the required moves that are already linearized. */
-  readonly #bits: Uint32Array;
+  readonly #linearizedBits: Uint32Array;
   #linearizedCount = 0;
-  #state = initialValue;
+  #currentValue = initialValue;
   /** For each value: how many remaining required moves read it, and how many write it. */
   readonly #readerCounts: Int32Array;
   readonly #writerCounts: Int32Array;
-  readonly #seen = new Set<string>();
+  readonly #visitedStates = new Set<string>();
   /** For each write, the index of an equal write that was called and answered no later; -1 if there is none. */
-  readonly #previousEqual: Int32Array;
-  readonly #missing = new Map<number, number>();
+  readonly #previousEqualWrite: Int32Array;
+  readonly #missingValues = new Map<number, number>();
 
-  constructor(steps: readonly ModelStep[], budget: Budget) {
-    const required = steps.filter(isRequired);
-    const optional = pruneUnanswered(steps).filter((step) => !isRequired(step));
+  constructor(steps: readonly ModelStep[], budget: StepBudget) {
+    const required = steps.filter(isAnsweredStep);
+    const optional = pruneUnanswered(steps).filter((step) => !isAnsweredStep(step));
     const values = 1 + steps.reduce((max, { reads, writes }) => Math.max(max, reads, writes), 0);
-    this.#required = required;
-    this.#optional = new OptionalMoves(optional, values, budget);
+    this.#answeredSteps = required;
+    this.#optionalMoves = new UnansweredMoves(optional, values, budget);
     this.#budget = budget;
     const byAnswer = required
       .map(({ answeredAt }, move) => ({ answeredAt, move }))
       .sort((a, b) => a.answeredAt - b.answeredAt);
-    this.#calls = linkedList(required.map((_, move) => move));
-    this.#answers = linkedList(byAnswer.map(({ move }) => move));
-    this.#bits = new Uint32Array((required.length >> 5) + 1);
+    this.#movesByCall = linkedList(required.map((_, move) => move));
+    this.#movesByAnswer = linkedList(byAnswer.map(({ move }) => move));
+    this.#linearizedBits = new Uint32Array((required.length >> 5) + 1);
     this.#readerCounts = new Int32Array(values);
     this.#writerCounts = new Int32Array(values);
-    this.#previousEqual = previousEqualWrites(required);
-    for (const move of required.keys()) this.#count(move, 1);
+    this.#previousEqualWrite = previousEqualWrites(required);
+    for (const move of required.keys()) this.#adjustCounts(move, 1);
   }
 
   run(): OrderSearchResult {
-    return { order: this.#run(), missing: this.#missing };
+    return { order: this.#findOrder(), missing: this.#missingValues };
   }
 
-  #run(): OrderSearchResult['order'] {
-    const end = this.#required.length;
-    const frames: Frame[] = [];
+  #findOrder(): OrderSearchResult['order'] {
+    const end = this.#answeredSteps.length;
+    const frames: StackFrame[] = [];
     this.#linearizeReads([]);
-    let move = this.#calls.first;
+    let move = this.#movesByCall.first;
     let chains: readonly (readonly number[])[] | null = null;
     let chainIndex = 0;
     while (this.#linearizedCount < end) {
       if (this.#budget.isSpent) return 'open';
       this.#budget.spend(1);
-      if (move === end || this.#stepOf(move).calledAt > this.#horizon) {
+      if (move === end || this.#stepOf(move).calledAt > this.#nextAnswerAt) {
         const frame = frames.pop();
         if (!frame) return 'none';
         this.#undo(frame);
@@ -107,7 +107,7 @@ class Search {
       }
       chains ??= this.#chainsTo(move);
       if (chainIndex >= chains.length) {
-        move = this.#calls.after(move);
+        move = this.#movesByCall.after(move);
         chains = null;
         chainIndex = 0;
         continue;
@@ -118,7 +118,7 @@ class Search {
         continue;
       }
       frames.push(frame);
-      move = this.#calls.first;
+      move = this.#movesByCall.first;
       chains = null;
       chainIndex = 0;
     }
@@ -126,82 +126,88 @@ class Search {
   }
 
   /** The time of the earliest response not yet linearized. Moves invoked after it must be ordered later. */
-  get #horizon(): number {
-    const first = this.#answers.first;
-    return first === this.#required.length ? Infinity : this.#stepOf(first).answeredAt;
+  get #nextAnswerAt(): number {
+    const first = this.#movesByAnswer.first;
+    return first === this.#answeredSteps.length ? Infinity : this.#stepOf(first).answeredAt;
   }
 
   #stepOf(move: number): AnsweredStep {
-    return this.#required[move] as AnsweredStep;
+    return this.#answeredSteps[move] as AnsweredStep;
   }
 
   /** The chains of unanswered moves that produce the value that `move` needs; an empty chain if it is already there. */
   #chainsTo(move: number): readonly (readonly number[])[] {
     const { reads } = this.#stepOf(move);
-    const before = this.#previousEqual[move] as number;
+    const before = this.#previousEqualWrite[move] as number;
     if (before >= 0 && !this.#isLinearized(before)) return [];
-    if (reads === anyValue || reads === this.#state) return emptyChainOnly;
-    return this.#optional.chains(this.#state, reads, this.#horizon);
+    if (reads === anyValue || reads === this.#currentValue) return emptyChainOnly;
+    return this.#optionalMoves.chains(this.#currentValue, reads, this.#nextAnswerAt);
   }
 
   /** Linearizes `move` after one of its `chains`. Returns `null` and changes nothing if that gives no new configuration. */
-  #tryMove(move: number, chains: Frame['chains'], chainIndex: number): Frame | null {
+  #tryMove(move: number, chains: StackFrame['chains'], chainIndex: number): StackFrame | null {
     const linearized: number[] = [];
-    const frame: Frame = { move, chains, chainIndex, linearized, stateBefore: this.#state };
+    const frame: StackFrame = {
+      move,
+      chains,
+      chainIndex,
+      linearized,
+      stateBefore: this.#currentValue,
+    };
     const chain = chains[chainIndex] as readonly number[];
     const { reads, writes } = this.#stepOf(move);
-    const overwrites = this.#optional.overwrites(chain) || (chain.length === 0 && reads < 0);
-    if (overwrites) this.#hidePuts(move, linearized);
-    for (const kind of chain) this.#optional.use(kind);
+    const overwrites = this.#optionalMoves.overwrites(chain) || (chain.length === 0 && reads < 0);
+    if (overwrites) this.#linearizeOverwritten(move, linearized);
+    for (const kind of chain) this.#optionalMoves.use(kind);
     this.#applyMove(move, linearized);
-    this.#state = writes;
-    const left = [frame.stateBefore, ...this.#optional.valuesWrittenBy(chain)];
-    const lost = left.find((value) => value !== writes && this.#isLost(value));
+    this.#currentValue = writes;
+    const left = [frame.stateBefore, ...this.#optionalMoves.valuesWrittenBy(chain)];
+    const lost = left.find((value) => value !== writes && this.#isValueLost(value));
     if (lost !== undefined) {
       this.#recordMissing(lost);
       this.#undo(frame);
       return null;
     }
     this.#linearizeReads(linearized);
-    const key = this.#key();
-    if (this.#seen.has(key)) {
+    const key = this.#stateKey();
+    if (this.#visitedStates.has(key)) {
       this.#undo(frame);
       return null;
     }
-    this.#seen.add(key);
-    const due = this.#answers.first;
-    if (due !== this.#required.length) this.#recordMissing(this.#stepOf(due).reads);
+    this.#visitedStates.add(key);
+    const due = this.#movesByAnswer.first;
+    if (due !== this.#answeredSteps.length) this.#recordMissing(this.#stepOf(due).reads);
     return frame;
   }
 
   #recordMissing(value: number): void {
     if (value < 0) return;
-    const before = this.#missing.get(value) ?? 0;
-    this.#missing.set(value, Math.max(before, this.#horizon));
+    const before = this.#missingValues.get(value) ?? 0;
+    this.#missingValues.set(value, Math.max(before, this.#nextAnswerAt));
   }
 
-  #undo({ chains, chainIndex, linearized, stateBefore }: Frame): void {
+  #undo({ chains, chainIndex, linearized, stateBefore }: StackFrame): void {
     for (let last = linearized.pop(); last !== undefined; last = linearized.pop()) {
-      this.#calls.restore(last);
-      this.#answers.restore(last);
-      this.#count(last, 1);
-      this.#bits[last >> 5] = this.#bitsetWord(last >> 5) & ~(1 << (last & 31));
+      this.#movesByCall.restore(last);
+      this.#movesByAnswer.restore(last);
+      this.#adjustCounts(last, 1);
+      this.#linearizedBits[last >> 5] = this.#bitsetWord(last >> 5) & ~(1 << (last & 31));
       this.#linearizedCount--;
     }
-    for (const kind of chains[chainIndex] as readonly number[]) this.#optional.release(kind);
-    this.#state = stateBefore;
+    for (const kind of chains[chainIndex] as readonly number[]) this.#optionalMoves.release(kind);
+    this.#currentValue = stateBefore;
   }
 
   #applyMove(move: number, linearized: number[]): void {
-    this.#calls.remove(move);
-    this.#answers.remove(move);
-    this.#count(move, -1);
-    this.#bits[move >> 5] = this.#bitsetWord(move >> 5) | (1 << (move & 31));
+    this.#movesByCall.remove(move);
+    this.#movesByAnswer.remove(move);
+    this.#adjustCounts(move, -1);
+    this.#linearizedBits[move >> 5] = this.#bitsetWord(move >> 5) | (1 << (move & 31));
     this.#linearizedCount++;
     linearized.push(move);
   }
 
-  #count(move: number, delta: 1 | -1): void {
+  #adjustCounts(move: number, delta: 1 | -1): void {
     const { reads, writes } = this.#stepOf(move);
     if (reads >= 0) this.#readerCounts[reads] = (this.#readerCounts[reads] ?? 0) + delta;
     if (writes >= 0 && writes !== reads)
@@ -210,13 +216,16 @@ class Search {
 
   /** Linearizes the reads that match the register's current value. */
   #linearizeReads(linearized: number[]): void {
-    const end = this.#required.length;
-    for (let move = this.#calls.first; move !== end && this.#readerCounts[this.#state];) {
+    const end = this.#answeredSteps.length;
+    for (
+      let move = this.#movesByCall.first;
+      move !== end && this.#readerCounts[this.#currentValue];
+    ) {
       this.#budget.spend(1);
       const { reads, writes, calledAt } = this.#stepOf(move);
-      if (calledAt > this.#horizon) return;
-      const next = this.#calls.after(move);
-      if (reads === this.#state && writes === reads) this.#applyMove(move, linearized);
+      if (calledAt > this.#nextAnswerAt) return;
+      const next = this.#movesByCall.after(move);
+      if (reads === this.#currentValue && writes === reads) this.#applyMove(move, linearized);
       move = next;
     }
   }
@@ -225,14 +234,18 @@ class Search {
    * `move` is about to overwrite the value. First takes all other puts whose value is needed by nobody, or only by
    * reads that can be placed here too.
    */
-  #hidePuts(move: number, linearized: number[]): void {
-    const end = this.#required.length;
+  #linearizeOverwritten(move: number, linearized: number[]): void {
+    const end = this.#answeredSteps.length;
     const puts: number[] = [];
     const readsByValue = new Map<number, number[]>();
-    for (let other = this.#calls.first; other !== end; other = this.#calls.after(other)) {
+    for (
+      let other = this.#movesByCall.first;
+      other !== end;
+      other = this.#movesByCall.after(other)
+    ) {
       this.#budget.spend(1);
       const { reads, writes, calledAt } = this.#stepOf(other);
-      if (calledAt > this.#horizon) break;
+      if (calledAt > this.#nextAnswerAt) break;
       if (other === move) continue;
       if (reads === anyValue) puts.push(other);
       else if (reads === writes)
@@ -241,7 +254,8 @@ class Search {
     for (const put of puts) {
       const { writes } = this.#stepOf(put);
       const seenBy = readsByValue.get(writes) ?? [];
-      if (this.#readerCounts[writes] !== seenBy.length || this.#optional.isNeeded(writes)) continue;
+      if (this.#readerCounts[writes] !== seenBy.length || this.#optionalMoves.isNeeded(writes))
+        continue;
       this.#applyMove(put, linearized);
       for (const read of seenBy) this.#applyMove(read, linearized);
       readsByValue.delete(writes);
@@ -249,13 +263,13 @@ class Search {
   }
 
   #isUnread(value: number): boolean {
-    return !this.#readerCounts[value] && !this.#optional.isNeeded(value);
+    return !this.#readerCounts[value] && !this.#optionalMoves.isNeeded(value);
   }
 
   /** Whether `value` is still needed but no remaining move can restore it. */
-  #isLost(value: number): boolean {
+  #isValueLost(value: number): boolean {
     if (!this.#readerCounts[value]) return false;
-    return !this.#writerCounts[value] && !this.#optional.isWritten(value);
+    return !this.#writerCounts[value] && !this.#optionalMoves.isWritten(value);
   }
 
   #isLinearized(move: number): boolean {
@@ -263,14 +277,14 @@ class Search {
   }
 
   #bitsetWord(index: number): number {
-    return this.#bits[index] as number;
+    return this.#linearizedBits[index] as number;
   }
 
   /** Identifies the configuration: the moves taken and the current value. Values that nobody needs count as equal. */
-  #key(): string {
-    const state = this.#isUnread(this.#state) ? anyValue : this.#state;
-    const first = this.#calls.first >> 5;
-    let key = `${state} ${this.#optional.key} ${first}`;
+  #stateKey(): string {
+    const state = this.#isUnread(this.#currentValue) ? anyValue : this.#currentValue;
+    const first = this.#movesByCall.first >> 5;
+    let key = `${state} ${this.#optionalMoves.key} ${first}`;
     // The words of the bitset before `first` have all bits set, so the key leaves them out.
     let left = this.#linearizedCount - (first << 5);
     for (let index = first; left > 0; index++) {

@@ -3,7 +3,7 @@ import { type Result, wasExecuted } from '#protocols/shared/contract/service/cli
 import { describeCommand } from '#protocols/shared/contract/service/command-text.ts';
 import {
   type Command,
-  fieldIn,
+  commandFieldIn,
   fieldsOf,
   isStoreError,
   storeErrors,
@@ -98,7 +98,7 @@ function formatCommand(command: Command): string {
   if (textsIn(command, 'key').length > 1) return describeCommand(command);
   const values = fieldsOf(command.op)
     .filter(({ holds }) => holds === 'value')
-    .map(({ name }) => quote(fieldIn(command, name)));
+    .map(({ name }) => quote(commandFieldIn(command, name)));
   return `${command.op} ${values.join(' to ')}`.trimEnd();
 }
 

@@ -3,10 +3,10 @@
  * times of repeated writes. An order that explains the full history also explains the reduced one, so if the reduced
  * one has no order, the full one has none either.
  */
-import type { Budget } from './budget.ts';
-import { anyValue, isRequired, isReadStep, pruneUnanswered, type ModelStep } from './model.ts';
+import type { StepBudget } from './budget.ts';
+import { anyValue, isAnsweredStep, isReadStep, pruneUnanswered, type ModelStep } from './model.ts';
 import type { HistoryOperation } from './index.ts';
-import { search, type OrderSearchResult } from './search.ts';
+import { searchOrder, type OrderSearchResult } from './search.ts';
 
 export interface ViolationWitness {
   readonly key: string;
@@ -21,7 +21,7 @@ export interface ViolationWitness {
 }
 
 /** The most rows that a person can read through. */
-export const rowsMax = 20;
+export const witnessRowsMax = 20;
 
 /**
  * Given `steps` that have no valid order, finds a part that has none either; `null` if it finds none. Usually one value
@@ -30,15 +30,15 @@ export const rowsMax = 20;
 export function violationIn(
   steps: readonly ModelStep[],
   { order, missing }: OrderSearchResult,
-  budget: Budget,
+  budget: StepBudget,
 ): readonly ModelStep[] | null {
   if (order === 'some') return null;
   const latest = [...missing].sort(([, a], [, b]) => b - a);
   for (const [value, time] of latest) {
     const part = projectOnValue(steps, value);
-    if (!violates(part, budget)) continue;
+    if (!isViolation(part, budget)) continue;
     const readers = part.filter(({ reads }) => reads === value);
-    const at = readers.find((step) => endOf(step) >= time)?.calledAt;
+    const at = readers.find((step) => endTimeOf(step) >= time)?.calledAt;
     return violationNear(part, at ?? time, budget) ?? part;
   }
   if (order === 'open') return null;
@@ -49,15 +49,17 @@ export function violationIn(
 export function smallestWitness(
   key: string,
   steps: readonly ModelStep[],
-  budget: Budget,
+  budget: StepBudget,
 ): ViolationWitness {
   let remaining = shortestPrefix(steps, budget);
   for (let size = remaining.length; size >= 1; size = size > 1 ? Math.ceil(size / 2) : 0) {
     remaining = summarizeRuns(remaining, size, budget);
   }
-  const last = remaining.filter(isRequired).reduce((a, b) => (b.answeredAt > a.answeredAt ? b : a));
-  const rows = remaining.length > rowsMax ? mergeEqual(remaining) : [...remaining];
-  const shownRows = rows.sort((a, b) => endOf(a) - endOf(b)).splice(-rowsMax);
+  const last = remaining
+    .filter(isAnsweredStep)
+    .reduce((a, b) => (b.answeredAt > a.answeredAt ? b : a));
+  const rows = remaining.length > witnessRowsMax ? mergeEqualSteps(remaining) : [...remaining];
+  const shownRows = rows.sort((a, b) => endTimeOf(a) - endTimeOf(b)).splice(-witnessRowsMax);
   shownRows.sort((a, b) => a.operation.calledAt - b.operation.calledAt);
   return {
     key,
@@ -69,10 +71,10 @@ export function smallestWitness(
 }
 
 /** Whether `steps` are certainly not linearizable. Also `false` if the search runs out of budget. */
-function violates(steps: readonly ModelStep[], budget: Budget): boolean {
+function isViolation(steps: readonly ModelStep[], budget: StepBudget): boolean {
   if (budget.isSpent) return false;
   const slice = budget.slice(16);
-  const { order } = search(steps, slice);
+  const { order } = searchOrder(steps, slice);
   budget.spend(slice.spent + steps.length);
   return order === 'none';
 }
@@ -81,7 +83,7 @@ function violates(steps: readonly ModelStep[], budget: Budget): boolean {
 function violationNear(
   steps: readonly ModelStep[],
   time: number,
-  budget: Budget,
+  budget: StepBudget,
 ): readonly ModelStep[] | null {
   const position = steps.filter(({ calledAt }) => calledAt <= time).length;
   for (let radius = 1; radius < steps.length; radius *= 2) {
@@ -92,20 +94,20 @@ function violationNear(
       0,
       nearPrefix.filter(({ calledAt }) => calledAt < begin).length,
     );
-    if (violates(part, budget)) return part;
+    if (isViolation(part, budget)) return part;
   }
   return null;
 }
 
 /** The shortest prefix of `steps` that is not linearizable. Every prefix of a linearizable history is linearizable. */
-function shortestPrefix(steps: readonly ModelStep[], budget: Budget): readonly ModelStep[] {
-  const ends = steps.filter(isRequired).map(({ answeredAt }) => answeredAt);
+function shortestPrefix(steps: readonly ModelStep[], budget: StepBudget): readonly ModelStep[] {
+  const ends = steps.filter(isAnsweredStep).map(({ answeredAt }) => answeredAt);
   ends.sort((a, b) => a - b);
   let low = 0;
   let high = ends.length - 1;
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
-    if (violates(prefixUntil(steps, ends[middle] as number), budget)) high = middle;
+    if (isViolation(prefixUntil(steps, ends[middle] as number), budget)) high = middle;
     else low = middle + 1;
   }
   return prefixUntil(steps, ends[low] as number);
@@ -115,21 +117,22 @@ function shortestPrefix(steps: readonly ModelStep[], budget: Budget): readonly M
 function summarizeRuns(
   steps: readonly ModelStep[],
   size: number,
-  budget: Budget,
+  budget: StepBudget,
 ): readonly ModelStep[] {
   let remaining = steps;
   for (let end = remaining.length; end > 0 && !budget.isSpent; end -= size) {
     const reduced = summarizeRange(remaining, Math.max(0, end - size), end);
     const isReduced =
-      reduced.length < remaining.length || reduced.some((step, i) => !isSame(step, remaining[i]));
-    if (!isReduced || !violates(reduced, budget)) continue;
+      reduced.length < remaining.length ||
+      reduced.some((step, i) => !isSameStep(step, remaining[i]));
+    if (!isReduced || !isViolation(reduced, budget)) continue;
     remaining = reduced;
     end = Math.min(end, remaining.length + size);
   }
   return remaining;
 }
 
-function isSame(a: ModelStep, b: ModelStep | undefined): boolean {
+function isSameStep(a: ModelStep, b: ModelStep | undefined): boolean {
   return a.operation === b?.operation && a.reads === b.reads && a.times === b.times;
 }
 
@@ -160,7 +163,7 @@ function summarizeRange(steps: readonly ModelStep[], start: number, end: number)
   const before = steps.slice(0, start);
   const after = steps.slice(end);
   const readValues = new Set([...before, ...after].map(({ reads }) => reads));
-  const writes = mergeEqual(steps.slice(start, end).flatMap(asBlindWrite));
+  const writes = mergeEqualSteps(steps.slice(start, end).flatMap(asBlindWrite));
   const observedWrites = writes.filter(({ writes }) => readValues.has(writes));
   return pruneUnanswered(
     [...before, ...observedWrites, ...after].sort((a, b) => a.calledAt - b.calledAt),
@@ -168,13 +171,13 @@ function summarizeRange(steps: readonly ModelStep[], start: number, end: number)
 }
 
 /** Merges each group of equal steps into a single step. */
-function mergeEqual(steps: readonly ModelStep[]): ModelStep[] {
+function mergeEqualSteps(steps: readonly ModelStep[]): ModelStep[] {
   const kinds = new Map<string, ModelStep>();
   for (const step of steps) {
     const { operation, reads, writes, calledAt, times } = step;
-    const kind = `${reads} ${writes} ${isRequired(step)} ${operation.result?.ok}`;
+    const kind = `${reads} ${writes} ${isAnsweredStep(step)} ${operation.result?.ok}`;
     const others = kinds.get(kind);
-    const last = others && endOf(others) > endOf(step) ? others : step;
+    const last = others && endTimeOf(others) > endTimeOf(step) ? others : step;
     const since = Math.min(others?.calledAt ?? calledAt, calledAt);
     kinds.set(kind, { ...last, calledAt: since, times: times + (others?.times ?? 0) });
   }
@@ -182,6 +185,6 @@ function mergeEqual(steps: readonly ModelStep[]): ModelStep[] {
 }
 
 /** When the step ended, as far as known. */
-function endOf({ calledAt, answeredAt }: ModelStep): number {
+function endTimeOf({ calledAt, answeredAt }: ModelStep): number {
   return answeredAt ?? calledAt;
 }

@@ -28,7 +28,7 @@ export type MessageCounts<M extends { readonly type: string }> = Readonly<
 >;
 
 /** A received message, the cause of the messages sent in the same step. */
-export interface Received<M> {
+export interface CausingMessage<M> {
   readonly from: ReplicaId;
   readonly message: M;
 }
@@ -36,12 +36,12 @@ export interface Received<M> {
 /** Assigns kinds to messages. It sees everything that one replica receives and sends, in order. */
 export interface MessageClassifier<M> {
   /** A step begins, caused by this message, or by something else (`null`). */
-  begin(cause: Received<M> | null): void;
+  begin(cause: CausingMessage<M> | null): void;
   /** Classifies a message to another replica, and returns the id of its kind. */
   sort(to: ReplicaId, message: M): string;
 }
 
-export interface Counts<M> {
+export interface MessageCountSpec<M> {
   /** Set if a decision takes a random number of phases or rounds. All counts are then per phase or round. */
   readonly per?: 'phase' | 'round';
   /** Kinds that make up decisions, in the order they are sent. A round has n − 1 messages of the first kind. */
@@ -56,6 +56,6 @@ export interface Counts<M> {
 }
 
 /** The ids of all kinds that a protocol counts; none if it has no `counts`. */
-export const countedIds = (
-  counts: Pick<Counts<unknown>, 'kinds' | 'apart'> | undefined,
+export const countedKindIds = (
+  counts: Pick<MessageCountSpec<unknown>, 'kinds' | 'apart'> | undefined,
 ): string[] => (counts ? [...counts.kinds, ...counts.apart].map(({ id }) => id) : []);

@@ -15,8 +15,8 @@ import { untrustedText } from './untrusted-text.ts';
 import type { ReplicaId } from '../ids.ts';
 import { limits } from '../limits.ts';
 import type { OperatorRequest } from '../replica.ts';
-import { type CommandsSummary, commandsSummarySchema, moreText } from './summary.ts';
-import { inSentence, list } from './words.ts';
+import { type CommandsSummary, commandsSummarySchema, andMoreSuffix } from './summary.ts';
+import { sanitizeInline, joinNames } from './words.ts';
 
 /** The category of a line, which sets how screens mark it. */
 export type Tone = 'plain' | 'election' | 'commit' | 'fault' | 'room' | 'warning';
@@ -32,12 +32,12 @@ export interface EventContext {
 /** Text that may contain other fields as placeholders. Screens leave out an event if one of its fields gives `null`. */
 type Phrase = string | null;
 
-export interface Field<T> {
+export interface EventField<T> {
   readonly schema: v.GenericSchema<unknown, T>;
   /** Formats the field's value. Use `fill` only on our own texts, never on a value: a name may look like a placeholder. */
   format(value: T, nameOf: EventContext['nameOf'], fill: (wording: string) => string): Phrase;
 }
-type Fields = Readonly<Record<string, Field<unknown>>>;
+type EventFields = Readonly<Record<string, EventField<unknown>>>;
 
 /** One text for the event, or one for each value of a field such as `reason`. */
 type TextByValue = string | Readonly<Record<string, string>>;
@@ -49,12 +49,12 @@ export interface Rationale {
 }
 
 /** Explanations by event. A key with a reason, such as `voteRefused log-behind`, takes precedence over the bare event. */
-export type Reasons<N> = Readonly<Partial<Record<ReasonKey<N>, Rationale>>>;
-type ReasonKey<N> = N extends { readonly note: infer Name extends string }
+export type RationaleTable<N> = Readonly<Partial<Record<RationaleKey<N>, Rationale>>>;
+type RationaleKey<N> = N extends { readonly note: infer Name extends string }
   ? Name | (N extends { readonly reason: infer R extends string } ? `${Name} ${R}` : never)
   : never;
 
-interface Options<F> {
+interface EventOptions<F> {
   /** Several replicas report the same event: for each combination of these fields, screens show only the first. */
   readonly once?: readonly F[];
   /** The event comes with every decision, which these fields identify. Busy clusters send screens only a sample. */
@@ -71,12 +71,12 @@ interface Options<F> {
   readonly leads?: F;
 }
 
-interface EventKind<F extends Fields> extends Options<string> {
+interface EventKind<F extends EventFields> extends EventOptions<string> {
   readonly tone: Tone;
   readonly fields: F;
   readonly sentence: Phrase;
 }
-type EventKinds = Readonly<Record<string, EventKind<Fields>>>;
+type EventKinds = Readonly<Record<string, EventKind<EventFields>>>;
 
 /** The reasons that the event `N` can give. */
 export type ReasonOf<T, N extends string> = Extract<
@@ -84,33 +84,33 @@ export type ReasonOf<T, N extends string> = Extract<
   { readonly note: N; readonly reason: unknown }
 >['reason'];
 
-type ValueOf<F> = F extends Field<infer T> ? T : never;
+type FieldValue<F> = F extends EventField<infer T> ? T : never;
 /** All events of a protocol, as a union discriminated by `note`. */
 export type NoteOf<K extends EventKinds> = {
   [N in keyof K & string]: { readonly note: N } & {
-    readonly [F in keyof K[N]['fields']]: ValueOf<K[N]['fields'][F]>;
+    readonly [F in keyof K[N]['fields']]: FieldValue<K[N]['fields'][F]>;
   };
 }[keyof K & string];
 
-export const number: Field<number> = { schema: integerSchema, format: String };
+export const number: EventField<number> = { schema: integerSchema, format: String };
 
-export const replica: Field<ReplicaId> = {
+export const replica: EventField<ReplicaId> = {
   schema: replicaIdSchema,
   format: (id, nameOf) => nameOf(id),
 };
 
 /** A list of replicas, at most the voters of a joint configuration. */
-export function replicas(none = 'nobody'): Field<readonly ReplicaId[]> {
+export function replicasField(none = 'nobody'): EventField<readonly ReplicaId[]> {
   return {
     schema: v.pipe(v.array(replicaIdSchema), v.maxLength(2 * limits.votersMax)),
-    format: (ids, nameOf) => (ids.length === 0 ? none : list(ids.map(nameOf))),
+    format: (ids, nameOf) => (ids.length === 0 ? none : joinNames(ids.map(nameOf))),
   };
 }
 
-export const digestField: Field<string> = { schema: digestSchema, format: (digest) => digest };
+export const digestField: EventField<string> = { schema: digestSchema, format: (digest) => digest };
 
 /** Untrusted text from a replica. Its quotation marks are replaced on arrival, so it cannot close the quotation around it. */
-export const quoted: Field<string> = {
+export const quotedTextField: EventField<string> = {
   schema: untrustedText(
     'words',
     v.pipe(
@@ -129,16 +129,16 @@ export const quoted: Field<string> = {
  * shows only text that any client could write.
  * @param none shown if there is no command
  */
-export function commandsField(none: Phrase = ''): Field<CommandsSummary> {
+export function commandsField(none: Phrase = ''): EventField<CommandsSummary> {
   return {
     schema: commandsSummarySchema,
     format(batch) {
       if (!batch.command) return none;
-      const command = withTexts(batch.command, inSentence);
+      const command = withTexts(batch.command, sanitizeInline);
       // Sentences use a command's short form, but with spaces around `=`, as people type it.
       const isAssignment = command.op === 'put' || command.op === 'append';
       const text = isAssignment ? describeCommand(command) : shortCommand(command);
-      return text + moreText(batch);
+      return text + andMoreSuffix(batch);
     },
   };
 }
@@ -146,14 +146,14 @@ export function commandsField(none: Phrase = ''): Field<CommandsSummary> {
 /** One of the keys of `wording`; each value is the text for its key. */
 export function oneOfField<const W extends Readonly<Record<string, Phrase>>>(
   wording: W,
-): Field<keyof W & string> {
+): EventField<keyof W & string> {
   return {
     schema: v.picklist(Object.keys(wording) as (keyof W & string)[]),
     format: (value, _, fill) => fillPhrase(wording[value] ?? null, fill),
   };
 }
 
-export function flag(ifTrue: Phrase, ifFalse: Phrase): Field<boolean> {
+export function booleanField(ifTrue: Phrase, ifFalse: Phrase): EventField<boolean> {
   return {
     schema: v.boolean(),
     format: (value, _, fill) => fillPhrase(value ? ifTrue : ifFalse, fill),
@@ -161,13 +161,16 @@ export function flag(ifTrue: Phrase, ifFalse: Phrase): Field<boolean> {
 }
 
 /** A number and its noun: `countField('one slot', '# slots')`. */
-export function countField(singular: string, plural: string, none = plural): Field<number> {
+export function countField(singular: string, plural: string, none = plural): EventField<number> {
   const wording = (value: number): string => (value === 0 ? none : value === 1 ? singular : plural);
   return { schema: integerSchema, format: (value) => wording(value).replace('#', String(value)) };
 }
 
 /** A field that may be `null`, which is shown as `missing`. */
-export function optional<T>({ schema, format }: Field<T>, missing: Phrase = ''): Field<T | null> {
+export function optionalField<T>(
+  { schema, format }: EventField<T>,
+  missing: Phrase = '',
+): EventField<T | null> {
   return {
     schema: v.nullable(schema),
     format: (value, nameOf, fill) => (value === null ? missing : format(value, nameOf, fill)),
@@ -185,11 +188,11 @@ export const operation = oneOfField({
   changeMembership: 'change who votes',
 } satisfies Record<OperatorRequest['type'], string>);
 
-export function event<F extends Fields>(
+export function event<F extends EventFields>(
   tone: Tone,
   fields: F,
   sentence: Phrase,
-  options: Options<keyof F & string> = {},
+  options: EventOptions<keyof F & string> = {},
 ): EventKind<F> {
   return { tone, fields, sentence, ...options };
 }
@@ -219,7 +222,7 @@ export interface LeaderRequest {
 export type RequestProgress = 'goes on' | 'over';
 
 /** The data with which the event list collapses similar events into one line. */
-export interface Folding {
+export interface EventGrouping {
   /** The name of the replica. */
   readonly who: string;
   /**
@@ -246,7 +249,7 @@ export interface EventSentence {
   readonly isOfCluster: boolean;
   /** The term or view that the replica says it leads; `null` for other events. */
   readonly leads: number | null;
-  readonly folding: Folding;
+  readonly folding: EventGrouping;
 }
 
 export interface EventTable<N> {
@@ -258,7 +261,7 @@ export interface EventTable<N> {
 }
 
 /** Matches an optional part in brackets, or the name of a field in braces. */
-const placeholders = /\[([^\]]*)\]|\{(\w+)\}/g;
+const placeholderPattern = /\[([^\]]*)\]|\{(\w+)\}/g;
 const emptyContext: EventContext = { who: '' as ReplicaId, nameOf: () => '', waited: '' };
 
 function noteSchemasOf(kinds: EventKinds) {
@@ -274,7 +277,7 @@ export function eventTable<K extends EventKinds>(
 ): EventTable<NoteOf<K>> {
   /** Puts the fields of `note` into words. */
   function formatterOf(note: NoteOf<K>, { who, nameOf, waited }: EventContext) {
-    const { fields } = kinds[note.note] as EventKind<Fields>;
+    const { fields } = kinds[note.note] as EventKind<EventFields>;
     const format = (name: string): Phrase => {
       if (name === 'who') return nameOf(who);
       if (name === 'waited') return waited;
@@ -282,9 +285,9 @@ export function eventTable<K extends EventKinds>(
       return field ? field.format(note[name as keyof typeof note], nameOf, fill) : `{${name}}`;
     };
     const fill = (wording: string): string =>
-      wording.replace(placeholders, (_, part: string | undefined, name: string) => {
+      wording.replace(placeholderPattern, (_, part: string | undefined, name: string) => {
         if (part === undefined) return format(name) ?? '';
-        const isComplete = [...part.matchAll(placeholders)].every(([, , fieldName]) =>
+        const isComplete = [...part.matchAll(placeholderPattern)].every(([, , fieldName]) =>
           format(fieldName ?? ''),
         );
         return isComplete ? fill(part) : '';
@@ -293,7 +296,7 @@ export function eventTable<K extends EventKinds>(
   }
 
   function describe(note: NoteOf<K>, context: EventContext): EventSentence | null {
-    const kind = kinds[note.note] as EventKind<Fields>;
+    const kind = kinds[note.note] as EventKind<EventFields>;
     const { tone, sentence, once, decision } = kind;
     const { fill, isShown } = formatterOf(note, context);
     if (sentence === null || !isShown) return null;
@@ -334,7 +337,7 @@ export function eventTable<K extends EventKinds>(
     schema: v.variant('note', noteSchemasOf(kinds) as never),
     describe,
     isRoutine: (note) => {
-      const { decision, sentence } = kinds[note.note] as EventKind<Fields>;
+      const { decision, sentence } = kinds[note.note] as EventKind<EventFields>;
       return (
         decision !== undefined || sentence === null || !formatterOf(note, emptyContext).isShown
       );

@@ -8,22 +8,22 @@ export interface Paper {
   readonly url: string;
 }
 
-export interface UseSource {
+export interface UsageCitation {
   readonly title: string;
   readonly url: string;
 }
 
 /** A real system that runs the protocol, or a variant of it. */
-export interface ProtocolUse {
+export interface RealWorldUse {
   readonly system: string;
   /** The variant that the system runs, and how it differs from the protocol. */
   readonly usage: string;
   /** Sources for this claim, written by the makers of the system or of its variant. */
-  readonly sources: readonly [UseSource, ...UseSource[]];
+  readonly sources: readonly [UsageCitation, ...UsageCitation[]];
 }
 
 /** Chooses rows from the table of rules in a README, so that each rule is written down once. */
-export interface RuleChoice {
+export interface RuleSelection {
   /** The folder of `protocols/` that has the README. */
   readonly folder: string;
   /** Matches the ids of the rules that hold for this protocol, such as `R17`. */
@@ -47,8 +47,8 @@ export interface Guide {
   readonly skipsLeader?: true;
   /** Overrides the “Quorum” entry on the protocol's page, if `Protocol.quorum` alone would mislead. */
   readonly quorum?: { readonly value: string; readonly remark: string };
-  readonly rules?: RuleChoice;
-  readonly uses: readonly ProtocolUse[];
+  readonly rules?: RuleSelection;
+  readonly uses: readonly RealWorldUse[];
   /** A remark that is shown with `uses`. If no system uses the protocol, the remark says so. */
   readonly usesRemark?: string;
 }

@@ -14,7 +14,7 @@ export interface Outage {
 }
 
 /** Counts the consecutive absent voters from `first` on, wrapping around at the end of the roster. */
-export function absentInARow({ voters, absent }: Outage, first: ReplicaId | null): number {
+export function countAbsentInARow({ voters, absent }: Outage, first: ReplicaId | null): number {
   if (first === null) return 0;
   const start = voters.indexOf(first);
   const rotated = [...voters.slice(start), ...voters.slice(0, start)];

@@ -18,9 +18,9 @@ import { instancesSummarySchema } from '../instances.ts';
 import { limits } from '../limits.ts';
 
 /** Deeply read-only data. */
-export type Frozen<T> = T extends string | number | boolean | null | undefined
+export type DeepReadonly<T> = T extends string | number | boolean | null | undefined
   ? T
-  : { readonly [K in keyof T]: Frozen<T[K]> };
+  : { readonly [K in keyof T]: DeepReadonly<T[K]> };
 
 /** Log entries in a summary: as many as a log table on a phone or laptop can show. */
 export const logTailMax = 24;
@@ -65,7 +65,7 @@ export const commandsSummarySchema = v.strictObject({
   /** The number of further commands, if there are any. */
   more: v.exactOptional(integerSchema),
 });
-export type CommandsSummary = Frozen<v.InferOutput<typeof commandsSummarySchema>>;
+export type CommandsSummary = DeepReadonly<v.InferOutput<typeof commandsSummarySchema>>;
 
 /** An entry or a proposal, summarized for screens. An empty object means an empty batch. */
 export const batchSummarySchema = v.strictObject({
@@ -73,7 +73,7 @@ export const batchSummarySchema = v.strictObject({
   /** The text for content other than commands, such as a configuration or the digest of a missing batch. */
   label: v.exactOptional(untrustedText('words', textSchema(batchCharactersMax))),
 });
-export type BatchSummary = Frozen<v.InferOutput<typeof batchSummarySchema>>;
+export type BatchSummary = DeepReadonly<v.InferOutput<typeof batchSummarySchema>>;
 
 export function summarizeBatch(
   requests: readonly Pick<ClientRequest, 'command'>[],
@@ -85,7 +85,8 @@ export function summarizeBatch(
 }
 
 /** The suffix for a batch's remaining commands, such as ` and 3 more`; empty if there are none. */
-export const moreText = ({ more }: CommandsSummary): string => (more ? ` and ${more} more` : '');
+export const andMoreSuffix = ({ more }: CommandsSummary): string =>
+  more ? ` and ${more} more` : '';
 
 export const entrySchema = v.strictObject({
   index: integerSchema,
@@ -96,7 +97,7 @@ export const entrySchema = v.strictObject({
   writer: v.exactOptional(writerSchema),
 });
 /** One entry of a log. */
-export type EntrySummary = Frozen<v.InferOutput<typeof entrySchema>>;
+export type EntrySummary = DeepReadonly<v.InferOutput<typeof entrySchema>>;
 
 /** The `writer` field of a log entry: the member that sent its first request, the only one that a summary shows. */
 export const writerOf = ([first]: readonly Pick<ClientRequest, 'client'>[]): Pick<
@@ -104,10 +105,10 @@ export const writerOf = ([first]: readonly Pick<ClientRequest, 'client'>[]): Pic
   'writer'
 > => (first ? { writer: ownerOf(first.client) } : {});
 
-export type InstancesSummary = Frozen<v.InferOutput<typeof instancesSummarySchema>>;
+export type InstancesSummary = DeepReadonly<v.InferOutput<typeof instancesSummarySchema>>;
 export type InstanceSummary = InstancesSummary['past'][number];
 
-const commonFields = {
+const commonFieldSchemas = {
   role: v.picklist(['follower', 'candidate', 'leader', 'stopped']),
   /** Raft's term, PBFT's and HotStuff's view. */
   term: integerSchema,
@@ -138,10 +139,10 @@ const commonFields = {
   /** A summary of the consensus instances, for protocols that decide single values. */
   instances: v.exactOptional(instancesSummarySchema),
 };
-const commonSchema = v.strictObject(commonFields);
+const commonSummarySchema = v.strictObject(commonFieldSchemas);
 
 /** The summary of a replica that a screen shows. */
-export interface ReplicaSummary extends Frozen<v.InferOutput<typeof commonSchema>> {
+export interface ReplicaSummary extends DeepReadonly<v.InferOutput<typeof commonSummarySchema>> {
   /** Data for the protocol's own picture, as `Protocol.detail` describes it. */
   readonly detail?: unknown;
 }
@@ -154,8 +155,8 @@ export function summarySchema(
   detail: v.GenericSchema | undefined,
 ): v.GenericSchema<unknown, ReplicaSummary> {
   return detail
-    ? v.strictObject({ ...commonFields, detail: v.exactOptional(detail) })
-    : commonSchema;
+    ? v.strictObject({ ...commonFieldSchemas, detail: v.exactOptional(detail) })
+    : commonSummarySchema;
 }
 
 export const messageSummarySchema = v.strictObject({
@@ -169,4 +170,4 @@ export const messageSummarySchema = v.strictObject({
   heavy: v.boolean(),
 });
 /** A message as a screen draws it. */
-export type MessageSummary = Frozen<v.InferOutput<typeof messageSummarySchema>>;
+export type MessageSummary = DeepReadonly<v.InferOutput<typeof messageSummarySchema>>;

@@ -9,7 +9,7 @@ import type { Timing } from '../timing.ts';
 import { seconds } from './words.ts';
 
 /** The faults that a cluster of `n` seats tolerates, in figures and in words. */
-export interface SizeView {
+export interface ToleranceView {
   readonly figures: readonly {
     /** The symbol as in papers: `n`, `f`, `quorum`. */
     readonly symbol: string;
@@ -89,7 +89,7 @@ export interface Terms {
   /** The timeouts of a pace, in words. */
   readonly pace: (timing: Timing) => string;
   /** Describes the fault tolerance of `n` replicas when the switches `enabled` are on. */
-  readonly size: (n: number, enabled?: readonly string[]) => SizeView;
+  readonly size: (n: number, enabled?: readonly string[]) => ToleranceView;
   /** How many more of `n` voters may fail when `alive` are left; never below 0. */
   readonly faultsLeft: (alive: number, n: number, enabled?: readonly string[]) => number;
   /** The verb for the tolerated faults: `fail`, or `fail or lie`. */
@@ -149,7 +149,7 @@ export const crashTerms: Terms = {
   withoutLeader: (withinMs) => `A new leader within about ${seconds(withinMs)}.`,
   pace: ({ heartbeatTicks, electionTicksMin, electionTicksMax }) =>
     `Heartbeat ${heartbeatTicks} ms, election after ${seconds(electionTicksMin)} to ${seconds(electionTicksMax)}.`,
-  size: crashSize,
+  size: crashTolerance,
   faultsLeft: (alive, n) => Math.max(0, alive - majority(n)),
   faultVerb: 'fail',
   letters: [],
@@ -173,7 +173,7 @@ export const crashTerms: Terms = {
   countsCommands: true,
 };
 
-function crashSize(n: number): SizeView {
+function crashTolerance(n: number): ToleranceView {
   const crashes = crashesTolerated(n);
   const needed = majority(n);
   const evenSizeRemark = n > 2 && n % 2 === 0 ? ' The last replica adds no fault tolerance.' : '';
@@ -192,20 +192,20 @@ function crashSize(n: number): SizeView {
 }
 
 /** The dots of a protocol whose main messages have letters. */
-const otherDots: readonly DotMeaning[] = [
+const unletteredDots: readonly DotMeaning[] = [
   { shape: 'request', heavy: true, meaning: 'Passed on or fetched: commands, proofs, state' },
   { shape: 'request', heavy: false, meaning: 'Reports what it has, or asks for what it lacks' },
 ];
 
 /** The fewest seats that tolerate a fault. */
-const seatsMin = 4;
+const bftReplicasMin = 4;
 
 /** How many more of `n` replicas may fail when `alive` are left; never below 0. */
 function byzantineFaultsLeft(alive: number, n: number): number {
   return Math.max(0, faultsTolerated(n) - (n - alive));
 }
 
-function byzantineSize(n: number): SizeView {
+function byzantineTolerance(n: number): ToleranceView {
   const f = faultsTolerated(n);
   const quorum = byzantineQuorum(n);
   return {
@@ -214,17 +214,17 @@ function byzantineSize(n: number): SizeView {
       { symbol: 'f', value: f, meaning: 'may fail or lie' },
       { symbol: 'quorum', value: quorum, meaning: 'must agree' },
     ],
-    text: sizeText(n, f, quorum),
+    text: toleranceText(n, f, quorum),
   };
 }
 
 const ordinals: Readonly<Record<number, string>> = { 5: 'fifth', 8: 'eighth', 11: 'eleventh' };
 
-function sizeText(n: number, f: number, quorum: number): string {
+function toleranceText(n: number, f: number, quorum: number): string {
   if (f === 0) {
-    const missing = seatsMin - n;
+    const missing = bftReplicasMin - n;
     const plural = missing === 1 ? 'One more replica is' : `${missing} more replicas are`;
-    return `n = ${n} tolerates no fault. ${plural} needed: n = 3f + 1 = ${seatsMin} tolerate f = 1.`;
+    return `n = ${n} tolerates no fault. ${plural} needed: n = 3f + 1 = ${bftReplicasMin} tolerate f = 1.`;
   }
   const full = 3 * f + 1;
   const faultyText = f === 1 ? 'any one replica' : `any ${f} replicas`;
@@ -251,10 +251,10 @@ function surplusSeatsText(
 
 /** Terms for protocols that tolerate f Byzantine replicas among 3f + 1 replicas. */
 export const byzantineTerms = {
-  size: byzantineSize,
+  size: byzantineTolerance,
   faultsLeft: byzantineFaultsLeft,
   faultVerb: 'fail or lie',
-  dots: otherDots,
+  dots: unletteredDots,
   countsCommands: false,
 } as const satisfies Partial<Terms>;
 

@@ -6,17 +6,17 @@
 import * as v from 'valibot';
 
 /**
- * - `key`, `value`: a part of a command. Its author is the nearest {@link writerId} around it, or is unknown.
+ * - `key`, `value`: a part of a command. Its author is the nearest {@link markAsWriter} around it, or is unknown.
  * - `result`: a value that was read from the store. Several people may have written it.
  * - `words`: a text of the replica that reports it, such as the name of a message.
  * - `unknown`: a string from any place in a message. It may be a word of the protocol, a key or a value.
  */
 export type UntrustedTextKind = 'key' | 'value' | 'result' | 'words' | 'unknown';
 
-type Mark = UntrustedTextKind | 'writer';
+type SchemaMark = UntrustedTextKind | 'writer';
 
 const withMark = <T>(
-  mark: Mark,
+  mark: SchemaMark,
   schema: v.GenericSchema<unknown, T>,
 ): v.GenericSchema<unknown, T> => v.pipe(schema, v.metadata({ mark }));
 
@@ -25,8 +25,8 @@ export const untrustedText = <T>(kind: UntrustedTextKind, schema: v.GenericSchem
   withMark(kind, schema);
 
 /** Marks the id of the member who wrote the commands in the same object, at any depth. */
-export const writerId = <T>(schema: v.GenericSchema<unknown, T>) => withMark('writer', schema);
+export const markAsWriter = <T>(schema: v.GenericSchema<unknown, T>) => withMark('writer', schema);
 
 /** The mark of `schema` itself, not of its parts. */
-export const markOf = (schema: v.GenericSchema): Mark | undefined =>
-  (v.getMetadata(schema) as { readonly mark?: Mark }).mark;
+export const schemaMarkOf = (schema: v.GenericSchema): SchemaMark | undefined =>
+  (v.getMetadata(schema) as { readonly mark?: SchemaMark }).mark;

@@ -1,19 +1,19 @@
 /** Text helpers shared by the tables and sentences of all protocols. */
 
 /** The blocks of Unicode for scripts that are written from right to left. */
-const rightToLeft =
+const rightToLeftPattern =
   /[\u0590-\u08ff\ufb1d-\ufdcf\ufdf0-\ufdff\ufe70-\ufefe\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
 
 /** `text` for use in a sentence. If it runs from right to left, it cannot reorder the words and numbers around it. */
 export const bidiIsolate = (text: string): string =>
-  rightToLeft.test(text) ? `\u2068${text}\u2069` : text;
+  rightToLeftPattern.test(text) ? `\u2068${text}\u2069` : text;
 
 /** Sanitizes untrusted text, so that it can neither close our sentence's quotation marks nor reorder its words. */
-export const inSentence = (text: string): string =>
+export const sanitizeInline = (text: string): string =>
   bidiIsolate(text.replace(/[“”]/g, '"').replace(/\p{Cc}/gu, ' '));
 
 /** Joins names for a sentence: `Ana, Ben and Eva`. */
-export function list(all: readonly string[]): string {
+export function joinNames(all: readonly string[]): string {
   const names = all.map(bidiIsolate);
   if (names.length <= 1) return names[0] ?? 'nobody';
   return `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;

@@ -13,7 +13,7 @@ import {
   storeErrors,
   valueField,
 } from './commands.ts';
-import { untrustedText, writerId } from '../display/untrusted-text.ts';
+import { untrustedText, markAsWriter } from '../display/untrusted-text.ts';
 import { limits } from '../limits.ts';
 import type { Ticks } from '../replica.ts';
 
@@ -86,7 +86,7 @@ export const readModes = ['index', 'lease', 'local', 'quorum'] as const;
 export type ReadMode = (typeof readModes)[number];
 
 /** How a `get` was answered: as a command in the log, or as a query. */
-export type Served = 'log' | ReadMode;
+export type ServedReadMode = 'log' | ReadMode;
 
 /**
  * A `get` without an entry in the log or a result in the client's session (dissertation Fig. 6.1, ClientQuery). Nothing
@@ -149,7 +149,7 @@ export type ClientReply =
       readonly leader: ReplicaId | null;
     };
 
-const refusals = [
+const refusalReasons = [
   'no-leader',
   'not-leader',
   'overloaded',
@@ -157,8 +157,8 @@ const refusals = [
   /** The leader is transferring its leadership and accepts no requests until that is done. */
   'transferring',
 ] as const;
-export type Refusal = (typeof refusals)[number];
-const refusalSchema = v.picklist(refusals);
+export type Refusal = (typeof refusalReasons)[number];
+const refusalSchema = v.picklist(refusalReasons);
 
 export const integerSchema = v.pipe(
   v.number(),
@@ -169,7 +169,7 @@ export const integerSchema = v.pipe(
 );
 export const replicaIdSchema = v.custom<ReplicaId>((x) => typeof x === 'string' && isMemberId(x));
 /** The member who wrote the commands in the same object. A room's screen hides them if that member is removed. */
-export const writerSchema = writerId(replicaIdSchema);
+export const writerSchema = markAsWriter(replicaIdSchema);
 export const clientIdSchema = v.custom<ClientId>((x) => typeof x === 'string' && isClientId(x));
 
 export const commandSchema = v.variant(
@@ -297,7 +297,7 @@ export type ClientEffect =
       readonly query: number;
       readonly key: string;
       /** How the read was served; `log` if it needed an entry in the log. */
-      readonly served: Served;
+      readonly served: ServedReadMode;
       readonly index: number;
       readonly result: Result;
       readonly tentative: boolean;

@@ -1,5 +1,5 @@
 /** Commands as text, by the wording in their table (`commands.ts`). */
-import { type Command, fieldIn, wordingOf, withTexts } from './commands.ts';
+import { type Command, commandFieldIn, templatesOf, withTexts } from './commands.ts';
 import { entryCharactersMax, shorten } from '../display/words.ts';
 
 /** A parsed template: `put {key}={value}` has the head `put `, the field `key` followed by `=`, and the field `value`. */
@@ -24,21 +24,22 @@ export function parseTemplate(text: string): CommandTemplate {
 }
 
 /** @param absent stands for a field that is `null` */
-function fill(wording: string, command: Command, absent: string): string {
+function fillTemplate(wording: string, command: Command, absent: string): string {
   const { head, fields } = parseTemplate(wording);
   let text = head;
-  for (const { name, after } of fields) text += String(fieldIn(command, name) ?? absent) + after;
+  for (const { name, after } of fields)
+    text += String(commandFieldIn(command, name) ?? absent) + after;
   return text;
 }
 
 /** The compact text of a command: `put x=1`. */
 export function shortCommand(command: Command): string {
-  return fill(wordingOf(command.op).short, command, 'absent');
+  return fillTemplate(templatesOf(command.op).short, command, 'absent');
 }
 
 /** The full text of a command: `put x = 1`. */
 export function describeCommand(command: Command): string {
-  return fill(wordingOf(command.op).long, command, '(absent)');
+  return fillTemplate(templatesOf(command.op).long, command, '(absent)');
 }
 
 /** A copy whose keys and values are cut off so that its short text about fits into a table cell. */

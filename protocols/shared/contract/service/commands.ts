@@ -1,13 +1,13 @@
 /**
- * The commands of the replicated store. To add one, add its type to {@link StoreCommand} and its row to `definitions`;
+ * The commands of the replicated store. To add one, add its type to {@link StoreCommand} and its row to `commandSpecs`;
  * the compiler asks for the row and for each of its fields. Everything else follows from the row: the schema, the size,
  * the bytes on the wire and in signed digests, the checks of histories, the texts on screens, and the command bar.
  */
 import * as v from 'valibot';
-import { nullable, textBlock } from '#protocols/shared/kit/encoding/binary-blocks.ts';
+import { nullableCodec, textCodec } from '#protocols/shared/kit/encoding/binary-blocks.ts';
 import type { Codec } from '#protocols/shared/kit/encoding/binary.ts';
 import type { Result } from './client.ts';
-import { type MemberId, memberPattern } from '../ids.ts';
+import { type MemberId, memberIdPattern } from '../ids.ts';
 import { limits } from '../limits.ts';
 
 /** An operation of the replicated key-value store. */
@@ -76,20 +76,23 @@ export interface CommandField<T = unknown> {
   readonly fromText: (text: string) => T;
 }
 
-export const wellFormed = v.check((text: string) => text.isWellFormed(), 'not well-formed Unicode');
+export const unicodeCheck = v.check(
+  (text: string) => text.isWellFormed(),
+  'not well-formed Unicode',
+);
 
 export const keyField: CommandField<string> = {
   holds: 'key',
-  schema: v.pipe(v.string(), v.minLength(1), v.maxLength(limits.keyCharactersMax), wellFormed),
-  codec: textBlock,
+  schema: v.pipe(v.string(), v.minLength(1), v.maxLength(limits.keyCharactersMax), unicodeCheck),
+  codec: textCodec,
   label: 'Key',
   fromText: (text) => text.trim(),
 };
 
 export const valueField: CommandField<string> = {
   holds: 'value',
-  schema: v.pipe(v.string(), v.maxLength(limits.valueCharactersMax), wellFormed),
-  codec: textBlock,
+  schema: v.pipe(v.string(), v.maxLength(limits.valueCharactersMax), unicodeCheck),
+  codec: textCodec,
   label: 'New value',
   fromText: (text) => text,
 };
@@ -98,7 +101,7 @@ export const valueField: CommandField<string> = {
 const oldValueField: CommandField<string | null> = {
   holds: 'value',
   schema: v.nullable(valueField.schema),
-  codec: nullable(textBlock),
+  codec: nullableCodec(textCodec),
   label: 'Old value (empty: no key)',
   placeholder: 'old',
   fromText: (text) => (text === '' ? null : text),
@@ -106,11 +109,11 @@ const oldValueField: CommandField<string | null> = {
 
 const memberField: CommandField<MemberId> = {
   holds: 'member',
-  schema: v.pipe(v.string(), v.regex(memberPattern)) as v.GenericSchema as v.GenericSchema<
+  schema: v.pipe(v.string(), v.regex(memberIdPattern)) as v.GenericSchema as v.GenericSchema<
     unknown,
     MemberId
   >,
-  codec: textBlock as Codec<MemberId>,
+  codec: textCodec as Codec<MemberId>,
   label: 'Member',
   fromText: (text) => text as MemberId,
 };
@@ -118,7 +121,7 @@ const memberField: CommandField<MemberId> = {
 // The table of command definitions.
 
 /** The value of a key; `null` if it is absent. */
-type ReadKey = (key: string) => string | null;
+type KeyReader = (key: string) => string | null;
 
 export interface StoreWrite {
   readonly key: string;
@@ -126,14 +129,14 @@ export interface StoreWrite {
   readonly value: string | null;
 }
 
-export interface Execution {
+export interface CommandOutcome {
   readonly result: Result;
   /** The command's writes, at most one for each key. The store performs all of them or none. */
   readonly writes: readonly StoreWrite[];
 }
 
 /** In the texts, `{name}` stands for a field. Each text begins with the command's name, except the `long` of `stop`. */
-interface Definition<C> {
+interface CommandSpec<C> {
   /** All fields of the command except `op`, in the order in which they are encoded. */
   readonly fields: { readonly [Name in Exclude<keyof C, 'op'>]-?: CommandField<C[Name]> };
   /** The template for sentences about notes and messages. Its length decides how much of a command a summary keeps. */
@@ -142,7 +145,7 @@ interface Definition<C> {
   readonly long: string;
 }
 
-interface StoreDefinition<C> extends Definition<C> {
+interface StoreCommandSpec<C> extends CommandSpec<C> {
   /** What people type into the command bar. */
   readonly syntax: string;
   /** The label in the form's menu; by default the command's name. */
@@ -152,27 +155,27 @@ interface StoreDefinition<C> extends Definition<C> {
   /** Set if the command never writes to the store. */
   readonly onlyReads?: true;
   /** Computes the result and the writes, as a pure function. The size limits of values and store are checked later. */
-  readonly execute: (command: C, read: ReadKey) => Execution;
+  readonly execute: (command: C, read: KeyReader) => CommandOutcome;
   /** The text that the sender sees after success, given the result's `value`; empty if there is nothing to add. */
   readonly answer: (value: string | null) => string;
 }
 
-type Definitions = { readonly [C in StoreCommand as C['op']]: StoreDefinition<C> } & {
-  readonly [C in AdminCommand as C['op']]: Definition<C>;
+type CommandSpecs = { readonly [C in StoreCommand as C['op']]: StoreCommandSpec<C> } & {
+  readonly [C in AdminCommand as C['op']]: CommandSpec<C>;
 };
 
 /** Writes one key, and answers with its new value. */
-function writeKey(key: string, value: string): Execution {
+function writeKey(key: string, value: string): CommandOutcome {
   return { result: { ok: true, value }, writes: [{ key, value }] };
 }
 
 /** Refuses a command: writes nothing, and answers with `error` and the key's `current` value. */
-function refuse(error: StoreError, current: string | null): Execution {
+function refuse(error: StoreError, current: string | null): CommandOutcome {
   return { result: { ok: false, error, value: current }, writes: [] };
 }
 
 /** The position of a row is the command's first byte on the wire, so new rows go at the end. */
-const definitions: Definitions = {
+const commandSpecs: CommandSpecs = {
   put: {
     fields: { key: keyField, value: valueField },
     syntax: 'put {key} = {value}',
@@ -247,33 +250,33 @@ const definitions: Definitions = {
 // Lookups in the table of command definitions.
 
 /** The names of all commands, in the order of the table. */
-export const commandOps = Object.keys(definitions) as readonly Command['op'][];
+export const commandOps = Object.keys(commandSpecs) as readonly Command['op'][];
 export const storeOps = commandOps.filter((op): op is StoreCommand['op'] => !isAdminOp(op));
 
-export function wordingOf(op: Command['op']): Pick<Definition<Command>, 'short' | 'long'> {
-  return definitions[op];
+export function templatesOf(op: Command['op']): Pick<CommandSpec<Command>, 'short' | 'long'> {
+  return commandSpecs[op];
 }
 
 /** The row of `op`. Its `execute` takes only commands with this `op`. */
-export function definitionOf(
+export function commandSpecOf(
   op: StoreCommand['op'],
-): Omit<StoreDefinition<StoreCommand>, 'fields'> {
-  return definitions[op] as Omit<StoreDefinition<StoreCommand>, 'fields'>;
+): Omit<StoreCommandSpec<StoreCommand>, 'fields'> {
+  return commandSpecs[op] as Omit<StoreCommandSpec<StoreCommand>, 'fields'>;
 }
 
 type NamedField = CommandField & { readonly name: string };
 
-const namedFields = Object.fromEntries(
+const fieldsByOp = Object.fromEntries(
   commandOps.map((op) => [
     op,
-    Object.entries(definitions[op].fields).map(([name, field]) => ({ ...field, name })),
+    Object.entries(commandSpecs[op].fields).map(([name, field]) => ({ ...field, name })),
   ]),
 ) as Record<Command['op'], NamedField[]>;
 
 /** All fields of a command except `op`, in the order in which they are encoded. */
-export const fieldsOf = (op: Command['op']): readonly NamedField[] => namedFields[op];
+export const fieldsOf = (op: Command['op']): readonly NamedField[] => fieldsByOp[op];
 
-export function fieldIn(command: Command, name: string): unknown {
+export function commandFieldIn(command: Command, name: string): unknown {
   return (command as Readonly<Record<string, unknown>>)[name];
 }
 
@@ -281,7 +284,7 @@ export function fieldIn(command: Command, name: string): unknown {
 export function textsIn(command: Command, textKind: TextKind): string[] {
   return fieldsOf(command.op)
     .filter((field) => field.holds === textKind)
-    .map(({ name }) => fieldIn(command, name))
+    .map(({ name }) => commandFieldIn(command, name))
     .filter((text) => typeof text === 'string');
 }
 
@@ -299,8 +302,8 @@ export function withTexts<C extends Command>(
 }
 
 /** Computes the result and the writes of `command`, assuming that the store has room for them. */
-export function executionOf(command: StoreCommand, read: ReadKey): Execution {
-  const execution = definitionOf(command.op).execute(command, read);
+export function executionOf(command: StoreCommand, read: KeyReader): CommandOutcome {
+  const execution = commandSpecOf(command.op).execute(command, read);
   // Hot path: an indexed loop, because `for … of` or `find` would make a put 20% slower.
   for (let i = 0; i < execution.writes.length; i++) {
     const { key, value } = execution.writes[i] as StoreWrite;

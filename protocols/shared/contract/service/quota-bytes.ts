@@ -4,15 +4,15 @@
  */
 
 /** The overhead of an entry in a checkpoint: its punctuation, and the index of its quota. */
-const entryFrameBytes = 12;
+const entryOverheadBytes = 12;
 
 /** Any character but those that JSON writes as one byte. */
-const multiByteCharacter = /[^ !#-[\]-~]/;
+const multiBytePattern = /[^ !#-[\]-~]/;
 const encoder = new TextEncoder();
 
 /** The bytes of `text` as JSON, without the quotes. A control character takes up to six. */
 export const encodedBytesOf = (text: string): number =>
-  multiByteCharacter.test(text) ? encoder.encode(JSON.stringify(text)).length - 2 : text.length;
+  multiBytePattern.test(text) ? encoder.encode(JSON.stringify(text)).length - 2 : text.length;
 
 export const textBytesOf = (text: string): number =>
   Math.max(2 * text.length, encodedBytesOf(text));
@@ -20,6 +20,6 @@ export const textBytesOf = (text: string): number =>
 /** The bytes that one entry of the store is charged; 0 if `value` is `null`. */
 export function entryBytesOf(key: string, value: string | null): number {
   if (value === null) return 0;
-  const encoded = entryFrameBytes + encodedBytesOf(key) + encodedBytesOf(value);
+  const encoded = entryOverheadBytes + encodedBytesOf(key) + encodedBytesOf(value);
   return Math.max(2 * (key.length + value.length), encoded);
 }

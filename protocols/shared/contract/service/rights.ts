@@ -51,7 +51,7 @@ export const noRights: InitialRights = {
 type VoteSubject = MemberId | 'stop';
 
 /** A seat may have one open vote for each possible grant, so an honest seat loses none. */
-const subjectsPerSeatMax = limits.grantsMax;
+const votesPerSeatMax = limits.grantsMax;
 
 /** The current rights, as a checkpoint stores them. */
 export const rightsStateSchema = v.strictObject({
@@ -60,10 +60,7 @@ export const rightsStateSchema = v.strictObject({
   /** For each of `seats`: its votes for admin commands that still lack a quorum, oldest first. */
   waiting: v.pipe(
     v.array(
-      v.pipe(
-        v.array(v.union([v.literal('stop'), replicaIdSchema])),
-        v.maxLength(subjectsPerSeatMax),
-      ),
+      v.pipe(v.array(v.union([v.literal('stop'), replicaIdSchema])), v.maxLength(votesPerSeatMax)),
     ),
     v.maxLength(limits.votersMax),
   ),
@@ -76,24 +73,24 @@ export const adminQuorum = (n: number, f: number): number => (f > 0 ? f + 1 : ma
 export class Rights {
   readonly #founder: MemberId | null;
   readonly #toleratesLiars: boolean;
-  #granted: Set<MemberId>;
+  #grantedMembers: Set<MemberId>;
   /** By seat: its votes for admin commands that still lack a quorum. */
-  #votes = new Map<ReplicaId, Set<VoteSubject>>();
+  #adminVotes = new Map<ReplicaId, Set<VoteSubject>>();
 
   constructor({ founder, seats, members, toleratesLiars }: InitialRights) {
     this.#founder = founder;
     this.#toleratesLiars = toleratesLiars;
-    this.#granted = new Set([...(founder ? [founder] : []), ...seats, ...members]);
+    this.#grantedMembers = new Set([...(founder ? [founder] : []), ...seats, ...members]);
     this.setSeats(seats);
   }
 
   /** The number of members with a grant. */
   get grants(): number {
-    return this.#granted.size;
+    return this.#grantedMembers.size;
   }
 
   quotaOf(member: MemberId): QuotaId {
-    return this.#granted.has(member) ? member : commonQuota;
+    return this.#grantedMembers.has(member) ? member : commonQuota;
   }
 
   /**
@@ -102,15 +99,18 @@ export class Rights {
    */
   authorize(sender: MemberId, command: AdminCommand): boolean {
     const subject = command.op === 'stop' ? 'stop' : command.member;
-    const senderVotes = this.#votes.get(sender);
+    const senderVotes = this.#adminVotes.get(sender);
     if (sender !== this.#founder && !senderVotes) return false;
-    if (command.op !== 'stop' && this.#granted.has(command.member) === (command.op === 'grant')) {
+    if (
+      command.op !== 'stop' &&
+      this.#grantedMembers.has(command.member) === (command.op === 'grant')
+    ) {
       senderVotes?.delete(subject);
       return true;
     }
     senderVotes?.add(subject);
-    if (senderVotes) evictOldest(senderVotes, subjectsPerSeatMax);
-    const allVotes = [...this.#votes.values()];
+    if (senderVotes) evictOldest(senderVotes, votesPerSeatMax);
+    const allVotes = [...this.#adminVotes.values()];
     const seats = allVotes.filter((subjects) => subjects.has(subject)).length;
     if (sender !== this.#founder && seats < this.#seatsNeeded) return false;
     for (const subjects of allVotes) subjects.delete(subject);
@@ -118,35 +118,37 @@ export class Rights {
   }
 
   grant(member: MemberId): void {
-    this.#granted.add(member);
+    this.#grantedMembers.add(member);
   }
 
   /** Moves `member` to the common quota. It stays in the client table, so none of its requests executes twice. */
   withdraw(member: MemberId): void {
-    this.#granted.delete(member);
+    this.#grantedMembers.delete(member);
   }
 
   /** Called after a membership change. The seats that remain keep their open votes. */
   setSeats(seats: readonly ReplicaId[]): void {
-    this.#votes = new Map(seats.map((seat) => [seat, this.#votes.get(seat) ?? new Set()]));
+    this.#adminVotes = new Map(
+      seats.map((seat) => [seat, this.#adminVotes.get(seat) ?? new Set()]),
+    );
   }
 
   /** The current rights for a checkpoint. Equal rights serialise to the same text. */
   snapshot(): RightsState {
     return {
-      seats: [...this.#votes.keys()],
-      granted: [...this.#granted].sort(),
-      waiting: [...this.#votes.values()].map((subjects) => [...subjects]),
+      seats: [...this.#adminVotes.keys()],
+      granted: [...this.#grantedMembers].sort(),
+      waiting: [...this.#adminVotes.values()].map((subjects) => [...subjects]),
     };
   }
 
   restore({ seats, granted, waiting }: RightsState): void {
-    this.#granted = new Set(granted);
-    this.#votes = new Map(seats.map((seat, i) => [seat, new Set(waiting[i])]));
+    this.#grantedMembers = new Set(granted);
+    this.#adminVotes = new Map(seats.map((seat, i) => [seat, new Set(waiting[i])]));
   }
 
   get #seatsNeeded(): number {
-    const n = this.#votes.size;
+    const n = this.#adminVotes.size;
     return adminQuorum(n, this.#toleratesLiars ? faultsTolerated(n) : 0);
   }
 }

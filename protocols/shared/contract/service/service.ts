@@ -95,7 +95,7 @@ export class Service {
     this.#sessions.forgetBelow(session, Math.min(ackedBelow, seq));
     const quotaError = this.#sessions.makeRoom(session);
     if (quotaError) return refuse(index, quotaError);
-    const result = this.#run(command, session.owner, index);
+    const result = this.#runCommand(command, session.owner, index);
     const lacksSpace = !result.ok && result.error === 'state-full';
     if (lacksSpace && session.owner.quota === commonQuota) {
       return refuse(index, 'too-many-clients');
@@ -129,7 +129,7 @@ export class Service {
 
   /** Reads without executing anything. Refused after a `stop`, since the next epoch may already have newer values. */
   query(key: string): Result {
-    if (this.stopped) return failure('epoch-ended');
+    if (this.stopped) return errorResult('epoch-ended');
     return { ok: true, value: this.store.read(key) };
   }
 
@@ -159,7 +159,7 @@ export class Service {
     return sha256Hex(`synod/service/4 ${this.store.digest()} ${rest}`);
   }
 
-  #run(command: Command, { member, quota }: Sender, index: number): Result {
+  #runCommand(command: Command, { member, quota }: Sender, index: number): Result {
     const { onChange } = this;
     this.executedAt = index;
     if (isAdminCommand(command)) return this.#runAdmin(command, member, index);
@@ -171,7 +171,7 @@ export class Service {
 
   #runAdmin(command: AdminCommand, sender: MemberId, index: number): Result {
     const rights = this.#rights;
-    if (!rights.authorize(sender, command)) return failure('not-authorized');
+    if (!rights.authorize(sender, command)) return errorResult('not-authorized');
     if (command.op === 'stop') {
       this.#stoppedAt = index;
       return { ok: true, value: command.successor };
@@ -180,7 +180,7 @@ export class Service {
     else if (rights.quotaOf(command.member) === commonQuota) {
       const { grants } = rights;
       const isFull = grants >= limits.grantsMax || grants + this.#sessions.members >= membersMax;
-      if (isFull) return failure('too-many-clients');
+      if (isFull) return errorResult('too-many-clients');
       rights.grant(command.member);
     }
     return { ok: true, value: null };
@@ -191,8 +191,8 @@ export class Service {
 export const isRepeat = (outcome: RequestOutcome, index: number): boolean =>
   outcome.index > 0 && outcome.index < index;
 
-const failure = (error: ResultError): Result => ({ ok: false, error, value: null });
+const errorResult = (error: ResultError): Result => ({ ok: false, error, value: null });
 
 function refuse(index: number, error: ResultError): RequestOutcome {
-  return { index, result: failure(error) };
+  return { index, result: errorResult(error) };
 }

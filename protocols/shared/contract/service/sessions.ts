@@ -59,18 +59,18 @@ interface MemberRecord {
 }
 
 /** Bytes that one kept result costs in addition to its value: its numbers and its slot in a table. */
-const resultFrameBytes = 64;
+const resultOverheadBytes = 64;
 /** The bytes that an error costs in addition to its name. */
-const errorFrameBytes = 12;
+const errorOverheadBytes = 12;
 
 /** Measures how much of one resource a member uses. */
-type Usage = (owner: MemberRecord) => number;
+type UsageMetric = (owner: MemberRecord) => number;
 
-const resultBytesOf: Usage = ({ resultBytes }) => resultBytes;
+const resultBytesOf: UsageMetric = ({ resultBytes }) => resultBytes;
 /** Counts the sessions of a member that may be evicted: all but its newest. */
-const olderSessionsOf: Usage = ({ sessions }) => Math.max(0, sessions.length - 1);
-const ifUngranted =
-  (usage: Usage): Usage =>
+const olderSessionCount: UsageMetric = ({ sessions }) => Math.max(0, sessions.length - 1);
+const commonQuotaOnly =
+  (usage: UsageMetric): UsageMetric =>
   (owner) =>
     owner.quota === commonQuota ? usage(owner) : 0;
 
@@ -81,7 +81,7 @@ const forgottenOutcome: RequestOutcome = {
 
 export class Sessions {
   readonly #sessions = new Map<ClientId, Session>();
-  readonly #owners = new Map<MemberId, MemberRecord>();
+  readonly #memberRecords = new Map<MemberId, MemberRecord>();
   readonly #rights: Pick<Rights, 'quotaOf'>;
   #resultBytes = 0;
   /** The part of `#resultBytes` that is charged to the common quota. */
@@ -93,7 +93,7 @@ export class Sessions {
 
   /** The number of members that have had a session. */
   get members(): number {
-    return this.#owners.size;
+    return this.#memberRecords.size;
   }
 
   get clients(): ClientId[] {
@@ -106,10 +106,10 @@ export class Sessions {
 
   /** Called when the grant of `member` has changed. A member without a grant keeps only what fits the common quota. */
   updateQuota(member: MemberId): void {
-    const owner = this.#owners.get(member);
+    const owner = this.#memberRecords.get(member);
     if (!owner) return;
     owner.quota = this.#rights.quotaOf(member);
-    this.#commonResultBytes = this.#sum(ifUngranted(resultBytesOf));
+    this.#commonResultBytes = this.#totalUsage(commonQuotaOnly(resultBytesOf));
     if (owner.quota !== commonQuota) return;
     this.#trimCommonSessions();
     this.#trimCommonResults(null);
@@ -120,7 +120,7 @@ export class Sessions {
     if (session) {
       return session.results.get(seq) ?? (seq < session.forgottenBelow ? forgottenOutcome : null);
     }
-    const closed = this.#owners.get(ownerOf(client))?.closed ?? null;
+    const closed = this.#memberRecords.get(ownerOf(client))?.closed ?? null;
     return closed !== null && client <= closed ? forgottenOutcome : null;
   }
 
@@ -131,20 +131,20 @@ export class Sessions {
     if (!this.#hasPlaceFor(ownerOf(client))) return null;
     if (this.quotaOf(client) === commonQuota) this.#trimCommonSessions();
     if (this.#sessions.size >= limits.clientSessionsMax) {
-      const heaviest = this.#heaviestUser(olderSessionsOf);
+      const heaviest = this.#heaviestUser(olderSessionCount);
       if (!heaviest) return null;
       this.#closeOldest(heaviest);
     }
-    return this.#add(client, 1);
+    return this.#addSession(client, 1);
   }
 
   /** Drops the results below `seq`. An untrusted `seq` may be huge, so it scans the kept results if they are fewer. */
   forgetBelow(session: Session, seq: number): void {
     const { results, forgottenBelow } = session;
     if (seq - forgottenBelow <= results.size) {
-      for (let old = forgottenBelow; old < seq; old++) this.#forget(session, old);
+      for (let old = forgottenBelow; old < seq; old++) this.#forgetResult(session, old);
     } else {
-      for (const old of results.keys()) if (old < seq) this.#forget(session, old);
+      for (const old of results.keys()) if (old < seq) this.#forgetResult(session, old);
     }
     session.forgottenBelow = Math.max(forgottenBelow, seq);
   }
@@ -159,7 +159,7 @@ export class Sessions {
       return 'too-many-clients';
     }
     while (this.#resultBytes >= limits.resultBytesMax) {
-      if (!this.#dropResult(resultBytesOf, session)) return 'too-many-in-flight';
+      if (!this.#evictOldestResult(resultBytesOf, session)) return 'too-many-in-flight';
     }
     return null;
   }
@@ -172,7 +172,7 @@ export class Sessions {
   /** The client table for a checkpoint. It is sorted, so that equal tables serialise to the same text. */
   snapshot(): SessionTable {
     const sessions = [...this.#sessions.values()].sort(byClientId);
-    const closed = [...this.#owners.values()].flatMap((owner) => owner.closed ?? []);
+    const closed = [...this.#memberRecords.values()].flatMap((owner) => owner.closed ?? []);
     return {
       sessions: sessions.map(({ client, forgottenBelow, results }) => [
         client,
@@ -186,18 +186,18 @@ export class Sessions {
   /** Loads the client table from a checkpoint. The rights must be restored first. */
   restore({ sessions, closed }: SessionTable): void {
     this.#sessions.clear();
-    this.#owners.clear();
+    this.#memberRecords.clear();
     this.#resultBytes = 0;
     this.#commonResultBytes = 0;
-    for (const client of closed) this.#ownerOf(client).closed = client;
+    for (const client of closed) this.#memberRecordOf(client).closed = client;
     for (const [client, forgottenBelow, results] of sessions) {
-      const session = this.#add(client, forgottenBelow);
+      const session = this.#addSession(client, forgottenBelow);
       for (const [seq, index, result] of results) this.keep(session, seq, { index, result });
     }
   }
 
-  #add(client: ClientId, forgottenBelow: number): Session {
-    const owner = this.#ownerOf(client);
+  #addSession(client: ClientId, forgottenBelow: number): Session {
+    const owner = this.#memberRecordOf(client);
     const session = { client, owner, forgottenBelow, results: new NumberTable<RequestOutcome>() };
     this.#sessions.set(client, session);
     const older = owner.sessions.findLastIndex((other) => other.client < client);
@@ -205,13 +205,13 @@ export class Sessions {
     return session;
   }
 
-  #ownerOf(client: ClientId): MemberRecord {
+  #memberRecordOf(client: ClientId): MemberRecord {
     const member = ownerOf(client);
-    const known = this.#owners.get(member);
+    const known = this.#memberRecords.get(member);
     if (known) return known;
     const quota = this.#rights.quotaOf(member);
     const owner: MemberRecord = { member, quota, sessions: [], closed: null, resultBytes: 0 };
-    this.#owners.set(member, owner);
+    this.#memberRecords.set(member, owner);
     return owner;
   }
 
@@ -225,8 +225,12 @@ export class Sessions {
 
   /** Closes old sessions of the common quota until it has room for one more. */
   #trimCommonSessions(): void {
-    const usage = ifUngranted(olderSessionsOf);
-    for (let count = this.#sum(usage); count >= limits.commonQuota.olderSessionsMax; count--) {
+    const usage = commonQuotaOnly(olderSessionCount);
+    for (
+      let count = this.#totalUsage(usage);
+      count >= limits.commonQuota.olderSessionsMax;
+      count--
+    ) {
       this.#closeOldest(this.#heaviestUser(usage) as MemberRecord);
     }
   }
@@ -234,26 +238,27 @@ export class Sessions {
   /** Evicts results of the common quota, but none of `exempt`. Returns whether there is room for one more. */
   #trimCommonResults(exempt: Session | null): boolean {
     while (this.#commonResultBytes >= limits.commonQuota.resultBytesMax) {
-      if (!this.#dropResult(ifUngranted(resultBytesOf), exempt)) return false;
+      if (!this.#evictOldestResult(commonQuotaOnly(resultBytesOf), exempt)) return false;
     }
     return true;
   }
 
   /** Drops the oldest result of the member that holds the most, unless it is of `exempt`. Returns whether it did. */
-  #dropResult(usage: Usage, exempt: Session | null): boolean {
+  #evictOldestResult(usage: UsageMetric, exempt: Session | null): boolean {
     const oldest = this.#heaviestUser(usage)?.sessions.find(({ results }) => results.size > 0);
     if (!oldest || oldest === exempt) return false;
     this.forgetBelow(oldest, Math.min(...oldest.results.keys()) + 1);
     return true;
   }
 
-  #sum(usage: Usage): number {
-    return [...this.#owners.values()].reduce((sum, owner) => sum + usage(owner), 0);
+  #totalUsage(usage: UsageMetric): number {
+    return [...this.#memberRecords.values()].reduce((sum, owner) => sum + usage(owner), 0);
   }
 
   #hasPlaceFor(member: MemberId): boolean {
-    if (this.#owners.has(member) || this.#rights.quotaOf(member) !== commonQuota) return true;
-    const others = [...this.#owners.values()].filter(({ quota }) => quota === commonQuota);
+    if (this.#memberRecords.has(member) || this.#rights.quotaOf(member) !== commonQuota)
+      return true;
+    const others = [...this.#memberRecords.values()].filter(({ quota }) => quota === commonQuota);
     return others.length < limits.commonQuota.membersMax;
   }
 
@@ -261,9 +266,9 @@ export class Sessions {
    * The member with the highest usage within the quota with the highest usage; `null` if nothing is used. Ties go to the
    * lowest id, because the order of members differs by replica.
    */
-  #heaviestUser(usage: Usage): MemberRecord | null {
-    const owners = [...this.#owners.values()].filter((owner) => usage(owner) > 0);
-    const commonUsage = this.#sum(ifUngranted(usage));
+  #heaviestUser(usage: UsageMetric): MemberRecord | null {
+    const owners = [...this.#memberRecords.values()].filter((owner) => usage(owner) > 0);
+    const commonUsage = this.#totalUsage(commonQuotaOnly(usage));
     const quotaUsage = (owner: MemberRecord): number =>
       owner.quota === commonQuota ? commonUsage : usage(owner);
     let heaviest: MemberRecord | null = null;
@@ -280,7 +285,7 @@ export class Sessions {
     return heaviest;
   }
 
-  #forget({ owner, results }: Session, seq: number): void {
+  #forgetResult({ owner, results }: Session, seq: number): void {
     const outcome = results.get(seq);
     if (!outcome) return;
     this.#addBytes(owner, -bytesOf(outcome));
@@ -299,6 +304,6 @@ function byClientId(a: Pick<Session, 'client'>, b: Pick<Session, 'client'>): num
 }
 
 function bytesOf({ result }: RequestOutcome): number {
-  const errorBytes = result.ok ? 0 : errorFrameBytes + result.error.length;
-  return resultFrameBytes + errorBytes + textBytesOf(result.value ?? '');
+  const errorBytes = result.ok ? 0 : errorOverheadBytes + result.error.length;
+  return resultOverheadBytes + errorBytes + textBytesOf(result.value ?? '');
 }

@@ -52,20 +52,20 @@ interface QuotaUsage {
 }
 
 /** The size of one entry, and the quota that it is charged to. */
-interface Charge {
+interface EntryUsage {
   usage: QuotaUsage;
   bytes: number;
 }
 
 export class KeyValueStore {
-  #map = new DigestedMap();
-  #bytes = 0;
-  readonly #usages = new Map<QuotaId, QuotaUsage>();
+  #valuesByKey = new DigestedMap();
+  #totalBytes = 0;
+  readonly #usageByQuota = new Map<QuotaId, QuotaUsage>();
   /** The charge of each key in the store. */
-  readonly #charges = new Map<string, Charge>();
+  readonly #usageByKey = new Map<string, EntryUsage>();
 
   /** The value of `key`; `null` if it is absent. */
-  readonly read = (key: string): string | null => this.#map.get(key) ?? null;
+  readonly read = (key: string): string | null => this.#valuesByKey.get(key) ?? null;
 
   /**
    * Executes one command of a client with this `quota`. A refused command changes nothing. A command that does not make
@@ -94,14 +94,14 @@ export class KeyValueStore {
 
   /** The content, sorted by key. */
   entries(): [key: string, value: string][] {
-    return this.#map.sorted();
+    return this.#valuesByKey.sorted();
   }
 
   snapshot(): StoreSnapshot {
     const store = this.entries();
     const quotaIndices = new Map<QuotaId, number>();
     const holders = store.map(([key]) => {
-      const { quota } = (this.#charges.get(key) as Charge).usage;
+      const { quota } = (this.#usageByKey.get(key) as EntryUsage).usage;
       if (!quotaIndices.has(quota)) quotaIndices.set(quota, quotaIndices.size);
       return quotaIndices.get(quota) as number;
     });
@@ -109,10 +109,10 @@ export class KeyValueStore {
   }
 
   restore({ store, shares, holders }: StoreSnapshot): void {
-    this.#map = new DigestedMap();
-    this.#bytes = 0;
-    this.#usages.clear();
-    this.#charges.clear();
+    this.#valuesByKey = new DigestedMap();
+    this.#totalBytes = 0;
+    this.#usageByQuota.clear();
+    this.#usageByKey.clear();
     for (const [i, [key, value]] of store.entries()) {
       this.#write({ key, value }, shares[holders[i] ?? -1] ?? commonQuota);
     }
@@ -120,60 +120,62 @@ export class KeyValueStore {
 
   /** The digest of the keys and values. It does not cover who wrote them. */
   digest(): string {
-    return this.#map.digest();
+    return this.#valuesByKey.digest();
   }
 
   #hasRoomFor(writes: readonly StoreWrite[], quota: QuotaId): boolean {
     let growth = 0;
     for (let i = 0; i < writes.length; i++) {
       const { key, value } = writes[i] as StoreWrite;
-      growth += entryBytesOf(key, value) - (this.#charges.get(key)?.bytes ?? 0);
+      growth += entryBytesOf(key, value) - (this.#usageByKey.get(key)?.bytes ?? 0);
     }
     if (growth <= 0) return true;
-    if (this.#bytes + growth > limits.stateBytesMax) return false;
-    const usedBefore = this.#usedBy(quota);
+    if (this.#totalBytes + growth > limits.stateBytesMax) return false;
+    const usedBefore = this.#bytesUsedBy(quota);
     let usedAfter = usedBefore;
     for (const { key, value } of writes) {
-      const charge = this.#charges.get(key);
+      const charge = this.#usageByKey.get(key);
       usedAfter += entryBytesOf(key, value) - (charge?.usage.quota === quota ? charge.bytes : 0);
     }
     if (quota === commonQuota) return usedAfter <= limits.commonQuota.storeBytesMax;
-    return usedAfter <= memberBytesMax(this.#bytes - usedBefore - this.#usedBy(commonQuota));
+    return (
+      usedAfter <= memberBytesMax(this.#totalBytes - usedBefore - this.#bytesUsedBy(commonQuota))
+    );
   }
 
-  #usedBy(quota: QuotaId): number {
-    return this.#usages.get(quota)?.bytes ?? 0;
+  #bytesUsedBy(quota: QuotaId): number {
+    return this.#usageByQuota.get(quota)?.bytes ?? 0;
   }
 
   #write({ key, value }: StoreWrite, quota: QuotaId): void {
-    const charge = this.#charges.get(key) ?? this.#addCharge(key, quota);
+    const charge = this.#usageByKey.get(key) ?? this.#initKeyUsage(key, quota);
     const bytes = entryBytesOf(key, value);
     this.#addBytes(charge.usage, -charge.bytes);
     // Move the charge only if the entry grows. Other writes skip the quota check, so two members could abuse them.
     if (bytes > charge.bytes) charge.usage = this.#usageOf(quota);
     charge.bytes = bytes;
     this.#addBytes(charge.usage, bytes);
-    if (value !== null) return this.#map.set(key, value);
-    this.#map.delete(key);
-    this.#charges.delete(key);
+    if (value !== null) return this.#valuesByKey.set(key, value);
+    this.#valuesByKey.delete(key);
+    this.#usageByKey.delete(key);
   }
 
-  #addCharge(key: string, quota: QuotaId): Charge {
+  #initKeyUsage(key: string, quota: QuotaId): EntryUsage {
     const charge = { usage: this.#usageOf(quota), bytes: 0 };
-    this.#charges.set(key, charge);
+    this.#usageByKey.set(key, charge);
     return charge;
   }
 
   #usageOf(quota: QuotaId): QuotaUsage {
-    const known = this.#usages.get(quota);
+    const known = this.#usageByQuota.get(quota);
     if (known) return known;
     const usage = { quota, bytes: 0 };
-    this.#usages.set(quota, usage);
+    this.#usageByQuota.set(quota, usage);
     return usage;
   }
 
   #addBytes(usage: QuotaUsage, bytes: number): void {
     usage.bytes += bytes;
-    this.#bytes += bytes;
+    this.#totalBytes += bytes;
   }
 }

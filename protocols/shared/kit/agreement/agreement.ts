@@ -33,7 +33,7 @@ export interface Party {
    */
   readonly hasConfPhase: boolean;
   /** Whether only every third round has a real coin (CC11). */
-  readonly fixesCoins: boolean;
+  readonly usesFixedCoins: boolean;
   emit(effect: Effect<AgreementMessage, AgreementNote>): void;
 }
 
@@ -113,13 +113,13 @@ export function onAgreementMessage(
       round.bvals[body.value].add(signer);
       break;
     case 'AUX':
-      keepFirst(round.auxes, signer, [body.value]);
+      keepFirstVote(round.auxes, signer, [body.value]);
       break;
     case 'CONF':
-      keepFirst(round.confs, signer, body.values);
+      keepFirstVote(round.confs, signer, body.values);
       break;
     case 'COIN':
-      keepFirst(round.shares, signer, message.statement as Signed<CoinName>);
+      keepFirstVote(round.shares, signer, message.statement as Signed<CoinName>);
   }
   advanceRound(party, agreement, body.round);
 }
@@ -181,7 +181,7 @@ function advanceRound(party: Party, agreement: Agreement, number: number): void 
   if (!round.union) {
     const values = rules.unionOf(round.auxes.values(), round.bin, voters.length);
     if (!values) return;
-    const fixedCoin = party.fixesCoins ? rules.fixedCoin(number) : null;
+    const fixedCoin = party.usesFixedCoins ? rules.fixedCoin(number) : null;
     if (fixedCoin !== null) return endRound(party, agreement, values, fixedCoin);
     round.union = party.hasConfPhase ? confirmValues(party, agreement, round, values) : values;
     if (!round.union) return;
@@ -302,7 +302,7 @@ function onDecided(party: Party, agreement: Agreement, signer: ReplicaId, body: 
   if (agreement.decided && rules.halts(matching.length, voters.length)) {
     agreement.isHalted = true;
     agreement.sent = [agreement.decided];
-    return persist(party, agreement);
+    return persistAgreement(party, agreement);
   }
   for (const [number, round] of agreement.rounds) {
     if (rules.countsInRound(body, number)) countAsVotes(round, signer, body);
@@ -354,18 +354,18 @@ function roundOf(party: Party, agreement: Agreement, number: number): AgreementR
 /** Counts a DECIDED as its signer's BVAL, AUX and CONF in a later round (CC9). */
 function countAsVotes(round: AgreementRound, signer: ReplicaId, decided: Decided): void {
   round.bvals[decided.value].add(signer);
-  keepFirst(round.auxes, signer, [decided.value]);
-  keepFirst(round.confs, signer, [decided.value]);
+  keepFirstVote(round.auxes, signer, [decided.value]);
+  keepFirstVote(round.confs, signer, [decided.value]);
 }
 
-function keepFirst<T>(votes: Map<ReplicaId, T>, signer: ReplicaId, value: T): void {
+function keepFirstVote<T>(votes: Map<ReplicaId, T>, signer: ReplicaId, value: T): void {
   if (!votes.has(signer)) votes.set(signer, value);
 }
 
 /** Persists a statement, and broadcasts it. The sender counts it only when its own copy arrives (K2, K4). */
 function persistAndSend(party: Party, agreement: Agreement, body: AgreementStatement): void {
   agreement.sent = [...agreement.sent, body];
-  persist(party, agreement);
+  persistAgreement(party, agreement);
   party.emit({ type: 'send', to: party.voters, message: messageOf(party.self, body) });
 }
 
@@ -376,7 +376,7 @@ const keyPrefix = 'agreement/';
 export const agreementKey = (instance: number): string =>
   keyPrefix + String(instance).padStart(16, '0');
 
-function persist({ emit }: Party, { instance, sent, isHalted }: Agreement): void {
+function persistAgreement({ emit }: Party, { instance, sent, isHalted }: Agreement): void {
   const value = { said: sent, isHalted } as unknown as Json;
   emit({ type: 'persist', writes: [{ type: 'put', key: agreementKey(instance), value }] });
 }

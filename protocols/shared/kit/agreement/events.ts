@@ -3,16 +3,16 @@ import * as v from 'valibot';
 import {
   event,
   number,
-  replicas,
-  type Field,
+  replicasField,
+  type EventField,
   type NoteOf,
 } from '#protocols/shared/contract/display/events.ts';
-import { bitSchema, type Bit, type Instances } from '#protocols/shared/contract/instances.ts';
+import { bitSchema, type Bit, type InstanceSpec } from '#protocols/shared/contract/instances.ts';
 
 /** @param valueNames what people call the values 0 and 1 */
-export function agreementEvents(valueNames: Instances['values']) {
-  const coin: Field<Bit> = { schema: bitSchema, format: (value) => valueNames[value] };
-  const values: Field<readonly Bit[]> = {
+export function agreementEvents(valueNames: InstanceSpec['values']) {
+  const coin: EventField<Bit> = { schema: bitSchema, format: (value) => valueNames[value] };
+  const values: EventField<readonly Bit[]> = {
     schema: v.pipe(v.array(bitSchema), v.maxLength(2)),
     format: (left) =>
       left.length === 1 ? `only ${valueNames[left[0] as Bit]}` : valueNames.join(' and '),
@@ -33,7 +33,7 @@ export function agreementEvents(valueNames: Instances['values']) {
     ),
     sharesRefused: event(
       'warning',
-      { ...inRound, of: replicas() },
+      { ...inRound, of: replicasField() },
       '{who} finds a false share of the coin of round {round}, from {of}',
       { rule: 'CC7' },
     ),

@@ -3,7 +3,7 @@ import type { EvidenceKind } from '../evidence/evidence.ts';
 import { isSameStatement, type Statement } from '../signatures/signed.ts';
 import type { AgreementStatement } from './messages.ts';
 
-const isOfAgreement = (body: Statement): body is AgreementStatement =>
+const isAgreementBody = (body: Statement): body is AgreementStatement =>
   ['BVAL', 'AUX', 'CONF', 'COIN', 'DECIDED'].includes(body.kind);
 
 /** The key under which statements are compared for equivocation. An honest replica signs one for each key. */
@@ -21,7 +21,7 @@ export const doubleVote: EvidenceKind<Statement> = {
   convicts(parts) {
     const [a, b] = parts.map(({ body }) => body);
     if (!a || !b) return null;
-    if (!isOfAgreement(a) || !isOfAgreement(b)) return null;
+    if (!isAgreementBody(a) || !isAgreementBody(b)) return null;
     if (topicOf(a) !== topicOf(b) || isSameStatement(a, b)) return null;
     const roundText = a.kind === 'DECIDED' ? '' : `round ${a.round} of `;
     return `signed two different ${a.kind} messages in ${roundText}agreement ${a.instance}`;

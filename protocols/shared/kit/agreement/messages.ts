@@ -7,7 +7,7 @@ import { toBeSignedWithShare } from '../signatures/aggregate.ts';
 import { toBeSigned, signedSchema, type Signed } from '../signatures/signed.ts';
 import { coinShareSchema, roundSchema, type CoinName } from '../signatures/threshold.ts';
 
-interface InRound<Kind> {
+interface RoundStatement<Kind> {
   readonly kind: Kind;
   readonly instance: number;
   /** The round number, counted from 1. */
@@ -15,22 +15,22 @@ interface InRound<Kind> {
 }
 
 /** The signer's estimate, or a value that it passes on (CC1, CC2). */
-export interface Bval extends InRound<'BVAL'> {
+export interface Bval extends RoundStatement<'BVAL'> {
   readonly value: Bit;
 }
 
 /** The first value that the signer accepted (CC4). */
-export interface Aux extends InRound<'AUX'> {
+export interface Aux extends RoundStatement<'AUX'> {
   readonly value: Bit;
 }
 
 /** The values of the n − f AUX that the signer has counted, ascending (CC6). */
-export interface Conf extends InRound<'CONF'> {
+export interface Conf extends RoundStatement<'CONF'> {
   readonly values: readonly Bit[];
 }
 
 /** Stands for the signer's BVAL, AUX and CONF in all rounds after `round` (CC9). */
-export interface Decided extends InRound<'DECIDED'> {
+export interface Decided extends RoundStatement<'DECIDED'> {
   readonly value: Bit;
 }
 
@@ -49,40 +49,40 @@ export function messageOf(self: ReplicaId, body: AgreementStatement): AgreementM
   return { type: body.kind, statement } as AgreementMessage;
 }
 
-const values = v.pipe(
+const bitSetSchema = v.pipe(
   v.array(bit),
   v.maxLength(2),
   v.check((bits) => ['0', '1', '01'].includes(bits.join('')), 'no set of values'),
 );
-const inRound = <const Kind extends string>(kind: Kind) => ({
+const roundFields = <const Kind extends string>(kind: Kind) => ({
   kind: v.literal(kind),
   instance: integerSchema,
   round: roundSchema,
 });
-const bval = v.strictObject({ ...inRound('BVAL'), value: bit });
-const aux = v.strictObject({ ...inRound('AUX'), value: bit });
-const conf = v.strictObject({ ...inRound('CONF'), values });
-const decided = v.strictObject({ ...inRound('DECIDED'), value: bit });
+const bvalSchema = v.strictObject({ ...roundFields('BVAL'), value: bit });
+const auxSchema = v.strictObject({ ...roundFields('AUX'), value: bit });
+const confSchema = v.strictObject({ ...roundFields('CONF'), values: bitSetSchema });
+const decidedSchema = v.strictObject({ ...roundFields('DECIDED'), value: bit });
 
 /** The body of any statement, as a disk keeps it. */
 export const bodySchema: v.GenericSchema<unknown, AgreementStatement> = v.variant('kind', [
-  bval,
-  aux,
-  conf,
-  v.strictObject(inRound('COIN')),
-  decided,
+  bvalSchema,
+  auxSchema,
+  confSchema,
+  v.strictObject(roundFields('COIN')),
+  decidedSchema,
 ]);
 
 export const statementSchema: v.GenericSchema<unknown, Signed<AgreementStatement>> = v.union([
-  signedSchema(v.variant('kind', [bval, aux, conf, decided])),
+  signedSchema(v.variant('kind', [bvalSchema, auxSchema, confSchema, decidedSchema])),
   coinShareSchema,
 ]);
 
 /** The schemas of the agreement's messages. A protocol adds them to its own message `variant`. */
 export const agreementMessageSchemas = [
-  v.strictObject({ type: v.literal('BVAL'), statement: signedSchema(bval) }),
-  v.strictObject({ type: v.literal('AUX'), statement: signedSchema(aux) }),
-  v.strictObject({ type: v.literal('CONF'), statement: signedSchema(conf) }),
+  v.strictObject({ type: v.literal('BVAL'), statement: signedSchema(bvalSchema) }),
+  v.strictObject({ type: v.literal('AUX'), statement: signedSchema(auxSchema) }),
+  v.strictObject({ type: v.literal('CONF'), statement: signedSchema(confSchema) }),
   v.strictObject({ type: v.literal('COIN'), statement: coinShareSchema }),
-  v.strictObject({ type: v.literal('DECIDED'), statement: signedSchema(decided) }),
+  v.strictObject({ type: v.literal('DECIDED'), statement: signedSchema(decidedSchema) }),
 ] as const;

@@ -10,17 +10,17 @@ export type EvictionOrder = 'insertion' | 'write';
 /** A `Map` that evicts its oldest entry when `set` takes it above its limit. It iterates from the oldest to the newest. */
 export class BoundedMap<K, V> extends Map<K, V> {
   readonly #sizeMax: number;
-  readonly #order: EvictionOrder;
+  readonly #evictionOrder: EvictionOrder;
 
   /** @param sizeMax the number of entries that it keeps, at least 1 */
   constructor(sizeMax: number, order: EvictionOrder = 'insertion') {
     super();
     this.#sizeMax = sizeMax;
-    this.#order = order;
+    this.#evictionOrder = order;
   }
 
   override set(key: K, value: V): this {
-    if (this.#order === 'write') this.delete(key);
+    if (this.#evictionOrder === 'write') this.delete(key);
     super.set(key, value);
     evictOldest(this, this.#sizeMax);
     return this;

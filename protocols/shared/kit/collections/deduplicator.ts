@@ -1,6 +1,6 @@
 /** Recognises repetitions in a series of growing numbers. */
 export class Deduplicator {
-  readonly #seen = new Set<number>();
+  readonly #seenNumbers = new Set<number>();
   readonly #windowSize: number;
 
   /** @param windowSize numbers this far below the newest no longer arrive, and are forgotten. */
@@ -10,9 +10,9 @@ export class Deduplicator {
 
   /** Whether `n` is new. */
   admit(n: number): boolean {
-    if (this.#seen.has(n)) return false;
-    this.#seen.add(n);
-    this.#seen.delete(n - this.#windowSize);
+    if (this.#seenNumbers.has(n)) return false;
+    this.#seenNumbers.add(n);
+    this.#seenNumbers.delete(n - this.#windowSize);
     return true;
   }
 }

@@ -11,7 +11,7 @@ const emptySlot = -1;
 
 /** Each number has one slot, given by its lowest bits, so consecutive numbers never collide. */
 export class NumberTable<T> {
-  #numbers = emptySlots(capacityMin);
+  #slotKeys = emptySlots(capacityMin);
   #values: (T | undefined)[] = [];
   #slotsUsed = 0;
   /** Entries whose slot was taken. */
@@ -23,7 +23,7 @@ export class NumberTable<T> {
 
   get(number: number): T | undefined {
     const slot = this.#slotOf(number);
-    if (this.#numbers[slot] === number) return this.#values[slot];
+    if (this.#slotKeys[slot] === number) return this.#values[slot];
     return this.#overflow.size === 0 ? undefined : this.#overflow.get(number);
   }
 
@@ -33,18 +33,18 @@ export class NumberTable<T> {
 
   /** `number` must be an integer of at least 0. */
   set(number: number, value: T): void {
-    const occupant = this.#numbers[this.#slotOf(number)];
+    const occupant = this.#slotKeys[this.#slotOf(number)];
     if (occupant !== emptySlot && occupant !== number) this.#growIfCrowded();
     this.#put(number, value);
   }
 
   delete(number: number): void {
     const slot = this.#slotOf(number);
-    if (this.#numbers[slot] !== number) {
+    if (this.#slotKeys[slot] !== number) {
       this.#overflow.delete(number);
       return;
     }
-    this.#numbers[slot] = emptySlot;
+    this.#slotKeys[slot] = emptySlot;
     this.#values[slot] = undefined;
     this.#slotsUsed--;
   }
@@ -54,14 +54,14 @@ export class NumberTable<T> {
    * calls.
    */
   keys(): number[] {
-    const keys = this.#numbers.filter((number) => number !== emptySlot);
+    const keys = this.#slotKeys.filter((number) => number !== emptySlot);
     return this.#overflow.size === 0 ? keys : [...keys, ...this.#overflow.keys()];
   }
 
   /** In the order of {@link keys}. */
   values(): T[] {
     const values: T[] = [];
-    for (const [slot, number] of this.#numbers.entries()) {
+    for (const [slot, number] of this.#slotKeys.entries()) {
       if (number !== emptySlot) values.push(this.#values[slot] as T);
     }
     if (this.#overflow.size > 0) values.push(...this.#overflow.values());
@@ -71,22 +71,22 @@ export class NumberTable<T> {
   /** All entries, sorted by ascending number. */
   entries(): [number: number, value: T][] {
     const entries = [...this.#overflow];
-    for (const [slot, number] of this.#numbers.entries()) {
+    for (const [slot, number] of this.#slotKeys.entries()) {
       if (number !== emptySlot) entries.push([number, this.#values[slot] as T]);
     }
     return entries.sort(([a], [b]) => a - b);
   }
 
   #slotOf(number: number): number {
-    return number & (this.#numbers.length - 1);
+    return number & (this.#slotKeys.length - 1);
   }
 
   /** Doubles the capacity only if the table is half full, so that untrusted numbers cannot inflate it by collisions. */
   #growIfCrowded(): void {
-    const capacity = this.#numbers.length;
+    const capacity = this.#slotKeys.length;
     if (2 * this.size < capacity) return;
     const entries = this.entries();
-    this.#numbers = emptySlots(2 * capacity);
+    this.#slotKeys = emptySlots(2 * capacity);
     this.#values = [];
     this.#slotsUsed = 0;
     this.#overflow.clear();
@@ -95,13 +95,13 @@ export class NumberTable<T> {
 
   #put(number: number, value: T): void {
     const slot = this.#slotOf(number);
-    const occupant = this.#numbers[slot];
+    const occupant = this.#slotKeys[slot];
     if ((occupant !== emptySlot && occupant !== number) || this.#overflow.has(number)) {
       this.#overflow.set(number, value);
       return;
     }
     if (occupant === emptySlot) this.#slotsUsed++;
-    this.#numbers[slot] = number;
+    this.#slotKeys[slot] = number;
     this.#values[slot] = value;
   }
 }

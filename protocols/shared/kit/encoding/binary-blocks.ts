@@ -12,7 +12,7 @@ const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 const shortTextBytes = 24;
 
 /** An integer from 0 to 2^53 - 1: seven bits per byte, low bits first. */
-export const integerBlock: Codec<number> = {
+export const varintCodec: Codec<number> = {
   write(out, value) {
     if (!Number.isSafeInteger(value) || value < 0) {
       out.hasFailed = true;
@@ -37,18 +37,18 @@ export const integerBlock: Codec<number> = {
   },
 };
 
-const boolean: Codec<boolean> = {
+const booleanCodec: Codec<boolean> = {
   write: (out, value) => out.byte(value ? 1 : 0),
   read: (from) => from.byte() !== 0,
 };
 
 /** The number of UTF-8 bytes, then the bytes. */
-export const textBlock: Codec<string> = {
+export const textCodec: Codec<string> = {
   write(out, value) {
     const { length } = value;
     // The count is written before the bytes, so it must be known first.
     const size = isAscii(value) ? length : encoder.encode(value).length;
-    integerBlock.write(out, size);
+    varintCodec.write(out, size);
     out.reserve(size);
     if (size === length && length < shortTextBytes) {
       for (let i = 0; i < length; i++) out.bytes[out.length + i] = value.charCodeAt(i);
@@ -58,7 +58,7 @@ export const textBlock: Codec<string> = {
     out.length += size;
   },
   read(from) {
-    const value = utf8(from.nextBytes(integerBlock.read(from)));
+    const value = decodeUtf8(from.nextBytes(varintCodec.read(from)));
     if (value === null) from.fail('a text that is not UTF-8');
     return value ?? '';
   },
@@ -70,7 +70,7 @@ function isAscii(value: string): boolean {
 }
 
 /** Decodes UTF-8; `null` if it is not well-formed. */
-function utf8(bytes: Uint8Array): string | null {
+function decodeUtf8(bytes: Uint8Array): string | null {
   if (bytes.length < shortTextBytes && bytes.every((byte) => byte < 0x80)) {
     return String.fromCharCode(...bytes);
   }
@@ -87,15 +87,16 @@ export function writeHex(out: Writer, digits: string, from = 0, to = digits.leng
   const { bytes } = out;
   let at = out.length;
   for (let i = from; i < to; i += 2) {
-    bytes[at++] = (nibble(digits.charCodeAt(i)) << 4) | nibble(digits.charCodeAt(i + 1));
+    bytes[at++] =
+      (hexDigitValue(digits.charCodeAt(i)) << 4) | hexDigitValue(digits.charCodeAt(i + 1));
   }
   out.length = at;
 }
 
-const nibble = (code: number): number => (code & 15) + 9 * (code >> 6);
+const hexDigitValue = (code: number): number => (code & 15) + 9 * (code >> 6);
 
 /** A codec for a lowercase hex string that encodes exactly `bytes` bytes. */
-export function hexBlock(bytes: number): Codec<string> {
+export function hexCodec(bytes: number): Codec<string> {
   return {
     write(out, digits) {
       if (digits.length === 2 * bytes && /^[0-9a-f]*$/.test(digits)) writeHex(out, digits);
@@ -106,40 +107,40 @@ export function hexBlock(bytes: number): Codec<string> {
 }
 
 /** Encodes a client id: the byte 0 if it repeats the previous id, or else the byte 1 and the id. */
-export const clientIdBlock: Codec<ClientId> = {
+export const clientIdCodec: Codec<ClientId> = {
   write(out, value) {
     const isNew = value !== out.client;
-    boolean.write(out, isNew);
-    if (isNew) textBlock.write(out, value);
+    booleanCodec.write(out, isNew);
+    if (isNew) textCodec.write(out, value);
     out.client = value;
   },
   read(from) {
-    if (boolean.read(from)) from.client = textBlock.read(from) as ClientId;
+    if (booleanCodec.read(from)) from.client = textCodec.read(from) as ClientId;
     return from.client ?? ('' as ClientId);
   },
 };
 
 /** One byte 0 for `null`, else 1 and the value. */
-export function nullable<T>(codec: Codec<T>): Codec<T | null> {
+export function nullableCodec<T>(codec: Codec<T>): Codec<T | null> {
   return {
     write(out, value) {
-      boolean.write(out, value !== null);
+      booleanCodec.write(out, value !== null);
       if (value !== null) codec.write(out, value);
     },
-    read: (from) => (boolean.read(from) ? codec.read(from) : null),
+    read: (from) => (booleanCodec.read(from) ? codec.read(from) : null),
   };
 }
 
 /** The count, then the items. Reading stops when the bytes end, so a false count allocates nothing. */
-export function listBlock<T>(codec: Codec<T>): Codec<readonly T[]> {
+export function listCodec<T>(codec: Codec<T>): Codec<readonly T[]> {
   return {
     write(out, values) {
-      integerBlock.write(out, values.length);
+      varintCodec.write(out, values.length);
       for (const value of values) codec.write(out, value);
     },
     read(from) {
       const values: T[] = [];
-      const count = integerBlock.read(from);
+      const count = varintCodec.read(from);
       while (values.length < count && from.error === null) values.push(codec.read(from));
       return values;
     },
@@ -147,7 +148,7 @@ export function listBlock<T>(codec: Codec<T>): Codec<readonly T[]> {
 }
 
 /** A known value, which takes no bytes. */
-export function constant<const T>(value: T): Codec<T> {
+export function constantCodec<const T>(value: T): Codec<T> {
   return {
     write(out, actual) {
       if (actual !== value) out.hasFailed = true;
@@ -156,10 +157,10 @@ export function constant<const T>(value: T): Codec<T> {
   };
 }
 
-type Fields<T> = { readonly [K in keyof T]-?: Codec<T[K]> };
+type FieldCodecs<T> = { readonly [K in keyof T]-?: Codec<T[K]> };
 
 /** The fields in the order of `fields`, without their names. */
-export function recordBlock<T extends object>(fields: Fields<T>): Codec<T> {
+export function recordCodec<T extends object>(fields: FieldCodecs<T>): Codec<T> {
   const entries = Object.entries(fields) as [keyof T, Codec<unknown>][];
   return {
     write(out, value) {
@@ -173,9 +174,9 @@ export function recordBlock<T extends object>(fields: Fields<T>): Codec<T> {
   };
 }
 
-/** Like {@link recordBlock}, but it refuses a value with extra fields, so that encoding never repairs a malformed message. */
-export function strictRecordBlock<T extends object>(fields: Fields<T>): Codec<T> {
-  const record = recordBlock(fields);
+/** Like {@link recordCodec}, but it refuses a value with extra fields, so that encoding never repairs a malformed message. */
+export function strictRecordCodec<T extends object>(fields: FieldCodecs<T>): Codec<T> {
+  const record = recordCodec(fields);
   const count = Object.keys(fields).length;
   return {
     write(out, value) {
@@ -190,7 +191,7 @@ export function strictRecordBlock<T extends object>(fields: Fields<T>): Codec<T>
  * One of several records, told apart by the field `tag`: the index in `cases`, then the record. Add new cases at the
  * end, since the indices are part of the wire format. A value that matches no case cannot be encoded.
  */
-export function variant<T extends object, Tag extends keyof T>(
+export function variantCodec<T extends object, Tag extends keyof T>(
   tag: Tag,
   cases: readonly (readonly [T[Tag], Codec<T>])[],
 ): Codec<T> {

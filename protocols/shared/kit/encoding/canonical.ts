@@ -5,7 +5,7 @@ import type { Json } from '#protocols/shared/contract/replica.ts';
  * JSON with keys in code-unit order and no whitespace: equal values give equal texts, and different values different
  * ones. Throws if a value has no such text (a fraction, a lone surrogate): refuse such values when a message arrives.
  */
-export function canonical(value: Json): string {
+export function canonicalJson(value: Json): string {
   if (value === null || typeof value === 'boolean') return String(value);
   if (typeof value === 'number') {
     if (!Number.isSafeInteger(value) || Object.is(value, -0)) throw new Error('not an integer');
@@ -21,14 +21,14 @@ export function canonical(value: Json): string {
 // The canonical text of a list. It runs for every digest and signature, so it allocates no temporary arrays.
 function listText(list: readonly Json[]): string {
   let text = '';
-  for (const item of list) text += text === '' ? canonical(item) : `,${canonical(item)}`;
+  for (const item of list) text += text === '' ? canonicalJson(item) : `,${canonicalJson(item)}`;
   return `[${text}]`;
 }
 
 function objectText(object: { readonly [key: string]: Json }): string {
   let text = '';
   for (const key of Object.keys(object).sort()) {
-    const field = `${canonical(key)}:${canonical(object[key] as Json)}`;
+    const field = `${canonicalJson(key)}:${canonicalJson(object[key] as Json)}`;
     text += text === '' ? field : `,${field}`;
   }
   return `{${text}}`;

@@ -18,36 +18,36 @@ const blockBytes = 64;
 /** The most bytes that SHA-256 appends to a message: a marker, zeros, and the length in bits. */
 const paddingBytesMax = blockBytes + 8;
 /** Shared buffer for messages up to the size of a state chunk. */
-const scratch = new Writer();
+const scratchBuffer = new Writer();
 
 /** The bare compression function of SHA-256. Creating a full hasher would cost as much as hashing two blocks. */
-class Compression extends _SHA256 {
+class Sha256Compressor extends _SHA256 {
   readonly initial = this.S.slice();
-  #view = new DataView(scratch.bytes.buffer);
+  #scratchView = new DataView(scratchBuffer.bytes.buffer);
 
   /**
    * The 8 state words after compressing the scratch buffer, which must hold whole blocks, starting at `from`. The next
    * call overwrites them.
    */
   compress(from: Int32Array): Int32Array {
-    const { bytes, length } = scratch;
-    if (this.#view.buffer !== bytes.buffer) this.#view = new DataView(bytes.buffer);
+    const { bytes, length } = scratchBuffer;
+    if (this.#scratchView.buffer !== bytes.buffer) this.#scratchView = new DataView(bytes.buffer);
     this.S.set(from);
-    for (let at = 0; at < length; at += blockBytes) this.process(this.#view, at);
+    for (let at = 0; at < length; at += blockBytes) this.process(this.#scratchView, at);
     return this.S;
   }
 }
-const compression = new Compression();
+const compressor = new Sha256Compressor();
 
 /** The SHA-256 of `message`, as 64 lowercase hex digits. The input must have no lone surrogates, which all encode alike. */
 export function sha256Hex(message: string): string {
   if (message.length > limits.chunkCharactersMax) {
     return bytesToHex(sha256(encoder.encode(message)));
   }
-  scratch.length = 0;
-  scratch.reserve(bytesPerUnitMax * message.length);
-  scratch.length = encoder.encodeInto(message, scratch.bytes).written;
-  return digestOfScratch(compression.initial, 0);
+  scratchBuffer.length = 0;
+  scratchBuffer.reserve(bytesPerUnitMax * message.length);
+  scratchBuffer.length = encoder.encodeInto(message, scratchBuffer.bytes).written;
+  return digestOfScratch(compressor.initial, 0);
 }
 
 /**
@@ -55,33 +55,33 @@ export function sha256Hex(message: string): string {
  * as in BIP 340. The tag fills the first block, which is compressed only once. No two kinds may share a tag. `write`
  * must produce different bytes for different values, and must not compute another digest.
  */
-export function digester<Value extends readonly unknown[]>(
+export function taggedHasher<Value extends readonly unknown[]>(
   tag: string,
   write: (out: Writer, ...value: Value) => void,
 ): (...value: Value) => string {
   const tagHash = sha256(encoder.encode(tag));
-  scratch.length = 0;
-  scratch.append(tagHash);
-  scratch.append(tagHash);
-  const midstate = compression.compress(compression.initial).slice();
+  scratchBuffer.length = 0;
+  scratchBuffer.append(tagHash);
+  scratchBuffer.append(tagHash);
+  const midstate = compressor.compress(compressor.initial).slice();
   return (...value) => {
-    scratch.length = 0;
-    write(scratch, ...value);
+    scratchBuffer.length = 0;
+    write(scratchBuffer, ...value);
     return digestOfScratch(midstate, blockBytes);
   };
 }
 
 /** Finishes a hash over the scratch buffer. `from` is the hash state after the first `bytesBefore` bytes. */
 function digestOfScratch(from: Int32Array, bytesBefore: number): string {
-  pad(bytesBefore);
-  return hexOf(compression.compress(from));
+  padToBlocks(bytesBefore);
+  return hexOf(compressor.compress(from));
 }
 
 /** Pads the scratch buffer to whole blocks (FIPS 180-4 §5.1.1). */
-function pad(bytesBefore: number): void {
-  const { length } = scratch;
-  scratch.reserve(paddingBytesMax);
-  const { bytes } = scratch;
+function padToBlocks(bytesBefore: number): void {
+  const { length } = scratchBuffer;
+  scratchBuffer.reserve(paddingBytesMax);
+  const { bytes } = scratchBuffer;
   const end = Math.ceil((length + 9) / blockBytes) * blockBytes;
   bytes[length] = 0x80;
   bytes.fill(0, length + 1, end);
@@ -93,19 +93,19 @@ function pad(bytesBefore: number): void {
   ) {
     bytes[at--] = bits % 256;
   }
-  scratch.length = end;
+  scratchBuffer.length = end;
 }
 
-const hexCodes = Array.from('0123456789abcdef', (digit) => digit.charCodeAt(0));
-const digestCodes = new Array<number>(64).fill(0);
+const hexCharCodes = Array.from('0123456789abcdef', (digit) => digit.charCodeAt(0));
+const digestCharCodes = new Array<number>(64).fill(0);
 
 /** Formats a digest as hex in one call. Flattening a string built digit by digit would cost more than the hash. */
 function hexOf(words: Int32Array): string {
-  for (let i = 0; i < digestCodes.length; i++) {
+  for (let i = 0; i < digestCharCodes.length; i++) {
     const word = words[i >> 3] as number;
-    digestCodes[i] = hexCodes[(word >>> (28 - 4 * (i & 7))) & 15] as number;
+    digestCharCodes[i] = hexCharCodes[(word >>> (28 - 4 * (i & 7))) & 15] as number;
   }
-  return String.fromCharCode(...digestCodes);
+  return String.fromCharCode(...digestCharCodes);
 }
 
 const bucketCount = 256;
@@ -120,12 +120,12 @@ const emptyHash = new Uint8Array(32);
 export class DigestedMap {
   readonly #entries = new Map<string, { value: string; readonly bucket: number }>();
   /** All keys in code-unit order; `null` after a key was added or deleted. */
-  #keys: readonly string[] | null = null;
+  #sortedKeys: readonly string[] | null = null;
   /** The keys in each bucket. A bucket is created with its first key, because most maps are small. */
   readonly #buckets: Set<string>[] = [];
-  readonly #hashes: Uint8Array[] = new Array<Uint8Array>(bucketCount).fill(emptyHash);
+  readonly #bucketHashes: Uint8Array[] = new Array<Uint8Array>(bucketCount).fill(emptyHash);
   /** Per bucket: 1 if it changed since it was last hashed. */
-  readonly #dirty = new Uint8Array(bucketCount);
+  readonly #dirtyBuckets = new Uint8Array(bucketCount);
 
   get size(): number {
     return this.#entries.size;
@@ -139,38 +139,38 @@ export class DigestedMap {
     const entry = this.#entries.get(key);
     if (entry) {
       entry.value = value;
-      this.#dirty[entry.bucket] = 1;
+      this.#dirtyBuckets[entry.bucket] = 1;
       return;
     }
     const bucket = sha256(encoder.encode(key))[0] as number;
     this.#entries.set(key, { value, bucket });
     (this.#buckets[bucket] ??= new Set()).add(key);
-    this.#keys = null;
-    this.#dirty[bucket] = 1;
+    this.#sortedKeys = null;
+    this.#dirtyBuckets[bucket] = 1;
   }
 
   delete(key: string): void {
     const entry = this.#entries.get(key);
     if (!entry) return;
     this.#entries.delete(key);
-    this.#keys = null;
+    this.#sortedKeys = null;
     this.#buckets[entry.bucket]?.delete(key);
-    this.#dirty[entry.bucket] = 1;
+    this.#dirtyBuckets[entry.bucket] = 1;
   }
 
   /** All entries, sorted by the code units of their keys: the same on every replica. */
   sorted(): [key: string, value: string][] {
-    this.#keys ??= [...this.#entries.keys()].sort();
-    return this.#keys.map((key) => [key, this.get(key) ?? '']);
+    this.#sortedKeys ??= [...this.#entries.keys()].sort();
+    return this.#sortedKeys.map((key) => [key, this.get(key) ?? '']);
   }
 
   /** 64 lowercase hex digits over the whole content. */
   digest(): string {
-    for (const [bucket, isDirty] of this.#dirty.entries()) {
-      if (isDirty) this.#hashes[bucket] = this.#hashBucket(bucket);
+    for (const [bucket, isDirty] of this.#dirtyBuckets.entries()) {
+      if (isDirty) this.#bucketHashes[bucket] = this.#hashBucket(bucket);
     }
-    this.#dirty.fill(0);
-    return bytesToHex(sha256(concatBytes(...this.#hashes)));
+    this.#dirtyBuckets.fill(0);
+    return bytesToHex(sha256(concatBytes(...this.#bucketHashes)));
   }
 
   #hashBucket(bucket: number): Uint8Array {

@@ -1,7 +1,7 @@
 /** Detects equivocation in any protocol: it keeps a bounded number of each signer's statements, and compares new ones. */
 import { BoundedMap } from '../collections/bounded-map.ts';
 import {
-  prove,
+  buildEvidence,
   type Accountability,
   type Evidence,
   type EvidenceKind,
@@ -40,14 +40,14 @@ interface SignerRecord<S extends Statement> {
 export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
   readonly #rules: WatchRules<S>;
   readonly #verification: VerificationContext;
-  readonly #records = new Map<string, SignerRecord<S>>();
-  #suspects: Signed<S>[] = [];
+  readonly #signerRecords = new Map<string, SignerRecord<S>>();
+  #suspectStatements: Signed<S>[] = [];
 
   constructor(rules: WatchRules<S>, verification: VerificationContext) {
     this.#rules = rules;
     this.#verification = verification;
     for (const voter of verification.voters) {
-      this.#records.set(voter, {
+      this.#signerRecords.set(voter, {
         small: new BoundedMap(limits.statementsWatchedMax),
         large: new BoundedMap(limits.largeStatementsWatchedMax),
         unverified: new BoundedMap(limits.statementsWatchedMax),
@@ -58,46 +58,47 @@ export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
 
   addVerified(statement: Signed<S>): readonly Evidence<S>[] {
     const found: Evidence<S>[] = [];
-    for (const inner of this.#rules.statementsIn(statement)) this.#seeOne(inner, found);
+    for (const inner of this.#rules.statementsIn(statement)) this.#checkStatement(inner, found);
     return found;
   }
 
   addUnverified(statement: Signed<S>): void {
     const { topicOf, isLarge } = this.#rules;
     const { body, signer } = statement;
-    const record = this.#records.get(signer);
+    const record = this.#signerRecords.get(signer);
     if (!record || isLarge(body)) return;
     const topic = topicOf(body);
     const known = record.small.get(topic);
     if (known) {
-      if (this.#couldConvict(record, [known, statement], topic)) this.#suspects.push(statement);
+      if (this.#couldConvict(record, [known, statement], topic))
+        this.#suspectStatements.push(statement);
       return;
     }
     const other = record.unverified.get(topic);
     if (other) {
       if (this.#couldConvict(record, [other, statement], topic)) {
         record.unverified.delete(topic);
-        this.#suspects.push(other, statement);
+        this.#suspectStatements.push(other, statement);
       }
       return;
     }
     for (const candidate of record.large.values()) {
-      if (!this.#conflicts(record, candidate, statement)) continue;
-      this.#suspects.push(statement);
+      if (!this.#areConflicting(record, candidate, statement)) continue;
+      this.#suspectStatements.push(statement);
       return;
     }
     record.unverified.set(topic, statement);
   }
 
   takeSuspects(): readonly Signed<S>[] {
-    const suspects = this.#suspects;
-    if (suspects.length > 0) this.#suspects = [];
+    const suspects = this.#suspectStatements;
+    if (suspects.length > 0) this.#suspectStatements = [];
     return suspects;
   }
 
-  #seeOne(statement: Signed<S>, found: Evidence<S>[]): void {
+  #checkStatement(statement: Signed<S>, found: Evidence<S>[]): void {
     const { topicOf, isLarge, mayConflict, conflictsAmong } = this.#rules;
-    const record = this.#records.get(statement.signer);
+    const record = this.#signerRecords.get(statement.signer);
     if (!record) return;
     const { body } = statement;
     const topic = topicOf(body);
@@ -127,17 +128,17 @@ export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
     const same = unverified.get(topic);
     if (same) {
       unverified.delete(topic);
-      if (this.#couldConvict(record, [statement, same], topic)) this.#suspects.push(same);
+      if (this.#couldConvict(record, [statement, same], topic)) this.#suspectStatements.push(same);
     }
     if (!this.#rules.isLarge(statement.body)) return;
     for (const [other, stored] of unverified) {
-      if (!this.#conflicts(record, statement, stored)) continue;
+      if (!this.#areConflicting(record, statement, stored)) continue;
       unverified.delete(other);
-      this.#suspects.push(stored);
+      this.#suspectStatements.push(stored);
     }
   }
 
-  #conflicts(record: SignerRecord<S>, large: Signed<S>, small: Signed<S>): boolean {
+  #areConflicting(record: SignerRecord<S>, large: Signed<S>, small: Signed<S>): boolean {
     const { mayConflict, topicOf } = this.#rules;
     if (!mayConflict(large.body, small.body)) return false;
     return this.#couldConvict(record, [large, small], topicOf(small.body));
@@ -165,7 +166,7 @@ export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
     for (const kind of this.#rules.kinds) {
       const key = `${kind.id} ${topic}`;
       if (reported.size >= limits.evidencePerMemberMax || reported.has(key)) continue;
-      const evidence = prove(kind, parts, this.#verification);
+      const evidence = buildEvidence(kind, parts, this.#verification);
       if (!evidence) continue;
       reported.add(key);
       found.push(evidence);
@@ -178,7 +179,7 @@ export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
  *
  * @param watched the kinds that a watch looks for; absent: all
  */
-export function withoutCertificates<S extends Statement>(
+export function simpleAccountability<S extends Statement>(
   protocol: Pick<Accountability<S>, 'statement' | 'kinds'> & Pick<WatchRules<S>, 'topicOf'>,
   watched = protocol.kinds,
 ): Accountability<S> {

@@ -91,10 +91,10 @@ export interface ProposalName {
 }
 
 /** The proposal's position without its view or round: `slot 3` for `slot 3 in view 0`. */
-export const shortPlaceOf = ({ place }: ProposalName): string => place.replace(/( in|,) .*/, '');
+export const shortPositionOf = ({ place }: ProposalName): string => place.replace(/( in|,) .*/, '');
 
 /** The proposal that a statement makes or votes for. */
-export interface Subject extends ProposalName {
+export interface StatementSubject extends ProposalName {
   readonly act: 'proposal' | 'vote';
 }
 
@@ -112,7 +112,7 @@ export interface Accountability<S extends Statement = Statement> {
   /** All statements inside `statement`, itself last. */
   statementsIn(statement: Signed<S>): Iterable<Signed<S>>;
   /** The proposal that the statement makes or votes for; `null` if it does neither. */
-  subjectOf(body: S): Subject | null;
+  subjectOf(body: S): StatementSubject | null;
   /** For statements that name no digest: what they say, in a few plain words. */
   describeBody?(body: S): string | null;
   proposalsIn(summary: ReplicaSummary): readonly HeldProposal[];
@@ -140,7 +140,7 @@ export interface Accountability<S extends Statement = Statement> {
 }
 
 /** The most statements that any kind of evidence needs. */
-const partsMax = 2;
+const evidencePartsMax = 2;
 const claimCharactersMax = 512;
 
 /** The schema of evidence whose parts are `statement`s. */
@@ -152,7 +152,7 @@ export function evidenceSchema<S extends Statement>(
     cluster: v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/)),
     epoch: integerSchema,
     accused: replicaIdSchema,
-    parts: v.pipe(v.array(statement), v.minLength(1), v.maxLength(partsMax)),
+    parts: v.pipe(v.array(statement), v.minLength(1), v.maxLength(evidencePartsMax)),
     claim: v.pipe(v.string(), v.maxLength(claimCharactersMax)),
   });
 }
@@ -165,7 +165,7 @@ export function twoByOneSigner<S extends Statement>(parts: readonly Signed<S>[])
 }
 
 /** The evidence that `parts` provide, or `null`. */
-export function prove<S extends Statement>(
+export function buildEvidence<S extends Statement>(
   kind: EvidenceKind<S>,
   parts: readonly Signed<S>[],
   verification: VerificationContext,
@@ -184,7 +184,7 @@ export function proveFalseShare<S extends Statement>(
   verification: VerificationContext,
 ): readonly Evidence<S>[] {
   const found = { ...verification, falseShares: () => [statement] };
-  return kinds.flatMap((kind) => prove(kind, [statement], found) ?? []);
+  return kinds.flatMap((kind) => buildEvidence(kind, [statement], found) ?? []);
 }
 
 /** Why `evidence` convicts nobody, or `null` if it does convict. Needs nothing but the genesis. */

@@ -8,8 +8,8 @@ import type { Signed } from '../signatures/signed.ts';
 
 export class StatementArchive {
   /** The archived statements by signer, then by signature, oldest first. */
-  readonly #bySigner = new Map<MemberId, Map<string, Signed>>();
-  readonly #unverified = new Set<Signed>();
+  readonly #statementsBySigner = new Map<MemberId, Map<string, Signed>>();
+  readonly #unverifiedStatements = new Set<Signed>();
   #size = 0;
 
   get size(): number {
@@ -20,61 +20,61 @@ export class StatementArchive {
    * Keeps a verified statement. Above {@link limits.statementsArchivedMax} the signer with the most loses its oldest.
    */
   addVerified(statement: Signed): void {
-    const stored = this.#bySigner.get(statement.signer)?.get(statement.signature);
+    const stored = this.#statementsBySigner.get(statement.signer)?.get(statement.signature);
     // An unchecked signature may be a copy of a valid one: it must not block the valid statement.
-    if (stored && this.#unverified.has(stored)) this.#drop(stored);
-    this.#keep(statement);
+    if (stored && this.#unverifiedStatements.has(stored)) this.#removeStatement(stored);
+    this.#addIfNew(statement);
   }
 
   /** Keeps a statement with an unchecked signature, within the same limit. */
   addUnverified(statement: Signed): void {
-    if (this.#keep(statement)) this.#unverified.add(statement);
+    if (this.#addIfNew(statement)) this.#unverifiedStatements.add(statement);
   }
 
   /** Whether the archive holds this statement, verified or not. */
   has({ signer, signature }: Signed): boolean {
-    return this.#bySigner.get(signer)?.has(signature) ?? false;
+    return this.#statementsBySigner.get(signer)?.has(signature) ?? false;
   }
 
   /** Removes and returns all unverified statements: the caller verifies them and passes the valid ones to `addVerified`. */
   takeUnverified(): Signed[] {
-    const stored = [...this.#unverified];
-    for (const statement of stored) this.#drop(statement);
+    const stored = [...this.#unverifiedStatements];
+    for (const statement of stored) this.#removeStatement(statement);
     return stored;
   }
 
   /** All verified statements, grouped by signer, in the order received. */
   *statements(): Generator<Signed, void> {
-    for (const bySignature of this.#bySigner.values()) {
+    for (const bySignature of this.#statementsBySigner.values()) {
       for (const statement of bySignature.values()) {
-        if (!this.#unverified.has(statement)) yield statement;
+        if (!this.#unverifiedStatements.has(statement)) yield statement;
       }
     }
   }
 
-  #keep(statement: Signed): boolean {
+  #addIfNew(statement: Signed): boolean {
     const { signer, signature } = statement;
-    const bySignature = this.#bySigner.get(signer) ?? new Map<string, Signed>();
-    this.#bySigner.set(signer, bySignature);
+    const bySignature = this.#statementsBySigner.get(signer) ?? new Map<string, Signed>();
+    this.#statementsBySigner.set(signer, bySignature);
     if (bySignature.has(signature)) return false;
     bySignature.set(signature, statement);
     this.#size++;
-    if (this.#size > limits.statementsArchivedMax) this.#dropOne();
+    if (this.#size > limits.statementsArchivedMax) this.#evictOne();
     return true;
   }
 
-  #drop(statement: Signed): void {
-    const bySignature = this.#bySigner.get(statement.signer);
+  #removeStatement(statement: Signed): void {
+    const bySignature = this.#statementsBySigner.get(statement.signer);
     if (bySignature?.delete(statement.signature)) this.#size--;
-    this.#unverified.delete(statement);
+    this.#unverifiedStatements.delete(statement);
   }
 
-  #dropOne(): void {
+  #evictOne(): void {
     let largest: Map<string, Signed> | null = null;
-    for (const bySignature of this.#bySigner.values()) {
+    for (const bySignature of this.#statementsBySigner.values()) {
       if (bySignature.size > (largest?.size ?? 0)) largest = bySignature;
     }
     const oldest = largest?.values().next().value;
-    if (oldest) this.#drop(oldest);
+    if (oldest) this.#removeStatement(oldest);
   }
 }

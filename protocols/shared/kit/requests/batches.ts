@@ -7,13 +7,13 @@ import {
   type ClientMessage,
   type ClientReply,
 } from '#protocols/shared/contract/service/client.ts';
-import { fieldIn, fieldsOf } from '#protocols/shared/contract/service/commands.ts';
+import { commandFieldIn, fieldsOf } from '#protocols/shared/contract/service/commands.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 
 /** The most bytes that JSON text uses for one UTF-16 code unit, as in `\u0001`. */
 const bytesPerCharacterMax = 6;
 /** Bytes of a request, a reply or a log entry without its free text: names, ids, numbers, punctuation. */
-const frameBytesMax = 384;
+const overheadBytesMax = 384;
 /** Bytes that the fields around a list may take. */
 const headerBytesMax = 1_024;
 
@@ -22,7 +22,7 @@ export const listBytesMax = limits.messageBytesMax - headerBytesMax;
 
 /** An upper bound for the bytes of `message` as JSON text, and of a log entry that holds it. */
 export function requestBytes(message: ClientMessage): number {
-  return frameBytesMax + bytesPerCharacterMax * sumOverTexts(message, (text) => text.length);
+  return overheadBytesMax + bytesPerCharacterMax * sumOverTexts(message, (text) => text.length);
 }
 
 /** The sum of `sizeOf` over the keys and values in `message`. */
@@ -31,7 +31,7 @@ export function sumOverTexts(message: ClientMessage, sizeOf: (text: string) => n
   const { command } = message;
   let size = 0;
   for (const { name } of fieldsOf(command.op)) {
-    const text = fieldIn(command, name);
+    const text = commandFieldIn(command, name);
     if (typeof text === 'string') size += sizeOf(text);
   }
   return size;
@@ -44,8 +44,8 @@ export function bytesOfText(text: readonly string[]): number {
 
 /** An upper bound for the bytes of `reply` as JSON text, including the client's id. */
 export function replyBytes(reply: ClientReply): number {
-  if (reply.type === 'refused' || reply.type === 'readRefused') return frameBytesMax;
-  return frameBytesMax + bytesPerCharacterMax * (reply.result.value?.length ?? 0);
+  if (reply.type === 'refused' || reply.type === 'readRefused') return overheadBytesMax;
+  return overheadBytesMax + bytesPerCharacterMax * (reply.result.value?.length ?? 0);
 }
 
 /**

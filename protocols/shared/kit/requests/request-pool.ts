@@ -26,32 +26,32 @@ export function hasRoomInPool(quota: QuotaId, pending: number, total: number): b
 }
 
 /** A request in the list of its quota. A deleted one keeps `next`, so that an iteration can go on from it. */
-interface Entry<R> {
+interface QueueNode<R> {
   readonly request: R;
-  previous: Entry<R> | null;
-  next: Entry<R> | null;
+  previous: QueueNode<R> | null;
+  next: QueueNode<R> | null;
   isDeleted: boolean;
 }
 
 /** The requests of one quota, oldest first. A linked list, because a `Set` takes several times as long. */
-interface Queue<R> {
+interface QuotaQueue<R> {
   readonly quota: QuotaId;
-  first: Entry<R> | null;
-  last: Entry<R> | null;
+  first: QueueNode<R> | null;
+  last: QueueNode<R> | null;
   size: number;
 }
 
 interface ClientRequests<R> {
   /** The client's queue. It is chosen only while nothing is pending, so a new grant never moves requests. */
-  queue: Queue<R>;
-  readonly pending: NumberTable<Entry<R>>;
+  queue: QuotaQueue<R>;
+  readonly pending: NumberTable<QueueNode<R>>;
 }
 
 export class RequestPool<R extends RequestId = SignedRequest> {
   /** The queues that are not empty. The one whose turn is next comes first. */
-  readonly #queues = new Map<QuotaId, Queue<R>>();
+  readonly #queues = new Map<QuotaId, QuotaQueue<R>>();
   /** The pending requests by client, then by `seq`. A combined string key would be slow to build and hash. */
-  readonly #clients = new Map<ClientId, ClientRequests<R>>();
+  readonly #requestsByClient = new Map<ClientId, ClientRequests<R>>();
   /** The client that most recently ran out of pending requests. Its table is kept, to be reused by its next batch. */
   #idleClient: ClientId | null = null;
   #size = 0;
@@ -61,7 +61,7 @@ export class RequestPool<R extends RequestId = SignedRequest> {
   }
 
   get({ client, seq }: RequestId): R | undefined {
-    return this.#clients.get(client)?.pending.get(seq)?.request;
+    return this.#requestsByClient.get(client)?.pending.get(seq)?.request;
   }
 
   has(id: RequestId): boolean {
@@ -69,16 +69,16 @@ export class RequestPool<R extends RequestId = SignedRequest> {
   }
 
   hasRoomFor({ client }: RequestId, quotas: QuotaLookup): boolean {
-    const known = this.#clients.get(client);
+    const known = this.#requestsByClient.get(client);
     const { quota, size } = known?.pending.size ? known.queue : this.#queueOf(client, quotas);
     return hasRoomInPool(quota, size, this.#size);
   }
 
   /** Adds `request` unless it is already pending. The caller must check {@link hasRoomFor} first. */
   add(request: R, quotas: QuotaLookup): void {
-    const { queue, pending } = this.#open(request.client, quotas);
+    const { queue, pending } = this.#ensureClient(request.client, quotas);
     if (pending.has(request.seq)) return;
-    const entry: Entry<R> = { request, previous: queue.last, next: null, isDeleted: false };
+    const entry: QueueNode<R> = { request, previous: queue.last, next: null, isDeleted: false };
     pending.set(request.seq, entry);
     if (queue.last) queue.last.next = entry;
     else queue.first = entry;
@@ -89,12 +89,12 @@ export class RequestPool<R extends RequestId = SignedRequest> {
 
   /** Removes the request, and returns it if it was pending. Its quota moves to the end of the round-robin order. */
   delete({ client, seq }: RequestId): R | undefined {
-    const session = this.#clients.get(client);
+    const session = this.#requestsByClient.get(client);
     const entry = session?.pending.get(seq);
     if (!session || !entry) return undefined;
     const { queue, pending } = session;
     pending.delete(seq);
-    if (pending.size === 0) this.#becomeIdle(client);
+    if (pending.size === 0) this.#markClientIdle(client);
     unlink(queue, entry);
     this.#size--;
     // A single queue need not be moved to the end.
@@ -112,7 +112,7 @@ export class RequestPool<R extends RequestId = SignedRequest> {
    */
   *roundRobin(excluded: readonly (readonly RequestId[])[] = []): Generator<R> {
     const leftOut = excluded.length > 0 && new Set(excluded.flat().map((id) => this.get(id)));
-    const isSkipped = ({ request, isDeleted }: Entry<R>): boolean =>
+    const isSkipped = ({ request, isDeleted }: QueueNode<R>): boolean =>
       isDeleted || (leftOut && leftOut.has(request));
     // The next entry of each quota. One that has had its turn goes to the end.
     const cursors = [...this.#queues.values()].map(({ first }) => first);
@@ -153,31 +153,35 @@ export class RequestPool<R extends RequestId = SignedRequest> {
     }
   }
 
-  #queueOf(client: ClientId, quotas: QuotaLookup): Queue<R> {
+  #queueOf(client: ClientId, quotas: QuotaLookup): QuotaQueue<R> {
     const quota = quotas.quotaOf(client);
     return this.#queues.get(quota) ?? { quota, first: null, last: null, size: 0 };
   }
 
-  #open(client: ClientId, quotas: QuotaLookup): ClientRequests<R> {
-    const known = this.#clients.get(client);
+  #ensureClient(client: ClientId, quotas: QuotaLookup): ClientRequests<R> {
+    const known = this.#requestsByClient.get(client);
     if (known) {
       if (known.pending.size === 0) known.queue = this.#queueOf(client, quotas);
       return known;
     }
-    const requests = { queue: this.#queueOf(client, quotas), pending: new NumberTable<Entry<R>>() };
-    this.#clients.set(client, requests);
+    const requests = {
+      queue: this.#queueOf(client, quotas),
+      pending: new NumberTable<QueueNode<R>>(),
+    };
+    this.#requestsByClient.set(client, requests);
     return requests;
   }
 
-  #becomeIdle(client: ClientId): void {
+  #markClientIdle(client: ClientId): void {
     const before = this.#idleClient;
     this.#idleClient = client;
     if (before === null || before === client) return;
-    if (this.#clients.get(before)?.pending.size === 0) this.#clients.delete(before);
+    if (this.#requestsByClient.get(before)?.pending.size === 0)
+      this.#requestsByClient.delete(before);
   }
 }
 
-function unlink<R>(queue: Queue<R>, entry: Entry<R>): void {
+function unlink<R>(queue: QuotaQueue<R>, entry: QueueNode<R>): void {
   const { previous, next } = entry;
   if (previous) previous.next = next;
   else queue.first = next;

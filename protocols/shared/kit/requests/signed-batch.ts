@@ -1,9 +1,13 @@
 /** Batches of signed client requests that are ordered together. */
 import * as v from 'valibot';
 import { listBytesMax, requestBytes, sumOverTexts } from './batches.ts';
-import { type Command, fieldIn, fieldsOf } from '#protocols/shared/contract/service/commands.ts';
+import {
+  type Command,
+  commandFieldIn,
+  fieldsOf,
+} from '#protocols/shared/contract/service/commands.ts';
 import type { Writer } from '../encoding/binary.ts';
-import { integerBlock, textBlock, writeHex } from '../encoding/binary-blocks.ts';
+import { varintCodec, textCodec, writeHex } from '../encoding/binary-blocks.ts';
 import {
   signedRequestSchema,
   type ClientRequest,
@@ -74,20 +78,20 @@ export function requestKey({ client, seq }: Pick<ClientRequest, 'client' | 'seq'
  * Writes everything but the clients' signatures, which each replica checks. Different requests give different bytes.
  */
 export function writeBatch(out: Writer, batch: Batch): void {
-  integerBlock.write(out, batch.length);
+  varintCodec.write(out, batch.length);
   for (const { client, seq, ackedBelow, command } of batch) {
     writeHex(out, client, 0, memberIdLength);
     writeHex(out, client, memberIdLength + 1);
-    integerBlock.write(out, seq);
-    integerBlock.write(out, ackedBelow);
+    varintCodec.write(out, seq);
+    varintCodec.write(out, ackedBelow);
     writeCommand(out, command);
   }
 }
 
 /** Writes every field, in a fixed order. */
 function writeCommand(out: Writer, command: Command): void {
-  textBlock.write(out, command.op);
+  textCodec.write(out, command.op);
   for (const { name, codec } of fieldsOf(command.op)) {
-    codec.write(out, fieldIn(command, name));
+    codec.write(out, commandFieldIn(command, name));
   }
 }

@@ -18,14 +18,18 @@ export function hasClientSignature(message: ClientMessage): message is SignedReq
 }
 
 /** The part of a replica that is needed to forward requests. */
-interface Forwarder {
+interface ForwardingReplica {
   readonly effects: {
     push(effect: Effect<{ readonly type: 'REQUEST'; readonly requests: Batch }, never>): unknown;
   };
 }
 
 /** Sends requests to other replicas, in as many messages as they need. */
-export function forwardTo(replica: Forwarder, to: readonly ReplicaId[], requests: Batch): void {
+export function forwardTo(
+  replica: ForwardingReplica,
+  to: readonly ReplicaId[],
+  requests: Batch,
+): void {
   let rest = requests;
   while (rest.length > 0) {
     const batch = firstBatch(rest);
@@ -39,7 +43,7 @@ export function forwardTo(replica: Forwarder, to: readonly ReplicaId[], requests
  * replicas may do this at the same time, so each sends only a little (K25).
  */
 export function resendWaiting(
-  replica: Forwarder,
+  replica: ForwardingReplica,
   others: readonly ReplicaId[],
   waiting: Iterable<SignedRequest>,
 ): void {
@@ -49,7 +53,7 @@ export function resendWaiting(
 type AppliedNote = NoteOf<{ repeated: typeof repeated; epochEnded: typeof epochEnded }>;
 
 /** The parts of a replica that are needed to apply a request. */
-interface Applier {
+interface ExecutingReplica {
   /** `index` is the number of commands executed so far. */
   readonly state: { index: number };
   readonly context: { readonly service: Service };
@@ -63,7 +67,7 @@ interface Applier {
  * @param execute executes the request at that index, or returns the outcome that it has already
  */
 export function applyRequest(
-  replica: Applier,
+  replica: ExecutingReplica,
   request: SignedRequest,
   execute: (index: number) => RequestOutcome,
 ): RequestOutcome {

@@ -40,8 +40,8 @@ export function toBeSignedWithShare<B extends Statement>(signer: MemberId, body:
   return { body, signer, signature: notYetSigned, share: notYetSigned };
 }
 
-const pointDigits = 96;
-const bitmapDigits = 8;
+const pointHexLength = 96;
+const bitmapHexLength = 8;
 
 export const shareSchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{96}$/));
 
@@ -93,7 +93,7 @@ export function bitmapOf(members: Iterable<MemberId>, voters: readonly MemberId[
 }
 
 /** Whether a bitmap names at least one voter, and nobody beyond the roster. */
-export function isBitmap(signers: number, { length }: readonly MemberId[]): boolean {
+export function isValidBitmap(signers: number, { length }: readonly MemberId[]): boolean {
   return signers > 0 && signers < 2 ** length;
 }
 
@@ -105,12 +105,12 @@ export function statementsOf<B extends Statement>(
   { body, signers, aggregate }: Aggregate<B>,
   voters: readonly MemberId[],
 ): Signed<B>[] {
-  const signature = signers.toString(16).padStart(bitmapDigits, '0') + aggregate;
+  const signature = signers.toString(16).padStart(bitmapHexLength, '0') + aggregate;
   return signersInBitmap(signers, voters).map((signer) => ({ body, signer, signature }));
 }
 
 /** The schema of a statement that an aggregate proves, with this body. */
-export function aggregatedSchema<B extends Statement>(
+export function aggregateSignedSchema<B extends Statement>(
   body: v.GenericSchema<unknown, B>,
 ): v.GenericSchema<unknown, Signed<B>> {
   const signature = v.pipe(v.string(), v.regex(/^[0-7][0-9a-f]{103}$/));
@@ -122,7 +122,7 @@ export function aggregateOf<B extends Statement>({
   body,
   signature,
 }: Signed<B>): Aggregate<B> | null {
-  if (signature.length !== bitmapDigits + pointDigits) return null;
-  const signers = parseInt(signature.slice(0, bitmapDigits), 16);
-  return { body, signers, aggregate: signature.slice(bitmapDigits) };
+  if (signature.length !== bitmapHexLength + pointHexLength) return null;
+  const signers = parseInt(signature.slice(0, bitmapHexLength), 16);
+  return { body, signers, aggregate: signature.slice(bitmapHexLength) };
 }

@@ -15,14 +15,14 @@ export interface RequestDraft extends Omit<ClientRequest, 'client'> {
   readonly nonce: string;
 }
 
-export interface SignRequests {
+export interface SignRequestsJob {
   readonly type: 'signRequests';
   /** The id of the lie that asks. The answer repeats it. */
   readonly lie: string;
   readonly drafts: readonly RequestDraft[];
 }
 
-export interface RequestsSigned {
+export interface SignRequestsResult {
   readonly type: 'requestsSigned';
   readonly lie: string;
   /** The signed requests, in the order of the drafts. */

@@ -10,7 +10,7 @@ import {
   type ClientRequest,
   type SignedRequest,
 } from '#protocols/shared/contract/service/client.ts';
-import { canonical } from '../encoding/canonical.ts';
+import { canonicalJson } from '../encoding/canonical.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 
@@ -54,19 +54,19 @@ export interface SigningDomain {
 
 /** The signed text. It names no sender or receiver: the key identifies the sender, and equal votes sign equal texts. */
 export function signedText(domain: SigningDomain, body: Statement, share?: string): string {
-  const text = `synod/statement/1 ${domainText(domain)} ${canonical(body as unknown as Json)}`;
+  const text = `synod/statement/1 ${domainText(domain)} ${canonicalJson(body as unknown as Json)}`;
   return share === undefined ? text : `${text} ${share}`;
 }
 
 /** The text that a share signs: the same for everybody who makes this statement, with its own tag. */
 export function shareText(domain: SigningDomain, body: Statement): string {
-  return `synod/share/1 ${domainText(domain)} ${canonical(body as unknown as Json)}`;
+  return `synod/share/1 ${domainText(domain)} ${canonicalJson(body as unknown as Json)}`;
 }
 
 /** The text that a client signs: all fields of a request except the proof, with a tag that no statement has. */
 export function requestText(domain: SigningDomain, request: ClientRequest): string {
   const { client, seq, ackedBelow, command } = request;
-  const body = canonical({ client, seq, ackedBelow, command } as unknown as Json);
+  const body = canonicalJson({ client, seq, ackedBelow, command } as unknown as Json);
   return `synod/request/1 ${domainText(domain)} ${body}`;
 }
 
@@ -110,5 +110,5 @@ export function signedSchema<B extends Statement>(
 
 /** Whether two statements have equal content, whoever signed them. */
 export function isSameStatement(a: Statement, b: Statement): boolean {
-  return a === b || canonical(a as unknown as Json) === canonical(b as unknown as Json);
+  return a === b || canonicalJson(a as unknown as Json) === canonicalJson(b as unknown as Json);
 }

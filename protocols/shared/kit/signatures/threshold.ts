@@ -52,11 +52,11 @@ export const sharesNeeded = (n: number): number => faultsTolerated(n) + 1;
 
 /** Which of the two dealt keys signs a body. */
 export type ThresholdKeyKind = (CoinName | CiphertextLabel)['kind'];
-export const secretOf = ({ kind }: Statement): ThresholdKeyKind =>
+export const keyKindOf = ({ kind }: Statement): ThresholdKeyKind =>
   kind === 'DECRYPT' ? kind : 'COIN';
 
 /** The schema of a statement with this body and a share. */
-function withShare<B extends Statement>(
+function signedShareSchema<B extends Statement>(
   body: v.GenericSchema<unknown, B>,
 ): v.GenericSchema<unknown, Signed<B>> {
   const signed = { body, signer: replicaIdSchema, signature: signatureSchema };
@@ -65,11 +65,11 @@ function withShare<B extends Statement>(
 
 export const roundSchema = v.pipe(integerSchema, v.minValue(1));
 
-export const coinShareSchema = withShare<CoinName>(
+export const coinShareSchema = signedShareSchema<CoinName>(
   v.strictObject({ kind: v.literal('COIN'), instance: integerSchema, round: roundSchema }),
 );
 
-export const decryptionShareSchema = withShare<CiphertextLabel>(
+export const decryptionShareSchema = signedShareSchema<CiphertextLabel>(
   v.strictObject({ kind: v.literal('DECRYPT'), instance: integerSchema, proposer: integerSchema }),
 );
 

@@ -1,6 +1,6 @@
 /** Two banks with their accounts, as a panel of a scene. ui/panel-ui.ts draws it. */
 import * as v from 'valibot';
-import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
+import type { DeepReadonly } from '#protocols/shared/contract/display/summary.ts';
 import { sceneSchemaParts } from '#runtime/hall/cluster-scene.ts';
 
 const { list, text, cellSchema } = sceneSchemaParts;
@@ -36,7 +36,7 @@ export const banksPanelSchema = v.strictObject({
   /** The sum of all accounts, as a reader has found it; `null` if nobody is counting. */
   count: v.nullable(v.strictObject({ label: text, sum: cellSchema })),
 });
-export type SceneBanks = Frozen<v.InferOutput<typeof banksPanelSchema>>;
+export type SceneBanks = DeepReadonly<v.InferOutput<typeof banksPanelSchema>>;
 
 declare module '#runtime/hall/cluster-scene.ts' {
   interface FeaturePanels {

@@ -1,7 +1,7 @@
 /** One member's print client in a room, and the print server if this tab has it. `simulation/` does the same alone. */
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
+import type { DeepReadonly } from '#protocols/shared/contract/display/summary.ts';
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
 import { printerActivity } from './activity.ts';
 import { lockRules } from './program/rules.ts';
@@ -33,7 +33,7 @@ const boardMs = 1_000;
 const silentMs = 6_000;
 
 const storedStateSchema = v.strictObject({ id: v.number(), state: printServerStateSchema });
-type StoredState = Frozen<v.InferOutput<typeof storedStateSchema>>;
+type StoredState = DeepReadonly<v.InferOutput<typeof storedStateSchema>>;
 
 /** The components that serve one printer and one store. */
 interface Components {

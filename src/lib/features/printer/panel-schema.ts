@@ -1,6 +1,6 @@
 /** The printer's paper as a panel of a scene. ui/panel-ui.ts draws it. */
 import * as v from 'valibot';
-import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
+import type { DeepReadonly } from '#protocols/shared/contract/display/summary.ts';
 import { sceneSchemaParts } from '#runtime/hall/cluster-scene.ts';
 import { paperLinesMax } from './program/paper.ts';
 
@@ -22,7 +22,7 @@ export const paperPanelSchema = v.strictObject({
   ),
   pages: number,
 });
-export type ScenePrintout = Frozen<v.InferOutput<typeof paperPanelSchema>>;
+export type ScenePrintout = DeepReadonly<v.InferOutput<typeof paperPanelSchema>>;
 
 declare module '#runtime/hall/cluster-scene.ts' {
   interface FeaturePanels {

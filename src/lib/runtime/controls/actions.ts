@@ -5,9 +5,9 @@
  */
 import * as v from 'valibot';
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
-import type { Served } from '#protocols/shared/contract/service/client.ts';
+import type { ServedReadMode } from '#protocols/shared/contract/service/client.ts';
 import type { Command, StoreCommand } from '#protocols/shared/contract/service/commands.ts';
-import { clockSchema, trueClock } from '#protocols/shared/contract/device-clock.ts';
+import { clockSchema, accurateClock } from '#protocols/shared/contract/device-clock.ts';
 import { diskFaultSchema } from '#protocols/shared/contract/disk-fault.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
@@ -52,7 +52,7 @@ export interface ReplicaControls {
 /** A store command that a person may send; only the room sends orders. A `get` also chooses its read mode. */
 export type ClientCommand =
   | Exclude<StoreCommand, { op: 'get' }>
-  | { readonly op: 'get'; readonly key: string; readonly read: Served };
+  | { readonly op: 'get'; readonly key: string; readonly read: ServedReadMode };
 
 /** The command as it goes into the log. */
 export function toLogCommand(command: ClientCommand): Command {
@@ -69,7 +69,7 @@ export const deviceSettingsSchema = v.strictObject({
 export type DeviceSettings = Readonly<v.InferOutput<typeof deviceSettingsSchema>>;
 
 /** A device without faults. */
-export const faultlessDevice: DeviceSettings = { clock: trueClock, disk: null };
+export const faultlessDevice: DeviceSettings = { clock: accurateClock, disk: null };
 
 /**
  * What a person has set for a replica. It survives a crash, and ends with `healMine`. A tab reports it to all others,

@@ -5,7 +5,7 @@
  */
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
+import { canonicalJson } from '#protocols/shared/kit/encoding/canonical.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { admissionOf } from '#signaling/rules/signed-policy.ts';
@@ -344,4 +344,4 @@ const idsWithRole = (
 
 /** Whether `a` replaces `b`. Two partitioned coordinators may reach the same version, so the content breaks ties. */
 const outranks = (a: GroupTable, b: GroupTable): boolean =>
-  a.version === b.version ? canonical(a) > canonical(b) : a.version > b.version;
+  a.version === b.version ? canonicalJson(a) > canonicalJson(b) : a.version > b.version;

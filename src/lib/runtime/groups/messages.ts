@@ -4,7 +4,7 @@ import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/servi
 import {
   shortDigestSchema,
   textSchema,
-  type Frozen,
+  type DeepReadonly,
 } from '#protocols/shared/contract/display/summary.ts';
 import { roomCodeSchema } from '#signaling/rules/messages.ts';
 import { nameSchema } from '#signaling/rules/names.ts';
@@ -25,7 +25,7 @@ export const groupLimits = {
   nameCharactersMax: 16,
 } as const;
 
-type Of<S extends v.GenericSchema> = Frozen<v.InferOutput<S>>;
+type Of<S extends v.GenericSchema> = DeepReadonly<v.InferOutput<S>>;
 
 const perSeat = <S extends v.GenericSchema>(item: S) =>
   v.pipe(v.array(item), v.maxLength(groupLimits.seatsMax));

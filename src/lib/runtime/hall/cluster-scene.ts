@@ -4,7 +4,7 @@
  * same way (ui/cluster/scene). As in all texts of a lesson, names are placeholders (mentions) until a screen gets them.
  */
 import * as v from 'valibot';
-import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
+import type { DeepReadonly } from '#protocols/shared/contract/display/summary.ts';
 
 export const sceneLimits = {
   seatsMax: 10,
@@ -39,7 +39,7 @@ const text = v.pipe(v.string(), v.maxLength(1_000));
 const number = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 /** An index into `seats`. */
 const place = v.pipe(number, v.maxValue(seatsMax - 1));
-type Of<S extends v.GenericSchema> = Frozen<v.InferOutput<S>>;
+type Of<S extends v.GenericSchema> = DeepReadonly<v.InferOutput<S>>;
 
 /**
  * The states of a cell. Each has its own outline and icon, so that none depends on colour.

@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
-import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
+import type { DeepReadonly } from '#protocols/shared/contract/display/summary.ts';
 import { sceneLimits, type ClusterScene } from './cluster-scene.ts';
 
 interface LessonContent {
@@ -47,7 +47,7 @@ export const audienceVoteSchema = v.strictObject({
   answer: v.pipe(integerSchema, v.maxValue(voteAnswersMax - 1)),
 });
 /** One person's answer to a question. `turn` identifies the round of voting. */
-export type AudienceVote = Frozen<v.InferOutput<typeof audienceVoteSchema>>;
+export type AudienceVote = DeepReadonly<v.InferOutput<typeof audienceVoteSchema>>;
 
 export const ownAudienceVotesSchema = v.strictObject({
   /** The person's newest vote that the presenter has counted and stored. It serves as the acknowledgement. */
@@ -56,4 +56,4 @@ export const ownAudienceVotesSchema = v.strictObject({
   score: v.nullable(integerSchema),
 });
 /** One person's counted vote and score, which the presenter sends only to that person. */
-export type OwnAudienceVotes = Frozen<v.InferOutput<typeof ownAudienceVotesSchema>>;
+export type OwnAudienceVotes = DeepReadonly<v.InferOutput<typeof ownAudienceVotesSchema>>;

@@ -1,8 +1,8 @@
 /** What the host and the guests of a hall send each other. Each message has a rule in message-table.ts. */
 import * as v from 'valibot';
 import { integerSchema, resultSchema } from '#protocols/shared/contract/service/client.ts';
-import { wellFormed } from '#protocols/shared/contract/service/commands.ts';
-import { textSchema, type Frozen } from '#protocols/shared/contract/display/summary.ts';
+import { unicodeCheck } from '#protocols/shared/contract/service/commands.ts';
+import { textSchema, type DeepReadonly } from '#protocols/shared/contract/display/summary.ts';
 import { delegationSchema } from '#signaling/rules/signed-policy.ts';
 import { roomCodeSchema } from '#signaling/rules/messages.ts';
 import {
@@ -26,7 +26,7 @@ export const hallLimits = {
   winnerCharactersMax: 400,
 } as const;
 
-type Of<S extends v.GenericSchema> = Frozen<v.InferOutput<S>>;
+type Of<S extends v.GenericSchema> = DeepReadonly<v.InferOutput<S>>;
 
 const displayNameSchema = textSchema(200);
 const displayTextSchema = textSchema(hallLimits.shownCharactersMax);
@@ -34,8 +34,8 @@ const displayTextSchema = textSchema(hallLimits.shownCharactersMax);
 // From a guest to the host.
 
 export const hallPutSchema = v.strictObject({
-  key: v.pipe(v.string(), v.minLength(1), v.maxLength(hallLimits.keyCharactersMax), wellFormed),
-  value: v.pipe(v.string(), v.maxLength(hallLimits.valueCharactersMax), wellFormed),
+  key: v.pipe(v.string(), v.minLength(1), v.maxLength(hallLimits.keyCharactersMax), unicodeCheck),
+  value: v.pipe(v.string(), v.maxLength(hallLimits.valueCharactersMax), unicodeCheck),
 });
 export type HallPut = Of<typeof hallPutSchema>;
 

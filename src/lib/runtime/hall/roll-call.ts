@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
-import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
+import type { DeepReadonly } from '#protocols/shared/contract/display/summary.ts';
 
 /**
  * The code must resist guessing by Sybil identities, which can share a correct guess. With five tries each, 2,000
@@ -30,7 +30,7 @@ export const rollCallReceiptSchema = v.strictObject({
   ...rollCallAttemptEntries,
   verdict: v.picklist(['right', 'wrong', 'no tries left', 'too late']),
 });
-export type RollCallReceipt = Frozen<v.InferOutput<typeof rollCallReceiptSchema>>;
+export type RollCallReceipt = DeepReadonly<v.InferOutput<typeof rollCallReceiptSchema>>;
 
 export interface RollCallAttempt extends Pick<RollCallReceipt, 'call' | 'attempt'> {
   readonly code: string;

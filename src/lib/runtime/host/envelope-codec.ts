@@ -11,7 +11,7 @@
  * | | for each message: 1 and the codec's bytes, which have a known end; or 0, the length of the JSON, and the JSON |
  */
 import * as v from 'valibot';
-import { integerBlock } from '#protocols/shared/kit/encoding/binary-blocks.ts';
+import { varintCodec } from '#protocols/shared/kit/encoding/binary-blocks.ts';
 import { Reader, Writer, type Codec } from '#protocols/shared/kit/encoding/binary.ts';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -96,13 +96,13 @@ function write<M>(codec: Codec<M>, envelope: Envelope<M>): Uint8Array<ArrayBuffe
     ...steps,
     messages.length,
   ];
-  for (const count of counts) integerBlock.write(out, count);
+  for (const count of counts) varintCodec.write(out, count);
   for (const message of messages) {
     out.byte(1);
     if (out.tryWrite(codec, message)) continue;
     out.bytes[out.length - 1] = 0;
     const bytes = bytesOfJson(message);
-    integerBlock.write(out, bytes.byteLength);
+    varintCodec.write(out, bytes.byteLength);
     out.append(bytes);
   }
   return out.toBytes();
@@ -113,10 +113,10 @@ function read(codec: Codec<unknown>, bytes: Uint8Array): DecodeResult<unknown> {
   const from = new Reader(bytes.subarray(1));
   let cluster = '';
   for (let i = 0; i < clusterBytes; i++) cluster += from.byte().toString(16).padStart(2, '0');
-  const incarnation = integerBlock.read(from);
-  const lamport = integerBlock.read(from);
-  const clock = repeat(from, () => integerBlock.read(from));
-  const steps = repeat(from, () => integerBlock.read(from));
+  const incarnation = varintCodec.read(from);
+  const lamport = varintCodec.read(from);
+  const clock = repeat(from, () => varintCodec.read(from));
+  const steps = repeat(from, () => varintCodec.read(from));
   const messages = repeat(from, () => readMessage(codec, from));
   if (from.error === null && from.left > 0) from.fail('bytes after the envelope');
   if (from.error !== null) return { ok: false, error: from.error };
@@ -125,7 +125,7 @@ function read(codec: Codec<unknown>, bytes: Uint8Array): DecodeResult<unknown> {
 
 function readMessage(codec: Codec<unknown>, from: Reader): unknown {
   if (from.byte() === 1) return codec.read(from);
-  const message = parseJsonBytes(from.nextBytes(integerBlock.read(from)));
+  const message = parseJsonBytes(from.nextBytes(varintCodec.read(from)));
   if (message.ok) return message.value;
   from.fail(message.error);
   return null;
@@ -134,7 +134,7 @@ function readMessage(codec: Codec<unknown>, from: Reader): unknown {
 /** Reads a count and that many values. Stops at the end of the bytes, so that a false count costs nothing. */
 function repeat<T>(from: Reader, next: () => T): T[] {
   const values: T[] = [];
-  const count = integerBlock.read(from);
+  const count = varintCodec.read(from);
   while (values.length < count && from.error === null) values.push(next());
   return values;
 }

@@ -4,8 +4,8 @@ import { shortCommand } from '#protocols/shared/contract/service/command-text.ts
 import { untrustedText } from '#protocols/shared/contract/display/untrusted-text.ts';
 import {
   commandsSummarySchema,
-  type Frozen,
-  moreText,
+  type DeepReadonly,
+  andMoreSuffix,
   shortDigestSchema,
 } from '#protocols/shared/contract/display/summary.ts';
 import { shorten } from '#protocols/shared/contract/display/words.ts';
@@ -27,7 +27,7 @@ export const fieldValueSchema = v.variant('type', [
    */
   v.strictObject({ type: v.literal('label'), text: untrustedText('words', v.string()) }),
 ]);
-export type FieldValue = Frozen<v.InferOutput<typeof fieldValueSchema>>;
+export type FieldValue = DeepReadonly<v.InferOutput<typeof fieldValueSchema>>;
 
 export function fieldValueOfScalar(value: string | number | boolean): FieldValue {
   if (typeof value === 'number') return { type: 'number', value };
@@ -51,6 +51,8 @@ export function fieldValueText(value: FieldValue): string {
     case 'list':
       return value.length === 0 ? 'empty' : `of ${value.length}`;
     case 'commands':
-      return value.batch.command ? shortCommand(value.batch.command) + moreText(value.batch) : '';
+      return value.batch.command
+        ? shortCommand(value.batch.command) + andMoreSuffix(value.batch)
+        : '';
   }
 }

@@ -19,8 +19,8 @@ import type {
   Event,
   Replica,
   Ticks,
-  KeyAnswer,
-  KeyJob,
+  CryptoResult,
+  CryptoJob,
 } from '#protocols/shared/contract/replica.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
@@ -50,7 +50,7 @@ export interface ReplicaHostOptions {
   /** Only for lies: the Sybil identity with this number, from 0. */
   readonly sybilSigner?: (key: number) => MaybePromise<Signer>;
   /** Runs the jobs that the core requests. */
-  readonly answer?: (job: KeyJob) => MaybePromise<KeyAnswer>;
+  readonly answer?: (job: CryptoJob) => MaybePromise<CryptoResult>;
   /**
    * Called with each statement of this replica when it is sent; may be `null`. A statement that a crash kept from being
    * sent is not reported, because the replica may sign a different one after its restart.

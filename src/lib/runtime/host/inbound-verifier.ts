@@ -9,7 +9,7 @@
 import { statementsOf, type Aggregate } from '#protocols/shared/kit/signatures/aggregate.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import type { Relevance } from '#protocols/shared/contract/protocol.ts';
+import type { MessageRelevance } from '#protocols/shared/contract/protocol.ts';
 import type { Signed, SignatureStatus } from '#protocols/shared/kit/signatures/signed.ts';
 import { VoteVerificationQueue } from './crypto/vote-verification-queue.ts';
 import {
@@ -28,7 +28,7 @@ export interface InboundVerifierOptions<M> {
   /** A message of `from` was dropped; `why` is text for a person. */
   readonly refused: (from: MemberId, why: string) => void;
   /** Whether this message can still affect the replica. */
-  readonly relevanceOf: (message: M) => Relevance;
+  readonly relevanceOf: (message: M) => MessageRelevance;
   /** Called with every accepted statement before the host gets it; `null` if there is no listener. */
   readonly onStatement: ((statement: Signed, status: SignatureStatus) => void) | null;
 }

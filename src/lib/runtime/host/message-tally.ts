@@ -1,7 +1,7 @@
 /** Counts the messages that one replica has sent to others since it started, by kind. */
 import {
-  countedIds,
-  type Counts,
+  countedKindIds,
+  type MessageCountSpec,
   type MessageClassifier,
 } from '#protocols/shared/contract/display/counts.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -16,9 +16,9 @@ export class MessageTally<M> {
   readonly #kinds: ReadonlySet<string>;
   readonly #totals: Record<string, number> = {};
 
-  constructor(counts: Counts<M> | undefined) {
+  constructor(counts: MessageCountSpec<M> | undefined) {
     this.#sorter = counts?.sorter() ?? null;
-    this.#kinds = new Set(countedIds(counts));
+    this.#kinds = new Set(countedKindIds(counts));
   }
 
   get totals(): MessageTotals {

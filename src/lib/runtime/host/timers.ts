@@ -1,7 +1,7 @@
 /** The named timers of one replica. Its host can stop their clock, and change its rate. All results are in true time. */
 import {
   rescaleTicks,
-  trueTicks,
+  realTimeTicks,
   type ClockRate,
 } from '#protocols/shared/contract/device-clock.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
@@ -46,7 +46,7 @@ export class Timers {
    * @param ownTicks the duration on the device's own clock, which may run fast or slow
    */
   set(name: string, now: Ticks, ownTicks: Ticks): void {
-    const ticks = trueTicks(ownTicks, this.#rate);
+    const ticks = realTimeTicks(ownTicks, this.#rate);
     const timer = this.#named(name);
     if (!timer) {
       this.#timers.push({ name, setAt: now, ticks, dueAt: now + ticks });

@@ -14,7 +14,7 @@ import {
   resultSchema,
   writerSchema,
 } from '#protocols/shared/contract/service/client.ts';
-import { countedIds } from '#protocols/shared/contract/display/counts.ts';
+import { countedKindIds } from '#protocols/shared/contract/display/counts.ts';
 import { bitSchema } from '#protocols/shared/contract/instances.ts';
 import {
   byReplicaSchema,
@@ -134,7 +134,7 @@ export const wireEffectSchema = <N>({ terms, events }: Outline<N>) =>
 
 /** The form of {@link TraceBatch} with one protocol's notes and details. It marks all untrusted text in a trace. */
 export function traceBatchSchema<N>(protocol: Outline<N>): v.GenericSchema<unknown, TraceBatch<N>> {
-  const counted = countedIds(protocol.counts);
+  const counted = countedKindIds(protocol.counts);
   return v.strictObject({
     type: v.literal('steps'),
     cluster: clusterIdSchema,

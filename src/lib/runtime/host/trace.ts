@@ -6,7 +6,12 @@ import type {
 } from '#protocols/shared/contract/service/client.ts';
 import type { Command, StoreCommand } from '#protocols/shared/contract/service/commands.ts';
 import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { JobResult, Job, OperatorRequest, Ticks } from '#protocols/shared/contract/replica.ts';
+import type {
+  JobResult,
+  HostJob,
+  OperatorRequest,
+  Ticks,
+} from '#protocols/shared/contract/replica.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 
 /** Names one step of a replica within an epoch. */
@@ -45,7 +50,7 @@ export type TracedEffect<M, N> =
   | { readonly type: 'restore'; readonly index: number }
   | { readonly type: 'take'; readonly command: StoreCommand; readonly writer: ReplicaId }
   | { readonly type: 'reply'; readonly to: ClientId; readonly reply: ClientReply }
-  | { readonly type: 'ask'; readonly job: Job }
+  | { readonly type: 'ask'; readonly job: HostJob }
   | { readonly type: 'note'; readonly note: N };
 
 export interface TraceEvent<M, N> {

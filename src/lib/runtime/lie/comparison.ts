@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { commandSchema } from '#protocols/shared/contract/service/client.ts';
 import { untrustedText } from '#protocols/shared/contract/display/untrusted-text.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { type Frozen, summarizeBatch } from '#protocols/shared/contract/display/summary.ts';
+import { type DeepReadonly, summarizeBatch } from '#protocols/shared/contract/display/summary.ts';
 import { shorten } from '#protocols/shared/contract/display/words.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import {
@@ -40,7 +40,7 @@ const comparedMessageSchema = v.strictObject({
   ),
   isChanged: v.boolean(),
 });
-export type ComparedMessage = Frozen<v.InferOutput<typeof comparedMessageSchema>>;
+export type ComparedMessage = DeepReadonly<v.InferOutput<typeof comparedMessageSchema>>;
 
 /** One row of a comparison. It groups the receivers that the lie treated in the same way. */
 const rowSchema = v.strictObject({
@@ -51,14 +51,14 @@ const rowSchema = v.strictObject({
   prints: v.array(lieTextSchema),
   isChanged: v.boolean(),
 });
-type ComparedRow = Frozen<v.InferOutput<typeof rowSchema>>;
+type ComparedRow = DeepReadonly<v.InferOutput<typeof rowSchema>>;
 
 /** The messages of one type in one step of the liar. The schema tells a room's screen where the untrusted text is. */
 export const lieComparisonSchema = v.strictObject({
   type: lieTextSchema,
   rows: v.array(rowSchema),
 });
-export type LieComparison = Frozen<v.InferOutput<typeof lieComparisonSchema>>;
+export type LieComparison = DeepReadonly<v.InferOutput<typeof lieComparisonSchema>>;
 
 /** The most fields that are shown of one message. If there are more, changed fields have priority. */
 const fieldsMax = 7;

@@ -6,7 +6,7 @@
 import {
   FileError,
   type FileFailure,
-  type FileHost,
+  type HostCallHandler,
   type Sandbox,
 } from '#protocols/shared/contract/sandbox.ts';
 
@@ -46,7 +46,7 @@ export function recordingSandbox(
     }
   }
   const recordingHost =
-    (host?: FileHost): FileHost =>
+    (host?: HostCallHandler): HostCallHandler =>
     (text) => {
       add(['host', text]);
       return host?.(text);
@@ -81,7 +81,7 @@ const entryBytes = 48;
 /** A sandbox that runs nothing, and answers from the start of `log`. It throws at the end of the log. */
 export function replayingSandbox(log: Readonly<SandboxLog>): Sandbox {
   let index = 0;
-  function next<T>(host?: FileHost): T {
+  function next<T>(host?: HostCallHandler): T {
     for (;;) {
       const entry = log[index++];
       if (!entry) throw new Error('the tape has ended');
@@ -96,7 +96,7 @@ export function replayingSandbox(log: Readonly<SandboxLog>): Sandbox {
     }
   }
   const instance = {
-    call: (_text: string, host?: FileHost) => next<string>(host),
+    call: (_text: string, host?: HostCallHandler) => next<string>(host),
     line: () => next<number | null>(),
     lines: () => next<number[]>(),
     ...withoutSearch,

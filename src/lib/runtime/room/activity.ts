@@ -7,7 +7,7 @@
  */
 import * as v from 'valibot';
 import type { Json } from '#protocols/shared/contract/replica.ts';
-import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
+import type { DeepReadonly } from '#protocols/shared/contract/display/summary.ts';
 import type { MessageRule } from './guard/message-rule.ts';
 
 /** `type` has only letters, at most 30, and is unique among all messages of a room (guard/sections.ts). */
@@ -27,7 +27,7 @@ export interface MessageDefinition<M extends TaggedMessage = TaggedMessage> {
 }
 
 /** The union of the messages of `Rows`. */
-export type ActivityMessage<Rows extends readonly MessageDefinition[]> = Frozen<
+export type ActivityMessage<Rows extends readonly MessageDefinition[]> = DeepReadonly<
   v.InferOutput<Rows[number]['schema']>
 >;
 

@@ -72,7 +72,7 @@ import { Moderation } from './moderation/moderation.ts';
 import type { SessionEvent } from './session-events.ts';
 import type { SessionOptions } from './session-options.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
-import { silentFailure } from '#protocols/shared/contract/sandbox.ts';
+import { hungWorkerFailure } from '#protocols/shared/contract/sandbox.ts';
 import { StatusReporter } from './status-reporter.ts';
 import type { TraceMessage } from './relays/trace-decoder.ts';
 import { TraceReceiver } from './traces/trace-receiver.ts';
@@ -555,7 +555,7 @@ export class RoomSession implements RoomHandle {
         return this.files.addPrints(event.lines);
       case 'hung':
         // If the replica hung while it ran a custom lie, blame the lie: disable it and restart.
-        if (this.forensics.endOwnLie(silentFailure)) void run.restart();
+        if (this.forensics.endOwnLie(hungWorkerFailure)) void run.restart();
         return;
       case 'liesMissing':
         // The worker cannot run the lies, so withdraw the declaration: no screen may show an honest replica as a liar.

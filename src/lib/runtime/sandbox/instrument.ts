@@ -3,7 +3,7 @@
  * or not the lines are read, and every failure has a line number.
  */
 import type { AnyNode } from 'acorn';
-import { FileError, type FileProbe } from '#protocols/shared/contract/sandbox.ts';
+import { FileError, type CoverageProbe } from '#protocols/shared/contract/sandbox.ts';
 import { type ParsedSourceFile, nestedTooDeeplyText } from './parse.ts';
 import { ScriptEditor } from './script-editor.ts';
 
@@ -16,7 +16,7 @@ export interface InstrumentedFile {
   /** The instrumented code, without `export`. It needs {@link lineMarksVariable} and {@link callResultVariable}. */
   readonly script: string;
   readonly lineCount: number;
-  readonly probes: readonly FileProbe[];
+  readonly probes: readonly CoverageProbe[];
   /** For each name of a variable or field, the lines that write to it. */
   readonly writers: ReadonlyMap<string, ReadonlySet<number>>;
 }
@@ -91,7 +91,7 @@ function isWriting(node: AnyNode): boolean {
 
 /** How a probe is put before a node: `before`, the probe's code, `between`, the node, and `after`. */
 interface Wrapper {
-  readonly kind: FileProbe['kind'];
+  readonly kind: CoverageProbe['kind'];
   readonly texts: readonly [before: string, between: string, after: string];
 }
 
@@ -125,7 +125,7 @@ export function childrenOf(node: AnyNode): { readonly field: string; readonly ch
 
 class Writer {
   readonly writers = new Map<string, Set<number>>();
-  readonly probes: { -readonly [Key in keyof FileProbe]: FileProbe[Key] }[] = [];
+  readonly probes: { -readonly [Key in keyof CoverageProbe]: CoverageProbe[Key] }[] = [];
   readonly editor: ScriptEditor;
 
   constructor(script: string) {

@@ -2,9 +2,9 @@
 import {
   type CompiledFile,
   FileError,
-  type FileHost,
+  type HostCallHandler,
   type FileIncarnation,
-  type FileProbe,
+  type CoverageProbe,
   type FileRuntime,
   type Sandbox,
 } from '#protocols/shared/contract/sandbox.ts';
@@ -37,7 +37,7 @@ interface Template {
   /** The buffer that `sandboxPrelude` describes. */
   readonly shared: WasmPointer;
   readonly lineCount: number;
-  readonly probes: readonly FileProbe[];
+  readonly probes: readonly CoverageProbe[];
 }
 
 interface EnginePool {
@@ -63,7 +63,7 @@ class FileInstance implements FileIncarnation {
     this.#marks = new Int32Array(engine.buffer, template.shared + 4, template.probes.length + 1);
   }
 
-  call(text: string, host?: FileHost): string {
+  call(text: string, host?: HostCallHandler): string {
     const engine = this.#running();
     let characters = 0;
     const counted = (output: string): string => {
@@ -98,7 +98,7 @@ class FileInstance implements FileIncarnation {
     return [...new Set(statements.map(({ line }) => line))];
   }
 
-  probes(): FileProbe[] {
+  probes(): CoverageProbe[] {
     return this.#template.probes.filter((_, i) => this.#marks[i + 1] !== 0);
   }
 

@@ -7,12 +7,12 @@ import {
   type ClientReply,
   type ReadMode,
   type Result,
-  type Served,
+  type ServedReadMode,
 } from '#protocols/shared/contract/service/client.ts';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import {
   rescaleTicks,
-  trueTicks,
+  realTimeTicks,
   type ClockRate,
 } from '#protocols/shared/contract/device-clock.ts';
 import {
@@ -35,7 +35,7 @@ export interface ClientCall extends HistoryEntry {
    * With `log`, `seq` numbers a request. Otherwise `seq` numbers a query, and this is its read mode: first the
    * requested one, and after the answer the one that was used.
    */
-  served: Served;
+  served: ServedReadMode;
   answeredAt: Ticks | null;
   result: HistoryEntry['result'];
   index: number | null;
@@ -256,7 +256,7 @@ export class SimulatedClients {
 
   #record(
     { id: client }: Seat,
-    asked: { readonly seq: number; readonly command: Command; readonly served: Served },
+    asked: { readonly seq: number; readonly command: Command; readonly served: ServedReadMode },
   ): ClientCall {
     const { seq, command, served } = asked;
     const calledAt = this.#context.queue.now;
@@ -297,7 +297,7 @@ export class SimulatedClients {
     for (const effect of effects) {
       if (effect.type === 'send') this.#send(i, seat, effect);
       else if (effect.type === 'setTimer')
-        this.#setTimer(i, seat, trueTicks(effect.ticks, this.#rateOf(i)));
+        this.#setTimer(i, seat, realTimeTicks(effect.ticks, this.#rateOf(i)));
       else {
         const [open, number] =
           effect.type === 'settled' ? [seat.asked, effect.seq] : [seat.queried, effect.query];

@@ -1,8 +1,8 @@
 /** One machine: a disk and a clock that survive crashes, and while it is up, a replica in its host. */
-import { trueClock, type ClockSetting } from '#protocols/shared/contract/device-clock.ts';
+import { accurateClock, type ClockSetting } from '#protocols/shared/contract/device-clock.ts';
 import type { DiskFault } from '#protocols/shared/contract/disk-fault.ts';
 import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { Relevance } from '#protocols/shared/contract/protocol.ts';
+import type { MessageRelevance } from '#protocols/shared/contract/protocol.ts';
 import type { DurableState, Replica, Ticks } from '#protocols/shared/contract/replica.ts';
 import type { Signed, SignatureStatus } from '#protocols/shared/kit/signatures/signed.ts';
 import type { Service } from '#protocols/shared/contract/service/service.ts';
@@ -54,7 +54,7 @@ export interface SimulatedMachineContext {
   /** Called when an incoming message is rejected. */
   readonly refused: (from: MemberId, why: string) => void;
   /** Whether a message can still affect its replica in this state. */
-  readonly relevanceOf: (state: Readonly<unknown>, message: unknown) => Relevance;
+  readonly relevanceOf: (state: Readonly<unknown>, message: unknown) => MessageRelevance;
   /** Gets every statement that this machine signed or accepted, and once more if its share was found to be false. */
   readonly onStatement:
     | ((statement: Signed, status: SignatureStatus | 'falseShare') => void)
@@ -92,7 +92,7 @@ export class SimulatedMachine {
   #running: Incarnation | null = null;
   #starts: number;
   #lateTicks: Ticks = 0;
-  #deviceClock = trueClock;
+  #deviceClock = accurateClock;
   #diskFault: DiskFault = null;
   /** The acknowledged writes that the last crash lost. */
   #lostAtCrash: UnstoredWrites | null = null;

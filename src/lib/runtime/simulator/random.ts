@@ -39,7 +39,7 @@ export class SeededRandom {
     return min + (this.next() % (max - min + 1));
   }
 
-  /** True in `perMille` of 1,000 cases. Draws nothing when the answer is certain. */
+  /** True in `perMille` of 1,000 cases. Draws nothing if `perMille` is 0. */
   chance(perMille: number): boolean {
     return perMille > 0 && this.next() % 1_000 < perMille;
   }

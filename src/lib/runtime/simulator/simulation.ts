@@ -2,7 +2,7 @@
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { VerificationContext } from '#protocols/shared/kit/evidence/evidence.ts';
 import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { AnyHarness, Variant } from '#protocols/shared/checking/harness.ts';
+import type { AnyHarness, RuleVariant } from '#protocols/shared/checking/harness.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type {
   Signed,
@@ -42,7 +42,7 @@ export interface SimulationOptions {
   readonly harness: AnyHarness;
   readonly world: ScriptWorld;
   /** A planted bug to run instead of the honest protocol. */
-  readonly bug?: Variant<unknown, unknown, unknown> | null;
+  readonly bug?: RuleVariant<unknown, unknown, unknown> | null;
   /** Whether the invariant checkers run. Turn them off, for example, to measure the speed of the simulator. */
   readonly checkers?: 'on' | 'off';
   readonly trace?: (event: TraceEvent<unknown, unknown>) => void;

@@ -12,11 +12,11 @@ import {
   isQuery,
 } from '#protocols/shared/contract/service/client.ts';
 import { untrustedText } from '#protocols/shared/contract/display/untrusted-text.ts';
-import type { Instances } from '#protocols/shared/contract/instances.ts';
+import type { InstanceSpec } from '#protocols/shared/contract/instances.ts';
 import {
   type BatchSummary,
-  type Frozen,
-  moreText,
+  type DeepReadonly,
+  andMoreSuffix,
   summarizeBatch,
 } from '#protocols/shared/contract/display/summary.ts';
 import { shorten } from '#protocols/shared/contract/display/words.ts';
@@ -51,14 +51,14 @@ export const messageDescriptionSchema = v.variant('type', [
     outcome: fieldValueSchema,
   }),
 ]);
-export type MessageDescription = Frozen<v.InferOutput<typeof messageDescriptionSchema>>;
+export type MessageDescription = DeepReadonly<v.InferOutput<typeof messageDescriptionSchema>>;
 
 /**
  * Describes the first fields of a message.
  * @param message any value; only an object has fields
  * @param instances for a protocol without a log: supplies the words that stand for its values
  */
-export function describeMessage(message: unknown, instances?: Instances): MessageDescription {
+export function describeMessage(message: unknown, instances?: InstanceSpec): MessageDescription {
   return { type: 'message', fields: [...fieldsOf(message, instances)].slice(0, fieldsMax) };
 }
 
@@ -93,18 +93,18 @@ export function descriptionText(description: MessageDescription): string {
         .map(({ name, value }) => `${name} ${fieldValueText(value)}`)
         .join(', ');
     case 'requests':
-      return description.commands.map(shortCommand).join(', ') + moreText(description);
+      return description.commands.map(shortCommand).join(', ') + andMoreSuffix(description);
     case 'reply':
       return `its ${description.to} ${description.number}: ${fieldValueText(description.outcome)}`;
   }
 }
 
 /** Formats a message, bypassing moderation. Use it only for trusted text, or where there is no moderation. */
-export const formatMessage = (message: unknown, instances?: Instances): string =>
+export const formatMessage = (message: unknown, instances?: InstanceSpec): string =>
   descriptionText(describeMessage(message, instances));
 
 /** The commands in a message, or else its value as a label; `null` if it has neither. */
-export function payloadSummaryOf(message: unknown, instances?: Instances): BatchSummary | null {
+export function payloadSummaryOf(message: unknown, instances?: InstanceSpec): BatchSummary | null {
   const commands = commandsIn(message);
   if (commands.length > 0) return summarizeBatch(commands.map((command) => ({ command })));
   for (const { value } of fieldsOf(message, instances)) {
@@ -126,7 +126,7 @@ const hiddenFields = new Set(['type', 'kind', 'signature', 'saw']);
 
 function* fieldsOf(
   message: unknown,
-  instances?: Instances,
+  instances?: InstanceSpec,
 ): Generator<{ readonly name: string; readonly value: FieldValue }> {
   if (typeof message !== 'object' || message === null) return;
   for (const [name, value] of Object.entries(message)) {

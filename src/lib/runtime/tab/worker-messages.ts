@@ -12,7 +12,7 @@ import {
   type ReadMode,
   replicaIdSchema,
   type Result,
-  type Served,
+  type ServedReadMode,
 } from '#protocols/shared/contract/service/client.ts';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { untrustedText } from '#protocols/shared/contract/display/untrusted-text.ts';
@@ -25,7 +25,10 @@ import type { ExecutedSlot } from '#protocols/shared/contract/protocol.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import type { StoreSnapshot } from '#protocols/shared/contract/service/state-machine.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';
-import { batchSummarySchema, type Frozen } from '#protocols/shared/contract/display/summary.ts';
+import {
+  batchSummarySchema,
+  type DeepReadonly,
+} from '#protocols/shared/contract/display/summary.ts';
 import type { FileFailure } from '#protocols/shared/contract/sandbox.ts';
 import type { LieComparison } from '#runtime/lie/comparison.ts';
 import type { WatchUpdate } from '#protocols/shared/programs/watch.ts';
@@ -141,7 +144,7 @@ const lieReportMessageSchema = v.strictObject({
     }),
   ),
 });
-export type LieReportMessage = Frozen<v.InferOutput<typeof lieReportMessageSchema>>;
+export type LieReportMessage = DeepReadonly<v.InferOutput<typeof lieReportMessageSchema>>;
 
 /** One lie, for the liar's own screen. The schema tells that screen where the untrusted text is. */
 export const lieReportSchema = v.strictObject({
@@ -154,7 +157,7 @@ export const lieReportSchema = v.strictObject({
   heard: v.array(lieReportMessageSchema),
   taken: v.array(lieReportMessageSchema),
 });
-export type LieReport = Frozen<v.InferOutput<typeof lieReportSchema>>;
+export type LieReport = DeepReadonly<v.InferOutput<typeof lieReportSchema>>;
 
 export interface NumberedLie extends LieReport {
   /** The sequence number of this lie, from 1. */
@@ -313,7 +316,7 @@ export type FromClientWorker =
       readonly type: 'settled';
       readonly id: number;
       /** How a `get` was served; `log` for every other command. */
-      readonly served: Served;
+      readonly served: ServedReadMode;
       readonly index: number;
       readonly result: Result;
       /** Whether a quorum answered before the command was committed. */

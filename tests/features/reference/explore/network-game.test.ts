@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { createReplica } from '#protocols/benor/replica.ts';
 import { honestRules, nextValueWithoutCoin } from '#protocols/benor/rules.ts';
-import { Lockstep } from '#protocols/benor/faults/lockstep.ts';
+import { LockstepCluster } from '#protocols/benor/faults/lockstep.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import {
@@ -84,7 +84,7 @@ test.each(['on', 'off'] as const)('coin %s: real replicas do what the game shows
       .flatMap(({ moves }) => moves)
       .filter(({ action }) => action === 'flip');
     const create = (context: Parameters<typeof createReplica>[0]) => createReplica(context, rules);
-    const run = new Lockstep(create, [0, 0, 1], () => flips.shift()?.value ?? 0);
+    const run = new LockstepCluster(create, [0, 0, 1], () => flips.shift()?.value ?? 0);
     for (const { values, moves } of nonEmpty(game.phases)) {
       expect(run.decisions.size).toBe(0);
       expect(run.votes).toEqual(values);

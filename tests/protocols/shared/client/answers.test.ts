@@ -2,7 +2,7 @@
  * When a result is certain if replicas may lie: with four replicas, f + 1 final answers or a quorum of tentative ones.
  */
 import { expect, test } from 'vitest';
-import { Answers, type ReplyResult } from '#protocols/shared/client/answers.ts';
+import { ReplyCollector, type ReplyResult } from '#protocols/shared/client/answers.ts';
 import { r } from '../../fixtures/ids.ts';
 
 const needed = { replies: 2, quorum: 3 };
@@ -13,7 +13,7 @@ const tentative = (view: number, value = 'x', index = 7): ReplyResult => {
 
 /** How certain the result is after all `given` answers. */
 function told(...given: readonly (readonly [from: number, answer: ReplyResult])[]) {
-  const answers = new Answers();
+  const answers = new ReplyCollector();
   return given.map(([from, answer]) => answers.add(r(from), answer, needed)).at(-1);
 }
 
@@ -43,7 +43,7 @@ test('[P1] a final answer counts with any view, and an older tentative one does 
 });
 
 test('[K11] only the last answer per replica is kept, so a replica that changes it cannot fill the memory', () => {
-  const answers = new Answers();
+  const answers = new ReplyCollector();
   for (let i = 0; i < 100; i++) answers.add(r(0), tentative(i, String(i)), needed);
   expect(answers.size).toBe(1);
 });
@@ -51,6 +51,6 @@ test('[K11] only the last answer per replica is kept, so a replica that changes 
 test('if no replica lies, one final answer suffices, but not a tentative one', () => {
   const answer = { index: 1, result: { ok: true, value: null } } as const;
   const needed = { replies: 1, quorum: 2 };
-  expect(new Answers().add(r(0), answer, needed)).toBe('final');
-  expect(new Answers().add(r(0), { ...answer, tentative: 0 }, needed)).toBeNull();
+  expect(new ReplyCollector().add(r(0), answer, needed)).toBe('final');
+  expect(new ReplyCollector().add(r(0), { ...answer, tentative: 0 }, needed)).toBeNull();
 });

@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import {
   Client,
   type ClientOptions,
-  retriesForGrant,
-  timersPerRetry,
+  grantRetriesMax,
+  periodsPerRetry,
 } from '#protocols/shared/client/core.ts';
 import {
   isQuery,
@@ -56,7 +56,7 @@ describe('submitting', () => {
     expect(it.nextSeq).toBe(1);
     const effects = it.submit([put('x', '1'), put('x', '2')]);
     expect(sends(effects)).toEqual([[r(0), [1, 2]]]);
-    expect(effects.at(-1)).toEqual({ type: 'setTimer', ticks: retryTicks / timersPerRetry });
+    expect(effects.at(-1)).toEqual({ type: 'setTimer', ticks: retryTicks / periodsPerRetry });
     // The timer is already running.
     expect(it.submit([put('x', '3')]).map(({ type }) => type)).toEqual(['send']);
   });
@@ -93,7 +93,7 @@ describe('retrying', () => {
     const it = client();
     const [first] = requestsOf(it.submit([put('x', '1'), put('x', '2')]));
     it.onReply(r(0), [done(2)]);
-    expect(sends(timers(it, timersPerRetry - 1))).toEqual([]);
+    expect(sends(timers(it, periodsPerRetry - 1))).toEqual([]);
     const again = it.onTimer();
     expect(sends(again)).toEqual([[r(1), [1]]]);
     expect(requestsOf(again)[0]).toEqual(first);
@@ -133,7 +133,7 @@ describe('retrying', () => {
   test('a late refusal by a replica asked earlier is ignored', () => {
     const it = client();
     it.submit([put('x', '1')]);
-    timers(it, timersPerRetry);
+    timers(it, periodsPerRetry);
     expect(it.onReply(r(0), [refused(1, r(2))])).toEqual([]);
   });
 
@@ -257,7 +257,7 @@ describe('silence', () => {
     const it = client(2, 4, { backupsWatchRequests: true });
     write(it);
     expect(sends(timers(it, 2))).toEqual(roster(4).map((id) => [id, [1]]));
-    expect(sends(timers(it, timersPerRetry - 1))).toEqual([]);
+    expect(sends(timers(it, periodsPerRetry - 1))).toEqual([]);
     expect(sends(it.onTimer())).toHaveLength(4);
   });
 
@@ -343,7 +343,7 @@ describe('repeating', () => {
   test('the timer runs for queries too, and for at least one tick', () => {
     const it = client(1, 3, { retryTicks: 0 });
     expect(it.query('x', 'index').at(-1)).toEqual({ type: 'setTimer', ticks: 1 });
-    expect(it.queriesOpen).toBe(1);
+    expect(it.openQueryCount).toBe(1);
     expect(it.onTimer().at(-1)?.type).toBe('setTimer');
   });
 
@@ -392,14 +392,14 @@ describe('where replicas may lie', () => {
     for (const from of [r(1), r(2)]) it.onReply(from, [refused(99, r(2))]);
     it.submit([put('x', '1')]);
     expect(it.target).toBe(r(2));
-    expect(sends(timers(it, timersPerRetry))).toEqual(roster(4).map((id) => [id, [1]]));
+    expect(sends(timers(it, periodsPerRetry))).toEqual(roster(4).map((id) => [id, [1]]));
     expect(it.target).toBe(r(0));
   });
 
   test('a retry goes to all replicas, since the one asked may be a liar', () => {
     const it = client(2, 4);
     it.submit([put('x', '1')]);
-    const effects = timers(it, timersPerRetry);
+    const effects = timers(it, periodsPerRetry);
     expect(sends(effects)).toEqual(roster(4).map((id) => [id, [1]]));
   });
 });
@@ -433,7 +433,7 @@ describe('queries', () => {
         tentative: false,
       },
     ]);
-    expect(it.queriesOpen).toBe(0);
+    expect(it.openQueryCount).toBe(0);
     expect(it.onReply(r(0), [read(1, 7)])).toEqual([]);
   });
 
@@ -449,7 +449,7 @@ describe('queries', () => {
   test('without an answer it goes unchanged to another replica', () => {
     const it = client();
     const [first] = queries(it.query('x', 'lease'));
-    const again = timers(it, timersPerRetry);
+    const again = timers(it, periodsPerRetry);
     expect(again).toContainEqual({ type: 'send', to: r(1), requests: [first] });
   });
 
@@ -474,8 +474,8 @@ describe('queries', () => {
 test('a request goes round all replicas again and again, also if only its own one is not suspected', () => {
   const it = client(1, 5);
   it.submit([put('k', 'v')]);
-  timers(it, 5 * timersPerRetry);
-  const later = sends(timers(it, 5 * timersPerRetry)).map(([to]) => to);
+  timers(it, 5 * periodsPerRetry);
+  const later = sends(timers(it, 5 * periodsPerRetry)).map(([to]) => to);
   expect(new Set(later)).toEqual(new Set(roster(5)));
 });
 
@@ -489,7 +489,7 @@ describe('[T10] a command that finds no place in the client table', () => {
     const it = client(2, 4);
     const [request] = requestsOf(it.submit([put('x', '1')]));
     expect(answeredByAll(it, done(1, noPlace))).toEqual([]);
-    expect(sends(timers(it, timersPerRetry - 1))).toEqual([]);
+    expect(sends(timers(it, periodsPerRetry - 1))).toEqual([]);
     expect(requestsOf(timers(it, 1))).toEqual(roster(4).map(() => request));
     expect(answeredByAll(it, done(1, ok('1'), 20))).toEqual([1]);
   });
@@ -498,11 +498,11 @@ describe('[T10] a command that finds no place in the client table', () => {
     const it = client(2, 4);
     it.submit([put('x', '1')]);
     let index = 0;
-    for (let retry = 0; retry < retriesForGrant; retry++) {
+    for (let retry = 0; retry < grantRetriesMax; retry++) {
       for (let copy = 0; copy < 3; copy++) {
         expect(answeredByAll(it, done(1, noPlace, ++index))).toEqual([]);
       }
-      timers(it, timersPerRetry);
+      timers(it, periodsPerRetry);
     }
     expect(answeredByAll(it, done(1, noPlace, index + 1))).toEqual([1]);
   });

@@ -1,6 +1,6 @@
 /** Reads that the pure client sends to all replicas: which answers count, and when the read goes through the log. */
 import { describe, expect, test } from 'vitest';
-import { Client, timersPerRetry } from '#protocols/shared/client/core.ts';
+import { Client, periodsPerRetry } from '#protocols/shared/client/core.ts';
 import {
   isQuery,
   type ClientEffect,
@@ -61,7 +61,7 @@ describe('a read by a quorum of equal answers', () => {
         tentative: false,
       },
     ]);
-    expect(it.queriesOpen).toBe(0);
+    expect(it.openQueryCount).toBe(0);
   });
 
   test('goes through the log if all answered without a quorum, and is still answered as a query', () => {
@@ -82,7 +82,7 @@ describe('a read by a quorum of equal answers', () => {
     const it = client();
     it.query('x', 'quorum');
     expect(
-      requestsOf(Array.from({ length: timersPerRetry - 1 }, () => it.onTimer()).flat()),
+      requestsOf(Array.from({ length: periodsPerRetry - 1 }, () => it.onTimer()).flat()),
     ).toEqual([]);
     expect(requestsOf(it.onTimer())).toMatchObject([{ command: { op: 'get', key: 'x' } }]);
   });

@@ -16,15 +16,15 @@ import {
 import {
   type Command,
   commandOps,
-  definitionOf,
+  commandSpecOf,
   executionOf,
-  fieldIn,
+  commandFieldIn,
   fieldsOf,
   type StoreCommand,
   storeOps,
   textsIn,
   withTexts,
-  wordingOf,
+  templatesOf,
 } from '#protocols/shared/contract/service/commands.ts';
 import { memberIdLength } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -103,7 +103,7 @@ describe.each(commandOps)('%s', (op) => {
   });
 
   test('its texts name every key and value, and the short one begins with its name', () => {
-    const { short, long } = wordingOf(op);
+    const { short, long } = templatesOf(op);
     for (const text of [short, long]) {
       expect(parseTemplate(text).fields.map(({ name }) => name)).toEqual(textNames);
     }
@@ -121,8 +121,8 @@ describe.each(storeOps)('%s in the store', (op) => {
   const command = commandOf(op);
 
   test('can be typed', () => {
-    const line = definitionOf(op).syntax.replace(/\{(\w+)\}/g, (_, name: string) =>
-      String(fieldIn(command, name)),
+    const line = commandSpecOf(op).syntax.replace(/\{(\w+)\}/g, (_, name: string) =>
+      String(commandFieldIn(command, name)),
     );
     expect(parseCommand(line, ['log'])).toMatchObject({ ok: true, command });
   });
@@ -134,7 +134,7 @@ describe.each(storeOps)('%s in the store', (op) => {
       const written = writes.map(({ key }) => key);
       expect(textsIn(one, 'key')).toEqual(expect.arrayContaining([...read, ...written]));
       expect(written).toEqual([...new Set(written)]);
-      if (!result.ok || definitionOf(op).onlyReads) expect(writes).toEqual([]);
+      if (!result.ok || commandSpecOf(op).onlyReads) expect(writes).toEqual([]);
     };
     fc.assert(fc.property(drawn(op), fc.constantFrom(null, '1', 'text'), touches));
   });

@@ -6,7 +6,7 @@ import {
   clusterTiming,
   timingOf,
   timingProblem,
-  tripMsMax,
+  roundTripMsMax,
 } from '#protocols/shared/contract/timing.ts';
 
 describe('a measured pace', () => {
@@ -23,7 +23,7 @@ describe('a measured pace', () => {
 
   test('always works, [R7] has a maximum of twice the minimum, and grows with the round trip', () => {
     fc.assert(
-      fc.property(fc.integer({ min: 1, max: tripMsMax }), (tripMs) => {
+      fc.property(fc.integer({ min: 1, max: roundTripMsMax }), (tripMs) => {
         const timing = timingOf({ tripMs });
         expect(timingProblem(timing)).toBeNull();
         expect(timing.electionTicksMax).toBe(2 * timing.electionTicksMin);
@@ -34,7 +34,7 @@ describe('a measured pace', () => {
   });
 
   test('has an upper limit', () => {
-    expect(timingOf({ tripMs: 2 * tripMsMax })).toEqual(timingOf({ tripMs: tripMsMax }));
+    expect(timingOf({ tripMs: 2 * roundTripMsMax })).toEqual(timingOf({ tripMs: roundTripMsMax }));
   });
 });
 

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { eventTable } from '#protocols/shared/contract/display/events.ts';
-import type { Bit, Instances } from '#protocols/shared/contract/instances.ts';
+import type { Bit, InstanceSpec } from '#protocols/shared/contract/instances.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Effect, Json } from '#protocols/shared/contract/replica.ts';
 import { instanceEvents, type InstanceNote } from '#protocols/shared/instances/events.ts';
@@ -25,7 +25,7 @@ import { r, roster } from '../../fixtures/ids.ts';
 const values = ['tea', 'soup'] as const;
 const blank = { input: null, decision: null, phase: 0 };
 
-function bench(self = 0, inputs: Instances['inputs'] = 'all') {
+function bench(self = 0, inputs: InstanceSpec['inputs'] = 'all') {
   const create = () => createSeries({ self: r(self), voters: roster(3) }, { values, inputs });
   const series = create();
   const effects: Effect<never, InstanceNote>[] = [];

@@ -51,7 +51,7 @@ class Bench {
   readonly party: Party;
   #said: AgreementStatement[] = [];
 
-  constructor({ n = 4, hasConfPhase = true, fixesCoins = false } = {}) {
+  constructor({ n = 4, hasConfPhase = true, usesFixedCoins = false } = {}) {
     const emit: Party['emit'] = (effect) => {
       if (effect.type === 'persist') applyWrites(this.disk, effect.writes);
       if (effect.type === 'note') this.notes.push(effect.note);
@@ -63,7 +63,7 @@ class Bench {
       expect(this.recovered().sent, '[K2] it is on the disk').toContainEqual(body);
       this.#said.push(body);
     };
-    this.party = { self: r(0), voters: roster(n), rules, hasConfPhase, fixesCoins, emit };
+    this.party = { self: r(0), voters: roster(n), rules, hasConfPhase, usesFixedCoins, emit };
   }
 
   /** What it has sent since the last call. */
@@ -208,7 +208,7 @@ describe('a round', () => {
 
   test('[CC11] the fixed coins are 1 and 0, and every third one is real', () => {
     expect([1, 2, 3, 4, 5, 6].map(rules.fixedCoin)).toEqual([1, 0, null, 1, 0, null]);
-    const bench = new Bench({ fixesCoins: true });
+    const bench = new Bench({ usesFixedCoins: true });
     const votes = (round: number, value: Bit) => [bval(round, value), aux(round, value)];
     expect(bench.receive(others, ...votes(1, 0)).at(-1)).toEqual(bval(2, 0));
     expect(bench.receive(others, ...votes(2, 1)).at(-1)).toEqual(bval(3, 1));

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { writeHex } from '#protocols/shared/kit/encoding/binary-blocks.ts';
-import { DigestedMap, digester, sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
+import { DigestedMap, taggedHasher, sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 
 describe('the digest of a text', () => {
   // Lengths around a 64-byte block, around the space for the length field, and around the size of the shared buffer.
@@ -29,14 +29,14 @@ describe('the digest over what is written', () => {
   };
 
   test('is a tagged hash, two hex digits to a byte', () => {
-    const digestOf = digester('tag', (out, digits: string) => writeHex(out, digits));
+    const digestOf = taggedHasher('tag', (out, digits: string) => writeHex(out, digits));
     const bytes = Buffer.from([0x00, 0xff, 0x0a, 0x9b]);
     expect(digestOf('00ff0a9b')).toBe(tagged('tag', bytes));
     expect(digestOf('00ff0a9b')).toBe(tagged('tag', bytes));
   });
 
   test.each([0, 55, 56, 63, 64, 100_000])('works for any length: %i bytes', (length) => {
-    const digestOf = digester('another tag', (out, bytes: Uint8Array) => out.append(bytes));
+    const digestOf = taggedHasher('another tag', (out, bytes: Uint8Array) => out.append(bytes));
     const bytes = Buffer.alloc(length, 'z');
     expect(digestOf(bytes)).toBe(tagged('another tag', bytes));
   });

@@ -5,14 +5,14 @@ import type { Effect } from '#protocols/shared/contract/replica.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import {
   backOff,
-  countAnswer,
+  recordAnswerSize,
   endRotation,
   extendTurn,
   initialRotation,
   startTurn,
 } from '#protocols/shared/kit/peer-rotation.ts';
 import {
-  awaitAnswer,
+  startProbing,
   onProbeTimeout,
   type Probe,
   handleProbe,
@@ -29,7 +29,7 @@ const newReplica = () => ({
 test('[K24] a question asks for what the turn has brought so far, up to a message', () => {
   const turns = initialRotation();
   const sizes = Array.from({ length: 7 }, () => {
-    countAnswer(turns, turns.size);
+    recordAnswerSize(turns, turns.size);
     return turns.size;
   });
   expect(sizes).toEqual([
@@ -46,9 +46,9 @@ test('[K24] a question asks for what the turn has brought so far, up to a messag
 test('[K24] the next turn asks for half as much again and has two timeouts; after both, the size halves', () => {
   const asker = newReplica();
   const turns = initialRotation();
-  countAnswer(turns, 40_000);
+  recordAnswerSize(turns, 40_000);
   extendTurn(asker, turns);
-  countAnswer(turns, 40_000);
+  recordAnswerSize(turns, 40_000);
   expect(turns.size).toBe(60_000);
   startTurn(asker, turns);
   expect([extendTurn(asker, turns), extendTurn(asker, turns), turns.size]).toEqual([
@@ -60,7 +60,7 @@ test('[K24] the next turn asks for half as much again and has two timeouts; afte
 
 test('[K23] small answers earn no second timeout', () => {
   const turns = initialRotation();
-  for (const size of [9_000, 9_000, 9_000]) countAnswer(turns, size);
+  for (const size of [9_000, 9_000, 9_000]) recordAnswerSize(turns, size);
   expect(extendTurn(newReplica(), turns)).toBe(false);
 });
 
@@ -69,7 +69,7 @@ test('[K24] the next transfer begins with short timeouts, and a size that fits t
   const turns = initialRotation();
   backOff(asker, turns);
   backOff(asker, turns);
-  countAnswer(turns, 100_000);
+  recordAnswerSize(turns, 100_000);
   endRotation(asker, turns);
   expect(turns).toMatchObject({ timeoutPeriods: 1, size: 50_000 });
 });
@@ -77,7 +77,7 @@ test('[K24] the next transfer begins with short timeouts, and a size that fits t
 test('[K24] only the helper can say that an answer is lost, and only for the open question', () => {
   const asker = newReplica();
   const turns = initialRotation();
-  for (const helper of [1, 2]) awaitAnswer(asker, turns, r(helper));
+  for (const helper of [1, 2]) startProbing(asker, turns, r(helper));
   onProbeTimeout(asker, turns);
   expect(sendLines(asker.effects)).toEqual(['PROBE to 2']);
   const isLost = (from: number, tag: number) =>

@@ -2,11 +2,11 @@
 import { describe, expect, test } from 'vitest';
 import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
-import { digester } from '#protocols/shared/kit/encoding/digest.ts';
+import { taggedHasher } from '#protocols/shared/kit/encoding/digest.ts';
 import { writeBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { signedRequest } from '../../pbft/statements.ts';
 
-const digestOf = digester('synod/test/batch/1', writeBatch);
+const digestOf = taggedHasher('synod/test/batch/1', writeBatch);
 const of = (...batch: readonly SignedRequest[]) => digestOf(batch);
 const asking = (command: Command, seq = 1) => signedRequest(seq, command);
 const request = asking({ op: 'put', key: 'a', value: 'b' });

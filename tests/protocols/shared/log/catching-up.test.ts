@@ -11,14 +11,14 @@ import {
   isComplete,
   bufferEntries,
   type CatchUpPart,
-  partFor,
+  serveLogPart,
   partSchema,
   nextPartRequest,
   partRequestSchema,
 } from '#protocols/shared/log/catching-up.ts';
 import { loadLog } from '#protocols/shared/log/durable.ts';
 import {
-  baseDuringTransfers,
+  compactionLimit,
   endQuotaPeriod,
   idlePeriodsMax,
   mayServeEntries,
@@ -152,30 +152,32 @@ describe('serving a state transfer', () => {
     expect(source.effects.splice(0)).toEqual([timer, timer]);
     for (let i = 0; i < idlePeriodsMax; i++) endQuotaPeriod(source);
     mayServeEntries(source, r(2), { after: 9, last: 10, bytes: () => 1 });
-    expect(baseDuringTransfers(source.state.receivers, 20, 20)).toBe(5);
+    expect(compactionLimit(source.state.receivers, 20, 20)).toBe(5);
     endQuotaPeriod(source);
-    expect(baseDuringTransfers(source.state.receivers, 20, 20)).toBe(9);
+    expect(compactionLimit(source.state.receivers, 20, 20)).toBe(9);
     for (let i = 0; i < idlePeriodsMax; i++) endQuotaPeriod(source);
     expect(source.effects).toHaveLength(2 * idlePeriodsMax);
-    expect(baseDuringTransfers(source.state.receivers, 20, 20)).toBe(20);
+    expect(compactionLimit(source.state.receivers, 20, 20)).toBe(20);
   });
 
   test('[K11] the entries that are kept for an asker are bounded', () => {
     const source = new TestFollower();
     entries(source, 3, 4);
-    expect(baseDuringTransfers(source.state.receivers, 2, 20)).toBe(2);
-    expect(baseDuringTransfers(source.state.receivers, 20, limits.entriesForFollowersMax + 7)).toBe(
-      7,
-    );
+    expect(compactionLimit(source.state.receivers, 2, 20)).toBe(2);
+    expect(compactionLimit(source.state.receivers, 20, limits.entriesForFollowersMax + 7)).toBe(7);
   });
 
   test('the answer has entries as long as the log has them, and else the snapshot', () => {
     const source = new TestFollower([1, 2, 3, 3]).snapshot(2, 1).commit(3);
-    expect(partFor(source, r(1), catchUpWantedAfter(1))).toEqual(
+    expect(serveLogPart(source, r(1), catchUpWantedAfter(1))).toEqual(
       catchUpPart(1, [2, 3, 3], { commit: 3 }),
     );
     const whole = snapshotPart(2, 2, source.state.snapshot?.data);
-    expect(partFor(source, r(1), catchUpWantedAfter(0))).toEqual({ ...whole, last: 4, commit: 3 });
+    expect(serveLogPart(source, r(1), catchUpWantedAfter(0))).toEqual({
+      ...whole,
+      last: 4,
+      commit: 3,
+    });
   });
 
   test('[K11] it is refused by its size, also if that is a snapshot', () => {
@@ -186,7 +188,9 @@ describe('serving a state transfer', () => {
     });
     const source = new TestFollower().append(Array.from({ length: 10 }, (_, i) => long(i + 1)));
     const answered = (asker: number) =>
-      [0, 1, 0, 1].map((index) => partFor(source, r(asker), catchUpWantedAfter(index)) !== null);
+      [0, 1, 0, 1].map(
+        (index) => serveLogPart(source, r(asker), catchUpWantedAfter(index)) !== null,
+      );
     expect(answered(1)).toEqual([true, true, true, false]);
     source.snapshot(10);
     expect(answered(2)).toEqual([true, true, true, false]);
@@ -200,7 +204,7 @@ describe('serving a state transfer', () => {
       return source.state.log.baseIndex;
     };
     expect([baseAt(1), baseAt(2)]).toEqual([0, 2]);
-    partFor(source, r(1), catchUpWantedAfter(3));
+    serveLogPart(source, r(1), catchUpWantedAfter(3));
     expect(baseAt(4)).toBe(3);
     entries(source, 1, 2);
     expect(baseAt(6)).toBe(3);

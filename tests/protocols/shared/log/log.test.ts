@@ -8,10 +8,10 @@ import { listBytesMax } from '#protocols/shared/kit/requests/batches.ts';
 import {
   loadLog,
   logKey,
-  replaceFrom,
+  replaceLogFrom,
   snapshotPositionOf,
   stopReasonIn,
-  stoppedWrite,
+  stopReasonWrite,
 } from '#protocols/shared/log/durable.ts';
 import {
   bytesOfEntries,
@@ -36,8 +36,8 @@ import {
   logEntrySchema,
 } from '#protocols/shared/log/messages.ts';
 import { baseAfterSnapshot, isSnapshotDue, roomForRequests } from '#protocols/shared/log/rules.ts';
-import { restore } from '#protocols/shared/log/execution.ts';
-import { replaceAll } from '#protocols/shared/log/snapshots.ts';
+import { applySnapshot } from '#protocols/shared/log/execution.ts';
+import { replaceWithSnapshot } from '#protocols/shared/log/snapshots.ts';
 import type { Snapshot } from '#protocols/shared/log/state.ts';
 import {
   summarizeEntry,
@@ -196,15 +196,15 @@ describe('execution', () => {
       expect.objectContaining({ note: 'compacted' }),
     ]);
     const other = new TestFollower();
-    restore(other, core.state.snapshot as Snapshot);
-    restore(other, core.state.snapshot as Snapshot);
+    applySnapshot(other, core.state.snapshot as Snapshot);
+    applySnapshot(other, core.state.snapshot as Snapshot);
     expect(other.notes()).toEqual([ended]);
   });
 
   test('tells once if a removed request comes back, and remembers only the newest ones', () => {
     const count = limits.removedRequestsMax + 1;
     const core = new TestFollower(Array<number>(count).fill(1)).append([noop]);
-    replaceFrom(core, r(1), 1, [
+    replaceLogFrom(core, r(1), 1, [
       logEntry(1, 1),
       logEntry(1, count),
       logEntry(1, 2),
@@ -220,7 +220,7 @@ describe('execution', () => {
 
   test('remembers the last entry of a removed log too', () => {
     const core = new TestFollower([1, 1]);
-    replaceFrom(core, r(1), 2, [noop, logEntry(1, 2)]);
+    replaceLogFrom(core, r(1), 2, [noop, logEntry(1, 2)]);
     expect(core.commit(3).notes()).toContainEqual({ note: 'askedAgain', index: 3, before: 2 });
   });
 });
@@ -234,7 +234,7 @@ describe('the disk', () => {
 
   test('has the log after a truncation', () => {
     const core = new TestFollower([1, 1, 1, 1]);
-    core.write(replaceFrom(core, r(1), 2, entriesAfter(1, [2])));
+    core.write(replaceLogFrom(core, r(1), 2, entriesAfter(1, [2])));
     expect([...core.disk.keys()]).toEqual(['log/0000000000000001', 'log/0000000000000002']);
     expect(restarted(core, 2).terms).toEqual([1, 2]);
     expect(snapshotPositionOf(core.disk)).toBeUndefined();
@@ -277,7 +277,9 @@ describe('the disk', () => {
     const core = new TestFollower()
       .append([holding(put('x', 'x'.repeat(16_000))), noop, noop])
       .snapshot(1);
-    core.write(replaceAll(core, new TestFollower([1, 2]).snapshot(2).state.snapshot as Snapshot));
+    core.write(
+      replaceWithSnapshot(core, new TestFollower([1, 2]).snapshot(2).state.snapshot as Snapshot),
+    );
     expect([...core.disk.keys()].sort()).toEqual(['snapshot', 'snapshot/0000000000000000']);
     expect(restarted(core, 2).state.log).toEqual(core.state.log);
     expect(core.state.log).toMatchObject({ baseIndex: 2, baseTerm: 2, entries: [] });
@@ -316,7 +318,7 @@ describe('the disk', () => {
   test('says why a replica has stopped', () => {
     const core = new TestFollower();
     expect(stopReasonIn(core.disk)).toBeNull();
-    core.write([stoppedWrite('a lie')]);
+    core.write([stopReasonWrite('a lie')]);
     expect(stopReasonIn(core.disk)).toBe('a lie');
     expect(stopReasonIn(new Map([['stopped', 7]]))).toMatch(/: stopped$/);
   });

@@ -5,7 +5,7 @@ import type { Effect, Json, Write } from '#protocols/shared/contract/replica.ts'
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { logEvents, type LogNote } from '#protocols/shared/log/events.ts';
 import { applyCommitted } from '#protocols/shared/log/execution.ts';
-import { replaceFrom } from '#protocols/shared/log/durable.ts';
+import { replaceLogFrom } from '#protocols/shared/log/durable.ts';
 import type { TransferSource } from '#protocols/shared/log/transfers.ts';
 import { lastIndexOf, type LogEntry } from '#protocols/shared/log/log.ts';
 import type { ProxyMessage } from '#protocols/shared/log/messages.ts';
@@ -57,7 +57,7 @@ export class TestFollower implements TransferSource {
   }
 
   append(entries: readonly LogEntry[]): this {
-    this.write(replaceFrom(this, r(1), lastIndexOf(this.state.log) + 1, entries));
+    this.write(replaceLogFrom(this, r(1), lastIndexOf(this.state.log) + 1, entries));
     return this;
   }
 

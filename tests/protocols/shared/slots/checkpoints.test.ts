@@ -8,9 +8,9 @@ import {
   learnProof,
   relevanceOfCheckpoint,
 } from '#protocols/shared/slots/checkpoints.ts';
-import { batchWrite, deleteBatchWrite, readStored } from '#protocols/shared/slots/durable.ts';
-import { historyOf, snapshotFrom } from '#protocols/shared/slots/execution.ts';
-import { loadStable, resumeSigning } from '#protocols/shared/slots/replica.ts';
+import { batchWrite, deleteBatchWrite, readStoredSlots } from '#protocols/shared/slots/durable.ts';
+import { historyDigestOf, snapshotFrom } from '#protocols/shared/slots/execution.ts';
+import { loadStableCheckpoint, resumeSigning } from '#protocols/shared/slots/replica.ts';
 import * as rules from '#protocols/shared/slots/rules.ts';
 import { sendMissing } from '#protocols/shared/slots/serving.ts';
 import { applyWrites } from '#runtime/host/storage.ts';
@@ -256,8 +256,8 @@ describe('[P22] after a crash', () => {
     const layer = new SlotTestBench();
     let results: boolean[] = [];
     const effects = layer.step((core) => {
-      const stored = readStored(disk);
-      results = [loadStable(core, stored), resumeSigning(core, stored)];
+      const stored = readStoredSlots(disk);
+      results = [loadStableCheckpoint(core, stored), resumeSigning(core, stored)];
     });
     return { layer, effects, results };
   }
@@ -265,7 +265,7 @@ describe('[P22] after a crash', () => {
   test('a replica has the state, history and h of its stable checkpoint, and repeats its later ones', () => {
     const before = new SlotTestBench().goOn(2, 5_000);
     const digest = before.service.digest();
-    const history = historyOf(before.state);
+    const history = historyDigestOf(before.state);
     before.goOn(3).decide();
     const { layer, effects, results } = restarted(before.disk);
     const { stable, stableSnapshot } = before.state;
@@ -276,7 +276,7 @@ describe('[P22] after a crash', () => {
       stableSnapshot,
       past: [{ start: stable }],
     });
-    expect([layer.service.digest(), historyOf(layer.state)]).toEqual([digest, history]);
+    expect([layer.service.digest(), historyDigestOf(layer.state)]).toEqual([digest, history]);
     expect(effects).toContainEqual({ type: 'restore', index: 2 });
     expect([results, layer.calls]).toEqual([[true, true], ['restored']]);
     expect(noteLines(effects)).toEqual(['stateInstalled from=null n=2']);
@@ -327,7 +327,7 @@ describe('[P22] after a crash', () => {
     (key) => {
       const disk = new Map(new SlotTestBench().goOn(2).disk).set(key, 7);
       const error = expect.stringContaining(key.startsWith('stable') ? 'stable' : key);
-      expect(tryRecover(() => readStored(disk))).toEqual({ ok: false, error });
+      expect(tryRecover(() => readStoredSlots(disk))).toEqual({ ok: false, error });
     },
   );
 });

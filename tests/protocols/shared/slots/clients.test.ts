@@ -5,16 +5,20 @@ import { quietWorld } from '#protocols/shared/checking/schedule.ts';
 import type { ClientMessage } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
-import { answer, takeRequests } from '#protocols/shared/slots/clients.ts';
+import { replyToClient, takeRequests } from '#protocols/shared/slots/clients.ts';
 import { doubleCheckpoint } from '#protocols/shared/slots/evidence.ts';
 import {
   emptyHistory,
   executedAbove,
   executeSlot,
-  historyOf,
+  historyDigestOf,
 } from '#protocols/shared/slots/execution.ts';
-import { digestOf, type SlotMessage, slotSchemas } from '#protocols/shared/slots/messages.ts';
-import { checkpointing } from '#protocols/shared/slots/setting.ts';
+import {
+  digestOf,
+  type SlotMessage,
+  slotMessageSchemas,
+} from '#protocols/shared/slots/messages.ts';
+import { checkpointSetting } from '#protocols/shared/slots/setting.ts';
 import { committedOutcome, stopSigning } from '#protocols/shared/slots/state.ts';
 import { summarizeSlotMessage } from '#protocols/shared/slots/summary.ts';
 import { noteLines, replyLines, sendLines } from '../../fixtures/format-effects.ts';
@@ -136,8 +140,8 @@ describe('[P10] a decided slot', () => {
     const outcome = layer.service.execute(signedRequest(1), 1);
     const effects = layer.step((core) => {
       expect(committedOutcome(core, signedRequest(1))).toBeNull();
-      answer(
-        { ...core, ordering: { ...core.ordering, tentativeIn: () => 3 } },
+      replyToClient(
+        { ...core, ordering: { ...core.ordering, tentativeViewOf: () => 3 } },
         signedRequest(1),
         outcome,
       );
@@ -154,7 +158,7 @@ describe('[PI8] the history', () => {
   }
 
   test('is empty before slot 1, and differs after any one slot that differs', () => {
-    expect(historyOf(after().state)).toBe(emptyHistory);
+    expect(historyDigestOf(after().state)).toBe(emptyHistory);
     const orders = [
       [1],
       [9],
@@ -165,7 +169,9 @@ describe('[PI8] the history', () => {
       [1, 2, 3, 9, 5],
       [1, 2, 3, 4, 9],
     ];
-    expect(new Set(orders.map((seqs) => historyOf(after(...seqs).state))).size).toBe(orders.length);
+    expect(new Set(orders.map((seqs) => historyDigestOf(after(...seqs).state))).size).toBe(
+      orders.length,
+    );
   });
 
   test('is a digest of the history at the last checkpoint and the digests of the slots since', () => {
@@ -173,14 +179,14 @@ describe('[PI8] the history', () => {
       sha256Hex(
         ['synod/pbft/history/2', history, ...seqs.map((seq) => digestOf(batch(seq)))].join(' '),
       );
-    expect(historyOf(after(1, 2, 3).state)).toBe(extended(extended('0'.repeat(64), 1, 2), 3));
+    expect(historyDigestOf(after(1, 2, 3).state)).toBe(extended(extended('0'.repeat(64), 1, 2), 3));
   });
 
   test('of an earlier slot is what it was then', () => {
     const slots = [2, 3].map((n) => ({
       n,
       digest: digestOf(batch(n)),
-      history: historyOf(after(...[1, 2, 3].slice(0, n)).state),
+      history: historyDigestOf(after(...[1, 2, 3].slice(0, n)).state),
     }));
     expect(executedAbove(after(1, 2, 3).state, 1)).toEqual(slots);
     expect(executedAbove(after(1, 2, 3).state, 3)).toEqual([]);
@@ -232,7 +238,7 @@ test.each<[string, object]>([
     { type: 'STABLE', checkpoints: new Array(32).fill(checkpoint(r(0), 1, unknownDigest)) },
   ],
 ])('[K7] a message with %s is refused', (_what, message) => {
-  expect(v.is(v.variant('type', slotSchemas), message)).toBe(false);
+  expect(v.is(v.variant('type', slotMessageSchemas), message)).toBe(false);
 });
 
 test.each<[SlotMessage['type'], string, boolean]>([
@@ -265,5 +271,5 @@ test.each([
 
 test('a simulated world sets K, or leaves the default', () => {
   const worlds = [0, 4].map((every) => ({ ...quietWorld.snapshots, every }));
-  expect(worlds.map(checkpointing)).toEqual([{}, { checkpointEvery: 4 }]);
+  expect(worlds.map(checkpointSetting)).toEqual([{}, { checkpointEvery: 4 }]);
 });

@@ -8,7 +8,11 @@ import { checkpointIfDue } from '#protocols/shared/slots/checkpoints.ts';
 import { batchWrite } from '#protocols/shared/slots/durable.ts';
 import { slotEvents, type SlotNote } from '#protocols/shared/slots/events.ts';
 import { executeSlot } from '#protocols/shared/slots/execution.ts';
-import { digestOf, type SlotMessage, slotSchemas } from '#protocols/shared/slots/messages.ts';
+import {
+  digestOf,
+  type SlotMessage,
+  slotMessageSchemas,
+} from '#protocols/shared/slots/messages.ts';
 import { onSlotMessage } from '#protocols/shared/slots/replica.ts';
 import * as rules from '#protocols/shared/slots/rules.ts';
 import { type SlotsCore, initialSlotState, type SlotState } from '#protocols/shared/slots/state.ts';
@@ -31,7 +35,10 @@ export const toySlotEvents = eventTable(
   slotEvents({ title: 'Toy', slot: 'slot', checkpoints: 'P11', transfer: 'P12' }),
 );
 const decidedSchema = v.object({ type: v.literal('DECIDED') });
-const wire = { message: v.variant('type', [...slotSchemas, decidedSchema]), events: toySlotEvents };
+const wire = {
+  message: v.variant('type', [...slotMessageSchemas, decidedSchema]),
+  events: toySlotEvents,
+};
 
 export class SlotTestBench {
   readonly service = testService();
@@ -56,7 +63,7 @@ export class SlotTestBench {
       rules,
       effects: this.#effects,
       ordering: {
-        slotPrefixes: ['batch/'],
+        slotKeyPrefixes: ['batch/'],
         leader: () => r(0),
         decided: (slot) => this.#decided.get(slot) ?? null,
         bytesOf: () => this.decisionBytes,

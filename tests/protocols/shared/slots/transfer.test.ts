@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { takeRequests } from '#protocols/shared/slots/clients.ts';
-import { executedAbove, historyOf } from '#protocols/shared/slots/execution.ts';
+import { executedAbove, historyDigestOf } from '#protocols/shared/slots/execution.ts';
 import type { SlotMessage } from '#protocols/shared/slots/messages.ts';
 import { catchUp, peerIfLagging, onFetchTimeout } from '#protocols/shared/slots/transfer.ts';
 import { anySize } from '../../fixtures/answer-sizes.ts';
@@ -247,7 +247,7 @@ describe('a piece', () => {
     expect(sendLines(effects)).toEqual(['FETCH-DECIDED to 0']);
     expect(layer.service.digest()).toBe(giver.service.digest());
     expect(executedAbove(layer.state, 0)).toEqual([
-      { n: 10, digest: null, history: historyOf(giver.state) },
+      { n: 10, digest: null, history: historyDigestOf(giver.state) },
     ]);
     expect(diskKeysOf(layer.disk)).toEqual(diskKeysOf(giver.disk));
     expect(layer.state.past.map(({ start }) => start.n)).toEqual([10]);

@@ -1,13 +1,13 @@
 /** Checks the arrows of *Steps* against the whole messages in the recordings of a saved run. */
 import type { Effect, Json } from '#protocols/shared/contract/replica.ts';
-import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
+import { canonicalJson } from '#protocols/shared/kit/encoding/canonical.ts';
 import { parseSavedRunLine, type SavedRunLine } from '#runtime/room/recording/saved-run-format.ts';
 import type { SpaceTimePoint, SpaceTimeView } from '#ui/cluster/model/events/space-time-chart.ts';
 import { present } from '../../../setup/present.ts';
 
 /** Signatures are added after the step. */
 const contentOf = (message: unknown): string =>
-  canonical(
+  canonicalJson(
     JSON.parse(
       JSON.stringify(message, (key, value: unknown) => (key === 'signature' ? undefined : value)),
     ) as Json,

@@ -1,8 +1,8 @@
 /** The protocols that decide one of two values: Ben-Or, the common coin, and the generals. */
 import type { Component } from 'svelte';
 import { describe, expect, test } from 'vitest';
-import { tossSwitch } from '#protocols/benor/setting.ts';
-import { manualShares } from '#protocols/commoncoin/setting.ts';
+import { manualFlipSwitch } from '#protocols/benor/setting.ts';
+import { manualSharesSwitch } from '#protocols/commoncoin/setting.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { startedInstancesOf } from '#ui/cluster/model/consensus-instances.ts';
 import MyCoin from '#ui/cluster/protocols/benor/MyCoin.svelte';
@@ -94,7 +94,7 @@ async function tossUntilDecided(room: SimulatedRoom, owners: readonly Person[], 
 
 test('Ben-Or: three people flip their coins, agree, and go on after a crash', () =>
   inOrderedRoom(
-    { protocol: 'benor', switches: [tossSwitch], seats: 3 },
+    { protocol: 'benor', switches: [manualFlipSwitch], seats: 3 },
     async (room, [ana, ben, cleo]) => {
       // Only these two have an input, so each hears the other side, and must flip until the coins agree.
       await choose(room, ana, 'tea');
@@ -123,7 +123,7 @@ test('Ben-Or: three people flip their coins, agree, and go on after a crash', ()
 if (isFullSize) {
   test('[CC7] [CL3] two true shares open the coin, also after a reload; a false one convicts; the run plays again', () =>
     inOrderedRoom(
-      { protocol: 'commoncoin', switches: [manualShares.name] },
+      { protocol: 'commoncoin', switches: [manualSharesSwitch.name] },
       async (room, [ana, ben, cleo, dan]) => {
         await startLying(room, dan, { what: 'CL3' });
         for (const person of room.people) await choose(room, person, 'soup');

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { prove } from '#protocols/shared/kit/evidence/evidence.ts';
+import { buildEvidence } from '#protocols/shared/kit/evidence/evidence.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { StatementArchive } from '#protocols/shared/kit/evidence/statement-archive.ts';
 import { doubleVote } from '#protocols/pbft/evidence.ts';
@@ -32,7 +32,7 @@ import { isFullSize } from '../../../setup/suite-size.ts';
 const votes = (signers: readonly number[], name: string) =>
   signers.map((i) => signedBySeat(i, commit(0, 1, name)));
 const twice = [signedBySeat(3, commit(0, 1, 'a')), signedBySeat(3, commit(0, 1, 'b'))];
-const evidence = prove(doubleVote, twice, pbftVerificationContext);
+const evidence = buildEvidence(doubleVote, twice, pbftVerificationContext);
 if (!evidence) throw new Error('no evidence');
 
 const convicted = (lines: readonly string[]): string[] =>

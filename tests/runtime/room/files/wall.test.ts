@@ -1,7 +1,7 @@
 /** What a wall says of a cluster of files, also when a seat reports falsely. */
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { ownInRoom, type Breach } from '#protocols/own/room-outline.ts';
+import { ownRoomOutline, type Breach } from '#protocols/own/room-outline.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { buildWallWarning } from '#ui/cluster/protocols/own/wall.ts';
 import { numberedMemberId } from '../guard/guard-fixture.ts';
@@ -39,7 +39,7 @@ test('[T4] a false claim to lead, or a false digest, blames nobody', () => {
 });
 
 test('[T4] a report can name no culprit and carry no text, and cannot hide another report', () => {
-  const { detail = v.never() } = ownInRoom;
+  const { detail = v.never() } = ownRoomOutline;
   expect(v.is(detail, reportOf(twoVotes))).toBe(true);
   expect(v.is(detail, reportOf({ ...twoVotes, replica: numberedMemberId(1) }))).toBe(false);
   expect(v.is(detail, reportOf({ ...twoVotes, rule: 'Ben cheats' }))).toBe(false);

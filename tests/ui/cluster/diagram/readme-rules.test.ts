@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { listFolder } from '#cli/setup/files.mjs';
-import type { RuleChoice } from '#protocols/shared/contract/display/guide.ts';
+import type { RuleSelection } from '#protocols/shared/contract/display/guide.ts';
 import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { selectReadmeRules, findRuleText } from '#ui/cluster/diagram/readme-rules.ts';
 import { nonEmpty, present } from '../../../setup/present.ts';
@@ -13,7 +13,7 @@ const readmes = [...listFolder('protocols'), ...shared]
   .filter(existsSync)
   .map((path) => readFileSync(path, 'utf8'));
 const ruleText = (rule: string) => findRuleText(readmes, rule);
-const chosenRules = (choice: RuleChoice) =>
+const chosenRules = (choice: RuleSelection) =>
   selectReadmeRules(readFileSync(pathOf(choice.folder), 'utf8'), choice);
 
 test('each rule that an event names has a text', () => {

@@ -9,7 +9,7 @@ import {
   describeMeasuredCounts,
 } from '#ui/cluster/measure/message-meter.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
-import { counts, messagesPer } from '#protocols/raft/summary.ts';
+import { counts, expectedMessageCounts } from '#protocols/raft/summary.ts';
 import type { RaftMessage } from '#protocols/raft/messages.ts';
 import { r, request } from '../../../protocols/fixtures/ids.ts';
 import { RaftTestCluster } from '../../../protocols/fixtures/raft-test-cluster.ts';
@@ -74,7 +74,7 @@ describe('theory', () => {
       Object.values(perDecision(n)).reduce((sum, count) => sum + count, 0),
     );
     const total = (occasion: 'lone command' | 'streamed command') =>
-      Object.values(messagesPer(occasion, n)).reduce((sum, count) => sum + count, 0);
+      Object.values(expectedMessageCounts(occasion, n)).reduce((sum, count) => sum + count, 0);
     expect(sums).toEqual([total('lone command'), total('streamed command')]);
     expect(sums).toEqual([4 * (n - 1), 2 * (n - 1)]);
   });

@@ -12,7 +12,7 @@ import {
   writerSchema,
 } from '#protocols/shared/contract/service/client.ts';
 import { event, eventTable, number } from '#protocols/shared/contract/display/events.ts';
-import { untrustedText, markOf } from '#protocols/shared/contract/display/untrusted-text.ts';
+import { untrustedText, schemaMarkOf } from '#protocols/shared/contract/display/untrusted-text.ts';
 import { textSchema } from '#protocols/shared/contract/display/summary.ts';
 import { traceBatchSchema } from '#runtime/host/trace-wire.ts';
 import { lieComparisonSchema } from '#runtime/lie/comparison.ts';
@@ -45,7 +45,7 @@ const isId = (step: SchemaNode): boolean => step === replicaIdSchema || step ===
  * of schemas that `mapUntrustedText` enters, and reports all others.
  */
 function freeStringsIn(schema: SchemaNode, path = '', isMarked = false): readonly string[] {
-  const mark = markOf(schema);
+  const mark = schemaMarkOf(schema);
   const isTagged = isMarked || (mark !== undefined && mark !== 'writer');
   const inside = (parts: readonly unknown[], at = path): readonly string[] =>
     // A mark on a list or an object tags nothing.
@@ -77,7 +77,7 @@ function freeStringsIn(schema: SchemaNode, path = '', isMarked = false): readonl
     case 'record': {
       // Nothing tags a key, whatever its mark.
       const key = schema.key as SchemaNode;
-      const isClosed = markOf(key) === undefined && freeStringsIn(key).length === 0;
+      const isClosed = schemaMarkOf(key) === undefined && freeStringsIn(key).length === 0;
       return [...(isClosed ? [] : [`${path} keys`]), ...inside([schema.value], `${path}[]`)];
     }
     default:

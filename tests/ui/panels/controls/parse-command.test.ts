@@ -5,11 +5,11 @@ import {
   sampleCommandsFor,
 } from '#ui/panels/controls/commands/parse-command.ts';
 import { radioGroupStep, clickerAction, keyAction, timeBarAction } from '#ui/base/kit/shortcuts.ts';
-import { readModes, type Served } from '#protocols/shared/contract/service/client.ts';
+import { readModes, type ServedReadMode } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { nonEmpty } from '../../../setup/present.ts';
 
-const every: readonly Served[] = ['log', ...readModes];
+const every: readonly ServedReadMode[] = ['log', ...readModes];
 
 const command = (line: string, readModes = every) => {
   const parsed = parseCommand(line, readModes);

@@ -1,7 +1,7 @@
 /** The commands that a lesson gives a player's bank client, and the client's reports, which hold only numbers. */
 import * as v from 'valibot';
 import { balanceMax, type BankIndex } from '#features/banks/program/account-encoding.ts';
-import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
+import type { DeepReadonly } from '#protocols/shared/contract/display/summary.ts';
 
 /** A lesson has two accounts in each bank. */
 export const lessonAccounts = 4;
@@ -36,7 +36,7 @@ const reportedTransferSchema = v.strictObject({
   /** The commit timestamp, by the teller's own clock; `null` until it is chosen. */
   timestamp: v.nullable(time),
 });
-export type ReportedTransfer = Frozen<v.InferOutput<typeof reportedTransferSchema>>;
+export type ReportedTransfer = DeepReadonly<v.InferOutput<typeof reportedTransferSchema>>;
 
 export const bankClientReportSchema = v.strictObject({
   /** The balance and hold of the client's own account, as last read. `balance` is `null` if it is damaged. */
@@ -50,4 +50,4 @@ export const bankClientReportSchema = v.strictObject({
   /** The balances found by `read` or `audit`, by account; `null` for an unread or damaged account. */
   counted: v.pipe(v.array(v.nullable(money)), v.maxLength(lessonAccounts)),
 });
-export type BankClientReport = Frozen<v.InferOutput<typeof bankClientReportSchema>>;
+export type BankClientReport = DeepReadonly<v.InferOutput<typeof bankClientReportSchema>>;

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { encodedAccountLength } from '#features/banks/program/account-encoding.ts';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
-import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
+import type { DeepReadonly } from '#protocols/shared/contract/display/summary.ts';
 import type { ActivityMessage } from '#runtime/room/activity.ts';
 import { allowedSenders } from '#runtime/room/guard/message-rule.ts';
 
@@ -25,7 +25,7 @@ const resultSchema = v.variant('ok', [
     value: v.nullable(value),
   }),
 ]);
-export type HillBankResult = Frozen<v.InferOutput<typeof resultSchema>>;
+export type HillBankResult = DeepReadonly<v.InferOutput<typeof resultSchema>>;
 
 const { all, facilitators } = allowedSenders;
 

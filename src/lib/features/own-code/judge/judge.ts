@@ -2,7 +2,7 @@
  * The judge. Each stage plays its runs, and then searches from the states that they have reached. The first run that fails is
  * shortened. Call it only in a worker or in Node.
  */
-import { FileError, type FileProbe, type Sandbox } from '#protocols/shared/contract/sandbox.ts';
+import { FileError, type CoverageProbe, type Sandbox } from '#protocols/shared/contract/sandbox.ts';
 import type { CompiledRaft, FileStep } from '#protocols/own/calls.ts';
 import { compileRaft } from '#protocols/own/file.ts';
 import type { RunTrace } from './run-trace.ts';
@@ -139,7 +139,7 @@ class CountedFiles implements JudgedFiles {
   /** Why a file does not compile. */
   readonly error: BrokenRule | null = null;
   calls = 0;
-  readonly #ran = new Set<FileProbe>();
+  readonly #ran = new Set<CoverageProbe>();
   readonly #onHeartbeat: () => void;
 
   constructor(sandbox: Sandbox, sources: readonly string[], onHeartbeat: () => void) {

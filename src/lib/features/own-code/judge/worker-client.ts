@@ -2,7 +2,7 @@
  * The page's interface to the judge. Each job runs in its own worker, which ends with the job. If `signal` aborts, the
  * promise rejects with its reason. If the file hangs, it rejects with `JobStalledError`. Both end the worker.
  */
-import { fileSilenceMsMax } from '#protocols/shared/contract/sandbox.ts';
+import { workerSilenceMsMax } from '#protocols/shared/contract/sandbox.ts';
 import { superviseJob, jobThreadOf, type SuperviseOptions } from '#runtime/budget/supervisor.ts';
 import { watchLoading } from '#runtime/version/missing-chunks.ts';
 import type { RunTrace } from './run-trace.ts';
@@ -19,7 +19,7 @@ function inWorker<Progress, Result>(
   return superviseJob<unknown, Progress, Result>(
     (input, onMessage) => jobThreadOf(newWorker(), input, onMessage),
     job,
-    { stallMs: fileSilenceMsMax, ...supervision },
+    { stallMs: workerSilenceMsMax, ...supervision },
   );
 }
 

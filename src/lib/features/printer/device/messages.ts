@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
+import type { DeepReadonly } from '#protocols/shared/contract/display/summary.ts';
 import type { ActivityMessage } from '#runtime/room/activity.ts';
 import { allowedSenders } from '#runtime/room/guard/message-rule.ts';
 import { ttlMsMax } from '#features/printer/program/lock-encoding.ts';
@@ -17,7 +17,7 @@ export const printingLimits = {
 
 const list = <S extends v.GenericSchema>(item: S, lengthMax: number) =>
   v.pipe(v.array(item), v.maxLength(lengthMax));
-type Of<S extends v.GenericSchema> = Frozen<v.InferOutput<S>>;
+type Of<S extends v.GenericSchema> = DeepReadonly<v.InferOutput<S>>;
 
 /** The ways to keep pages from mixing: none, the lock, or the lock plus a check of fencing tokens (LK10). */
 export const printerGuards = ['none', 'lock', 'fencing'] as const;

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
+import type { DeepReadonly } from '#protocols/shared/contract/display/summary.ts';
 import { CreateLockProgram } from '#features/printer/program/create-lock.ts';
 import type { KeyObservation } from '#features/printer/program/lock.ts';
 import {
@@ -39,7 +39,7 @@ export const printServerStateSchema = v.strictObject({
   lastEpoch: integerSchema,
 });
 /** What the print server stores across a reload. */
-export type PrintServerState = Frozen<v.InferOutput<typeof printServerStateSchema>>;
+export type PrintServerState = DeepReadonly<v.InferOutput<typeof printServerStateSchema>>;
 
 export interface PrintServerStorage {
   readonly stored: PrintServerState | null;

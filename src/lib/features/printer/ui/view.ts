@@ -1,7 +1,7 @@
 /** The view models and texts of the printer's screens, both in a room and in the simulation. */
 import type { ClockRate } from '#protocols/shared/contract/device-clock.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { list } from '#protocols/shared/contract/display/words.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { linesPerPage } from '#features/printer/program/paper.ts';
 import {
   isLockHolderOf,
@@ -159,7 +159,7 @@ export function describeLockHolders(
   if (names.length === 0) return 'Nobody holds the printer.';
   return names.length === 1
     ? `${names[0]} holds the printer.`
-    : `${list(names)} each believe that they hold the printer.`;
+    : `${joinNames(names)} each believe that they hold the printer.`;
 }
 
 export function describePrinterPaper({ paper }: PrinterStatusBoard): string {

@@ -1,12 +1,12 @@
 <script lang="ts">
-  import type { RuleChoice } from '#protocols/shared/contract/display/guide.ts';
+  import type { RuleSelection } from '#protocols/shared/contract/display/guide.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { loadProtocolRules } from '#ui/cluster/diagram/rule-text.ts';
   import type { ReadmeRule } from '#ui/cluster/diagram/readme-rules.ts';
   import ExpandableList from './ExpandableList.svelte';
 
   /** The rules of a protocol, each with the function that applies it. */
-  const { choice }: { choice: RuleChoice } = $props();
+  const { choice }: { choice: RuleSelection } = $props();
   const sentence = (text: string): string =>
     `${text.replace(/(^|^§[^:]*: )[a-z]/, (start) => start.toUpperCase()).replace(/\.$/, '')}.`;
 </script>

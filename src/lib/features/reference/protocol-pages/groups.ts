@@ -1,10 +1,15 @@
 /** The protocols of the registry, grouped by the faults that they tolerate. */
-import { families, protocolNamed, type Family, type ProtocolName } from '#protocols/registry.ts';
+import {
+  families,
+  protocolNamed,
+  type ProtocolFamily,
+  type ProtocolName,
+} from '#protocols/registry.ts';
 import type { ClusterSketchData } from '#ui/base/kit/graphics/cluster-sketch.ts';
 
 export interface ProtocolGroup {
   readonly title: string;
-  readonly families: readonly Family[];
+  readonly families: readonly ProtocolFamily[];
 }
 
 export const protocolGroups: readonly ProtocolGroup[] = [
@@ -26,7 +31,7 @@ export const protocolGroups: readonly ProtocolGroup[] = [
 export const protocolAddress = (name: ProtocolName): string => `#/protocols/${name}`;
 
 /** The cluster that *Try alone* starts, with a leader if the protocol has one, and a liar if it tolerates one. */
-export function clusterSketchOf(family: Family): ClusterSketchData {
+export function clusterSketchOf(family: ProtocolFamily): ClusterSketchData {
   const { terms } = protocolNamed(family.forms[0].name);
   const place = families.indexOf(family);
   return {

@@ -2,7 +2,7 @@
  * The types and helpers for writing a lesson in `content/`. In every text, `{L}` stands for the name of the player with
  * the role L.
  */
-import type { Served } from '#protocols/shared/contract/service/client.ts';
+import type { ServedReadMode } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import type { ProfileName } from '#protocols/shared/contract/timing.ts';
@@ -297,7 +297,7 @@ export const cutOffAction: LessonAction = { links: 'all', cut: 'both' };
 export const putAction = (key: string, value: string): LessonAction => ({
   send: { op: 'put', key, value },
 });
-export const getAction = (key: string, read: Served = 'log'): LessonAction => ({
+export const getAction = (key: string, read: ServedReadMode = 'log'): LessonAction => ({
   send: { op: 'get', key, read },
 });
 export const inputAction = (value: Bit): LessonAction => ({ input: value });

@@ -7,7 +7,11 @@
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import { bitSchema } from '#protocols/shared/contract/instances.ts';
-import { logTailMax, textSchema, type Frozen } from '#protocols/shared/contract/display/summary.ts';
+import {
+  logTailMax,
+  textSchema,
+  type DeepReadonly,
+} from '#protocols/shared/contract/display/summary.ts';
 import { bankClientReportSchema } from '#features/banks/device/bank-client-report.ts';
 import type { ActivityMessage } from '#runtime/room/activity.ts';
 import { allowedSenders } from '#runtime/room/guard/message-rule.ts';
@@ -66,7 +70,7 @@ const hex = (digitsMax: number) => v.pipe(textSchema(digitsMax), v.regex(/^[\da-
 const sealed = (bytes: number) => hex(2 * (24 + bytes + 16));
 const text = textSchema(1_000);
 const players = list(replicaIdSchema, lessonRoles.length);
-type Of<S extends v.GenericSchema> = Frozen<v.InferOutput<S>>;
+type Of<S extends v.GenericSchema> = DeepReadonly<v.InferOutput<S>>;
 
 // The data that the presenter sends.
 

@@ -5,7 +5,7 @@
 import * as v from 'valibot';
 import { applicationNames } from './applications/applications.ts';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
-import { textSchema, type Frozen } from '#protocols/shared/contract/display/summary.ts';
+import { textSchema, type DeepReadonly } from '#protocols/shared/contract/display/summary.ts';
 import { agendaPositionSchema, agendaItemRouteSchema } from './agenda/agenda.ts';
 import {
   topScoresSchema,
@@ -101,7 +101,7 @@ export const publicLessonViewSchema = v.strictObject({
   /** The highest scores; `null` unless the room keeps a score. */
   topScores: v.nullable(topScoresSchema),
 });
-export type PublicLessonView = Frozen<v.InferOutput<typeof publicLessonViewSchema>>;
+export type PublicLessonView = DeepReadonly<v.InferOutput<typeof publicLessonViewSchema>>;
 
 /** What the hall shows: a lesson, the end of a workshop, or neither. */
 export const hallViewSchema = v.strictObject({
@@ -116,7 +116,7 @@ export const hallViewSchema = v.strictObject({
     }),
   ),
 });
-export type HallView = Frozen<v.InferOutput<typeof hallViewSchema>>;
+export type HallView = DeepReadonly<v.InferOutput<typeof hallViewSchema>>;
 
 /** What a guest needs to check the broadcasts of its host. */
 export const hallContentSchemas: HallContentSchemas<HallView> = {

@@ -1,6 +1,6 @@
 /** The real incident or system that a lesson models. It has a schema, because the presenter sends it to the hall. */
 import * as v from 'valibot';
-import { textSchema, type Frozen } from '#protocols/shared/contract/display/summary.ts';
+import { textSchema, type DeepReadonly } from '#protocols/shared/contract/display/summary.ts';
 
 const realSystemSchema = v.strictObject({
   /** The product's name, which is not translated: `MongoDB`, `MySQL at GitHub`. */
@@ -26,4 +26,4 @@ export const realWorldCaseSchema = v.strictObject({
   model: textSchema(400),
   sources: v.pipe(v.array(sourceSchema), v.minLength(1), v.maxLength(4)),
 });
-export type RealWorldCase = Frozen<v.InferOutput<typeof realWorldCaseSchema>>;
+export type RealWorldCase = DeepReadonly<v.InferOutput<typeof realWorldCaseSchema>>;

@@ -4,7 +4,7 @@ import {
   type Aggregate,
   type AggregateAnswer,
 } from '#protocols/shared/kit/signatures/aggregate.ts';
-import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
+import { canonicalJson } from '#protocols/shared/kit/encoding/canonical.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
@@ -81,7 +81,7 @@ export function falseSharesAmong(
   const groups = new Map<string, Map<MemberId, Signed>>();
   for (const statement of statements) {
     if (statement.share === undefined) continue;
-    const text = canonical(statement.body as unknown as Json);
+    const text = canonicalJson(statement.body as unknown as Json);
     let again = 0;
     while (groups.get(`${again} ${text}`)?.has(statement.signer)) again++;
     const key = `${again} ${text}`;

@@ -8,7 +8,7 @@ import { hkdf } from '@noble/hashes/hkdf.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
-import { isBitmap, type Aggregate } from '#protocols/shared/kit/signatures/aggregate.ts';
+import { isValidBitmap, type Aggregate } from '#protocols/shared/kit/signatures/aggregate.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { shareText, type SigningDomain } from '#protocols/shared/kit/signatures/signed.ts';
@@ -124,7 +124,7 @@ export class BlsScheme implements AggregateScheme {
 
   isGood({ body, signers, aggregate }: Aggregate): boolean {
     return orFalse(() => {
-      if (!isBitmap(signers, this.voters)) return false;
+      if (!isValidBitmap(signers, this.voters)) return false;
       const text = shareText(this.#domain, body);
       if (this.#good.has(String(signers), aggregate, text)) return true;
       const message = hashToSharePoint(text);

@@ -1,10 +1,15 @@
 /** Runs the jobs that a core requests: local coin flips, and cryptographic operations. */
 import { clientId } from '#protocols/shared/contract/ids.ts';
-import type { JobResult, Job, KeyAnswer, KeyJob } from '#protocols/shared/contract/replica.ts';
+import type {
+  JobResult,
+  HostJob,
+  CryptoResult,
+  CryptoJob,
+} from '#protocols/shared/contract/replica.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import type {
-  RequestsSigned,
-  SignRequests,
+  SignRequestsResult,
+  SignRequestsJob,
 } from '#protocols/shared/kit/signatures/request-jobs.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import type { HostEnvironment } from '../environment.ts';
@@ -15,7 +20,7 @@ import { isPromise, type MaybePromise, type Signer, type Verifier } from './sign
 export function runCoreJob(
   options: Pick<ReplicaHostOptions, 'answer' | 'signer' | 'sybilSigner'>,
   environment: Pick<HostEnvironment<unknown, unknown>, 'random'>,
-  job: Job,
+  job: HostJob,
   receive: (arrival: { readonly type: 'answer'; readonly answer: JobResult }) => void,
 ): void {
   const deliver = (result: JobResult): void => receive({ type: 'answer', answer: result });
@@ -31,9 +36,9 @@ export function runCoreJob(
 }
 
 function signDrafts(
-  { lie, drafts }: SignRequests,
+  { lie, drafts }: SignRequestsJob,
   { signer: own, sybilSigner }: Pick<ReplicaHostOptions, 'signer' | 'sybilSigner'>,
-): MaybePromise<RequestsSigned> {
+): MaybePromise<SignRequestsResult> {
   if (!own || !sybilSigner) throw new Error('this host cannot sign requests');
   const signed = drafts.map(({ key, nonce, ...request }) => {
     const sign = (signer: Signer) =>
@@ -41,7 +46,11 @@ function signDrafts(
     const signer = key === 'own' ? own : sybilSigner(key);
     return isPromise(signer) ? signer.then(sign) : sign(signer);
   });
-  const answerOf = (requests: Batch): RequestsSigned => ({ type: 'requestsSigned', lie, requests });
+  const answerOf = (requests: Batch): SignRequestsResult => ({
+    type: 'requestsSigned',
+    lie,
+    requests,
+  });
   return signed.some(isPromise) ? Promise.all(signed).then(answerOf) : answerOf(signed as Batch);
 }
 
@@ -52,9 +61,9 @@ function signDrafts(
 export function createKeyJobRunner(
   verifier: Verifier,
   refused: (statement: Signed) => void,
-): (job: KeyJob) => MaybePromise<KeyAnswer> {
+): (job: CryptoJob) => MaybePromise<CryptoResult> {
   const { aggregates, threshold } = verifier;
-  const checkAnswer = (job: KeyJob, result: KeyAnswer): MaybePromise<KeyAnswer> => {
+  const checkAnswer = (job: CryptoJob, result: CryptoResult): MaybePromise<CryptoResult> => {
     if (result.type === 'falseShares' && 'shares' in job) {
       for (const share of job.shares) if (result.signers.includes(share.signer)) refused(share);
     }

@@ -2,7 +2,7 @@
 import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Aggregate, AggregateJob } from '#protocols/shared/kit/signatures/aggregate.ts';
-import type { KeyAnswer } from '#protocols/shared/contract/replica.ts';
+import type { CryptoResult } from '#protocols/shared/contract/replica.ts';
 import type { Signed, Statement } from '#protocols/shared/kit/signatures/signed.ts';
 import type { ThresholdJob } from '#protocols/shared/kit/signatures/threshold.ts';
 
@@ -37,7 +37,7 @@ export interface Verifier {
 
 /** Runs the jobs that need the public threshold keys: common coin, encryption and decryption. */
 export interface ThresholdJobRunner {
-  answer(job: ThresholdJob): MaybePromise<KeyAnswer>;
+  answer(job: ThresholdJob): MaybePromise<CryptoResult>;
 }
 
 /** Combines signature shares, and verifies aggregate signatures. */
@@ -47,7 +47,7 @@ export interface AggregateVerifier {
   /** Whether exactly the named members signed this body together. */
   verify(aggregate: Aggregate): MaybePromise<boolean>;
   /** Runs a job that the core requests. */
-  answer(job: AggregateJob): MaybePromise<KeyAnswer>;
+  answer(job: AggregateJob): MaybePromise<CryptoResult>;
 }
 
 export function isPromise<T>(value: MaybePromise<T>): value is Promise<T> {

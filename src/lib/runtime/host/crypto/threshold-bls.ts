@@ -24,7 +24,7 @@ import {
   type Statement,
 } from '#protocols/shared/kit/signatures/signed.ts';
 import {
-  secretOf,
+  keyKindOf,
   sharesNeeded,
   type CiphertextLabel,
   type ThresholdKeyKind,
@@ -138,7 +138,7 @@ export function createThresholdShareSigner(
   return (text: string, body: Statement): string => {
     if (!checked) throw new Error('the tab that started this cluster has dealt it a false key');
     const share =
-      made.get(text) ?? hashToSharePoint(text).multiply(checked[secretOf(body)]).toHex();
+      made.get(text) ?? hashToSharePoint(text).multiply(checked[keyKindOf(body)]).toHex();
     made.set(text, share);
     return share;
   };
@@ -181,14 +181,14 @@ export class ThresholdBls implements ThresholdScheme {
         return G1.Point.fromHex(share).multiplyUnsafe(factors.reduce((a, b) => Fr.mul(a, b), 1n));
       });
       const aggregate = weighted.reduce((sum, point) => sum.add(point)).toHex();
-      const isGood = this.#cluster[secretOf(body)].isGood({ body, signers: 1, aggregate });
+      const isGood = this.#cluster[keyKindOf(body)].isGood({ body, signers: 1, aggregate });
       return isGood ? aggregate : null;
     });
   }
 
   falseShares(statements: readonly Signed[]): readonly Signed[] {
     return secrets.flatMap((secret) => {
-      const own = statements.filter(({ body, share }) => share && secretOf(body) === secret);
+      const own = statements.filter(({ body, share }) => share && keyKindOf(body) === secret);
       // If the commitments are not valid points, blame nobody: no honest seat has made a share then.
       return orNull(() => (own[0] ? falseSharesAmong(this.#seatsOf(secret), own) : [])) ?? [];
     });

@@ -1,7 +1,7 @@
 /** Runs the jobs with threshold keys. It verifies the combined signature, and checks single shares only if that fails. */
 import * as v from 'valibot';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
-import type { KeyAnswer } from '#protocols/shared/contract/replica.ts';
+import type { CryptoResult } from '#protocols/shared/contract/replica.ts';
 import { batchSchema, type Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import type { Signed, Statement } from '#protocols/shared/kit/signatures/signed.ts';
 import type {
@@ -22,7 +22,7 @@ export interface ThresholdScheme {
 }
 
 /** Runs a coin, encryption or decryption job. The caller must verify the clients' signatures in a decrypted batch. */
-export function runThresholdJob(scheme: ThresholdScheme, job: ThresholdJob): KeyAnswer {
+export function runThresholdJob(scheme: ThresholdScheme, job: ThresholdJob): CryptoResult {
   if (job.type === 'encrypt') {
     const { body, batch } = job;
     return { type: 'encrypted', body, ciphertext: scheme.encrypt(body, JSON.stringify(batch)) };

@@ -4,7 +4,7 @@
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import type { Relevance, CountedVote } from '#protocols/shared/contract/protocol.ts';
+import type { MessageRelevance, CountedVote } from '#protocols/shared/contract/protocol.ts';
 
 interface Quorum<T> {
   /** Signers whose votes are being verified, or are verified and wait for the replica's next turn. */
@@ -14,12 +14,12 @@ interface Quorum<T> {
 }
 
 export interface VoteVerificationContext<T> {
-  readonly relevanceOf: (vote: T) => Relevance;
+  readonly relevanceOf: (vote: T) => MessageRelevance;
   /** Called when a waiting vote has become needed, or can no longer count. */
   readonly decided: (
     signer: MemberId,
     vote: T,
-    relevance: Exclude<Relevance, CountedVote> | 'verify',
+    relevance: Exclude<MessageRelevance, CountedVote> | 'verify',
   ) => void;
 }
 

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import {
   evidenceProblem,
-  prove,
+  buildEvidence,
   type Accountability,
   type DecisionCertificate,
   type Evidence,
@@ -177,7 +177,7 @@ class TranscriptChecker {
     // A signature share that failed in a batch is verified again alone, before it counts against its signer.
     for (const statement of this.#falseShares()) {
       for (const kind of this.#rules.kinds) {
-        const evidence = prove(kind, [statement], this.#verification);
+        const evidence = buildEvidence(kind, [statement], this.#verification);
         if (evidence) this.#convict(evidence);
       }
     }
@@ -244,7 +244,7 @@ class TranscriptChecker {
       if (isSigned(inner)) continue;
       // The inner signature is forged. The outer signature covers it, so only the outer signer can be convicted.
       for (const kind of this.#rules.kinds) {
-        const evidence = prove(kind, [statement], this.#verification);
+        const evidence = buildEvidence(kind, [statement], this.#verification);
         if (evidence) this.#convict(evidence);
       }
       return 'a false signature inside a true one';

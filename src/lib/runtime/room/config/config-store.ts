@@ -5,7 +5,7 @@
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
-import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
+import { canonicalJson } from '#protocols/shared/kit/encoding/canonical.ts';
 import {
   policyLimits,
   type Delegation,
@@ -229,7 +229,7 @@ export class RoomConfigStore {
       deputies: newest?.policy.delegation.deputies ?? [],
     };
     const terms = consistent({ ...before, ...own.change(before) }, this.#options);
-    if (newest && canonical(terms) === canonical(before)) return;
+    if (newest && canonicalJson(terms) === canonicalJson(before)) return;
     const step = numberStepOf(before.roomConfig, terms.roomConfig, seat.id);
     const rank = await this.#rankAfter(newest?.policy ?? null, terms.deputies, step);
     if (!rank) return;

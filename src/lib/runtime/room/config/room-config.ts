@@ -10,7 +10,7 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { paceSchema } from '#protocols/shared/contract/timing.ts';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
-import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
+import { canonicalJson } from '#protocols/shared/kit/encoding/canonical.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { idsSchema, shortDigestSchema } from '#protocols/shared/contract/display/summary.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
@@ -206,7 +206,7 @@ export function initialRoomConfig(room: string): RoomConfig {
   };
 }
 
-const digestOf = (roomConfig: RoomConfig): string => sha256Hex(canonical(roomConfig));
+const digestOf = (roomConfig: RoomConfig): string => sha256Hex(canonicalJson(roomConfig));
 
 export const textSignerOf = (signer: HelloSigner): TextSigner => ({
   publicKey: bytesToHex(signer.publicKey),
@@ -286,7 +286,10 @@ async function genesisProblem(
   known: RoomConfig | null,
   checker: RoomChecker,
 ): Promise<string | null> {
-  if (!roomConfig.genesis || canonical(roomConfig.genesis) === canonical(known?.genesis ?? null)) {
+  if (
+    !roomConfig.genesis ||
+    canonicalJson(roomConfig.genesis) === canonicalJson(known?.genesis ?? null)
+  ) {
     return null;
   }
   const { genesis, publicKey, signature } = roomConfig.genesis;

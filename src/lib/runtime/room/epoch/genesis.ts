@@ -1,6 +1,6 @@
 /** The founding statement of an epoch: who votes and who has a grant, under which rules and timing, from which state. */
 import * as v from 'valibot';
-import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
+import { canonicalJson } from '#protocols/shared/kit/encoding/canonical.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import { digestSchema, sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
@@ -115,7 +115,8 @@ export type Genesis = v.InferOutput<typeof genesisSchema>;
 export type RosterSeat = Genesis['roster'][number];
 
 /** What the facilitator signs. */
-export const genesisText = (genesis: Genesis): string => `synod/genesis/1 ${canonical(genesis)}`;
+export const genesisText = (genesis: Genesis): string =>
+  `synod/genesis/1 ${canonicalJson(genesis)}`;
 
 /** 64 hex digits that name the cluster, in full. */
 export const genesisDigest = (genesis: Genesis): string => sha256Hex(genesisText(genesis));

@@ -3,7 +3,7 @@
  * one order that explains all answers.
  */
 import type { ClientId, MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Served } from '#protocols/shared/contract/service/client.ts';
+import type { ServedReadMode } from '#protocols/shared/contract/service/client.ts';
 import type {
   HistoryOperation,
   HistoryVerdict,
@@ -85,7 +85,7 @@ export class LinearizabilityCheck {
 
   /** @param judged the read modes that should be linearizable */
   async ask(
-    judged: ReadonlySet<Served>,
+    judged: ReadonlySet<ServedReadMode>,
     onProgress: (progress: LinearizabilityProgress) => void,
   ): Promise<LinearizabilityResult> {
     const members = this.#room.members.present().flatMap(({ id }) => (id === this.#self ? [] : id));

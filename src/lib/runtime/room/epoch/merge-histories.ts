@@ -8,7 +8,7 @@
  * are missing. If one order explains a history, it also explains every beginning of it. Operations in flight at that
  * moment count as unanswered.
  */
-import type { Served } from '#protocols/shared/contract/service/client.ts';
+import type { ServedReadMode } from '#protocols/shared/contract/service/client.ts';
 import type { HistoryOperation } from '#protocols/shared/checking/linearizability/index.ts';
 import type { RecordedOperation } from '#runtime/tab/client/client-history.ts';
 
@@ -47,7 +47,7 @@ export function localTimeBounds(
 /** @param judged the read modes that should be linearizable; other reads are left out */
 export function mergeHistories(
   histories: readonly CollectedHistory[],
-  judged: ReadonlySet<Served>,
+  judged: ReadonlySet<ServedReadMode>,
 ): HistoryOperation[] {
   const end = Math.min(
     ...histories.map(({ until, clockSample }) => localTimeBounds(until, clockSample)[0]),

@@ -9,14 +9,14 @@
  */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
-import { wellFormed } from '#protocols/shared/contract/service/commands.ts';
+import { unicodeCheck } from '#protocols/shared/contract/service/commands.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { isValidChunk, type ChunkedState } from '#protocols/shared/kit/certified-state.ts';
 import {
   retryChunks,
   noDownloads,
-  chunksReceived,
+  receivedChunkCount,
   acceptOffer,
   acceptChunk,
   type ChunkRequest,
@@ -38,7 +38,7 @@ export const stateMessageSchemas = [
     type: v.literal('piece'),
     state: digestSchema,
     piece: integerSchema,
-    data: v.pipe(v.string(), v.maxLength(limits.chunkCharactersMax), wellFormed),
+    data: v.pipe(v.string(), v.maxLength(limits.chunkCharactersMax), unicodeCheck),
   }),
 ] as const;
 export type StateMessage = v.InferOutput<(typeof stateMessageSchemas)[number]>;
@@ -109,7 +109,7 @@ export class StateDownload {
     );
     if (outcome.type === 'false') return 'a piece whose digest is not the one asked for';
     this.#isQuiet = false;
-    this.progress = Math.max(this.progress, chunksReceived(this.#downloads));
+    this.progress = Math.max(this.progress, receivedChunkCount(this.#downloads));
     if (outcome.type === 'whole') this.whole = outcome.state;
     else this.#askForPieces(outcome.requests);
     return null;

@@ -35,7 +35,7 @@ export class InvariantMonitor {
   readonly #checker: Checker<unknown, unknown, unknown> | null;
   readonly #milestoneOf: (note: unknown) => Milestone | null;
   readonly #questions: RequestLoopCheck;
-  readonly #repeats: ReplyMatchesRequestCheck;
+  readonly #replies: ReplyMatchesRequestCheck;
   readonly #rights: RightsCheck;
   #unreached: readonly DeepState<unknown, unknown>[];
   /** Log indices of committed membership changes. */
@@ -43,13 +43,13 @@ export class InvariantMonitor {
 
   constructor(
     checker: Checker<unknown, unknown, unknown> | null,
-    { milestoneOf, fetchMessages, echoRules, deepStates }: AnyHarness,
+    { milestoneOf, fetchMessages, replyMatchRules, deepStates }: AnyHarness,
     rights: InitialRights,
   ) {
     this.#checker = checker;
     this.#milestoneOf = milestoneOf;
     this.#questions = new RequestLoopCheck(fetchMessages);
-    this.#repeats = new ReplyMatchesRequestCheck(echoRules);
+    this.#replies = new ReplyMatchesRequestCheck(replyMatchRules);
     this.#rights = new RightsCheck(rights);
     this.#unreached = deepStates;
   }
@@ -80,7 +80,7 @@ export class InvariantMonitor {
         if (!this.#checker || this.violation) return effects;
         this.found(this.#checker.check(state, effects, event));
         this.violation ??= this.#questions.check(self, event, effects);
-        this.violation ??= this.#repeats.check(self, event, effects);
+        this.violation ??= this.#replies.check(self, event, effects);
         this.violation ??= this.#rights.check(effects);
         return effects;
       },

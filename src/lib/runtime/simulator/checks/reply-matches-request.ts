@@ -1,16 +1,16 @@
 /** Checks that each reply echoes the identifying numbers of a request that the replier has really received. */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
-import type { EchoRule } from '#protocols/shared/checking/echo-rules.ts';
+import type { ReplyMatchRule } from '#protocols/shared/checking/echo-rules.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
 
 export class ReplyMatchesRequestCheck {
-  readonly #repeats: readonly EchoRule<unknown>[];
+  readonly #rules: readonly ReplyMatchRule<unknown>[];
   /** The identifying numbers of all requests received so far, by receiver and then by sender. */
   readonly #asked = new Map<ReplicaId, Map<ReplicaId, Set<string>>>();
 
-  constructor(echoRules: readonly EchoRule<unknown>[]) {
-    this.#repeats = echoRules;
+  constructor(replyMatchRules: readonly ReplyMatchRule<unknown>[]) {
+    this.#rules = replyMatchRules;
   }
 
   check(
@@ -18,15 +18,15 @@ export class ReplyMatchesRequestCheck {
     event: Event<unknown>,
     effects: readonly Effect<unknown, unknown>[],
   ): Violation | null {
-    for (const repeat of this.#repeats) {
+    for (const rule of this.#rules) {
       if (event.type === 'receive') {
-        for (const numbers of repeat.inRequest(event.message)) {
+        for (const numbers of rule.inRequest(event.message)) {
           this.#askedBy(self, event.from).add(numbers);
         }
       }
       for (const effect of effects) {
         if (effect.type !== 'send') continue;
-        const numbers = repeat.inReply(effect.message);
+        const numbers = rule.inReply(effect.message);
         if (numbers === null) continue;
         const asker = effect.to.find((to) => to !== self && !this.#askedBy(self, to).has(numbers));
         if (asker === undefined) continue;

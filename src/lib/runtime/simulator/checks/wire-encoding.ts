@@ -1,5 +1,5 @@
 /** Passes envelopes through the simulated network: mostly as objects, sometimes encoded as bytes. */
-import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
+import { canonicalJson } from '#protocols/shared/kit/encoding/canonical.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import { EnvelopeCodec } from '#runtime/host/envelope-codec.ts';
@@ -59,5 +59,5 @@ export class WireEncodingCheck {
 }
 
 function textOf(envelope: Envelope<unknown>): string {
-  return canonical(envelope as unknown as Json);
+  return canonicalJson(envelope as unknown as Json);
 }

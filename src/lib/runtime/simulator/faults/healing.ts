@@ -1,5 +1,5 @@
 /** Ends the faults of a run and heals a subset of the machines (the core), to test liveness (I17, F26). */
-import { trueClock } from '#protocols/shared/contract/device-clock.ts';
+import { accurateClock } from '#protocols/shared/contract/device-clock.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { ScriptStep, ScriptWorld } from '#protocols/shared/checking/schedule.ts';
@@ -121,7 +121,7 @@ export class HealingStepSource implements ScriptStepSource {
       type: 'clock',
       at,
       machine,
-      clock: trueClock,
+      clock: accurateClock,
     }));
     if (isTangled) {
       const cuts = outside.flatMap((machine) => this.#tangle(machine, all));

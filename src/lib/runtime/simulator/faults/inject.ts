@@ -1,5 +1,5 @@
 /** Applies one step of a schedule to a running cluster. */
-import { trueClock } from '#protocols/shared/contract/device-clock.ts';
+import { accurateClock } from '#protocols/shared/contract/device-clock.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import type { Simulation } from '../simulation.ts';
@@ -195,8 +195,8 @@ function heal({ machines, network, clients, writer }: Simulation, core: readonly
     if (!machine) continue;
     machine.slow(0);
     machine.drift(0);
-    machine.setDeviceClock(trueClock);
-    clients.setClockRate(i, trueClock.rate);
+    machine.setDeviceClock(accurateClock);
+    clients.setClockRate(i, accurateClock.rate);
     machine.setDiskFault(null);
     machine.start();
     machine.wake();

@@ -1,5 +1,5 @@
 /** The lying machines and their behaviours, which survive restarts. */
-import { byzantine, countChanges, type Tampering } from '#protocols/shared/byzantine/liar.ts';
+import { withLie, countChanges, type Tampering } from '#protocols/shared/byzantine/liar.ts';
 import type { Behaviour, LiarContext } from '#protocols/shared/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Effect, Event, Replica } from '#protocols/shared/contract/replica.ts';
@@ -77,7 +77,7 @@ export class SimulatedLiars {
     const { behaviours, protocol } = this.#harness;
     const kind = behaviours.find(({ id }) => id === behaviour.what);
     if (!kind) return;
-    const liar = byzantine(incarnation.current, {
+    const liar = withLie(incarnation.current, {
       kind,
       behaviour,
       context: incarnation.tools,

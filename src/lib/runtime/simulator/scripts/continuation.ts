@@ -8,13 +8,13 @@ import type { PastIncarnation } from '#protocols/shared/checking/schedule.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type {
   JobResult,
-  KeyAnswer,
+  CryptoResult,
   Effect,
   Event,
   Json,
   Replica,
 } from '#protocols/shared/contract/replica.ts';
-import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
+import { canonicalJson } from '#protocols/shared/kit/encoding/canonical.ts';
 import {
   notYetSigned,
   type Signed,
@@ -26,7 +26,7 @@ import type { SimulatedDisk } from '../disk.ts';
 type AnyReplica = Replica<unknown, unknown, unknown>;
 type AnyEffect = Effect<unknown, unknown>;
 
-const textOf = (value: object): string => canonical({ ...value } as Json);
+const textOf = (value: object): string => canonicalJson({ ...value } as Json);
 
 /** The signatures that this replica's host verified or made in the recorded room. */
 function acceptedIn({ inputs }: PastIncarnation): SignatureClaims {
@@ -42,7 +42,7 @@ const isOpening = (answer: JobResult) => answer.type === 'coin' || answer.type =
 export class RecordedSignatures {
   readonly #valid = new Set<string>();
   readonly #shares = new Map<string, string>();
-  readonly #opened = new Map<string, KeyAnswer>();
+  readonly #opened = new Map<string, CryptoResult>();
 
   constructor(incarnations: readonly PastIncarnation[]) {
     for (const input of incarnations.flatMap(({ inputs }) => inputs)) {
@@ -65,7 +65,7 @@ export class RecordedSignatures {
   }
 
   /** The recorded result for the same coin or encrypted batch. A batch that no replica decrypted in the room is lost. */
-  openedLike(answer: KeyAnswer): KeyAnswer | undefined {
+  openedLike(answer: CryptoResult): CryptoResult | undefined {
     return isOpening(answer) ? this.#opened.get(textOf(answer.body)) : undefined;
   }
 

@@ -1,12 +1,12 @@
 /** Simulated aggregate signatures: a share is a number from a keyed hash, and an aggregate is a sum of shares. */
 import {
-  isBitmap,
+  isValidBitmap,
   signersInBitmap,
   type Aggregate,
   type AggregateJob,
 } from '#protocols/shared/kit/signatures/aggregate.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { KeyAnswer } from '#protocols/shared/contract/replica.ts';
+import type { CryptoResult } from '#protocols/shared/contract/replica.ts';
 import type { Statement } from '#protocols/shared/kit/signatures/signed.ts';
 import { aggregateShares, type AggregateScheme } from '#runtime/host/crypto/aggregation.ts';
 import type { AggregateVerifier } from '#runtime/host/crypto/signer.ts';
@@ -51,7 +51,7 @@ export class SymbolicAggregates implements AggregateVerifier, AggregateScheme {
   readonly verify = (aggregate: Aggregate): boolean => {
     if (this.#good.has(aggregate) || this.#real?.has(aggregate)) return true;
     const { body, signers } = aggregate;
-    if (!isBitmap(signers, this.voters)) return false;
+    if (!isValidBitmap(signers, this.voters)) return false;
     const shares = signersInBitmap(signers, this.voters).map((signer) =>
       this.#shareOf(signer, body),
     );
@@ -62,7 +62,7 @@ export class SymbolicAggregates implements AggregateVerifier, AggregateScheme {
 
   readonly isGood = this.verify;
 
-  readonly answer = ({ shares }: AggregateJob): KeyAnswer => aggregateShares(this, shares);
+  readonly answer = ({ shares }: AggregateJob): CryptoResult => aggregateShares(this, shares);
 
   isShare(): boolean {
     return true;

@@ -4,7 +4,7 @@
  */
 import { bytesToHex, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { KeyAnswer } from '#protocols/shared/contract/replica.ts';
+import type { CryptoResult } from '#protocols/shared/contract/replica.ts';
 import type { Signed, Statement } from '#protocols/shared/kit/signatures/signed.ts';
 import {
   sharesNeeded,
@@ -35,7 +35,7 @@ export class SymbolicThreshold implements ThresholdJobRunner, ThresholdScheme {
     this.#real = real;
   }
 
-  answer(job: ThresholdJob): KeyAnswer {
+  answer(job: ThresholdJob): CryptoResult {
     const answer = runThresholdJob(this, job);
     return this.#real?.openedLike(answer) ?? answer;
   }

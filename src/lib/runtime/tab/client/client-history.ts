@@ -2,7 +2,7 @@
  * Records the operations of one client, for the linearizability check. Times are in ms on the worker's own clock. Call
  * times are rounded down and answer times up, so that the real operation always lies between them.
  */
-import type { Result, Served } from '#protocols/shared/contract/service/client.ts';
+import type { Result, ServedReadMode } from '#protocols/shared/contract/service/client.ts';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
 
 /** The limit on recorded operations. Later ones are dropped; the recorded prefix can still be checked. */
@@ -17,7 +17,7 @@ const unevenMs = 250;
 export interface RecordedOperation {
   readonly command: Command;
   /** How the operation is served (log or read mode): as requested, and after the answer as it really was. */
-  readonly served: Served;
+  readonly served: ServedReadMode;
   readonly calledAt: number;
   /** When the answer came. Until then it is `null`, like `result`. */
   readonly answeredAt: number | null;
@@ -52,7 +52,7 @@ export class ClientHistory {
   }
 
   /** Records a call. Returns its index, which its answer needs; `null` once no more are recorded. */
-  called(command: Command, served: Served): number | null {
+  called(command: Command, served: ServedReadMode): number | null {
     const calledAt = Math.floor(this.#now());
     const isFull =
       this.#operations.length >= historyOperationsMax || this.#characters >= charactersMax;
@@ -63,7 +63,7 @@ export class ClientHistory {
     return this.#operations.length - 1;
   }
 
-  answered(index: number, served: Served, result: Result): void {
+  answered(index: number, served: ServedReadMode, result: Result): void {
     const operation = this.#operations[index];
     if (!operation) return;
     this.#characters += result.value?.length ?? 0;

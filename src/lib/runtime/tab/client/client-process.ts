@@ -4,12 +4,12 @@ import {
   isQuery,
   type ClientEffect,
   type Result,
-  type Served,
+  type ServedReadMode,
 } from '#protocols/shared/contract/service/client.ts';
 import { type Command, isAdminCommand } from '#protocols/shared/contract/service/commands.ts';
 import {
   rescaleTicks,
-  trueTicks,
+  realTimeTicks,
   type ClockRate,
 } from '#protocols/shared/contract/device-clock.ts';
 import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -246,7 +246,7 @@ export class ClientProcess {
         case 'setTimer': {
           // Wait 1 to 1.5 times as long, at random, so that clients do not retry together.
           const wait = effect.ticks * (1 + this.#platform.random() / 2);
-          if (!this.#frozen) this.#startTimer(trueTicks(wait, this.#rate));
+          if (!this.#frozen) this.#startTimer(realTimeTicks(wait, this.#rate));
           break;
         }
         case 'settled': {
@@ -271,7 +271,7 @@ export class ClientProcess {
     if (loaded.length > 0) this.#load?.settled(loaded);
   }
 
-  #record({ historyIndex }: Submitted, served: Served, result: Result): void {
+  #record({ historyIndex }: Submitted, served: ServedReadMode, result: Result): void {
     if (historyIndex !== null) this.#history.answered(historyIndex, served, result);
   }
 

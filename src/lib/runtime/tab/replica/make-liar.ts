@@ -1,5 +1,5 @@
 /** Lies of this tab's own replica. Loaded only when its owner chooses a lie. */
-import { byzantine, isObservable, type Tampering } from '#protocols/shared/byzantine/liar.ts';
+import { withLie, isObservable, type Tampering } from '#protocols/shared/byzantine/liar.ts';
 import {
   ownLieId,
   type Behaviour,
@@ -13,7 +13,7 @@ import {
   type RoomProtocolName,
 } from '#protocols/registry.ts';
 import type { Sandbox } from '#protocols/shared/contract/sandbox.ts';
-import { shortPlaceOf } from '#protocols/shared/kit/evidence/evidence.ts';
+import { shortPositionOf } from '#protocols/shared/kit/evidence/evidence.ts';
 import { notYetSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import { signatureClaimsIn } from '#runtime/host/crypto/signature-claims.ts';
 import type { LieObserver } from '#runtime/lie/own-lie.ts';
@@ -71,7 +71,7 @@ export async function makeLiar(
   return behaviours.reduce((replica, behaviour) => {
     const kind = menu.find(({ id }) => id === behaviour.what);
     if (!kind) return replica;
-    return byzantine(replica, {
+    return withLie(replica, {
       kind,
       behaviour,
       context: tools,
@@ -145,7 +145,7 @@ function signedPartOf(
     const subject = accountability?.subjectOf(own.body);
     return {
       isSigned: true,
-      ...(subject && { subject: { act: subject.act, about: shortPlaceOf(subject) } }),
+      ...(subject && { subject: { act: subject.act, about: shortPositionOf(subject) } }),
     };
   } catch {
     // Omit the subject: a liar's statement may not match the schema, and then the protocol cannot describe it.

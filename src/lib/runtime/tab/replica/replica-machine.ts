@@ -3,7 +3,7 @@ import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type { SlotDigest } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
-import { fileSilenceMsMax, silentFailure } from '#protocols/shared/contract/sandbox.ts';
+import { workerSilenceMsMax, hungWorkerFailure } from '#protocols/shared/contract/sandbox.ts';
 import type { StoreSnapshot } from '#protocols/shared/contract/service/state-machine.ts';
 import { Watchdog } from '#runtime/budget/watchdog.ts';
 import { faultlessDevice, type DeviceSettings } from '#runtime/controls/actions.ts';
@@ -74,7 +74,7 @@ export class ReplicaMachine {
   ) {
     this.#platform = platform;
     this.#watchdog = new Watchdog(
-      fileSilenceMsMax,
+      workerSilenceMsMax,
       () => this.#onHang(),
       () => platform.clock.now(),
       (ms, run) => repeatOnClock(platform.clock, ms, run),
@@ -270,7 +270,7 @@ export class ReplicaMachine {
   #onHang(): void {
     this.#worker?.terminate();
     this.#worker = null;
-    this.#become({ condition: 'halted', why: silentFailure.text, forGood: false });
+    this.#become({ condition: 'halted', why: hungWorkerFailure.text, forGood: false });
     this.#emit({ type: 'hung' });
   }
 

@@ -3,7 +3,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Result } from '#protocols/shared/contract/service/client.ts';
 import {
   isAdminCommand,
-  definitionOf,
+  commandSpecOf,
   textsIn,
   type StoreCommand,
 } from '#protocols/shared/contract/service/commands.ts';
@@ -60,7 +60,7 @@ export class StorePublisher {
         continue;
       }
       const { command } = effect;
-      if (!command || isAdminCommand(command) || definitionOf(command.op).onlyReads) continue;
+      if (!command || isAdminCommand(command) || commandSpecOf(command.op).onlyReads) continue;
       for (const key of textsIn(command, 'key')) {
         if (this.#service.store.read(key) === null) continue;
         this.#noteWrite(key, textsIn(command, 'value'), effect.result, effect.writer ?? null);

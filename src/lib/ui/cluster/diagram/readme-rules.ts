@@ -1,5 +1,5 @@
 /** Reads the table of rules in the README of a protocol. */
-import type { RuleChoice } from '#protocols/shared/contract/display/guide.ts';
+import type { RuleSelection } from '#protocols/shared/contract/display/guide.ts';
 
 export interface ReadmeRule {
   /** The rule's id, such as `R4`. */
@@ -26,7 +26,7 @@ export function findRuleText(readmes: readonly string[], rule: string): string {
 }
 
 /** The rules to read first, and then the others in the order of the README. */
-export function selectReadmeRules(readme: string, { ids, first }: RuleChoice): ReadmeRule[] {
+export function selectReadmeRules(readme: string, { ids, first }: RuleSelection): ReadmeRule[] {
   const rules = rulesIn(readme).filter(({ id }) => ids.test(id));
   return [...new Set([...rules.filter(({ id }) => first.includes(id)), ...rules])];
 }

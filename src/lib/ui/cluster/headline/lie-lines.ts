@@ -1,6 +1,6 @@
 /** Headlines for harm, convictions and unproven lies. A function returns `null` if it does not apply. */
-import { inSentence } from '#protocols/shared/contract/display/words.ts';
-import { shortPlaceOf } from '#protocols/shared/kit/evidence/evidence.ts';
+import { sanitizeInline } from '#protocols/shared/contract/display/words.ts';
+import { shortPositionOf } from '#protocols/shared/kit/evidence/evidence.ts';
 import { isBuiltIn } from '#protocols/registry.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import type { DrawnLie } from '#ui/cluster/lies/drawn-lie.ts';
@@ -70,7 +70,7 @@ export function harmLine(situation: Situation): HeadlineLine | null {
     return { ...line, title, reason: sentences(loss, cause), why };
   }
   const isGuest = room && !room.facilitator && !isPublic;
-  const facilitator = inSentence(room?.facilitatorName || 'The facilitator');
+  const facilitator = sanitizeInline(room?.facilitatorName || 'The facilitator');
   const reason = sentences(
     loss,
     'Nothing is signed, so nobody can prove who did it.',
@@ -97,7 +97,7 @@ export const convictedClause = (situation: Situation): string =>
 function equivocationIn({ statements }: ConvictionView): string | null {
   const [first, second] = statements.map(({ subject }) => subject);
   const isTwice = first && first.place === second?.place && first.act === second.act;
-  return isTwice ? `two signed ${first.act}s for ${shortPlaceOf(first)}` : null;
+  return isTwice ? `two signed ${first.act}s for ${shortPositionOf(first)}` : null;
 }
 
 export function convictionLine(situation: Situation): HeadlineLine | null {
@@ -150,7 +150,7 @@ function excessSentence({ picture, protocol }: Situation): string {
 function versionsSentence(situation: Situation, { versions }: DrawnLie): string {
   const told = versions.filter(({ to }) => to.length > 0).slice(0, 2);
   const parts = told.map(({ text, isVerbatim, to }) => {
-    const what = isVerbatim ? `“${inSentence(text)}”` : text;
+    const what = isVerbatim ? `“${sanitizeInline(text)}”` : text;
     return `${clause(situation, seatsWithIds(situation, to), ['gets', 'get'])} ${what}.`;
   });
   return sentences(...parts);

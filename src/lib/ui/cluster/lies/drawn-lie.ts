@@ -3,7 +3,7 @@
  * every slot, so only its first lie and each new conviction are drawn, one at a time.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { shortPlaceOf } from '#protocols/shared/kit/evidence/evidence.ts';
+import { shortPositionOf } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { NumberedLie } from '#runtime/tab/worker-messages.ts';
 import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
 import { type LieVersion, provenVersionsOf, reportedVersionsOf } from './lie-versions.ts';
@@ -119,7 +119,7 @@ function provenDrawing(conviction: ConvictionView): Drawing {
   const isOnePlace = first && first.place === second?.place;
   const versions = provenVersionsOf(conviction);
   return {
-    about: isOnePlace ? shortPlaceOf(first) : '',
+    about: isOnePlace ? shortPositionOf(first) : '',
     what: `${first && first.act === second?.act ? first.act : 'message'}s`,
     versions,
     isSigned: true,

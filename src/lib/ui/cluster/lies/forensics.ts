@@ -10,7 +10,7 @@ import type { LieReportMessage, NumberedLie, OwnLieReport } from '#runtime/tab/w
 import type { ProvedFork } from '#runtime/room/accountability/evidence-archive.ts';
 import type { FaultDeclaration } from '#runtime/room/messages.ts';
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
-import { list } from '#protocols/shared/contract/display/words.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import type { ProposalReports } from '#ui/cluster/model/events/proposal-index.ts';
 import {
@@ -195,7 +195,10 @@ function liarOf(input: ForensicsInput): LiarView | null {
   const messageViews = (sends: readonly LieReportMessage[]): readonly LieMessageView[] =>
     sends.map(({ with: members, name: kind, description }) => {
       const text = descriptionText(description);
-      return { with: list(members.map(name)), message: text === '' ? kind : `${kind}: ${text}` };
+      return {
+        with: joinNames(members.map(name)),
+        message: text === '' ? kind : `${kind}: ${text}`,
+      };
     });
   const ownSide = partitionSideWith(self, input.seats) ?? input.seats;
   const lying = input.secrets?.lying ?? declarationOf(self).behaviours;

@@ -3,7 +3,7 @@
  * measurement starts at a quiet moment, when every message had been counted. If the room is never quiet, it starts some
  * seconds ago, and messages in flight at its start and end cause a small error.
  */
-import type { Counts } from '#protocols/shared/contract/display/counts.ts';
+import type { MessageCountSpec } from '#protocols/shared/contract/display/counts.ts';
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import type { MessageTotals } from '#runtime/host/message-tally.ts';
 
@@ -62,7 +62,7 @@ interface Sample {
 const nothing: Sample = { at: -Infinity, decided: 0, totals: {} };
 
 export class MessageMeter {
-  readonly #counts: Counts<unknown>;
+  readonly #counts: MessageCountSpec<unknown>;
   /** After this long without a message, in ms, all have arrived and all counts are known. */
   readonly #quietMs: number;
   #samples: readonly Sample[] = [nothing];
@@ -70,7 +70,7 @@ export class MessageMeter {
   #changedAt = 0;
 
   /** @param flightMs how long a message takes. */
-  constructor(counts: Counts<unknown>, flightMs: number) {
+  constructor(counts: MessageCountSpec<unknown>, flightMs: number) {
     this.#counts = counts;
     this.#quietMs = reportDelayMs + 2 * flightMs;
   }

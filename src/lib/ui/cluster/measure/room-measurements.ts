@@ -1,11 +1,11 @@
 /** What a room measures about itself: its messages, and whether its clients' histories are linearizable. */
-import type { Served } from '#protocols/shared/contract/service/client.ts';
+import type { ServedReadMode } from '#protocols/shared/contract/service/client.ts';
 import { isClientId, ownerOf, type MemberId } from '#protocols/shared/contract/ids.ts';
 import { witnessRows, formatViolation } from '#protocols/shared/checking/linearizability/text.ts';
 import type { HistoryVerdict } from '#protocols/shared/checking/linearizability/index.ts';
-import type { Counts } from '#protocols/shared/contract/display/counts.ts';
+import type { MessageCountSpec } from '#protocols/shared/contract/display/counts.ts';
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
-import { list } from '#protocols/shared/contract/display/words.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import {
   defaultProtocol,
   protocolNamed,
@@ -54,7 +54,7 @@ export type LinearizabilityView =
     };
 
 /** The read modes that claim to be linearizable. */
-const promised: readonly Served[] = ['log', 'index', 'lease', 'quorum'];
+const promised: readonly ServedReadMode[] = ['log', 'index', 'lease', 'quorum'];
 
 export interface LinearizabilityCheckOptions {
   /** Replaces the verdict's keys and values with tags for the filter of untrusted text. */
@@ -69,7 +69,7 @@ export interface LinearizabilityCheckOptions {
 export class RoomMeasurements {
   linearizability: LinearizabilityView = { state: 'idle' };
   #protocol: RoomProtocolName = defaultProtocol;
-  #decided: Counts<unknown>['decided'] = () => 0;
+  #decided: MessageCountSpec<unknown>['decided'] = () => 0;
   #meter: MessageMeter | null = null;
   #checkNumber = 0;
 
@@ -114,7 +114,7 @@ export class RoomMeasurements {
     };
     show({ state: 'working', text: 'Asking', share: 0 });
     try {
-      const judged = new Set<Served>(local ? [...promised, 'local'] : promised);
+      const judged = new Set<ServedReadMode>(local ? [...promised, 'local'] : promised);
       const result = await linearizability.ask(judged, (progress) =>
         show(progressViewOf(progress)),
       );
@@ -225,7 +225,8 @@ export function describeTrustedHistories(
     isClientId(client) ? ownerOf(client) : [],
   );
   const others = [...new Set(owners)].filter((id) => asked.includes(id));
-  const word = others.length === 0 ? '' : ` This rests on the word of ${list(others.map(name))}.`;
+  const word =
+    others.length === 0 ? '' : ` This rests on the word of ${joinNames(others.map(name))}.`;
   return `${word} A tab that invents or hides operations can cause this too.`;
 }
 

@@ -1,8 +1,8 @@
 /** Formats the commands of an entry or proposal. Keys and values may be tags of untrusted text, or filtered text. */
 import { describeCommand } from '#protocols/shared/contract/service/command-text.ts';
 import { type Command, withTexts } from '#protocols/shared/contract/service/commands.ts';
-import { type BatchSummary, moreText } from '#protocols/shared/contract/display/summary.ts';
-import { inSentence } from '#protocols/shared/contract/display/words.ts';
+import { type BatchSummary, andMoreSuffix } from '#protocols/shared/contract/display/summary.ts';
+import { sanitizeInline } from '#protocols/shared/contract/display/words.ts';
 import { markCommandVerbatim } from './untrusted/mark-verbatim.ts';
 
 /** A no-op in plain words. Only *Details* has each protocol's own term. */
@@ -12,15 +12,15 @@ export const noCommandLabel = 'no command';
 export function batchText(batch: BatchSummary): string {
   const { command, label = '' } = batch;
   if (command) markCommandVerbatim(command);
-  return command ? typedCommandText(command) + moreText(batch) : label;
+  return command ? typedCommandText(command) + andMoreSuffix(batch) : label;
 }
 
 /** Formats a command as people type it: `put x = 1`. */
 export const typedCommandText = (command: Command): string =>
-  describeCommand(withTexts(command, inSentence));
+  describeCommand(withTexts(command, sanitizeInline));
 
 /** For narrow places: `soup` for `put lunch = soup`. `null` unless the batch begins with a `put`. */
 export function putValueOf(batch: BatchSummary): string | null {
   const { command } = batch;
-  return command?.op === 'put' ? inSentence(command.value) + moreText(batch) : null;
+  return command?.op === 'put' ? sanitizeInline(command.value) + andMoreSuffix(batch) : null;
 }

@@ -1,10 +1,10 @@
 /** What screens say about the replicas of a protocol without a log. */
-import type { Instances } from '#protocols/shared/contract/instances.ts';
+import type { InstanceSpec } from '#protocols/shared/contract/instances.ts';
 import type {
   InstanceSummary,
   ReplicaSummary,
 } from '#protocols/shared/contract/display/summary.ts';
-import { list } from '#protocols/shared/contract/display/words.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { highestPlausibleNumber } from '#runtime/room/corroboration.ts';
 import type { SeatView, SeatProgress } from './seat-view.ts';
 
@@ -24,7 +24,7 @@ export const eraOf = (summary: ReplicaSummary): number =>
   summary.term || (startedInstancesOf(summary).at(-1)?.phase ?? 0);
 
 /** A hint for when only bots can give an input, since bots never start an instance. Empty otherwise. */
-export function botsOnlyInputHint(seats: readonly SeatView[], { inputs }: Instances): string {
+export function botsOnlyInputHint(seats: readonly SeatView[], { inputs }: InstanceSpec): string {
   const asked = inputs === 'first' ? seats.slice(0, 1) : seats;
   const [first] = asked;
   if (!first || asked.some(({ bot }) => bot === '')) return '';
@@ -62,7 +62,7 @@ export function instanceRows(seats: readonly Seat[], rowsMax: number): readonly 
 }
 
 /** Says what the honest replicas decided in the newest instance: `Instance 3: Ana and Ben decided tea.` */
-export function instanceSentence(seats: readonly Seat[], { values }: Instances, entry: string) {
+export function instanceSentence(seats: readonly Seat[], { values }: InstanceSpec, entry: string) {
   const [row] = instanceRows(seats, 1);
   if (!row) return `No ${entry} has begun yet.`;
   const honest = seats.filter(({ liar }) => !liar);
@@ -71,7 +71,7 @@ export function instanceSentence(seats: readonly Seat[], { values }: Instances, 
     const names = honest.flatMap((seat) => (decisionOf(seat) === value ? seat.name : []));
     const { length } = names;
     const all = honest.length < seats.length ? 'all honest ones' : 'all';
-    const who = length === honest.length ? all : length > 3 ? `${length}` : list(names);
+    const who = length === honest.length ? all : length > 3 ? `${length}` : joinNames(names);
     return length === 0 ? [] : `${who} decided ${word}`;
   });
   const title = `${entry.charAt(0).toUpperCase()}${entry.slice(1)} ${row.instance}`;
@@ -81,7 +81,7 @@ export function instanceSentence(seats: readonly Seat[], { values }: Instances, 
 /** What the replica prefers or has decided in its newest instance. */
 export function instanceProgressOf(
   summary: ReplicaSummary,
-  { values }: Instances,
+  { values }: InstanceSpec,
 ): SeatProgress | null {
   const newest = startedInstancesOf(summary).at(-1);
   if (!newest) return null;

@@ -1,6 +1,6 @@
 /** A seat in words. Every colour and mark of its picture also has words here. */
 import {
-  isTrueClock,
+  isAccurateClock,
   type ClockRate,
   type ClockSetting,
 } from '#protocols/shared/contract/device-clock.ts';
@@ -87,7 +87,7 @@ export const formatClockOffset = (offsetMs: number): string =>
 
 /** Describes a new clock setting. It completes "Ana’s …" in the event log: `clock runs at 10× speed`. */
 export function describeClockChange(clock: ClockSetting): string {
-  if (isTrueClock(clock)) return 'clock is correct again';
+  if (isAccurateClock(clock)) return 'clock is correct again';
   const { rate, offsetMs } = clock;
   const speed = `clock runs at ${rate === 1 ? 'normal' : formatClockRate(rate)} speed`;
   return offsetMs === 0 ? speed : `${speed}, and is set ${formatClockOffset(offsetMs)}`;

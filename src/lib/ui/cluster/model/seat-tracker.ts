@@ -1,7 +1,7 @@
 /** Tracks the state of a seat, from its replica's traces and its page's reports. */
 import {
   rescaleTicks,
-  trueTicks,
+  realTimeTicks,
   type ClockRate,
 } from '#protocols/shared/contract/device-clock.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -142,8 +142,8 @@ export class SeatTracker {
   /** Converts a timer from the replica's ticks to real time. The clock's rate may have changed since it was set. */
   #timerSet(setAt: number, ownTicks: number): Timer {
     const { at, before } = this.#rateChange;
-    if (setAt < at) return this.#rescaled({ setAt, ticks: trueTicks(ownTicks, before) });
-    return { setAt, ticks: trueTicks(ownTicks, this.settings.clock.rate) };
+    if (setAt < at) return this.#rescaled({ setAt, ticks: realTimeTicks(ownTicks, before) });
+    return { setAt, ticks: realTimeTicks(ownTicks, this.settings.clock.rate) };
   }
 
   /** Adjusts a timer to a new clock rate: its arc keeps its progress, and continues at the new rate (CK2). */

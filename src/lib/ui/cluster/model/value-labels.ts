@@ -2,12 +2,12 @@
  * Values that a picture must tell apart, such as two proposals for one slot. Each gets a colour and a short name. The
  * colour follows from the value alone, so it is the same in every picture and on every screen.
  */
-import { fieldIn, fieldsOf } from '#protocols/shared/contract/service/commands.ts';
+import { commandFieldIn, fieldsOf } from '#protocols/shared/contract/service/commands.ts';
 import type { BatchSummary } from '#protocols/shared/contract/display/summary.ts';
 import { valueColour } from '#ui/base/kit/graphics/colours.ts';
 import { batchText } from './batch-text.ts';
 import { hiddenTextPlaceholder } from './untrusted/text-filter.ts';
-import { inSentence } from '#protocols/shared/contract/display/words.ts';
+import { sanitizeInline } from '#protocols/shared/contract/display/words.ts';
 
 export interface ValueLabel {
   /** A short word such as `pizza`, or the value's letter if no short word is unique. It is never truncated. */
@@ -63,11 +63,11 @@ export function valueLabelsOf(
 export function colouredValueIn({ command }: BatchSummary): string | null {
   if (!command) return null;
   const writes = fieldsOf(command.op).some(({ name }) => name === 'value');
-  return writes ? String(fieldIn(command, 'value')) : batchText({ command });
+  return writes ? String(commandFieldIn(command, 'value')) : batchText({ command });
 }
 
 /** `soup` for `put lunch = soup`, and `soup +2` if two more commands follow. */
 function wordFor(batch: BatchSummary, empty: string): string {
-  const word = inSentence(colouredValueIn(batch) ?? batch.label ?? empty);
+  const word = sanitizeInline(colouredValueIn(batch) ?? batch.label ?? empty);
   return batch.more ? `${word} +${batch.more}` : word;
 }

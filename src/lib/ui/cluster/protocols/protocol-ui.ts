@@ -1,6 +1,6 @@
 /** What a protocol adds to the screen, besides its summaries. */
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
-import type { Instances } from '#protocols/shared/contract/instances.ts';
+import type { InstanceSpec } from '#protocols/shared/contract/instances.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import type { AnyOutline } from '#protocols/registry.ts';
@@ -36,7 +36,7 @@ export interface ProtocolUiParts {
 export interface ProtocolUi extends Pick<ProtocolUiParts, 'progress'> {
   readonly terms: Terms;
   /** Describes the protocol's single-decision instances; `null` for a protocol with clients. */
-  readonly instances: Instances | null;
+  readonly instances: InstanceSpec | null;
   /** Whether the protocol has clients, but neither a log nor terms. */
   readonly isUnordered: boolean;
   readonly timing: AnyOutline['timing'];

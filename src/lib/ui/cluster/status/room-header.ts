@@ -2,7 +2,7 @@
  * The status of a live room as a whole: its phase, epoch and protocol, who facilitates it, and whether it has a quorum.
  * The lobby, the running room and the wall all show it.
  */
-import type { Served } from '#protocols/shared/contract/service/client.ts';
+import type { ServedReadMode } from '#protocols/shared/contract/service/client.ts';
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
 import { type RoomProtocolName, defaultProtocol, protocolNamed } from '#protocols/registry.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
@@ -49,7 +49,7 @@ export interface RoomHeader {
   readonly protocol: RoomProtocolName;
   readonly protocolTitle: string;
   /** The read modes that the replicas support, ordered by cost. */
-  readonly readModes: readonly Served[];
+  readonly readModes: readonly ServedReadMode[];
   /** The bug that all replicas of this epoch have on purpose; `null` if none. */
   readonly bug: string | null;
   /** Names of the switches that are on, or will be in the first epoch. */

@@ -1,5 +1,5 @@
 /** The tables that every protocol has on a wall, and how a table fits many seats. */
-import type { Instances } from '#protocols/shared/contract/instances.ts';
+import type { InstanceSpec } from '#protocols/shared/contract/instances.ts';
 import { noCommandLabel } from '#ui/cluster/model/batch-text.ts';
 import { instanceRows } from '#ui/cluster/model/consensus-instances.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
@@ -24,7 +24,7 @@ const factsMax = 7;
 /** The number of rows that every wall can show, even with many seats. */
 const factsMin = 4;
 
-function decisionsTable({ seats }: WallTableInput, { values }: Instances): WallTable {
+function decisionsTable({ seats }: WallTableInput, { values }: InstanceSpec): WallTable {
   const facts = instanceRows(seats, factsMax)
     .toReversed()
     .map(({ instance, cells }) => ({

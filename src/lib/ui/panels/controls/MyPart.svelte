@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Instances } from '#protocols/shared/contract/instances.ts';
+  import type { InstanceSpec } from '#protocols/shared/contract/instances.ts';
   import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
   import type { ReplicaControls } from '#runtime/controls/actions.ts';
   import type { PopoverFocus } from '#ui/base/kit/overlays/popover.ts';
@@ -19,7 +19,7 @@
   /** The card *My part*, for protocols without a log: the user's input, and the state of the user's replica. */
   interface Props {
     readonly view: ControlsView;
-    readonly instances: Instances;
+    readonly instances: InstanceSpec;
     readonly controls: ReplicaControls;
     /** Whether the controls are disabled because the user is viewing the past. */
     readonly isClosed: boolean;

@@ -1,5 +1,5 @@
 /** The status line of *My part*, which describes the user's replica in a protocol without a log. */
-import type { Instances } from '#protocols/shared/contract/instances.ts';
+import type { InstanceSpec } from '#protocols/shared/contract/instances.ts';
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { botsOnlyInputHint, startedInstancesOf } from '#ui/cluster/model/consensus-instances.ts';
@@ -7,13 +7,13 @@ import { isReplicaDown, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import type { DockLine } from './dock-line.ts';
 
 /** Whether the protocol takes inputs from this seat at all. */
-export const givesInputs = (seat: SeatView, { inputs }: Instances): boolean =>
+export const givesInputs = (seat: SeatView, { inputs }: InstanceSpec): boolean =>
   inputs === 'all' || seat.index === 0;
 
 /** Builds the line from the last decision of the user's replica, followed by what the replica waits for. */
 export function inputLineOf(
   seats: readonly SeatView[],
-  instances: Instances,
+  instances: InstanceSpec,
   terms: Terms,
 ): DockLine {
   const summary = seats.find(({ mine }) => mine)?.summary ?? null;
@@ -28,7 +28,7 @@ export function inputLineOf(
   };
 }
 
-function nextStepText(seats: readonly SeatView[], instances: Instances, terms: Terms): string {
+function nextStepText(seats: readonly SeatView[], instances: InstanceSpec, terms: Terms): string {
   const seat = seats.find(({ mine }) => mine);
   const open = seat?.summary?.instances?.open;
   const hint = botsOnlyInputHint(seats, instances);

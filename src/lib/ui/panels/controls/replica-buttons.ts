@@ -3,7 +3,7 @@
  * While a fault is active, its button undoes it (Crash becomes Restart). An unavailable button explains why when
  * pressed.
  */
-import { isTrueClock, trueClock } from '#protocols/shared/contract/device-clock.ts';
+import { isAccurateClock, accurateClock } from '#protocols/shared/contract/device-clock.ts';
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { ReplicaSettings, ReplicaAction } from '#runtime/controls/actions.ts';
@@ -154,8 +154,8 @@ function pauseButton(state: ReplicaPanelState): ReplicaButtonView {
 }
 
 function clockButton({ settings }: ReplicaPanelState): ReplicaButtonView {
-  if (isTrueClock(settings.clock)) return opener('Clock', 'Clock…', 'clock');
-  const reset = { type: 'setDevice', device: { clock: trueClock } } as const;
+  if (isAccurateClock(settings.clock)) return opener('Clock', 'Clock…', 'clock');
+  const reset = { type: 'setDevice', device: { clock: accurateClock } } as const;
   return opposite('Clock', 'Reset clock', 'clock', reset);
 }
 

@@ -1,11 +1,11 @@
 <script lang="ts" generics="Name extends RoomProtocolName">
-  import type { Family, RoomProtocolName } from '#protocols/registry.ts';
+  import type { ProtocolFamily, RoomProtocolName } from '#protocols/registry.ts';
   import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** A sheet that lists protocols, grouped by purpose. A press selects the protocol's first variant. */
   interface Props {
-    readonly families: readonly Family<Name>[];
+    readonly families: readonly ProtocolFamily<Name>[];
     readonly onChoose: (name: Name) => void;
     readonly onClose: () => void;
   }

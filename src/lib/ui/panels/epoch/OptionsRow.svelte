@@ -1,6 +1,10 @@
 <script lang="ts" generics="Name extends RoomProtocolName">
   import type { Snippet } from 'svelte';
-  import { type Family, type RoomProtocolName, protocolNamed } from '#protocols/registry.ts';
+  import {
+    type ProtocolFamily,
+    type RoomProtocolName,
+    protocolNamed,
+  } from '#protocols/registry.ts';
   import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
   import RadioCards from '#ui/base/kit/controls/RadioCards.svelte';
   import { optionTitles } from './epoch-text.ts';
@@ -8,7 +12,7 @@
 
   /** The *Options* row: the screen's own options, then the variants and switches of the chosen protocol. */
   interface Props {
-    readonly families: readonly Family<Name>[];
+    readonly families: readonly ProtocolFamily<Name>[];
     readonly chosen: Name;
     readonly onChoose: (form: Name) => void;
     /** The names of the switches that are on. */
@@ -32,7 +36,7 @@
   }: Props = $props();
 
   const { title, forms } = $derived(
-    families.find(({ forms }) => forms.some(({ name }) => name === chosen)) as Family<Name>,
+    families.find(({ forms }) => forms.some(({ name }) => name === chosen)) as ProtocolFamily<Name>,
   );
   const summary = $derived([...optionTitles(chosen, switches), ...alsoOn].join(', '));
 </script>

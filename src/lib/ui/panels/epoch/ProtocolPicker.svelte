@@ -1,5 +1,5 @@
 <script lang="ts" generics="Name extends RoomProtocolName">
-  import type { Family, RoomProtocolName } from '#protocols/registry.ts';
+  import type { ProtocolFamily, RoomProtocolName } from '#protocols/registry.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { taglines } from './epoch-text.ts';
@@ -8,7 +8,7 @@
   /** Chooses the protocol. It shows three common protocols and the selected one; a sheet lists the others. */
   interface Props {
     /** The protocol families on offer. */
-    readonly families: readonly Family<Name>[];
+    readonly families: readonly ProtocolFamily<Name>[];
     readonly chosen: Name;
     /** Called with the first variant of the selected family. */
     readonly onChoose: (protocol: Name) => void;
@@ -17,7 +17,7 @@
   const group = $props.id();
   let isOpen = $state(false);
 
-  const isChosen = ({ forms }: Family<Name>) => forms.some(({ name }) => name === chosen);
+  const isChosen = ({ forms }: ProtocolFamily<Name>) => forms.some(({ name }) => name === chosen);
   const first = $derived(families.filter(({ forms }) => forms[0].name in taglines));
   const shown = $derived([...new Set([...first, ...families.filter(isChosen)])]);
   const others = $derived(families.filter((family) => !shown.includes(family)));

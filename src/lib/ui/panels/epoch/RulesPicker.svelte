@@ -12,7 +12,7 @@
   import {
     isBuiltIn,
     protocolNamed,
-    type Family,
+    type ProtocolFamily,
     type RoomProtocolName,
   } from '#protocols/registry.ts';
   import BugPicker from './BugPicker.svelte';
@@ -24,7 +24,7 @@
   /** Chooses the protocol, the timing profile and the planted bug for the next epoch. `seats` is the cluster's size. */
   interface Props {
     rules: EpochRules<Name>;
-    readonly families: readonly Family<Name>[];
+    readonly families: readonly ProtocolFamily<Name>[];
     readonly seats: number;
     /** The switches that the choice of a protocol turns on. Absent: none. */
     readonly defaultSwitches?: (protocol: Name) => readonly string[];

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Version } from '#protocols/shared/checking/scenario.ts';
+  import type { ScenarioVersion } from '#protocols/shared/checking/scenario.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import Note from '#ui/base/kit/Note.svelte';
   import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
@@ -81,7 +81,7 @@
       label="Rules"
       options={scenario.versions.map(({ title }) => title)}
       chosen={scenario.versions.indexOf(version)}
-      onChoose={(index) => cluster.choose(scenario.versions[index] as Version)}
+      onChoose={(index) => cluster.choose(scenario.versions[index] as ScenarioVersion)}
     />
   {/if}
 </div>

@@ -1,5 +1,5 @@
 /** Computes a room's measurements (message counts, linearizability) for a simulated cluster. */
-import type { Served } from '#protocols/shared/contract/service/client.ts';
+import type { ServedReadMode } from '#protocols/shared/contract/service/client.ts';
 import { sumMessageTotals } from '#runtime/host/message-tally.ts';
 import type { LinearizabilityResult } from '#runtime/room/epoch/linearizability-check.ts';
 import { checkHistoryInWorker } from '#runtime/tab/client/history-worker-client.ts';
@@ -41,7 +41,7 @@ export function checkTimelineLinearizability(
   local: boolean,
   onUpdate: (view: LinearizabilityView) => void,
 ): void {
-  const ask = async (judged: ReadonlySet<Served>): Promise<LinearizabilityResult> => {
+  const ask = async (judged: ReadonlySet<ServedReadMode>): Promise<LinearizabilityResult> => {
     const operations = timeline.simulation.clients.history.filter(({ served }) =>
       judged.has(served),
     );

@@ -1,6 +1,6 @@
 /** The setups of a simulated cluster: for *Try alone*, a scenario, the script of a planted bug, or a link. */
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
-import type { Scenario, Version } from '#protocols/shared/checking/scenario.ts';
+import type { Scenario, ScenarioVersion } from '#protocols/shared/checking/scenario.ts';
 import {
   quietWorld,
   stepsAt,
@@ -194,7 +194,7 @@ export function withAutoWriter(setup: SimulationSetup, state: 'on' | 'off'): Sim
 /** Wraps a script as a scenario without captions. A script with a planted bug also gets a version without the bug. */
 export function scenarioOf(script: Script): Scenario {
   const { title, bug } = script;
-  const honest: Version = { title: 'Without it', bug: null, stops: [] };
+  const honest: ScenarioVersion = { title: 'Without it', bug: null, stops: [] };
   const versions =
     bug === null ? [honest] : [{ title: 'With the mistake', bug, stops: [] }, honest];
   return { name: '', title, script, versions };

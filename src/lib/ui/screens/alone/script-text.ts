@@ -2,8 +2,8 @@
 import type { ScriptAction, Script } from '#protocols/shared/checking/schedule.ts';
 import type { Tone } from '#protocols/shared/contract/display/events.ts';
 import { describeCommand } from '#protocols/shared/contract/service/command-text.ts';
-import { isTrueClock } from '#protocols/shared/contract/device-clock.ts';
-import { list } from '#protocols/shared/contract/display/words.ts';
+import { isAccurateClock } from '#protocols/shared/contract/device-clock.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { protocolNamed, type AnyProtocol, type ProtocolName } from '#protocols/registry.ts';
 import { timerActionText } from '#ui/panels/controls/by-hand/pending-steps.ts';
 import { markCommandVerbatim } from '#ui/cluster/model/untrusted/mark-verbatim.ts';
@@ -85,13 +85,13 @@ export function describeScriptStep(
     if (['texts', 'ticks', 'key', 'message'].includes(field)) return String(value);
     if (value === null) return 'anybody';
     const first = field === 'client' ? script.world.nodes : 0;
-    return list(([value].flat() as number[]).map((i) => endpointNameIn(script, first + i)));
+    return joinNames(([value].flat() as number[]).map((i) => endpointNameIn(script, first + i)));
   });
   return { tone: endsFault(step) ? 'plain' : tone, text };
 }
 
 function endsFault(step: ScriptAction): boolean {
-  if (step.type === 'clock') return isTrueClock(step.clock);
+  if (step.type === 'clock') return isAccurateClock(step.clock);
   if (step.type === 'disk') return step.disk === null;
   return step.type === 'link' && !step.cut && !step.faults;
 }
@@ -114,7 +114,9 @@ function specialFieldTexts(step: ScriptAction, script: Script): Readonly<Record<
     case 'pick':
       return { fate: step.fate === 'deliver' ? 'arrives' : 'is lost' };
     case 'block':
-      return { messages: step.messages ? `the messages ${list(step.messages)}` : 'all messages' };
+      return {
+        messages: step.messages ? `the messages ${joinNames(step.messages)}` : 'all messages',
+      };
     case 'drift':
       return { millionths: `${Math.round(100 + step.millionths / 10_000)}` };
     case 'clock':

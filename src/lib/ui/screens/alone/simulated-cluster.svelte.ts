@@ -2,7 +2,11 @@
  * A simulated cluster in the page, with all its branches. Everything that a person does is a step of a script. A step
  * at the end of a branch extends it; a step in its past begins another.
  */
-import type { Scenario, CaptionedStop, Version } from '#protocols/shared/checking/scenario.ts';
+import type {
+  Scenario,
+  CaptionedStop,
+  ScenarioVersion,
+} from '#protocols/shared/checking/scenario.ts';
 import { stepsAt, type ScriptAction, type Script } from '#protocols/shared/checking/schedule.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { ReplicaAction } from '#runtime/controls/actions.ts';
@@ -78,7 +82,7 @@ export class SimulatedCluster {
 
   readonly scenario = $derived(this.epochs[this.branch.epoch] as Scenario);
   readonly version = $derived(
-    this.scenario.versions.find(({ bug }) => bug === this.branch.script.bug) as Version,
+    this.scenario.versions.find(({ bug }) => bug === this.branch.script.bug) as ScenarioVersion,
   );
   /** The scenario's stops that lie on the current branch. */
   readonly stops = $derived(this.version.stops.filter((stop) => this.#passes(this.branch, stop)));
@@ -189,7 +193,7 @@ export class SimulatedCluster {
   }
 
   /** Plays the same steps of all branches of this epoch with another version of the rules. */
-  choose({ bug }: Version): Promise<void> {
+  choose({ bug }: ScenarioVersion): Promise<void> {
     return this.#change(async () => {
       const { branch, frame } = this;
       const { position } = this.timeTravel;

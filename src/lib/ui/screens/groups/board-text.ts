@@ -1,5 +1,5 @@
 /** What a wall says about the groups. A screen in the hall loads it, so it imports no protocol. */
-import { list } from '#protocols/shared/contract/display/words.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import type { GroupState } from '#runtime/groups/follower.ts';
 import {
   groupLimits,
@@ -83,7 +83,7 @@ export function describeGroupPicture(
   const names = groupSeatNames(seats);
   const about = (applies: (seat: number) => boolean, forms: Forms): string[] => {
     const who = names.filter((_, seat) => applies(seat));
-    return who.length === 0 ? [] : [`${list(who)} ${formFor(who.length, forms)}.`];
+    return who.length === 0 ? [] : [`${joinNames(who)} ${formFor(who.length, forms)}.`];
   };
   return [
     title,

@@ -1,5 +1,5 @@
 /** How well the devices of a room are connected: every pair, a remedy for the worst, and a timing profile. */
-import { tripMsMax, type MeasuredPace } from '#protocols/shared/contract/timing.ts';
+import { roundTripMsMax, type MeasuredPace } from '#protocols/shared/contract/timing.ts';
 import type { LinkPath } from '#runtime/mesh/transport.ts';
 import type { DeviceReport } from '#runtime/room/entry/device-report.ts';
 import { linkPathLabels } from '#ui/cluster/model/link-text.ts';
@@ -155,7 +155,7 @@ export function proposedTimingProfile(pairs: readonly PairLinkQuality[]): Measur
   const seated = pairs.filter(({ a, b }) => a.wantsSeat && b.wantsSeat);
   const worst = larger(...seated.map(({ worstMs }) => worstMs ?? undefined));
   if (worst === null) return null;
-  return { tripMs: Math.min(tripMsMax, Math.ceil(worst / stepMs) * stepMs) };
+  return { tripMs: Math.min(roundTripMsMax, Math.ceil(worst / stepMs) * stepMs) };
 }
 
 const pathMarks: Readonly<Record<LinkPath, string>> = {

@@ -1,6 +1,10 @@
 /** The picture of Tendermint, at the stops of its scenarios. */
 import { expect, test } from 'vitest';
-import { amnesia, unlockByNewerProof, oldProof } from '#protocols/tendermint/faults/schedules.ts';
+import {
+  liarsForgetLocks,
+  unlockByNewerProof,
+  proofOlderThanLock,
+} from '#protocols/tendermint/faults/schedules.ts';
 import type { Script } from '#protocols/shared/checking/schedule.ts';
 import { tendermintProgressOf } from '#ui/cluster/protocols/tendermint/progress.ts';
 import {
@@ -50,7 +54,7 @@ test('a locked replica refuses a new value, and a newer proof opens its lock', a
 });
 
 test('an older proof opens no lock', async () => {
-  expect((await tableAt(oldProof, 1_390)).text).toContain(
+  expect((await tableAt(proofOlderThanLock, 1_390)).text).toContain(
     'from round 0, so it is too old for this lock',
   );
 });
@@ -65,7 +69,7 @@ test('a decided height stays until something happens in the next', async () => {
 });
 
 test('a fork shows both decisions, and the votes against a lock', async () => {
-  const table = await tableAt(amnesia, 790);
+  const table = await tableAt(liarsForgetLocks, 790);
   expect(table.text).toMatch(/^A fork: S1, S3 and S4 decided pizza, but S2 decided soup/);
   expect(rowsOf(table)[1]).toBe(
     '_ _ | soup soup locks | soup soup against its lock | soup soup against its lock',

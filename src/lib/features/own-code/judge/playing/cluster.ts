@@ -7,7 +7,7 @@ import type { Json } from '#protocols/shared/contract/replica.ts';
 import {
   formatFailure,
   type FileFailure,
-  type FileProbe,
+  type CoverageProbe,
 } from '#protocols/shared/contract/sandbox.ts';
 import type { FileStep, OpenFile, RunningFile } from '#protocols/own/calls.ts';
 import type { OwnEntry, OwnMessage } from '#protocols/own/messages.ts';
@@ -143,7 +143,7 @@ export class JudgedCluster {
   lastCall: {
     readonly id: number;
     readonly role: ReplicaObservation['role'];
-    readonly probes: readonly FileProbe[];
+    readonly probes: readonly CoverageProbe[];
   } | null = null;
   readonly #judged: JudgedFiles;
   readonly #run: Omit<JudgedRun, 'steps'>;

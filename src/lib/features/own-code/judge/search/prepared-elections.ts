@@ -1,5 +1,5 @@
 /** Prepared runs for stages 1 and 2. Each reaches a state in which a rule about terms, votes or timers matters. */
-import { tripMsMax } from '#protocols/shared/contract/timing.ts';
+import { roundTripMsMax } from '#protocols/shared/contract/timing.ts';
 import { judgedRunLimits } from '../run-schema.ts';
 import {
   templatesForClusterSizes,
@@ -8,7 +8,7 @@ import {
 } from './schedule-builder.ts';
 
 /** The slowest pace that a room can measure. The fastest needs no runs of its own: it equals the default, Fast. */
-export const slowestPace = { tripMs: tripMsMax } as const;
+export const slowestPace = { tripMs: roundTripMsMax } as const;
 
 /** One random replica starts an election before the others, and no message is lost. */
 export function buildFirstElection(run: ScheduleBuilder): void {

@@ -1,5 +1,5 @@
 /** Collects the start states of the search: one for each coverage probe of the file, in each situation that has hit it. */
-import type { FileProbe } from '#protocols/shared/contract/sandbox.ts';
+import type { CoverageProbe } from '#protocols/shared/contract/sandbox.ts';
 import type { JudgedRunPlayer } from '../playing/run-player.ts';
 import type { JudgedRun } from '../run-schema.ts';
 import { callSituationOf } from './situation.ts';
@@ -16,7 +16,7 @@ export interface StartState {
   readonly run: JudgedRun;
   /** The replica that has just run `probes`. */
   readonly replica: number;
-  readonly probes: readonly FileProbe[];
+  readonly probes: readonly CoverageProbe[];
   readonly situation: string;
   readonly hasLog: boolean;
   /** Ranks the state by cluster size, then by the calls to reach it. For each probe and situation, the lowest is kept. */
@@ -31,7 +31,7 @@ export interface RatedState {
 
 /** The record of one coverage probe in one situation. */
 interface Reached {
-  readonly probe: FileProbe;
+  readonly probe: CoverageProbe;
   state: StartState;
   /** The number of steps that have hit the probe in this situation. */
   count: number;
@@ -41,9 +41,9 @@ interface Reached {
 
 export class StartStates {
   /** All probe hits so far, by situation and then by probe. */
-  readonly #reached = new Map<string, Map<FileProbe, Reached>>();
+  readonly #reached = new Map<string, Map<CoverageProbe, Reached>>();
   /** The number of steps that have hit each probe, in any situation. */
-  readonly #counts = new Map<FileProbe, number>();
+  readonly #counts = new Map<CoverageProbe, number>();
 
   /** Records the probes that the last step of `player` hit, and keeps its state if that is the smallest for one of them. */
   note(player: JudgedRunPlayer): void {
@@ -53,7 +53,7 @@ export class StartStates {
     if (!lastCall || !isSmall || setting.neighbours || setting.pace) return;
     const { id: replica, role, probes } = lastCall;
     const situation = callSituationOf(player, replica, role);
-    const byProbe = this.#reached.get(situation) ?? new Map<FileProbe, Reached>();
+    const byProbe = this.#reached.get(situation) ?? new Map<CoverageProbe, Reached>();
     this.#reached.set(situation, byProbe);
     const size = clusterSizes.indexOf(ids.length) * callsMax + calls;
     const hasLog = cluster.replica(replica).observed.log.length > 0;
@@ -79,7 +79,7 @@ export class StartStates {
       if (reached.isTaken) continue;
       const { state } = reached;
       states.push({ state, frequency: frequencyOf(reached) });
-      const byProbe = this.#reached.get(state.situation) as Map<FileProbe, Reached>;
+      const byProbe = this.#reached.get(state.situation) as Map<CoverageProbe, Reached>;
       for (const probe of state.probes) (byProbe.get(probe) as Reached).isTaken = true;
     }
     return states;
@@ -94,7 +94,7 @@ export class StartStates {
     return [...this.#reached.values()].flatMap((byProbe) => [...byProbe.values()]);
   }
 
-  #countOf(probe: FileProbe): number {
+  #countOf(probe: CoverageProbe): number {
     return this.#counts.get(probe) ?? 0;
   }
 }

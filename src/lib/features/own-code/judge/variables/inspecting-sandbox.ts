@@ -3,9 +3,9 @@ import * as v from 'valibot';
 import {
   type CompiledFile,
   FileError,
-  type FileHost,
+  type HostCallHandler,
   type FileIncarnation,
-  type FileProbe,
+  type CoverageProbe,
   type FileRuntime,
   type Sandbox,
 } from '#protocols/shared/contract/sandbox.ts';
@@ -85,7 +85,7 @@ export class InspectedIncarnation implements FileIncarnation {
   }
 
   /** Calls the file. If `host` throws, this first fetches a last reading, because the variables at an error matter most. */
-  call(text: string, host?: FileHost): string {
+  call(text: string, host?: HostCallHandler): string {
     this.#onCall(this);
     let refusal: FileError | null = null;
     return this.#incarnation.call(text, (output) => {
@@ -110,7 +110,7 @@ export class InspectedIncarnation implements FileIncarnation {
     return this.#incarnation.lines();
   }
 
-  probes(): FileProbe[] {
+  probes(): CoverageProbe[] {
     return this.#incarnation.probes();
   }
 

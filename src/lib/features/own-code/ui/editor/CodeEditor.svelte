@@ -88,8 +88,8 @@
     if (!view || view.state.toText(source).eq(view.state.doc)) return;
     const oldLines = view.state.doc.toJSON();
     view.setState(untrack(() => stateOf(source)));
-    const firstChanged = view.state.doc.toJSON().findIndex((line, i) => line !== oldLines[i]);
-    if (firstChanged >= 0) scrollToLine(view, firstChanged + 1);
+    const firstChangedIndex = view.state.doc.toJSON().findIndex((line, i) => line !== oldLines[i]);
+    if (firstChangedIndex >= 0) scrollToLine(view, firstChangedIndex + 1);
     isChecked = false;
     problems = [];
   });

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { list } from '#protocols/shared/contract/display/words.ts';
+  import { joinNames } from '#protocols/shared/contract/display/words.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import ScrollRegion from '#ui/base/kit/layout/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
@@ -68,7 +68,7 @@
           {#each sample.rows as { to, honest, sent, lines, prints }, i (i)}
             <tr>
               <th scope="row">
-                <Text value="To" /> <span translate="no">{list(to.map(nameOf))}</span>
+                <Text value="To" /> <span translate="no">{joinNames(to.map(nameOf))}</span>
                 {#if lines.length > 0}<span class="line soft">
                     <Text value="line {lines.at(-1)}" />
                   </span>{/if}

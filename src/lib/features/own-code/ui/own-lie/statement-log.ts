@@ -6,7 +6,7 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
-import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
+import { canonicalJson } from '#protocols/shared/kit/encoding/canonical.ts';
 import type { Accountability, ProposalName } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { ownStatementsIn, signatureClaimsIn } from '#runtime/host/crypto/signature-claims.ts';
@@ -143,6 +143,6 @@ const emptyRecord = ({ place }: ProposalName): ProposalRecord => ({
 const isFalse = ({ isSent, isSaid }: ProposalRecord): boolean => isSent && !isSaid;
 
 /** Canonical JSON, so that equal values have the same key whatever the order of their fields. */
-const keyOf = (value: object): string => canonical(value as Json);
+const keyOf = (value: object): string => canonicalJson(value as Json);
 
 const textOf = ({ signer, body }: Signed): string => `${signer} ${keyOf(body)}`;

@@ -1,7 +1,7 @@
 /** The page's side of trials: starts a worker for each, watches it, and keeps the last result. */
 import {
-  fileSilenceMsMax,
-  silentFailure,
+  workerSilenceMsMax,
+  hungWorkerFailure,
   type FileFailure,
 } from '#protocols/shared/contract/sandbox.ts';
 import { JobStalledError, superviseJob, jobThreadOf } from '#runtime/budget/supervisor.ts';
@@ -46,12 +46,12 @@ export class LieTrialRunner {
       const trace = await superviseJob<LieTrialInput, number, LieTrialTrace>(
         (input, onMessage) => jobThreadOf(trialWorker(), input, onMessage),
         trial,
-        { signal, stallMs: fileSilenceMsMax, onProgress: (share) => (this.progress = share) },
+        { signal, stallMs: workerSilenceMsMax, onProgress: (share) => (this.progress = share) },
       );
       return { trial, trace, failure: trace.outcome.failure };
     } catch (error) {
       const text = `The lie could not be tried. ${(error as Error).message}`;
-      const failure = error instanceof JobStalledError ? silentFailure : { text, line: null };
+      const failure = error instanceof JobStalledError ? hungWorkerFailure : { text, line: null };
       return { trial, trace: null, failure };
     }
   }

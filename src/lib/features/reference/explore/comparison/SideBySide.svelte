@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { list } from '#protocols/shared/contract/display/words.ts';
+  import { joinNames } from '#protocols/shared/contract/display/words.ts';
   import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
   import { createEventLoopYielder } from '#runtime/budget/time-budget.ts';
   import { measureProtocol, type ProtocolMeasurements } from './measure-protocol.ts';
@@ -88,7 +88,7 @@
       onChoose={(i) => change({ nodes: sizes[i] ?? nodes })}
     />
   </div>
-  <Disclosure look="boxed" title="Protocols" summary="{list(titles)}.">
+  <Disclosure look="boxed" title="Protocols" summary="{joinNames(titles)}.">
     <div class="chips" role="group" aria-label="Protocols">
       {#each comparableProtocols as name (name)}
         {@const checked = protocols.includes(name)}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { list } from '#protocols/shared/contract/display/words.ts';
+  import { joinNames } from '#protocols/shared/contract/display/words.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { oralMessagesCostOf, generalNames } from './simulations.ts';
   import RelayPaths from '#ui/cluster/protocols/generals/RelayPaths.svelte';
@@ -38,7 +38,9 @@
     {@const { heard, liars, decision } = chosen}
     <p role="status">
       <Text
-        value="Ana orders the attack, and {list(liars)} always {liars.length > 1 ? 'say' : 'says'}
+        value="Ana orders the attack, and {joinNames(liars)} always {liars.length > 1
+          ? 'say'
+          : 'says'}
         retreat. You get {heard.length} of the messages, take majorities of majorities, and"
       /> <b><Text value={decision} /></b>.
     </p>

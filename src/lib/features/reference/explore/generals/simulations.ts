@@ -1,5 +1,5 @@
 /** The simulations for the page "Three generals". They all run the protocol's real cores. */
-import { list } from '#protocols/shared/contract/display/words.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { orderName } from '#protocols/generals/events.ts';
 import {
   attack,
@@ -9,11 +9,11 @@ import {
   type Order,
   type Rules,
 } from '#protocols/generals/rules.ts';
-import { signedOrders } from '#protocols/generals/setting.ts';
+import { signedOrdersSwitch } from '#protocols/generals/setting.ts';
 import {
-  play,
+  playLockstep,
   lockstepSetups,
-  type Result,
+  type LockstepResult,
   type LockstepSetup,
 } from '#protocols/generals/faults/lockstep.ts';
 
@@ -49,7 +49,7 @@ export function generalsCasesOf(
 ): readonly GeneralsCase[] {
   const base = {
     n: setup === 'four' ? 4 : 3,
-    switches: setup === 'signed' ? [signedOrders.name] : [],
+    switches: setup === 'signed' ? [signedOrdersSwitch.name] : [],
     order: attack,
     rules: setup === 'three' && answer === 'attack' ? following((own) => own) : {},
   } as const;
@@ -58,7 +58,7 @@ export function generalsCasesOf(
     { ...base, liars: [commander], lie: ({ to }) => [to === ben ? retreat : attack] },
   ];
   return situations.map((situation) => {
-    const result = play(situation);
+    const result = playLockstep(situation);
     const { messages, forged } = result;
     const isForged = (path: string) => forged.some((one) => one.path === path && one.to === you);
     return {
@@ -77,14 +77,14 @@ export function generalsCasesOf(
 
 function verdictOn(
   { liars, switches = [] }: LockstepSetup,
-  { decisions, violated, forged }: Result,
+  { decisions, violated, forged }: LockstepResult,
 ) {
   const own = decisions[you] ?? retreat;
   const honest = decisions.flatMap((_, i) => (i === commander || liars.includes(i) ? [] : i));
   const others = honest
     .filter((i) => i !== you && decisions[i] === own)
     .map((i) => generalNames[i] ?? '');
-  const does = `${list(['You', ...others])} ${orderName(own)}`;
+  const does = `${joinNames(['You', ...others])} ${orderName(own)}`;
   if (violated === 'IC1') {
     return { outcome: `${does} alone.`, why: 'Ben follows the same rule, and does the opposite.' };
   }
@@ -127,7 +127,7 @@ export function tryAllLieutenantRules(): readonly LieutenantRuleResult[] {
     const situations = [1, 2, commander].flatMap((liar) => [
       ...lockstepSetups({ n: 3, liars: [liar], rules: following(rule) }, [[retreat], [attack]]),
     ]);
-    const failed = situations.filter((one) => play(one).violated !== null);
+    const failed = situations.filter((one) => playLockstep(one).violated !== null);
     const [first] = failed;
     const how = !first
       ? ''
@@ -153,7 +153,7 @@ export function oralMessagesCostOf(m: number): OralMessagesCost {
   const n = 3 * m + 1;
   const liars = [ben, 4, 5].slice(0, m);
   const rules = { relayDepthFor: () => m };
-  const { messages, heard, decisions } = play({
+  const { messages, heard, decisions } = playLockstep({
     n,
     order: attack,
     liars,

@@ -1,5 +1,5 @@
 /** Ben-Or's values and the moves of the game, in words and figures. */
-import { splitterMean, splitterSurvives } from '#protocols/benor/probabilities.ts';
+import { splitVoteMeanPhases, flipsDifferChance } from '#protocols/benor/probabilities.ts';
 import { bitLabel } from '#ui/cluster/protocols/benor/phases.ts';
 import {
   decidingMoveOf,
@@ -74,5 +74,5 @@ export function describeGameStatus(game: NetworkGameState): {
 
 /** The probability that no replica has decided after `phase`, if the network always keeps the votes split. */
 export const chanceUndecidedAfter = (phase: number): number =>
-  splitterSurvives(networkGameReplicaCount) ** (phase - 1);
-export const meanDecisionPhase = splitterMean(networkGameReplicaCount);
+  flipsDifferChance(networkGameReplicaCount) ** (phase - 1);
+export const meanDecisionPhase = splitVoteMeanPhases(networkGameReplicaCount);

@@ -5,7 +5,11 @@
  */
 import { findLasso, type Lasso } from '#protocols/shared/checking/lasso.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
-import { honestRules, nextValueWithoutCoin, type Outcome } from '#protocols/benor/rules.ts';
+import {
+  honestRules,
+  nextValueWithoutCoin,
+  type ProposalsOutcome,
+} from '#protocols/benor/rules.ts';
 
 export const networkGameReplicaNames = ['Ana', 'Ben', 'Eva'] as const;
 export const networkGameReplicaCount = networkGameReplicaNames.length;
@@ -28,7 +32,7 @@ export interface NetworkGameMove {
    * What the receiver does next. `take` means that the coin is off, so it takes the value of the report that it
    * received.
    */
-  readonly action: 'propose' | 'take' | Outcome['type'];
+  readonly action: 'propose' | 'take' | ProposalsOutcome['type'];
   /** The value that the receiver then proposes or prefers. `null` if it proposes nothing, or has yet to flip the coin. */
   readonly value: Bit | null;
 }

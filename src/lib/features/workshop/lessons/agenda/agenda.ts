@@ -5,7 +5,7 @@
  */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
-import { textSchema, type Frozen } from '#protocols/shared/contract/display/summary.ts';
+import { textSchema, type DeepReadonly } from '#protocols/shared/contract/display/summary.ts';
 import { groupLimits } from '#runtime/groups/messages.ts';
 import { formatVersionProblem } from '#runtime/version/formats.ts';
 
@@ -59,7 +59,7 @@ const itemSchema = v.variant('type', [
   v.strictObject({ ...sentence, ...extras }),
   v.strictObject({ ...groups, ...extras }),
 ]);
-export type AgendaItem = Frozen<v.InferOutput<typeof itemSchema>>;
+export type AgendaItem = DeepReadonly<v.InferOutput<typeof itemSchema>>;
 export type CustomQuestion = Extract<AgendaItem, { type: 'question' }>;
 export type GroupsItem = Extract<AgendaItem, { type: 'groups' }>;
 
@@ -68,7 +68,7 @@ export const agendaSchema = v.strictObject({
   title,
   items: v.pipe(v.array(itemSchema), v.maxLength(itemsMax)),
 });
-export type Agenda = Frozen<v.InferOutput<typeof agendaSchema>>;
+export type Agenda = DeepReadonly<v.InferOutput<typeof agendaSchema>>;
 
 const anyVersionSchema = v.object({ version: v.number(), items: v.array(v.unknown()) });
 
@@ -101,7 +101,7 @@ export const slideItemSchema = v.variant('type', [
   // A lesson or a scenario that only runs for one person.
   v.strictObject({ type: v.literal('alone'), title, route: agendaItemRouteSchema }),
 ]);
-export type SlideItem = Frozen<v.InferOutput<typeof slideItemSchema>>;
+export type SlideItem = DeepReadonly<v.InferOutput<typeof slideItemSchema>>;
 
 const isBlank = (written: string): boolean => written.trim() === '';
 

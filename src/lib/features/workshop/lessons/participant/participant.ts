@@ -3,7 +3,7 @@
  * the same methods.
  */
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
-import { withRoll } from '#protocols/shared/checking/dice.ts';
+import { withDieRoll } from '#protocols/shared/checking/dice.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { shortCommand } from '#protocols/shared/contract/service/command-text.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
@@ -323,7 +323,7 @@ export class LessonParticipant {
 
   /** Sends a command, and performs `rest` after the answer; or at once, if `rest` begins by waiting for an event. */
   #send({ send, timeoutsMs = [], rollsFirst }: SendAction, rest: readonly LessonAction[]): void {
-    const command = rollsFirst ? withRoll(send, this.#replica.random()) : send;
+    const command = rollsFirst ? withDieRoll(send, this.#replica.random()) : send;
     const [timeoutMs, ...later] = timeoutsMs;
     const retry = (): void => this.#send({ send: command, timeoutsMs: later }, []);
     const onAnswer = timeoutMs === undefined ? null : this.#retryTimer.watch(timeoutMs, retry);

@@ -11,7 +11,7 @@ import { detailOf as pbftDetailOf } from '#protocols/pbft/summary.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import { shortCommand } from '#protocols/shared/contract/service/command-text.ts';
 import type { BatchSummary, ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
-import { detailOf as tendermintDetailOf, marks } from '#protocols/tendermint/summary.ts';
+import { detailOf as tendermintDetailOf, voteMarks } from '#protocols/tendermint/summary.ts';
 
 /** Equal votes of one round: a general's orders, the commits of PBFT, a certificate of HotStuff, the prevotes of Tendermint, or the shares of a coin. */
 export interface HeldVotes {
@@ -74,7 +74,7 @@ function prevotesOf(summary: ReplicaSummary): VotingState {
     firstCommandOf(values.find((one) => one.letter === letter)?.batch);
   const heldVotes = rounds.flatMap(({ round, prevotes }) =>
     [...new Set(prevotes)]
-      .filter((letter) => letter === marks.nil || valueOf(letter) !== '')
+      .filter((letter) => letter === voteMarks.nil || valueOf(letter) !== '')
       .map((letter) => ({
         round,
         value: valueOf(letter),

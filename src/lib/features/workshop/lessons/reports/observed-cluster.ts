@@ -4,7 +4,7 @@
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
-import { list } from '#protocols/shared/contract/display/words.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { emptyPrinterBoard, type PrinterStatusBoard } from '#features/printer/device/messages.ts';
 import { isReplicaUp, type Lesson, type ReportedReplica, type ObservedCluster } from '../lesson.ts';
 import { lessonRoles, type ReplicaReport, type LessonRole, type LessonRun } from '../messages.ts';
@@ -129,7 +129,7 @@ export function observeCluster(
     board: collected.board ?? emptyPrinterBoard,
     figures: run.results.flatMap(({ figure }) => figure ?? []),
     events: (name) => all.flatMap(({ notes }) => notes.filter(({ note }) => note === name)),
-    names: (ids = []) => list(among(ids).map(({ id }) => memberMentionOf(id))),
+    names: (ids = []) => joinNames(among(ids).map(({ id }) => memberMentionOf(id))),
   };
 }
 

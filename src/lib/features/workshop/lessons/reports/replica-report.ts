@@ -2,7 +2,7 @@
  * Encodes a replica's state as a report, and decodes it. Reports are untrusted, and people can write any value. So a
  * report has only indexes into a table of the lesson's own strings, and no untrusted text can get into a result (T6).
  */
-import { callsRandom, dieFaces, withRoll } from '#protocols/shared/checking/dice.ts';
+import { callsRandom, dieFaceCount, withDieRoll } from '#protocols/shared/checking/dice.ts';
 import { isMemberId, type MemberId } from '#protocols/shared/contract/ids.ts';
 import type { EntrySummary, ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { textsIn } from '#protocols/shared/contract/service/commands.ts';
@@ -37,7 +37,9 @@ export class LessonStringTable {
     const sent = lessonActionsOf(lesson).flatMap((one) => ('send' in one ? one.send : []));
     const rolled = sent
       .filter(callsRandom)
-      .flatMap((one) => Array.from({ length: dieFaces }, (_, random) => withRoll(one, random)));
+      .flatMap((one) =>
+        Array.from({ length: dieFaceCount }, (_, random) => withDieRoll(one, random)),
+      );
     const commands = [...sent, ...(lesson.commands ?? []), ...rolled];
     const values = commands.flatMap((one) => textsIn(one, 'value'));
     const decisions = lesson.steps.flatMap(({ cluster }) =>

@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
-import { textSchema, type Frozen } from '#protocols/shared/contract/display/summary.ts';
+import { textSchema, type DeepReadonly } from '#protocols/shared/contract/display/summary.ts';
 import { latestWritesMax } from '#runtime/hall/content.ts';
 import { allowedSenders } from '#runtime/room/guard/message-rule.ts';
 import { agendaSchema } from '../agenda/agenda.ts';
@@ -43,7 +43,7 @@ const commandSchema = v.variant('type', [
     holder: v.nullable(replicaIdSchema),
   }),
 ]);
-export type LecturerCommand = Frozen<v.InferOutput<typeof commandSchema>>;
+export type LecturerCommand = DeepReadonly<v.InferOutput<typeof commandSchema>>;
 
 const statusVersionSchema = v.strictObject({
   /** A counter that changes with every executed command. */
@@ -51,14 +51,14 @@ const statusVersionSchema = v.strictObject({
   /** Identifies the page on the screens. It also changes when the lesson advances without a command. */
   page: textSchema(100),
 });
-export type PresenterStatusVersion = Frozen<v.InferOutput<typeof statusVersionSchema>>;
+export type PresenterStatusVersion = DeepReadonly<v.InferOutput<typeof statusVersionSchema>>;
 
 /** A command with the status version that its sender saw. It is sent encrypted: an agenda contains right answers. */
 export const versionedCommandSchema = v.strictObject({
   version: statusVersionSchema,
   command: commandSchema,
 });
-export type VersionedCommand = Frozen<v.InferOutput<typeof versionedCommandSchema>>;
+export type VersionedCommand = DeepReadonly<v.InferOutput<typeof versionedCommandSchema>>;
 
 /** Why a command was ignored. */
 export const commandRefusalLabels = {
@@ -113,7 +113,7 @@ const presenterStatusSchema = v.strictObject({
   /** Why the last lesson did not start; empty if it did. */
   problem: textSchema(1_000),
 });
-export type PresenterStatus = Frozen<v.InferOutput<typeof presenterStatusSchema>>;
+export type PresenterStatus = DeepReadonly<v.InferOutput<typeof presenterStatusSchema>>;
 
 const { facilitators } = allowedSenders;
 

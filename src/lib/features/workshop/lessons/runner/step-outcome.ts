@@ -1,6 +1,6 @@
 /** Computes the result of a step from the players' reports, and finds the reports on which it depends. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { list } from '#protocols/shared/contract/display/words.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import {
   unexpectedOutcome,
@@ -97,7 +97,7 @@ function outcomeSourceOf(collected: CollectedLessonReports, leftOut: MemberId | 
     (id) => !isSame(outcome, stepOutcomeOf(withoutReportOf(collected, id), leftOut)),
   );
   const who =
-    needed.length === players.length ? 'every replica' : list(needed.map(memberMentionOf));
+    needed.length === players.length ? 'every replica' : joinNames(needed.map(memberMentionOf));
   return [
     needed.length > 0 && `Reported by ${who}.`,
     leftOut &&

@@ -1,5 +1,5 @@
 /** The table of a randomized protocol: what each replica wanted, the coins that it saw, and what it decided. */
-import type { Instances } from '#protocols/shared/contract/instances.ts';
+import type { InstanceSpec } from '#protocols/shared/contract/instances.ts';
 import type { SceneCell } from '#runtime/hall/cluster-scene.ts';
 import type { ObservedCluster, ReportedReplica } from '../lesson.ts';
 import type { LessonProtocolEventName } from '../messages.ts';
@@ -8,7 +8,7 @@ import { markedCell, textCell, valueCell, type SeatRow } from './step-picture.ts
 const coinRowsMax = 3;
 
 export interface CoinRowsOptions {
-  readonly values: Instances['values'];
+  readonly values: InstanceSpec['values'];
   /** The protocol event that carries a coin's value and the number of its phase or round. */
   readonly event: 'flipped' | 'coinOpened';
   /** Stands for a coin that a replica has not seen. */

@@ -1,6 +1,6 @@
 /** The scenes that members and the hall accept: those with built-in panels, and with the panels of these features. */
 import * as v from 'valibot';
-import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
+import type { DeepReadonly } from '#protocols/shared/contract/display/summary.ts';
 import { sceneLimits, sceneSchemaParts, sceneSchemaWith } from '#runtime/hall/cluster-scene.ts';
 import { banksPanelSchema } from '#features/banks/panel-schema.ts';
 import { paperPanelSchema } from '#features/printer/panel-schema.ts';
@@ -19,4 +19,4 @@ export const sceneReplaySchema = v.strictObject({
   /** How often the facilitator has shown it again on all screens. */
   shown: number,
 });
-export type SceneReplay = Frozen<v.InferOutput<typeof sceneReplaySchema>>;
+export type SceneReplay = DeepReadonly<v.InferOutput<typeof sceneReplaySchema>>;

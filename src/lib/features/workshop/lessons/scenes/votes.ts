@@ -10,7 +10,7 @@ export interface ReceivedVote {
   readonly value: string;
 }
 
-/** The votes that `holder` has for the first place of its log, its own included. What a liar claims to have is left out. */
+/** The votes that a replica has for the first place of its log, its own included. What a liar claims to have is left out. */
 export function votesHeldBy(
   observed: ObservedCluster,
   { heldVotes, voters, isLying }: ReportedReplica,

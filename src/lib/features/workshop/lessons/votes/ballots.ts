@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { textSchema, type Frozen } from '#protocols/shared/contract/display/summary.ts';
+import { textSchema, type DeepReadonly } from '#protocols/shared/contract/display/summary.ts';
 import { lessonLimits, type Poll } from '../messages.ts';
 import type { AudienceVote } from '#runtime/hall/content.ts';
 
@@ -25,7 +25,7 @@ export const ballotsSchema = v.strictObject({
     v.maxLength(votersMax),
   ),
 });
-export type StoredBallots = Frozen<v.InferOutput<typeof ballotsSchema>>;
+export type StoredBallots = DeepReadonly<v.InferOutput<typeof ballotsSchema>>;
 
 /** A voter is `unknown` once the room's lists no longer have its key. Those lists evict the newest arrivals first. */
 export type VoterPresence = 'here' | 'absent' | 'unknown';

@@ -1,7 +1,7 @@
 /** A message of Raft, PBFT or HotStuff as a report has it: its name and a few numbers, and no untrusted text (T6). */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
-import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
+import type { DeepReadonly } from '#protocols/shared/contract/display/summary.ts';
 
 export const recordingLimits = {
   /** How many of its newest messages a replica's recording keeps. */
@@ -55,7 +55,7 @@ const messageSchema = v.strictObject({
   /** The number of votes in the message's certificate, or of VIEW-CHANGEs in a NEW-VIEW. */
   signatures: number,
 });
-export type MessageFields = Frozen<v.InferOutput<typeof messageSchema>>;
+export type MessageFields = DeepReadonly<v.InferOutput<typeof messageSchema>>;
 
 const stateSchema = v.strictObject({
   term: number,
@@ -65,7 +65,7 @@ const stateSchema = v.strictObject({
   lockedView: number,
   log: list(v.strictObject({ index: number, term: number, value: number }), entriesMax),
 });
-export type RecordedState = Frozen<v.InferOutput<typeof stateSchema>>;
+export type RecordedState = DeepReadonly<v.InferOutput<typeof stateSchema>>;
 
 /** What one replica has sent and received in this cluster, oldest first. A repeated message stands in it once. */
 export const messageRecordingSchema = list(
@@ -79,4 +79,4 @@ export const messageRecordingSchema = list(
   }),
   recordingLimits.messagesMax,
 );
-export type MessageRecording = Frozen<v.InferOutput<typeof messageRecordingSchema>>;
+export type MessageRecording = DeepReadonly<v.InferOutput<typeof messageRecordingSchema>>;

@@ -1,5 +1,5 @@
 /** Makes the steps that go through the messages of a run, one phase for each press. See the README of the lessons. */
-import { list } from '#protocols/shared/contract/display/words.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import type { SceneCell } from '#runtime/hall/cluster-scene.ts';
 import {
   isReplicaUp,
@@ -84,7 +84,7 @@ export function walkThrough<Run extends FoundRun>(find: (observed: ObservedClust
 }
 
 export const namesOfReplicas = (replicas: readonly ReportedReplica[]): string =>
-  list(replicas.map(({ name }) => name));
+  joinNames(replicas.map(({ name }) => name));
 
 /** Returns a function that labels `holder` with `role` and the rest with `others`. A replica that is down is `crashed`. */
 export const rolesWith =

@@ -1,6 +1,6 @@
 /** Builds the texts of a slide. Until people have pressed, the main caption asks them to, and never reveals the effect. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { list } from '#protocols/shared/contract/display/words.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import {
   isQuestionPhase,
@@ -42,7 +42,7 @@ const isReplaying = ({ step, replayTo }: LessonRun): boolean => step < replayTo;
 const isBackFromInterruption = (run: LessonRun): boolean =>
   run.interrupted?.at(-1) === run.replayTo &&
   (isReplaying(run) || (run.step === run.replayTo && run.phase === 'setup'));
-const names = (ids: readonly MemberId[]): string => list(ids.map(memberMentionOf));
+const names = (ids: readonly MemberId[]): string => joinNames(ids.map(memberMentionOf));
 
 /** All players who have a button now, including those who have pressed it, so that nobody is shown as slow. */
 function actorsOf(lesson: Lesson, run: LessonRun) {

@@ -6,7 +6,7 @@
 
 import { applicationOf } from '#features/workshop/lessons/applications/applications.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { list } from '#protocols/shared/contract/display/words.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import type { ClusterScene } from '#runtime/hall/cluster-scene.ts';
 import { emptyLessonProgress } from '#features/workshop/lessons/runner/lesson-runner.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
@@ -221,7 +221,7 @@ export function aloneRoleView(
   const who =
     !act || act.who === 'all'
       ? 'All'
-      : list(lessonPlayersOf(lesson, run, act.who).map(({ id }) => memberMentionOf(id)));
+      : joinNames(lessonPlayersOf(lesson, run, act.who).map(({ id }) => memberMentionOf(id)));
 
   return {
     isAudience: false,

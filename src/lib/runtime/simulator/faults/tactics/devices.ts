@@ -1,6 +1,10 @@
 /** Tactics for the faults that users can set on their own devices: wrong clocks and faulty disks (CK1, DK1). */
 import type { ScriptAction } from '#protocols/shared/checking/schedule.ts';
-import { clockOffsetsMs, clockRates, trueClock } from '#protocols/shared/contract/device-clock.ts';
+import {
+  clockOffsetsMs,
+  clockRates,
+  accurateClock,
+} from '#protocols/shared/contract/device-clock.ts';
 import { lyingDisk, slowDisk } from '#protocols/shared/contract/disk-fault.ts';
 import type { TacticContext } from './tactic-context.ts';
 
@@ -26,7 +30,7 @@ export function wrongClocksTactic(context: TacticContext): void {
     const clock = { rate: random.pick(clockRates), offsetMs: random.pick(clockOffsetsMs) };
     return [
       { type: 'clock', machine, clock },
-      { type: 'clock', machine, clock: trueClock },
+      { type: 'clock', machine, clock: accurateClock },
     ];
   });
 }

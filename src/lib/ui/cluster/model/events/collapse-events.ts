@@ -1,5 +1,5 @@
 /** Collapses related events into fewer lines. The log keeps all events, so any past moment can be collapsed too. */
-import { list } from '#protocols/shared/contract/display/words.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import type { EventLogLine } from './event-log.ts';
 
 /** More replicas than this are counted, not named. */
@@ -28,7 +28,7 @@ function foldStretch(lines: readonly EventLogLine[]): EventLogLine[] {
   }
   return [...groups.values()].map(({ first, names: [, ...others] }) => {
     if (others.length === 0) return first;
-    const who = others.length > namedMax ? `${others.length} others` : list(others);
+    const who = others.length > namedMax ? `${others.length} others` : joinNames(others);
     return {
       ...first,
       text: `${first.text}. ${who} ${others.length > 1 ? 'do' : 'does'} the same`,

@@ -1,8 +1,8 @@
 /** The commands that this tab's client sent, and their results. */
-import type { Result, Served } from '#protocols/shared/contract/service/client.ts';
+import type { Result, ServedReadMode } from '#protocols/shared/contract/service/client.ts';
 import { describeCommand } from '#protocols/shared/contract/service/command-text.ts';
 import {
-  definitionOf,
+  commandSpecOf,
   isStoreError,
   storeErrors,
 } from '#protocols/shared/contract/service/commands.ts';
@@ -32,7 +32,7 @@ export interface CommandHistoryEntry {
 const linesMax = 100;
 
 /** What a read cost, and how far it can be trusted. */
-const costs: Readonly<Record<Served, string>> = {
+const costs: Readonly<Record<ServedReadMode, string>> = {
   log: 'through the log: an entry on a quorum of disks',
   index: 'by a read index: one round of heartbeats, nothing written',
   lease: "by the leader's lease: no extra round, but relies on its clock",
@@ -41,7 +41,7 @@ const costs: Readonly<Record<Served, string>> = {
 };
 
 function outcomeOf(command: ClientCommand, result: Result): string {
-  return result.ok ? definitionOf(command.op).answer(result.value) : describeCommandError(result);
+  return result.ok ? commandSpecOf(command.op).answer(result.value) : describeCommandError(result);
 }
 
 function stateOf(result: Result): CommandHistoryEntry['state'] {

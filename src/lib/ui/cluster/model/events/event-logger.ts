@@ -1,9 +1,9 @@
 /** Turns the events of a session into lines of the event log. */
-import { isTrueClock } from '#protocols/shared/contract/device-clock.ts';
+import { isAccurateClock } from '#protocols/shared/contract/device-clock.ts';
 import type { Tone } from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { timingOf } from '#protocols/shared/contract/timing.ts';
-import { list } from '#protocols/shared/contract/display/words.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';
@@ -92,7 +92,7 @@ export class EventLogger {
   newEpoch(genesis: Genesis): void {
     this.#notes = new ReplicaNoteLogger(this.#eventLog, this.sources);
     this.#commits = new CommitLogger(this.#eventLog, this.sources.claimSource);
-    const names = list(genesis.roster.map(({ id }) => this.#name(id)));
+    const names = joinNames(genesis.roster.map(({ id }) => this.#name(id)));
     const state = genesis.carried
       ? 'It starts with the data of the cluster before.'
       : 'It starts empty.';
@@ -163,7 +163,7 @@ export class EventLogger {
         const named = [...new Set(verdict.evidence.map(({ accused }) => accused))];
         const found =
           verdict.verdict === 'liars'
-            ? `the evidence names ${list(named.map(this.#name))}`
+            ? `the evidence names ${joinNames(named.map(this.#name))}`
             : 'the evidence cannot tell who lied';
         return void this.#eventLog.add(
           `Fork: ${what} is decided twice; ${found}`,
@@ -199,7 +199,7 @@ export class EventLogger {
     const { clock, disk } = after.settings;
     if (!isSame(before.settings.clock, clock)) {
       const event = `${this.#name(from)}'s ${describeClockChange(clock)}`;
-      this.#report(event, isTrueClock(clock) ? 'plain' : 'fault', [from], at);
+      this.#report(event, isAccurateClock(clock) ? 'plain' : 'fault', [from], at);
     }
     if (!isSame(before.settings.disk, disk)) {
       this.#report(
@@ -222,7 +222,7 @@ export class EventLogger {
     const cutNow = cut(after).filter((peer) => !cut(before).includes(peer)) as ReplicaId[];
     const healed = cut(before).filter((peer) => !cut(after).includes(peer)) as ReplicaId[];
     const who = this.#name(from);
-    const names = (ids: readonly ReplicaId[]): string => list(ids.map(this.#name));
+    const names = (ids: readonly ReplicaId[]): string => joinNames(ids.map(this.#name));
     if (cutNow.some((peer) => !otherPartitionSide(this.#partition, from).includes(peer))) {
       this.#report(`${who} cuts the link to ${names(cutNow)}`, 'fault', [from, ...cutNow], at);
     }
@@ -279,7 +279,7 @@ export class EventLogger {
       log('healed the partition');
     this.#partition = after.partition;
     if (before && after.partition && after.partition.join('|') !== before.partition?.join('|')) {
-      const sides = after.partition.map((side) => list(side.map(this.#name)));
+      const sides = after.partition.map((side) => joinNames(side.map(this.#name)));
       log(`cut the network in two: ${sides.join(' | ')}`);
     }
     const { heartbeatTicks } = timingOf(after.profile);

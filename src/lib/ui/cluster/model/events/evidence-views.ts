@@ -3,12 +3,12 @@
  * reported.
  */
 import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
-import { list } from '#protocols/shared/contract/display/words.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import {
   convictionIdOf,
   type Evidence,
-  type Subject,
+  type StatementSubject,
 } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { protocolNamed } from '#protocols/registry.ts';
@@ -33,7 +33,7 @@ export interface SignedStatementView {
   readonly text: string;
   /** The statement's signature, as 128 hex digits. */
   readonly signature: string;
-  readonly subject: Subject | null;
+  readonly subject: StatementSubject | null;
   /**
    * The commands that the statement is about: `lunch = soup`. `null` if no replica has reported them to this screen.
    * For a statement without a subject, this is the protocol's description of the statement.
@@ -140,7 +140,7 @@ function storyOf(liar: string, [first, second]: readonly SignedStatementView[]):
   if (!first?.value || !second?.value || first.value === second.value) return '';
   if (!first.subject || first.subject.place !== second.subject?.place) return '';
   const action = ({ subject, to, value }: SignedStatementView): string => {
-    if (to.length > 0) return `told ${list(to)} “${value}”`;
+    if (to.length > 0) return `told ${joinNames(to)} “${value}”`;
     return `${subject?.act === 'vote' ? 'voted for' : 'proposed'} “${value}”`;
   };
   return `${liar} ${action(first)}, and ${action(second)}.`;
@@ -178,5 +178,5 @@ export function describeFaultDeclaration({
   const kinds = behaviours.map(({ what }) => what);
   if (kinds.includes(genericLie.twin)) words.push('runs twice with one key');
   if (kinds.length > 0) words.push(`lies (${[...new Set(kinds)].join(', ')})`);
-  return words.length === 0 ? '' : list(words);
+  return words.length === 0 ? '' : joinNames(words);
 }

@@ -3,7 +3,7 @@ import type { LeaderRequest } from '#protocols/shared/contract/display/events.ts
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
-import { list } from '#protocols/shared/contract/display/words.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import type { AnyOutline } from '#protocols/registry.ts';
 import type { ConsistentCut } from './causal-order.ts';
 import { eventCircumstancesOf } from './event-sampler.ts';
@@ -45,7 +45,7 @@ export class LeaderRequestStatus {
     )?.update;
     // Also check the replica's log: if it was cut off, it emitted no note about the request's outcome.
     if (open && update?.type === 'steps' && isCommitted(open.operation, update.batch.summary)) {
-      this.text = `${list(update.batch.summary.configuration.voters.map(this.#name))} vote now`;
+      this.text = `${joinNames(update.batch.summary.configuration.voters.map(this.#name))} vote now`;
       this.#open = null;
     }
   }

@@ -5,7 +5,7 @@
 import * as v from 'valibot';
 import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
-import { inSentence } from '#protocols/shared/contract/display/words.ts';
+import { sanitizeInline } from '#protocols/shared/contract/display/words.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { batchText, putValueOf } from '../batch-text.ts';
 import { colouredValueIn } from '../value-labels.ts';
@@ -58,7 +58,7 @@ export const proposalKey = ({ place, digest }: ProposalName): string => `${place
 export function proposalText(batch: BatchSummary): string {
   const { command } = batch;
   return command?.op === 'put'
-    ? `${inSentence(command.key)} = ${putValueOf(batch)}`
+    ? `${sanitizeInline(command.key)} = ${putValueOf(batch)}`
     : batchText(batch);
 }
 

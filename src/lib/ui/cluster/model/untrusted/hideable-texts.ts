@@ -1,6 +1,6 @@
 /** The keys and values that a facilitator can hide, with their writers. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { list } from '#protocols/shared/contract/display/words.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import type { Moderation } from '#runtime/room/moderation/moderation.ts';
 import {
   textFingerprintOf,
@@ -125,5 +125,5 @@ function writersText({ claims }: TextAuthorship, self: MemberId): string {
       : `${memberNameTag(writer)} (says ${memberNameTag(witness)})`;
   });
   const shown = named.length > namedMax ? [...named.slice(0, namedMax), 'others'] : named;
-  return named.length === 0 ? '' : `by ${list(shown)}`;
+  return named.length === 0 ? '' : `by ${joinNames(shown)}`;
 }

@@ -1,6 +1,6 @@
 /** Marks the keys and values that a browser's translator must leave as they are. */
 import { textsIn, type Command } from '#protocols/shared/contract/service/commands.ts';
-import { inSentence } from '#protocols/shared/contract/display/words.ts';
+import { sanitizeInline } from '#protocols/shared/contract/display/words.ts';
 import { addVerbatimValue } from '#ui/base/translation/verbatim.ts';
 import { hasUntrustedTextTags } from './text-tags.ts';
 
@@ -8,7 +8,7 @@ import { hasUntrustedTextTags } from './text-tags.ts';
 export function markVerbatim(text: string): void {
   if (hasUntrustedTextTags(text)) return;
   addVerbatimValue(text);
-  addVerbatimValue(inSentence(text));
+  addVerbatimValue(sanitizeInline(text));
 }
 
 export function markCommandVerbatim(command: Command): void {

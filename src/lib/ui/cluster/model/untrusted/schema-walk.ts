@@ -2,7 +2,7 @@
 import type * as v from 'valibot';
 import {
   type UntrustedTextKind,
-  markOf,
+  schemaMarkOf,
 } from '#protocols/shared/contract/display/untrusted-text.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 
@@ -55,7 +55,7 @@ function mapperOf(schema: SchemaNode): Mapper | null {
 }
 
 function compile(schema: SchemaNode): Mapper | null {
-  const mark = markOf(schema);
+  const mark = schemaMarkOf(schema);
   if (mark !== undefined && mark !== 'writer') {
     return (value, replace, writer) =>
       typeof value === 'string' ? replace(value, mark, writer) : value;
@@ -98,7 +98,7 @@ function objectMapper(entries: NonNullable<SchemaNode['entries']>): Mapper | nul
 }
 
 const isWriter = (schema: SchemaNode): boolean =>
-  markOf(schema) === 'writer' || (schema.wrapped !== undefined && isWriter(schema.wrapped));
+  schemaMarkOf(schema) === 'writer' || (schema.wrapped !== undefined && isWriter(schema.wrapped));
 
 function variantMapper(schema: SchemaNode): Mapper | null {
   const key = schema.key as string;

@@ -5,7 +5,7 @@
  * The words that a room writes by itself need no writer.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { inSentence } from '#protocols/shared/contract/display/words.ts';
+import { sanitizeInline } from '#protocols/shared/contract/display/words.ts';
 import { truncateText, indexedTextCharactersMax } from '#runtime/room/moderation/writer-index.ts';
 import { withoutStackedMarks } from '#signaling/rules/names.ts';
 import type { Moderation, ModerationRules } from '#runtime/room/moderation/moderation.ts';
@@ -94,7 +94,7 @@ class Filter {
     if (known !== undefined) return known;
     const filtered = replaceUntrustedTextTags(text, (tag) => {
       const plain = this.#plain(tag);
-      return tag.isAlone ? plain : inSentence(plain);
+      return tag.isAlone ? plain : sanitizeInline(plain);
     });
     if (this.#strings.size >= stringsMax) this.#strings.clear();
     // Do not cache a hidden text: its writer may still become known, which can unhide it.

@@ -11,7 +11,7 @@ import type {
 import { commandSchema, resultSchema } from '#protocols/shared/contract/service/client.ts';
 import type { UntrustedTextKind } from '#protocols/shared/contract/display/untrusted-text.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Frozen } from '#protocols/shared/contract/display/summary.ts';
+import type { DeepReadonly } from '#protocols/shared/contract/display/summary.ts';
 import { type TraceBatch, traceBatchSchema } from '#runtime/host/trace-wire.ts';
 import type { Moderation } from '#runtime/room/moderation/moderation.ts';
 import type { ValuePartIndex } from '#runtime/room/moderation/value-parts.ts';
@@ -79,7 +79,7 @@ export class UntrustedTextTagger {
    * @param reporter the member who reports the data
    * @param writer of the commands for which the data names no writer
    */
-  data<T, Data extends T | Frozen<T>>(
+  data<T, Data extends T | DeepReadonly<T>>(
     schema: v.GenericSchema<unknown, T>,
     data: Data,
     reporter: MemberId,

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { tossSwitch } from '#protocols/benor/setting.ts';
+  import { manualFlipSwitch } from '#protocols/benor/setting.ts';
   import { detailOf } from '#protocols/benor/summary.ts';
   import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
@@ -18,7 +18,7 @@
 </script>
 
 {#if open && tally && open.value !== null}
-  {#if switches.includes(tossSwitch) || shown !== null}
+  {#if switches.includes(manualFlipSwitch) || shown !== null}
     <div class="flip row loose">
       <button
         type="button"

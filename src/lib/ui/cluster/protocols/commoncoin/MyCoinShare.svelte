@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { manualShares } from '#protocols/commoncoin/setting.ts';
+  import { manualSharesSwitch } from '#protocols/commoncoin/setting.ts';
   import { detailOf } from '#protocols/commoncoin/summary.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { OwnReplicaProps } from '#ui/cluster/protocols/protocol-ui.ts';
@@ -38,7 +38,7 @@
         </p>
       {/each}
     {/if}
-    {#if switches.includes(manualShares.name)}
+    {#if switches.includes(manualSharesSwitch.name)}
       <button
         type="button"
         class:primary={open?.wantsToss}

@@ -2,7 +2,7 @@
 import { instances } from '#protocols/commoncoin/setting.ts';
 import { detailOf, type RoundSummary } from '#protocols/commoncoin/summary.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
-import { list } from '#protocols/shared/contract/display/words.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { decides, nextEstimate } from '#protocols/shared/kit/agreement/rules.ts';
 import { sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';
 import { highestPlausibleNumber, isCorroborated } from '#runtime/room/corroboration.ts';
@@ -86,7 +86,7 @@ function bindingOf(honest: readonly RoundSummary[], { isFixed }: CoinView): Coin
     return { stage: 'unbound', text };
   }
   const possible = ([0, 1] as const).filter((value) => counted.every((one) => one.includes(value)));
-  const which = possible.length === 1 ? list(possible.map(bitLabel)) : 'one value';
+  const which = possible.length === 1 ? joinNames(possible.map(bitLabel)) : 'one value';
   const what =
     possible.length === 0
       ? 'nothing can be decided in this round, and all will take the coin'

@@ -1,7 +1,7 @@
 /** Describes one slot of HoneyBadger: the progress of each batch, and what the slot waits for. */
 import { byzantineQuorum, faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
-import { list } from '#protocols/shared/contract/display/words.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import type { ProposalSummary } from '#protocols/honeybadger/summary.ts';
 import { sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';
 
@@ -76,10 +76,10 @@ export function describeSlotProgress(
     return `Every replica broadcasts a batch, and all vote on each batch. The slot needs ${needed} batches, and has ${taken.length || 'none'} so far.`;
   }
   if (open.length > 0) {
-    return `${taken.length} batches are taken, which is enough. A replica that still lacks a batch now votes against it. Still open: ${list(open)}.`;
+    return `${taken.length} batches are taken, which is enough. A replica that still lacks a batch now votes against it. Still open: ${joinNames(open)}.`;
   }
   const out = of(({ output }) => output === 0);
-  const subset = `The common subset has ${out.length > 0 ? `the batches of all but ${list(out)}` : `all ${n} batches`}.`;
+  const subset = `The common subset has ${out.length > 0 ? `the batches of all but ${joinNames(out)}` : `all ${n} batches`}.`;
   return proposals.some(({ output, batch }) => output === 1 && batch === null)
     ? `${subset} Only now do the replicas give their shares to decrypt them.`
     : `${subset} They are executed from top to bottom.`;

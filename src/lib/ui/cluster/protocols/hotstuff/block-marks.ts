@@ -1,7 +1,7 @@
 /** Marks in the block tree that show each replica's locked block and last committed block. */
 import type { BlockRef } from '#protocols/hotstuff/summary.ts';
 import { eraColour } from '#ui/base/kit/graphics/colours.ts';
-import { list } from '#protocols/shared/contract/display/words.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import type { MergedBlockTree, ReplicaTree } from './merged-tree.ts';
 
 export type BlockMarkKind = 'lock' | 'commit';
@@ -51,7 +51,7 @@ function markOf(kind: BlockMarkKind, here: readonly ReplicaTree[], all: number):
   return {
     kind,
     text: textOf(names, all),
-    title: `${words[kind]}: ${list(dated)}`,
+    title: `${words[kind]}: ${joinNames(dated)}`,
     colours: [...colours].slice(0, coloursMax),
   };
 }
@@ -61,5 +61,5 @@ const isAway = ({ stale, condition }: ReplicaTree['seat']): boolean =>
 
 function textOf(names: readonly string[], all: number): string {
   if (names.length === all && all > 1) return `all ${all}`;
-  return names.length > namesMax ? `${names.length} replicas` : list(names);
+  return names.length > namesMax ? `${names.length} replicas` : joinNames(names);
 }

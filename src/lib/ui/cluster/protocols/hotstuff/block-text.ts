@@ -1,6 +1,6 @@
 /** The state of a block in words. */
 import type { VotesSummary, BlockSummary } from '#protocols/hotstuff/summary.ts';
-import { list } from '#protocols/shared/contract/display/words.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
 import { voteTallyOf } from '#ui/cluster/protocols/vote-tally.ts';
 import { blockMarksAt } from './block-marks.ts';
@@ -90,7 +90,8 @@ function blockStatusSentence(block: TreeBlock, merged: MergedBlockTree): string 
   const rest = merged.sources.filter((source) => !done.includes(source));
   const fork = block.lane > 0 ? ' The chain goes on elsewhere: this is a fork.' : '';
   if (rest.length === 0) return `Committed and executed by all ${done.length}.${fork}`;
-  const names = (some: readonly ReplicaTree[]): string => list(some.map(({ seat }) => seat.name));
+  const names = (some: readonly ReplicaTree[]): string =>
+    joinNames(some.map(({ seat }) => seat.name));
   return `Committed and executed by ${names(done)}, not yet by ${names(rest)}.${fork}`;
 }
 

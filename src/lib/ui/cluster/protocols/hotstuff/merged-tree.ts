@@ -3,7 +3,7 @@
  * abandoned ones.
  */
 import { treeOf, type BlockSummary, type TreeSummary } from '#protocols/hotstuff/summary.ts';
-import { list } from '#protocols/shared/contract/display/words.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
 import {
   mostCommonText,
@@ -95,7 +95,7 @@ function votersOf({ seat }: ReplicaTree, seats: readonly SeatView[]): (SeatView 
 export const formatVoterNames = (
   places: readonly number[],
   { names }: Pick<MergedBlockTree, 'names'>,
-): string => list(places.map((place) => names[place] ?? '?'));
+): string => joinNames(places.map((place) => names[place] ?? '?'));
 
 const isHeard = ({ seat }: ReplicaTree): boolean =>
   !seat.stale && (seat.condition === 'running' || seat.condition === 'frozen');

@@ -1,6 +1,6 @@
 /** Describes view changes: which replicas timed out, and why a view has no block. */
 import type { TimeoutsSummary } from '#protocols/hotstuff/summary.ts';
-import { list } from '#protocols/shared/contract/display/words.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { voteTallyOf } from '#ui/cluster/protocols/vote-tally.ts';
 import { formatVoterNames, type MergedBlockTree } from './merged-tree.ts';
 
@@ -51,7 +51,7 @@ export function describeSkippedViews(view: number, merged: MergedBlockTree): str
 export function describeLeaders({ frontier, names }: MergedBlockTree): string {
   const { leaders, view, resting } = frontier.tree;
   const [leader, ...next] = leaders.map((place) => names[place] ?? '?');
-  const then = next.length > 0 ? `, next ${list(next)}` : '';
+  const then = next.length > 0 ? `, next ${joinNames(next)}` : '';
   return `${leader ?? '?'} ${resting ? 'will lead' : 'leads'} view ${view}${then}.`;
 }
 

@@ -1,11 +1,11 @@
 /** What the pictures of a room without consensus show: each seat's value of the newest keys, and the lost writes. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { detailOf, type ShownVersion } from '#protocols/noconsensus/summary.ts';
+import { detailOf, type VersionSummary } from '#protocols/noconsensus/summary.ts';
 import { clientOfMember } from '#runtime/simulator/client-members.ts';
 import { seatColour } from '#ui/base/kit/graphics/colours.ts';
 import { formatDuration } from '#ui/base/kit/text/durations.ts';
 import { markCommandVerbatim } from '#ui/cluster/model/untrusted/mark-verbatim.ts';
-import { inSentence } from '#protocols/shared/contract/display/words.ts';
+import { sanitizeInline } from '#protocols/shared/contract/display/words.ts';
 import type { PeopleDirectory } from '#ui/cluster/model/people-context.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import type { LostWrite } from '#ui/cluster/protocols/protocol-ui.ts';
@@ -32,10 +32,10 @@ function seatOf(writer: MemberId, seats: readonly SeatView[]): SeatView | undefi
   return seats.find(({ id, index }) => id === writer || index === client);
 }
 
-const keyOf = ({ command }: ShownVersion): string => ('key' in command ? command.key : '');
+const keyOf = ({ command }: VersionSummary): string => ('key' in command ? command.key : '');
 
 function writeViewOf(
-  version: ShownVersion,
+  version: VersionSummary,
   seats: readonly SeatView[],
   people: PeopleDirectory,
 ): StoreWriteView {
@@ -83,7 +83,7 @@ export function describeConvergence(seats: readonly SeatView[]): string {
 }
 
 const wordOf = ({ value }: StoreWriteView): string =>
-  value === null ? 'delete' : inSentence(value);
+  value === null ? 'delete' : sanitizeInline(value);
 
 /** The largest clock skew that is shown as a number. The controls cannot set more, but timestamps can be forged. */
 const aheadMsMax = 86_400_000;
@@ -110,7 +110,7 @@ export function lostWrites(seats: readonly SeatView[], people: PeopleDirectory):
     const won = winner.isMine ? `your “${wordOf(winner)}”` : byName(winner);
     const why = loss.isWinnerOlder ? clockSkewText(loss.winner.time - loss.loser.time) : '';
     return {
-      text: `${inSentence(loser.key)}: ${lost} lost to ${won}${why}.`,
+      text: `${sanitizeInline(loser.key)}: ${lost} lost to ${won}${why}.`,
       isMine: loser.isMine,
       key: loser.key,
       value: loser.value,

@@ -1,5 +1,5 @@
 /** One slot of Paxos as a table of ballots and acceptors, from the summaries of all replicas together. */
-import { list } from '#protocols/shared/contract/display/words.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
 import { classicQuorum, fastQuorum } from '#protocols/paxos/rules.ts';
 import { detailOf, type BallotSummary } from '#protocols/paxos/summary.ts';
@@ -188,10 +188,13 @@ function describeBallots(
     owners.length > 1 &&
     rows.some(({ note }) => note.startsWith('wanted'))
   ) {
-    story.push(`${list(owners)} duel: ${rows.length} ballots${chosen ? '' : ' without a choice'}.`);
+    story.push(
+      `${joinNames(owners)} duel: ${rows.length} ballots${chosen ? '' : ' without a choice'}.`,
+    );
   }
   const waiting = seats.filter((seat) => detailIn(seat)?.backsOff).map(({ name }) => name);
-  if (waiting.length > 0 && knowers.length === 0) story.push(`Back-off holds ${list(waiting)}.`);
+  if (waiting.length > 0 && knowers.length === 0)
+    story.push(`Back-off holds ${joinNames(waiting)}.`);
   if (rows.some((row) => cardsIn(row).size > 1))
     story.push('Different values got votes in one fast step.');
   const overruled = rows.find(({ isOverruled }) => isOverruled);
@@ -213,14 +216,14 @@ function verdictOf(
 ): string {
   const values = new Set(rows.flatMap((row) => row.chosen ?? []));
   if (values.size > 1)
-    return `${list([...values].map(({ text }) => `“${text}”`))} are both chosen: a rule was broken.`;
+    return `${joinNames([...values].map(({ text }) => `“${text}”`))} are both chosen: a rule was broken.`;
   const subject = chosen ? `“${chosen.text}” is chosen` : 'The slot is decided';
   if (knowers.length === seats.length) return `${subject}, and all know it.`;
-  if (knowers.length > 0) return `${subject}. It is known to ${list(knowers)}.`;
+  if (knowers.length > 0) return `${subject}. It is known to ${joinNames(knowers)}.`;
   if (chosen) return `${subject}, and nobody knows it yet.`;
   const unheard = seats.filter(({ stale }) => stale).map(({ name }) => name);
   if (unheard.length === 0) return 'Nothing is chosen yet.';
-  return `This screen does not hear ${list(unheard)}, so it cannot tell whether a value is chosen.`;
+  return `This screen does not hear ${joinNames(unheard)}, so it cannot tell whether a value is chosen.`;
 }
 
 /** A cache: the timer reads the same pictures again with each new one. */

@@ -1,6 +1,6 @@
 /** What a replica of Tendermint waits for, for its node on the ring. */
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
-import { detailOf, marks } from '#protocols/tendermint/summary.ts';
+import { detailOf, voteMarks } from '#protocols/tendermint/summary.ts';
 import type { SeatProgress } from '#ui/cluster/model/seat-view.ts';
 
 /** The replica's vote count for the proposal of its current round; `null` while there is no proposal. */
@@ -8,8 +8,8 @@ export function tendermintProgressOf(summary: ReplicaSummary): SeatProgress | nu
   const detail = detailOf(summary);
   const height = detail?.heights.at(-1);
   const round = height?.rounds.at(-1);
-  const value = round?.proposal?.value ?? marks.unnamed;
-  if (!detail || !height || !round || value === marks.unnamed) return null;
+  const value = round?.proposal?.value ?? voteMarks.unnamed;
+  if (!detail || !height || !round || value === voteMarks.unnamed) return null;
   const [letters, kind] =
     height.locked?.round === round.round
       ? (['PC', 'precommits'] as const)

@@ -4,12 +4,12 @@
  */
 import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
-import { list } from '#protocols/shared/contract/display/words.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { proposerOf } from '#protocols/tendermint/rules.ts';
 import {
   detailOf,
   type HeightSummary,
-  marks,
+  voteMarks,
   type RoundSummary,
 } from '#protocols/tendermint/summary.ts';
 import {
@@ -191,7 +191,7 @@ function rowsOf(
     const voteOf = (place: number, kind: 'prevotes' | 'precommits'): VoteLabel =>
       known<ValueLabel | 'nil'>(place, (at) => {
         const mark = seen[at]?.[kind][place];
-        return mark === marks.nil ? 'nil' : valueAt(values, own[at], mark);
+        return mark === voteMarks.nil ? 'nil' : valueAt(values, own[at], mark);
       });
     const proposer = voters.indexOf(proposerOf(height, round, { voters }));
     const proposal = known(proposer, (at) => {
@@ -294,7 +294,7 @@ function contestOf(
 
 function textOf({ columns, rows, quorum, contest }: Omit<RoundGrid, 'text'>): string {
   const namesOf = (is: (column: ValidatorColumn) => unknown) =>
-    list(columns.filter(is).map(({ seat }) => seat.name));
+    joinNames(columns.filter(is).map(({ seat }) => seat.name));
   const claimed = [...new Set(columns.flatMap((column) => column.decided?.value ?? []))];
   const decided = claimed.filter((value) =>
     areEnough(columns, (column) => column.decided?.value === value),

@@ -1,13 +1,13 @@
 /** The logs of VR side by side: as the newest primary compared them, or as they are now. */
 import { batchText } from '#ui/cluster/model/batch-text.ts';
-import { list } from '#protocols/shared/contract/display/words.ts';
-import { type Detail, tailMax } from '#protocols/vr/summary.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
+import { type VrDetail, shownOpsMax } from '#protocols/vr/summary.ts';
 import { highestCorroboratedNumber } from '#runtime/room/corroboration.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { valueLabelsOf, type ValueLabel } from '#ui/cluster/model/value-labels.ts';
 
 type Seat = Pick<SeatView, 'id' | 'name' | 'summary' | 'condition' | 'confirmationsNeeded'>;
-type Log = Detail['compared'][number];
+type Log = VrDetail['compared'][number];
 
 export interface CandidateLog {
   readonly id: string;
@@ -30,7 +30,7 @@ export interface LogComparison {
   readonly text: string;
 }
 
-const detailOf = ({ summary }: Seat) => summary?.detail as Detail | undefined;
+const detailOf = ({ summary }: Seat) => summary?.detail as VrDetail | undefined;
 const isUp = ({ condition }: Seat): boolean => condition === 'running' || condition === 'frozen';
 
 /** The operations in `columns`, by their `batchText`. Their names are short: five logs must fit on a phone. */
@@ -94,7 +94,7 @@ function logOf(seat: Seat): Log | null {
   const detail = detailOf(seat);
   if (!summary || !detail || !isUp(seat) || summary.isRecovering) return null;
   const { lastIndex: op, commitIndex: commit, log } = summary;
-  return { from, lastNormal: detail.lastNormal, op, commit, tail: log.slice(-tailMax) };
+  return { from, lastNormal: detail.lastNormal, op, commit, tail: log.slice(-shownOpsMax) };
 }
 
 function choiceText(primary: string, columns: readonly CandidateLog[]): string {
@@ -106,9 +106,9 @@ function choiceText(primary: string, columns: readonly CandidateLog[]): string {
   const chose = `${primary} chose ${name === primary ? 'its own log' : `the log of ${name}`}`;
   const newer = namesOf(({ lastNormal }) => lastNormal > label);
   if (newer.length > 0)
-    return `${chose}, although ${list(newer)} had a newer label. That breaks the rule.`;
+    return `${chose}, although ${joinNames(newer)} had a newer label. That breaks the rule.`;
   const older = namesOf((other) => other.lastNormal < label && other.op > op);
   const why = `${chose}: no log had a newer label than view ${label}`;
   if (older.length === 0) return `${why}, and none with this label was longer.`;
-  return `${why}. ${list(older)} had more operations, but with an older label. The newest label wins, not the longest log.`;
+  return `${why}. ${joinNames(older)} had more operations, but with an older label. The newest label wins, not the longest log.`;
 }

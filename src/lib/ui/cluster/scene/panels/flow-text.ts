@@ -1,5 +1,5 @@
 /** A diagram of messages in words. */
-import { list } from '#protocols/shared/contract/display/words.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import type { SceneFlow, SceneSeat } from '#runtime/hall/cluster-scene.ts';
 
 type Arrow = SceneFlow['phases'][number]['arrows'][number];
@@ -13,7 +13,7 @@ const endsOf = (
   end: 'from' | 'to',
   seats: readonly SceneSeat[],
 ): string =>
-  list(
+  joinNames(
     arrows.map(
       (one) =>
         nameAt(one[end], seats) + (one.isRefusal ? ' (no)' : '') + (one.isLost ? ' (lost)' : ''),

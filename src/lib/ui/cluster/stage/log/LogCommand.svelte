@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { EntrySummary } from '#protocols/shared/contract/display/summary.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { moreText } from '#protocols/shared/contract/display/summary.ts';
+  import { andMoreSuffix } from '#protocols/shared/contract/display/summary.ts';
   import { typedCommandText } from '#ui/cluster/model/batch-text.ts';
   import type { ValueLabel } from '#ui/cluster/model/value-labels.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
@@ -30,7 +30,7 @@
     <span>
       {#if batch.command}
         <code translate="no">{typedCommandText(batch.command)}</code>
-        {#if batch.more}<span class="soft"><Text value={moreText(batch)} /></span>{/if}
+        {#if batch.more}<span class="soft"><Text value={andMoreSuffix(batch)} /></span>{/if}
       {:else}
         <span class="soft"><Text value={batch.label || room.screen.terms.noop} /></span>
       {/if}

@@ -2,14 +2,14 @@
  * The log strip: the newest few entries as cards, with a dot for each replica's copy. Without a log, the cards are
  * instances or keys. In a partition, each side has its own cards. An entry on which the logs differ stays in sight.
  */
-import type { Instances } from '#protocols/shared/contract/instances.ts';
+import type { InstanceSpec } from '#protocols/shared/contract/instances.ts';
 import {
   logTailMax,
-  moreText,
+  andMoreSuffix,
   type EntrySummary,
 } from '#protocols/shared/contract/display/summary.ts';
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
-import { inSentence, list } from '#protocols/shared/contract/display/words.ts';
+import { sanitizeInline, joinNames } from '#protocols/shared/contract/display/words.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { isCorroborated } from '#runtime/room/corroboration.ts';
 import { eraColour } from '#ui/base/kit/graphics/colours.ts';
@@ -126,10 +126,10 @@ export function describeStripCard(card: StripCard, seats: readonly SeatView[]): 
     seats.filter((_, i) => card.copies[i] === copy).map(({ name }) => name);
   const held = card.versions.map(
     ({ text, hasLost }, i) =>
-      `${text} at ${list(namesWith(i))}${hasLost ? ', which has lost' : ''}`,
+      `${text} at ${joinNames(namesWith(i))}${hasLost ? ', which has lost' : ''}`,
   );
   const unknown = namesWith('unknown');
-  const rest = unknown.length === 0 ? '' : ` Not known of ${list(unknown)}.`;
+  const rest = unknown.length === 0 ? '' : ` Not known of ${joinNames(unknown)}.`;
   return `${card.place}: ${held.join('; ')}. State: ${card.state}.${rest}`;
 }
 
@@ -288,7 +288,7 @@ function entryVersions(entries: readonly EntrySummary[], terms: Terms): StripVer
 function entryText({ batch }: EntrySummary): string {
   const { command } = batch;
   if (command?.op !== 'put') return batchText(batch);
-  return `${inSentence(command.key)} = ${inSentence(command.value)}${moreText(batch)}`;
+  return `${sanitizeInline(command.key)} = ${sanitizeInline(command.value)}${andMoreSuffix(batch)}`;
 }
 
 /** One card for all compacted entries up to this row. There is no card unless they are known to be committed. */
@@ -301,7 +301,7 @@ function snapshotCard({ index }: LogRow, { seats }: Scope): StripCard[] {
 
 // Without a log
 
-function instanceCards({ side, seats, cardsMax }: Scope, { values }: Instances): StripCard[] {
+function instanceCards({ side, seats, cardsMax }: Scope, { values }: InstanceSpec): StripCard[] {
   return instanceRows(side, cardsMax)
     .toReversed()
     .map(({ instance, cells }) => {
@@ -331,7 +331,7 @@ function instanceCards({ side, seats, cardsMax }: Scope, { values }: Instances):
 }
 
 const valueVersion = (value: string): StripVersion => ({
-  text: inSentence(value),
+  text: sanitizeInline(value),
   colour: filteredValueColour(value),
 });
 
@@ -356,6 +356,6 @@ function keyCards(
     });
     const isEqual = values.length === 1 && !copies.includes('none');
     const state = !isEqual ? 'differs' : copies.includes('unknown') ? 'no news' : 'equal';
-    return { place: inSentence(key), versions: values.map(valueVersion), copies, state };
+    return { place: sanitizeInline(key), versions: values.map(valueVersion), copies, state };
   });
 }

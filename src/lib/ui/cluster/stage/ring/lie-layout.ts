@@ -1,6 +1,6 @@
 /** Where the cards and arrows of a lie stand in a ring, in pixels. Cards cover nothing; arrows bend to pass through them. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { list } from '#protocols/shared/contract/display/words.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { textWidthOf } from '#ui/base/kit/text/text-width.ts';
 import type { DrawnLie, LieVersion } from '#ui/cluster/lies/drawn-lie.ts';
@@ -241,6 +241,8 @@ export function describeDrawnLie(lie: DrawnLie, nameOf: (id: ReplicaId) => strin
   const sent = `${about}${nameOf(lie.liar)} ${lie.isSigned ? 'signed and sent' : 'sent'} ${versions.join(', and ')}.`;
   const comparisons = lie.comparisons
     .slice(0, marksMax)
-    .map((ids) => `${list(ids.map(nameOf))} ${ids.length > 1 ? 'compared them' : 'got both'}.`);
+    .map(
+      (ids) => `${joinNames(ids.map(nameOf))} ${ids.length > 1 ? 'compared them' : 'got both'}.`,
+    );
   return [sent, ...comparisons].join(' ');
 }

@@ -1,6 +1,10 @@
 <script lang="ts">
-  import type { Served } from '#protocols/shared/contract/service/client.ts';
-  import { definitionOf, fieldsOf, storeOps } from '#protocols/shared/contract/service/commands.ts';
+  import type { ServedReadMode } from '#protocols/shared/contract/service/client.ts';
+  import {
+    commandSpecOf,
+    fieldsOf,
+    storeOps,
+  } from '#protocols/shared/contract/service/commands.ts';
   import type { ClientCommand } from '#runtime/controls/actions.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { validateCommand, commandFromFields } from './parse-command.ts';
@@ -8,7 +12,7 @@
   /** A form for entering a command as an operation and its fields. On a phone it is easier than the command line. */
   interface Props {
     /** The read modes that the room's protocol supports. */
-    readonly readModes: readonly Served[];
+    readonly readModes: readonly ServedReadMode[];
     readonly onSend: (command: ClientCommand) => void;
     readonly onProblem: (problem: string) => void;
     readonly disabled: boolean;
@@ -19,8 +23,8 @@
   let op = $state<ClientCommand['op']>('put');
   /** The typed texts by field name, so that the key is kept when the operation changes. */
   const texts = $state<Record<string, string>>({});
-  let read = $state<Served>('log');
-  const readModeLabels: Readonly<Record<Served, string>> = {
+  let read = $state<ServedReadMode>('log');
+  const readModeLabels: Readonly<Record<ServedReadMode, string>> = {
     log: 'the log: a normal entry',
     index: 'a read index: a round of heartbeats',
     lease: "the leader's lease: relies on its clock",
@@ -44,7 +48,7 @@
     <label for="{id}-op">Operation</label>
     <select id="{id}-op" bind:value={op} {disabled}>
       {#each storeOps as name (name)}
-        <option value={name} translate="no">{definitionOf(name).title ?? name}</option>
+        <option value={name} translate="no">{commandSpecOf(name).title ?? name}</option>
       {/each}
     </select>
   </div>

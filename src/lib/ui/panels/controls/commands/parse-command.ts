@@ -1,10 +1,10 @@
 /** Parses and validates the one-line language of the command bar. */
 import * as v from 'valibot';
-import type { Served } from '#protocols/shared/contract/service/client.ts';
+import type { ServedReadMode } from '#protocols/shared/contract/service/client.ts';
 import { parseTemplate } from '#protocols/shared/contract/service/command-text.ts';
 import {
-  definitionOf,
-  fieldIn,
+  commandSpecOf,
+  commandFieldIn,
   fieldsOf,
   type StoreCommand,
   storeOps,
@@ -21,7 +21,7 @@ const alternatives = new Intl.ListFormat('en-GB', { type: 'disjunction' });
 const fail = (error: string): ParsedCommand => ({ ok: false, error });
 
 /** Sample commands for the quick buttons, in a room with these read modes. */
-export function sampleCommandsFor(readModes: readonly Served[]): readonly string[] {
+export function sampleCommandsFor(readModes: readonly ServedReadMode[]): readonly string[] {
   const [mode] = readModes.filter((one) => one === 'index' || one === 'quorum');
   const outside = mode ? [`get colour by ${mode}`] : [];
   return ['put colour = teal', 'get colour', ...outside, 'cas colour = teal -> plum'];
@@ -31,14 +31,14 @@ export function sampleCommandsFor(readModes: readonly Served[]): readonly string
 export function commandUsageOf(op: StoreCommand['op']): string {
   const wordFor = (name: string): string =>
     fieldsOf(op).find((field) => field.name === name)?.placeholder ?? name;
-  const { head, fields } = parseTemplate(definitionOf(op).syntax);
+  const { head, fields } = parseTemplate(commandSpecOf(op).syntax);
   return head + fields.map(({ name, after }) => wordFor(name) + after).join('');
 }
 
 /** The help for a line that begins with a command's name and a space. */
 export function commandHelpFor(line: string): string | undefined {
   const op = storeOps.find((name) => line.startsWith(`${name} `));
-  return op && definitionOf(op).help;
+  return op && commandSpecOf(op).help;
 }
 
 /**
@@ -47,7 +47,7 @@ export function commandHelpFor(line: string): string | undefined {
  *
  * @param readModes the read modes that the room's protocol supports
  */
-export function parseCommand(line: string, readModes: readonly Served[]): ParsedCommand {
+export function parseCommand(line: string, readModes: readonly ServedReadMode[]): ParsedCommand {
   const [, name = '', rest = ''] = /^\s*(\S+)(?:\s+(.*\S))?\s*$/s.exec(line) ?? [];
   const op = storeOps.find((known) => known.toLowerCase() === name.toLowerCase());
   if (!op) return fail(`Start with ${alternatives.format(storeOps)}.`);
@@ -59,7 +59,7 @@ export function parseCommand(line: string, readModes: readonly Served[]): Parsed
 }
 
 /** Reads `colour` or `colour by lease`. Without a mode, the read goes through the log. */
-function parseGet(rest: string, readModes: readonly Served[]): ParsedCommand {
+function parseGet(rest: string, readModes: readonly ServedReadMode[]): ParsedCommand {
   const [, key = rest, mode = 'log'] = /^(.+)\s+by\s+(\S+)$/s.exec(rest) ?? [];
   const read = readModes.find((known) => known === mode.toLowerCase());
   if (!read) return fail(`This room can read by ${alternatives.format(readModes)}.`);
@@ -70,7 +70,7 @@ function parseGet(rest: string, readModes: readonly Served[]): ParsedCommand {
 function fieldTexts(op: StoreCommand['op'], operands: string): CommandFieldValues | null {
   const texts: Record<string, string> = {};
   let rest = operands;
-  for (const { name, after } of parseTemplate(definitionOf(op).syntax).fields) {
+  for (const { name, after } of parseTemplate(commandSpecOf(op).syntax).fields) {
     // A sign such as `=` needs no spaces around it, but a word does.
     const separator = /^ [^\w ]+ $/.test(after) ? after.trim() : after;
     const end = separator === '' ? rest.length : rest.indexOf(separator);
@@ -91,7 +91,7 @@ export type CommandFieldValues = Readonly<Record<string, string>>;
 export function commandFromFields(
   op: StoreCommand['op'],
   texts: CommandFieldValues,
-  read: Served = 'log',
+  read: ServedReadMode = 'log',
 ): ClientCommand {
   const fields = fieldsOf(op).map(({ name, fromText }) => [name, fromText(texts[name] ?? '')]);
   return { op, ...Object.fromEntries(fields), ...(op === 'get' && { read }) } as ClientCommand;
@@ -112,7 +112,7 @@ export function validateCommand(command: ClientCommand): ParsedCommand {
     return fail('This text contains a broken character.');
   }
   const invalid = fieldsOf(command.op).find(
-    ({ name, schema }) => !v.is(schema, fieldIn(command, name)),
+    ({ name, schema }) => !v.is(schema, commandFieldIn(command, name)),
   );
   return invalid ? fail(`“${invalid.label}” is not valid.`) : { ok: true, command };
 }

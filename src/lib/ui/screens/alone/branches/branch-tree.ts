@@ -1,11 +1,11 @@
 /** Branches are scripts with a common prefix. This file derives their tree by comparing their steps. */
 import type { Script, ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import type { Json, Ticks } from '#protocols/shared/contract/replica.ts';
-import { canonical } from '#protocols/shared/kit/encoding/canonical.ts';
+import { canonicalJson } from '#protocols/shared/kit/encoding/canonical.ts';
 import { describeScriptStep } from '../script-text.ts';
 
 const textOf = (steps: ScriptStep | readonly ScriptStep[] | undefined): string =>
-  canonical((steps ?? null) as Json);
+  canonicalJson((steps ?? null) as Json);
 
 /** The first tick at which two lists of steps differ; `Infinity` if they are equal. */
 export function divergenceTickOf(one: readonly ScriptStep[], other: readonly ScriptStep[]): Ticks {

@@ -1,4 +1,4 @@
-import { dieFaces, randomCall } from '#protocols/shared/checking/dice.ts';
+import { dieFaceCount, randomCallText } from '#protocols/shared/checking/dice.ts';
 import {
   getAction,
   majorityValue,
@@ -17,7 +17,7 @@ import {
 } from '../../scenes/step-picture.ts';
 import { seatTable } from '../../scenes/tables.ts';
 
-const draw = { op: 'put', key: 'ticket', value: randomCall } as const;
+const draw = { op: 'put', key: 'ticket', value: randomCallText } as const;
 
 /** The value of the newest write among `commands`. */
 const ticketIn = (commands: readonly string[]): string | undefined =>
@@ -80,7 +80,7 @@ export const rollTheDiceLesson: Lesson = {
       title: 'Draw',
       cluster: { protocol: 'raft', seats: 5, bug: 'each-replica-rolls' },
       ask: {
-        given: `{A} writes “ticket = ${randomCall}”. This command draws a number from 1 to ${dieFaces}.`,
+        given: `{A} writes “ticket = ${randomCallText}”. This command draws a number from 1 to ${dieFaceCount}.`,
         text: 'Which number will the replicas store?',
         answers: [
           'The one that the leader draws.',
@@ -93,7 +93,7 @@ export const rollTheDiceLesson: Lesson = {
         situation: { will: { A: 'write random()' } },
       },
       caption: 'The replicas hold a raffle.',
-      acts: [roleAct('A', `Write ticket = ${randomCall}`, { send: draw })],
+      acts: [roleAct('A', `Write ticket = ${randomCallText}`, { send: draw })],
       waits: 'all copies',
       until: isExecuted,
       settles: true,

@@ -1,5 +1,5 @@
 import { pbftLie } from '#protocols/pbft/faults/lie-ids.ts';
-import { list } from '#protocols/shared/contract/display/words.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import {
   majorityLunch,
   allHaveLunch,
@@ -116,7 +116,7 @@ export const findTheLiarLesson: Lesson = {
       until: ({ convicted }) => convicted.length > 0,
       settles: true,
       result: ({ convicted }) =>
-        `Two different proposals for one slot convict ${list(convicted.map(({ name }) => name))}, who signed both.`,
+        `Two different proposals for one slot convict ${joinNames(convicted.map(({ name }) => name))}, who signed both.`,
     },
   ],
   verdict:

@@ -1,5 +1,5 @@
 import { pbftLie } from '#protocols/pbft/faults/lie-ids.ts';
-import { list } from '#protocols/shared/contract/display/words.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import {
   roleAct,
   healAction,
@@ -130,7 +130,7 @@ export const twoLedgersLesson: Lesson = {
       waits: 'evidence',
       until: ({ isForked, convicted }) => isForked && convicted.length >= 2,
       result: ({ convicted }) =>
-        `Their own signatures convict ${list(convicted.map(({ name }) => name))}: each voted for both lunches.`,
+        `Their own signatures convict ${joinNames(convicted.map(({ name }) => name))}: each voted for both lunches.`,
     },
   ],
   verdict:

@@ -1,6 +1,6 @@
 import { coinLie } from '#protocols/commoncoin/faults/lie-ids.ts';
 import { instances } from '#protocols/commoncoin/setting.ts';
-import { list } from '#protocols/shared/contract/display/words.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';
 import {
   roleAct,
@@ -119,7 +119,7 @@ export const oneCoinForAllLesson: Lesson = {
           return unexpectedOutcome('They see different coins.');
         const told = withoutCoin(observed).map(({ name }) => name);
         if (told.length > 0)
-          return `Two shares have opened the coin. It shows ${side}. ${list(told)} heard the decision first, and needed no coin.`;
+          return `Two shares have opened the coin. It shows ${side}. ${joinNames(told)} heard the decision first, and needed no coin.`;
         const end = side === 'soup' ? 'so soup is decided' : 'not soup, so nothing is decided yet';
         return `Two shares have opened the coin. It shows ${side} for everybody, ${end}.`;
       },

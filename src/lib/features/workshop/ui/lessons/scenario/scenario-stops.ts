@@ -1,5 +1,9 @@
 /** A scenario as one row of stops, through which a lecturer goes with *Next*. */
-import type { Scenario, CaptionedStop, Version } from '#protocols/shared/checking/scenario.ts';
+import type {
+  Scenario,
+  CaptionedStop,
+  ScenarioVersion,
+} from '#protocols/shared/checking/scenario.ts';
 import type { Script } from '#protocols/shared/checking/schedule.ts';
 import { createEventLoopYielder } from '#runtime/budget/time-budget.ts';
 import { agendaLimits, type SlideItem } from '#features/workshop/lessons/agenda/agenda.ts';
@@ -9,7 +13,7 @@ import { SimulationTimeline } from '#ui/screens/alone/simulation-timeline.ts';
 import { protocolOfScript } from '#ui/screens/alone/script-text.ts';
 
 export interface ScenarioStop extends CaptionedStop {
-  readonly version: Version;
+  readonly version: ScenarioVersion;
 }
 
 /** A script without captions, such as that of a classic mistake, stops at the first violation, or at its end. */
@@ -39,7 +43,7 @@ const cut = (script: Script, until: number): Script => ({
 export async function scenarioStopsOf(scenario: Scenario): Promise<readonly ScenarioStop[]> {
   const { script, versions, intro = `${scenario.title}. Nothing has happened yet.` } = scenario;
   const all: ScenarioStop[] = [
-    { title: 'Start', at: 0, text: intro, version: versions[0] as Version },
+    { title: 'Start', at: 0, text: intro, version: versions[0] as ScenarioVersion },
   ];
   for (const version of versions) {
     // End the run without the bug at the first version's stop, so that both show the same moment.

@@ -51,7 +51,7 @@ const sybilFlood = injectRequests(floodDrafts, {
   id: genericLie.sybilFlood,
   title: 'Send commands under keys that you make up',
   forecast: () =>
-    'All made-up keys together get one small share of the store. The others write on as before.',
+    'This is a Sybil attack. All your false identities together get one small share of the store.',
 });
 
 /** Tries to fill the client table with keys and with sessions, and the store with long values. */
@@ -78,7 +78,7 @@ const unauthorizedAdmin = injectRequests(adminDrafts, {
   forecast: ({ n, f, liars }) => {
     const needed = adminQuorum(n, f);
     return liars < needed
-      ? `Every replica refuses it. It takes the founder or ${needed} seats, and a made-up key is no seat.`
+      ? `Every replica refuses it. It takes the founder or ${needed} seats, and a false identity is no seat.`
       : 'So many seats can stand in for the founder: if all liars do this, the epoch ends.';
   },
 });

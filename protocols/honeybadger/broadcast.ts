@@ -18,7 +18,7 @@ import {
   proposalAt,
   proposerOf,
   send,
-  slotAt,
+  ensureSlot,
   type Badger,
   type SignedPayload,
   type Proposal,
@@ -132,7 +132,7 @@ export function sendBatch(badger: Badger, proposal: Proposal, to: ReplicaId): vo
 
 function deliver(badger: Badger, proposal: Proposal, batch: SignedPayload): void {
   proposal.delivered = batch;
-  slotAt(badger.state, proposal.n).delivered.push(proposal);
+  ensureSlot(badger.state, proposal.n).delivered.push(proposal);
 }
 
 /** Retransmits this replica's ECHO and READY for `proposal`, unchanged. */

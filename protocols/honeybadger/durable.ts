@@ -19,7 +19,7 @@ import {
 } from '#protocols/shared/slots/durable.ts';
 import { loadStableCheckpoint } from '#protocols/shared/slots/replica.ts';
 import { instanceOf, payloadSchema, type ProposalId, proposalIdOf } from './messages.ts';
-import { type Badger, type SignedPayload, slotAt } from './state.ts';
+import { type Badger, type SignedPayload, ensureSlot } from './state.ts';
 
 export const slotKeyPrefixes = ['echoed/', 'readied/', 'executed/'];
 
@@ -56,7 +56,7 @@ export function recover(
   durable: DurableState,
 ): RecoveredState | { readonly ok: false; readonly error: string } {
   const proposalAt = ({ n, proposer }: ProposalId) =>
-    Number.isSafeInteger(n) ? slotAt(badger.state, n).proposals[proposer] : undefined;
+    Number.isSafeInteger(n) ? ensureSlot(badger.state, n).proposals[proposer] : undefined;
   const damaged = (record: string) => ({ ok: false, error: corruptionError(record) }) as const;
   return tryRecover(() => {
     const stored = readStoredSlots(durable);

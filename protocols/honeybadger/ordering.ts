@@ -25,7 +25,7 @@ import {
   proposalAt,
   proposerOf,
   send,
-  slotAt,
+  ensureSlot,
   type Badger,
   type Proposal,
   type Slot,
@@ -52,7 +52,7 @@ export function beginSlot(badger: Badger): void {
   if (!rules.isInWindow(n, state)) return;
   // An honest replica that sends messages for slot n + 2 has executed slot n, so a batch would come too late (HBR10).
   if (hasMissedSlot(state, n + 2)) return;
-  const slot = slotAt(state, n);
+  const slot = ensureSlot(state, n);
   if (slot.ownBatch !== null) return;
   // After a restart, only the disk knows that this replica has proposed.
   if (slot.proposals[ownIndex(state)]?.echoed !== null) return;
@@ -202,7 +202,7 @@ export function executeReady(badger: Badger): void {
     const n = state.executed + 1;
     const batch = state.learnedBatches.get(n) ?? requestsOf(badger, n);
     if (!batch) return;
-    const slot = slotAt(state, n);
+    const slot = ensureSlot(state, n);
     slot.executed = batch;
     executeSlot(badger, digestOf(batch), batch);
     // A request that its client has abandoned never executes. It is dropped here, or it would begin slots for ever.

@@ -61,7 +61,7 @@ import {
   initialState,
   note,
   proposalAt,
-  slotAt,
+  ensureSlot,
   type Badger,
   type BadgerState,
   type Decision,
@@ -249,7 +249,7 @@ function admitStatement(badger: Badger, signer: ReplicaId, id: ProposalId): Prop
     return undefined;
   }
   if (n <= state.stable.n) return undefined;
-  return slotAt(state, n).proposals[proposer];
+  return ensureSlot(state, n).proposals[proposer];
 }
 
 /** Applies `update` to a proposal, and advances its slot. Slots up to the stable checkpoint never change. */
@@ -260,7 +260,7 @@ function updateProposal(
 ) {
   if (!proposal || proposal.n <= badger.state.stable.n) return;
   update(proposal);
-  advanceSlot(badger, slotAt(badger.state, proposal.n));
+  advanceSlot(badger, ensureSlot(badger.state, proposal.n));
 }
 
 /** Handles the result of a host job: a coin, a random number, a ciphertext or a batch (Figure 1, steps 1 to 3). */

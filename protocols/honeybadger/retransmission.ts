@@ -22,7 +22,7 @@ import {
   ownIndex,
   proposalAt,
   send,
-  slotAt,
+  ensureSlot,
   type Badger,
   type BadgerState,
 } from './state.ts';
@@ -121,7 +121,7 @@ export function onStatus(badger: Badger, from: ReplicaId, status: Status): void 
   raisePeerSlot(state.peerSlots, from, status.executed);
   raisePeerSlot(state.missedSlots, from, status.executed);
   if (status.hasRequests && status.executed === state.executed) {
-    const next = slotAt(state, state.executed + 1);
+    const next = ensureSlot(state, state.executed + 1);
     const proposal = next.proposals[state.setting.voters.indexOf(from)];
     if (proposal) proposal.hasRequests = true;
   }

@@ -142,7 +142,7 @@ export function initialState(self: ReplicaId, setting: Setting): BadgerState {
 }
 
 /** Returns slot `n`, and creates it if it is missing. */
-export function slotAt({ slots, setting }: BadgerState, n: number): Slot {
+export function ensureSlot({ slots, setting }: BadgerState, n: number): Slot {
   const known = slots.get(n);
   if (known) return known;
   const proposals = setting.voters.map((_, proposer) => newProposal({ n, proposer }));

@@ -11,7 +11,7 @@ import { majority } from '#protocols/shared/contract/quorum.ts';
 import type { DurableState, Effect, Event, Write } from '#protocols/shared/contract/replica.ts';
 import type { OwnMessage } from './messages.ts';
 import { logLengthIn, termIn } from './records.ts';
-import type { Breach } from './room-outline.ts';
+import type { RuleBreach } from './room-outline.ts';
 import type { OwnState } from './state.ts';
 
 type MessageOf<T> = Extract<OwnMessage, { type: T }>;
@@ -84,7 +84,7 @@ export class SafetyAudit {
   }
 
   /** Call it with the effects of the event passed to `before`. Returns the first rule that they break. */
-  after(effects: readonly Effect<OwnMessage, unknown>[]): Breach | null {
+  after(effects: readonly Effect<OwnMessage, unknown>[]): RuleBreach | null {
     const { role, term, voters } = this.#state;
     this.#raiseCommittable();
     const commits = effects.map((effect) =>
@@ -168,7 +168,7 @@ export class SafetyAudit {
     this.#allowCommitOf(Math.max(index, this.#indexHeldBy(length)));
   }
 
-  #checkCommit(index: number): Breach | null {
+  #checkCommit(index: number): RuleBreach | null {
     const { role, term, voters } = this.#state;
     if (index <= this.#record.committable) return null;
     if (role !== 'leader') return breach('unconfirmed', { term, index });
@@ -179,7 +179,7 @@ export class SafetyAudit {
   // Checks of the messages that the student's file sends
 
   /** Checks an outgoing message against Raft's safety rules. A refusal promises nothing, so it always passes. */
-  #checkSend(to: number, message: OwnMessage): Breach | null {
+  #checkSend(to: number, message: OwnMessage): RuleBreach | null {
     if (message.type === 'Vote' && !message.granted) return null;
     if (message.type === 'Appended' && !message.success) return null;
     const { term } = message;
@@ -202,7 +202,7 @@ export class SafetyAudit {
   }
 
   /** Raft §5.2 and §5.4.1: one vote in a term, and none for a candidate whose log is less up to date. */
-  #checkVote(candidate: number): Breach | null {
+  #checkVote(candidate: number): RuleBreach | null {
     const { term, vote } = this.#record;
     if (vote === candidate) return null;
     if (vote !== null) return breach('two votes', { term, candidates: [vote, candidate] });
@@ -217,7 +217,7 @@ export class SafetyAudit {
   }
 
   /** Raft §5.2: a leader has the votes of a majority, its own included. */
-  #checkElected(term: number): Breach | null {
+  #checkElected(term: number): RuleBreach | null {
     const record = this.#record;
     if (term < record.term) return breach('old term', { term });
     const votes = 1 + (term === record.term ? record.supporters.length : 0);
@@ -225,7 +225,7 @@ export class SafetyAudit {
   }
 
   /** Raft §5.3: a follower acknowledges entries only if they follow its log, and once they are on its disk. */
-  #checkAck(to: number, { term, matchIndex: index }: MessageOf<'Appended'>): Breach | null {
+  #checkAck(to: number, { term, matchIndex: index }: MessageOf<'Appended'>): RuleBreach | null {
     if (this.#incomingMessage?.from !== to) return null;
     const { message: append, logMatches, commitIndex } = this.#incomingMessage;
     // A student's file may acknowledge entries that it has committed, whatever the `Append` contains.
@@ -241,7 +241,10 @@ export class SafetyAudit {
   }
 }
 
-const breach = (rule: Breach['rule'], details: Partial<Breach> & { term: number }): Breach => ({
+const breach = (
+  rule: RuleBreach['rule'],
+  details: Partial<RuleBreach> & { term: number },
+): RuleBreach => ({
   rule,
   index: 0,
   candidates: [],

@@ -30,7 +30,7 @@ const breachSchema = v.strictObject({
   /** The candidates that got the votes, by their places in the roster. */
   candidates: voterIndicesSchema,
 });
-export type Breach = v.InferOutput<typeof breachSchema>;
+export type RuleBreach = v.InferOutput<typeof breachSchema>;
 
 /** What a file must do for progress, the most important first. `liveness.ts` explains them. */
 export const livenessDuties = [

@@ -9,7 +9,7 @@ import { executeSlot, parseState } from '#protocols/shared/slots/execution.ts';
 import { type Snapshot, stopSigning } from '#protocols/shared/slots/state.ts';
 import { answerReads, persistExecuted } from './clients.ts';
 import type { Commit } from './messages.ts';
-import { batchOf, type Pbft, type PbftState, type Slot, slotAt } from './state.ts';
+import { batchOf, type Pbft, type PbftState, type Slot, ensureSlot } from './state.ts';
 
 /** Executes committed slots once, in the order of sequence numbers, and answers the clients (§4.2; P10). */
 export function executeReady(pbft: Pbft): void {
@@ -50,7 +50,7 @@ export function onDecided(pbft: Pbft, commits: readonly Signed<Commit>[], batch:
   if (existing?.decision && batchOf(existing, existing.decision.digest)) return true;
   const proven = rules.provenDecision(commits, batch, state);
   if (!proven) return false;
-  const slot = slotAt(state, proven.n);
+  const slot = ensureSlot(state, proven.n);
   slot.decision = { digest: proven.digest, commits };
   slot.batches.set(proven.digest, batch);
   executeReady(pbft);

@@ -19,7 +19,7 @@ import {
   type Pbft,
   type PbftState,
   type Slot,
-  slotAt,
+  ensureSlot,
 } from './state.ts';
 import { relevanceOfCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
 import { primaryOf } from './setting.ts';
@@ -53,7 +53,7 @@ export function proposeQueuedBatches(pbft: Pbft): void {
     const digest = digestOf(batch);
     const body: PrePrepare = { kind: 'PRE-PREPARE', view: state.view, n, digest };
     const statement = toBeSigned(state.self, body);
-    keepBatch(pbft, slotAt(state, n), digest, batch);
+    keepBatch(pbft, ensureSlot(state, n), digest, batch);
     effects.push({ type: 'persist', writes: [prePrepareWrite(statement)] });
     noteProposed(pbft, body, batch);
     sendToAll(pbft, { type: 'PRE-PREPARE', statement, batch });
@@ -110,7 +110,7 @@ export function onPrePrepare(pbft: Pbft, statement: Signed<PrePrepare>, batch: B
   }
   if (reason !== null) return refusePrePrepare(pbft, statement, reason);
 
-  const slot = slotAt(state, n);
+  const slot = ensureSlot(state, n);
   slot.prePrepare = statement;
   if (statement.signer !== state.self) {
     keepBatch(pbft, slot, digest, batch);
@@ -125,7 +125,7 @@ export function onPrePrepare(pbft: Pbft, statement: Signed<PrePrepare>, batch: B
 function keepOldViewBatch(pbft: Pbft, body: PrePrepare, batch: Batch): void {
   const { state, rules } = pbft;
   if (!rules.isInWindow(body.n, state) || digestOf(batch) !== body.digest) return;
-  const slot = slotAt(state, body.n);
+  const slot = ensureSlot(state, body.n);
   keepBatch(pbft, slot, body.digest, batch);
   learnDecision(pbft, body, slot);
 }
@@ -232,7 +232,7 @@ export function sendCommit(pbft: Pbft, { view, n, digest }: PrePrepare): void {
 export function onPrepare(pbft: Pbft, prepare: Signed<Prepare>): void {
   const { state, rules } = pbft;
   if (!rules.mayCountPrepare(prepare, state)) return noteIgnoredVote(pbft, prepare);
-  const slot = slotAt(state, prepare.body.n);
+  const slot = ensureSlot(state, prepare.body.n);
   const existing = slot.prepares.get(prepare.signer);
   if (!rules.replacesVote(prepare, existing)) return noteSecondVote(pbft, prepare, existing);
   slot.prepares.set(prepare.signer, prepare);
@@ -260,7 +260,7 @@ function relayProposal(pbft: Pbft, slot: Slot, prepare: Signed<Prepare>): void {
 export function onCommit(pbft: Pbft, commit: Signed<Commit>): void {
   const { state, rules } = pbft;
   if (!rules.mayCountCommit(commit, state)) return noteIgnoredVote(pbft, commit);
-  const slot = slotAt(state, commit.body.n);
+  const slot = ensureSlot(state, commit.body.n);
   const existing = slot.commits.get(commit.signer);
   if (!rules.replacesVote(commit, existing)) return noteSecondVote(pbft, commit, existing);
   slot.commits.set(commit.signer, commit);

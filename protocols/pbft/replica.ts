@@ -34,7 +34,7 @@ import {
   type PbftState,
   viewChangeSenders,
   type Slot,
-  slotAt,
+  ensureSlot,
   slotsInOrder,
 } from './state.ts';
 import { onRequest } from './clients.ts';
@@ -337,7 +337,7 @@ function restoreView(pbft: Pbft, recovered: RecoveredState): void {
 
 function restoreSlot(state: PbftState, recovered: RecoveredSlot): void {
   const { n, prePrepare, prepared, batches } = recovered;
-  const slot = slotAt(state, n);
+  const slot = ensureSlot(state, n);
   slot.prepared = prepared;
   for (const [digest, batch] of batches) slot.batches.set(digest, batch);
   if (!state.active || prePrepare?.body.view !== state.view) return;

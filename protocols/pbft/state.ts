@@ -199,7 +199,7 @@ export function isActivePrimary({ self, view, active, setting }: Readonly<PbftSt
 }
 
 /** Returns slot `n`, and creates it if it is missing. `n` must be in the window or just above it. */
-export function slotAt({ slots }: PbftState, n: number): Slot {
+export function ensureSlot({ slots }: PbftState, n: number): Slot {
   let slot = slots.get(n);
   if (!slot) {
     slot = {

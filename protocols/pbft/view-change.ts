@@ -23,7 +23,7 @@ import { advanceSlot, missingBatches, noteProposed, sendPrepare, sendToAll } fro
 import {
   batchOf,
   isActivePrimary,
-  slotAt,
+  ensureSlot,
   slotsInOrder,
   type Pbft,
   type PbftState,
@@ -285,7 +285,7 @@ function prepareAgain(pbft: Pbft, prePrepare: Signed<PrePrepare>): void {
   const { state, rules, effects } = pbft;
   const { n, digest } = prePrepare.body;
   if (state.stopped !== null || !rules.isInWindow(n, state)) return;
-  const slot = slotAt(state, n);
+  const slot = ensureSlot(state, n);
   if (stopIfForked(pbft, slot, digest)) return;
   slot.prePrepare = prePrepare;
   const batch = batchOf(slot, digest);

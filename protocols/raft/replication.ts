@@ -495,8 +495,8 @@ export const leaderHooks: LeaderHooks<Raft, Leader> = {
     leader.leaseRound = leader.round;
     armLeaseTimer(raft);
   },
-  roundConfirmed: ({ state, rules }, leader) =>
-    rules.roundConfirmed(leader, state.self, configurationOf(state)),
+  confirmedRound: ({ state, rules }, leader) =>
+    rules.confirmedRound(leader, state.self, configurationOf(state)),
   holdsLease: ({ rules }, leader, confirmed) => rules.holdsLease(leader, confirmed),
 };
 

@@ -388,7 +388,7 @@ export function mayGiveReadIndex({ log, currentTerm, commitIndex }: RaftState): 
 }
 
 /** The latest heartbeat round that a quorum of the current voters has answered (R36, R37). */
-export function roundConfirmed(
+export function confirmedRound(
   { progress, round }: Leader,
   self: ReplicaId,
   configuration: Configuration,

@@ -121,7 +121,7 @@ export const leaderHooks: LeaderHooks<Vr, Primary> = {
   order: prepareEntries,
   mayGiveReadIndex: ({ state, rules }, primary) => rules.mayGiveReadIndex(state, primary),
   beginRound: beginHeartbeatRound,
-  roundConfirmed: (_vr, primary) => majorityIndex(primary.ackedRounds),
+  confirmedRound: (_vr, primary) => majorityIndex(primary.ackedRounds),
 };
 
 // ── A backup ────────────────────────────────────────────────────────────────────────────────────────────────────────

@@ -255,7 +255,7 @@ export const leaderHooks: LeaderHooks<Zab, Leader> = {
   // An established leader has committed its whole history.
   mayGiveReadIndex: () => true,
   beginRound: sendPing,
-  roundConfirmed({ state, context }, leader) {
+  confirmedRound({ state, context }, leader) {
     const roundOf = (id: ReplicaId): number =>
       id === state.self ? leader.round : (leader.acks.get(id)?.round ?? 0);
     return majorityIndex(context.voters.map(roundOf));

@@ -23,9 +23,9 @@ const withThresholds = (overrides: (n: number, f: number) => Partial<Thresholds>
     }),
   });
 
-const safetyBug = { breaks: 'safety', scripts: [] } as const;
-const livenessBug = { breaks: 'liveness', scripts: [] } as const;
-const byzantineSafetyBug = { ...safetyBug, switches: [byzantineSwitch] };
+const breaksSafety = { breaks: 'safety', scripts: [] } as const;
+const breaksLiveness = { breaks: 'liveness', scripts: [] } as const;
+const byzantineSafetyBug = { ...breaksSafety, switches: [byzantineSwitch] };
 
 export const bugs: readonly BenOrBug[] = [
   {
@@ -53,28 +53,28 @@ export const bugs: readonly BenOrBug[] = [
     name: 'waits-for-all',
     title: 'A replica waits for n votes instead of n − f',
     seenIn: 'BO1',
-    ...livenessBug,
+    ...breaksLiveness,
     ...withThresholds((n) => ({ wait: n })),
   },
   {
     name: 'majority-of-those-heard',
     title: 'A majority of the n − f reports makes a proposal',
     seenIn: 'BO2',
-    ...safetyBug,
+    ...breaksSafety,
     ...withThresholds((n, f) => ({ propose: majority(n - f) })),
   },
   {
     name: 'flips-despite-proposal',
     title: 'A replica flips although it heard a proposal',
     seenIn: 'BO3',
-    ...safetyBug,
+    ...breaksSafety,
     ...withThresholds((_, f) => ({ adopt: f + 1 })),
   },
   {
     name: 'phase-not-compared',
     title: 'Votes of earlier phases count for the present one',
     seenIn: 'BO5',
-    ...safetyBug,
+    ...breaksSafety,
     ...withRules({
       phaseToCount: (phase, own) => honestRules.phaseToCount(Math.max(phase, own), own),
     }),
@@ -83,14 +83,14 @@ export const bugs: readonly BenOrBug[] = [
     name: 'proposal-not-persisted',
     title: 'A proposal is not written to the disk',
     seenIn: 'BO7',
-    ...safetyBug,
+    ...breaksSafety,
     ...withRules({ isDurable: (kind) => kind === 'REPORT' }),
   },
   {
     name: 'coin-is-own-value',
     title: 'Instead of a flip, a replica keeps its value',
     seenIn: 'BO4; Fischer, Lynch and Paterson',
-    ...livenessBug,
+    ...breaksLiveness,
     ...withRules({ nextValue: ([own]) => own ?? 0 }),
   },
 ];

@@ -147,7 +147,7 @@ export const leaderHooks: LeaderHooks<Paxos, MultiProposer> = {
     );
   },
 
-  roundConfirmed({ state }, leader) {
+  confirmedRound({ state }, leader) {
     return majorityIndex(state.voters.map((id) => leader.ackedRounds.get(id) ?? 0));
   },
 

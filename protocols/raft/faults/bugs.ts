@@ -338,7 +338,7 @@ export const bugs: readonly RaftBug[] = [
       seenIn: 'etcd and Consul in the Jepsen analysis of 2014',
       breaks: 'safety',
     },
-    { roundConfirmed: () => Infinity, isQuorumActive: () => true },
+    { confirmedRound: () => Infinity, isQuorumActive: () => true },
   ),
   defineBug(
     {
@@ -387,7 +387,7 @@ export const bugs: readonly RaftBug[] = [
       breaks: 'safety',
     },
     {
-      roundConfirmed: ({ progress, round }, self, { voters }) => {
+      confirmedRound: ({ progress, round }, self, { voters }) => {
         const rounds = [...progress].map(([id, peer]) => (id === self ? round : peer.round));
         return rounds.sort((a, b) => b - a)[majority(voters.length) - 1] ?? 0;
       },

@@ -46,7 +46,7 @@ interface SourcePeer<P> {
   /** The retries that were sent to this peer since its last chunk. */
   retries: number;
   /** Whether this peer was asked for a chunk already in flight. Its next chunk or the next timeout resets this. */
-  hasDuplicate: boolean;
+  isHedging: boolean;
 }
 
 export interface Downloads<P> {
@@ -123,7 +123,7 @@ export function acceptOffer<P>(
       delivered: 0,
       isSilent: false,
       retries: 0,
-      hasDuplicate: false,
+      isHedging: false,
     };
     sources.set(id, source);
     return requestChunks(id, source, nextChunks(downloads, source));
@@ -188,7 +188,7 @@ export function acceptChunk<P>(
   source.inFlight = source.inFlight.slice(source.inFlight.indexOf(chunk) + 1);
   source.isSilent = false;
   source.retries = 0;
-  source.hasDuplicate = false;
+  source.isHedging = false;
   return {
     type: 'incomplete',
     requests: requestChunks(from, source, nextChunks(downloads, source)),
@@ -207,7 +207,7 @@ export function retryChunks<P>(downloads: Downloads<P>): ChunkRequest[] {
   );
   for (const source of sources.values()) {
     source.isSilent = true;
-    source.hasDuplicate = false;
+    source.isHedging = false;
   }
   due.sort(([, a], [, b]) => a.retries - b.retries || a.inFlight.length - b.inFlight.length);
   return due.flatMap(([id, source]) => {
@@ -256,10 +256,10 @@ function takeUnrequested<P>(
 function takeDuplicate<P>(downloads: Downloads<P>, source: SourcePeer<P>): number[] {
   const { download } = source;
   const duplicateSources = [...downloads.sources.values()].filter(
-    (peer) => peer.download === download && peer.hasDuplicate,
+    (peer) => peer.download === download && peer.isHedging,
   );
   if (duplicateSources.length >= duplicatesMax) return [];
-  source.hasDuplicate = true;
+  source.isHedging = true;
   const inFlight = chunksInFlight(downloads, download);
   const requestCount = (chunk: number): number =>
     inFlight.filter((other) => other === chunk).length;

@@ -183,7 +183,7 @@ function updateReadIndices(core: LogCore): ReadIndexResponse[] {
   // While a round for reads is unconfirmed, new requests wait for the next one, which may be a heartbeat.
   const needsRound = leader.pendingReads.some(({ after }) => after >= leader.round);
   if (!needsRound) return ownResponses;
-  if (leader.readRound > leaderHooks.roundConfirmed(core, leader)) return ownResponses;
+  if (leader.readRound > leaderHooks.confirmedRound(core, leader)) return ownResponses;
   leaderHooks.beginRound(core, leader);
   leader.readRound = leader.round;
   // A single voter confirms its own round at once.
@@ -193,7 +193,7 @@ function updateReadIndices(core: LogCore): ReadIndexResponse[] {
 /** Answers each pending read once a quorum has confirmed a later round of heartbeats, or under a lease (R36, R39). */
 function answerConfirmedReads(core: LogCore, leader: LeaderRole): ReadIndexResponse[] {
   const { state, leaderHooks, effects } = core;
-  const confirmed = leaderHooks.roundConfirmed(core, leader);
+  const confirmed = leaderHooks.confirmedRound(core, leader);
   const mayRelyOnLease = leaderHooks.holdsLease?.(core, leader, confirmed) ?? false;
   const ownResponses: ReadIndexResponse[] = [];
   const unconfirmed: PendingRead[] = [];

@@ -131,7 +131,7 @@ export interface LeaderHooks<C = LogCore, L = LeaderRole> {
   /** Increments `leader.round`, and asks all followers to confirm it. */
   beginRound(core: C, leader: L): void;
   /** The latest round that a quorum has answered, the leader included. */
-  roundConfirmed(core: C, leader: L): number;
+  confirmedRound(core: C, leader: L): number;
   /** Whether no other replica can lead now. Absent: the protocol has no leases. */
   holdsLease?(core: C, leader: L, confirmed: number): boolean;
 }

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { pbft } from '#protocols/pbft/protocol.ts';
 import * as rules from '#protocols/pbft/rules.ts';
-import { type PbftState, type Slot, slotAt } from '#protocols/pbft/state.ts';
+import { type PbftState, type Slot, ensureSlot } from '#protocols/pbft/state.ts';
 import { counts, messagesPer } from '#protocols/pbft/summary.ts';
 import { digestOf } from '#protocols/shared/slots/messages.ts';
 import { noteLines, replyLines, sendLines } from '../fixtures/format-effects.ts';
@@ -105,7 +105,7 @@ test('[P9] [P10] the rules need more than votes: a prepared slot, a decision, an
   bench.commit([0], 0, 1, batch(1));
   bench.decide(4, batch(4));
   const state = bench.state as PbftState;
-  const [empty, prepared, accepted, decided] = [1, 2, 3, 4].map((n) => slotAt(state, n)) as [
+  const [empty, prepared, accepted, decided] = [1, 2, 3, 4].map((n) => ensureSlot(state, n)) as [
     Slot,
     Slot,
     Slot,

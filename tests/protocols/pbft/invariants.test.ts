@@ -6,7 +6,12 @@ import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { PbftMessage, ViewChange } from '#protocols/pbft/messages.ts';
 import { digestOf } from '#protocols/shared/slots/messages.ts';
 import { ClusterInvariants } from '#protocols/pbft/faults/invariants.ts';
-import { initialState, type PbftEffect, type PbftState, slotAt } from '#protocols/pbft/state.ts';
+import {
+  initialState,
+  type PbftEffect,
+  type PbftState,
+  ensureSlot,
+} from '#protocols/pbft/state.ts';
 import { settingOf } from '#protocols/pbft/setting.ts';
 import { c, r, roster } from '../fixtures/ids.ts';
 import {
@@ -41,7 +46,7 @@ function cluster() {
 /** Decides slot 1 in `state` by commits of `by`. */
 function decide(state: PbftState, by: readonly number[]): PbftState {
   const commits = by.map((i) => commit(r(i), 0, 1, batch(1)));
-  slotAt(state, 1).decision = { digest: digestOf(batch(1)), commits };
+  ensureSlot(state, 1).decision = { digest: digestOf(batch(1)), commits };
   return state;
 }
 
@@ -83,7 +88,7 @@ test('[P9] a vote before its proposal is kept', () => {
     const event: Event<PbftMessage> = { type: 'receive', from: r(3), message: messageWith(vote) };
     const state = replica(1);
     expect(cluster()(state, { event })).toEqual(['P9']);
-    const { prepares, commits } = slotAt(state, 1);
+    const { prepares, commits } = ensureSlot(state, 1);
     const votes: Map<unknown, unknown> = vote.body.kind === 'PREPARE' ? prepares : commits;
     votes.set(r(2), vote);
     expect(cluster()(state, { event })).toEqual([]);
@@ -105,9 +110,9 @@ test('[P9] votes of earlier views, far outside the window, or of the primary nee
 
 test('[P5] a pre-prepare comes from the primary', () => {
   const state = replica(1);
-  slotAt(state, 1).prePrepare = prePrepare(0, 1, batch(1));
+  ensureSlot(state, 1).prePrepare = prePrepare(0, 1, batch(1));
   expect(cluster()(state)).toEqual([]);
-  slotAt(state, 1).prePrepare = prePrepare(0, 1, batch(1), r(2));
+  ensureSlot(state, 1).prePrepare = prePrepare(0, 1, batch(1), r(2));
   expect(cluster()(state)).toEqual(['P5']);
 });
 

@@ -60,7 +60,7 @@ describe('in a cluster', () => {
     ['[RS30] a deposed leader gives no stale answer', believing, 'index', false],
     [
       '[RS30, R36] it gives one if no round has to be confirmed',
-      { ...believing, roundConfirmed: () => Infinity },
+      { ...believing, confirmedRound: () => Infinity },
       'index',
       true,
     ],

@@ -113,7 +113,7 @@ function shortestPrefix(steps: readonly ModelStep[], budget: StepBudget): readon
   return prefixUntil(steps, ends[low] as number);
 }
 
-/** Summarizes runs of `size` steps wherever the result is still a violation. */
+/** Shortens the witness: applies {@link summarizeRange} to `size` steps at a time, wherever the violation remains. */
 function summarizeRuns(
   steps: readonly ModelStep[],
   size: number,

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { Service } from '#protocols/shared/contract/service/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { OwnMessage } from '#protocols/own/messages.ts';
-import type { Breach } from '#protocols/own/room-outline.ts';
+import type { RuleBreach } from '#protocols/own/room-outline.ts';
 import { RoomReplica } from '#protocols/own/room-replica.ts';
 import { sampleSource } from '#protocols/own/sample.ts';
 import type { SeededRandom } from '#runtime/simulator/random.ts';
@@ -45,7 +45,7 @@ test.each(seeds)('[T4] a seat that lies cannot make a right file look wrong, see
   expect([...cluster.breachesAt(...honest), ...cluster.missedAt(...honest)]).toEqual([]);
 });
 
-const found: readonly (readonly [file: string, rule: Breach['rule']])[] = [
+const found: readonly (readonly [file: string, rule: RuleBreach['rule']])[] = [
   ['leads-at-once', 'no votes'],
   ['commits-at-once', 'no majority'],
   ['votes-for-all', 'two votes'],

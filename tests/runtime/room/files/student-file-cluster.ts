@@ -5,7 +5,7 @@ import type { CompiledFile, Sandbox } from '#protocols/shared/contract/sandbox.t
 import { Service } from '#protocols/shared/contract/service/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { OwnMessage } from '#protocols/own/messages.ts';
-import type { Breach, Duty } from '#protocols/own/room-outline.ts';
+import type { RuleBreach, Duty } from '#protocols/own/room-outline.ts';
 import { RoomReplica } from '#protocols/own/room-replica.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import { ReplicaRecorder } from '#runtime/tab/replica/recorder.ts';
@@ -81,7 +81,7 @@ export class StudentFileCluster {
   }
 
   /** What the incarnations at these places have reported. */
-  breachesAt(...places: readonly number[]): readonly Breach[] {
+  breachesAt(...places: readonly number[]): readonly RuleBreach[] {
     return this.incarnations.flatMap(
       ({ place, core }) => (places.includes(place) && core.state.breach) || [],
     );

@@ -1,12 +1,12 @@
 /** What a wall says of a cluster of files, also when a seat reports falsely. */
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { ownRoomOutline, type Breach } from '#protocols/own/room-outline.ts';
+import { ownRoomOutline, type RuleBreach } from '#protocols/own/room-outline.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { buildWallWarning } from '#ui/cluster/protocols/own/wall.ts';
 import { numberedMemberId } from '../guard/guard-fixture.ts';
 
-const twoVotes: Breach = { rule: 'two votes', term: 3, index: 0, candidates: [0, 2] };
+const twoVotes: RuleBreach = { rule: 'two votes', term: 3, index: 0, candidates: [0, 2] };
 const reportOf = (breach: object) => ({ breach, missedDuty: null });
 const leads = { role: 'leader' };
 

@@ -36,7 +36,7 @@ const rosterOf = ({ genesis }: RoomConfig): readonly NameRecord[] => genesis?.ge
 export class Moderation {
   readonly writers = new WriterIndex();
   readonly valueParts = new ValuePartIndex();
-  /** The guests of the hall, whom only a facilitator's tab knows. */
+  /** The names of the hall's guests, who have no links. Only a facilitator's tab knows them. */
   hall: { readonly named: readonly (NameRecord & { readonly isPresent: boolean })[] } = {
     named: [],
   };

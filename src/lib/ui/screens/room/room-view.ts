@@ -35,7 +35,7 @@ export interface RoomView extends StagePicture, ControlsView, LobbyView, PeopleS
   readonly split: RoomSplitView;
   readonly files: RoomFilesState;
   readonly vitals: TabHealth;
-  /** The message counts for the tab *Measured*; `null` if the protocol defines none. */
+  /** The message counts for the inspector's panel *Measured*; `null` if the protocol defines none. */
   readonly counts: MessageCountsView | null;
   readonly linearizability: LinearizabilityView;
   /** Bots' seats for latecomers; empty on the screens of guests. */

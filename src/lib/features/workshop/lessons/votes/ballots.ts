@@ -27,7 +27,7 @@ export const ballotsSchema = v.strictObject({
 });
 export type StoredBallots = DeepReadonly<v.InferOutput<typeof ballotsSchema>>;
 
-/** A voter is `unknown` once the room's lists no longer have its key. Those lists evict the newest arrivals first. */
+/** Whether a voter is in the room. `unknown`: neither the list of members nor that of the hall's guests has it any more. */
 export type VoterPresence = 'here' | 'absent' | 'unknown';
 
 export class Ballots {

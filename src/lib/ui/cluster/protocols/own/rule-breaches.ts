@@ -2,12 +2,12 @@
  * Describes the rules that students' files have broken. A seat is blamed only for what its own audit reports (T4). A
  * conflict between two seats is shown as two reports, since either may be false.
  */
-import { type Breach, findingsIn } from '#protocols/own/room-outline.ts';
+import { type RuleBreach, findingsIn } from '#protocols/own/room-outline.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { describeForkPosition } from '#ui/cluster/model/fork-detector.ts';
 import { isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
 
-interface BreachFacts extends Pick<Breach, 'term' | 'index'> {
+interface BreachFacts extends Pick<RuleBreach, 'term' | 'index'> {
   /** The names of the candidates. */
   readonly first: string;
   readonly second: string;
@@ -19,7 +19,7 @@ interface BreachRule {
   readonly rule: string;
 }
 
-const rules: Readonly<Record<Breach['rule'], BreachRule>> = {
+const rules: Readonly<Record<RuleBreach['rule'], BreachRule>> = {
   'two votes': {
     describe: ({ term, first, second }) =>
       `voted twice in term ${term}: for ${first} and for ${second}`,

@@ -7,7 +7,7 @@
   import { dotsMax, stripLogsOf } from './log-strip.ts';
   import StripCard from './StripCard.svelte';
 
-  /** The newest entries, as many as fit. It takes the width that it gets, and its height never changes. */
+  /** A strip with as many of the newest log entries as fit its parent's width. Its height never changes. */
   interface Props {
     readonly picture: HeadlinePicture;
     /** Whether the picture shows only what one simulated replica can know. */

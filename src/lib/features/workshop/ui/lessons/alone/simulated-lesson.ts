@@ -68,7 +68,7 @@ const voter = replicaIdOfNumber(0);
 interface LessonCode {
   /** The harnesses of the protocols that the lesson's clusters run. */
   readonly harnesses: readonly AnyHarness[];
-  /** The application opener of each step; `null` unless the step starts a cluster with an application. */
+  /** For each step, the function that starts its printer or banks; `null` if the step starts neither. */
   readonly applications: readonly (ApplicationOpener | null)[];
 }
 

@@ -108,7 +108,7 @@ export default defineConfig({
   build: {
     target: buildTarget,
     // The code of a room is one chunk. Every room needs all of it, so splitting it would save nothing.
-    chunkSizeWarningLimit: 750,
+    chunkSizeWarningLimit: 800,
     reportCompressedSize: false,
     rolldownOptions: { checks },
   },

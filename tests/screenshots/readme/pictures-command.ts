@@ -2,7 +2,7 @@ import { defineSubcommand } from '#cli/program.ts';
 
 export const readmePicturesCommand = () =>
   defineSubcommand('readme-pictures', {
-    summary: 'Makes the pictures of the README and of "Your first workshop"',
+    summary: 'Makes the pictures of the README and of the guides',
     details:
       'It builds and starts Synod, plays each scene in real tabs, and writes its pictures to static/pictures. The animation is filmed in real time, so it needs a quiet machine.',
     example: 'npm run lab -- readme-pictures liar first-workshop',

@@ -4,7 +4,7 @@ import { byzantineQuorum, faultsTolerated } from '#protocols/shared/contract/quo
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Switch } from '#protocols/shared/contract/switches.ts';
-import type { Rotation } from './chained.ts';
+import type { LeaderRotation } from './chained.ts';
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import {
@@ -64,7 +64,7 @@ export function certificateFormOf(enabled: readonly string[] = []): CertificateF
 }
 
 /** The leader changes with each view, unless a switch chooses steady leaders or reputation. */
-export function leaderRotationOf(enabled: readonly string[] = []): Rotation {
+export function leaderRotationOf(enabled: readonly string[] = []): LeaderRotation {
   if (enabled.includes(reputationSwitch.name)) return { type: 'reputation' };
   return {
     type: 'round-robin',
@@ -77,7 +77,7 @@ export interface Setting {
   readonly voters: readonly ReplicaId[];
   /** Each voter's index in `voters`. */
   readonly voterIndex: ReadonlyMap<ReplicaId, number>;
-  readonly rotation: Rotation;
+  readonly rotation: LeaderRotation;
   readonly certificates: CertificateForm;
   /** K: blocks between two checkpoints (C14). */
   readonly checkpointEvery: number;

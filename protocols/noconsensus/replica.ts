@@ -40,7 +40,7 @@ function handleEvent(step: StoreStep, event: Event<StoreMessage>): void {
       for (const request of event.requests) if (isStamped(request)) onRequest(step, request);
       return;
     case 'receive':
-      if (step.state.voters.includes(event.from)) onReceive(step, event.from, event.message);
+      if (step.state.voters.includes(event.from)) handleMessage(step, event.from, event.message);
       return;
     case 'unverified':
     case 'operate':
@@ -49,7 +49,7 @@ function handleEvent(step: StoreStep, event: Event<StoreMessage>): void {
   }
 }
 
-function onReceive(step: StoreStep, from: ReplicaId, message: StoreMessage): void {
+function handleMessage(step: StoreStep, from: ReplicaId, message: StoreMessage): void {
   switch (message.type) {
     case 'Write':
       return onWrite(step, from, message);

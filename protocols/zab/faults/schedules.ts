@@ -10,7 +10,7 @@ import {
 export type Move = ScriptAction | readonly ScriptAction[];
 
 /** One move every 100 ticks, from tick 100 on. Client i sends its requests to machine i. */
-export function frozenTimerScript(title: string, nodes: number, moves: readonly Move[]): Script {
+export function manualScript(title: string, nodes: number, moves: readonly Move[]): Script {
   const all = [{ type: 'freeze' } as const, ...moves];
   const steps = all.flatMap((move, i) => stepsAt(100 * i, ...[move].flat()));
   const world = { ...quietWorld, nodes, clients: nodes };
@@ -66,7 +66,7 @@ const restartAndElect = (...machines: number[]): Move[] => [
   ...runElection(...machines),
 ];
 
-export const newerCurrentEpoch = frozenTimerScript(
+export const newerCurrentEpoch = manualScript(
   '[ZB3] the newer label wins against the newer zxid',
   3,
   [
@@ -79,7 +79,7 @@ export const newerCurrentEpoch = frozenTimerScript(
   ],
 );
 
-export const lateAck = frozenTimerScript(
+export const lateAck = manualScript(
   '[ZB7] an acknowledgement of an older epoch does not count',
   3,
   [
@@ -93,7 +93,7 @@ export const lateAck = frozenTimerScript(
   ],
 );
 
-export const staleElection = frozenTimerScript(
+export const staleElection = manualScript(
   '[ZB3] late messages elect a replica that lacks a transaction',
   3,
   [
@@ -116,30 +116,26 @@ export const staleElection = frozenTimerScript(
   ],
 );
 
-export const twoProspectiveLeaders = frozenTimerScript(
-  '[ZBS4] two replicas propose the same epoch',
-  3,
+export const twoProspectiveLeaders = manualScript('[ZBS4] two replicas propose the same epoch', 3, [
+  dropMessages('NewEpoch'),
+  ...restartAndElect(S1, S3),
   [
-    dropMessages('NewEpoch'),
-    ...restartAndElect(S1, S3),
-    [
-      clearFilters,
-      dropMessages('NewLeader'),
-      { type: 'cut', from: [S1, S2], to: [S3], bothWays: true },
-    ],
-    [crash(S1), restart(S1), restart(S2)],
-    ...runElection(S1, S2),
-    [
-      crash(S1),
-      crash(S2),
-      { type: 'mend', from: [S1], to: [S3] } satisfies ScriptAction,
-      restart(S1),
-    ],
-    ...runElection(S1),
+    clearFilters,
+    dropMessages('NewLeader'),
+    { type: 'cut', from: [S1, S2], to: [S3], bothWays: true },
   ],
-);
+  [crash(S1), restart(S1), restart(S2)],
+  ...runElection(S1, S2),
+  [
+    crash(S1),
+    crash(S2),
+    { type: 'mend', from: [S1], to: [S3] } satisfies ScriptAction,
+    restart(S1),
+  ],
+  ...runElection(S1),
+]);
 
-export const higherEpoch = frozenTimerScript(
+export const higherEpoch = manualScript(
   '[ZBS5] a follower has accepted a higher epoch than its leader',
   3,
   [

@@ -93,7 +93,7 @@
   <section>
     <h2><Text value="Licence" /></h2>
     <p>
-      <a href="licences.txt" rel="external">Our MIT licence, and those of the libraries</a>
+      <a href="licences.txt" rel="external">Our licence, and those of the libraries</a>
     </p>
   </section>
 </Page>

@@ -1,7 +1,7 @@
 /** A captioned scenario of Zab's four phases. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
 import type { Scenario } from '#protocols/shared/checking/scenario.ts';
 import {
-  frozenTimerScript,
+  manualScript,
   crash,
   deliver,
   deliverAll,
@@ -78,7 +78,7 @@ export const scenarios: readonly Scenario[] = [
     name: 'four-phases',
     title,
     intro: 'A leader crashes with two open transactions. Which of them survives?',
-    script: frozenTimerScript(title, 5, movesOf(captionedStages)),
+    script: manualScript(title, 5, movesOf(captionedStages)),
     showsPicture: true,
     versions: [
       {

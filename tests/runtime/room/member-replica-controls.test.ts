@@ -6,13 +6,16 @@ import { faultlessDevice } from '#runtime/controls/actions.ts';
 import { noLinkFault } from '#runtime/controls/link-fault.ts';
 import { FaultyMesh } from '#runtime/mesh/faults.ts';
 import { MemberReplicaControls } from '#runtime/room/member-replica-controls.ts';
+import { MemberStorage } from '#runtime/room/seats/member-storage.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { tabStorage } from '#runtime/tab/storage/site-data.ts';
 import { browserPagePlatform } from '#runtime/platform/browser.ts';
 import { FakeMeshTransport } from '../mesh/fake-mesh-transport.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
+import { present } from '../../setup/present.ts';
 
+const code = 'AAAAAA';
 const self = r(0);
 const ana = r(1);
 const ben = r(2);
@@ -24,9 +27,10 @@ function tab() {
     random: Math.random,
   });
   const run = { membership: { members: [self, ana, ben] }, setDevice: vi.fn() };
+  const seat = { id: self, get: vi.fn(), put: vi.fn() };
   const session = {
     id: self,
-    platform: browserPagePlatform,
+    storage: new MemberStorage({ platform: browserPagePlatform, seat, code }),
     mesh,
     run,
     roomConfig: { lies: true },
@@ -45,7 +49,7 @@ function tab() {
   return { mesh, controls, declared, run, session };
 }
 
-const storageKey = `synod-device/${self}`;
+const storageKey = `synod-device/${code}/${self}`;
 afterEach(() => tabStorage.drop(storageKey));
 
 test('faults that one press sets on several links are declared once', async () => {
@@ -113,13 +117,14 @@ test('[CK3] a clock ends with the other faults, also for the next reload', () =>
   expect(tab().controls.device).toEqual(faultlessDevice);
 });
 
-test.each(['{', JSON.stringify({ ...faultlessDevice, clock: { rate: 0, offsetMs: 0 } })])(
-  'the damaged note %s leaves the device sound',
-  (text) => {
-    tabStorage.set(storageKey, text);
-    expect(tab().controls.device).toEqual(faultlessDevice);
-  },
-);
+test.each([
+  ['}', ''],
+  ['0.01', '0'],
+])('stored settings with %j replaced by %j are ignored', (part, damage) => {
+  tab().controls.perform({ type: 'setDevice', device: { clock } });
+  tabStorage.set(storageKey, present(tabStorage.get(storageKey)).replace(part, damage));
+  expect(tab().controls.device).toEqual(faultlessDevice);
+});
 
 test.each([
   [lyingDisk, null],

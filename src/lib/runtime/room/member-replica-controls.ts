@@ -12,6 +12,7 @@ import {
   type ReplicaSettings,
 } from '#runtime/controls/actions.ts';
 import { linkFaultAfter, type LinkFault } from '#runtime/controls/link-fault.ts';
+import type { TabValue } from './seats/member-storage.ts';
 import type { RoomSession } from './session.ts';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 
@@ -29,19 +30,18 @@ interface TabControlsOptions {
   readonly declare: () => void;
 }
 
-const storedDeviceSchema = v.pipe(
-  v.string(),
-  v.parseJson(),
-  v.strictObject({ device: deviceSettingsSchema, heals: v.nullable(integerSchema) }),
-);
+const storedDeviceSchema = v.strictObject({
+  device: deviceSettingsSchema,
+  heals: v.nullable(integerSchema),
+});
 
 export class MemberReplicaControls implements ReplicaControls {
   /** Wipes the disk. The page sets it, because it must enter the room again with a new key; `null` if it cannot. */
   onWipe: (() => void) | null = null;
   readonly #session: RoomSession;
   readonly #options: TabControlsOptions;
-  /** The storage key under which {@link device} survives a reload. */
-  readonly #storageKey: string;
+  /** Lets a faulty {@link device} survive a reload. */
+  readonly #stored: TabValue<v.InferOutput<typeof storedDeviceSchema> | null>;
   #device: DeviceSettings;
   /** The last value of the *Heal all* counter that this tab has applied; `null` before its first room config. */
   #heals: number | null;
@@ -50,13 +50,10 @@ export class MemberReplicaControls implements ReplicaControls {
   constructor(session: RoomSession, options: TabControlsOptions) {
     this.#session = session;
     this.#options = options;
-    this.#storageKey = `synod-device/${session.code}/${session.id}`;
-    const stored = v.safeParse(
-      storedDeviceSchema,
-      session.platform.tabStorage.get(this.#storageKey),
-    );
-    this.#device = stored.success ? stored.output.device : faultlessDevice;
-    this.#heals = stored.success ? stored.output.heals : null;
+    this.#stored = session.storage.inTab('device', v.nullable(storedDeviceSchema));
+    const stored = this.#stored.load();
+    this.#device = stored?.device ?? faultlessDevice;
+    this.#heals = stored?.heals ?? null;
   }
 
   get device(): DeviceSettings {
@@ -142,9 +139,7 @@ export class MemberReplicaControls implements ReplicaControls {
 
   #setDevice(device: DeviceSettings): void {
     this.#device = device;
-    const { tabStorage } = this.#session.platform;
-    if (device === faultlessDevice) tabStorage.drop(this.#storageKey);
-    else tabStorage.set(this.#storageKey, JSON.stringify({ device, heals: this.#heals }));
+    this.#stored.save(device === faultlessDevice ? null : { device, heals: this.#heals });
     this.#session.run?.setDevice(device);
     this.#options.declare();
   }

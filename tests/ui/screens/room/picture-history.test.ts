@@ -100,6 +100,14 @@ describe('a leader that was cut off', () => {
     );
   });
 
+  test('does not count an entry as removed because the next epoch has another at its index', () => {
+    const epochs = new PictureHistory();
+    const header = { ...room.header, epoch: room.header.epoch + 1 };
+    epochs.keep({ ...room, seats: [seatFixture(0, { summary: silence.summary })] }, 1_000, {});
+    epochs.keep({ ...room, header, seats: [seatFixture(0, { summary: follows })] }, 5_000, {});
+    expect(stagePictureAt(epochs.run, 1_000)?.removed.get(testMemberId(0))).toEqual(new Map());
+  });
+
   test('shows the rest as it was heard', () => {
     expect(seatAt(900)).toMatchObject({ heardLaterMs: 0, summary: leads });
     expect(seatAt(9_500)).toMatchObject({ heardLaterMs: 0, summary: follows });

@@ -87,23 +87,22 @@ export function stagePictureAt(run: StageHistory, time: number): PastStagePictur
   const index = momentIndexAt(run, time);
   const picture = run.moments[index]?.picture;
   if (!picture) return null;
+  // Each epoch has its own log, so the next one says nothing about this one's entries.
+  const restOfEpoch = run.moments
+    .slice(index)
+    .filter((moment) => moment.picture.header.epoch === picture.header.epoch);
   const seats = picture.seats.map((seat) =>
-    run.isExact ? seat : heardLater(run, index, seat, time),
+    run.isExact ? seat : heardLater(restOfEpoch, seat, time),
   );
-  const removed = removedLater(run, seats, time);
+  const removed = removedLater(restOfEpoch, seats, time);
   return { ...picture, seats, removed, flights: flightsAround(run, index) };
 }
 
 /** If `seat` was silent at `time`, fills in the log from its next report. The rest is from its previous report. */
-function heardLater(
-  { moments }: StageHistory,
-  from: number,
-  seat: SeatView,
-  time: number,
-): SeatView {
+function heardLater(moments: readonly HistoryMoment[], seat: SeatView, time: number): SeatView {
   const { summary, condition } = seat;
   if (summary === null || condition !== 'running') return seat;
-  for (const { picture } of moments.slice(from)) {
+  for (const { picture } of moments) {
     const silence = picture.seats.find(({ id }) => id === seat.id)?.silence;
     if (!silence || silence.to < time) continue;
     if (silence.from > time) return seat;
@@ -137,7 +136,7 @@ export const holdsLogEntry =
 
 /** Finds each seat's uncommitted entries that were overwritten after `time`, and how much later. */
 function removedLater(
-  { moments }: StageHistory,
+  moments: readonly HistoryMoment[],
   seats: readonly SeatView[],
   time: number,
 ): RemovedLogEntries {

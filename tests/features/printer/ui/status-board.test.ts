@@ -7,7 +7,7 @@ import {
   overlappingSpansOf,
   describeLockWaiters,
 } from '#features/printer/ui/view.ts';
-import { printedSheetsOf } from '#features/printer/ui/printed-pages.ts';
+import { layoutPaper, printedSheetsOf } from '#features/printer/ui/printed-pages.ts';
 import { PrinterFixture } from '../printer-fixture.ts';
 import { r } from '../../../protocols/fixtures/ids.ts';
 
@@ -76,4 +76,9 @@ test('while a holder sleeps, the board counts down to the takeover', () => {
   expect(sentence()).toMatch(/^Ben waits\. .* 8\u00a0s\.$/);
   fixture.until(() => fixture.paper.endsWith('1:1'));
   expect(sentence()).toBe('');
+});
+
+test('a refused line that a hostile tab repeats is drawn once', () => {
+  const line = { place: 1, name: 'Ana', colour: 0, number: 1, token: 1, fate: 'refused' } as const;
+  expect(layoutPaper({ type: 'paper', lines: [line, line], pages: 0 }).refused).toEqual([line]);
 });

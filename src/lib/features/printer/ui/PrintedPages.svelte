@@ -28,13 +28,13 @@
   style:--rows={rows}
   style:--column="{columnWidth.toFixed(1)}em"
 >
-  {#each sheets as { page, state, isContinued, lines } (lines[0]?.place)}
+  {#each sheets as { page, state, isContinued, lines }, i (i)}
     <div class={['sheet', state]}>
       <p class="head">
         <span><Text value={isContinued ? '…' : `Page ${page}`} /></span>
         {#if state === 'clean' || state === 'mixed'}<strong><Text value={state} /></strong>{/if}
       </p>
-      {#each lines as line (line.place)}{@render printedLine(line)}{/each}
+      {#each lines as line, k (k)}{@render printedLine(line)}{/each}
       {#if state === 'unfinished'}<p class="soft">unfinished</p>{/if}
     </div>
   {:else}

@@ -53,7 +53,9 @@ export function printedSheetsOf({ lines, pages }: ScenePrintout): readonly Print
 
 /** The newest sheets and refused lines. Each column has `rows` lines, and is at least `columnWidth` em wide. */
 export function layoutPaper(paper: ScenePrintout) {
-  const refused = paper.lines.filter(isRefused).slice(-linesPerPage);
+  // The panel animates refused lines by their `place`. It must be unique, and another tab has chosen it.
+  const refusedByPlace = new Map(paper.lines.filter(isRefused).map((line) => [line.place, line]));
+  const refused = [...refusedByPlace.values()].slice(-linesPerPage);
   // Lines with tickets are longer, so fewer columns fit. The refused lines take one.
   const columnsMax = paper.lines.some(({ token }) => token > 0) ? 3 : 4;
   const sheets = printedSheetsOf(paper).slice(Number(refused.length > 0) - columnsMax);

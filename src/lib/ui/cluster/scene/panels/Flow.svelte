@@ -46,7 +46,7 @@
     {#if drawn.some(({ isLost }) => isLost)}<span>× lost</span>{/if}
   </span>
   {#if flow.hasClient}<span class="who">Client</span>{/if}
-  {#each seats as seat, place (seat.id)}
+  {#each seats as seat, place (place)}
     <span class="who">
       <SceneSeatName {seat} /><small><Text value={flow.roles[place] ?? ''} /></small>
     </span>

@@ -76,7 +76,7 @@
   </div>
   {#if question && !poll}
     <div class="answers" class:many={question.answers.length > 3} role="group" aria-label="Answers">
-      {#each question.answers as { answer, text } (answer)}
+      {#each question.answers as { answer, text }, i (i)}
         {#if own}
           <button
             type="button"

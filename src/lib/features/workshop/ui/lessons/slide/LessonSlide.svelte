@@ -112,7 +112,7 @@
             icon="lock"
             bind:isOpen={() => isCardOpen, setCardOpen}
           >
-            {#each secrets as text (text)}<p><Text value={text} /></p>{/each}
+            {#each secrets as text, i (i)}<p><Text value={text} /></p>{/each}
           </Disclosure>
         </div>
       {/if}

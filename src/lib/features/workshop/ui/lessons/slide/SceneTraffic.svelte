@@ -48,7 +48,7 @@
 
 <div class="traffic" aria-hidden="true" bind:clientWidth={width} bind:clientHeight={height}>
   <i bind:clientWidth={diameter}></i>
-  {#each traced as { seat, trace: { timer, stale }, x, y } (seat.id)}
+  {#each traced as { seat, trace: { timer, stale }, x, y }, i (i)}
     {#if timer && !stale && seat.condition === 'running' && !seat.lead && !seat.liar}
       <span style:left="{x}%" style:top="{y}%">
         <TimerArc timer={{ startedAt: timer.setAt, durationMs: timer.ticks }} {clock} />

@@ -13,7 +13,7 @@
 
 <p>
   <strong><Text value={isWall ? 'Scores:' : 'Right answers so far:'} /></strong>
-  {#each topScores as { id, name, sum }, i (id)}<Text value={i > 0 ? ' · ' : ''} /><span
+  {#each topScores as { name, sum }, i (i)}<Text value={i > 0 ? ' · ' : ''} /><span
       class="score"
       translate="no"
     >

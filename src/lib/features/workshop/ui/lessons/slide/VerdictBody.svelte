@@ -28,7 +28,7 @@
       <div class="results">
         <h2>What happened</h2>
         <ol>
-          {#each results as { step, text, source } (step)}<li>
+          {#each results as { text, source }, i (i)}<li>
               <Explained {text} />
               {#if hasSources}<small class="soft"><Text value={source} /></small>{/if}
             </li>{/each}

@@ -69,7 +69,8 @@ const isPort = (text: string): boolean => /^\d*$/.test(text) && Number(text) <= 
 
 /** @returns the options, or an error message */
 export function parseServerOptions(args: string[], env: NodeJS.ProcessEnv): ServerOptions | string {
-  if (env['PEERJS'] || args.some((arg) => /^--peerjs(=|$)/.test(arg))) return peerServerRemovedText;
+  if (env['PEERJS'] === '1' || args.some((arg) => /^--peerjs(=|$)/.test(arg)))
+    return peerServerRemovedText;
   const given = parseFlags(args);
   if (!given) return serverUsage;
   const { port = env['PORT'] ?? '', 'stun-port': stunPort = '', cert, key, log = 'words' } = given;

@@ -175,6 +175,7 @@ export function ownLieLine(situation: Situation): HeadlineLine | null {
   if (you.liar === 'convicted') return null;
   const proof = protocol.signed ? 'Nobody has a proof yet.' : excessSentence(situation);
   const told = picture.lie?.liar === you.id ? picture.lie : null;
+  if (!told && liar?.isSuspended) return { ...line, title: [liar.doing], reason: sentences(proof) };
   const versions = told ? versionsSentence(situation, told) : '';
   const title = told?.about ? `You lie about ${told.about}.` : 'You are lying.';
   return { ...line, title: [title], reason: sentences(versions || liar?.doing, proof) };

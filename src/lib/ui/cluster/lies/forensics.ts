@@ -87,6 +87,8 @@ export interface LiarView {
   readonly titles: readonly string[];
   /** Its newest lie as a sentence (`You sign two different votes.`), or why that is suspended. Empty if it does not lie. */
   readonly doing: string;
+  /** Whether the newest lie was told, but needs a role that the replica has lost since. */
+  readonly isSuspended?: boolean;
   /**
    * Completes "It waits for …" for the newest lie: `the next command`, `your turn to lead`. `null` if the lie has been
    * told, or the replica is honest.
@@ -255,7 +257,7 @@ function describeLying(
   lying: readonly Behaviour[],
   self: MemberId,
   { menu, firstLies, seats, genesis }: ForensicsInput,
-): Pick<LiarView, 'titles' | 'doing' | 'waitsFor'> {
+): Pick<LiarView, 'titles' | 'doing' | 'isSuspended' | 'waitsFor'> {
   const kinds = lying.map(({ what }) => [...menu, ownLie].find(({ id }) => id === what));
   const titles = kinds.map((kind) => kind?.title ?? '');
   const newest = kinds.at(-1);
@@ -265,7 +267,7 @@ function describeLying(
   const protocol = protocolNamed(genesis.protocol);
   if (firstLies.some(({ what }) => what === newest.id)) {
     const suspended = seat && suspendedLieText(newest, seat, protocol);
-    return { titles, doing: suspended ?? doing, waitsFor: null };
+    return { titles, doing: suspended ?? doing, isSuspended: Boolean(suspended), waitsFor: null };
   }
   if (!seat) return { titles, doing, waitsFor: 'a seat in the cluster' };
   const places = lying.at(-1)?.to;

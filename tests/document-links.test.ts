@@ -1,4 +1,4 @@
-/** The documents name only files that exist, so a move cannot leave them behind. Users need only their own guides. */
+/** The documents cite only files and names that exist, so a rename cannot miss them. Users need only their own guides. */
 import { existsSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -42,6 +42,17 @@ test('every document names only files that exist', () => {
   expect(missing).toEqual([]);
 });
 
+test('every camelCase name that a document cites occurs in the code', () => {
+  const sources = paths.filter((path) => /\.(ts|m?js|svelte)$/.test(path));
+  const words = new Set(sources.flatMap((path) => readFileSync(path, 'utf8').match(/\w+/g) ?? []));
+  const missing = documents.flatMap((document) =>
+    (readFileSync(document, 'utf8').match(/(?<=`[\w.]*)\b\w*[a-z][A-Z]\w*(?=[\w.]*[`(])/g) ?? [])
+      .filter((name) => !words.has(name))
+      .map((name) => `${document}: ${name}`),
+  );
+  expect(missing).toEqual([]);
+});
+
 const guides = documents.filter((path) => path.startsWith('src/docs/'));
 
 /** The anchors that GitHub gives to the headings of a document. */
@@ -55,7 +66,7 @@ function anchorsOf(document: string): string[] {
   );
 }
 
-describe.each(['README.md', ...guides])('%s, which users read,', (document) => {
+describe.each(['README.md', 'SECURITY.md', ...guides])('%s, which users read,', (document) => {
   const text = readFileSync(document, 'utf8');
   const links = linksIn(document, text);
 

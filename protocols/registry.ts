@@ -80,7 +80,7 @@ export function protocolNamed(name: RoomProtocolName): AnyOutline {
   return roomProtocols[name];
 }
 
-/** The smallest cluster size that tolerates one faulty replica, with the switches in `enabled` enabled. */
+/** The smallest cluster size that tolerates one faulty replica when the `enabled` switches are on. */
 export function seatsForOneFault(name: RoomProtocolName, enabled: readonly string[] = []): number {
   const protocol = protocolNamed(name);
   let seats = votersMinOf(protocol, enabled);

@@ -2,7 +2,7 @@
 import { renderUnicodeCompact } from 'uqr';
 import { addressWarning, describeInterface, type LanAddress } from './rules/lan-address.ts';
 
-/** `local` is the URL for this machine. `lan` has the addresses for other devices, best first. */
+/** Builds the startup banner from this machine's URL (`local`) and the LAN addresses, best first (`lan`). */
 export function bannerOf(local: string, lan: readonly LanAddress[]): string {
   return [
     '',

@@ -103,7 +103,7 @@ async function main(): Promise<void> {
   serveWithRateLimit(server, isProxy, createSiteHandler({ folder, ...signaling, lanAddresses }));
   let stopping = false;
   const stop = async () => {
-    // npm forwards a Ctrl+C that the terminal has already sent us. Stopping takes two seconds at most.
+    // Ctrl+C arrives twice, from the terminal and from npm. Ignore repeats: stopping takes two seconds at most.
     if (stopping) return;
     stopping = true;
     log.info('stopping', { connections: signaling.stats().connections });

@@ -14,9 +14,9 @@ export interface ServerOptions {
   readonly port: number | undefined;
   /** The address to listen on; `undefined` for all addresses. */
   readonly host: string | undefined;
-  /** `null`: no STUN server. */
+  /** The UDP port of the built-in STUN server; `null` turns that server off. */
   readonly stunPort: number | null;
-  /** `null`: plain HTTP. */
+  /** The certificate and key files for HTTPS; `null` to serve plain HTTP. */
   readonly tls: TlsFiles | null;
   readonly json: boolean;
   readonly isProxy: ProxyPredicate;

@@ -7,7 +7,7 @@ import { isLocalRequest } from './network/client-address.ts';
 import { findAddresses, lanAddressesOf } from './network/lan-addresses.ts';
 import { serverAddressesPath, respondWithJson } from './network/site.ts';
 
-/** Only upgrades for `/signal` are taken: Vite's hot reload keeps its own. */
+/** Attaches the signaling server to Vite. It handles only WebSockets for `/signal`, so hot reload still works. */
 function mount(vite: ViteDevServer): void {
   const server = vite.httpServer;
   if (!(server instanceof Server)) return;

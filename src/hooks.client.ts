@@ -4,7 +4,7 @@ import type { ClientInit } from '@sveltejs/kit';
 /** The router throws on an address with a broken `%` escape, and the page would stay blank (T9). */
 function repairAddress(): void {
   try {
-    // The router decodes the path once more.
+    // Test decoding the path twice, because the router decodes it twice.
     decodeURIComponent(decodeURIComponent(location.hash).replace(/\?.*/s, ''));
   } catch {
     history.replaceState(history.state, '', location.hash.replaceAll('%', '_'));

@@ -6,7 +6,7 @@ import { momentQuery } from '#signaling/rules/moment-query.ts';
 
 const worker = self as unknown as ServiceWorkerGlobalScope;
 const { scope } = worker.registration;
-/** The page that registers this worker names its own version. */
+/** The build version, which the registering page passes in this worker's URL. */
 const version = new URLSearchParams(location.search).get('version') ?? '';
 const ownCache = `${scope} ${version}`;
 
@@ -19,7 +19,7 @@ const answerMs = 4_000;
 const isImmutable = (url: string): boolean => url.startsWith(`${scope}_app/immutable/`);
 
 worker.addEventListener('install', (event) => {
-  // Old tabs lose nothing if this worker takes over at once: it serves their copies too.
+  // It is safe to activate at once, because this worker also serves the cached files of older tabs' versions.
   event.waitUntil(copyBuild().then(() => worker.skipWaiting()));
 });
 

@@ -95,7 +95,7 @@ export function lastPhaseChances(
   return chances;
 }
 
-/** The chance that n flips differ, which lets the *splitter* (a scheduler that shows everybody both values) continue. */
+/** The chance that n flips differ. A scheduler that shows everybody both values can then prevent a decision again. */
 export const flipsDifferChance = (n: number): number => 1 - 2 ** (1 - n);
 
 /** The expected decision phase if the scheduler shows everybody both values. Other schedules last longer. */

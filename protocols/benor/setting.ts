@@ -12,7 +12,7 @@ export const manualFlipSwitch = 'toss-by-hand';
 export const switches: readonly Switch[] = [
   {
     name: byzantineSwitch,
-    title: 'Thresholds for liars',
+    title: 'Byzantine thresholds',
     benefit:
       'One replica of six may lie. The thresholds for crashes are too low for that: one liar breaks them.',
     costs: 'It needs n = 5f + 1 replicas, so it tolerates fewer crashes.',

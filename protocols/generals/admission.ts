@@ -118,7 +118,10 @@ function bufferOrder({ state, rules }: Context, sender: number, message: OrderMe
   }
 }
 
-/** Whether a later order has overtaken this one, so that a loyal general cannot have sent it (BG9). Notes it if so. */
+/**
+ * Whether a later order has overtaken this one, so that a loyal general cannot have sent it (BG9). If so, emits an
+ * event.
+ */
 function isTooOld(context: Context, number: number, path: Path): boolean {
   if (!isSuperseded(number, path, context.state.instances)) return false;
   note(context, { note: 'notBegun', instance: number, reason: 'old' });

@@ -11,7 +11,7 @@ export const pauseTimer = 'pause';
 
 /**
  * Updates the rate limit on empty slots after `slot` has executed. A proposer whose command executed is no longer
- * limited. If the slot was empty, this replica ignores the slot requests of each peer that wanted it for longer.
+ * limited. If the slot was empty, each peer that requested it gets a longer pause before it may start another.
  */
 export function updatePauses(badger: Badger, slot: Slot): void {
   const { state, rules } = badger;

@@ -96,9 +96,9 @@ export interface HotStuffState {
 
   /** The block tree, by digest. It holds a block only together with all its ancestors down to `root`. */
   readonly nodes: Map<string, Node>;
-  /** The last {@link blocksMax} blocks, in the order of their arrival, for screens. */
+  /** The last {@link blocksShownMax} blocks, in the order of their arrival, for screens. */
   readonly newestBlocks: Node[];
-  /** The last {@link tcsMax} timeout certificates that moved this replica to a new view, for screens. */
+  /** The last {@link tcsShownMax} timeout certificates that moved this replica to a new view, for screens. */
   readonly newestTCs: TimeoutCertificate[];
   /** The root of the block tree: the lowest block that is not pruned. It is always committed. */
   root: Node;
@@ -107,11 +107,11 @@ export interface HotStuffState {
   /** Durable. The highest checkpoint that a certified block named and this replica has; `null` before the first. */
   stable: StableCheckpoint | null;
   /**
-   * The checkpoint that was offered to others. It is kept for them, with the blocks above it, while later ones become
-   * stable; `null` if nobody asked recently. It is at most {@link limits.blocksPerCheckpoint} below `stable`.
+   * The checkpoint that was offered to peers; `null` if none asked recently. It and the blocks above it are kept
+   * while later ones become stable. It is at most {@link limits.blocksPerCheckpoint} below `stableCheckpoint`.
    */
   offered: StableCheckpoint | null;
-  /** Own checkpoints above `stable`, ascending. */
+  /** This replica's snapshots above `stableCheckpoint`, by ascending height. */
   readonly snapshots: Map<number, Snapshot>;
   /** Digests of the last own checkpoints, ascending: the blocks of others are checked against them. */
   readonly checkpoints: Map<number, string>;

@@ -21,7 +21,7 @@ const stampGapField: EventField<number> = {
 /** An event field that shows a write: a `put` or a `delete`. */
 const writeField = commandsField();
 
-/** Two conflicting writes (NC9). The loser's timestamp has `time`, and the winner's `time` plus `stampGapField`. */
+/** Two conflicting writes (NC9). The loser's timestamp is `time`, and the winner's is `time` plus `lead`. */
 const conflictFields = {
   losingWrite: writeField,
   loser: replica,

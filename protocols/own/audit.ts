@@ -83,7 +83,7 @@ export class SafetyAudit {
     }
   }
 
-  /** Call it with the effects of the event passed to `before`. Returns the first rule that they break. */
+  /** Checks the effects of the event passed to `recordEvent`. Returns the first rule that they break. */
   after(effects: readonly Effect<OwnMessage, unknown>[]): RuleBreach | null {
     const { role, term, voters } = this.#state;
     this.#raiseCommittable();

@@ -44,7 +44,7 @@ export type FileAction = { readonly line: number | null } & (
   | { readonly type: 'print'; readonly text: string }
 );
 
-/** The first `kept` entries of the disk's log stay, and `added` takes the place of the rest. */
+/** The first `keptCount` entries of the disk's log stay, and `addedEntries` replace the rest. */
 export interface LogChange {
   readonly kept: number;
   readonly added: readonly OwnEntry[];
@@ -61,7 +61,7 @@ export interface FileStep {
   readonly writes: readonly Write[];
   /** The lines that ran, ascending, without those of `status()`. Empty unless the incarnation is traced. */
   readonly lines: readonly number[];
-  /** The probes that ran, also those of `status()`. One that ran in both is there twice. */
+  /** The coverage probes that ran in the call, followed by those that ran in `status()`. A probe may be in both. */
   readonly probes: readonly CoverageProbe[];
   /** The length of all texts that went into the sandbox and came out of it. */
   readonly characters: number;

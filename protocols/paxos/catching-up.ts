@@ -28,7 +28,7 @@ import {
 
 // ── Noticing that decisions are missing ─────────────────────────────────────────────────────────────────────────────
 
-/** `from` proposes in `slot`, so it knows all earlier decisions. If it or this replica lags, that one catches up. */
+/** `from` proposes in `slot`, so it knows all earlier decisions. Whichever of the two replicas lags catches up. */
 export function syncDecisionsWith(paxos: Paxos, from: ReplicaId, slot: number): void {
   if (slot <= paxos.state.decidedUpTo) sendDecidedUpTo(paxos, from);
   else fetchUpTo(paxos, from, slot - 1);
@@ -41,8 +41,8 @@ export function sendDecidedUpTo(paxos: Paxos, requester: ReplicaId): void {
 }
 
 /**
- * Timeouts before a transfer changes its source: one fetch and two polls. With the Wi-Fi timing, a full message takes
- * about that long at 30 kB/s.
+ * How many timeouts a transfer waits before it changes its source: one fetch and two polls.
+ * With the Wi-Fi timing, a full message takes about that long at 30 kB/s.
  */
 const timeoutsBeforePoll = 3;
 

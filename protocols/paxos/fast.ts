@@ -155,7 +155,7 @@ export function recoverOverdueSlot(paxos: Paxos, coordinator: MultiProposer, slo
     const vote = votes[0] ?? voteFor(slot, coordinator.ballot, noop);
     return send(paxos, state.voters, { type: 'Propose', vote });
   }
-  // A classic step would have finished by now. The fast step is waiting for slow acceptors, so it counts as failed.
+  // A classic step would have finished by now, so a fast step that still waits for slow acceptors counts as failed.
   if (recordFastFailure(paxos, coordinator, slot) === 'often')
     return closeFastPath(paxos, 'too-slow');
   const vote = voteOfNextStep(paxos, votes);

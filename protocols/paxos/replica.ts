@@ -85,7 +85,7 @@ function handleEvent(paxos: Paxos, variant: PaxosVariant, event: Event<PaxosMess
 }
 
 /**
- * §2.5: restores promises and votes from disk. Its own ballot is not restored, so a former leader needs a new one
+ * §2.5: restores promises and votes from disk. The proposer's state is lost, so a former leader needs a new ballot
  * (MP11).
  */
 function onStart(paxos: Paxos, variant: PaxosVariant, durable: DurableState): void {

@@ -22,7 +22,7 @@ import type { Rules, Setting } from './rules.ts';
 
 /** One acceptor's promise, assembled from the chunks that have arrived so far. */
 export interface PromiseReport {
-  /** The acceptor knows all slots up to here, and reports no votes for them. */
+  /** The acceptor knows the decisions of all slots up to this one, and reports no votes for them. */
   readonly decidedUpTo: number;
   /** How many votes the whole promise has. */
   readonly count: number;
@@ -113,7 +113,10 @@ export interface BallotAction {
   readonly vote: Vote;
 }
 
-/** The shared log layer's indices count commands, and its `log` stays empty: slots have gaps, and hold several commands. */
+/**
+ * A replica's state. The inherited indices count commands, not slots. The inherited `log` stays empty,
+ * because slots can have gaps and hold several commands.
+ */
 export interface PaxosState extends LogState {
   readonly voters: readonly ReplicaId[];
   readonly setting: Setting;
@@ -157,7 +160,7 @@ export interface PaxosState extends LogState {
   readonly receivers: Receivers;
   /** How many times this replica has polled its peers for decisions (SP8). */
   polls: number;
-  /** The value of `polls` when the replica last began a ballot or had no vote in the next slot. It detects a stuck vote. */
+  /** The `pollCount` when the replica last began a ballot or had no vote in the next slot. It detects a stuck vote. */
   idleSincePoll: number;
 
   // Requests of clients.

@@ -84,7 +84,7 @@ export function executeTentatively(pbft: Pbft): void {
 }
 
 /**
- * The batch with the digest `committed` is committed in the next slot. Returns its results if it was executed
+ * Handles the commit of the digest `committed` in the next slot. Returns the batch's results if it was executed
  * tentatively; `null` if it must still be executed.
  */
 function confirmTentative(pbft: Pbft, committed: string): readonly RequestOutcome[] | null {

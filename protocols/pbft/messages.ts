@@ -60,9 +60,9 @@ export interface ViewChange {
   readonly view: number;
   /** The sequence number of the signer's last stable checkpoint; 0 if it has none. */
   readonly stable: number;
-  /** C: a quorum of checkpoints that proves `stableSchema`; empty for 0. */
+  /** C: a quorum of checkpoints that proves `stable`; empty for 0. */
   readonly checkpoints: readonly Signed<Checkpoint>[];
-  /** P: the prepared certificates above `stableSchema`, at most one for each sequence number, ascending. */
+  /** P: the prepared certificates above `stable`, at most one for each sequence number, ascending. */
   readonly prepared: readonly PreparedCertificate[];
 }
 

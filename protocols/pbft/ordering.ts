@@ -241,8 +241,8 @@ export function onPrepare(pbft: Pbft, prepare: Signed<Prepare>): void {
 }
 
 /**
- * Not in the paper: a backup that prepares another digest is sent the proposal that this backup accepted. If the primary
- * signed both, that backup then has the evidence (E1). A view change would show only a proposal that prepared.
+ * Sends the accepted pre-prepare to a backup that prepares another digest. If the primary signed both, that backup
+ * then has the evidence (E1). A view change would show only a proposal that prepared. Not in the paper.
  */
 function relayProposal(pbft: Pbft, slot: Slot, prepare: Signed<Prepare>): void {
   const statement = slot.prePrepare;

@@ -41,7 +41,7 @@ export interface Slot {
   readonly n: number;
   /** The pre-prepare accepted in the current view. The primary's own counts once its host has signed it (P5). */
   prePrepare: Signed<PrePrepare> | null;
-  /** By digest: the known batches of the pre-prepare, of `prepared` and of the decision. */
+  /** The known batches of the pre-prepare, the prepared certificate and the decision, by digest. */
   readonly batches: Map<string, Batch>;
   /** Each signer's PREPARE of its highest view. Votes of views before the current one are dropped (K4, K11). */
   readonly prepares: Map<ReplicaId, Signed<Prepare>>;
@@ -109,7 +109,7 @@ export interface PbftState extends SlotState<DecidedMessage> {
   overdueWait: OverdueWait | null;
   /** Each signer's highest complaint, until it is withdrawn. Only complaints for views above `view` count (P26). */
   readonly complaints: Map<ReplicaId, Signed<Complaint>>;
-  /** Durable. The f + 1 complaints that led to `viewChange` (P25); `null` if there is none, or it had another reason. */
+  /** Durable. The f + 1 complaints that led to `ownViewChange` (P25); `null` if there is none, or it had another reason. */
   complaintCertificate: readonly Signed<Complaint>[] | null;
 
   /** The slots between the watermarks (h < n <= H), and votes for a few slots above H (P11). */

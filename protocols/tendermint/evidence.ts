@@ -140,7 +140,10 @@ const evidenceKinds = [
 const statementsIn = (part: Statement): Statement[] =>
   part.body.kind === 'PROPOSAL' ? [...part.body.proof, part] : [part];
 
-/** Only a prevote after round 0 can prove amnesia. Such prevotes are rare, so the equivocation check lists them apart. */
+/**
+ * Only a prevote after round 0 can violate a lock. Such prevotes are rare, so the evidence search indexes them
+ * separately.
+ */
 const isLaterPrevote = (body: TendermintStatement): body is Prevote =>
   body.kind === 'PREVOTE' && body.round > 0;
 

@@ -23,7 +23,7 @@ export interface Proposal {
   readonly digest: string;
   /** vr: the round in which a quorum prevoted this value; `null` for a new value. */
   readonly validRound: number | null;
-  /** The prevotes of `validRoundSchema`; empty for a new value. The proposer signs them, so nobody can swap them (E15). */
+  /** The prevotes of `validRound`; empty for a new value. The proposer signs them, so nobody can swap them (E15). */
   readonly proof: Prevotes;
 }
 

@@ -80,7 +80,7 @@ export interface Height extends VotingState {
   readonly rounds: Map<number, Round>;
   /** For rounds too far ahead for `rounds`: each signer's vote of its highest round (K11). */
   readonly futureVotes: Map<ReplicaId, Signed<Vote>>;
-  /** By digest: the batches of proposals, proofs and `precommits`. */
+  /** By digest: the batches of proposals, proofs and `decidingPrecommits`. */
   readonly batches: Map<string, Batch>;
   /** Digests of the batches that are on the disk. */
   readonly storedDigests: string[];

@@ -32,7 +32,7 @@ export interface Primary extends LeaderRole {
   readonly clientTable: Map<ClientId, Set<number>>;
   /** The end of the log when the view started. */
   readonly opAtViewStart: number;
-  /** The commit number that the primary last sent to the backups; `commitSent <= commitIndex`. */
+  /** The commit number that the primary last sent to the backups; `lastCommitSent <= commitIndex`. */
   commitSent: number;
   /** The logs that the primary compared in the view change, the chosen one first. Only screens read them. */
   readonly rankedOffers: readonly LogOffer[];
@@ -74,8 +74,8 @@ export interface VrState extends LogState {
     | { readonly name: 'backup' }
     | { readonly name: 'stopped'; readonly reason: string };
   /**
-   * The last view in which its status was normal; `lastNormal <= currentTerm`. It never decreases, and is durable in one
-   * write with the log.
+   * The last view in which the replica's status was normal; `lastNormalView <= currentTerm`.
+   * It never decreases, and is persisted in one write with the log.
    */
   lastNormal: number;
   /** The replicas that have asked for the next view since this replica's last message from its primary (VR12). */
@@ -140,7 +140,7 @@ export function persistViews({ state, effects }: Vr, writes: readonly Write[] = 
   effects.push({ type: 'persist', writes: [...writes, { type: 'put', key: 'view', value }] });
 }
 
-/** Acknowledges its whole log: in status normal, that is a prefix of the primary's. */
+/** Acknowledges the replica's whole log. In status normal, that log is a prefix of the primary's log. */
 export function sendPrepareOk(vr: Vr, primary: ReplicaId, round = 0): void {
   const { log, currentTerm: view } = vr.state;
   send(vr, [primary], { type: 'PrepareOk', view, op: lastIndexOf(log), round });

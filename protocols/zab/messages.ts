@@ -36,7 +36,8 @@ export const messageSchema = v.variant('type', [
     history,
     isAnswer: v.boolean(),
   }),
-  // `WouldFollow` answers a better candidate's vote for itself. With a majority of them, it sends `Invitation` (ZB10).
+  // A replica sends `WouldFollow` to a better candidate that votes for itself.
+  // A candidate that gets it from a majority sends `Invitation` (ZB10).
   messageSchemaOf('WouldFollow', { round: count }),
   messageSchemaOf('Invitation', { round: count, history }),
 

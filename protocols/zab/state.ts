@@ -179,7 +179,10 @@ export function acceptEpoch({ state, effects }: Zab, epoch: number, to: ReplicaI
   effects.push({ type: 'persist', writes });
 }
 
-/** The log now is the history of `leader` (ZB4). Writes its changes, `history`, with the new `currentEpoch`, and acknowledges. */
+/**
+ * Persists the log changes in `history` together with the new `currentEpoch`, then sends `AckNewLeader` to `leader`
+ * (ZB4).
+ */
 export function adoptHistory(zab: Zab, leader: ReplicaId, history: Write[]): void {
   const { state, rules, effects } = zab;
   const epoch = state.currentTerm;

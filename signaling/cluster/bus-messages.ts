@@ -93,7 +93,7 @@ export type RoomBusMessage = v.InferOutput<typeof roomMessageSchema>;
 
 export const busTopicOf = (code: string): string => `room/${code}`;
 
-/** `null` if it is malformed; never throws. */
+/** Parses a JSON message from a room's topic. Returns `null` if it is malformed, and never throws. */
 export function parseRoomBusMessage(text: string): RoomBusMessage | null {
   return parse(roomMessageSchema, text);
 }
@@ -107,7 +107,7 @@ function parse<T>(schema: v.GenericSchema<unknown, T>, text: string): T | null {
   }
 }
 
-/** A signal, or a frame that begins with its sender's id (relay.ts). */
+/** The data to forward to a tab: a WebRTC signal, or a relayed frame that starts with its sender's id (relay.ts). */
 export type BusPayload =
   | { readonly signal: v.InferOutput<typeof webRtcSignalSchema> }
   | { readonly frame: Buffer };
@@ -129,7 +129,7 @@ export function encodeBusEnvelope(envelope: BusEnvelope): Buffer {
   ]);
 }
 
-/** `null` if it is malformed; never throws. */
+/** Decodes the output of {@link encodeBusEnvelope}. Returns `null` if it is malformed, and never throws. */
 export function decodeBusEnvelope(bytes: Buffer): BusEnvelope | null {
   if (bytes.length <= envelopeHeaderBytes) return null;
   const code = bytes.toString('latin1', 0, roomCodeLength);

@@ -9,7 +9,7 @@ export interface RoomBus {
   /** 8 hex digits: names this process on the bus. */
   readonly process: string;
   readonly status: BusStatus;
-  /** To be called once, before anything else. */
+  /** Starts the bus and registers the event handlers. Call it once, before any other method. */
   start(events: BusEvents): void;
   /** Subscribes to `topic`. `listening` is called once the subscription is active. */
   listen(topic: string, receive: (text: string) => void, listening: () => void): void;
@@ -29,14 +29,14 @@ export interface BusStatus {
   readonly kind: 'memory' | 'redis';
   /** Whether other processes can be reached. If not, this one goes on alone. */
   readonly connected: boolean;
-  /** Other processes with a recent heartbeat. */
+  /** The number of other processes that have recently sent a heartbeat. */
   readonly others: number;
 }
 
 export interface BusEvents {
   /** Another process sent `bytes` to this one. */
   received(bytes: Buffer): void;
-  /** `process` can no longer be reached, nor can its members; `null`: all other processes. */
+  /** Called when `process` becomes unreachable, along with its members. `null` means all other processes. */
   lost(process: string | null): void;
   /** A partition has healed. The two sides' rooms may have diverged. */
   found(): void;

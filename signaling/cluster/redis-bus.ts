@@ -31,13 +31,13 @@ const missedBeatsMax = 3;
 const reconnectMsMax = 2_000;
 /** The limit on bytes queued for Redis. Exceeding it means that Redis does not keep up. */
 const pendingBytesMax = 64 * 1_048_576;
-/** Lost processes that are remembered, to notice their return. */
+/** The maximum number of lost processes that are remembered in order to detect when they come back. */
 const lostMax = 1_024;
 const goodbyeMs = 1_000;
 
 const clientOptions = {
   lazyConnect: true,
-  // A message that cannot be sent at once is useless later: this process goes on alone.
+  // Do not queue messages while Redis is down: this process continues alone, so they would be stale later.
   enableOfflineQueue: false,
   autoResubscribe: false,
   autoResendUnfulfilledCommands: false,
@@ -77,7 +77,7 @@ export class RedisBus implements RoomBus {
   constructor({ url, log, beatMs = 2_000 }: RedisBusOptions) {
     this.#log = log;
     this.#beatMs = beatMs;
-    // `legacy` is the default. To infer it, the compiler would compare all commands of Redis, which takes seconds.
+    // Naming the default type argument saves seconds: to infer it, the compiler compares all Redis commands.
     this.#publisher = new Redis<'legacy'>(url, clientOptions);
     this.#subscriber = new Redis<'legacy'>(url, clientOptions);
   }
@@ -155,7 +155,7 @@ export class RedisBus implements RoomBus {
     this.#subscriber.disconnect();
   }
 
-  /** Both connections are open: subscribes to everything again, and only then publishes. */
+  /** Once both Redis connections are ready, restores all subscriptions, and only then resumes publishing. */
   async #onReady(): Promise<void> {
     if (this.#state !== 'down') return;
     if (this.#publisher.status !== 'ready' || this.#subscriber.status !== 'ready') return;

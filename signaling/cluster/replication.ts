@@ -43,7 +43,7 @@ export interface ReplicationOptions {
   readonly onEvent: (event: DirectoryEvent) => void;
   /** Gets a signal or a frame for people whose connections are at this process. */
   readonly onEnvelope: (envelope: BusEnvelope) => void;
-  /** Gets the messages for tabs that follow from a lost process or from a merge. */
+  /** Called with the messages to send to tabs after another process was lost or a snapshot was merged. */
   readonly onOutput: (output: readonly RoomOutput[]) => void;
   /** Called after the snapshot of another process was merged into `room`. */
   readonly onMerged: (room: SignalingRoom) => void;
@@ -56,7 +56,7 @@ export interface ReplicationOptions {
 interface SyncRequest {
   /** The messages received after our request; `null` until the bus has delivered that request back to us. */
   buffered: RoomBusMessage[] | null;
-  /** Answers to wait for; `null` while unknown. */
+  /** The number of other processes that should answer; `null` until the bus has reported it. */
   expected: number | null;
   answers: number;
   readonly waiting: (() => void)[];
@@ -114,7 +114,7 @@ export class RoomReplication {
     });
   }
 
-  /** Leaves the topic of `code`, if it has no room and will not get one. */
+  /** Unsubscribes from the topic of `code`, unless this process has or expects a room with that code. */
   unsubscribeIfUnused(code: string): void {
     if (!this.#codes.has(code) || this.#requests.has(code)) return;
     if (this.#options.isInUse(code)) return;
@@ -166,7 +166,10 @@ export class RoomReplication {
       this.#finishRequest(code, []);
   }
 
-  /** @param rooms all rooms with this code, at the time of the request */
+  /**
+   * Ends a state transfer: installs the snapshots, then applies the buffered messages.
+   * @param rooms all rooms with this code, at the time of the request
+   */
   #finishRequest(code: string, rooms: readonly RoomSnapshot[]): void {
     const request = this.#requests.get(code);
     if (!request) return;
@@ -188,7 +191,7 @@ export class RoomReplication {
     this.#send(code, { type: 'state', to: message.from, rooms });
   }
 
-  /** Disconnects the members at `process`; `null`: at all other processes. */
+  /** Removes the connections of a lost process from all rooms. `null` means that all other processes are lost. */
   #onProcessLost(process: string | null): void {
     const { directory, bus, now, onOutput } = this.#options;
     const isLost = (owner: string): boolean =>

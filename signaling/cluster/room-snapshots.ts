@@ -97,7 +97,7 @@ export function mergeRoomSnapshot(
   const fits = (person: RoomPresence): boolean =>
     isTheirs(person) && isAdmitted(person.member.id) && matchesRoomVersion(room, person);
   for (const person of state.present.filter(fits)) {
-    // If the newer policy moves a member, its own process does that, and reports it in its next snapshot.
+    // Skip a member whom the newer policy moves to the hall. Its own process reports the move in its next snapshot.
     if (!isInHall(room.policy, person.member.id))
       outgoing.push(...mergePerson(room, person, 'present'));
   }
@@ -131,7 +131,7 @@ function mergePerson(
   if (places.get(member.id)?.connection === connection) return [];
   const ours = roomPresenceOf(room, member.id);
   if (ours && isLater(ours, theirs)) return [{ to: connection, close: 'replaced' }];
-  // Each side may have filled up on its own. A person who no longer fits has to reconnect.
+  // The merged room can exceed its capacity. A person who no longer fits is left out, and has to reconnect.
   if (!places.has(member.id) && places.size >= placesMax[where]) return [];
   if (where === 'hall') return addHallGuest(room, theirs);
   return [

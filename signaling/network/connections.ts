@@ -14,10 +14,10 @@ import { clientAddressOf, type ProxyPredicate } from './client-address.ts';
 export const connectionLimits = {
   /** Allows 1,000 browsers behind one NAT six HTTP connections each, plus their WebSockets. */
   perAddressMax: 8_192,
-  /** The lower limit while over `crowded` connections are open, so that three addresses cannot fill the server. */
+  /** The per-address limit while over `crowded` connections are open, so three addresses cannot fill the server. */
   crowdedPerAddressMax: 2_560,
   crowded: 12_000,
-  /** The total over all addresses. It is below the file descriptor limit of nearly every system. */
+  /** The connection limit for all addresses together. It is below nearly every system's file descriptor limit. */
   allMax: 25_000,
   /** A TLS handshake or a request that takes longer than this loses its connection. */
   requestMs: 10_000,
@@ -25,11 +25,11 @@ export const connectionLimits = {
   checkEveryMs: 2_000,
   /** A connection that neither sends nor reads for this long is closed, unless it is a WebSocket. */
   idleMs: 30_000,
-  /** Unanswered requests of one connection. Browsers send one at a time; one TCP read can hold thousands. */
+  /** The limit on pipelined requests per connection. Browsers send one at a time; one TCP read can hold thousands. */
   pipelinedMax: 4,
 } as const;
 
-/** For `createServer` of `node:http` and `node:https`. */
+/** The options to pass to `createServer` of `node:http` and `node:https`. */
 export const httpServerOptions = {
   handshakeTimeout: connectionLimits.requestMs,
   headersTimeout: connectionLimits.requestMs,

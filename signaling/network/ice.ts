@@ -3,7 +3,7 @@ import { createHmac } from 'node:crypto';
 import * as v from 'valibot';
 import { iceServersSchema, type IceServers } from '../rules/messages.ts';
 
-/** The operator's servers. */
+/** The STUN and TURN servers that the operator has configured. */
 export interface IceConfig {
   /** STUN servers, which anybody may know. */
   readonly stun: IceServers;
@@ -14,7 +14,7 @@ export interface IceConfig {
 }
 
 export const turnLimits = {
-  /** How long a credential can allocate relays. This bounds its use after a removal or a leak. */
+  /** How long a TURN credential is valid. This limits abuse after it leaks or after its member is removed. */
   lifetimeSeconds: 3_600,
   /** Members get a fresh credential this often, so that it does not expire while a phone sleeps. */
   renewEveryMs: 20 * 60_000,
@@ -22,7 +22,7 @@ export const turnLimits = {
   secretCharactersMin: 32,
 } as const;
 
-/** A message holds eight ICE servers, and one of them is our own STUN server. */
+/** The limit on configured ICE servers. A message holds eight, and one is reserved for our own STUN server. */
 const serversMax = 7;
 
 /**

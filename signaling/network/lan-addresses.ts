@@ -7,7 +7,7 @@ import { once } from 'node:events';
 import { networkInterfaces, type NetworkInterfaceInfo } from 'node:os';
 import { networkKinds, type LanAddress, type NetworkKind } from '../rules/lan-address.ts';
 
-/** The first match counts. Linux and macOS have short prefixes, and Windows has the names of products. */
+/** Interface kinds by name; the first match wins. Linux and macOS use short prefixes, Windows product names. */
 const kindsByName: readonly (readonly [RegExp, NetworkKind])[] = [
   [/^(u?tun|tap|wg|ppp|ipsec|zt|feth|gpd|cscotun)/i, 'vpn'],
   [/vpn|wireguard|tailscale|zerotier|nordlynx|mullvad|proton|warp|hamachi/i, 'vpn'],
@@ -23,9 +23,9 @@ const kindsByName: readonly (readonly [RegExp, NetworkKind])[] = [
 
 /** Interface kinds by MAC prefix. Names are not enough: Windows often says `Ethernet 2`, and WSL says `eth0`. */
 const kindsByMac: readonly (readonly [RegExp, NetworkKind])[] = [
-  // TAP-Windows, Cisco, Fortinet, GlobalProtect
+  // The MAC prefixes of the VPN adapters of TAP-Windows, Cisco, Fortinet and GlobalProtect.
   [/^(00:ff|00:05:9a|00:09:0f|02:50:41)/, 'vpn'],
-  // Hyper-V, and the host's side of VirtualBox and VMware
+  // The MAC prefixes of Hyper-V, and of the host adapters of VirtualBox and VMware.
   [/^(00:15:5d|0a:00:27|00:50:56:c0)/, 'virtual'],
 ];
 
@@ -119,7 +119,7 @@ export interface AddressWatcher {
   onChange: () => void;
 }
 
-/** Follows the addresses for as long as the process runs. */
+/** Polls this machine's network addresses for changes until the process exits. */
 export async function watchAddresses(host: string | undefined): Promise<AddressWatcher> {
   const watcher: AddressWatcher = { current: await findAddresses(host), onChange: () => undefined };
   const refresh = async (): Promise<void> => {

@@ -49,7 +49,7 @@ async function ensureFreeAtLocalhost(port: number): Promise<void> {
     await new Promise((resolve, reject) => {
       const probe = createServer((socket) => socket.destroy());
       probe.listen({ port, host }, () => probe.close(resolve));
-      // Another error means, for example, that there is no IPv6.
+      // Only a busy port is a failure. Other errors, such as missing IPv6 support, are ignored.
       probe.once('error', (error) => (isPortBusy(error) ? reject(error) : resolve(undefined)));
     });
   }

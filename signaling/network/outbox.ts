@@ -8,7 +8,7 @@ import type { WebSocket } from 'ws';
 export const outboxLimits = {
   /** Queued bytes per sender. An honest tab has at most 48 KiB of frames in flight to a peer, and a few signals. */
   senderBytesMax: 256 * 1_024,
-  /** Queued bytes from all senders: three times the signals of a full room. Stops a flood from Sybil identities. */
+  /** The quota for all senders together, against Sybil floods. It is three times the signals of a full room. */
   forwardedBytesMax: 4 * 1_048_576,
   /**
    * A separate quota for the hall, large enough for one frame per guest. Each guest can always queue one frame, so a
@@ -52,14 +52,14 @@ export class SocketOutbox {
     return this.#waitingBytes;
   }
 
-  /** Sends a message of the server itself. `false`: the tab has stopped reading. Never throws. */
+  /** Sends a message from the server itself. Returns `false` if the tab has stopped reading. Never throws. */
   send(data: string | Buffer): boolean {
     if (this.#waitingBytes - this.#hallBytes > outboxLimits.bytesMax) return false;
     this.#write(data, () => undefined);
     return true;
   }
 
-  /** Forwards a message of `sender`. `false`: it was dropped. Never throws. */
+  /** Forwards a message from `sender`. Drops it and returns `false` if a quota is exceeded. Never throws. */
   forward(sender: string, data: string | Buffer): boolean {
     const isOver =
       (this.#bySender.get(sender) ?? 0) > outboxLimits.senderBytesMax ||
@@ -98,7 +98,7 @@ export class SocketOutbox {
       this.stream.cork();
       process.nextTick(() => this.stream.uncork());
     }
-    // If the socket fails during the write, its close event follows.
+    // The callback ignores write errors, because a failed socket also emits a close event.
     this.socket.send(typeof data === 'string' ? data : copyFrameIfShared(data), () => {
       this.#waitingBytes -= bytes;
       onQueuedBytes(-bytes);

@@ -41,7 +41,7 @@ const securityHeaders = {
 /** The response headers for HTTPS. Over plain HTTP, browsers would ignore the extra ones and log a warning. */
 const httpsHeaders = {
   ...securityHeaders,
-  // Half a year.
+  // Browsers will use only HTTPS for this host for half a year.
   'Strict-Transport-Security': 'max-age=15552000',
   'Cross-Origin-Opener-Policy': 'same-origin',
 };
@@ -141,12 +141,12 @@ function closeFileWithSocket(file: Readable, { socket }: IncomingMessage): void 
 
 const pathOf = (request: IncomingMessage): string => request.url?.split('?')[0] ?? '';
 
-/** A worker gets its Content Security Policy from its script's response. Most need only their own modules. */
+/** The default Content Security Policy for workers, sent with their script. It allows only our own modules. */
 const workerPolicy = "default-src 'none'; script-src 'self'";
-/** Without WebCrypto, the workers of client and replica compile libsodium. */
+/** Also allows WebAssembly: the client and replica workers compile libsodium where WebCrypto is missing. */
 const webAssemblyPolicy = `${workerPolicy} 'wasm-unsafe-eval'`;
 const clientWorkerPattern = /\/client\.worker\b[^/]*$/;
-/** The workers that can run a person's file also fetch and compile the sandbox. No policy allows `eval`. */
+/** The policy for workers that run user code, which must fetch and compile the sandbox. No policy allows `eval`. */
 const sandboxPolicy = `${webAssemblyPolicy}; connect-src 'self'`;
 export const sandboxWorkerPattern = /\/(replica|replay|step|judge|trial)\.worker\b[^/]*$/;
 /** The service worker may fetch only our own files, which it caches. */
@@ -154,7 +154,7 @@ const serviceWorkerPolicy = "default-src 'none'; connect-src 'self'";
 /** The page's Content Security Policy is in its `<head>`, but `frame-ancestors` works only as a header. */
 const pagePolicy = "frame-ancestors 'none'";
 
-/** Anybody may frame this document. The sandbox gives it an origin of its own, so it cannot reach keys or seats. */
+/** Any site may put embed.html in an iframe. `sandbox` gives it an opaque origin, without access to keys or seats. */
 const embedPolicy =
   'sandbox allow-scripts allow-forms allow-downloads allow-popups allow-popups-to-escape-sandbox';
 const embedPath = '/embed.html';

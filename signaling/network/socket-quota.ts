@@ -19,12 +19,12 @@ export const socketQuotaLimits = {
   freeShareMax: 1 / 4,
   /** Limits idle sockets that are in no room. An honest tab enters a room immediately. */
   outsidePerAddressMax: 1_024,
-  /** The total over all addresses. It bounds the server's memory. */
+  /** The limit on WebSockets from all addresses together. It bounds the server's memory. */
   allMax: 20_000,
 } as const;
 
 interface AddressSockets<T> {
-  /** Oldest first. */
+  /** The owners of this address's open sockets, oldest first. */
   readonly holders: Set<T>;
   readonly evictions: TokenBucket;
   refusedLast: boolean;
@@ -44,7 +44,7 @@ export class SocketQuota<T extends { readonly address: string }> {
 
   constructor(private readonly options: SocketQuotaOptions<T>) {}
 
-  /** Makes space for one more socket of `address`. `false`: refuse it; its tab will try again. */
+  /** Makes space for one more socket from `address`. Returns `false` if it must be refused; the tab will retry. */
   makeSpace(address: string): boolean {
     const own = this.#addresses.get(address);
     const holders = [...(own?.holders ?? [])];
@@ -54,7 +54,7 @@ export class SocketQuota<T extends { readonly address: string }> {
     if (holders.length < allowed && outside.length < outsidePerAddressMax) return true;
     const [victim] = outside;
     if (!own || !victim) return false;
-    // In a flood, every second newcomer is refused: the others then have twice the time to enter a room.
+    // In a flood, refuse every second new socket. Open sockets then have twice as long to join a room before eviction.
     const isFlood = !spendTokens(
       own.evictions,
       signalingRates.evictionsPerAddress,

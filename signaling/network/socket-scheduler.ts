@@ -56,7 +56,7 @@ export class SocketScheduler {
     });
   }
 
-  /** Completes the handshake, so that a page can get the reason: `sendReason` sends it, and closes. Nothing is read. */
+  /** Rejects a client after the handshake, so that `sendReason` can tell it why and close. Its data is never read. */
   refuse(upgrade: UpgradeRequest, sendReason: (socket: WebSocket) => void): void {
     const { stream } = upgrade;
     this.#handshake(upgrade, (socket) => {
@@ -77,7 +77,7 @@ export class SocketScheduler {
     });
   }
 
-  /** A stream with a listener for `readable` passes its bytes to `ws` only when `read` is called. */
+  /** Feeds `stream` to `ws` in rate-limited slices. With a `readable` listener, data flows only on calls to `read`. */
   #read(stream: Duplex, meter: SocketMeter): void {
     let isQueued = false;
     const queue = (): void => this.#queue(meter.queue, turn);

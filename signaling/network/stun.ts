@@ -24,7 +24,7 @@ const magicCookie = 0x2112a442;
 const bindingRequest = 0x0001;
 const bindingSuccess = 0x0101;
 const xorMappedAddress = 0x0020;
-/** No browser sends from a lower port. Nothing can be sent to port 0. */
+/** Requests from lower source ports are ignored: no browser uses them, and a reply to port 0 is impossible. */
 const senderPortMin = 1_024;
 const pruneEveryMs = 20_000;
 

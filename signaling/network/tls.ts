@@ -1,4 +1,4 @@
-/** https with the operator's own certificate. */
+/** Serves HTTPS with a certificate that the operator provides. */
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:https';

@@ -52,7 +52,7 @@ export interface RoomEntryEvent extends EventBase, RoomEntrant {
   readonly type: 'create' | 'join' | 'resume';
   /** The policy that came with a `resume`, if it may be newer than the room's. */
   readonly policy: SignedPolicy | null;
-  /** Whether a `resume` came with a policy, newer or not. */
+  /** Whether the `resume` request included a room policy at all, even one that is not newer than the room's. */
   readonly followsPolicy?: boolean;
 }
 
@@ -112,7 +112,7 @@ export function dropRoom(directory: RoomDirectory, room: SignalingRoom): void {
   else directory.byCode.delete(room.code);
 }
 
-/** Whether the entry may create a missing room. It must come from the founder, or carry a signed policy. */
+/** Whether this event may create its room: a `create` or `resume` from the founder or with a signed policy. */
 export function mayCreateRoom({ type, member, founder, policy }: RoomEntryEvent): boolean {
   return type !== 'join' && (member.id === founder || policy !== null);
 }

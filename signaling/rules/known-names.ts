@@ -1,10 +1,10 @@
-/** The names of all who were in a room. */
+/** Tracks the names of a room's current and former participants, so that nobody takes another's name. */
 import { nameSkeletonsOf } from './names.ts';
 
 export interface KnownName {
   /** The name with which this key first entered. The key cannot change its name in this room. */
   readonly name: string;
-  /** `false`: the person has left or was expelled, and others may take the name. */
+  /** Whether the name is still reserved. It is released when the person leaves or is expelled. */
   readonly holdsName: boolean;
 }
 

@@ -20,7 +20,7 @@ const unreachableKindLabels: Partial<Record<NetworkKind, string>> = {
   linkLocal: 'a network without a router',
 };
 
-/** `wlan0`, or `docker0, a virtual network`. */
+/** Formats a network interface for display, such as `wlan0` or `docker0, a virtual network`. */
 export const describeInterface = ({ name, kind }: LanAddress): string =>
   [name, unreachableKindLabels[kind]].filter(Boolean).join(', ');
 
@@ -30,6 +30,6 @@ export function addressWarning({ kind }: LanAddress): string {
   return label ? `This address seems to belong to ${label}. Phones may not reach it.` : '';
 }
 
-/** Browser storage is per origin, so guests get new keys at a new address. */
+/** The warning for a changed server address. Browser storage is per origin, so guests get new keys there. */
 export const addressChangedText =
   'The address has changed. People who scan again come as new guests.';

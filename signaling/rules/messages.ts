@@ -18,30 +18,30 @@ import {
 } from './signed-policy.ts';
 import { nameSchema } from './names.ts';
 
-/** Limits of the signaling server, with what they stop. */
+/** The size and capacity limits of the signaling server. */
 export const signalingLimits = {
-  /** A session description is a few KiB; a megabyte is an attack on memory. */
+  /** The size limit of one message, against memory exhaustion. An honest session description is a few KiB. */
   messageBytesMax: 65_536,
   signalCharactersMax: 60_000,
   membersPerRoomMax: 64,
-  /** Guests in the hall of one room. As many may wait for approval while a policy keeps the hall open. */
+  /** The capacity of a room's hall. While the policy has a hall, it is also the capacity of the waiting list. */
   hallGuestsMax: 1_500,
-  /** Guests who wait for approval in one room. One more displaces the one that has waited longest, who asks again. */
+  /** The capacity of a room's waiting list. When it is full, the oldest guest is evicted and has to ask again. */
   waitingPerRoomMax: 128,
   /** The most arrivals, and the most departures, in one message to a facilitator. */
   presenceBatchMax: 128,
-  /** Equals the server's socket limit, so that rooms in use cannot exhaust it. */
+  /** The limit on rooms. It equals the server's socket limit, so that occupied rooms alone cannot exceed it. */
   roomsMax: 20_000,
-  /** One link frame with its authentication tag and its two headers. */
+  /** The size limit of a relayed frame: one link frame plus its authentication tag and two headers. */
   relayBytesMax: 16_512,
-  /** A frame of a guest in the hall, with its header. A facilitator's frame to the hall may be as long as any message. */
+  /** The size limit of a hall guest's frame, with its header. A facilitator may send the hall `messageBytesMax`. */
   guestFrameBytesMax: 2_048,
 } as const;
 
 /** Header of each binary message: a member id of 32 hex digits, as bytes. */
 export const relayHeaderBytes = 16;
 
-/** In place of a member id: a facilitator's frame for every guest in the hall. */
+/** The broadcast address: a facilitator uses it as the receiver's id to send a frame to all hall guests. */
 export const hallBroadcastId = 'f'.repeat(2 * relayHeaderBytes);
 
 /** Digits and capitals that nobody confuses: no 0 O 1 I L, and no U beside V. */
@@ -60,7 +60,7 @@ const codeInLink = /#\/(?:r|watch)\/([^/?#\s]+)/i;
  * that hosts signaling, the others are for members, lowest first.
  */
 export const peerIdOf = (code: string, slot: number): string => `synod-${code}-${slot}`;
-/** Rejects leading zeros: the holder of `…-01` could otherwise impersonate slot 1 and spend its budgets. */
+/** Matches a peer id. It rejects leading zeros, or `…-01` could impersonate slot 1 and use up its rate limits. */
 export const peerIdPattern = new RegExp(
   `^synod-[${roomCodeAlphabet}]{${roomCodeLength}}-([1-9]?\\d)$`,
 );
@@ -89,7 +89,7 @@ export const memberSchema = v.strictObject({
 /** Highest slot of a member at a PeerServer. Slot 0 is for signaling. */
 export const peerSlotMax = signalingLimits.membersPerRoomMax;
 
-/** A member as the signaling server announces it. `slot`: where to call it, in a room without a server of ours. */
+/** A member as the signaling server announces it. `slot` gives its peer id in a room that uses a PeerServer. */
 const presentSchema = v.strictObject({
   ...memberSchema.entries,
   slot: v.exactOptional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(peerSlotMax))),
@@ -153,8 +153,8 @@ export const messageToServerSchema = v.variant('type', [
   /** A policy for the sender's room. Any member may deliver it, because its signatures authorize it. */
   v.strictObject({ type: v.literal('policy'), policy: signedPolicySchema }),
   /**
-   * A facilitator reports the `members` who have made a link, and the hall `guests` who have sent it a message. A full
-   * room evicts only others.
+   * A facilitator reports the `members` who have set up a link, and the hall `guests` who have sent it a message. A
+   * full room evicts only people who are not in these lists.
    */
   v.strictObject({
     type: v.literal('linked'),
@@ -202,7 +202,7 @@ export const signalingErrors = {
 } as const;
 export type SignalingError = keyof typeof signalingErrors;
 
-/** For RTCPeerConnection. */
+/** A list of STUN and TURN servers, in the format of RTCPeerConnection's `iceServers`. */
 export const iceServersSchema = v.pipe(
   v.array(
     v.strictObject({
@@ -244,8 +244,8 @@ export const messageToTabSchema = v.variant('type', [
     delegation: v.exactOptional(delegationSchema),
   }),
   /**
-   * The receiver is a guest in the hall. It learns nothing of others. This comes again when the delegation changes. A
-   * policy can move a person at any time: a guest then gets `joined`, and a member gets this.
+   * Tells a tab that it is a hall guest, without naming other participants. Resent when the delegation changes. A new
+   * policy can move a person at any time: a guest then gets `joined`, and a member gets `inHall`.
    */
   v.strictObject({
     type: v.literal('inHall'),
@@ -283,7 +283,7 @@ export const messageToTabSchema = v.variant('type', [
     error: v.picklist(Object.keys(signalingErrors) as SignalingError[]),
     /** For a `signal` or a relayed frame that could not be delivered: whom it was for. */
     about: v.optional(memberIdSchema),
-    /** For `removed` and `room-locked`, to a tab that was in the room: the policy that says so. */
+    /** The signed policy that proves a `removed` or `room-locked` error. Only a tab that was in the room gets it. */
     policy: v.exactOptional(signedPolicySchema),
   }),
 ]);
@@ -299,7 +299,7 @@ export const socketCloseCodes = {
   misbehaved: 4003,
   /** Too many connections from this address. Come back later. */
   crowded: 4004,
-  /** A page of an origin that the server does not accept. */
+  /** The page's origin is not allowed to connect to this server. */
   strangeOrigin: 4005,
   /** The server is being stopped or restarted. */
   goingAway: 1001,

@@ -5,13 +5,13 @@
 import * as v from 'valibot';
 
 export const nameLimits = {
-  /** Marks, joiners and skin tones count as part of the letter before them. */
+  /** The maximum length of a name in letters. Combining marks, joiners and skin tones are not counted. */
   lettersMax: 24,
-  /** In UTF-8. A room config holds many names. */
+  /** The maximum size of a name in UTF-8. It is small because a room config holds many names. */
   bytesMax: 96,
 } as const;
 
-/** More marks on one letter than any script uses: they would run into the lines above and below. */
+/** Matches over six combining marks on one letter. No script needs them, and they overlap neighbouring lines. */
 const marksTooMany = /((?:\p{M}\p{Cf}*){6})[\p{M}\p{Cf}]+/gu;
 /** Generic accents stack on any letter. No language needs more than two after a precomposed letter. */
 const accentsTooMany =
@@ -45,7 +45,7 @@ function clean(text: string): string {
 const lettersIn = (text: string): number =>
   text.match(/[^\p{M}\p{Cf}\p{Emoji_Modifier}]/gu)?.length ?? 0;
 
-/** Outputs the name as everybody gets it, without invisible characters. */
+/** Validates a person's name, and outputs its canonical form, without invisible characters. */
 export const nameSchema = v.pipe(
   v.string(),
   v.maxLength(4 * nameLimits.bytesMax),

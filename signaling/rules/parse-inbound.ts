@@ -4,7 +4,7 @@ import { messageToServerSchema, type MessageToServer } from './messages.ts';
 
 /** Keys that the schema's check for unknown keys overlooks, since every object inherits them. */
 const prototypeKeys = ['__proto__', 'constructor', 'prototype'];
-/** Messages nest four deep. The schema refuses anything deeper. */
+/** The nesting depth to search for prototype keys. The message schema rejects anything deeper anyway. */
 const nestingMax = 4;
 
 function hasPrototypeKey(value: unknown, depth = 0): boolean {

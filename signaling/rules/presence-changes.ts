@@ -3,7 +3,7 @@ import { signalingLimits } from './messages.ts';
 
 export interface PresenceChanges<Person> {
   readonly came: Person[];
-  /** Member ids. */
+  /** The member ids of the people who have left. */
   readonly left: string[];
 }
 

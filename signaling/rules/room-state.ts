@@ -46,25 +46,25 @@ export interface RoomEntrant extends RoomPresence {
 export interface SignalingRoom extends RoomIdentity {
   /** Whether a `resume` created the room, so that a tab chose its code. Otherwise a server generated the code. */
   rebuilt: boolean;
-  /** The newest policy that a tab has brought. `null`: none yet, and the door is open. */
+  /** The newest signed policy that any tab has sent. While it is `null`, anybody may enter. */
   policy: SignedPolicy | null;
-  /** All of `present` and `hall` have this version. `null`: no facilitator has entered since the room was rebuilt. */
+  /** The build version that all members and hall guests run; `null` until a facilitator enters a rebuilt room. */
   roomVersion: RoomVersion | null;
   /** Members whose connection is open, by member id, earliest first. `policy` admits all of them. */
   readonly present: Map<string, RoomPresence>;
-  /** By connection: the id of its member. */
+  /** Maps each member's connection to its member id. */
   readonly membersByConnection: Map<ConnectionId, string>;
-  /** `false` at a PeerServer, where a tab runs these rules. Then `hall` stays empty, whatever a policy says. */
+  /** Whether the room supports a hall. At a PeerServer it does not, and `hall` stays empty under any policy. */
   readonly hasHall: boolean;
   /** Guests in the hall, by member id, earliest first. `policy` admits all of them. Disjoint from `present`. */
   readonly hall: Map<string, RoomPresence>;
-  /** By connection: the id of its guest in the hall. */
+  /** Maps each hall guest's connection to its member id. */
   readonly guestsByConnection: Map<ConnectionId, string>;
   /** Guests who wait for approval, by member id, earliest first. Disjoint from `present` and `hall`. */
   readonly waiting: Map<string, RoomEntrant>;
   /** The names of current and former participants. It includes everybody in `present` and `hall`. */
   readonly known: KnownNames;
-  /** Ids of those who have made a link, as a facilitator last reported. */
+  /** The ids of the members who have set up a peer link, according to a facilitator's latest report. */
   linked: ReadonlySet<string>;
   /** Short ids of those who have sent a message from the hall, as a facilitator last reported. */
   activeGuests: ReadonlySet<string>;

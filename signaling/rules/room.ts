@@ -153,7 +153,7 @@ function goesToHall(room: SignalingRoom, id: string): boolean {
 /** Makes `person` a member or a guest in the hall, or says that the room is full. */
 function admit(room: SignalingRoom, person: RoomPresence, now: number): RoomOutput[] {
   const { member, connection } = person;
-  // One connection may change from one person to another.
+  // A connection may enter again under another identity. In that case, disconnect the previous identity first.
   const isSame = personIdAt(room, connection) === member.id;
   const outgoing = isSame ? [] : disconnectFromRoom(room, connection, now);
   const admitThere = goesToHall(room, member.id) ? admitToHall : admitAsMember;
@@ -423,7 +423,7 @@ function rememberName(room: SignalingRoom, member: PresentMember): void {
   if (forgotten !== undefined) room.known.delete(forgotten);
 }
 
-/** `message` for everybody present except `except`. */
+/** Addresses `message` to every connected member other than `except`. */
 export function broadcastToMembers(
   room: SignalingRoom,
   except: string | null,
@@ -450,7 +450,7 @@ export function disconnectFromRoom(
   return outgoing;
 }
 
-/** Like {@link disconnectFromRoom}, but for good: the name is free. */
+/** Like {@link disconnectFromRoom}, but also releases the person's name for others to use. */
 export function leaveSignalingRoom(
   room: SignalingRoom,
   connection: ConnectionId,

@@ -21,13 +21,13 @@ import { isAcceptableKey, memberIdOf } from '#protocols/shared/contract/keys.ts'
 export const policyLimits = {
   /** Deputies are few, because in a room that is split into groups, each facilitator links with everybody. */
   deputiesMax: 4,
-  /** Four times a full room: the list also has the people who have left. */
+  /** The size limit of the allow list. It is four times a full room, because people who have left stay listed. */
   admittedMax: 256,
-  /** Enough for a full hall, plus a third more for guests who have left. */
+  /** The limit on allow-listed hall guests: a full hall, plus a third more for guests who have left. */
   admittedGuestsMax: 2_000,
-  /** Equals the most members that a room can have. */
+  /** The size limit of `door.hall.members`. It equals the maximum number of members in a room. */
   hallMembersMax: 64,
-  /** Sybil identities can overflow any deny list. The door then switches to `allowListOnly`. */
+  /** The size limit of the deny list. If Sybil identities overflow it, the door switches to `allowListOnly`. */
   removedMax: 256,
   /** The highest policy number. If a deputy reaches it, the founder starts a new edition of the delegation. */
   numberMax: 2 ** 32 - 1,
@@ -63,7 +63,7 @@ export const delegationSchema = v.strictObject({
   room: v.pipe(v.string(), v.regex(/^[0-9A-Z]{1,16}$/)),
   /** The founder's public key. The founder's id is its digest. */
   founderKey: hexSchema(64),
-  /** 0 in a new room. It grows with each change of `deputies`. */
+  /** The version of the deputy list. It starts at 0, and increases with each change of `deputies`. */
   edition: countSchema,
   deputies: idsSchema(policyLimits.deputiesMax),
   /** The founder's signature of {@link delegationText}. */
@@ -78,7 +78,7 @@ export const doorSchema = v.strictObject({
   admitted: idsSchema(policyLimits.admittedMax),
   /** The people who may not enter, whatever else the door says. */
   removed: idsSchema(policyLimits.removedMax),
-  /** More people who may enter when the door is not open: those who were in the hall. See {@link packShortIds}. */
+  /** The allow list of hall guests, in addition to `admitted`. It is encoded by {@link packShortIds}. */
   admittedGuests: shortIdsSchema,
   /**
    * Set permanently by the first mass removal. Every key outside `admitted` and `admittedGuests` then counts as
@@ -193,7 +193,7 @@ export interface RoomIdentity {
   readonly founder: string;
 }
 
-/** {@link policyProblem} without the check of the keys, which takes milliseconds. The server has a cheaper one. */
+/** Like {@link policyProblem}, but skips the key check, which takes milliseconds. The server has a faster check. */
 export function policyTermsProblem(policy: SignedPolicy, room: RoomIdentity): string | null {
   const { delegation, door } = policy;
   if (delegation.room !== room.code) return 'an order for another room';
@@ -226,13 +226,13 @@ export function signedTextsOf(policy: SignedPolicy): readonly SignedText[] {
   ];
 }
 
-/** What the founder signs. */
+/** The canonical text of a delegation, which the founder signs. */
 export function delegationText(delegation: Omit<Delegation, 'signature'>): string {
   const { room, founderKey, edition, deputies } = delegation;
   return `synod/delegation/1 ${room} ${founderKey} ${edition} ${deputies.join(',')}`;
 }
 
-/** What a facilitator signs. */
+/** The canonical text of a policy, which a facilitator signs. */
 export function policyText(policy: Omit<SignedPolicy, 'signature'>): string {
   const { delegation, number, door, roomConfig, signerKey } = policy;
   const people = [door.admitted, door.removed].map((ids) => ids.join(','));

@@ -1,6 +1,6 @@
 /**
- * Token buckets. 1,500 people in one hall enter from one address within seconds and must pass; somebody who floods the
- * signaling server must not. Each limit names the honest burst that it allows.
+ * Token bucket rate limits. They must stop floods, yet let 1,500 hall guests behind one NAT enter within seconds. The
+ * comment on each limit gives the legitimate burst that it must allow.
  */
 
 export interface BucketRate {
@@ -22,19 +22,19 @@ export const signalingRates = {
    * brute-force search takes 84 days on average.
    */
   guessesPerAddress: { burst: 256, perSecond: 0.1 },
-  /** Entries and policies: a facilitator approves guests one by one. Stops signatures sent to burn the CPU. */
+  /** Limits entry requests and policies, whose signatures cost CPU. It still allows approving guests one by one. */
   entriesPerSocket: { burst: 12, perSecond: 0.5 },
-  /** Allows four times a full room at once. Limits Sybil identities, each of which costs every tab a connection. */
+  /** Limits entries of unknown keys: each Sybil identity costs every tab a connection. The burst is four full rooms. */
   newcomersPerRoom: { burst: 256, perSecond: 2 },
   /** The burst lets a member set up 63 links twice, at about ten messages each. Stops a tab that floods its room. */
   messagesPerMember: { burst: 2_000, perSecond: 100 },
   /** Bytes from one member (budgets.ts). The burst allows a relayed snapshot of 4 MiB; a replica needs a few KiB/s. */
   bytesPerMember: { burst: 10 * 1_048_576, perSecond: 1_048_576 },
-  /** Allows eight members at their own limit, or 64 that relay 12,000 small frames a second. Stops a room of flooders. */
+  /** Limits a room's total traffic. It fits eight members at full rate, or 64 that relay 12,000 small frames a second. */
   bytesPerRoom: { burst: 64 * 1_048_576, perSecond: 8 * 1_048_576 },
   /**
-   * As fast as one room, because a whole room may share an address. The burst lets a full hall enter at once. Limits a
-   * flooder with many rooms to a quarter of the server.
+   * The byte rate per IP address. It equals a room's rate, because a whole room may be behind one NAT. An attacker with
+   * many rooms gets at most a quarter of the server's rate. The burst lets a full hall enter at once.
    */
   bytesPerAddress: { burst: 144 * 1_048_576, perSecond: 8 * 1_048_576 },
   /** Bytes from all hall guests of one address. The burst lets a full hall vote at once. */
@@ -45,19 +45,19 @@ export const signalingRates = {
    */
   savedShareMs: { burst: 60_000, perSecond: 1_000 },
   /**
-   * Frames of one guest in the hall: a greeting, votes, a hand and writes. More are dropped. A browser spends 60 µs on
-   * each frame before its page sees it, so a full hall at this rate takes a twentieth of the facilitator's thread.
+   * Limits a hall guest's frames (greeting, votes, raised hand, writes); excess frames are dropped. A browser needs 60
+   * µs to receive a frame, so a full hall at this rate uses 5 % of the facilitator's thread.
    */
   framesPerGuest: { burst: 10, perSecond: 0.5 },
   /** Bytes broadcast to the hall, counted for one copy. Stops the use of a room for traffic amplification. */
   bytesToEachGuest: { burst: 256 * 1_024, perSecond: 16 * 1_024 },
-  /** About the throughput of one CPU core with small frames. */
+  /** The byte rate of the whole server: about the throughput of one CPU core with small frames. */
   bytesOfServer: { burst: 256 * 1_048_576, perSecond: 32 * 1_048_576 },
   /** Evictions of idle sockets (socket-quota.ts). The burst allows a full room at once; more counts as a flood. */
   evictionsPerAddress: { burst: 64, perSecond: 16 },
   /** HTTP requests. The burst lets 1,500 browsers load a hundred files each. Stops requests in a loop. */
   requestsPerAddress: { burst: 150_000, perSecond: 500 },
-  /** STUN: a full mesh of 64 in one conference asks some 8,000 times within seconds. Stops reflected floods. */
+  /** Limits STUN requests, against reflection attacks. A mesh of 64 behind one NAT sends about 8,000 within seconds. */
   bindingsPerAddress: { burst: 20_000, perSecond: 200 },
   /** STUN responses in total: ten times the limit per address. Stops reflection at a whole network by spoofed sources. */
   bindingsOfServer: { burst: 200_000, perSecond: 2_000 },
@@ -121,7 +121,7 @@ export interface AddressBuckets {
   readonly buckets: Map<string, TokenBucket>;
 }
 
-/** Further addresses share one bucket, so that an attacker with a large address range cannot fill the memory. */
+/** The limit on tracked addresses, so that a large address range cannot fill the memory. The rest share a bucket. */
 export const addressBucketsMax = 20_000;
 const overflowKey = '*';
 

@@ -79,7 +79,7 @@ export interface SocketMeter {
   chargeBroadcast(bytes: number, guests: number): boolean;
   /** How long the socket has to wait for what was charged since the last call, in ms. */
   takeWaitMs(): number;
-  /** Whether the member may send texts of this cost now; see `messageTokenCost`. */
+  /** Takes `cost` tokens (`messageTokenCost`) from the member's JSON message limit; `false` if too few are left. */
   takeMessages(cost: number): boolean;
   /** Whether a guest in the hall may send a frame now. */
   takeFrame(): boolean;

@@ -17,9 +17,9 @@ import type { ConnectionId, SignalingRoom, RoomOutput } from '../rules/room-stat
 import type { ServerPlatform } from './platform.ts';
 
 export const connectedClientLimits = {
-  /** Malformed messages before a socket is closed. An old tab sends one; a fuzzer sends more. */
+  /** A socket is closed after this many malformed messages. An outdated tab sends only one; a fuzzer sends more. */
   badMessagesMax: 16,
-  /** Messages dropped for coming too fast before a socket is closed. */
+  /** A socket is closed once the rate limits have dropped this many of its messages. */
   droppedMax: 2_000,
   /** A socket that has entered no room after this long is closed. */
   enterWithinMs: 60_000,
@@ -51,7 +51,7 @@ export interface ConnectedClient {
   entering: boolean;
   /** The time at which the client last got TURN credentials, in ms. */
   turnIssuedAt: number;
-  /** Time of the last sign of life, ms. */
+  /** The time of the last message or pong from this client, in ms. */
   receivedAt: number;
   badMessages: number;
   dropped: number;
@@ -169,7 +169,7 @@ export function rejectTooFast(client: ConnectedClient, now: number): void {
   sendErrorToClient(client, 'too-fast');
 }
 
-/** Sends what the directory decided. Skips connections that are gone, or belong to another process. */
+/** Sends the messages and closes the sockets listed in `outgoing`. Skips connections that are not open here. */
 export function deliverRoomOutput(
   clients: ReadonlyMap<ConnectionId, ConnectedClient>,
   outgoing: readonly RoomOutput[],

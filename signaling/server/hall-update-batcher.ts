@@ -7,7 +7,7 @@ import type { ServerPlatform } from './platform.ts';
 const collectMs = 100;
 
 export class HallUpdateBatcher {
-  /** By member id: the guest, or `null` if it has left. Only the last change of each counts. */
+  /** Each guest's latest unsent change, by member id: the guest's details on arrival, or `null` on departure. */
   readonly #changes = new Map<string, PresentMember | null>();
   /** Cancels the timer; `null` while no change waits. */
   #cancel: (() => void) | null = null;

@@ -10,13 +10,13 @@ type Fields = Readonly<Record<string, string | number | boolean>>;
 export interface ServerLog {
   /** Logs an event of normal operation. Only the JSON log records these events. */
   info(event: string, fields?: Fields): void;
-  /** A sentence for the operator. */
+  /** Logs a warning for the operator. `message` is a complete sentence. */
   warn(message: string, fields?: Fields): void;
-  /** An internal error. */
+  /** Logs an internal error with its stack trace. */
   error(message: string, error: unknown): void;
 }
 
-/** Writes an entry as it is. */
+/** The log's output function. It writes one entry, without sanitizing or rate-limiting it. */
 export type LogWriter = (level: keyof ServerLog, message: string, fields: Fields) => void;
 
 export const logLimits = {
@@ -79,7 +79,7 @@ export const textLog: ServerLog = createServerLog((level, message, fields) => {
   if (level !== 'info') console.error('%s', message + details.join(''));
 });
 
-/** One JSON object a line on stdout, by pino, which is loaded only here. */
+/** Creates a log that writes JSON lines to stdout. Only this function loads pino. */
 export async function openJsonLog(): Promise<ServerLog> {
   const { pino, stdTimeFunctions } = await import('pino');
   const logger = pino({ name: 'synod', timestamp: stdTimeFunctions.isoTime });

@@ -54,7 +54,7 @@ export function registerCollectors(
   gauge('synod_bus_connected', 'Whether the bus is connected.', () => Number(bus.status.connected));
   gauge('synod_bus_others', 'Other processes with a recent heartbeat.', () => bus.status.others);
 
-  // Any guest on the LAN can scrape us, and `collectDefaultMetrics` would list all file descriptors each time.
+  // Avoid `collectDefaultMetrics`: it lists all file descriptors on each scrape, and any LAN guest can scrape us.
   gauge('process_resident_memory_bytes', 'Resident memory.', () => process.memoryUsage.rss());
   gauge('nodejs_heap_size_used_bytes', 'Heap in use.', () => process.memoryUsage().heapUsed);
   const cpuSeconds: Counter = new Counter({

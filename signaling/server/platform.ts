@@ -3,7 +3,7 @@ import { randomInt } from 'node:crypto';
 import { SocketScheduler } from '../network/socket-scheduler.ts';
 
 export interface ServerPlatform {
-  /** Monotonic, in ms: a change of the system clock must not disconnect everybody. */
+  /** Reads a monotonic clock, in ms, so that a change of the system time cannot time out all connections. */
   readonly now: () => number;
   /** Reads the wall clock, in ms since 1970. Processes that share a room order their events by it. */
   readonly wallClock: () => number;

@@ -42,7 +42,7 @@ export function relayFrame(
 
 function bytesMax(room: SignalingRoom, from: string, to: string): number {
   if (room.hall.has(from)) return signalingLimits.guestFrameBytesMax;
-  // A facilitator's frame may be for a guest who has just left.
+  // Treat any receiver that is not a member as a hall guest, because the guest may have just left the hall.
   const isForHall = isFacilitator(room, from) && !room.present.has(to);
   return isForHall ? signalingLimits.messageBytesMax : signalingLimits.relayBytesMax;
 }

@@ -59,7 +59,7 @@ export interface RoomServiceOptions {
 type OmitInEach<E, Keys extends PropertyKey> = E extends unknown ? Omit<E, Keys> : never;
 /** A client's request to create, join or resume a room. */
 export type EntryRequest = Omit<RoomEntryEvent, keyof RoomIdentity | 'at' | 'connection'>;
-/** Any other event that a client causes, without the fields that the server fills in. */
+/** A client's event other than an entry request, without the fields that the server fills in. */
 type ClientEvent = OmitInEach<
   Exclude<DirectoryEvent, RoomEntryEvent>,
   keyof RoomIdentity | 'at' | 'connection'
@@ -144,7 +144,7 @@ export class RoomService {
     return room ? findRoom(this.#options.directory, room) : undefined;
   }
 
-  /** The member behind `client`; `null` outside a room, in the hall, and while it waits for approval. */
+  /** The member id of `client`; `null` if it is in no room, is a hall guest, or is waiting for approval. */
   memberOf(client: ConnectedClient): string | null {
     return this.roomOf(client)?.membersByConnection.get(client.id) ?? null;
   }
@@ -254,7 +254,7 @@ export class RoomService {
       (personIdAt(room, connection) ?? waitingEntrantAt(room, connection)) !== undefined;
     if (client) {
       client.entering = false;
-      // A tab may change rooms on one connection.
+      // If the client has switched rooms on the same connection, disconnect it from its previous room.
       if (hasPlace && !isInRoom(client, room)) {
         this.publishEvent(client, { type: 'disconnect' });
         client.room = { code, founder };

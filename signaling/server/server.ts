@@ -74,9 +74,9 @@ export interface SignalingServerOptions {
   readonly waitingBytesMax?: number;
   /** Pause between pings, in ms. They keep middleboxes awake and find dead connections. */
   readonly pingEveryMs?: number;
-  /** A connection silent for longer is ended, ms. A phone may sleep two minutes. */
+  /** The idle timeout of a connection, in ms. It must allow for a phone that sleeps for two minutes. */
   readonly silenceMs?: number;
-  /** `nodePlatform` by default. */
+  /** The source of clocks, randomness and sockets; `nodePlatform` by default. */
   readonly platform?: ServerPlatform;
 }
 

@@ -8,7 +8,7 @@ import { shortenSimulatedIds } from '#runtime/simulator/trace-text.ts';
 
 const worker = new URL('./simulation/bug-search-worker.ts', import.meta.url);
 
-/** Resolves to the exit status. */
+/** Searches for the chosen bugs in worker processes, prints the results, and returns the exit status. */
 export async function runBugsCommand(options: BugsCommandOptions): Promise<number> {
   const { events, jobs, json } = options;
   const tasks = (await bugsToPlant(options)).map((_, place) => ({ place }));

@@ -84,8 +84,7 @@ const unwritableFileError = (file: string, cause: unknown): BadArgumentsError =>
   new BadArgumentsError(`${file} cannot be written: ${(cause as Error).message}`);
 
 /**
- * Lets a command fail before its long work. An existing file stays unchanged, and no new file remains.
- *
+ * Checks that `file` is writable, so that a command can fail early. It changes no file and leaves none behind.
  * @throws BadArgumentsError
  */
 export function ensureWritable(file: string): void {
@@ -106,7 +105,7 @@ export const writeOutputFile = (file: string, text: string | Iterable<string>): 
 
 const lastReading = { at: -Infinity, ms: 0 };
 
-/** Budgets count processor time, so load from other programs does not use them up. The value is cached for 1 ms. */
+/** This process's CPU time, cached for 1 ms. Time budgets use it so that load from other programs does not count. */
 export const processorTimeMs: TimeSource = () => {
   const at = performance.now();
   if (at - lastReading.at >= 1) {

@@ -4,7 +4,7 @@ import { printLine, showPercent, printWarning } from './command-support.ts';
 import { type JudgedFile, judgeFile, type JudgeFileOptions } from './judging/judge-file.ts';
 import { formatVerdictTable } from './judging/verdict-table.ts';
 
-/** Resolves to the exit status. */
+/** Judges the files in parallel, prints the verdicts, and returns the exit status. */
 export async function runJudgeCommand(
   files: readonly string[],
   options: JudgeFileOptions & { readonly json?: boolean },

@@ -2,10 +2,13 @@
 import { Option } from '@commander-js/extra-typings';
 import { BadArgumentsError } from './command-support.ts';
 
-/** Both ends are inclusive. */
+/** A range of simulation seeds, including both ends. */
 export type SeedRange = readonly [first: number, last: number];
 
-/** @throws BadArgumentsError, which names `option` */
+/**
+ * Parses an option's value as an integer from `min` to `max`.
+ * @throws BadArgumentsError, which names `option`
+ */
 export function parseIntegerOption(
   option: string,
   value: string,
@@ -60,7 +63,7 @@ function seedRange(value: string): SeedRange {
   return [Number(first), Number(last)];
 }
 
-/** `--seeds 7` or `--seeds 1..500`. */
+/** Defines the `--seeds` option, which takes one seed (`7`) or a range (`1..500`). */
 export const seedsOption = (help: string) =>
   new Option('--seeds <range>', help).argParser(seedRange);
 

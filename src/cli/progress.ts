@@ -51,7 +51,7 @@ export class ProgressLine {
     if (text === '') return;
     const now = Date.now();
     const line = `[${Math.floor((now - this.#startedAt) / 1_000)} s] ${text}`;
-    // A line that wraps could not be erased.
+    // Truncate to the terminal's width, because a wrapped line could not be erased later.
     if (this.#stream.isTTY) return this.#draw(line.slice(0, (this.#stream.columns || 80) - 1));
     if (text === this.#lastPlain.text || now - this.#lastPlain.at < plainEveryMs) return;
     this.#lastPlain = { text, at: now };

@@ -12,7 +12,7 @@ import type { ForeignCodeMode, ReplayJobResult } from '#runtime/replay/jobs.ts';
 import { superviseReplay } from '#runtime/replay/supervised-replay.ts';
 import type { ReplayReport } from '#runtime/replay/report.ts';
 
-/** Resolves to the exit status. */
+/** Replays the saved run in the file `name`, prints the report, and returns the exit status. */
 export async function runReplayCommand(name: string): Promise<number> {
   const file = readFileBounded(name, inputBudgets.run.bytesMax);
   const code = computeCodeVersion();

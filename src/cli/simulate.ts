@@ -17,7 +17,7 @@ import { describeWrittenHistory, writeHistoryFile } from './simulation/history-f
 import { runScriptWithinBudget } from './simulation/script-file.ts';
 import type { RunSummary } from '#runtime/simulator/summary.ts';
 
-/** Resolves to the exit status. */
+/** Runs the simulation, writes the requested files, prints the report, and returns the exit status. */
 export async function runSimulateCommand(given: SimulateOptions): Promise<number> {
   const args = await resolveSimulateArguments(given);
   for (const file of [given.save, given.history]) if (file) ensureWritable(file);

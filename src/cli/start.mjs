@@ -5,8 +5,8 @@ import { ensurePackages } from './setup/packages.mjs';
 import { asksForHelp } from './setup/terminal.mjs';
 import { registerTypeScript } from './setup/typescript.mjs';
 
-// npm passes a signal to its shell, but not every shell passes it to this process. Without this check, the server would
-// keep its port after npm has ended, even if that happens during the build.
+// How often the server checks whether its parent process has exited. Not every shell forwards npm's signals, so the
+// server would otherwise outlive npm and keep its port, even if npm exits during the build.
 const orphanCheckMs = 500;
 const parent = process.ppid;
 if (process.env['npm_lifecycle_event'] === 'start') {

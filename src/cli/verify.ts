@@ -10,7 +10,7 @@ import {
 
 const { bytesMax, linesMax } = inputBudgets.transcript;
 
-/** Returns the exit status. `seconds` limits the processor time. */
+/** Verifies a transcript within `seconds` of CPU time, prints the findings, and returns the exit status. */
 export function runVerifyCommand(file: string, seconds: number): number {
   const text = readFileBounded(file, bytesMax).toString();
   const lines = text.split('\n', linesMax + 1);

@@ -5,7 +5,7 @@
 
   const { children }: { children: Snippet } = $props();
 
-  // SvelteKit tells screen readers each new title by changing one text node, which a translator would replace.
+  // Exclude SvelteKit's screen-reader announcer from translation, which would replace the text node that it updates.
   onMount(async () => {
     await tick();
     document.getElementById('svelte-announcer')?.setAttribute('translate', 'no');

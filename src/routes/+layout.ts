@@ -1,7 +1,10 @@
 import { momentQuery } from '#signaling/rules/moment-query.ts';
 import type { LayoutLoad } from './$types';
 
-/** With `momentQuery` in the URL, a third-party opener can keep a handle to this tab. Other routes reload without it. */
+/**
+ * Reloads all routes except the moment page without `momentQuery`, because that query lets a third-party opener keep a
+ * handle to this tab.
+ */
 export const load: LayoutLoad = async ({ route, url }) => {
   if (location.search !== momentQuery || route.id === '/moment/[at]') return;
   location.replace(location.pathname + url.hash);

@@ -5,7 +5,7 @@ import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { BenOrReplica } from '../replica.ts';
 import { LockstepCluster, splitVoteOrder } from './lockstep.ts';
 
-/** Runs three replicas against the `splitter` scheduler. All coin flips agree, which is the best case for them. */
+/** Runs three replicas with the delivery order `splitVoteOrder`. All coin flips agree, which is the best case for them. */
 export function findLivelock(create: (context: ReplicaContext) => BenOrReplica): Violation | null {
   const run = new LockstepCluster(create, [0, 0, 1], () => 0);
   const lasso = findLasso(() => {

@@ -80,7 +80,7 @@ export const scenarios: readonly Scenario[] = [
     showsPicture: true,
     versions: [
       {
-        title: 'Thresholds for crashes',
+        title: 'Crash thresholds',
         bug: 'crash-thresholds-for-liars',
         stops: [
           equivocationCaption,
@@ -92,7 +92,7 @@ export const scenarios: readonly Scenario[] = [
         ],
       },
       {
-        title: 'Thresholds for liars',
+        title: 'Byzantine thresholds',
         bug: null,
         stops: [
           equivocationCaption,

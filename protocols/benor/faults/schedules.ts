@@ -13,7 +13,7 @@ import { benOrLie } from './lie-ids.ts';
 /** The script actions of one tick. */
 export type TickActions = ScriptAction | readonly ScriptAction[];
 
-/** Builds a script that freezes the clocks, and then makes one move every 100 ticks, from tick 100 on. */
+/** Builds a script that freezes the clocks, and then runs one item of `moves` every 100 ticks, from tick 100 on. */
 export function manualScript(
   title: string,
   { nodes, switches = [] }: { readonly nodes: number; readonly switches?: string[] },

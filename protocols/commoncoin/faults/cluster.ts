@@ -1,4 +1,4 @@
-/** Real cores without a simulator: their caller decides which message arrives next, and what each coin shows. */
+/** Runs real replicas without the simulator. The caller decides which message arrives next, and what each coin shows. */
 import { withLie } from '#protocols/shared/byzantine/liar.ts';
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type { Violation } from '#protocols/shared/checking/checker.ts';
@@ -98,7 +98,7 @@ export class Cluster {
     return this.#knownCoins[i] ?? new Map();
   }
 
-  /** Delivers the message that each move selects, in order. A move that matches no message is skipped. */
+  /** Delivers the selected messages in order. A pick that matches no message is skipped. */
   pick(moves: readonly PacketPick[]): void {
     for (const move of moves) this.deliver((packet) => isPickedBy(move, packet));
   }

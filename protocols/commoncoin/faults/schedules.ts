@@ -43,7 +43,7 @@ const proposeAll = (values: readonly Bit[]): ScriptAction[] =>
 
 /**
  * Builds a script that freezes the network, runs `first`, and then gives each part `ticksPerPart`.
- * @param parts each is a list of moments, each moment a list of actions
+ * @param parts each part is a list of action groups; the actions of a group run at the same tick
  */
 function scriptOf(
   title: string,

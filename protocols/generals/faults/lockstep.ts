@@ -1,4 +1,4 @@
-/** Runs one instance on real cores in synchronous rounds. A function chooses the traitors' messages. */
+/** Runs one instance on real replicas in synchronous rounds. A function chooses the traitors' messages. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Event } from '#protocols/shared/contract/replica.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
@@ -37,7 +37,7 @@ export interface LockstepResult {
   readonly decisions: readonly (Order | null)[];
   readonly heard: readonly (readonly ReceivedOrder[])[];
   readonly messages: readonly SentOrder[];
-  /** Those of `messages` with a false signature. A host refuses them before its core sees them. */
+  /** The messages with an invalid signature. The receiver's host drops them, so the general never sees them. */
   readonly forged: readonly SentOrder[];
   /** The violated condition. IC1: loyal lieutenants disagree. IC2: they disobey a loyal commander. */
   readonly violated: 'IC1' | 'IC2' | null;

@@ -18,7 +18,7 @@ import { quorumOf } from '../setting.ts';
 
 interface Incarnation {
   readonly state: Readonly<HotStuffState>;
-  readonly local: LocalInvariants;
+  readonly local: ReplicaInvariants;
   /** The certificates and blocks that were already checked, so that none is checked twice. */
   highQC: Certificate | null;
   decided: Certificate | null;
@@ -91,7 +91,7 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
   #incarnationOf(state: Readonly<HotStuffState>): Incarnation {
     const known = this.#incarnations.get(state.self);
     if (known?.state === state) return known;
-    const local = new LocalInvariants();
+    const local = new ReplicaInvariants();
     const incarnation: Incarnation = {
       state,
       local,
@@ -205,7 +205,7 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
 
 // What must hold for one replica between two restarts, step by step, without looking at the others.
 
-class LocalInvariants {
+class ReplicaInvariants {
   #lastView = 0;
   #lastLockView = 0;
   #highQCView = 0;

@@ -94,7 +94,7 @@ export class Adversary {
     this.#deliver((packet) => isInTime(packet) && packet.from !== this.#delayedReplica);
     this.#deliver(isInTime);
     this.#cutOffReplica = null;
-    // By now the witness has sent the hidden certificate to all replicas.
+    // By now the one honest replica that learned the hidden certificate has sent it to all.
     this.#hiddenQC = null;
     if (honestIndices.every((i) => this.#stateOf(i).requests.size === 0)) return null;
 

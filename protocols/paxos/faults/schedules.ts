@@ -41,7 +41,7 @@ export const campaign = (machine: number, n: number): ScriptAction[] => [
 
 type ActionGroup = ScriptAction | readonly ScriptAction[];
 
-/** Freezes all timers and messages, and then schedules one move every 100 ticks. */
+/** Freezes all timers and messages, and then schedules one group of actions every 100 ticks. */
 export const manualSteps = (...moves: readonly ActionGroup[]): ScriptStep[] =>
   [{ type: 'freeze' } as const, ...moves].flatMap((move, i) => stepsAt(100 * i, ...[move].flat()));
 

@@ -30,7 +30,7 @@ import { quorumOf } from '#protocols/shared/slots/setting.ts';
 
 interface Incarnation {
   readonly state: Readonly<PbftState>;
-  readonly local: LocalInvariants;
+  readonly local: ReplicaInvariants;
   /** The last values seen, so that nothing is checked twice. */
   view: number;
   newView: NewView | null;
@@ -184,7 +184,7 @@ function provenStable({ viewChanges }: NewView, setting: Setting): number {
 function newIncarnation(state: Readonly<PbftState>): Incarnation {
   return {
     state,
-    local: new LocalInvariants(),
+    local: new ReplicaInvariants(),
     view: state.view,
     newView: null,
     decided: new Set(),
@@ -194,7 +194,7 @@ function newIncarnation(state: Readonly<PbftState>): Incarnation {
 
 // Invariants of one replica between two restarts, checked after each step. They ignore the other replicas.
 
-class LocalInvariants {
+class ReplicaInvariants {
   #lastView = 0;
   #wasActive = true;
   readonly #checkedViewChanges = new Map<ReplicaId, Signed<ViewChange>>();

@@ -334,7 +334,7 @@ const fakeLeaderTransfer: LieKind = {
 
 const livenessLies: readonly LieKind[] = [inflateTerm, fakeLeaderTransfer];
 
-/** Builds a lie that follows the protocol, but also sends an `extraMessage` message every few steps. */
+/** Builds a lie that follows the protocol, but also sends the result of `extraMessage` every few steps. */
 function injectMessages(
   behaviour: Behaviour,
   liar: Liar,

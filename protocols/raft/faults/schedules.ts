@@ -1,4 +1,4 @@
-/** Schedules that trigger a mistake of `bugs.ts` directly. */
+/** Schedules that directly trigger the planted bugs of `bugs.ts`. */
 import { randomCallText } from '#protocols/shared/checking/dice.ts';
 import { quietWorld, type Script, type ScriptStep } from '#protocols/shared/checking/schedule.ts';
 
@@ -290,7 +290,7 @@ export const cutOffFromLeader: Script = {
   until: 1_500,
 };
 
-/** All hold the request, but the leader does not know it. Then the leader crashes and the client is gone. */
+/** All replicas hold the request, but the leader does not know that. Then the leader crashes and the client leaves. */
 export const leftUncommitted: Script = {
   title: 'an entry is on every replica when its leader crashes, and no command follows',
   protocol: 'raft',

@@ -8,7 +8,7 @@ import type { Mutator } from './mutator.ts';
 import { twinLies } from './twin.ts';
 import { contentLies } from './content.ts';
 
-/** The lies of this menu that every protocol shows as cards. */
+/** The generic lies that every protocol's menu shows first. */
 export const featuredLieIds = [
   genericLie.falseReplies,
   genericLie.censor,

@@ -105,7 +105,7 @@ export function sybilLies<M, S, N>(): readonly BehaviourKind<M, S, N>[] {
   return lies as readonly BehaviourKind<M, S, N>[];
 }
 
-/** A lie that follows the protocol, and brings at most one burst of requests in each election timeout. */
+/** Builds a lie that follows the protocol, but injects at most one burst of requests per election timeout. */
 function injectRequests(
   draftsOf: (burst: RequestBurst) => RequestDraft[],
   card: Pick<LieKind, 'id' | 'title' | 'forecast'>,
@@ -147,7 +147,7 @@ function injectRequests(
   return { ...card, waitsFor: 'command', convictedBy: [], begin };
 }
 
-/** The first command of a person that these effects answer, if it executed after `lastIndex`. */
+/** The first command of a real client that these effects answer, if it executed after `lastIndex`. */
 function findBurstTrigger(
   effects: readonly Effect<unknown, unknown>[],
   lastIndex: number,

@@ -17,7 +17,7 @@ export type DiskLookup = (id: ReplicaId) => DurableState;
 export interface Checker<M, S, N> {
   /** Called after a replica has handled `event`. A new `state` object means that the replica has restarted. */
   check(state: Readonly<S>, effects: readonly Effect<M, N>[], event: Event<M>): Iterable<Violation>;
-  /** Called when a message leaves the machine. Nobody sees a step that a crash undoes before that. */
+  /** Called when a message leaves the machine. If the machine crashes before that, no other replica sees the step. */
   checkSent(self: ReplicaId, effect: Effect<M, N>): Iterable<Violation>;
   /** The replica crashed, so its state in memory is void. */
   markCrashed(self: ReplicaId): void;

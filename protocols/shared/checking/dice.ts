@@ -1,12 +1,12 @@
 /**
- * A command that is not deterministic: `put key = random()`. Honest replicas store this value like any other text. A
- * planted bug makes each replica roll for it, and a lesson lets a client roll before it sends the command.
+ * A nondeterministic command: `put key = random()`. Honest replicas store this value like any other text.
+ * A planted bug makes each replica draw its own number. In a lesson, the client draws it before sending the command.
  */
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
 
 export const randomCallText = 'random()';
 
-/** A roll is a whole number from 1 to this. Three replicas all roll the same in one of a million cases. */
+/** The highest result of a die roll; the lowest is 1. Three replicas roll the same number once in a million cases. */
 export const dieFaceCount = 1_000;
 
 export const callsRandom = (command: Command): boolean =>

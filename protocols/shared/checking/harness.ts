@@ -40,7 +40,7 @@ export interface DeepState<S, N> {
   readonly title: string;
   /** Whether an honest replica has reached this goal, given a step's `note` and the `state` after that step. */
   isReachedBy(note: N, state: Readonly<S>): boolean;
-  /** Whether this goal is reachable with the switches in `enabled` enabled. If omitted, it is always reachable. */
+  /** Whether this goal is reachable when the `enabled` switches are on. If omitted, it is always reachable. */
   isReachableWith?(enabled: readonly string[]): boolean;
 }
 
@@ -69,8 +69,8 @@ export interface TestHarness<M, S, N> {
   /** The ids of a dozen lies that the menu shows first. Their titles are in plain words. */
   readonly cards: readonly string[];
   /**
-   * The lie that the menu offers first to a leader, and to any other replica. That replica tells it with the next
-   * command or input, without waiting for a fault. Absent: the first card, for both.
+   * The lie that the menu offers first to a leader, and to any other replica. It takes effect with the next command
+   * or input, without waiting for a fault. By default, both are the first of `featuredLies`.
    */
   readonly firstLies?: { readonly leader: string; readonly other: string };
   /**
@@ -121,7 +121,7 @@ export interface TestHarness<M, S, N> {
 /**
  * A notable event of a run:
  * - `leader`: a replica became leader
- * - `snapshotTaken`, `snapshotInstalledGoal`: a snapshot of its own state, or one from another replica
+ * - `snapshotTaken`, `snapshotInstalled`: a replica took its own snapshot, or installed another replica's
  * - `membership`: the change in the entry at `index` is committed; several replicas may report it
  * - `decision`: instance `index` is decided; several replicas may report this too
  */

@@ -74,7 +74,7 @@ export interface FileIncarnation {
   call(text: string, host?: HostCallHandler): string;
   /** The line that runs now, or that ran last; `null` if none has run in this call. */
   line(): number | null;
-  /** The lines that ran in the current or last call, ascending. Asking changes nothing in the file. */
+  /** The lines that ran in the current or last call, ascending. This method has no side effects. */
   lines(): number[];
   /** The {@link CompiledFile.probes} that ran in the current or last call, in source order. */
   probes(): CoverageProbe[];

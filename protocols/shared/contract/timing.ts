@@ -91,7 +91,7 @@ const localDelayMs = 20;
 /** Raft §5.6: the broadcast time should be an order of magnitude less than the election timeout. */
 const timeoutFactor = 10;
 
-/** The timing of a small cluster. {@link clusterTiming} has that of any cluster. */
+/** The timing of a small cluster. {@link clusterTiming} scales it for larger ones. */
 export function timingOf(pace: PaceChoice): Timing {
   if (typeof pace === 'string') return profiles[pace];
   const timeoutMin = profiles.fast.electionTicksMin;
@@ -114,7 +114,7 @@ const extraTicksPerSeat = 125;
 
 /**
  * The timing of a cluster that begins with `seats` replicas. Where replicas sign, each seat adds signatures to every
- * certificate and messages to every round, so the timeouts grow with the seats. *Fast* stays as short as it says.
+ * certificate and messages to every round, so the timeouts grow with the seats. The *Fast* pace is never scaled.
  */
 export function clusterTiming(
   pace: PaceChoice,

@@ -18,7 +18,7 @@ export const fetchTimer = 'fetch';
 export interface PeerRotation extends ProbeState {
   /** The size that the pending request asks for (`answer-sizes.ts`). */
   size: number;
-  /** The size of this peer's full answers before the first timeout of its turn. */
+  /** The total size of the large replies that the current peer sent before the first timeout of its turn. */
   delivered: number;
   /** The turn was extended for the pending request. The next request goes to the next peer. */
   isTurnEnding: boolean;

@@ -38,10 +38,7 @@ function isRequest(message: ClientMessage): message is ClientRequest {
   return !isQuery(message);
 }
 
-/**
- * Passes on to its handler a message that another replica sends on behalf of clients. Our addition to Raft §8 (R38,
- * R41).
- */
+/** Dispatches a message that another replica sends on behalf of clients. Our addition to Raft §8 (R38, R41). */
 export function onProxyMessage(core: LogCore, from: ReplicaId, message: ProxyMessage): void {
   switch (message.type) {
     case 'ForwardRequests':

@@ -16,8 +16,8 @@ import type { AddressedReply, ForwardReplies } from './messages.ts';
 import { type LogCore, leaderRoleOf, type LogState, type OpenRequest } from './state.ts';
 
 /**
- * Keeps the requests of clients that wait at the replica `contact`. While no leader can order them, it also refuses them:
- * this replica may be cut off, and then their clients do better elsewhere.
+ * Adds to the pool the requests that clients sent to the replica `contact`. While no leader can order them, it also
+ * sends refusals: this replica may be partitioned, so their clients should try another one.
  */
 export function acceptRequests(
   core: LogCore,

@@ -63,7 +63,7 @@ export interface PendingRead {
 /** A query that this replica received and will answer from its own state (R38). */
 export interface WaitingQuery {
   readonly query: ClientQuery;
-  /** The read mode by which the leader confirmed `index`; until then, the mode that the client asked for. */
+  /** The read mode by which the leader confirmed `readIndex`; until then, the mode that the client asked for. */
   served: ReadMode;
   /** Whether the query still waits for a read index from the leader. */
   needsIndex: boolean;

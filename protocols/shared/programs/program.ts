@@ -32,7 +32,7 @@ export type ProgramEvent<Input> =
   | { readonly type: 'timer'; readonly timer: string }
   /**
    * The device's own cluster has a new epoch. Its unanswered commands get no answer, and may or may not have executed.
-   * `hasNoVotes`: the epoch did not carry the data, or the device has missed the epoch before it.
+   * `isEmpty`: the epoch did not carry the data, or the device has missed the epoch before it.
    */
   | { readonly type: 'epoch'; readonly isEmpty: boolean };
 

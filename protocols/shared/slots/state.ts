@@ -55,7 +55,7 @@ export interface HistorySegment<D> {
   readonly start: CheckpointProof;
   /** The segment's decisions, by sequence number. */
   readonly decided: Map<number, D>;
-  /** `start` and later stable checkpoints, by sequence number. Each moves the window of a replica that is behind. */
+  /** `baseCheckpoint` and later stable checkpoints, by sequence number. Each moves the window of a lagging replica. */
   readonly stable: Map<number, CheckpointProof>;
   /** An upper bound for the size of the decisions in this segment. */
   bytes: number;
@@ -67,7 +67,7 @@ export interface StateTransfer {
   peer: ReplicaId;
   /** The size of the decisions that were executed since the pending request. */
   received: number;
-  /** The `downloadProgress` when the turn began. */
+  /** The `downloadProgress` when this replica began to ask `peer`. */
   chunksAtTurnStart: number;
   /** For each peer that claims to be ahead: its last executed slot, which is above this replica's `executed`. */
   readonly ahead: Map<ReplicaId, number>;
@@ -99,7 +99,7 @@ export interface SlotState<D = unknown> {
   stableSnapshot: Snapshot | null;
   /** Old decisions, for replicas that are behind. Oldest first. */
   past: readonly [HistorySegment<D>] | readonly [HistorySegment<D>, HistorySegment<D>];
-  /** For each replica the state that it fetches from this one. `past` has the decisions after it. */
+  /** For each replica, the state that it fetches from this one. `historySegments` has the decisions after that state. */
   readonly offered: Map<ReplicaId, ProvenState>;
   /** For each other replica the last checkpoint that it claims to have. */
   readonly peerCheckpoints: Map<ReplicaId, number>;
@@ -126,15 +126,15 @@ export interface SlotState<D = unknown> {
 
 /** What the layer needs from the protocol that fills the slots. */
 export interface OrderingHooks<D> {
-  /** The key prefixes of the protocol's per-slot disk records, such as `batch/`. The slot's `digits` follow. */
+  /** The key prefixes of the protocol's per-slot disk records, such as `batch/`. The zero-padded slot number follows. */
   readonly slotKeyPrefixes: readonly string[];
   /** The replica that clients should ask first, if there is one. */
   leader(): ReplicaId | null;
   /** The message that carries the decision of slot `n`, above the stable checkpoint; `null` if there is none. */
   decided(n: number): D | null;
-  /** Set if the message from `decided` carries no proof, and counts only if f + 1 replicas send it. */
+  /** Set if the message from `decisionAt` carries no proof, and counts only if f + 1 replicas send it. */
   readonly lacksProofs?: true;
-  /** An upper bound for the size of a message from `decided`. */
+  /** An upper bound for the size of a message from `decisionAt`. */
   bytesOf(decided: D): number;
   /** Deletes the protocol's in-memory state for the slots up to `n`, the new stable checkpoint. */
   forget(n: number): void;

@@ -253,7 +253,8 @@ export function peerIfLagging(state: SlotState, positions: readonly number[]): R
   const reached = positions.toSorted((a, b) => b - a)[weakQuorumOf(setting) - 1] ?? 0;
   const targetSlot = Math.min(state.targetSlot, reached);
   state.targetSlot = reached;
-  // A running transfer rotates peers itself. Rely on it only near its proof, since a liar may have sent an old one.
+  // A running transfer rotates peers itself. Rely on it only up to one window past the proven checkpoint,
+  // since a Byzantine peer may have sent an old proof.
   const covered = transfer && proven ? proven.n + setting.window : executed;
   if (covered >= targetSlot) return null;
   state.peer = peerAfter(state.peer, setting.voters, othersThan(state));

@@ -89,7 +89,7 @@ export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
     }
   }
 
-  /** The log's last operation was in the log of the primary of view `lastNormal` (VRI5). */
+  /** The log's last operation was in the log of the primary of `lastNormalView` (VRI5). */
   #checkLastNormalView({ self, lastNormal, commitIndex, log }: Readonly<VrState>): void {
     const op = lastIndexOf(log);
     const last = log.entries.at(-1);

@@ -104,7 +104,7 @@ function whyNotJudged(error: Error, seconds: number): string {
   return `The file needs more than ${seconds} s. To allow more, add --seconds ${Math.min(10 * seconds, 86_400)}.`;
 }
 
-/** Never rejects: any error becomes the result `not judged`. */
+/** Judges one student's file in a worker thread. Never rejects: any error becomes the result `not judged`. */
 export async function judgeFile(
   file: string,
   { stage: upTo, seed, runs, jobs, seconds, site }: JudgeFileOptions,

@@ -7,7 +7,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import type { Plugin, Rolldown } from 'vite';
 import { listFolder } from '../setup/files.mjs';
 
-/** The bundlers add small helper functions of their own. */
+/** These bundlers need licence notices too, because they add their own helper functions to the build. */
 const bundlers = ['vite', 'rolldown'];
 /** Notices of bundled code for which node_modules has no licence file. */
 const otherNoticesFile = 'src/cli/licences/other-notices.txt';

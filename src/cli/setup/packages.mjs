@@ -63,7 +63,7 @@ export function recordInstalledPackageFiles(project) {
   /** @type {(folder: string) => string[]} */
   const filesIn = (folder) =>
     readdirSync(join(project, folder), { withFileTypes: true })
-      // Tools keep their caches in hidden folders.
+      // Skip hidden entries other than `.bin`, because tools keep their caches there.
       .filter(({ name }) => !name.startsWith('.') || name === '.bin')
       .flatMap((entry) => {
         const path = `${folder}/${entry.name}`;
@@ -126,7 +126,7 @@ export async function ensurePackages(purpose) {
     }
     // With npm's setting `ignore-scripts`, `postinstall` has not recorded the files.
     recordInstalledPackageFiles(projectRoot);
-    // npm succeeds even if it could not get an optional package.
+    // Check the installation again, because npm reports success even if an optional package is missing.
     if (npmInstallPlanFor(projectRoot, 'start', thisSystem())) {
       exitWithError(
         `npm left out a package for this system. "${command} --loglevel=verbose" says why.`,

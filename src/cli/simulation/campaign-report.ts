@@ -27,7 +27,7 @@ export function campaignStatisticsOf(
   const runs = sum((summary) => summary.runs);
   const switches = played?.script.world.switches ?? plan.switches;
   const reached = countDeepStates(harness, switches, summaries);
-  // Only a campaign must cover every deep state. A single seed or script cannot be expected to.
+  // Enforce the coverage goals (deep states) only for a range of seeds. One seed or script cannot reach them all.
   const isCampaign = !played && plan.seeds[0] < plan.seeds[1];
   const unreached = isCampaign ? Object.keys(reached).filter((title) => reached[title] === 0) : [];
   return {
@@ -166,7 +166,7 @@ function failureLines(
   const lines = [
     '',
     `FAILED: seed ${seed}, ${nodes} nodes: ${violation.id}: ${first}`,
-    // Indented, because a value of the script may contain a line break.
+    // Indent continuation lines, so that a line break in a script's value cannot forge a line of the report.
     ...more.map((line) => `  ${line}`),
   ];
   if (!script) return lines;

@@ -34,7 +34,10 @@ function operationOf(command: StoreCommand, result: Result | null): [f: string, 
   }
 }
 
-/** `fail` promises that the operation has no effect. After any other error, a retransmitted copy may still execute. */
+/**
+ * Maps a result to Jepsen's completion type. `fail` guarantees that the operation had no effect, so errors after which
+ * a retransmitted copy may still execute are `info`.
+ */
 function completionTypeOf(result: Result | null): OperationType {
   if (result === null) return 'info';
   if (result.ok) return 'ok';

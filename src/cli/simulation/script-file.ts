@@ -15,7 +15,10 @@ import { parseScript } from '#runtime/simulator/scripts/script-check.ts';
 import type { RunSummary } from '#runtime/simulator/summary.ts';
 import { checkContinuedScript } from '#runtime/simulator/scripts/dry-run.ts';
 
-/** @throws BadArgumentsError if the file is no valid script */
+/**
+ * Reads and validates a simulator script.
+ * @throws BadArgumentsError if the file is not a valid script
+ */
 export function readScriptFile(file: string): Script {
   const read = parseScript(readFileBounded(file, inputBudgets.json.charactersMax).toString());
   if (read.ok) return read.script;

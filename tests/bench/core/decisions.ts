@@ -102,7 +102,7 @@ export async function* measureHotStuff(options: BenchOptions): AsyncGenerator<Re
   yield* measure('basic', basic, { n: 4, load: 'one request each', how: single });
 }
 
-/** The protocols for liars side by side, under the same load. */
+/** The BFT protocols side by side, under the same load. */
 export async function* measureByzantineProtocols(options: BenchOptions): AsyncGenerator<ResultRow> {
   for (const n of [4, 7, 10]) {
     for (const { protocol, core } of [pbft, tendermint, chained]) {

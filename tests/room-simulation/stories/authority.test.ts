@@ -64,7 +64,7 @@ test('[T1] a member follows the server into the hall only for an order that a fa
     const session = sessionOf(ben);
     const sendToHall = async (policy: SignedPolicy): Promise<void> => {
       const { founder, code } = session;
-      const message: MessageToTab = { type: 'inHall', code: code, founder, policy };
+      const message: MessageToTab = { type: 'inHall', code, founder, policy };
       const socket = present(present(ben.tab.page).sockets.findLast(({ isOpen }) => isOpen));
       socket.far.send(JSON.stringify(message));
       await room.pass(2_000);

@@ -1,4 +1,4 @@
-/** The remaining moves of a search: linked lists whose removals can be undone, and the moves without an answer. */
+/** The moves (operations) that a search has not linearized yet: linked lists with undo, and the unanswered moves. */
 import type { StepBudget } from './budget.ts';
 import { anyValue, type ModelStep } from './model.ts';
 

@@ -9,9 +9,9 @@ import type { HistoryOperation } from './index.ts';
 /** The content of the key: its value, or `null` if it is absent. */
 export type KeyContent = string | null;
 
-/** Stands in a step's `reads` if the step does not depend on the current value. */
+/** The `readValue` of a step that does not depend on the current value. */
 export const anyValue = -1;
-/** Stands in a step's `reads` if no value can explain its result, such as a `put x` answered with `y`. */
+/** The `readValue` of a step whose result no value can explain, such as a `put x` answered with `y`. */
 const impossibleValue = -2;
 /** The number of the initial value. */
 export const initialValue = 0;
@@ -23,7 +23,7 @@ export interface ModelStep {
   readonly times: number;
   /** The value that the register held before the step, or {@link anyValue}. */
   readonly reads: number;
-  /** The value that the register holds after the step. If it equals `reads`, the step only read. */
+  /** The value that the register holds after the step. If it equals `readValue`, the step only read. */
   readonly writes: number;
   readonly calledAt: number;
   /** When the answer arrived. `null` if none did: the step may have executed at any time after the call, or never. */
@@ -40,7 +40,7 @@ type RegisterCommand = Extract<Command, { op: (typeof registerOps)[number] }>;
 export const isRegisterCommand = (command: Command): command is RegisterCommand =>
   registerOps.some((op) => op === command.op);
 
-/** The value that an operation finds, and the value it leaves. `reads` is `undefined` if any value will do. */
+/** The value that an operation finds, and the value it leaves. `readValue` is `undefined` if any value will do. */
 type RegisterEffect = { readonly reads: KeyContent | undefined; readonly writes: KeyContent };
 
 /** Converts the `operations` of one key, in order of calls. Leaves out those without any effect that can be seen. */

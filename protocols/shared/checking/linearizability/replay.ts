@@ -17,7 +17,7 @@ import { witnessRowsMax, type ViolationWitness } from './witness.ts';
 /** The values of the keys; `null`: absent. */
 type ValuesByKey = ReadonlyMap<string, string | null>;
 
-/** A point of the search: of the operations before `next`, all have executed except the `pending` ones. */
+/** A point of the search: all operations before `nextIndex` have executed, except those in `pendingIndices`. */
 interface SearchState {
   readonly next: number;
   readonly pending: readonly number[];
@@ -75,7 +75,7 @@ function isRelevant(operation: HistoryOperation): boolean {
   return !isReadOnly(operation) && !neverExecutes(operation.result);
 }
 
-/** Adds to `pending` the operations that were invoked no later than the earliest response not yet linearized. */
+/** Marks as pending the operations that were invoked no later than the earliest response not yet linearized. */
 function admitCalls(
   from: SearchState,
   operations: readonly HistoryOperation[],

@@ -38,7 +38,7 @@ interface StackFrame {
   readonly move: number;
   readonly chains: readonly (readonly number[])[];
   readonly chainIndex: number;
-  /** Required moves taken, in order: hidden puts, the move itself, and the reads after it. */
+  /** The answered moves that this frame linearized, in order: overwritten puts, the move itself, and the reads after it. */
   readonly linearized: number[];
   readonly stateBefore: number;
 }

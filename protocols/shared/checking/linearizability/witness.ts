@@ -113,7 +113,7 @@ function shortestPrefix(steps: readonly ModelStep[], budget: StepBudget): readon
   return prefixUntil(steps, ends[low] as number);
 }
 
-/** Shortens the witness: applies {@link summarizeRange} to `size` steps at a time, wherever the violation remains. */
+/** Shortens the witness: applies {@link collapseRange} to `size` steps at a time, wherever the violation remains. */
 function summarizeRuns(
   steps: readonly ModelStep[],
   size: number,

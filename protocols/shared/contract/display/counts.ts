@@ -55,7 +55,7 @@ export interface MessageCountSpec<M> {
   sorter(): MessageClassifier<M>;
 }
 
-/** The ids of all kinds that a protocol counts; none if it has no `counts`. */
+/** The ids of all kinds that a protocol counts; none if it has no `messageCounts`. */
 export const countedKindIds = (
   counts: Pick<MessageCountSpec<unknown>, 'kinds' | 'apart'> | undefined,
 ): string[] => (counts ? [...counts.kinds, ...counts.apart].map(({ id }) => id) : []);

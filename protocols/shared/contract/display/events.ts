@@ -212,7 +212,7 @@ export const repeated = event(
   { once: ['index'], decision: ['index', 'first'] },
 );
 
-/** What a person asked a leader to do, through the replica `of`. */
+/** What a person asked a leader to do, through the replica `requester`. */
 export interface LeaderRequest {
   readonly of: ReplicaId;
   readonly operation: OperatorRequest;

@@ -49,6 +49,6 @@ export interface Guide {
   readonly quorum?: { readonly value: string; readonly remark: string };
   readonly rules?: RuleSelection;
   readonly uses: readonly RealWorldUse[];
-  /** A remark that is shown with `uses`. If no system uses the protocol, the remark says so. */
+  /** A remark that is shown with `realWorldUses`. If no system uses the protocol, the remark says so. */
   readonly usesRemark?: string;
 }

@@ -84,7 +84,10 @@ export interface Terms {
   readonly change: string;
   /** The text that lists the state which a replica recovers from its disk. */
   readonly onDisk: string;
-  /** The text that says what happens within `withinMs` (`Protocol.waitTicks`) after a current or future leader fails. */
+  /**
+   * The text that says what happens within `withinMs` (`Protocol.outageDelayTicks`) after a current or future leader
+   * fails.
+   */
   readonly withoutLeader: (withinMs: number) => string;
   /** The timeouts of a pace, in words. */
   readonly pace: (timing: Timing) => string;

@@ -1,4 +1,7 @@
-/** Evidence of Byzantine faults in a binary agreement. Two BVALs are none: an honest replica may relay both values (CC2). */
+/**
+ * Evidence of Byzantine faults in a binary agreement. Two BVALs prove nothing: an honest replica may relay both values
+ * (CC2).
+ */
 import type { EvidenceKind } from '../evidence/evidence.ts';
 import { isSameStatement, type Statement } from '../signatures/signed.ts';
 import type { AgreementStatement } from './messages.ts';

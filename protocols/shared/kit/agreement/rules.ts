@@ -17,7 +17,10 @@ export function relaysBval(bvals: number, n: number): boolean {
   return bvals > faultsTolerated(n);
 }
 
-/** Whether a value enters `bin`: f + 1 of 2f + 1 BVALs are honest, so all honest replicas relay it (Figure 1; CC3). */
+/**
+ * Whether a value enters `binValues`: f + 1 of 2f + 1 BVALs are honest, so all honest replicas relay it (Figure 1;
+ * CC3).
+ */
 export function accepts(bvals: number, n: number): boolean {
   return bvals > 2 * faultsTolerated(n);
 }

@@ -34,7 +34,7 @@ export function embedPlugin(): Plugin {
       }
     },
     generateBundle: {
-      // Vite knows the style sheets only after its own plugins.
+      // Run after Vite's own plugins, because they determine each chunk's style sheets.
       order: 'post',
       handler(_options, bundle) {
         if (chunk === null) return;

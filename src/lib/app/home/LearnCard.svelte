@@ -4,7 +4,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { readCourseProgress } from '#features/workshop/ui/learn/progress.ts';
 
-  /** The main button of the first page: the first lesson, or the one at which this person stopped. */
+  /** The home page's main button. It opens the first lesson, or continues the one where the user stopped. */
   const { bookmark, done } = readCourseProgress();
 
   function nextStep() {

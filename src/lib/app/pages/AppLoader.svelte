@@ -28,7 +28,7 @@
     const ready = new App(browserPagePlatform, () => import('#app/room/member-bundle.ts'));
     ready.onStanding = (standing) => upgradeMonitor.setRoomStatus(standing);
     ready.onEntered = (code, hash) => {
-      // The address of a demo's tab works only once, so Back skips it.
+      // A demo tab's URL is single-use, so replace its history entry to keep Back from returning to it.
       const replaceState = isDemoStart(page.route.id);
       if (page.params.code !== code) void goto(hash, { replaceState });
     };
@@ -41,7 +41,7 @@
   }
 
   const ready = new Promise<App>((resolve) => {
-    // In a separate task, so that the first screen is shown before anything else is loaded.
+    // Defer loading the app to a later task, so that the first screen is shown before anything else loads.
     onMount(() => void setTimeout(() => void open().then(resolve)));
   });
   setAppContext({

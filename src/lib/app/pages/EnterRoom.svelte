@@ -35,7 +35,7 @@
     const deviceCode = parseDeviceCode(page.url.hash);
     if (deviceCode === null) return;
     untrack(() => {
-      // In the hall, the address keeps the code until the founder's confirmation makes this device a member.
+      // A hall guest keeps the pairing code in its URL until the founder confirms and the device becomes a member.
       if (place.at === 'hall') place.handle.guest.askPairing(deviceCode);
       if (!screen) return;
       if (isRemoteInvitation(page.url.hash)) screen.lessons.controls.setRemote(true);

@@ -4,7 +4,7 @@
   import { demoActionsOf } from './demo-actions.ts';
   import { goToRoom } from './go-to-room.ts';
 
-  /** The first page. Only its demos and its field for a code need the app. */
+  /** The home page. It renders before the app has loaded; only the demos and the room code field wait for the app. */
   const appContext = getAppContext();
 </script>
 

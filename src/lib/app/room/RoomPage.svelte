@@ -50,7 +50,7 @@
     /** The screen to draw; `null` until the first view is published. */
     readonly selected: MemberScreen | null;
     readonly onLeave: () => void;
-    /** `null` if this page cannot wipe the disk. */
+    /** Wipes this replica's disk; `null` if this page does not offer that action. */
     readonly onWipe: (() => void) | null;
     /** Whether a watcher's link opened this page. If so, the bots' screens are not offered. */
     readonly watching?: boolean;
@@ -104,7 +104,7 @@
   let isSplitSheetOpen = $state(false);
   const closeSplitSheet = () => (isSplitSheetOpen = false);
   setSplitSheetOpener(() => (isSplitSheetOpen = true));
-  // Another facilitator may split the room while this one has the sheet open, or controls a bot.
+  // When any facilitator splits the room, close the split dialog and switch from a bot's screen to the user's own.
   $effect(() => {
     if (isSplit) untrack(() => (closeSplitSheet(), screens.choose(0)));
   });

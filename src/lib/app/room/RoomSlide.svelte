@@ -23,7 +23,7 @@
   import WallStage from '#ui/cluster/wall/WallStage.svelte';
   import Wall from '#ui/screens/room/Wall.svelte';
 
-  /** A room without its many controls: the lesson or the activity that it plays, or the view for a wall. */
+  /** The presentation view of a room, without the full controls: the current lesson or activity, or the wall view. */
   interface Props {
     readonly screen: RoomScreen;
     readonly view: RoomView;

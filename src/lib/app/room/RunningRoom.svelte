@@ -20,7 +20,7 @@
   import type { RoomScreen } from './room-screen.svelte.ts';
   import { backButtonLabel, type BackButtonTarget } from './select-screen.ts';
 
-  /** The running room, with what the features and this tab's other members add to it. */
+  /** The running room's screen, extended with the features' UI and with controls for this tab's bots. */
   interface Props {
     readonly screen: RoomScreen;
     readonly view: RoomView;
@@ -118,7 +118,7 @@
         tone="ok"
       />
     {/if}
-    <!-- A demo needs no such note: its replicas share one device, and sleep together. -->
+    <!-- Do not ask to keep the screen on in a demo: its replicas share one device, so they all sleep together. -->
     {#if lifecycle.showsScreenNote && !tabs.isDemo(view.header.code)}
       <KeepScreenOnNote onRead={() => lifecycle.dismissScreenNote()} />
     {/if}

@@ -15,7 +15,7 @@
   import type { RoomActions, RoomView } from '#ui/screens/room/room-view.ts';
   import type { RoomScreen } from './room-screen.svelte.ts';
 
-  /** The foot of a wall, and of a facilitator's slide: one menu, *Back* and *Next*. */
+  /** The footer of a wall or of a facilitator's slide: a menu, and the buttons *Back* and *Next*. */
   interface Props {
     readonly screen: RoomScreen;
     readonly view: RoomView;

@@ -13,7 +13,7 @@
   import RemoteButton from '#features/workshop/ui/remote/RemoteButton.svelte';
   import type { RoomScreen } from './room-screen.svelte.ts';
 
-  /** The wall of groups on the screen of a member, with a facilitator's controls. */
+  /** The overview of all groups of a split room, as a member sees it. A facilitator also gets controls. */
   interface Props {
     readonly screen: RoomScreen;
     readonly view: RoomView;

@@ -6,7 +6,7 @@
   const { status }: { readonly status: TabStatus } = $props();
   const { title, icon } = $derived(status);
 
-  // Browsers differ in which of several icons they show, so this changes the page's only one.
+  // Modify the existing favicon link instead of adding one, because browsers choose differently among several.
   $effect(() => {
     const link = document.querySelector<HTMLLinkElement>('link[rel=icon]');
     if (!link || icon === null) return;

@@ -25,13 +25,13 @@ type ControllerOf<Ui> =
     ? ActivityController<Config, Instance>
     : never;
 
-/** A member's controllers: each by its name with its own types, and `all` for code that treats them alike. */
+/** A member's activity controllers: one typed field per activity, and the list `all` for generic code. */
 export type ActivityControllers = {
   readonly [Name in keyof typeof uis]: ControllerOf<(typeof uis)[Name]>;
 } & { readonly all: readonly ActivityController[] };
 
 export function openActivityControllers(handle: JoinedRoom): ActivityControllers {
-  // A controller gives its UI only that UI's own config and instance. The compiler cannot follow this through a list.
+  // The cast is safe: each UI gets only its own config and instance, but TypeScript cannot track that in a list.
   const named = Object.entries(uis as unknown as Record<string, ActivityController['ui']>).map(
     ([name, ui]) => [name, new ActivityController(ui, handle)] as const,
   );

@@ -17,7 +17,7 @@ interface TabNote {
   readonly action: OpenInTabButton;
 }
 
-/** The button for `seat`; `null` where it cannot work. */
+/** The *Open in a tab* button, which moves a bot's seat to a new tab; `null` if that is not possible now. */
 export function openInTabButtonOf(
   app: App,
   view: RoomView,
@@ -28,7 +28,7 @@ export function openInTabButtonOf(
   // A lesson chooses its own seats, and a locked room or a group lets no new tab in.
   const isClosed = person.lessons.isOn || view.header.locked || view.header.group !== null;
   if (isClosed || hiddenTabsSleep.current || app.tabs.hasNoPath(view.header.code)) return null;
-  // The running cluster must first commit the end of its epoch, which needs a quorum.
+  // Moving a seat needs a quorum, because the cluster must first commit the end of its epoch.
   if (view.header.alive + view.header.unheard < view.header.quorum) return null;
   const onPress = (): void => {
     const { ticket, isBlocked } = openTab();
@@ -38,7 +38,7 @@ export function openInTabButtonOf(
   return { label: 'Open in a tab', onPress };
 }
 
-/** Says why a demo has bots, until each has given its seat to a tab; `null` if there is nothing to offer. */
+/** The note that bots stand in for blocked demo tabs, with a button to open a tab; `null` if none can be opened. */
 export function blockedTabsNoteOf(app: App, view: RoomView): TabNote | null {
   const standIns = view.seats.filter(({ id, bot }) => bot !== '' && app.tabs.isStandIn(id));
   const action = standIns[0] && openInTabButtonOf(app, view, standIns[0]);

@@ -206,7 +206,7 @@ export class RoomScreen {
     this.#redraw.soon();
   }
 
-  /** `url`: where other devices open this page. */
+  /** Sets the base URL of invitations: the address at which other devices can open this site. */
   setSiteUrl(url: string): void {
     this.#siteUrl = url;
     this.#redraw.soon();
@@ -293,7 +293,7 @@ export class RoomScreen {
         this.#reportEpochLoss(event);
         this.#eventLogger.roomConfig(event);
         this.#freeSeatsAfterRemoval(event);
-        // Redraw the lobby at once, because the next press uses the shown values: *One seat more* adds to the number.
+        // Redraw the lobby at once: buttons such as *One seat more* compute their new value from the displayed one.
         if (this.session.isFacilitator && !this.session.roomConfig?.genesis) {
           return this.#redraw.now();
         }
@@ -342,7 +342,7 @@ export class RoomScreen {
     this.#redraw.soon();
   }
 
-  /** Hides whole values that have a hidden part. A new epoch forgets the parts, so later tabs would show them. */
+  /** Hides each value that contains a moderated part. A new epoch forgets the parts, so new tabs would show it. */
   #keepPartsHidden(): void {
     if (!this.session.isFacilitator) return;
     const missing = missingHiddenFingerprints(this.session.moderation);
@@ -378,7 +378,7 @@ export class RoomScreen {
     this.#commands.settle(this.#eventLogger.committed, now, this.#liveCluster?.patienceMs ?? 0);
   }
 
-  /** Deletes what removed members have reported, in the past too (T4). */
+  /** Deletes everything that removed members have reported, also from the time travel history (T4). */
   #forgetRemoved(): void {
     const { removed } = this.session.moderation.rules;
     this.#liveCluster?.readmitExcept(removed);
@@ -387,7 +387,7 @@ export class RoomScreen {
     }
   }
 
-  /** Whether nothing in `view` changes without an event: no time counts up, and no timer runs down. */
+  /** Whether the view stays the same until the next event, because it shows no running timer or elapsed time. */
   #isIdle({ seats, lie }: RoomView): boolean {
     const isLive = this.timeTravel.picture === null;
     return (

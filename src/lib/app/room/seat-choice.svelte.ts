@@ -1,8 +1,7 @@
 /**
- * Whether a member takes a seat, or is a wall. The founder's laptop becomes a wall by itself when its room gets an agenda
- * or a remote, unless its person has chosen.
- *
- * A replica that runs in a new wall goes on, so that the cluster loses no vote. The next cluster is planned without it.
+ * Decides whether a member takes a seat or acts as a wall. The founder's laptop becomes a wall automatically when the
+ * room gets an agenda or a remote, unless the founder has chosen explicitly. Its replica then keeps running, so that
+ * the cluster loses no voter, but it gets no seat in the next cluster.
  */
 import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import type { BrowserFlag } from '#runtime/room/seats/member-storage.ts';
@@ -10,7 +9,7 @@ import type { BrowserFlag } from '#runtime/room/seats/member-storage.ts';
 export class SeatChoice {
   wantsSeat = $state(true);
   readonly #handle: JoinedRoom;
-  /** Whether the founder has chosen explicitly. Like the choice itself, this persists after the tab closes. */
+  /** Whether the founder has explicitly chosen between a seat and a wall. The flag persists after the tab closes. */
   readonly #hasChosen: BrowserFlag;
   #isLarge = false;
   #isLecture = false;

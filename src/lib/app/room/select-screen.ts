@@ -17,10 +17,10 @@ export interface LessonScreenState {
   readonly step: { readonly isHidden: boolean; readonly epoch: number } | null;
 }
 
-/** The member whose screen is visible, and its room. */
+/** The state of the displayed member and of its room that decides which screen is shown. */
 export interface MemberScreenState {
   readonly isFacilitator: boolean;
-  /** `false` for a wall or a remote. Such a member's replica may still run until the next epoch. */
+  /** Whether the member wants to run a replica. Walls and remotes do not, though theirs may run until the next epoch. */
   readonly wantsSeat: boolean;
   /** Whether this device is a lecturer's remote control. */
   readonly isRemote: boolean;
@@ -33,7 +33,7 @@ export interface MemberScreenState {
   readonly isInGroup: boolean;
   /** Whether a facilitator has blanked the wall. */
   readonly isWallBlank: boolean;
-  /** `null` while the room shows no lessons. */
+  /** The state of the room's lessons; `null` while the room shows none. */
   readonly lessons: LessonScreenState | null;
   readonly activity: OpenActivity | null;
 }
@@ -46,7 +46,7 @@ export interface TabDisplayState {
 }
 
 export interface TabScreenState extends TabDisplayState {
-  /** Whether the big room is split into groups. */
+  /** Whether the main room is split into groups. */
   readonly isSplit: boolean;
 }
 

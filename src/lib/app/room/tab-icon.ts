@@ -11,7 +11,7 @@ export interface ReplicaSigns {
 /** Fixed colours, since a favicon cannot read CSS variables. They are visible on light and dark tab bars. */
 const colours = { ink: '#131e27', running: '#66c2a5', down: '#c3ccd2', lie: '#e0459b' };
 
-/** Strokes on a grid of 32 by 32. */
+/** The SVG path of each fault symbol, on a 32 by 32 grid. */
 const markPaths = {
   crashed: 'M11 11l10 10M21 11 11 21',
   paused: 'M12.5 11v10M19.5 11v10',
@@ -21,7 +21,7 @@ const markPaths = {
 };
 const crownPath = 'M9.5 21 8 12l5 3 3-6 3 6 5-3-1.5 9z';
 
-/** A `data:` address of an SVG picture. */
+/** Draws the favicon for a replica's state, and returns it as an SVG `data:` URL. */
 export function tabIconOf({ leads, liar, mark }: ReplicaSigns): string {
   const fill = mark === 'crashed' || mark === 'paused' ? colours.down : colours.running;
   const dashes = liar === 'declared' ? 'stroke-dasharray="7 4"' : '';

@@ -15,7 +15,7 @@ export class TabScreens {
   all = $state.raw<readonly RoomScreen[]>([]);
   /** The index of the visible screen. */
   chosen = $state(0);
-  /** Whether the person has asked for the controls. It also holds for the screen that is chosen next. */
+  /** Whether the user has asked to see the controls instead of the slide. It persists when they switch screens. */
   wantsControls = $state(false);
   /** The state of the groups; `null` unless the room is split into groups. */
   groups = $state.raw<GroupState | null>(null);

@@ -9,9 +9,9 @@ import { liarStatusOf } from '#ui/cluster/model/seat-view.ts';
 import { tabIconOf, type ReplicaSigns } from './tab-icon.ts';
 
 export interface TabStatus {
-  /** `Ana · leader`, `Ben · crashed`; without a replica and in lessons `Ana in room K7PQ2X`. */
+  /** The tab's title, such as `Ana · leader`. Without a replica, and in lessons, it is like `Ana in room K7PQ2X`. */
   readonly title: string;
-  /** A `data:` address; `null`: the site's own icon. */
+  /** The favicon as a `data:` URL; `null` for the site's default icon. */
   readonly icon: string | null;
 }
 
@@ -23,7 +23,7 @@ type Role = ReplicaSummary['role'];
 /** Tracks the status of a session's own replica. It builds no view and never polls, so it suits a hidden tab. */
 export class TabStatusTracker {
   readonly #session: ScreenSession;
-  /** `room K7PQ2X`, or `group 3`. */
+  /** The location to show in the title, such as `room K7PQ2X` or `group 3`. */
   readonly #place: string;
   readonly #onChange: (status: TabStatus) => void;
   readonly #stopListening: () => void;

@@ -103,7 +103,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
   /** This tab's link and navigation state in the main room. In a group, the group's room is shown instead. */
   #home: { readonly link: RoomLink; readonly place: TabNavigationState } | null = null;
   #abandoned: AbandonedRoom | null = null;
-  /** The last link that this tab followed. It still counts after the page has asked for a name. */
+  /** The last room link that this tab followed. It is kept while the page asks for the user's name. */
   #link: RoomLink | null = null;
   #onOpen: OnOpen | null = null;
   /** Whether this seat was last used by another version of the app. */
@@ -134,7 +134,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     return this.#connection?.groups ?? null;
   }
 
-  /** Loads the code of members, ahead of its use if possible. Resolves to `null` if that fails. */
+  /** Lazily loads the modules that a room member needs; call it early to prefetch. Resolves to `null` on failure. */
   async loadMembers(): Promise<Code | null> {
     return (this.memberCode ??= await this.platform.load(this.#importMembers).catch(() => null));
   }
@@ -221,7 +221,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     this.problem = (await storageProblemText(this.platform)) || this.problem;
   }
 
-  /** Enters with the name that was just refused as taken, and a number after it. */
+  /** Retries joining after the name was refused as taken, with a number appended to the name. */
   async joinOnAnotherDevice(code: string): Promise<void> {
     if (this.#seat) await this.join(code, nextDeviceName(this.#seat.name));
   }
@@ -260,7 +260,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     this.place = { at: 'name', code };
   }
 
-  /** Enters a room without asking anything and without a seat in the cluster: as a screen for everybody, or as a remote. */
+  /** Enters a room as a wall or as a remote control: without asking for a name, and without running a replica. */
   watch(link: RoomLink, peers: PeerServerConfig | null, isRemote = false): Promise<void> {
     return this.#transitions.run(async () => {
       if (this.#isIn(link)) return;
@@ -328,7 +328,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     });
   }
 
-  /** The room that this tab is in, as a member or in the hall. In a group, that is the big room. */
+  /** The room that this tab is in, as a member or a hall guest. While in a group, it is still the main room. */
   get #currentRoom(): RoomLink | null {
     return this.#home?.link ?? null;
   }
@@ -464,7 +464,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     if (state.state === 'waiting' && seat) {
       this.#showNotice('waiting', `You are ${seat.name}, number ${applicantNumberOf(seat.id)}.`);
     }
-    // A tab that another one has invited needs no PeerServer.
+    // Do not report an unreachable PeerServer if another tab has invited this one: it can enter without a server.
     const needsServer = this.rendezvous.place === null || this.tabs.skipsLobbyOf !== seat?.room;
     if (state.state === 'reconnecting' && needsServer)
       this.problem = this.rendezvous.retryText(state.why);

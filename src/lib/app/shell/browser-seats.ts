@@ -35,7 +35,7 @@ function screenName(platform: PagePlatform, person: string): string {
   }
 }
 
-/** The seat for a screen that only watches: this tab's in the room, else an earlier screen's, else a new one. */
+/** Opens a watcher's seat. Prefers this tab's seat in the room, then an earlier watcher's, and else creates one. */
 export async function openWatcherSeat(platform: PagePlatform, code: string): Promise<SeatOutcome> {
   const resumed = await resumeSeat(platform, code);
   // A watcher's seat is replaceable: if it is in use, lost or of another version, take another one.
@@ -49,7 +49,7 @@ export async function openWatcherSeat(platform: PagePlatform, code: string): Pro
   });
 }
 
-/** The seat for a remote: this tab's, else an earlier remote's (which may still be a deputy), else a new one. */
+/** Opens a remote's seat. Prefers this tab's seat, then an earlier remote's (perhaps still a deputy), else a new one. */
 export async function openRemoteSeat(platform: PagePlatform, code: string): Promise<SeatOutcome> {
   const resumed = await resumeSeat(platform, code);
   if (resumed.ok || resumed.why === 'failed') return resumed;

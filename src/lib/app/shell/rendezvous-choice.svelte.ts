@@ -100,7 +100,7 @@ export class RendezvousChoice {
     return rendezvousFor(this.#platform, this.place);
   }
 
-  /** The sentences for a tab that tries the server again. `why` is empty if the server gave no reason. */
+  /** The message to show while reconnecting to the server. `why` is the server's reason, or empty if it gave none. */
   retryText(why: string): string {
     const isOnline = this.#platform.isOnline();
     if (!isOnline && (why === '' || this.place !== null))

@@ -55,7 +55,7 @@ function reachedFrom(roots: readonly string[], next: (id: string) => string[]): 
 export function chunkSplittingPlugin(): Plugin {
   const modulesOf = new Map<string, Set<string>>();
   let embedded = new Set<string>();
-  // A module goes to the first group that wants it.
+  // The order of the chunk groups matters: the bundler puts each module into the first group that matches it.
   const groups = chunkNames.flatMap((name) => {
     const isInChunk = (id: string): boolean => modulesOf.get(name)?.has(id) ?? false;
     return [

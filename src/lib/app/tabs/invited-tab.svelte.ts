@@ -1,4 +1,4 @@
-/** A tab that another tab of this browser has opened. It asks for its invitation, and enters the room without a question. */
+/** A tab opened by another tab of this browser. It gets an invitation from its opener, and joins without a prompt. */
 import { parseRoomCode } from '#signaling/rules/messages.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 import type { PeerServerConfig } from '#runtime/room/entry/rendezvous.ts';
@@ -17,7 +17,7 @@ interface InvitedApp {
   join(address: string, name: string): Promise<void>;
 }
 
-/** The polling interval. The opener sends the invitation unasked; polls only tell if it is alive, and why it waits. */
+/** How often a new tab polls its opener for status. The opener also pushes the invitation as soon as it is ready. */
 const askEveryMs = 1_000;
 /** The limit on unanswered polls. It is higher in a tab that a button opened, as the opener may still be loading. */
 const unansweredMax = { opened: 60, other: 4 };
@@ -78,7 +78,7 @@ export class InvitedTab {
     this.#stopAsking();
     this.state = 'invited';
     this.problem = '';
-    // Clear the tab storage, which the browser has copied from the opener with its seats, agenda and game state.
+    // Clear the tab storage: the browser copied it from the opener, including the opener's seats, agenda and game.
     for (const key of platform.tabStorage.keys()) platform.tabStorage.drop(key);
     tabs.onInvited(this.#ticket, code);
     rendezvous.place = parsePeerServerParams(address);

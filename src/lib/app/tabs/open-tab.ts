@@ -16,7 +16,7 @@ export const ticketKey = 'synod-ticket';
 export function openTab(): OpenedTab {
   const ticket = crypto.getRandomValues(new Uint32Array(4)).join('-');
   tabStorage.set(ticketKey, ticket);
-  // With `noopener`, the result would be `null` also for a tab that opens.
+  // Do not pass `noopener`: `window.open` would then always return `null`, which looks like a blocked pop-up.
   const tab = window.open(`#/tabs/${ticket}`, '_blank');
   if (!tab) return { ticket, isBlocked: true };
   tab.opener = null;

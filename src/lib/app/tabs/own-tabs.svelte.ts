@@ -21,7 +21,7 @@ import { botIdsOf, replaceBot, waitForTabs, type SeatingHost } from './tab-seati
 /** What this class needs of the app. */
 interface OpeningApp {
   readonly platform: PagePlatform;
-  /** The person's screen comes first. */
+  /** The screens of all members in this tab: first the user's own, then those of the bots. */
   readonly screens: { readonly all: readonly SeatingHost[] };
   readonly rendezvous: { readonly place: PeerServerConfig | null };
   readonly place:
@@ -66,7 +66,7 @@ const tabNames = ['Ben', 'Eva', 'Leo', 'Ida', 'Max', 'Noa', 'Kim', 'Uma'];
 /** Show the lobby if the demo's first tab is silent for this many seconds. A stall of this tab counts as 1 s. */
 const silentSecondsMax = 20;
 
-/** A tab that does not take a file within this time, in ms, is gone or asleep. */
+/** How long to wait for another tab to accept a student's file, in ms. After that it counts as closed or asleep. */
 const fileAnswerMsMax = 700;
 
 /**
@@ -90,7 +90,7 @@ export class OwnTabs {
   readonly #expected = new SvelteMap<string, ExpectedTab>();
   /** The room whose demo this tab is starting. */
   #starting: SeatingHost | null = null;
-  /** The ticket with which this tab came into its room. */
+  /** The token that this tab exchanged for its invitation to the room; `null` if no other tab invited it. */
   #ticket: string | null = null;
   #stopCountingSilence: () => void = () => undefined;
 
@@ -117,7 +117,7 @@ export class OwnTabs {
     this.#expect(ticket, this.#host, { bot });
   }
 
-  /** Gives `source` to the seats that other tabs have in a room of files. Resolves to the room's code; `null` without one. */
+  /** Offers a student's file to this browser's other tabs. Resolves to the accepting tab's room code, or `null`. */
   handOverFile(source: string): Promise<string | null> {
     const { clock } = this.#platform;
     return new Promise((resolve) => {
@@ -284,7 +284,7 @@ export class OwnTabs {
 
   #answer(ticket: string): void {
     const tab = this.#expected.get(ticket);
-    // A ticket is used up when its tab has linked. Until then, a reload asks again.
+    // Ignore unknown and used tickets. A ticket is valid until its tab has linked, so an earlier reload can reuse it.
     if (!tab || (tab.host && tab.member && tab.host.session.links.hasProvedKey(tab.member))) return;
     if (tab.state === 'noPath') this.#channel.send({ type: 'noPath', ticket });
     else if (!tab.host) {
@@ -293,7 +293,7 @@ export class OwnTabs {
     } else if (tab.host === this.#host) {
       const { code, founder } = tab.host.session;
       tab.name ||= this.#freeName(tab.host);
-      const address = roomHash({ code: code, founder }, this.#app.rendezvous.place);
+      const address = roomHash({ code, founder }, this.#app.rendezvous.place);
       this.#channel.send({ type: 'invitation', ticket, address, name: tab.name });
     }
   }

@@ -18,15 +18,15 @@ const messageSchema = v.variant('type', [
   v.object({ type: v.literal('invitation'), ticket, address: v.string(), name: v.string() }),
   /** From the opener: WebRTC cannot connect the two tabs, so a bot takes the seat. */
   v.object({ type: v.literal('noPath'), ticket }),
-  /** From a new tab whose person has gone to another page. */
+  /** A new tab withdraws its ticket, because the user has navigated to another page. */
   v.object({ type: v.literal('cancel'), ticket }),
-  /** From the first tab of a demo, each second until its cluster starts. It waits for `awaited` tabs. */
+  /** A demo's first tab sends this every second until the cluster starts. `awaited` counts the missing tabs. */
   v.object({ type: v.literal('starting'), code: v.string(), awaited: v.number() }),
-  /** From the first tab of a demo, if it will not start the cluster. */
+  /** A demo's first tab announces that it will not start the cluster, so the other tabs show the lobby. */
   v.object({ type: v.literal('notStarting'), code: v.string() }),
   /** From the invited tab, to its opener and to the founder's tab: it enters the room `code` as `member`. */
   v.object({ type: v.literal('entering'), ticket, code: v.string(), member: replicaIdSchema }),
-  /** From the page *Write code*, to every tab with a seat in a room of files. */
+  /** The page *Write code* offers a student's file to every tab that has a seat in a room running students' code. */
   v.object({ type: v.literal('file'), source: v.string() }),
   /** The reply to `file`: the sender's seat in the room `code` has accepted the file. */
   v.object({ type: v.literal('fileTaken'), code: v.string() }),
@@ -53,7 +53,7 @@ export function openOwnTabChannel(
     send: (message) => channel?.postMessage(message),
     close() {
       channel?.close();
-      // A closed channel throws at every message.
+      // Drop the reference, because `postMessage` throws on a closed channel.
       channel = null;
     },
   };

@@ -24,7 +24,7 @@ const roundMs = 1_000;
 const idleRoundsMax = 90;
 /** The timeout for connecting to a tab and for a change of the cluster, in ms. */
 const stepMsMax = 120_000;
-/** The retry limit. Only one of several concurrent orders wins, so each tab that joins at once may cost a try. */
+/** The attempts to take over a bot's seat. If several tabs join at once, only one concurrent seat change succeeds. */
 const seatTriesMax = 5;
 
 export const botIdsOf = ({ roomConfig }: ScreenSession): MemberId[] =>

@@ -28,7 +28,7 @@ export interface RoomBanksSetup {
   /** The owner of each account. */
   readonly players: readonly MemberId[];
   readonly switches: BankSwitches;
-  /** Set only in the presenter's tab, and lost when that tab reloads. */
+  /** The simulated second bank. It runs only in the presenter's tab, and its state is lost if that tab reloads. */
   readonly hillBank: HillBank | null;
 }
 

@@ -16,7 +16,7 @@ export const banksPanelSchema = v.strictObject({
       accounts: list(
         v.strictObject({
           name: text,
-          /** `null`: it is not known. */
+          /** The account's balance; `null` if it is unknown. */
           balance: v.nullable(money),
           isHeld: v.boolean(),
           /** The decision that has just released a hold on this account. */

@@ -1,4 +1,7 @@
-/** One member's print client in a room, and the print server if this tab has it. `simulation/` does the same alone. */
+/**
+ * Runs a member's print client in a room, and the print server if this tab hosts it. `simulation/` runs both in the
+ * simulator.
+ */
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { DeepReadonly } from '#protocols/shared/contract/display/summary.ts';
@@ -146,7 +149,7 @@ export class RoomPrinterDriver {
     else this.#channel.send(tab, { type: 'printRequest', printer, request });
   }
 
-  /** In a lesson, only the players print. */
+  /** Passes a request to the print server. During a lesson, it drops requests from members without a seat. */
   #onRequest(from: MemberId, request: PrintRequest): void {
     const { presenter, run } = this.#room;
     if (presenter === null || run?.membership.voters.includes(from)) {
@@ -165,7 +168,7 @@ export class RoomPrinterDriver {
     const { printClient, printServer } = this.#components ?? {};
     const now = clock.now();
     this.#timer = clock.setTimeout(() => this.#tick(), printerTickMs);
-    // In a lesson, a step says when sessions open.
+    // Open the session automatically, except in a lesson, where one of the lesson's steps opens it.
     if (presenter === null) printClient?.perform({ type: 'openSession' });
     printClient?.tick();
     if (printServer) {

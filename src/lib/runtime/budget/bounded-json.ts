@@ -3,7 +3,7 @@ import { inputBudgets, formatThousands, formatMebibytes, OverBudgetError } from 
 
 const { charactersMax, valuesMax, depthMax } = inputBudgets.json;
 
-/** Schemas overlook these keys, because every object has them. Synod never writes them. */
+/** Matches keys that every object inherits, which schema validation would overlook. Synod never writes them. */
 const prototypeKey = /"(__proto__|constructor|prototype)"\s*:/;
 
 const quote = 0x22;
@@ -15,8 +15,9 @@ const openObject = 0x7b;
 const closeObject = 0x7d;
 
 /**
+ * Parses untrusted JSON within the limits of `inputBudgets.json`. No error message quotes untrusted text.
  * @throws OverBudgetError if `text` is too long, has too many values or is nested too deeply
- * @throws SyntaxError if it is no JSON, or has a key of the prototype. No message repeats untrusted text
+ * @throws SyntaxError if it is not JSON, or has a key such as `__proto__`
  */
 export function parseBoundedJson(text: string): unknown {
   if (text.length > charactersMax) throw jsonTooLongError();

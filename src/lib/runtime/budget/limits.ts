@@ -3,7 +3,7 @@
  * Numbers are counts unless their name says bytes, characters, ticks or ms.
  */
 
-/** A link or a file needs more than its budget. The message is one sentence for people. */
+/** Thrown when a link or a file exceeds a limit in `inputBudgets`. The message is one sentence for the user. */
 export class OverBudgetError extends Error {}
 
 export const inputBudgets = {
@@ -12,23 +12,23 @@ export const inputBudgets = {
 
   /** Looser limits for a saved run with students' files or lies, once the user has allowed that code to run. */
   foreignCode: {
-    /** Longer than usual: the sandbox ends an endless loop by itself, but on a phone that takes seconds. */
+    /** A longer hang timeout: the sandbox stops an endless loop by itself, but on a phone that takes seconds. */
     stallMsMax: 15_000,
     /** The factor applied to the time budgets: the sandbox is slow, and each start compiles a file. */
     slowness: 10,
   },
 
-  /** One JSON text: a script, or a line of a file. */
+  /** Limits on one JSON text, such as a script or one line of a file. */
   json: {
     /** The longest text; it must hold a replica's whole disk. Without a limit, a small file could unpack to fill memory. */
     charactersMax: 33_554_432,
     /** Values in one text. Without a limit, 90 kB could unpack to 30 million objects, which take a minute to parse. */
     valuesMax: 2_000_000,
-    /** The deepest nesting: deeper values overflow the stack of recursive code. The malformed-message lie (G6) has 500. */
+    /** The maximum nesting depth, to prevent stack overflows. The malformed-message lie (G6) needs 500 levels. */
     depthMax: 600,
   },
 
-  /** A link to a run or an agenda: its encoded payload, and its text after unpacking. Also the file of an agenda. */
+  /** Size limits for a link to a run or an agenda, before and after decompression. `bytesMax` also limits agenda files. */
   link: { payloadCharactersMax: 100_000, bytesMax: 4_194_304 },
 
   /** A file opened in the editor must be small, because the browser saves it again at every keystroke. */
@@ -40,16 +40,19 @@ export const inputBudgets = {
   /** Limits that are checked before a script runs. */
   script: {
     stepsMax: 50_000,
-    /** The longest script, so that every script ends: two days, twice the limit of a run in the page. */
+    /** The longest simulated time of a script, so that it always ends: two days, twice the limit for a run in the page. */
     ticksMax: 172_800_000,
     /** The commands in a whole script, and the total length of their values. One `flood` step can send a thousand. */
     commandsMax: 100_000,
     valueCharactersMax: 134_217_728,
-    /** Simultaneous lies of one machine; no menu offers this many. Each lie adds a wrapper around the core. */
+    /** The most simultaneous lies of one machine, since each adds a wrapper around the core. No menu offers this many. */
     liesMax: 64,
     /** How much faster a clock may run. Without a limit, a fast clock could fire all timers in every tick. */
     driftMillionthsMax: 100_000_000,
-    /** The JSON length of a step without a command: screens show its texts, and filters match them on every message. */
+    /**
+     * The maximum JSON length of a script step without a command. Screens show its strings, and filters compare them
+     * with every message.
+     */
     stepCharactersMax: 2_048,
     /** The title's length is limited because screens show it as a heading. */
     titleCharactersMax: 300,
@@ -75,12 +78,15 @@ export const inputBudgets = {
     bytesMax: 33_554_432,
     /** The length of the text after decompression. */
     charactersMax: 536_870_912,
-    /** Starts of the member's replica. The replay creates a core for each. */
+    /** The most incarnations (starts) of the member's replica. The replay creates a protocol core for each. */
     incarnationsMax: 256,
     /** The number and size of proofs in one incarnation. They stay in memory, and their signatures are verified. */
     proofsMax: 1_024,
     proofCharactersMax: 16_777_216,
-    /** The logged outputs of sandboxed files, which a page keeps to show the run. A small file can output megabytes. */
+    /**
+     * The size limit for the logged output of sandboxed code, which a page keeps to show the run. Even a small program
+     * can output megabytes.
+     */
     sandboxLogBytesMax: 134_217_728,
     /**
      * The time budget of one recording: a base, plus an amount per compressed MiB. Thus a small recording cannot use up
@@ -113,7 +119,7 @@ export const inputBudgets = {
      * repeated line takes almost none.
      */
     lines: { count: 20_000, perByte: 1 },
-    /** Compressed bytes that produce no output: an endless gzip header takes quadratic time. */
+    /** The most compressed bytes that may yield no output. Parsing an endless gzip header would take quadratic time. */
     emptyBytesMax: 262_144,
     /** The time budget of the whole run: a base, plus an amount per compressed MiB. */
     work: { ms: 8_000, msPerMebibyte: 20_000 },

@@ -1,11 +1,11 @@
 /** Measures long work, and lets a page do other things in between. */
 
-/** Milliseconds since any fixed moment. */
+/** A clock: returns the milliseconds since an arbitrary fixed moment. */
 export type TimeSource = () => number;
 
 const pageNow: TimeSource = () => performance.now();
 
-/** The cap on the time between two readings: the device may have slept, or run other programs. */
+/** A stopwatch counts at most this much between two readings: the device may have slept, or run other programs. */
 const lapMsMax = 500;
 
 /** Measures elapsed working time. Read it often, because each interval is capped at `lapMsMax`. */
@@ -55,7 +55,7 @@ export function exceedsTimeBudget(spentMs: number, share: number, budgetMs: numb
   return spentMs > budgetMs || (spentMs > sampleMs && spentMs > hopeless * budgetMs * share);
 }
 
-/** How long a page may be busy before it draws and answers again, in ms. */
+/** How long work may block the event loop before it yields, in ms. */
 const busyMsMax = 40;
 
 /**

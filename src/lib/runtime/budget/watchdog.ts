@@ -1,4 +1,4 @@
-/** Notices that another thread has fallen silent. It runs outside that thread, and its owner ends the thread. */
+/** Detects that another thread has stopped sending messages. The watchdog's owner then terminates that thread. */
 import { Stopwatch, type TimeSource } from './time-budget.ts';
 
 const checkEveryMs = 100;

@@ -13,13 +13,13 @@ import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { linkFaultSchema, type LinkFaultChange } from './link-fault.ts';
 
-/** An action without parameters. A lesson names it by its type: `{ pull: 'crash' }`. */
+/** An action without parameters. A lesson names it by its type: `{ control: 'crash' }`. */
 export type SimpleReplicaAction =
-  /** Stops the program at once. The disk stays. */
+  /** Stops the replica at once. The data on its disk is kept. */
   | { readonly type: 'crash' }
   /** Starts the program with what is on its disk. */
   | { readonly type: 'restart' }
-  /** Deletes the disk. The seat stays empty; in a room, its person comes back with a new key. */
+  /** Erases the replica's disk, which leaves its seat empty. In a room, the person rejoins with a new identity key. */
   | { readonly type: 'restartWiped' }
   /** Freezes the replica's clock and inbox until `wake`, like a closed laptop. */
   | { readonly type: 'pause' }
@@ -45,11 +45,11 @@ export type ReplicaAction =
   | { readonly type: 'send'; readonly command: ClientCommand };
 
 export interface ReplicaControls {
-  /** An action that does not fit the replica's condition has no effect, such as `wake` while it runs. */
+  /** Performs `action`. It is ignored if it does not apply, such as `wake` for a replica that is not paused. */
   perform(action: ReplicaAction): void;
 }
 
-/** A store command that a person may send; only the room sends orders. A `get` also chooses its read mode. */
+/** A key-value command that a person may send, with a read mode for `get`. It excludes the room's own orders. */
 export type ClientCommand =
   | Exclude<StoreCommand, { op: 'get' }>
   | { readonly op: 'get'; readonly key: string; readonly read: ServedReadMode };
@@ -61,7 +61,10 @@ export function toLogCommand(command: ClientCommand): Command {
 
 // Settings
 
-/** The settings that act in the workers of a replica and its client. They also survive a reload and a new epoch. */
+/**
+ * The clock and disk settings, which the workers of a replica and its client apply. They survive a reload and a new
+ * epoch.
+ */
 export const deviceSettingsSchema = v.strictObject({
   clock: clockSchema,
   disk: diskFaultSchema,
@@ -72,8 +75,8 @@ export type DeviceSettings = Readonly<v.InferOutput<typeof deviceSettingsSchema>
 export const faultlessDevice: DeviceSettings = { clock: accurateClock, disk: null };
 
 /**
- * What a person has set for a replica. It survives a crash, and ends with `healMine`. A tab reports it to all others,
- * so each field is a field of `SeatView` on every screen. The schema of that report bounds the length of `faults`.
+ * The faults that a person has set for a replica. They survive a crash, and `healMine` clears them. A tab reports them
+ * to all others, so every screen has each field in `SeatView`. The schema of that report limits the length of `faults`.
  */
 export const replicaSettingsSchema = v.strictObject({
   /** The replica's link faults, with one entry for each faulty link. */

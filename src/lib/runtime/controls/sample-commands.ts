@@ -1,6 +1,6 @@
 /** The sample keys and values for automatic writes, in the simulator and in a room. */
 
-/** Few keys keep the state small. With eight values each, a log on a screen shows no command twice. */
+/** The sample keys and values. Few keys keep the state small, and eight values each avoid repeats in a visible log. */
 export const sampleMenu = [
   { key: 'lunch', values: ['pizza', 'soup', 'rice', 'salad', 'pasta', 'curry', 'sushi', 'tacos'] },
   { key: 'drink', values: ['tea', 'juice', 'water', 'milk', 'coffee', 'cocoa', 'soda', 'lassi'] },

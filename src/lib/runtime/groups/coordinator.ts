@@ -38,9 +38,12 @@ const tickMs = 500;
 const boardEveryMs = 1_000;
 /** A status expires after this time. A tab in a group sends one every 5 s. */
 const silenceMs = 15_000;
-/** A tab that has loaded or slept waits this long for the table of another facilitator. */
+/** After a page load or a sleep, a tab waits this long for another facilitator's group table before it coordinates. */
 const catchUpMs = 3_000;
-/** How long each problem of a first member may last before its group is re-formed. A slow phone reloads in 10 s. */
+/**
+ * How long each problem with a group's founder (its first member) may last before the group is re-formed. A slow phone
+ * needs 10 s to reload.
+ */
 const patienceMs = { 'never came': 8_000, 'is gone': 20_000, 'gives no seats': 20_000 } as const;
 
 /** What the coordinator knows of one tab. */
@@ -103,7 +106,7 @@ export class GroupCoordinator {
     return idsWithRole(this.#findAttendees(), 'person');
   }
 
-  /** Facilitators only: gives a group another first member, a new room and an empty store. */
+  /** Re-forms a group with another founder, a new room and an empty store. Only facilitators may call it. */
   formAnew(number: number): void {
     const code = this.groups[number - 1]?.code;
     const coordinator = firstFacilitatorOf(this.#session);
@@ -148,7 +151,7 @@ export class GroupCoordinator {
 
   #onStatus(from: MemberId, status: GroupStatus): void {
     if (status.split !== this.#session.roomConfig?.split?.id) return;
-    // A facilitator may have missed the table: it is a new deputy, or it did not know of this split.
+    // At a facilitator's first status, send it the table. It may be a new deputy, or may not have known of this split.
     if (!this.#contacts.has(from)) this.#sendTable([from]);
     const refusal = this.#contacts.get(from)?.refusal ?? null;
     this.#contacts.set(from, { status, receivedAt: this.#now, refusal, sent: null });
@@ -234,8 +237,8 @@ export class GroupCoordinator {
   #assignPlaces(editor: GroupTableEditor): number {
     for (const { id, moves, isLate } of editor.people) {
       const role = this.#attendees.get(id)?.role;
-      // Remove a screen only if the draw mistook it for a person. Otherwise people could reset their count of moves by
-      // becoming a screen and coming back.
+      // Remove a display-only tab from its group only if the initial draw mistook it for a person. Otherwise people
+      // could reset their count of group changes by switching to display-only and back.
       const isDrawnScreen = role === 'screen' && moves === 0 && !isLate;
       if (role === 'facilitator' || isDrawnScreen || !this.#isAdmitted(id)) editor.remove(id);
     }
@@ -278,7 +281,7 @@ export class GroupCoordinator {
     this.#boardAt = this.#now;
   }
 
-  /** Stores a table that has changed, and passes it on. */
+  /** If the group table has changed, stores it and sends it to the other facilitators. */
   #share(): void {
     const table = this.#current?.table;
     if (!table || isSame(table, this.#shared)) return;
@@ -295,7 +298,7 @@ export class GroupCoordinator {
       router.multicast(others, { type: 'groupTable', table });
   }
 
-  /** Answers each new status, and tells each tab what has changed for it. */
+  /** Sends each tab its group assignment, if that has changed or the tab has sent a new status. */
   #answer(editor: GroupTableEditor): void {
     const screens = idsWithRole(this.#attendees, 'screen')
       .filter((id) => !editor.groupOf(id))

@@ -22,9 +22,9 @@ import {
   type GroupStatus,
 } from './messages.ts';
 
-/** A tab's way to the coordinator: over the hall, or over a link. */
+/** A tab's connection to the coordinator of the groups, either through the hall or over a member's link. */
 export interface GroupChannel {
-  /** The facilitators' order for all groups; `null` if the room is not split, `undefined` if not known yet. */
+  /** The facilitators' settings for all groups; `null` if the room is not split, `undefined` if not known yet. */
   order(): GroupOrder | null | undefined;
   /** The last assignment received. It may belong to an earlier split. */
   assignment(): GroupAssignment | null;
@@ -119,7 +119,10 @@ export class GroupFollower {
     if (channel) this.#update();
   }
 
-  /** A person who is not admitted to the big room joins no group, and gets no messages from the coordinator. */
+  /**
+   * Sets whether the big room denies this person entry. If so, the tab joins no group, and gets no messages from the
+   * coordinator.
+   */
   setKeptOut(isKeptOut: boolean): void {
     this.#isKeptOut = isKeptOut;
     if (this.#channel) this.#update();

@@ -31,13 +31,13 @@ export interface GroupEntryHost {
   onTick(): void;
 }
 
-/** What the room of a group knows of the big room's orders. */
+/** The assignment and settings that a group's room receives from the big room. */
 export interface GroupMembership {
   readonly place: GroupPlace;
   readonly order: GroupOrder;
   readonly protocol: RoomProtocolName;
   readonly members: readonly MemberId[];
-  /** The names and the removals of the big room. */
+  /** Applies the big room's moderation (display names and removed people) inside the group. */
   readonly moderation: Moderation;
   isCoordinatorHere(): boolean;
   allows(config: SignedRoomConfig): boolean;
@@ -72,7 +72,8 @@ export class GroupEntry implements GroupMembership {
     this.protocol = v.is(protocolNameSchema, protocol) ? protocol : defaultProtocol;
     this.moderation = new Moderation(this.#bigRoom);
     this.#moderate();
-    // Ignore events about admission: a guest controls this room's door, and only the big room may remove a person.
+    // Ignore admission events. The group's untrusted founder controls this room's door, but only the big room may
+    // remove a person.
     this.room = new RoomEntry(
       { ...options, code, founder, wantsSeat: true, group: this },
       (event) => {
@@ -103,8 +104,8 @@ export class GroupEntry implements GroupMembership {
   }
 
   /**
-   * Copies names and removals from the big room. Keys without a name there get a generated one, so that the first
-   * member cannot show arbitrary text through the roster.
+   * Copies names and removals from the big room. An identity without a name there gets a generated one, so that the
+   * group's founder cannot display arbitrary text through the roster.
    */
   #moderate(): void {
     for (const { id, name } of this.place.members) this.#names.set(id, name);
@@ -140,7 +141,10 @@ export class GroupEntry implements GroupMembership {
   }
 }
 
-/** Ends this member's faults. Unlike *Heal all*, it also ends crashes and lies: a lecturer cannot ask 200 people to. */
+/**
+ * Ends all faults of this member. Unlike *Heal all*, it also restarts a crashed replica and stops lies, because a
+ * lecturer cannot ask 200 people to do that by hand.
+ */
 function heal({ controls, machine }: ScreenSession): void {
   controls.stopLying();
   controls.perform({ type: 'healMine' });

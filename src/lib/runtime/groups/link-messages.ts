@@ -1,4 +1,7 @@
-/** The messages about groups between the members of the big room. In a hall, the first two are fields of `status` and `update`. */
+/**
+ * The messages about breakout groups that the big room's members exchange. In a hall, the group status and the
+ * assignment travel inside the hall's `status` and `update` messages instead.
+ */
 import * as v from 'valibot';
 import { roomCodeSchema } from '#signaling/rules/messages.ts';
 import {

@@ -41,7 +41,7 @@ export const formerMembersSchema = v.pipe(
   v.maxLength(groupLimits.formerMax),
 );
 
-// Sent to everybody, signed, as part of the room config and of the hall's state.
+// The fields that describe a split into groups. Everybody gets them, signed, in the room config or the hall's state.
 
 export const groupSplitEntries = {
   /** The id of this split. Each split gets a new one. */
@@ -101,7 +101,7 @@ const reportSchema = v.strictObject({
 });
 export type GroupReport = Of<typeof reportSchema>;
 
-/** All that a tab wants the coordinator to know, so that a new coordinator needs nothing else. */
+/** A tab's status for the coordinator. Each status is complete, so a new coordinator needs no earlier messages. */
 export const groupStatusSchema = v.strictObject({
   split: integerSchema,
   /** The group that the tab's user asks to join. Each press of the button has a new `attempt`. */
@@ -139,12 +139,12 @@ export type GroupSeatPicture = Of<typeof seatPictureSchema>;
 
 const pictureSchema = v.strictObject({
   number: groupNumberSchema,
-  /** `stalled`: a quorum runs, and does not commit. `silent`: no member reports. */
+  /** The group's state. `stalled` means that a quorum is up but does not commit, and `silent` that no member reports. */
   state: v.picklist(['commits', 'no quorum', 'stalled', 'starting', 'silent']),
   /** The seats of the group's cluster, or one entry for each member if there is no cluster yet. */
   seats: perSeat(seatPictureSchema),
   leader: v.nullable(seatIndexSchema),
-  /** Members who report, and have no seat in this cluster. */
+  /** The number of members who send reports, but have no seat in this cluster. */
   unseated: integerSchema,
 });
 export type GroupPicture = Of<typeof pictureSchema>;
@@ -156,7 +156,7 @@ const boardSchema = v.strictObject({
   verb: v.picklist(['commit', 'decide', 'run']),
   /** All groups that have at least one member. */
   groups: v.pipe(v.array(pictureSchema), v.maxLength(groupLimits.groupsMax)),
-  /** People for whom no group has a place. */
+  /** The number of people who have no group, because all groups are full. */
   unplaced: integerSchema,
 });
 /** The overview of all groups that a wall shows. It contains no room codes and no member ids. */

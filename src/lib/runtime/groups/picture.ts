@@ -20,7 +20,7 @@ import type { BreakoutGroup } from './table.ts';
 
 export interface GroupPictureContext {
   readonly protocol: RoomProtocolName;
-  /** The newest status of a person who is here, unless it is old. */
+  /** Returns a person's latest status; `undefined` if the person is absent or the status has expired. */
   readonly statusOf: (id: MemberId) => GroupStatus | undefined;
   readonly nameOf: (id: MemberId) => string;
 }
@@ -88,13 +88,14 @@ export function groupPictureOf(group: BreakoutGroup, context: GroupPictureContex
       its && isSameCluster(its, cluster) && cluster.seats.includes(id) ? [[id, its] as const] : [],
     ),
   );
-  // Bots run in the tab of the first member.
+  // The member whose tab runs each seat's replica. Bots run in the tab of the group's first member.
   const owners = cluster.seats.map((id) => id ?? ids[0]);
   const replicas = owners.map((id, seat) =>
     id ? seated.get(id)?.replicas.find((one) => one.seat === seat) : undefined,
   );
   const witnessesMin = Math.min(2, new Set(owners).size);
-  // Also count members whose pages are still loading, so that faster Sybil identities are no majority meanwhile.
+  // The number of members of which a conviction needs a majority. It includes those whose pages are still loading, so
+  // that faster Sybil identities cannot form a majority meanwhile.
   const heard = members.filter(
     ({ id, isLate }) => seated.has(id) || (!isLate && context.statusOf(id)),
   ).length;

@@ -1,4 +1,4 @@
-/** Makes a tab's report of its group. It says what the tab's own replicas have done, and needs no screen. */
+/** Builds a tab's report for the group coordinator from the state of the tab's own replicas. It does not need the UI. */
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
@@ -43,7 +43,7 @@ export class GroupReporter {
       code,
       cluster: {
         id: cluster,
-        // A bot's name alone is not trusted, because the first member writes the roster's names.
+        // A bot's name does not prove that a seat is a bot, because the group's untrusted founder writes these names.
         seats: run.genesis.roster.map(({ id, name }) =>
           v.is(botNameSchema, name) && !group?.members.includes(id) ? null : id,
         ),

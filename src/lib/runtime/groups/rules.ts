@@ -54,7 +54,7 @@ export const groupDoor = (members: readonly MemberId[]): Door => ({
   admitted: [...members],
 });
 
-/** What the config of the big room orders of all groups; `null` unless the room is split. */
+/** Extracts the settings that all groups must follow from the big room's config; `null` unless the room is split. */
 export function groupOrderOf({ split, lies, recorded, moderation }: RoomConfig): GroupOrder | null {
   if (!split) return null;
   const { id, instruction, heals } = split;
@@ -78,8 +78,9 @@ const writableFields: readonly string[] = [
 ] satisfies (keyof RoomConfig)[];
 
 /**
- * Whether a tab follows this config of its group's room. The first member is a guest: it may start the ordered protocol
- * and add bots. It cannot freeze, partition, rename, remove, delegate, present a lesson or plant a bug.
+ * Whether a tab accepts this config for its group's room. The group's founder is untrusted: it may only start the
+ * assigned protocol and add bots. It cannot freeze, partition, rename, remove, delegate, present a lesson or plant a
+ * bug.
  */
 export function isAllowedInGroup(
   { roomConfig, policy: { door, delegation } }: SignedRoomConfig,

@@ -1,4 +1,7 @@
-/** The work of a group's first member: it keeps the door and the seats of the group's room as the coordinator has assigned them. */
+/**
+ * Runs in the tab of a group's founder (its first member). It keeps the room's admission list and seats in line with
+ * the coordinator's assignment.
+ */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { waitUntil } from '#runtime/room/wait-until.ts';
@@ -27,14 +30,14 @@ export class GroupStarter {
     this.#group = group;
   }
 
-  /** To be called about twice a second. */
+  /** Applies the big room's settings, and starts a new epoch if the seats must change. Call it about twice a second. */
   tick(): void {
     const { run, roomConfig, clock } = this.#handle.session;
     if (this.#isOrdering) return;
     this.#followOrders();
     const now = clock.now();
     const hasQuorum = this.#hasQuorum();
-    // If the coordinator is unreachable too, this tab itself may be the one that is offline.
+    // Count a lost quorum only while the coordinator is reachable. Otherwise this tab may be the one that is offline.
     const isDeserted = !hasQuorum && this.#group.isCoordinatorHere();
     this.#noQuorumSince = isDeserted ? (this.#noQuorumSince ?? now) : null;
     const mayWait = !roomConfig?.next && now - (this.#noQuorumSince ?? now) < absenceMsMax;
@@ -81,7 +84,10 @@ export class GroupStarter {
     return planned.every((id) => this.#belongs(id)) && this.#group.members.every(isSeated);
   }
 
-  /** Whether the running epoch can pass on its store. A crashed replica counts, because its person can restart it. */
+  /**
+   * Whether a quorum of voters is reachable, so that the store can be carried into a new epoch. A crashed replica
+   * counts, because its owner can restart it.
+   */
   #hasQuorum(): boolean {
     const voters = this.#handle.session.run?.membership.voters;
     if (!voters) return false;

@@ -95,7 +95,10 @@ export class GroupTableEditor {
     return this.#groupOf.get(id);
   }
 
-  /** Adds a latecomer to the smallest group in which somebody is present, or else to one of its own. `false`: all are full. */
+  /**
+   * Adds a latecomer to the smallest group with somebody present, or else to an empty or new group. Returns `false` if
+   * all groups are full.
+   */
   addLatecomer(id: MemberId): boolean {
     const open = this.table.groups
       .map((group) => ({ group, size: this.#presentIn(group) }))
@@ -106,7 +109,7 @@ export class GroupTableEditor {
     return group !== null;
   }
 
-  /** Puts `id` into the group that its person has chosen, or says why not. */
+  /** Moves member `id` into the group `number`. Returns the reason for a refusal, or `null` on success. */
   move(id: MemberId, number: number): GroupRefusal | null {
     const from = this.groupOf(id);
     const to = this.table.groups[number - 1];
@@ -120,7 +123,7 @@ export class GroupTableEditor {
     return null;
   }
 
-  /** A group that loses its first member is formed anew. */
+  /** Removes `id` from its group. If it was the founder (the first member), the group is re-formed. */
   remove(id: MemberId): void {
     const group = this.groupOf(id);
     if (!group) return;
@@ -132,7 +135,7 @@ export class GroupTableEditor {
     if (wasFirst) this.#form(group);
   }
 
-  /** Forms `group` anew, with another first member if one is here. */
+  /** Re-forms `group` in a new room. Another member becomes its founder, if one is present. */
   replaceFirst(group: BreakoutGroup): void {
     const [first, ...others] = group.members;
     if (!first) return;

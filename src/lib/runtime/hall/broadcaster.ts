@@ -114,7 +114,7 @@ export class HallBroadcaster {
     this.#lastSent = { progress: progressOf(state), rank, at: now };
   }
 
-  /** Tells the hall to follow any other host. */
+  /** Announces that this tab stops hosting, so that the hall's guests switch to another host. */
   resign(): void {
     const last = this.#last;
     if (!last) return;

@@ -81,13 +81,16 @@ const cellSchema = v.strictObject({
   /** Whether the step's result refers to this cell. No cell is marked while a step runs. */
   isMarked: v.exactOptional(v.boolean()),
 });
-/** The one building block of all pictures: an entry, a vote, an answer, a stretch of time. */
+/** A labelled box, the building block of all pictures. It shows a log entry, a vote, an answer or a time span. */
 export type SceneCell = Of<typeof cellSchema>;
 
 const seatSchema = v.strictObject({
   id: v.pipe(v.string(), v.maxLength(32)),
   name: text,
-  /** `unknown` means that the replica has not reported, or that the picture shows another replica's knowledge. */
+  /**
+   * The replica's condition. It is `unknown` if the replica has not reported, or in another replica's view of the
+   * scene.
+   */
   condition: v.picklist(['running', 'crashed', 'paused', 'starting', 'halted', 'wiped', 'unknown']),
   /** Whether the replica is the leader. `claims`: it reports that it leads, but no majority follows it. */
   lead: v.nullable(v.picklist(['leads', 'claims'])),
@@ -220,7 +223,7 @@ const flowSchema = v.strictObject({
     }),
     sceneLimits.phasesMax,
   ),
-  /** The name of a new message, and its content. */
+  /** `carrier` names the message whose fields the diagram shows, and `carries` lists those fields. */
   carrier: text,
   carries: list(cellSchema, sceneLimits.carriedMax),
   /** The state of each seat after the last phase, as rows of a table. */
@@ -270,7 +273,7 @@ const ringSchema = v.strictObject({
   hasRing: v.boolean(),
   /** Whether the sides are only planned: the seats are not yet partitioned or moved apart. */
   areSidesPlanned: v.exactOptional(v.boolean()),
-  /** Cut links between two seats of one side. */
+  /** The cut links inside one side of a partition, as pairs of seat indexes. */
   cuts: list(v.strictTuple([place, place]), (seatsMax * (seatsMax - 1)) / 2),
   /** Labelled arrows, each for something that one seat sent to another. */
   arrows: list(v.strictObject({ from: place, to: place, cell: cellSchema }), seatsMax),
@@ -283,7 +286,7 @@ const ringSchema = v.strictObject({
 });
 export type ClusterScene = Of<typeof ringSchema> & { readonly panels: readonly ScenePanel[] };
 
-/** The schema of a scene with the built-in panels and these. It refuses a panel of any other `type`. */
+/** Builds a scene schema that accepts the built-in panels and those of `featurePanelSchemas`, and no others. */
 export function sceneSchemaWith<const Schemas extends v.VariantOptions<'type'>>(
   featurePanelSchemas: Schemas,
 ) {

@@ -5,7 +5,10 @@ import type { HallGuest } from './guest.ts';
 
 /** How often the guest checks whether the download is due. */
 const tickMs = 1_000;
-/** The minimum delay. People join together: their first page loads need the Wi-Fi, and their count is still growing. */
+/**
+ * The minimum delay before the prefetch. People join all at once, so at first their page loads need the Wi-Fi, and the
+ * size of the hall is not yet known.
+ */
 const pauseMs = 5_000;
 /** Spreads the downloads (about 1 MB each) to about 700 kB/s, half the throughput of one access point. */
 const windowMsPerPerson = 1_500;

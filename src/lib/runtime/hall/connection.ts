@@ -3,7 +3,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import type { MessageToTab } from '#signaling/rules/messages.ts';
 
-/** A message of the server, or any other event of its client. */
+/** A message from the signaling server, or an event about the connection to it. */
 export type HallConnectionEvent = MessageToTab | { readonly type: 'state' | 'keptOut' | 'failed' };
 
 /** The connection to the signaling server: a `SignalingClient`. Each `on…` returns a function that stops listening. */
@@ -14,7 +14,7 @@ export interface HallConnection {
   onHallFrame(receive: (from: MemberId, bytes: Uint8Array) => void): () => void;
 }
 
-/** Records that survive a reload: a `Seat`. */
+/** A key-value store that survives a reload. `Seat` implements it. */
 export interface HallStore {
   get(key: string): Promise<{ readonly ok: boolean; readonly value?: unknown }>;
   put(key: string, value: Json): Promise<unknown>;

@@ -8,10 +8,13 @@ import type { DeepReadonly } from '#protocols/shared/contract/display/summary.ts
 import { sceneLimits, type ClusterScene } from './cluster-scene.ts';
 
 interface LessonContent {
-  /** Guests vote in `ask`. In `setup`, `act` and `watch`, the `scene` is live, and goes out at most once a second. */
+  /**
+   * The lesson's phase. Guests vote in `ask`. In `setup`, `act` and `watch`, `scene` is live, and is sent at most once
+   * a second.
+   */
   readonly phase: 'ask' | 'voted' | 'setup' | 'act' | 'watch' | 'result' | 'verdict';
   readonly scene: ClusterScene | null;
-  /** A guest sends only a vote for this `turn`. */
+  /** The current question, if any. A guest sends a vote only if it is for this `turn` (round of voting). */
   readonly question: { readonly turn: number } | null;
   /** The data that changes every second. It is sent in a small separate message. */
   readonly progress: object;
@@ -36,7 +39,10 @@ export interface HallContentSchemas<View extends HallContent = HallContent> {
   readonly scene: v.GenericSchema<unknown, ClusterScene>;
 }
 
-/** For how many of the guests' latest keys and values the host tells a remote the writer: two batches of writes. */
+/**
+ * How many of the guests' latest keys and values the host lists, with their writers, for a lecturer's remote. This
+ * covers two batches of writes.
+ */
 export const latestWritesMax = 32;
 
 /** The most answers that a question may offer. An accusation offers one for each seat. */

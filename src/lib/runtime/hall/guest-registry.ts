@@ -1,4 +1,7 @@
-/** A facilitator's list of the hall's guests, built from the server's announcements, their messages and the disk. */
+/**
+ * A facilitator's list of the hall's guests. It is built from the server's announcements, from the guests' messages,
+ * and from a copy on disk.
+ */
 import * as v from 'valibot';
 import { hexToBytes } from '@noble/hashes/utils.js';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
@@ -46,9 +49,9 @@ const storedSchema = v.array(
 const floodingMs = 300_000;
 /** The list is saved at most this often, so that a thousand arrivals cause only a few disk writes. */
 const storeEveryMs = 2_000;
-/** The minimum interval between updates of the list on screen, in ms per full 100 guests: long lists draw slowly. */
+/** Throttles the guest list on screen, which draws slowly: each full 100 guests add this many ms between updates. */
 const listMsPerHundred = 250;
-/** The most frames that are queued for one guest: enough for a write between two statuses. */
+/** The most received frames that are queued per guest: enough for a `status`, a `write` and another `status`. */
 const inboxMax = 3;
 
 /** The host's state for one guest, with cipher and rate limits. It is kept per key, so reconnecting resets no limit. */
@@ -73,7 +76,7 @@ export class GuestSession {
   votes: OwnAudienceVotes | null = null;
   receipt: RollCallReceipt | null = null;
   assignment: GroupAssignment | null = null;
-  /** The `hand` value in the guest's last status, and the last such value that this tab has lowered. */
+  /** The id of the raised hand in the guest's last status, and the id of the last hand that this tab lowered. */
   hand: number | null = null;
   loweredHand: number | null = null;
   /** The answer to a pairing request, to be sent with the guest's next update. */
@@ -191,7 +194,7 @@ export class GuestRegistry {
     const guest = this.#all.get(id);
     if (!guest?.person.isPresent) return;
     this.update(guest, { isPresent: false });
-    // The assignment could become stale: the guest may get a newer one as a member.
+    // Drop the group assignment. It could become stale, because the guest may get a newer one as a member.
     guest.assignment = null;
     if (!this.#mayBePerson(guest.person) && !guest.person.isFlooding) this.#all.delete(id);
   }

@@ -40,7 +40,7 @@ export interface HallGuestOptions<View extends HallContent> {
   readonly crypto: Cryptography;
   readonly clock: Clock;
   readonly schemas: HallContentSchemas<View>;
-  /** Stores the vote and the hand for a reload. */
+  /** Saves the guest's vote and raised hand, so that they survive a reload. */
   readonly store?: HallStore;
   /** A screen that only watches. The host counts it neither as a person nor as a voter. */
   readonly isWatching?: boolean;
@@ -50,8 +50,8 @@ export interface HallWrite extends HallPut {
   readonly id: number;
   readonly outcome: HallWriteOutcome;
   /**
-   * The `id` of the lost update, if this write was overwritten unseen. The texts stay in `cluster`, where they can be
-   * hidden.
+   * Set if a concurrent write overwrote this one: the id of its entry in `cluster.losses`. The entry's texts are not
+   * copied here, so that a facilitator can still hide them.
    */
   readonly lossId?: string;
 }
@@ -71,13 +71,13 @@ export interface HallGuestState<View extends HallContent = HallContent> {
   readonly cluster: HallCluster | null;
   /** The vote that the presenter has counted, and the score. */
   readonly own: OwnAudienceVotes;
-  /** The last vote of this guest. It is counted once `own.vote` is the same. */
+  /** The last vote that this guest cast. The presenter has counted it once `own.vote` equals it. */
   readonly sent: AudienceVote | null;
   readonly isHandRaised: boolean;
   /** This guest's progress in a roll call; `null` unless the room asks everybody for the code on the wall. */
   readonly rollCall: RollCallStep | null;
   readonly pairing: PairingRequestState;
-  /** The order that splits the room into groups; `null` unless the room is split. */
+  /** The facilitator's instruction to split the room into groups; `null` unless the room is split. */
   readonly groupOrder: GroupOrder | null;
   /** The latest group assignment that this guest received. */
   readonly assignment: GroupAssignment | null;
@@ -184,7 +184,7 @@ export class HallGuest<View extends HallContent = HallContent> {
     this.#sendStatus();
   }
 
-  /** Sets the group status, which is sent with every `status` message until its split ends. */
+  /** Sets this guest's status in its group. Every `status` message carries it until the groups end. */
   sendGroupStatus(status: GroupStatus): void {
     this.#groupStatus = status;
     this.#sendStatus();
@@ -336,7 +336,10 @@ export class HallGuest<View extends HallContent = HallContent> {
     });
   }
 
-  /** Returns whether the code was sent. A due status goes first: the host accepts nothing before the first status. */
+  /**
+   * Sends the pairing code, and returns whether it was sent. It is not sent while a `status` message is due, because
+   * the host accepts nothing before the first `status`.
+   */
   #sendPairingCode(code: string): boolean {
     const host = this.#host;
     if (!host?.isHostFounder || this.#status.isDue) return false;
@@ -378,7 +381,10 @@ export class HallGuest<View extends HallContent = HallContent> {
     this.#status = { isDue: false, sentAt: now, paidUntil: paid };
   }
 
-  /** Sends or retries the answer to a roll call. A due status goes first: the host accepts nothing before one. */
+  /**
+   * Sends or retries the answer to a roll call. It waits while a `status` message is due, because the host accepts
+   * nothing before the first `status`.
+   */
   #sendRollCallIfDue(host: HostChannel, now: number): void {
     const { due } = this.#rollCall;
     if (!due || this.#status.isDue || now - this.#rollCallSentAt < retryMs) return;

@@ -129,7 +129,7 @@ export class HostChannel {
     return true;
   }
 
-  /** Follows `delegation` if the founder has signed it, and it is the newest. */
+  /** Adopts this list of deputies if the founder has signed it and it is newer than the current list. */
   acceptDelegation(delegation: Delegation): void {
     this.#enqueue(() => this.#adopt(delegation));
   }

@@ -55,7 +55,7 @@ export interface HostedRoom {
   memberSince(id: MemberId): number | null;
   /** Whether big screens show an empty page. */
   isBlank(): boolean;
-  /** The order that splits the room into groups; `null` unless the room is split. */
+  /** The facilitator's instruction to split the room into groups; `null` unless the room is split. */
   groupOrder(): GroupOrder | null;
   /** Whether a facilitator presents lessons. */
   hasLessons(): boolean;
@@ -78,7 +78,7 @@ export interface HallHostOptions {
 }
 
 export type HallHostEvent =
-  /** {@link HallHost.listed} or {@link HallHost.isHost} has changed. At most a few times a second. */
+  /** {@link HallHost.listed} or {@link HallHost.isHost} has changed. Emitted at most a few times a second. */
   | { readonly type: 'changed' }
   /** A guest has opened its channel to this host, or has opened it again. */
   | { readonly type: 'welcomed'; readonly from: MemberId }
@@ -109,7 +109,7 @@ export class HallHost {
   #view: HallContent | null = null;
   #cluster: HallCluster | null = null;
   #rollCall: number | null = null;
-  /** The policy that all guests with the hall key were last checked against. */
+  /** The room policy at the last check that every holder of the hall key is still admitted. */
   #checked: SignedPolicy | null = null;
   /** The guests who got the hall key. */
   readonly #keyHolders = new Set<MemberId>();
@@ -222,7 +222,7 @@ export class HallHost {
     this.#scheduleUpdate(guest);
   }
 
-  /** Sends a guest its place in a split: now, and with the answer to each status of that split. */
+  /** Sends a guest its group assignment. Every later update repeats it until the groups end. */
   sendAssignment(id: MemberId, assignment: GroupAssignment): void {
     const guest = this.#registry.get(id);
     if (!guest || isSame(guest.assignment, assignment)) return;
@@ -255,7 +255,7 @@ export class HallHost {
     this.#scheduleUpdate(guest);
   }
 
-  /** The cluster has answered the command with this id. Returns whether it was a write of the hall. */
+  /** Handles the cluster's answer to command `id`. Returns whether that command was a guest's write. */
   settle(id: number, answer: { readonly index: number; readonly result: Result }): boolean {
     return this.#writes.settle(id, answer);
   }
@@ -328,7 +328,7 @@ export class HallHost {
         writing: this.#writing,
         groupOrder,
         view: (groupOrder ? null : this.#view) ?? emptyHallContent,
-        // Send no cluster during a split or a lesson, because a lesson may need to hide it.
+        // Omit the cluster while the room is split into groups, and during a lesson, which may need to hide it.
         cluster: groupOrder || this.#writing === 'lesson' ? null : this.#cluster,
         people: people.length,
       },

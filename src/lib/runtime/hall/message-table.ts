@@ -34,7 +34,7 @@ export const hostMessageRules: Readonly<
   Record<HallBroadcast['type'] | HallGuestUpdate['type'] | 'welcome', HallMessageRule>
 > = {
   welcome: { kB: 0.2, rate: guestMessageRules.hello.rate },
-  // Large enough to include the board of all groups, which a watching screen gets.
+  // The size limit leaves space for the overview of all groups, which watch-only screens receive.
   update: { kB: 64, rate: guestMessageRules.sealed.rate },
   state: { kB: 256, rate: { burst: 10, perSecond: 2 } },
   progress: { kB: 4, rate: { burst: 1, perSecond: 1 } },

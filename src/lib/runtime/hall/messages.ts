@@ -98,9 +98,9 @@ export const hallGuestUpdateSchema = v.strictObject({
   name: displayNameSchema,
   /** The guest's counted vote and score; `null` if this host does not have them yet. */
   votes: v.nullable(ownAudienceVotesSchema),
-  /** The last `hand` that the host has lowered. */
+  /** The id (`hand` in a status) of the guest's last raised hand that the host has lowered. */
   loweredHand: v.nullable(integerSchema),
-  /** The founder's answer to a `pair`, in the next update only. */
+  /** The founder's answer to a pairing request. Only the first update after that answer carries it. */
   pairing: v.nullable(pairingAnswerSchema),
   /** The verdict on the guest's answer to a roll call; `null` if this host has given none. */
   receipt: v.nullable(rollCallReceiptSchema),
@@ -115,7 +115,7 @@ export type HallGuestUpdate = Of<typeof hallGuestUpdateSchema>;
 
 // From the host to all.
 
-/** A lost update: a put of the host's client that was overwritten unseen. Truncated texts end with `…`. */
+/** A lost update: a put sent through the host's client that a concurrent write overwrote. Truncated texts end with `…`. */
 const lossSchema = v.strictObject({
   key: displayTextSchema,
   value: displayTextSchema,
@@ -128,11 +128,11 @@ export type HallLostWrite = Of<typeof lossSchema>;
 
 const clusterSchemaOf = (content: HallContentSchemas) =>
   v.strictObject({
-    /** As people call it. */
+    /** The protocol's display name. */
     protocol: textSchema(64),
-    /** With names. `null` while the host has no picture. */
+    /** The picture of the cluster, with members' names filled in; `null` while the host has none. */
     scene: v.nullable(content.scene),
-    /** The newest first, as the facilitators allow them. */
+    /** The store's keys and values that the facilitators allow guests to see, newest first. */
     entries: v.pipe(
       v.array(v.strictTuple([displayTextSchema, displayTextSchema])),
       v.maxLength(hallLimits.entriesMax),
@@ -140,7 +140,7 @@ const clusterSchemaOf = (content: HallContentSchemas) =>
     total: integerSchema,
     /** Whether the cluster has no consensus. Then other replicas may hold other entries. */
     isUnordered: v.boolean(),
-    /** The newest first. Each guest looks for its own. */
+    /** The lost updates, newest first. Each guest searches this list for its own writes. */
     losses: v.pipe(v.array(lossSchema), v.maxLength(hallLimits.lossesMax)),
   });
 /** The running cluster, as the host's tab sees it. */
@@ -157,7 +157,7 @@ export const hallBroadcastSchemaOf = (content: HallContentSchemas) =>
       isBlank: v.boolean(),
       /** The id of the roll call that runs, if any. */
       rollCall: v.nullable(integerSchema),
-      /** The order that splits the room into groups; `null` unless the room is split. */
+      /** The facilitator's instruction to split the room into groups; `null` unless the room is split. */
       groupOrder: v.nullable(groupOrderSchema),
       writing: writingSchema,
       view: content.view,

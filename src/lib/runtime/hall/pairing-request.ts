@@ -5,7 +5,10 @@ import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { roomCodeSchema } from '#signaling/rules/messages.ts';
 import type { Clock } from '#runtime/platform/clock.ts';
 
-/** A device repeats its request this often, in ms, even while it shows its number, to learn when the code expires. */
+/**
+ * A device repeats its pairing request this often, in ms. It continues while it shows its confirmation number, to learn
+ * when the code expires.
+ */
 export const pairingRepeatMs = 3_000;
 /** Each side abandons the pairing after this long without a message from the other, in ms. */
 export const pairingSilenceMsMax = 30_000;

@@ -25,7 +25,7 @@ export function parseRollCallCode(typed: string): string | null {
 /** `call`: the id of the roll call. `attempt`: a number that is new for each code that the person types. */
 export const rollCallAttemptEntries = { call: integerSchema, attempt: integerSchema };
 
-/** The verdict on the last attempt of one person. Only `wrong` allows another. */
+/** The verdict on a person's last attempt to enter the code. Only after `wrong` may the person try again. */
 export const rollCallReceiptSchema = v.strictObject({
   ...rollCallAttemptEntries,
   verdict: v.picklist(['right', 'wrong', 'no tries left', 'too late']),
@@ -42,7 +42,7 @@ export type RollCallStep = 'asked' | 'sending' | RollCallReceipt['verdict'];
 export class RollCallAnswer {
   /** The id of the running roll call; `null` if there is none. */
   call: number | null = null;
-  /** The latest verdict from the counting tab. That tab may forget a verdict when it reloads. */
+  /** The latest verdict from the tab that runs the roll call. That tab may forget a verdict when it reloads. */
   receipt: RollCallReceipt | null = null;
   #typed: RollCallAttempt | null = null;
 

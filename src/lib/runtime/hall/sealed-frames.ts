@@ -113,7 +113,7 @@ interface Handshake {
   readonly room: string;
 }
 
-/** The host's answer to a `hello`, and its end of the new channel. */
+/** Builds the host's `welcome` frame in answer to a `hello`, and the host's cipher for the new channel. */
 export function sealWelcome(
   { hello, secret, room }: Handshake,
   hostKey: Uint8Array,
@@ -128,7 +128,7 @@ export function sealWelcome(
 /** The host's public key as a `welcome` claims it. It is not authenticated yet. */
 export const hostKeyInWelcome = (welcome: Uint8Array): Uint8Array => welcome.slice(1, 1 + keyBytes);
 
-/** The guest's end of the new channel; `null` unless `welcome` answers this very `hello`. */
+/** Decrypts a `welcome`, and returns the hall key and the guest's cipher; `null` unless it answers this `hello`. */
 export function openWelcome(
   { hello, secret, room }: Handshake,
   welcome: Uint8Array,
@@ -150,10 +150,13 @@ export interface BroadcastHeader {
   readonly count: number;
 }
 
-/** The rank in the last broadcast of a host that gives up. */
+/** A host that resigns sends this rank in its last broadcast, so that guests prefer any other host. */
 export const resignedHostRank = 255;
 
-/** The signature covers a digest, so that its cost does not grow with the frame where there is no WebCrypto. */
+/**
+ * The bytes that the host signs. They contain only the frame's digest, so that signing large frames stays cheap without
+ * WebCrypto.
+ */
 const signedBytesOf = (unsigned: Uint8Array): Uint8Array =>
   utf8ToBytes(`synod/hall/1 ${bytesToHex(sha256(unsigned))}`);
 

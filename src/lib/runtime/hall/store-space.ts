@@ -13,10 +13,13 @@ import { hallLimits, type HallPut } from './messages.ts';
 const hallSpaceLimits = {
   /** The pool that all guests share. An attacker's script can use it up. */
   commonBytes: 32_768,
-  /** When the pool is full, this many of the earliest guests each keep a reserve for one largest write in Latin letters. */
+  /**
+   * How many of the earliest guests have a private reserve for when the shared pool is full. A reserve (`ownBytes`)
+   * holds one write of the maximum length in Latin letters.
+   */
   ownersMax: 400,
   ownBytes: 2 * (hallLimits.keyCharactersMax + hallLimits.valueCharactersMax),
-  /** A key counts at least this much, so that the list of keys stays short. */
+  /** Each key is charged at least this many bytes, which limits the number of keys to track. */
   keyBytesMin: 32,
 } as const;
 
@@ -85,8 +88,8 @@ export class HallStoreSpace {
   }
 
   /**
-   * Gives the hall back what removed guests took, so that the others can write on. Their values stay in the store, and
-   * from now on count against the rest of the host's quota.
+   * Frees the quota that removed guests have used, so that other guests can still write. The removed guests' values
+   * stay in the store, and from now on count against the rest of the host's quota.
    */
   release(isRemoved: (id: MemberId) => boolean): void {
     for (const used of [this.#common, this.#owners]) {

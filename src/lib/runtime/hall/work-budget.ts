@@ -1,7 +1,7 @@
 /**
- * One budget for all that the host does for single guests, so that any number of keys cost the wall a fixed part of its
- * thread. Guests with work wait for a turn. Half of the budget goes to guests who are within their own quota, the
- * earliest first: later keys take nothing from them. The rest goes round: nobody waits for ever behind earlier keys.
+ * Rate-limits all work that the host does for individual guests, so that Sybil identities can use only a fixed part of
+ * the wall's thread. Half of the budget goes to guests within their own quota, in order of arrival, so later identities
+ * cannot delay them. The rest is shared round-robin, so no guest starves.
  */
 import { signalingLimits } from '#signaling/rules/messages.ts';
 import {

@@ -1,6 +1,6 @@
 /**
- * The hall's writes, which the host's client sends to the cluster. They wait in one queue, one of each guest, and go
- * in small batches, one at a time. So the hall adds at most one batch in two seconds, however large it is.
+ * Queues the guests' writes, which the host's client sends to the cluster. Each guest can have one write queued, and
+ * only one small batch is in flight. So a hall of any size adds at most one batch every two seconds.
  */
 import type { Result } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
@@ -17,8 +17,8 @@ export const hallWriteLimits = {
   batchMax: 8,
   batchEveryMs: 2_000,
   /**
-   * The queue holds ten seconds of writes. A full queue still admits a guest with a reserved turn, or any guest if few
-   * queued writes are from earlier guests.
+   * The queue's capacity: ten seconds of writes. A full queue still accepts a guest who retries after `busy`. It also
+   * accepts any guest if few queued writes are from guests who joined earlier.
    */
   queueMax: 40,
   /** The minimum wait between two writes of a guest. The wait grows with the load: see {@link pauseAmong}. */
@@ -39,7 +39,7 @@ export interface HallWriteQueueOptions {
   readonly writing: () => HallWriteAvailability;
   /** Sends the put to the cluster, and returns the id of its answer. */
   readonly submit: (put: HallPut, writer: MemberId) => number;
-  /** The outcome of this guest's write has changed. */
+  /** Called when the outcome of this guest's write changes. */
   readonly changed: (guest: MemberId) => void;
 }
 
@@ -55,7 +55,7 @@ interface GuestWrite {
 interface Writer {
   readonly last: GuestWrite;
   pausedUntil: number;
-  /** The time of the guest's first write that was refused as `busy` since its last submitted one; else `null`. */
+  /** When the guest sent its first write that was refused as `busy`. Reset to `null` when one is submitted. */
   waitsSince: number | null;
 }
 
@@ -180,7 +180,7 @@ export class HallWriteQueue {
     writer.pausedUntil = now + pauseAmong(waiting, writer);
   }
 
-  /** The entry always exists, because a writer expires later than its queued write does. */
+  /** Returns the record of a queued write's author. It always exists, because it expires later than the write. */
   #writerOf({ guest }: GuestWrite): Writer {
     return this.#writers.get(guest.id) as Writer;
   }
@@ -209,8 +209,8 @@ export class HallWriteQueue {
 }
 
 /**
- * The pause of `writer` in ms: the time to submit one write of each of `writers`, capped at one batch interval for each
- * of them who joined earlier.
+ * How long `writer` must wait before its next write, in ms: the time that it takes to submit one write from each of
+ * `writers`. The wait is at most one batch interval per writer who joined earlier.
  */
 function pauseAmong(writers: readonly Writer[], writer: Writer): number {
   const earlier = writers.filter(({ last }) => last.guest.place < writer.last.guest.place);

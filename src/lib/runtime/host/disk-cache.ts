@@ -1,4 +1,7 @@
-/** The writes that a lying disk has acknowledged and keeps in memory, and what screens learn of them. */
+/**
+ * The write cache of a lying disk, which acknowledges writes but keeps them only in memory, and its summary for
+ * screens.
+ */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { Json, Write } from '#protocols/shared/contract/replica.ts';
@@ -29,7 +32,7 @@ export class DiskCache {
     for (const write of writes) if (write.type === 'deleteRange') this.#delete(write);
   }
 
-  /** Writes with the same effect as all that were added, in their order. */
+  /** A compacted list of writes that has the same effect as applying all cached writes in order. */
   get writes(): Write[] {
     const puts = [...this.#records].map(([key, value]): Write => ({ type: 'put', key, value }));
     return [...this.#deleted, ...puts];

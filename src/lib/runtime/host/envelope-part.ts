@@ -8,6 +8,6 @@ export const envelopePart = <M>(envelope: Envelope<M>, places: readonly number[]
   messages: places.map((place) => envelope.messages[place] as M),
 });
 
-/** The number of the step that sent the message at `place`. If a liar names none it is 0, which no step has. */
+/** The number of the step that sent the message at index `place`; 0 (no real step) if a liar omitted it. */
 export const sendingStepAt = ({ steps }: Envelope<unknown>, place: number): number =>
   steps[place] ?? 0;

@@ -1,9 +1,8 @@
 /**
- * A slow or lying disk, as a wrapper around the real one. It is the same for every protocol, in a tab and in the
- * simulator. It lives in the memory of its replica's program, so a crash really loses its cache.
- *
- * Each write gets the fault that was set when it came, and all are done in order. When a lie ends, the cached writes go
- * to the real disk in one atomic write, before any later one. So the real disk always has a prefix of the writes.
+ * Wraps the real disk to make it slow, or to make it lie: acknowledge writes that are only cached in memory. It works
+ * the same for every protocol, in a tab and in the simulator. A crash of the replica really loses the cache.
+ * Writes complete in order, each under the fault that was set when it was issued. When the disk stops lying, it flushes
+ * the cache in one atomic write, before any later write. So the real disk always holds a prefix of the writes.
  */
 import type { DiskFault } from '#protocols/shared/contract/disk-fault.ts';
 import type { DurableState, Write } from '#protocols/shared/contract/replica.ts';

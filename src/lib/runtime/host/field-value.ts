@@ -1,4 +1,4 @@
-/** The value of one field of a message, in short. It stays data until a screen has moderated its untrusted text. */
+/** A short form of one field of a message. It is not formatted yet, so that a screen can moderate its untrusted text. */
 import * as v from 'valibot';
 import { shortCommand } from '#protocols/shared/contract/service/command-text.ts';
 import { untrustedText } from '#protocols/shared/contract/display/untrusted-text.ts';
@@ -21,10 +21,7 @@ export const fieldValueSchema = v.variant('type', [
   /** A list without commands. */
   v.strictObject({ type: v.literal('list'), length: v.number() }),
   v.strictObject({ type: v.literal('commands'), batch: commandsSummarySchema }),
-  /**
-   * A name that the describing tab gives the value, such as `tea` for a bit. It must not quote the store's keys or
-   * values.
-   */
+  /** A display label for the value, such as `tea` for a bit. It must not quote the store's keys or values. */
   v.strictObject({ type: v.literal('label'), text: untrustedText('words', v.string()) }),
 ]);
 export type FieldValue = DeepReadonly<v.InferOutput<typeof fieldValueSchema>>;

@@ -41,7 +41,7 @@ export class FreezeInputGate<M> {
     this.#held ??= [];
   }
 
-  /** Delivers those of `ids` that still wait, oldest first. */
+  /** Delivers the held inputs with these `ids`, oldest first. Unknown ids are ignored. */
   pass(ids: readonly number[]): void {
     const held = this.#held;
     if (!held) return;

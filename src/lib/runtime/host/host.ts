@@ -47,7 +47,7 @@ export interface ReplicaHostOptions {
   readonly stallTicks: Ticks;
   /** The key of `self`; `null` in a protocol whose replicas sign nothing. */
   readonly signer: Signer | null;
-  /** Only for lies: the Sybil identity with this number, from 0. */
+  /** Returns the signer of the Sybil identity with index `key`, from 0. Only lies use it. */
   readonly sybilSigner?: (key: number) => MaybePromise<Signer>;
   /** Runs the jobs that the core requests. */
   readonly answer?: (job: CryptoJob) => MaybePromise<CryptoResult>;
@@ -157,8 +157,8 @@ export class ReplicaHost<M, S, N> {
   }
 
   /**
-   * Starts a new Lamport interval. Call it when the state is reported to screens, so that later steps fall after the
-   * cut.
+   * Starts a new Lamport interval. Call it when the state is reported to screens, so that later steps fall outside that
+   * consistent cut.
    */
   endInterval(): Pick<LogicalClock, 'lamport' | 'heard'> {
     this.#clock.beginInterval();
@@ -171,7 +171,7 @@ export class ReplicaHost<M, S, N> {
     this.#setAlarm();
   }
 
-  /** Ends a pause. The core learns once how long it was. */
+  /** Ends a pause. The core gets one `wake` event with the length of the pause. */
   wake(): void {
     this.#time.wake();
     this.#run();

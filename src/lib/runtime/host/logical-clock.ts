@@ -7,9 +7,9 @@ import type { Envelope } from './environment.ts';
 export type LogicalMoment = readonly [incarnation: number, lamport: number];
 
 /**
- * Lamport time is divided into intervals, so that screens can show states that fit together. A replica that shows its
- * state begins the next interval. A replica shows its state before it processes a message of a later interval. So no
- * shown state includes the effect of a step that another one lacks (a consistent cut, after Lai and Yang 1987).
+ * The length of a Lamport interval. Intervals let screens show a consistent cut (after Lai and Yang 1987): no reported
+ * state depends on a step that another reported state lacks. A replica begins the next interval when it reports its
+ * state, and it reports its state before it processes a message of a later interval.
  */
 const intervalSteps = 4_096;
 
@@ -18,7 +18,7 @@ const heardMax = 2 * limits.votersMax;
 
 export class LogicalClock {
   lamport = 0;
-  /** The latest moment of each other replica, from its own messages. */
+  /** The latest incarnation and Lamport time that each other replica has sent to this one. */
   readonly heard = new Map<ReplicaId, LogicalMoment>();
   readonly #voters: readonly ReplicaId[];
   readonly #seat: number;

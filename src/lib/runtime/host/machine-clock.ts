@@ -35,7 +35,7 @@ export class MachineClock {
     this.#pausedAt ??= this.#machineNow();
   }
 
-  /** Ends a pause. Its time counts as lost, and the replica learns of it once. */
+  /** Ends a pause, and records its length as lost time, which `takeLost` reports once. */
   wake(): void {
     if (this.#pausedAt !== null) this.#lostTicks = this.#machineNow() - this.#pausedAt;
     this.#pausedAt = null;
@@ -45,13 +45,13 @@ export class MachineClock {
     this.#frozenAt ??= this.#machineNow();
   }
 
-  /** Ends a freeze. Its time does not count as passed. */
+  /** Ends a freeze. The clock continues from where it stopped. */
   unfreeze(): void {
     if (this.#frozenAt !== null) this.#skipped += this.#machineNow() - this.#frozenAt;
     this.#frozenAt = null;
   }
 
-  /** Time counts as lost if the alarm for `alarmAt` (machine time) is more than `stallTicks` late. */
+  /** Detects a suspended machine: records lost time if `alarmAt` (machine time) is over `stallTicks` ago. */
   noticeStall(alarmAt: Ticks | null, stallTicks: Ticks): void {
     if (alarmAt === null || this.isStopped) return;
     const late = this.#machineNow() - alarmAt;
@@ -62,7 +62,7 @@ export class MachineClock {
     return this.#lostTicks !== null;
   }
 
-  /** Returns lost time that the core does not know of yet, and resets it; `null` for none. */
+  /** Returns and clears the time lost in the last pause or suspension; `null` if there is none to report. */
   takeLost(): Ticks | null {
     const lost = this.#lostTicks;
     this.#lostTicks = null;

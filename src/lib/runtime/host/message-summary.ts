@@ -27,7 +27,7 @@ export function safeMessageSummary<M>(
 /** The commands in a message, at any depth, because a batch may stand in a block or in an entry. */
 export function commandsIn(value: unknown): Command[] {
   if (typeof value !== 'object' || value === null) return [];
-  // A liar may send anything under this name.
+  // Validate the `command` field, because a liar can put any value there.
   const parsed = 'command' in value ? v.safeParse(commandSchema, value.command) : null;
   if (parsed?.success) return [parsed.output];
   return Object.values(value).flatMap(commandsIn);

@@ -9,7 +9,7 @@ export class ReplicaOutbox<M> {
     readonly steps: number[];
     readonly messages: M[];
   }[] = [];
-  /** Messages that are being signed, as the core sent them. */
+  /** The pending signed copy of each message, keyed by the core's unsigned original. */
   #unsigned: Map<M, Promise<M>> | null = null;
   readonly #replies: AddressedReply[] = [];
   /** Messages of the replica to itself. */

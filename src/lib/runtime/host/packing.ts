@@ -54,7 +54,10 @@ function withHead(plain: Uint8Array, body: Uint8Array): Bytes | null {
   return packed;
 }
 
-/** @param text well-formed, not beginning with U+0000; JSON is both. */
+/**
+ * Encodes `text` as UTF-8, and compresses it if it is long.
+ * @param text must be well-formed Unicode and must not begin with U+0000. JSON meets both conditions.
+ */
 export function packText(text: string): Bytes {
   return packMessages(encoder.encode(text));
 }
@@ -79,7 +82,7 @@ export function unpackMessages(
 
 export const isPackedPayload = (bytes: Uint8Array): boolean => bytes[0] === mark;
 
-/** The length of the message after unpacking, as it announces it; 0 if the header is incomplete. */
+/** The uncompressed length that the message's header claims; 0 if the header is incomplete. */
 export function unpackedSizeOf(bytes: Uint8Array): number {
   if (!isPackedPayload(bytes)) return bytes.byteLength;
   if (bytes.byteLength < headBytes) return 0;

@@ -39,9 +39,10 @@ export class PendingSends<M> {
   }
 
   /**
-   * @param step the number of the step that sends it
-   * @returns the signed `message`, if it is also for the sender itself and no write or signature is pending, so that
-   * the sender can receive it within this turn; `null` otherwise.
+   * Signs `message` if the protocol uses signatures, and queues it for the receivers `to`.
+   * @param step the number of the step that sends the message
+   * @returns the signed message, for delivery to the sender itself within this turn; `null` if the sender is not a
+   * receiver, or if a write or signature is pending
    */
   send(to: readonly ReplicaId[], message: M, step: number): M | null {
     const { self, signing } = this.#context;

@@ -37,7 +37,7 @@ export interface ProgramDevice {
 }
 
 export interface DeviceCondition {
-  /** Ticks of the device's clock in one true tick; above 0. */
+  /** The speed of the device's clock relative to true time; above 0. */
   readonly rate: number;
   readonly offsetMs: number;
   /** Whether the program is paused while its clock keeps running (LK12). */

@@ -57,7 +57,7 @@ export class MemoryStorage implements Storage {
   readonly #later: (run: () => void) => void;
   #state: 'new' | 'loaded' | 'closed' = 'new';
 
-  /** @param later runs its argument after the current call, in order. This is how long a write takes. */
+  /** @param later schedules a callback to run asynchronously, in order. Its delay is the latency of a write. */
   constructor(disk: MemoryDisk = new Map(), later: (run: () => void) => void = queueMicrotask) {
     this.#disk = disk;
     this.#later = later;

@@ -11,6 +11,6 @@ import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 export const storePiecesOf = ({ store, shares, holders }: StoreSnapshot): ChunkedState =>
   withDigests(cutIntoChunks({ store, shares, holders }));
 
-/** 64 lowercase hex digits that name the store in a genesis. */
+/** The digest that identifies a store's contents in a genesis, as 64 lowercase hex digits. */
 export const storeDigestOf = ({ chunkDigests }: Pick<ChunkedState, 'chunkDigests'>): string =>
   sha256Hex(`synod/store/2 ${chunkDigests.join(' ')}`);

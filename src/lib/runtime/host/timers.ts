@@ -23,7 +23,7 @@ export interface RunningTimer {
 }
 
 export class Timers {
-  /** All timers that were ever set. They are few, and are set again with every message. */
+  /** All timers that were ever set. Entries are reused, because the same few timers restart with every message. */
   readonly #timers: Timer[] = [];
   #rate: ClockRate = 1;
 

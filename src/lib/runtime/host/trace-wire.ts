@@ -89,7 +89,7 @@ export const wireCauseSchema = ({ terms }: Pick<Outline<unknown>, 'terms'>) =>
     v.strictObject({
       type: v.literal('request'),
       requests: integerSchema,
-      /** The first commands, so that screens know their writers before any log has them. */
+      /** The commands of the first few requests, so that screens can show who wrote them before they reach a log. */
       first: v.pipe(
         v.array(v.strictObject({ batch: batchSummarySchema, writer: writerSchema })),
         v.maxLength(requestsPerStepMax),
@@ -172,7 +172,7 @@ export interface TraceBatch<N> {
   readonly at: number;
   /** `summary` includes all steps up to this Lamport time, and no later ones. */
   readonly lamport: number;
-  /** The latest known moment of each other replica: `summary` depends on these. */
+  /** The latest logical time received from each other replica. `summary` causally depends on those steps. */
   readonly heard: Readonly<Record<ReplicaId, LogicalMoment>>;
   readonly summary: ReplicaSummary;
   /** How many messages of each kind the replica has sent since it started. */
@@ -182,7 +182,7 @@ export interface TraceBatch<N> {
   readonly events: readonly WireTraceEvent<N>[];
 }
 
-/** One event as a screen needs it: summaries of messages, the number of requests, no disk records. */
+/** The cause of a step as screens get it: messages are summarized, and requests and disk records are counted. */
 type WireTraceCause = v.InferOutput<ReturnType<typeof wireCauseSchema>>;
 
 export interface WireTraceEvent<N> {

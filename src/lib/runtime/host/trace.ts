@@ -34,7 +34,7 @@ export type TracedCause<M> =
   | { readonly type: 'operate'; readonly operation: OperatorRequest }
   | { readonly type: 'answer'; readonly answer: JobResult };
 
-/** An output of a step, with the values that the host drew or counted. */
+/** An effect of a step as the trace records it: with the chosen random timeout, and only a count of writes. */
 export type TracedEffect<M, N> =
   | { readonly type: 'persist'; readonly records: number }
   | { readonly type: 'send'; readonly to: readonly ReplicaId[]; readonly message: M }

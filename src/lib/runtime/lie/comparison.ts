@@ -1,4 +1,4 @@
-/** The honest message beside those that a lie sent in its place, field by field, with the differences marked. */
+/** Compares an honest message, field by field, with the messages that a lie sent in its place. */
 import * as v from 'valibot';
 import { commandSchema } from '#protocols/shared/contract/service/client.ts';
 import { untrustedText } from '#protocols/shared/contract/display/untrusted-text.ts';
@@ -53,7 +53,10 @@ const rowSchema = v.strictObject({
 });
 type ComparedRow = DeepReadonly<v.InferOutput<typeof rowSchema>>;
 
-/** The messages of one type in one step of the liar. The schema tells a room's screen where the untrusted text is. */
+/**
+ * Compares the honest and the sent messages of one type, in one step of the liar. The schema marks the untrusted texts
+ * for a room's screen.
+ */
 export const lieComparisonSchema = v.strictObject({
   type: lieTextSchema,
   rows: v.array(rowSchema),

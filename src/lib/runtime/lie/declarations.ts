@@ -64,7 +64,7 @@ export function messageTypeDeclarations(message: GenericSchema): string {
 export const lieDeclarations = (message: GenericSchema): string =>
   `${lieApi}\n${messageTypeDeclarations(message)}`;
 
-/** The last schema of a pipe, which is the most specific. For a list, the first one only checks the length. */
+/** Returns the last, most specific schema of a valibot pipe. A list's first schema checks only its length. */
 const lastOf = (shape: Shape): Shape => {
   const last = shape.pipe?.findLast(({ kind }) => kind === 'schema');
   return last ? lastOf(last) : shape;

@@ -1,4 +1,4 @@
-/** Lies to start from. Each fits every protocol that offers it. */
+/** Example lies that users can start from. Each works in every protocol for which it is offered. */
 import type { ProtocolOutline } from '#protocols/shared/contract/protocol.ts';
 import { messageTypeDeclarations } from './declarations.ts';
 

@@ -28,9 +28,9 @@ function digestFor(value: unknown, harness: AnyHarness, { state }: AnyLiarContex
 const noEvent = { type: 'timeout', timer: '' } as const;
 
 /**
- * Returns a conflicting version of the proposal `value`. It reuses the protocol's built-in equivocation, which is its
- * first lie for a leader, or else its first card. That lie runs for one step, in which the replica sends the proposal
- * to a victim. The result is the version that the victim would get.
+ * Returns a conflicting version of the proposal `value`. It reuses the protocol's built-in equivocation: the first lie
+ * that needs a leader, or else the lie `harness.cards[0]`. That lie runs for one step, in which the replica sends the
+ * proposal to a victim. The result is the version that the victim would get.
  */
 function secondProposal(value: unknown, harness: AnyHarness, liar: AnyLiarContext): unknown {
   const message = validateLieMessage(value, harness.protocol, 'The argument of secondProposal');

@@ -50,8 +50,7 @@ export class LieFile {
   }
 
   /**
-   * Calls `lie`. A message that it has not changed is `honest` itself.
-   *
+   * Calls the user's `lie` function. An unchanged message is returned as the original `honest` object.
    * @param to the receiver's place on the roster, from 1
    * @throws FileError. The file is then closed
    */

@@ -27,7 +27,7 @@ export interface LieObserver {
 
 type AnyEffect = Effect<unknown, unknown>;
 
-/** The kind of lie that runs the `source` of its behaviour in `sandbox`. It never throws. */
+/** Creates the kind of lie that runs a user's code (`behaviour.source`) in `sandbox`. This lie never throws. */
 export function ownLieKind(
   harness: AnyHarness,
   sandbox: Sandbox,
@@ -78,7 +78,7 @@ class WrittenLie {
     return effects;
   };
 
-  /** An effect that the lie has not changed stays the same object, so that nobody counts it as a lie. */
+  /** Applies the lie to one effect. An unchanged effect stays the same object, so it is not counted as a lie. */
   #edit(effect: AnyEffect): readonly AnyEffect[] {
     let isChanged = false;
     const edited = editSend(effect, this.#victims, (honest, to) => {

@@ -12,7 +12,7 @@ interface DialState {
   readonly dialledAt: number;
   direct: boolean;
   relayed: boolean;
-  /** Whether this dial has opened a relayed channel. An older one may be dead, and is no answer to the dial. */
+  /** Whether this dial has opened a relayed channel. One from an earlier dial does not count: it may be dead. */
   hasOpened: boolean;
   /** Attempts at a direct channel since the server began to relay. */
   upgrades: number;
@@ -127,8 +127,8 @@ export class BestPathSource implements ChannelSource {
   #onRelayed(channel: Channel): void {
     const { peer } = channel;
     const plan = this.#plans.get(peer);
-    // A direct channel has opened meanwhile, so close this one. But on the answering side an older direct channel may
-    // be dead: there, keep the relayed one.
+    // Close the relayed channel if a direct one has opened meanwhile. Only the dialling side does this: on the
+    // answering side, the direct channel may be an old, dead one.
     if (!plan && isDialer(this.self, peer) && this.direct.has(peer)) return channel.close();
     if (plan) {
       plan.relayed = false;

@@ -1,4 +1,4 @@
-/** The queue of sections for one peer that are held back by an injected delay or by the timing profile. */
+/** Queues the frame sections (payloads) for one peer while an injected delay or the timing profile holds them back. */
 import { meshLimits } from './limits.ts';
 import type { FrameSection } from './transport.ts';
 
@@ -62,7 +62,7 @@ export class DelayedFrameSections {
     return due;
   }
 
-  /** Drops everything in flight. Returns how many sections that were. */
+  /** Drops all delayed sections, and returns their number. */
   dropAll(): number {
     const lost = this.#flights.length;
     this.#flights = [];

@@ -39,7 +39,7 @@ export interface FaultyMeshOptions {
   readonly random: () => number;
 }
 
-/** One peer's faults and what is in flight to it. */
+/** The injected faults of the link to one peer, and the sections that they currently delay. */
 interface FaultyLink {
   /** The faults that this tab's user has set. */
   own: LinkFault;
@@ -104,15 +104,15 @@ export class FaultyMesh implements MeshTransport {
     this.#combine();
     const delay = longestDelayOf(link.own);
     if (delay >= delayBefore) return;
-    // Sections keep their order, so new ones would wait behind those that have the old delay.
+    // Shorten the delay of queued sections too. Delivery is in order, so new sections would wait behind them.
     link.delayed.shortenTo(this.#baseDelayMs + delay);
     this.#scheduleDelivery(peer, link);
   }
 
   /**
-   * A partition cuts the links to `peers` both ways, whatever their own faults are. Returns whether `peers` have changed.
-   *
-   * @param observers the members whose screens see both sides: the partition lets traces pass to them, and nothing else
+   * Sets the members on the other side of a network partition, and returns whether that list has changed. Their links
+   * are cut in both directions, whatever other faults they have.
+   * @param observers the members whose screens show both sides. Only traces cross the partition to reach them
    */
   setOtherSide(peers: readonly MemberId[], observers: readonly MemberId[]): boolean {
     this.#observers = observers;
@@ -176,7 +176,7 @@ export class FaultyMesh implements MeshTransport {
     this.inner.leave(reason);
   }
 
-  /** Whether a cut drops a section of a kind that faults can hit. */
+  /** Whether a cut of this link drops a section of `kind`. Traces for an observer may cross a partition. */
   #cuts({ own, faults }: FaultyLink, kind: FrameSectionKind, direction: 'in' | 'out'): boolean {
     const receiver = direction === 'in' ? this.self : faults.peer;
     const passesPartition = kind === 'trace' && this.#observers.includes(receiver);
@@ -212,12 +212,12 @@ export class FaultyMesh implements MeshTransport {
     return state === 'up' || state === 'suspect' ? 'queued' : 'no-link';
   }
 
-  /** Puts the section, and perhaps a copy, into flight, or into `now` if there is no delay. */
+  /** Sends the section, and a second copy if the duplication fault triggers. Undelayed ones are added to `now`. */
   #sendWithCopy(link: FaultyLink, section: FrameSection, now: FrameSection[]): void {
     this.#sendDelayed(link, section, now);
     if (!this.#chance(link.faults.duplicate)) return;
     link.counters.duplicated++;
-    // A receiver may transfer the bytes, so a copy needs its own.
+    // Copy the bytes, because a receiver may transfer the buffer to a worker, which would empty the duplicate.
     this.#sendDelayed(link, { kind: section.kind, bytes: section.bytes.slice() }, now);
   }
 
@@ -255,13 +255,13 @@ export class FaultyMesh implements MeshTransport {
   #deliverDue(to: MemberId, link: FaultyLink): void {
     link.timer = null;
     const due = link.delayed.removeDue(this.#clock.now());
-    // A cut also loses what is in flight.
+    // If the link was cut while these sections were delayed, they are lost too.
     if (isLinkCut(link.faults, 'out')) link.counters.dropped += due.length;
     else if (due.length > 0) this.inner.send(to, due);
     this.#scheduleDelivery(to, link);
   }
 
-  /** Sections in flight to a closed page do not reach the next page. */
+  /** Drops a peer's delayed sections when its link goes down or it reloads, so that its next page never gets them. */
   #onLink(status: LinkStatus): void {
     const before = this.#known.get(status.peer);
     this.#known.set(status.peer, status);

@@ -80,7 +80,7 @@ export class Handshake {
     return this.options.clock.setTimeout(late, meshLimits.stepTimeoutMs);
   }
 
-  /** The other end has taken a step, so the time limit starts again. This happens at most twice. */
+  /** Restarts the timeout when the peer's hello or proof arrives, so at most twice. */
   #restartTimer(): void {
     this.options.clock.clear(this.#timer);
     this.#timer = this.#limit();

@@ -1,11 +1,11 @@
 /**
- * All limits of the links, with the attack or the browser fact behind them. Milliseconds if a name ends in Ms, bytes if
- * it says so, otherwise counts.
+ * All limits of the links, each with the attack or the browser behaviour that motivates it. The unit is in the name
+ * (`Ms`, `Bytes`); other values are counts.
  */
 export const meshLimits = {
   /**
-   * One data-channel message. All browsers support at most 64 KiB, and messages are not interleaved: a larger one would
-   * delay the heartbeats behind it.
+   * The maximum size of one data-channel message. The portable limit is 64 KiB, but messages are not interleaved, so a
+   * larger one would delay the heartbeats behind it.
    */
   frameBytesMax: 16_384,
   /** The largest section after reassembly from chunks. Otherwise a peer could announce more than a page can hold. */
@@ -40,7 +40,7 @@ export const meshLimits = {
 
   /** Time for the last messages to leave before a connection is destroyed. */
   lingerMs: 300,
-  /** The ICE path is read again after this delay: the peer's check may arrive before the candidate that gives its type. */
+  /** The ICE path is read again after this delay, because the candidate that reveals its type may arrive late. */
   lateCandidateMs: 3_000,
 
   /** A PeerServer that has not answered after this long counts as unreachable. */
@@ -73,7 +73,7 @@ export const meshLimits = {
 
   redialFirstMs: 500,
   redialMaxMs: 10_000,
-  /** An announcement or a restart does not replace a dial that is younger than this. */
+  /** Debounces redials: a dial younger than this is not replaced when the peer is announced or links restart. */
   redialFreshMs: 200,
 
   /** Fall back to the relay after this long without progress. With a longer wait, users think that the page is broken. */
@@ -84,7 +84,7 @@ export const meshLimits = {
   relayWindowBytes: 49_152,
   /** Pauses between attempts at a direct channel while the server relays: each makes an RTCPeerConnection. */
   upgradePausesMs: [5_000, 15_000, 45_000, 120_000, 300_000],
-  /** How long to wait for the last frame through the server when the direct channel is open. */
+  /** When a link moves from the relay to a direct channel, it waits this long for the last relayed frame. */
   moveTimeoutMs: 5_000,
 
   /** The most peers that a mesh remembers. A room holds 64, and a member that lost its disk returns as a new peer. */

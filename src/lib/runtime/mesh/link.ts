@@ -233,7 +233,7 @@ export class PeerLink {
   #hold(frame: Uint8Array): void {
     if (this.#move === null) return this.#receive(frame);
     this.#move.held.push(frame);
-    // Even an empty frame takes memory.
+    // Count at least 256 bytes per frame, so that a flood of empty frames also reaches the limit.
     this.#move.heldBytes += Math.max(frame.byteLength, 256);
     if (this.#move.heldBytes > meshLimits.queueBytesMax) this.#endMove();
   }

@@ -15,7 +15,7 @@ export class LivenessProbe {
     return this.clock.now() - this.#answeredAt < meshLimits.livenessFreshMs;
   }
 
-  /** Runs one check. A result needs two checks, some seconds apart. */
+  /** Reads the channel's count of ICE responses. `isAlive` needs two readings, some seconds apart. */
   poll(channel: Channel): void {
     if (this.#isPolling || !channel.iceResponses) return;
     this.#isPolling = true;

@@ -31,7 +31,7 @@ class LoopbackChannel implements Channel {
   send(bytes: Uint8Array<ArrayBuffer>): void {
     if (this.#other === null) return;
     const other = this.#other;
-    // A receiver may transfer the bytes to a worker, which leaves them empty here.
+    // Read the size now: the receiver may transfer the buffer to a worker, and its length is then 0.
     const size = bytes.byteLength;
     this.bufferedAmount += size;
     this.hub.later(() => {

@@ -32,7 +32,7 @@ export interface MemberMultiplexerOptions {
   readonly ports: readonly [MessagePort, MessagePort];
 }
 
-/** Callbacks for one member of this tab whose frames are carried. */
+/** The callbacks of one member of this tab, for the frames that are tunnelled through the tab's links. */
 interface Endpoint {
   readonly relayed: (from: MemberId, bytes: Uint8Array) => void;
   readonly undelivered: (to: MemberId) => void;
@@ -75,7 +75,7 @@ export class MemberMultiplexer {
     );
   }
 
-  /** From now on the links of the tab's person, `mesh`, carry the frames. */
+  /** Starts tunnelling frames through `mesh`, the links of the person who uses this tab. */
   connect(mesh: Mesh): void {
     this.#mesh = mesh;
     mesh.onCarried((from, bytes) => this.#receive(from, bytes));

@@ -67,7 +67,7 @@ export class Mesh implements MeshTransport {
     this.#tickLater();
   }
 
-  /** The signaling server says that `peer` is present, or has come back. */
+  /** Connects to `peer`. Call it when the signaling server reports that the peer is present, or has come back. */
   announce(peer: MemberId): void {
     if (peer !== this.self && !this.#left) this.#peer(peer)?.announce();
   }

@@ -104,7 +104,10 @@ export class LinkOutbox {
     return lane === 'trace' ? buffered === 0 : buffered < meshLimits.channelBytesMax;
   }
 
-  /** Gives the channel as many frames as it may have. Called when it drains, and regularly in case that was missed. */
+  /**
+   * Moves queued frames into the channel, up to its buffer limit. Runs on each drain event, and periodically in case
+   * one is missed.
+   */
   pump(): void {
     for (const lane of priorityLanes) {
       const queue = this.#queues[lane];

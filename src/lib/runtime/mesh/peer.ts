@@ -74,10 +74,10 @@ export class MeshPeer {
     if (this.#link === null) this.#dialAnew();
   }
 
-  /** The peer has no link to us and asks to be dialled. It may be a new page whose old one never sent a bye. */
+  /** Handles a peer's request to be dialled. Our link to it may be stale: it can reload without sending `bye`. */
   dialRequested(): void {
     this.#present = true;
-    // A dial that began after the last announcement already goes to the page that asks.
+    // Do not redial if the current dial began after the peer's last announcement: it already targets the new page.
     const dialling = this.#dialledAt !== null && this.#dialledAt >= this.#announcedAt;
     if (!dialling) this.#dialAnew();
   }
@@ -207,7 +207,7 @@ export class MeshPeer {
     const { member } = result;
     const current = this.#link?.member.incarnation === member.incarnation ? this.#link : null;
     if (current && isRelayed(current) && !isRelayed(channel)) return current.moveTo(channel);
-    // Ignore everything from the old page, even frames still in flight.
+    // Close the previous link, and ignore the frames that are still in flight on it.
     this.#retire()?.abandon();
     this.#cancelRedial();
     this.#failures = 0;
@@ -315,7 +315,7 @@ export class MeshPeer {
     // Report a change of path, but not the first path that becomes known.
     const moved = path !== null && this.#emittedPath !== null && path !== this.#emittedPath;
     if (state === 'up' || path !== null) this.#emittedPath = path;
-    // Also report that a silent peer is only slow.
+    // Also notify listeners when a suspect peer's device still answers, which means that its page is only slow.
     const answers = state === 'suspect' && this.#link?.deviceAnswers === true;
     if (state === this.#emittedState && !moved && (!answers || this.#emittedAnswers)) return;
     this.#emittedState = state;

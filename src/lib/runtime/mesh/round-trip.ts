@@ -33,7 +33,7 @@ export class RoundTripMeter {
     return this.#answered >= id;
   }
 
-  /** Notes the answer to a ping. Only the measured one changes the round trip. */
+  /** Records a pong. It updates the round-trip time only if it answers the ping that is being timed. */
   answer(id: number): void {
     this.#answered = Math.max(this.#answered, id);
     if (this.#ping?.id !== id) return;
@@ -42,7 +42,7 @@ export class RoundTripMeter {
     this.#ping = null;
   }
 
-  /** Whether a measurement is running: a round trip may take longer than a heartbeat. */
+  /** Whether a timed ping still awaits its pong. Later heartbeats must not restart that measurement. */
   get #isMeasuring(): boolean {
     return this.#ping !== null && this.clock.now() - this.#ping.at <= meshLimits.suspectAfterMs;
   }

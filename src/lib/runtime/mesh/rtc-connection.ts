@@ -26,7 +26,7 @@ export function watchIcePath(
         const path = icePathOf(stats);
         if (path !== null) onPath(path);
       },
-      // A closed connection has no path.
+      // Ignore the error: `getStats` may reject once the connection is closed.
       () => undefined,
     );
   };

@@ -1,6 +1,6 @@
 /**
- * The links between the members of a room, whatever carries them. One contract suite (tests/runtime/mesh) holds every
- * implementation to what is written here.
+ * The interface of the links between a room's members, independent of the transport. The contract tests in
+ * tests/runtime/mesh check every implementation against it.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { CloseReason } from './close-reasons.ts';
@@ -38,7 +38,10 @@ export interface FrameSection {
   readonly bytes: Uint8Array;
 }
 
-/** `queued` never means delivered. `backpressure`: queued, but more should wait. `no-link`: dropped. */
+/**
+ * The result of a send. `queued`: accepted, with no promise of delivery. `backpressure`: the sender should slow down;
+ * the data was dropped if the queue was full. `no-link`: dropped.
+ */
 export type SendOutcome = 'queued' | 'backpressure' | 'no-link';
 
 export type LinkState =
@@ -68,7 +71,7 @@ export interface LinkStatus {
   readonly why: string;
   /** The link's network path; `null` without a link, and until the path is known. */
   readonly path: LinkPath | null;
-  /** The other side's page load, from its signed hello: grows with each reload. 0 before the first hello. */
+  /** The number of the peer's page load, from its signed hello. It grows with each reload; 0 before the first hello. */
   readonly incarnation: number;
   /** When the current link was made, by this page's clock in ms; `null` without one. Earlier messages may be lost. */
   readonly since: number | null;

@@ -22,7 +22,7 @@ export interface Platform {
   /** Unpredictable bytes, at most 65,536. */
   readonly randomBytes: (length: number) => Uint8Array<ArrayBuffer>;
   readonly crypto: Cryptography;
-  /** Throws where the browser refuses storage. */
+  /** Returns the IndexedDB API. Throws if the browser blocks storage. */
   indexedDB(): IDBFactory;
   /** Runs an `import()`. Loading takes time, and may fail. */
   readonly load: <T>(importing: () => Promise<T>) => Promise<T>;
@@ -45,7 +45,7 @@ export type WebLocks = Pick<LockManager, 'request' | 'query'>;
 export type TabChannel = Pick<BroadcastChannel, 'postMessage' | 'onmessage' | 'close'>;
 
 export interface Socket {
-  /** Sends a message. Throws if none has been received yet. Drops the message if the socket has closed. */
+  /** Sends a message. Call it only after the server's first message, or it may throw. A closed socket drops it. */
   send(message: string | Uint8Array<ArrayBuffer>): void;
   /** Closes the socket after what was sent before. No event follows. */
   close(): void;
@@ -75,7 +75,7 @@ export interface PagePlatform extends Platform {
   prefetchMemberCode(signal: AbortSignal): Promise<void>;
   /** The address of the page. */
   href(): string;
-  /** Whether this page came by a reload of its tab. */
+  /** Whether this page was loaded by a reload of its tab. */
   isReloaded(): boolean;
   reload(): void;
   isHidden(): boolean;

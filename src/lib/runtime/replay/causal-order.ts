@@ -153,7 +153,8 @@ function quickestOf(incarnations: readonly IncarnationSteps[]) {
         const { at, received } = marks[i] as StepPosition;
         if (!received || received.from === to) continue;
         const { from } = received;
-        // If a later incarnation sent the message, we pick too early a step. That only overestimates the latency.
+        // Find the sending step. If a later incarnation sent the message, this step is too early, but that only
+        // overestimates the latency.
         const sent = senders.get(`${epoch} ${from}`)?.marks[received.steps - 1];
         if (!sent) continue;
         const pair = `${epoch} ${from} ${to}`;

@@ -22,7 +22,7 @@ export type ForeignCodeMode = 'skip' | 'run' | 'record';
 
 export interface ReplayJobResult {
   readonly report: ReplayReport;
-  /** The members whose recordings no page may play. */
+  /** The members whose recordings the replay skipped. The page must not replay them either. */
   readonly skipped: readonly MemberId[];
   /** Whether any recording contains untrusted code. */
   readonly hasForeignCode: boolean;

@@ -13,13 +13,16 @@ import {
 type Entry =
   | readonly [type: 'value', value: unknown]
   | readonly [type: 'failure', failure: FileFailure]
-  /** In the middle of a call, the file gave this text to its host. */
+  /** A request that the sandboxed code sent to its host during a call. */
   | readonly [type: 'host', text: string];
 
 /** What the sandbox of one incarnation has answered, in order. Plain data. */
 export type SandboxLog = Entry[];
 
-/** Only the judge's search reads probes and takes snapshots. They never change a run, so no log has them. */
+/**
+ * Stubs for probes and snapshots. Only the judge's search uses them, and they never affect a run, so they are not
+ * logged.
+ */
 const withoutSearch = { probes: () => [], save: () => null };
 
 /**

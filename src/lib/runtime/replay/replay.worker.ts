@@ -1,4 +1,4 @@
-/** A worker that tries a saved run before the page plays it. */
+/** A worker that replays an untrusted saved run first, to check that the page can play it safely. */
 import { serveJobInWorker } from '#runtime/budget/supervisor.ts';
 import { replayJob } from './jobs.ts';
 

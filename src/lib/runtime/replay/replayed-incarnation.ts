@@ -36,7 +36,10 @@ export interface ReplayDifference {
   readonly now: { readonly effects: readonly unknown[] } | { readonly failure: string };
 }
 
-/** Where an incarnation begins in its file: in the gzip file at `start`, after `incarnations` others. */
+/**
+ * The position of an incarnation in a saved run, which consists of concatenated gzip files. `start` is the byte offset
+ * of its gzip file, and `incarnations` counts the earlier incarnations in that gzip file.
+ */
 export interface IncarnationPosition {
   readonly start: number;
   readonly incarnations: number;
@@ -198,7 +201,7 @@ export class ReplayedIncarnation implements IncarnationSteps {
     try {
       return this.#honest && protocolNamed(protocol).summarize(this.#honest.state);
     } catch {
-      // A forged disk can give a core a state that no run reaches.
+      // `summarize` may throw, because a forged disk in the recording can put the core into an impossible state.
       return null;
     }
   }

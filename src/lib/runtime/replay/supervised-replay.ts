@@ -12,7 +12,10 @@ import {
 } from '#runtime/budget/supervisor.ts';
 import type { replayJob, ReplayJobInput, ReplayJobResult } from './jobs.ts';
 
-/** @throws an error whose message says why the file cannot be played */
+/**
+ * Replays a saved run in a killable thread. If a member's recording hangs, it retries without that member.
+ * @throws an error whose message says why the file cannot be played
+ */
 export async function superviseReplay(
   start: StartJobThread<typeof replayJob>,
   wanted: Omit<ReplayJobInput, 'skipped'>,

@@ -27,7 +27,7 @@ export interface TracedReplayStep {
   readonly event: WireTraceEvent<unknown> | null;
   /** Whether the step has a `persist`, `apply` or `note` effect. */
   readonly isNotable: boolean;
-  /** In which ways the replica lies from this step on; `null`: as before. */
+  /** The lies that the replica tells from this step on; `null` if they have not changed. */
   readonly behaviours: readonly Behaviour[] | null;
 }
 

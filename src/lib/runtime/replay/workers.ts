@@ -13,7 +13,7 @@ import type { ForeignCodeMode, replayJob, ReplayJobResult } from './jobs.ts';
 import type { RecordedStep, RecordedStepId } from './recorded-step.ts';
 import { superviseReplay } from './supervised-replay.ts';
 
-/** Rejects with an error that says why `file` cannot be played. */
+/** Replays `file` in a supervised worker. If the file cannot be played, it rejects with the reason. */
 export function replayInWorker(
   file: Bytes,
   foreignCode: ForeignCodeMode,

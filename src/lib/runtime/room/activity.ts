@@ -10,7 +10,7 @@ import type { Json } from '#protocols/shared/contract/replica.ts';
 import type { DeepReadonly } from '#protocols/shared/contract/display/summary.ts';
 import type { MessageRule } from './guard/message-rule.ts';
 
-/** `type` has only letters, at most 30, and is unique among all messages of a room (guard/sections.ts). */
+/** A message with a `type` tag: at most 30 letters, and unique among a room's messages (guard/sections.ts). */
 export interface TaggedMessage {
   readonly type: string;
 }
@@ -20,7 +20,7 @@ export type MessageSchema<M extends TaggedMessage = TaggedMessage> = v.GenericSc
   readonly entries: { readonly type: { readonly literal: string } };
 };
 
-/** One message of an activity: its form, and its row in the guard's table. */
+/** Defines one message of an activity: its schema, and the rule that the room's message guard applies to it. */
 export interface MessageDefinition<M extends TaggedMessage = TaggedMessage> {
   readonly schema: MessageSchema<M>;
   readonly rule: Omit<MessageRule, 'answers' | 'answersMax'>;
@@ -42,7 +42,7 @@ export interface Activity<Config = unknown, M extends TaggedMessage = TaggedMess
 /** By name: the configs of the activities that run. Several can run at once. */
 export type ActivityConfigs = Readonly<Record<string, Json>>;
 
-/** Returns the next config; `null`: the activity does not run. It may be called again, so it must have no effects. */
+/** Computes an activity's next config; `null` means not running. It may be retried, so it must be pure. */
 export type ActivityConfigChange<Config> = (before: Config | null) => Config | null;
 
 export const typeTagOf = (schema: MessageSchema): string => schema.entries.type.literal;
@@ -54,7 +54,7 @@ export function activityConfigsSchemaOf(
   const entries = activities.flatMap(({ name, config }) =>
     config ? [[name, v.exactOptional(config)] as const] : [],
   );
-  // A field may be absent, but is never `undefined`. The type of a record cannot say so.
+  // The cast is safe: optional fields may be absent, but their value is never `undefined`.
   return v.strictObject(Object.fromEntries(entries)) as v.GenericSchema<unknown, ActivityConfigs>;
 }
 

@@ -11,7 +11,7 @@ import { RoomSession } from './session.ts';
 import type { SessionOptions } from './session-options.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 
-/** A link that the door forbids stays for this long, in ms, so that the policy itself can pass over it first. */
+/** The delay in ms before closing the link to a member who is no longer admitted, so that it first gets the new policy. */
 export const disconnectGraceMs = 1_000;
 
 const refusals: Readonly<Record<Exclude<Admission, 'admitted'>, CloseReason>> = {
@@ -26,7 +26,7 @@ export interface ConnectedMemberOptions extends Omit<SessionOptions, 'mesh' | 'k
   readonly timeoutClock: Clock;
   /** Whether `member` runs in this tab. A bot needs its first link before it has the newest room config. */
   readonly isInTab?: (member: MemberId) => boolean;
-  /** Decides about members that the door lets in; admits all if absent. */
+  /** An additional admission check for members that the room's policy admits. If absent, all of them are accepted. */
   readonly admits?: AdmissionCheck;
   /** Whether a link may be made now to `member`, who runs in the tab of `tab`; always if absent. */
   readonly mayDial?: (member: MemberId, tab: MemberId) => boolean;
@@ -99,7 +99,8 @@ function refusalOf(session: RoomSession, member: MemberId): CloseReason | null {
   const tab = roomConfig?.bots.find(({ id }) => id === member)?.tab;
   const admission = own === 'removed' || !tab ? own : admissionOf(policy, tab);
   if (admission !== 'admitted') return refusals[admission];
-  // A tab that returns from the hall has an old config, and a new deputy may be the only one who can bring the new one.
+  // Admit a newly announced deputy. A tab back from the hall has a stale config, and may have no other source for the
+  // new one.
   if (session.configStore.isAnnouncedDeputy(member)) return null;
   return session.isInHall(member) ? 'it went to the hall' : null;
 }

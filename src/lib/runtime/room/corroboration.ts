@@ -16,7 +16,7 @@ export interface ClaimSource {
   readonly confirmationsNeeded: number;
 }
 
-/** A replica that this tab runs, simulates or plays again. */
+/** The source for replicas that this tab runs, simulates or replays. Their claims need no confirmation. */
 export const trustedClaimSource: ClaimSource = { confirmationsNeeded: 1 };
 
 /** How many of `voters` seats must confirm a remote replica's claim: f + 1 under BFT, otherwise a majority. */
@@ -25,7 +25,7 @@ export function confirmationsNeededAmong(
   { protocol, switches }: Pick<EpochConfig, 'protocol' | 'switches'>,
 ): number {
   const { repliesNeeded, instances } = protocolNamed(protocol);
-  // Ignore the switches of a protocol with a log: they may require more replies, but never change f.
+  // For a log protocol, count the replies with all switches off: a switch may require more, but never changes f.
   const replies = repliesNeeded(voters, instances ? switches : []);
   return replies > 1 ? replies : majority(voters);
 }
@@ -58,8 +58,8 @@ export function highestCorroboratedNumber<W extends ClaimSource>(
 }
 
 /**
- * The greatest number that a view of all seats may show: the corroborated number plus `lead`, by which an honest seat
- * may be ahead. If too few seats report, the lowest reported number is the base.
+ * An upper bound on the index, view or round that screens show: the corroborated number plus `lead`, the most that an
+ * honest seat may be ahead. If too few seats report, it is the lowest reported number plus `lead`.
  */
 export function highestPlausibleNumber<W extends ClaimSource>(
   seats: readonly W[],

@@ -1,4 +1,7 @@
-/** All that a feature gets of a room. Screens get more (joined-room.ts), and only the runtime sees the whole session. */
+/**
+ * The interface through which a feature uses a room. Screens get a wider one (joined-room.ts), and only the runtime
+ * sees the whole session.
+ */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Clock } from '#runtime/platform/clock.ts';
 import type { MemberPlatform } from '#runtime/platform/platform.ts';

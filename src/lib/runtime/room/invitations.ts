@@ -10,7 +10,10 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { roomCodeSchema, signalingLimits } from '#signaling/rules/messages.ts';
 import type { FacilitatorPresence } from './config/facilitator-presence.ts';
 
-/** A screen shows only this many, the earliest, so that Sybil identities can neither fill it nor move a button. */
+/**
+ * The most invitations on a screen. The earliest stay, so that Sybil identities cannot fill the screen or shift its
+ * buttons.
+ */
 export const invitationsShownMax = 3;
 
 export const invitationSchema = v.strictObject({

@@ -56,7 +56,7 @@ export interface JoinedRoom<Session = ScreenSession> {
   readonly rollCall: RollCall;
   /** The kind of signaling that the room uses. Only a room on our own server can open a hall. */
   readonly via: Rendezvous['via'];
-  /** The group that this room belongs to; `null` for any other room. */
+  /** This member's group, if this room is the room of a group; otherwise `null`. */
   readonly group: GroupMembership | null;
   readonly coordinator: GroupCoordinator;
   /** The bots of this tab. */

@@ -19,7 +19,7 @@ import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 export type ReplicaControlsEvent =
   /** The client has sent a command. Its answer will have this `id`; `null`: there is no epoch, and nothing was sent. */
   | { readonly type: 'sent'; readonly id: number | null; readonly command: ClientCommand }
-  /** `fault` is as the person asked for it. A partition may still cut the link. */
+  /** The user has set a link's fault. `fault` is the user's own setting; a partition may still cut the link. */
   | { readonly type: 'linkSet'; readonly fault: LinkFault };
 
 interface TabControlsOptions {
@@ -40,7 +40,7 @@ export class MemberReplicaControls implements ReplicaControls {
   onWipe: (() => void) | null = null;
   readonly #session: RoomSession;
   readonly #options: TabControlsOptions;
-  /** Lets a faulty {@link device} survive a reload. */
+  /** Stores the {@link device} settings, so that its injected faults survive a reload. */
   readonly #stored: TabValue<v.InferOutput<typeof storedDeviceSchema> | null>;
   #device: DeviceSettings;
   /** The last value of the *Heal all* counter that this tab has applied; `null` before its first room config. */
@@ -113,7 +113,7 @@ export class MemberReplicaControls implements ReplicaControls {
     if (this.#device.disk?.type === 'lying') this.#setDevice({ ...this.#device, disk: null });
   }
 
-  /** Drops a custom lie if lies are forbidden now. It starts only after a trial run, so the rule may have changed. */
+  /** Drops a custom lie if the room forbids lies now. The room may have forbidden them during the lie's trial run. */
   #allowedOf(behaviours: readonly Behaviour[]): readonly Behaviour[] {
     return behaviours.filter(({ what }) => what !== ownLieId || this.#session.roomConfig?.lies);
   }

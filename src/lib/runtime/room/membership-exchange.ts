@@ -91,7 +91,7 @@ export class MembershipExchange {
     this.#settle();
   }
 
-  /** The messages that a latecomer needs. */
+  /** This tab's claim about the changed membership, if it has one, to send to a member who connects later. */
   catchUpMessages(): readonly MembershipClaim[] {
     const { self, isFacilitator } = this.#options;
     const speaks = this.#hasSat || isFacilitator(self);

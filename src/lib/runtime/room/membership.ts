@@ -45,7 +45,10 @@ export class Membership {
     this.#latest = { configuration, term: 0, index: 0 };
   }
 
-  /** Follows a replica that this tab runs or simulates. Never pass it the trace of another tab (T4). */
+  /**
+   * Adopts the configuration of a replica that this tab runs or simulates. Never pass a summary from another tab's
+   * trace, which is untrusted (T4).
+   */
   learn({ term, lastIndex: index, log, configuration }: ReplicaSummary): void {
     // Right after a snapshot, the summary's log is empty, so fall back to the current term.
     const lastTerm = log.at(-1)?.term ?? (index === 0 ? 0 : term);

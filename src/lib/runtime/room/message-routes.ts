@@ -74,7 +74,7 @@ export function messageRoutesOf(
   };
 }
 
-/** All that a member may have missed before its link came up. */
+/** The messages to send over a new link, so that the peer learns what it may have missed. */
 export function catchUpMessagesOf(session: RoomSession): readonly RoomMessage[] {
   const { newest } = session.configStore;
   return [

@@ -27,8 +27,8 @@ import { rollCallAnswerSchema, rollCallStatusSchema } from './roll-call/messages
 import { activeSchema } from './writing/idle-tracker.ts';
 
 /**
- * The facilitator shows everybody a moment of the past. This is no part of the room config: it orders nothing of the
- * replicas, and latecomers have no past to look at.
+ * The message with which a facilitator shows a past moment on all screens. It is not in the room config, because it
+ * does not affect the replicas, and latecomers have no past to show.
  */
 export const lookBackMessageSchema = v.strictObject({
   type: v.literal('lookBack'),
@@ -84,7 +84,7 @@ export const roomConfigMessageSchemaOf = (activities: readonly Activity[]) =>
 const traceDetailSchema = v.picklist(['brief', 'full']);
 export type TraceDetail = v.InferOutput<typeof traceDetailSchema>;
 
-/** All other built-in messages. */
+/** The schema of all built-in room messages except `roomConfig`. */
 export const roomMessageSchema = v.variant('type', [
   /** The sender's description of itself, sent at every new link and at every change. */
   v.strictObject({
@@ -94,7 +94,7 @@ export const roomMessageSchema = v.variant('type', [
   }),
   /** The level of trace detail that the sender wants. It is sent over each new link, and after each change. */
   v.strictObject({ type: v.literal('detailWanted'), detail: traceDetailSchema }),
-  /** The sender lacks the base of the receiver's last `traceDelta`. */
+  /** Requests a keyframe, because the sender lacks the base state for the last `traceDelta` that it received. */
   v.strictObject({ type: v.literal('keyframeWanted') }),
   /** Asks for the receiver's BLS key, for a new roster. */
   v.strictObject({ type: v.literal('shareKeyWanted') }),
@@ -118,7 +118,7 @@ export const roomMessageSchema = v.variant('type', [
   diskLostSchema,
   floodReportSchema,
   membershipClaimSchema,
-  /** The sender's person took a step by hand. Even members that are cut off get this, and stay frozen. */
+  /** The sender's user took a manual step, which extends the freeze. Even members that are cut off receive this. */
   v.strictObject({ type: v.literal('stepped') }),
   /** Evidence against a replica. The protocol defines its form and checks it. */
   v.strictObject({
@@ -232,7 +232,7 @@ export const machineReportSchema = v.strictObject({
   faults: faultsSchema,
   /** How smoothly the tab runs; `null` if several replicas share one page. */
   lag: v.nullable(lagReportSchema),
-  /** Messages that wait for its replica; only in a frozen room. */
+  /** The number of messages that wait for the replica. It is reported only while the room is frozen. */
   waiting: v.optional(integerSchema),
   /** Writes that a lying disk has acknowledged but not stored. Present while there are any, and after their loss. */
   unstored: v.exactOptional(unstoredWritesSchema),
@@ -241,7 +241,7 @@ export type MachineReport = v.InferOutput<typeof machineReportSchema>;
 
 /** The maximum number of store entries in one report to a watcher. */
 export const storeReportEntriesMax = 48;
-/** Parts of values in one report: enough for one value that was written character by character. */
+/** The maximum number of value parts in one store report: enough for one value written character by character. */
 export const storeReportPartsMax = 256;
 
 /** The store of a voter's replica, for members without a copy. It is sent with the trace. */

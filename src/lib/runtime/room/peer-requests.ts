@@ -4,7 +4,7 @@
  */
 import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 
-/** Give at least one of `waitMs`, `until` and `signal`. The first that is reached ends the request. */
+/** A request to another tab. Set at least one of `waitMs`, `until` and `signal`; the earliest ends the request. */
 export interface PeerRequest<Answer> {
   /** Sends the request. It is called once. */
   readonly send: () => void;

@@ -75,8 +75,8 @@ export class PresenceTracker {
   }
 
   /**
-   * To be called every second or two. Relayed messages find no route to a member that has long been silent, and a
-   * silent facilitator counts as gone.
+   * Sends a heartbeat if one is due; call it every second or two. Without heartbeats, relayed messages find no route to
+   * this member, and a facilitator counts as gone.
    */
   remind(): void {
     const { clock, messenger, seat, facilitators } = this.#options;
@@ -86,8 +86,8 @@ export class PresenceTracker {
   }
 
   /**
-   * A link came up or went down. While n members gather, this happens n times in each tab. To announce each change to
-   * everybody would take n³ messages.
+   * Debounces the announcement that a link came up or went down. While n members join, each tab sees n changes, so
+   * broadcasting every change would take n³ messages.
    */
   linksChanged(): void {
     const { clock, seat, messenger, members } = this.#options;

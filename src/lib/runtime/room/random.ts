@@ -18,7 +18,7 @@ export const randomBelowOf =
     }
   };
 
-/** All orders are equally likely (Fisher–Yates shuffle). */
+/** Returns the items in a uniformly random order (Fisher–Yates shuffle). */
 export function shuffledCopy<T>(items: readonly T[], below: RandomBelow): T[] {
   const order = [...items];
   for (let last = order.length - 1; last > 0; last--) {

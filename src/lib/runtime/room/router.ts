@@ -59,7 +59,7 @@ export class RoomRouter {
     for (const to of members) this.#transport.send(to, [section]);
   }
 
-  /** Sends to all other members, as far as the message's row lets it travel. */
+  /** Sends to all other members, or only to directly linked ones if the message's rule forbids relaying. */
   broadcast(message: RoomMessage): void {
     this.#transport.broadcast(encodeSection(message));
   }
@@ -82,7 +82,7 @@ export class RoomRouter {
     if (!schema || !handler) return 'invalid';
     const decoded = decodeJson(schema, body, rule.kB * 1_000);
     if (!decoded.ok) return refusalForDecodeError(decoded.error);
-    // The schema and the handler belong to the same type.
+    // The cast is safe: the schema and the handler were looked up by the same message type.
     return (await handler(from, decoded.value as never)) ? 'invalid' : null;
   }
 }

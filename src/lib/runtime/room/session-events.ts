@@ -25,10 +25,10 @@ export type SessionEvent =
   | { readonly type: 'steps'; readonly from: ReplicaId; readonly batch: TraceBatch<unknown> }
   /** All notes of this tab's replica up to its last `steps` event, which has only a sample when the replica is busy. */
   | { readonly type: 'noted'; readonly notes: readonly unknown[] }
-  /** Every step of this tab's replica, after `ReplicaMachine.reportSteps`. */
+  /** Emitted for every step of this tab's replica, once `ReplicaMachine.reportSteps` has turned that on. */
   | ({ readonly type: 'stepped' } & SummarizedStep)
   | { readonly type: 'machine'; readonly from: ReplicaId; readonly report: MachineReport }
-  /** Faults that a member declares for its links. They may cut it off. */
+  /** The link faults that a member declares. They may isolate that member from the cluster. */
   | { readonly type: 'faults'; readonly from: ReplicaId; readonly faults: readonly LinkFault[] }
   /** The store: of this tab's replica, or of a voter if this tab has no copy. */
   | {

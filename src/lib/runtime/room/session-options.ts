@@ -23,7 +23,7 @@ export interface SessionOptions
   /** The activities that may run in this room. Every member must have the same list. */
   readonly activities: readonly Activity[];
   readonly wantsSeat: boolean;
-  /** The disk of an earlier seat was wiped: this is a new member with the old name. */
+  /** Whether this member replaces a seat whose disk was wiped. It has the old name and a new key. */
   readonly cameBackWiped: boolean;
   /** How smoothly this tab runs; `null` if several members share one page. */
   readonly lag: () => TabLagReport | null;

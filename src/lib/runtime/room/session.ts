@@ -80,7 +80,7 @@ import { TraceSender } from './traces/trace-sender.ts';
 import { OrderSender } from './epoch/order-sender.ts';
 import { RoomWriter } from './writing/room-writer.ts';
 
-/** Only the runtime may name this class. {@link RoomHandle} documents the part that features get. */
+/** One member's session in a room. Only the runtime may use this class; features get a {@link RoomHandle}. */
 export class RoomSession implements RoomHandle {
   readonly id: MemberId;
   readonly code: string;
@@ -89,13 +89,13 @@ export class RoomSession implements RoomHandle {
   readonly platform: MemberPlatform;
   readonly seat: Seat;
   readonly storage: MemberStorage;
-  /** The disk of an earlier seat was wiped: this is a new member with the old name. */
+  /** Whether this member replaces a seat whose disk was wiped. It has the old name and a new key. */
   readonly cameBackWiped: boolean;
   readonly lag: SessionOptions['lag'];
 
   readonly links: RoomLinks = new RoomLinks(this);
   readonly mesh: FaultyMesh;
-  /** Checks everything that arrives against the table, and keeps each peer's budget. */
+  /** Checks every incoming message against the message table, and tracks each peer's budget for violations. */
   readonly guard: MessageGuard;
   readonly relays: RelayManager;
   readonly router: RoomRouter;
@@ -293,12 +293,12 @@ export class RoomSession implements RoomHandle {
     return this.#options.group ? [] : this.facilitators;
   }
 
-  /** The newest room config with its signatures; `null` before the first. */
+  /** The newest room config with its signatures; `null` until the first one has arrived. */
   get signedConfig(): SignedRoomConfig | null {
     return this.configStore.newest;
   }
 
-  /** The policy that signs {@link roomConfig}; `null` before the first. */
+  /** The signed policy that covers {@link roomConfig}; `null` until the first room config has arrived. */
   get policy(): SignedPolicy | null {
     return this.configStore.newest?.policy ?? null;
   }
@@ -316,7 +316,7 @@ export class RoomSession implements RoomHandle {
     return presenter && this.facilitators.includes(presenter) ? presenter : null;
   }
 
-  /** Whether the policy puts `member` into the hall. A bot is where the person of its tab is. */
+  /** Whether the policy puts `member` into the hall. A bot is in the hall if the person whose tab runs it is. */
   isInHall(member: MemberId): boolean {
     return isInHall(
       this.policy,
@@ -357,7 +357,7 @@ export class RoomSession implements RoomHandle {
     return this.router.channel(activity);
   }
 
-  /** Sends one of the messages that start on a screen to all other members. */
+  /** Broadcasts a message to all other members. Screens may send only these types. */
   broadcast(message: Extract<RoomMessage, { type: 'lookBack' | 'stepped' | 'invitation' }>): void {
     this.router.broadcast(message);
   }
@@ -372,7 +372,7 @@ export class RoomSession implements RoomHandle {
     this.#changed();
   }
 
-  /** A member that the signaling server announced or lost. */
+  /** Records that the signaling server has reported a member as connected or disconnected. */
   noteMember(id: MemberId, update: { name?: string; present: boolean }): void {
     const isLinked = this.links.isUp(id);
     if (update.present) this.relays.arrived(id);

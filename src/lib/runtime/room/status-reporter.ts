@@ -63,7 +63,7 @@ export class StatusReporter {
     this.#emit({ type: 'machine', from: id, report });
   }
 
-  /** The report of this moment; `null` if the others get none. */
+  /** The current machine report for the other members; `null` if this tab has no seat or keeps its state secret. */
   publicReport(): MachineReport | null {
     return this.#isPublic ? this.#currentReport() : null;
   }
@@ -85,7 +85,7 @@ export class StatusReporter {
     this.#reportStore();
   }
 
-  /** To be called every second or two. `members`: this one and those that it has links with. */
+  /** Sends the periodic reports; call it every second or two. `members` counts this member and its linked peers. */
   tick(members: number): void {
     const { roomConfig, machine, clock, traceSender } = this.#session;
     // In a large room, hidden pages and relays get no trace, and rely on these reports.

@@ -103,7 +103,10 @@ export function buildStoreReport(
   };
 }
 
-/** The parts that begin within each value's reported prefix. Over the limit, a value becomes one part without a writer. */
+/**
+ * Selects, for each value, the parts that begin within its reported prefix. A value whose parts would exceed the
+ * report's limit is reported as one part without a writer.
+ */
 function reportedParts(all: readonly (readonly ValuePart[])[]): [number, MemberId | null][][] {
   let room = storeReportPartsMax;
   return all.map((parts) => {

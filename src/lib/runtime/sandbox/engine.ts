@@ -36,9 +36,9 @@ const pages = sandboxMemoryMiB * 16;
 const stackAreaBytes = 5 * 2 ** 20;
 /** The part of the stack area that QuickJS may use. It must overflow before the browser's own stack does. */
 const stackBytes = 64 * 1_024;
-/** A block of this size fits no gap in the heap of a file that has not run yet, so allocating it finds the heap's end. */
+/** An allocation of this size finds the end of the heap, because no gap is this large before the file has run. */
 const gapBytesMax = 8 * 2 ** 20;
-/** The allocator needs some room at the end of the memory. */
+/** The number of bytes at the end of the memory that are left to the allocator itself. */
 const lastBytes = 16 * 1_024;
 const longText = 2 ** 16;
 
@@ -153,7 +153,10 @@ export class QuickJsEngine {
     this.#startup.setStack(this.#heapStart);
   }
 
-  /** @returns the value of the script @throws SandboxThrownError */
+  /**
+   * Evaluates a script in the engine, and returns a pointer to its value.
+   * @throws SandboxThrownError
+   */
   evaluate(script: string): WasmPointer {
     const { start, length } = this.#write(script);
     const name = this.#write('file').start;
@@ -217,7 +220,7 @@ export class QuickJsEngine {
 
   /** Writes a C string, which the caller frees. */
   #write(text: string): { readonly start: WasmPointer; readonly length: number } {
-    // Counting the bytes first is slower, but a long text must not take three times its memory.
+    // For a short text, allocate the UTF-8 worst case, which is faster. For a long one, count bytes to save memory.
     const room = text.length < longText ? 3 * text.length : encoder.encode(text).length;
     const start = this.#c.malloc(room + 1);
     const { written } = encoder.encodeInto(text, this.#bytes.subarray(start, start + room));

@@ -144,7 +144,10 @@ function meteredCode(section: Reader, fuel: number): Part[] {
   return all;
 }
 
-/** @param wasm a module that has globals of its own, and imports none */
+/**
+ * Rewrites a WebAssembly module so that its loops and memory copies consume fuel.
+ * @param wasm a module that has globals of its own, and imports none
+ */
 export function addFuelMetering(wasm: Uint8Array): Uint8Array<ArrayBuffer> {
   const module = new Reader(wasm.subarray(headerBytes));
   let all: Part[] = [wasm.subarray(0, headerBytes)];

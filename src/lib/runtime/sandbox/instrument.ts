@@ -132,7 +132,10 @@ class Writer {
     this.editor = new ScriptEditor(script);
   }
 
-  /** @param around the line of the nearest statement around `node`, and the index of the nearest probe */
+  /**
+   * Inserts probes into the subtree of `node`.
+   * @param around the line of the enclosing statement, and the index of the enclosing probe
+   */
   visit(node: AnyNode, depth: number, around: { line: number; probe: number }): void {
     const { line } = around;
     if (depth > depthMax) throw new FileError(nestedTooDeeplyText, lineOf(node));
@@ -171,7 +174,7 @@ class Writer {
   }
 }
 
-/** Whether a `?.` stands at or before this call or field. */
+/** Whether this call or member access is part of an optional chain: a `?.` occurs at or before it. */
 export function isInChain(node: AnyNode): boolean {
   let link = node;
   while (link.type === 'CallExpression' || link.type === 'MemberExpression') {

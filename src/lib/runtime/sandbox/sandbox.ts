@@ -28,13 +28,13 @@ const idleMax = 32;
 /** The largest heap that a snapshot may have. A Raft with a short log needs about a fifth of it. */
 const savedHeapBytesMax = 2 ** 20;
 
-/** A snapshot of a compiled file, taken before its first call or between two calls. */
+/** A memory snapshot of the engine with a compiled file, taken before the first call or between two calls. */
 interface Template {
   readonly image: QuickJsEngineImage;
   readonly fuelLeft: number;
-  /** The function that serves calls. */
+  /** The function inside the engine that handles the host's calls. */
   readonly serve: WasmPointer;
-  /** The buffer that `sandboxPrelude` describes. */
+  /** The buffer shared with the sandbox: the state of `Math.random`, then the probes' marks (`sandboxPrelude`). */
   readonly shared: WasmPointer;
   readonly lineCount: number;
   readonly probes: readonly CoverageProbe[];

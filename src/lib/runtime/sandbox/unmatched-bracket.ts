@@ -48,7 +48,10 @@ function indentOf(line = ''): number {
   return Math.floor(margin.replaceAll('\t', '    ').length / 2);
 }
 
-/** @throws if a string, a template, a comment or a regular expression does not end */
+/**
+ * Tokenizes the source, and lists its brackets and the indentation of its lines.
+ * @throws if a string, a template, a comment or a regular expression does not end
+ */
 function layoutOf(source: string): Layout {
   const lines = source.split('\n');
   const codeLines: { line: number; indent: number }[] = [];
@@ -146,9 +149,10 @@ function placeOfClosing(layout: Layout, opening: Bracket, errorLine: number | nu
   const block = lines.slice(opening.line - 1, dedent - 1);
   if (opening.sign === '{' && !opening.isTrailing) return opening.line;
   if (opening.sign !== '{') {
-    // The parser did not get past this line, as in the parameters of an arrow function.
+    // If the parser failed on the opening line, as in an arrow function's parameters, the bracket is missing there.
     if (errorLine === opening.line && !opening.isTrailing) return opening.line;
-    // A condition ends before its block. An object or an arrow function may be an argument.
+    // A condition must close on the line that opens its block. A `{` of an object or arrow function does not count,
+    // because it may be inside an argument.
     const head = block.findIndex((line) => line.trimEnd().endsWith('{'));
     if (head >= 0 && !/(=> ?|, ?|[([])\{\s*$/.test(block[head] ?? '')) return opening.line + head;
   }
@@ -220,9 +224,8 @@ function problemOf(
 }
 
 /**
- * Call it only for a file that does not parse.
- *
- * @param source TypeScript, with `\n` at the ends of its lines
+ * Locates the missing or extra bracket in a file that does not parse.
+ * @param source TypeScript, with LF line endings
  * @param errorLine where the parser has stopped, from 1
  * @returns `null` if the parser's own error is the better guess
  */
@@ -235,7 +238,8 @@ export function findUnmatchedBracket(source: string, errorLine: number): Bracket
   }
   if (layout.brackets.length > bracketsMax) return null;
   const unbalanced = kinds.filter((kind) => new Pairing(layout, kind).surplus !== 0);
-  // With a second mistake, the parser's line is unreliable: it blames an arrow function's head for its body.
+  // Trust the parser's line only if one kind of bracket is unbalanced: it may report an error in an arrow function's
+  // body at the function's head.
   const trustedLine = unbalanced.length === 1 ? errorLine : null;
   const problems = unbalanced.flatMap((kind) => problemOf(layout, kind, trustedLine) ?? []);
   return problems.toSorted((a, b) => a.line - b.line)[0] ?? null;

@@ -34,7 +34,10 @@ export interface BugSearchOptions {
   readonly firstSeed?: number;
 }
 
-/** @throws if the honest protocol fails in the same run as the bug: then that run proves nothing about the bug */
+/**
+ * Searches for a run that exposes the bug: first with random faults, then with the schedules written for it.
+ * @throws if the honest protocol fails in the same run, which then proves nothing about the bug
+ */
 export function searchForBug({
   harness,
   bug,

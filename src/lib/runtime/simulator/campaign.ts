@@ -16,7 +16,7 @@ import { formatTraceEvent, shortenSimulatedIds } from './trace-text.ts';
 import { addRunOutcome, emptyRunSummary, type SeedFailure, type RunSummary } from './summary.ts';
 
 export interface CampaignPlan {
-  /** `null`: the seeds alternate between all modes. */
+  /** The simulation mode of all runs. If it is `null`, the seeds cycle through all modes. */
   readonly mode: SimulationMode | null;
   readonly outsiders: UnhealedMachineMode;
   readonly nodes: readonly number[];
@@ -53,7 +53,7 @@ export function runCampaign(
   });
 }
 
-/** How many runs of `summaries` reached each deep state that exists with the switches `on`, by its title. */
+/** Counts the runs that reached each deep state, by its title. It omits states that the switches `on` rule out. */
 export function countDeepStates(
   { deepStates, protocol }: AnyHarness,
   on: readonly string[],

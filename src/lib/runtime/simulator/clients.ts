@@ -32,8 +32,8 @@ import { SeededRandom } from './random.ts';
 /** A request or query and its answer, with the log index that the answer names. */
 export interface ClientCall extends HistoryEntry {
   /**
-   * With `log`, `seq` numbers a request. Otherwise `seq` numbers a query, and this is its read mode: first the
-   * requested one, and after the answer the one that was used.
+   * How the call is served: `log` for a request, or a query's read mode. That is the requested mode at first, and the
+   * mode really used once the answer has come. `seq` numbers requests and queries separately.
    */
   served: ServedReadMode;
   answeredAt: Ticks | null;
@@ -140,7 +140,7 @@ export class SimulatedClients {
     this.#perform(i, seat, core.submit(commands, this.#context.timeOfDayAt?.(i)));
   }
 
-  /** Client `i` sends `command`. `answer` gets the result in an event of its own, unless the client vanishes before. */
+  /** Makes client `i` send `command`. `answer` gets the result in a separate event, unless the client vanishes first. */
   call(i: number, command: Command, answer: (result: Result) => void): void {
     if (!this.#seats[i]) return;
     this.ask(i, command);

@@ -52,7 +52,7 @@ export class SimulatedDisk implements LoadedStorage {
     applyWrites(this.#claimed, writes);
   }
 
-  /** Allows one write at a time; the host never starts a second. */
+  /** Stores the writes after a random delay. Only one call may be pending; the host never starts a second. */
   persist(writes: readonly Write[], done: (outcome: PersistOutcome) => void): void {
     if (this.#pending) throw new Error('the host writes again before the disk has answered');
     this.#pending = writes;

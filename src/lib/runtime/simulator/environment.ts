@@ -16,7 +16,7 @@ export interface SimulatorEnvironmentContext {
   readonly random: Pick<SeededRandom, 'next'>;
   /** Draws the next coin flip of a randomized protocol. */
   readonly flip: () => number;
-  /** The delay of everything on this machine (F13). */
+  /** The extra delay that a slow machine adds to everything it does (F13). */
   readonly lateness: () => Ticks;
   readonly send: (outgoing: OutgoingMessages<unknown>) => void;
   readonly trace: ((event: TraceEvent<unknown, unknown>) => void) | null;
@@ -29,7 +29,10 @@ export class SimulatorEnvironment implements HostEnvironment<unknown, unknown> {
   #alive = true;
   /** Time of the alarm on the machine's clock. */
   #alarmAt: Ticks | null = null;
-  /** When the queue checks the alarm next. Most alarms are postponed before they fire, so they get no queue entry. */
+  /**
+   * When the event queue next checks the alarm. Most alarms are postponed before they fire, and postponing one adds no
+   * queue entry.
+   */
   #nextPollAt: Ticks | null = null;
 
   constructor(world: SimulatorEnvironmentContext, onAlarm: () => void) {
@@ -53,7 +56,7 @@ export class SimulatorEnvironment implements HostEnvironment<unknown, unknown> {
     return this.#world.clock.at(this.#world.queue.now);
   }
 
-  /** World time, so that the traces of all machines use one clock. */
+  /** Returns the global simulation time, so that the traces of all machines use one clock. */
   wallClock(): number {
     return this.#world.queue.now;
   }

@@ -6,7 +6,10 @@ import type { Simulation } from './simulation.ts';
 
 /** A replica keeps up if it has everything that was committed this long ago. */
 const lagTicks = 1_000;
-/** Interval of writes after all have caught up. Without any, a cluster in two views would never come together. */
+/**
+ * The ticks between writes once all replicas have caught up. Without writes, replicas in two different views would
+ * never converge.
+ */
 const restEvery = 5_000;
 
 export class SimulatedLoad {

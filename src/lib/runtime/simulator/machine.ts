@@ -55,7 +55,7 @@ export interface SimulatedMachineContext {
   readonly refused: (from: MemberId, why: string) => void;
   /** Whether a message can still affect its replica in this state. */
   readonly relevanceOf: (state: Readonly<unknown>, message: unknown) => MessageRelevance;
-  /** Gets every statement that this machine signed or accepted, and once more if its share was found to be false. */
+  /** Called with every statement that this machine signs or accepts, and again if its signature share is invalid. */
   readonly onStatement:
     | ((statement: Signed, status: SignatureStatus | 'falseShare') => void)
     | null;
@@ -250,7 +250,7 @@ export class SimulatedMachine {
     return this.#running ? this.#running.storage.unstored : this.#lostAtCrash;
   }
 
-  /** The state that the disk has acknowledged to its replica. Until a crash, a lying disk breaks no rule. */
+  /** The records that the disk has acknowledged, even if not yet stored. A lying disk does no harm until a crash. */
   get claimedRecords(): DurableState {
     const { records } = this.#context.disk;
     return this.#running?.storage.claimed(records) ?? records;

@@ -249,7 +249,10 @@ export class SimulatedNetwork {
     this.#listeners.push(listener);
   }
 
-  /** Ends all faults. The minimum delay stays, up to a limit with which elections still succeed. */
+  /**
+   * Ends the network-wide faults, but not those of single links. The minimum delay stays, up to a limit with which
+   * elections still succeed.
+   */
   calm(): void {
     const delayMin = Math.min(25, Math.max(faultFreeNetwork.delayMin, this.options.delayMin));
     this.options = { ...faultFreeNetwork, delayMin };

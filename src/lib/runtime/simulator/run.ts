@@ -80,7 +80,7 @@ export interface RunOutcome {
   readonly memberships: number;
   /** The titles of the protocol's deep states that an honest replica reached. */
   readonly reached: readonly string[];
-  /** Executed entries, decided instances, or writes that replicas took. */
+  /** The number of executed entries, decided instances or accepted writes, depending on the kind of protocol. */
   readonly commits: number;
   readonly requests: number;
   /** The longest wait for an answer after the healing, in longest election timeouts; 0 if none was judged. */
@@ -129,7 +129,7 @@ export function playbackOfSeed(
     convergence,
     liars,
     isBusy: mode === 'busy',
-    // Without a log, there are no clients.
+    // Heal without tactics if the protocol has no log, because it then has no clients.
     tactics: harness.protocol.instances ? [] : tactics,
   };
   const sourceFor = (simulation: Simulation) => {
@@ -219,7 +219,7 @@ function tacticsFor(harness: AnyHarness, seedOptions: SeedRunOptions): readonly 
   return mode === 'busy' ? [] : drawTactics(seed, run);
 }
 
-/** Removes faults and operations that the protocol does not support. */
+/** Draws a run's fault configuration, without the faults and operations that the protocol does not support. */
 function swarmFor(
   { protocol: { operations, instances }, timing }: AnyHarness,
   { seed, nodes, mode, clients, outsiders, switches = [] }: SeedRunOptions,

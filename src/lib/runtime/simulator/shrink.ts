@@ -22,7 +22,7 @@ export interface ShrinkOptions {
   readonly eventsMax: number;
 }
 
-/** Time for a first election, before the steps that were moved to the start. */
+/** When the shrinker moves steps to the start of a run, it leaves this much time for the first election. */
 const warmUpTicks = 800;
 
 /** Simpler worlds with one change each, the largest change first. */
@@ -119,7 +119,10 @@ class Search {
     }
   }
 
-  /** Tries to remove parts of the steps, from halves down to single steps. The last ones first: they change least. */
+  /**
+   * Tries to remove ranges of steps, from halves down to single steps. It starts at the end, where a removal changes
+   * the run least.
+   */
   dropSteps(): void {
     for (
       let size = Math.ceil(this.steps / 2);

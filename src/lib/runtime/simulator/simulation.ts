@@ -82,7 +82,7 @@ export class Simulation {
   events = 0;
   readonly options: SimulationOptions;
   readonly #replicas: readonly ReplicaId[];
-  /** `null` in a protocol without signatures. */
+  /** The cluster's simulated signing keys; `null` in a protocol without signatures. */
   readonly #keys: SymbolicKeys | null;
   readonly #rights: InitialRights;
   readonly #domain: SigningDomain;
@@ -163,7 +163,10 @@ export class Simulation {
     });
   }
 
-  /** Checkers follow a cluster from its start, so they cannot judge one that continues a room. */
+  /**
+   * Whether the invariant checkers run. They need the whole history, so they cannot check a run that continues a real
+   * room.
+   */
   get isChecked(): boolean {
     return this.options.checkers !== 'off' && !this.options.world.past;
   }
@@ -246,7 +249,7 @@ export class Simulation {
     return this.monitor.violation;
   }
 
-  /** The id of machine `i`: the same string object each time, because a new one would be hashed again. */
+  /** The id of machine `i`. It reuses one string object, so that map lookups need not hash the id again. */
   readonly idOf = (i: number): ReplicaId => this.#replicas[i] ?? replicaIdOfNumber(i);
 
   /** Client `i` reads the clock of machine `i`. */

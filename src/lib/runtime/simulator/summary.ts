@@ -44,7 +44,7 @@ export interface RunSummary {
   framed: number;
   /** Runs in which two honest replicas had certificates for conflicting decisions, by the verdict of forensics. */
   readonly forks: Record<'liars' | 'cannot tell', number>;
-  /** The forks across two views. */
+  /** The number of forks whose two conflicting decisions were made in different views. */
   forksAcross: number;
   readonly failures: SeedFailure[];
 }

@@ -5,7 +5,7 @@ import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import type { SeededRandom } from './random.ts';
 
 const keyCount = 4;
-/** One of this many reads outside the log is local, and may be stale. */
+/** Every nth query is a local read, which may be stale. */
 const localEvery = 4;
 /** The mean delay of an input. */
 const inputsApart = 5;

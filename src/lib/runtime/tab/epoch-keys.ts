@@ -53,7 +53,7 @@ export async function signerForEpoch(
   );
 }
 
-/** For lies: signs under the Sybil identity with this number. It is no secret: all liars derive the same. */
+/** Creates a signer for Sybil identity number `key`, for lies. Its key is not secret: all liars derive the same. */
 export async function sybilSignerForEpoch(
   key: number,
   epoch: EpochConfig,

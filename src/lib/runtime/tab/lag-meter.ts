@@ -63,7 +63,7 @@ export class LagMeter {
     this.#schedule(this.#page);
   }
 
-  /** In whole milliseconds. Includes timers that are due and have not fired yet. */
+  /** The current timer lag, in whole milliseconds. It includes timers that are overdue and have not fired yet. */
   get lag(): TimerLag {
     const now = this.#now();
     const lag = ({ late, dueAt }: ProbeTimer): number =>
@@ -71,7 +71,7 @@ export class LagMeter {
     return { lagMs: lag(this.#worker), pageLagMs: lag(this.#page) };
   }
 
-  /** How long the tab has run. A delayed interval counts only with its planned length. */
+  /** How long the tab has been running, without the time in which it was stalled or suspended. */
   get uptimeMs(): number {
     const sinceProbe = this.#now() - this.#worker.dueAt + probeMs;
     return this.#uptimeMs + Math.min(sinceProbe, probeMs + onTimeMs);

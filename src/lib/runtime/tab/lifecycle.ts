@@ -51,9 +51,9 @@ export interface TabTransition {
 }
 
 /**
- * After a shorter sleep, links still work: neither the other tabs nor ICE give up a silent link so soon. On an
- * overloaded machine every page stops now and then. If each page then replaced its links to other stopped pages, it
- * would have no time for anything else.
+ * Links are probed only after a sleep of at least this length, because peers and ICE keep a silent link that long. On
+ * an overloaded machine every page stalls now and then; replacing links after each stall would leave the pages no time
+ * for anything else.
  */
 export const linksSurviveSleepMs = 10_000;
 

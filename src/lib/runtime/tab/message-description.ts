@@ -28,7 +28,7 @@ import {
 } from '#runtime/host/field-value.ts';
 import { commandsIn } from '#runtime/host/message-summary.ts';
 
-/** Fields shown for one message, and commands shown of requests. */
+/** A description shows at most this many fields of a message, or commands of a list of requests. */
 const fieldsMax = 8;
 
 export const messageDescriptionSchema = v.variant('type', [

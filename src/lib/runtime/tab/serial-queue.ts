@@ -3,7 +3,10 @@
 export class SerialQueue {
   #last: Promise<unknown> = Promise.resolve();
 
-  /** Settles as `job` does. A job that fails does not stop later ones. A job must not wait for a later one. */
+  /**
+   * Queues `job` and returns its result. A failed job does not stop later ones. A job that waits for a later job
+   * deadlocks.
+   */
   run<T>(job: () => Promise<T>): Promise<T> {
     const done = this.#last.then(job);
     this.#last = done.catch(() => undefined);

@@ -1,7 +1,7 @@
 /** Keeps the screen on if the browser allows it, because a phone stops its tabs when the screen goes off. */
 import { SilentVideo } from './silent-video.ts';
 
-/** Missing on plain http and in older browsers, although the types say otherwise. */
+/** Returns the Wake Lock API. It is missing on plain http and in older browsers, although the types say otherwise. */
 const wakeLock = (): WakeLock | undefined =>
   (navigator as { readonly wakeLock?: WakeLock }).wakeLock;
 

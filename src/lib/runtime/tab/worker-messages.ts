@@ -42,11 +42,11 @@ import type { ManualStep, WaitingInput } from './replica/waiting-input.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import type { InitialRights } from '#protocols/shared/contract/service/rights.ts';
 
-/** The epoch of a replica or a client. */
+/** The configuration of the epoch in which a replica or a client runs. */
 export interface EpochConfig {
-  /** First 16 hex digits of the genesis digest. */
+  /** The cluster id: the first 16 hex digits of the genesis digest. */
   readonly cluster: string;
-  /** The full digest: 64 hex digits. Signatures cover it, and the epoch. */
+  /** The full genesis digest, as 64 hex digits. Signatures cover this digest and the epoch. */
   readonly genesis: string;
   /** The number of the epoch, from 1. */
   readonly number: number;
@@ -59,14 +59,14 @@ export interface EpochConfig {
   /** The dealt threshold keys, in protocols that use them. */
   readonly deal?: ThresholdKeyDeal;
   readonly timing: Timing;
-  /** The planted bug of its replicas, from the protocol's harness; `null`: none. */
+  /** The name of the bug that is injected into the replicas, from the protocol's harness; `null` if there is none. */
   readonly bug: string | null;
   /** The names of the protocol's switches that are on. */
   readonly switches: readonly string[];
   readonly rights: InitialRights;
 }
 
-/** The person has changed how the device works. Both workers get all of its settings. */
+/** Tells both workers that the user changed the device settings. It carries all settings, not only the changed one. */
 interface DeviceChange {
   readonly type: 'device';
   readonly device: DeviceSettings;
@@ -76,12 +76,12 @@ export type ToReplicaWorker =
   | {
       readonly type: 'boot';
       readonly self: ReplicaId;
-      /** The 32-byte seed of its Ed25519 key. */
+      /** The replica's secret key: a 32-byte Ed25519 seed. */
       readonly secretKey: Uint8Array;
       readonly epoch: EpochConfig;
       /** The state the epoch starts from; `null` for an empty one. */
       readonly base: StoreSnapshot | null;
-      /** Number of starts of this seat's replicas, including this one; durable before it is used. */
+      /** Counts the starts of this seat's replicas, including this one. The number is persisted before it is used. */
       readonly incarnation: number;
       /** The source of the student's file that the replica runs; `null` under a built-in protocol. */
       readonly source: string | null;
@@ -102,14 +102,14 @@ export type ToReplicaWorker =
   | { readonly type: 'operate'; readonly operation: OperatorRequest }
   /** Sets the replica's lies from now on. An empty list makes it honest; earlier lies are not undone. */
   | { readonly type: 'behave'; readonly behaviours: readonly Behaviour[] }
-  /** Asks for a {@link WitnessedStatements}: about one slot, or `null`: everything. */
+  /** Requests the replica's {@link WitnessedStatements} for one slot, or for all slots if `slot` is `null`. */
   | { readonly type: 'testify'; readonly slot: SlotDigest | null }
   /** Asks for a batch of trace now, because screens that were cut off may reach this replica again. */
   | { readonly type: 'traceWanted' }
-  /** The last batch has been given to the links; the next may come. */
+  /** Flow control: the page has sent out the last trace batch, so the worker may post the next one. */
   | { readonly type: 'traceTaken' };
 
-/** Sections for members, in the mesh's format. */
+/** Encoded frame sections that the page must send over the mesh to the members in `to`. */
 export interface OutgoingSections {
   readonly to: readonly MemberId[];
   readonly sections: readonly FrameSection[];
@@ -125,7 +125,7 @@ export interface WitnessedStatements {
   readonly certificates: readonly DecisionCertificate[];
 }
 
-/** A message as its sender's own screen shows it. */
+/** The schema of one protocol message in a lie report, which the liar's own screen shows. */
 const lieReportMessageSchema = v.strictObject({
   /** The receivers, or the sender of a received message. Clients appear as their members. */
   with: v.array(replicaIdSchema),
@@ -164,7 +164,7 @@ export interface NumberedLie extends LieReport {
   readonly number: number;
 }
 
-/** The first report of each active lie that has one. The reports in `known` are older than those in `fresh`. */
+/** Returns the earliest report of each active lie in `lying`, if any. `known` holds older reports than `fresh`. */
 export function firstLiesOf(
   lying: readonly Behaviour[],
   known: readonly NumberedLie[],
@@ -189,7 +189,10 @@ export type FromReplicaWorker =
   /** The statements that this replica holds prove that somebody lied. */
   | { readonly type: 'evidence'; readonly evidence: Evidence }
   | ({ readonly type: 'testimony' } & WitnessedStatements)
-  /** The newest lies since the last message, at most {@link lieReportsMax}; `total`: all lies of this incarnation. */
+  /**
+   * Reports the newest lies since the last report, at most {@link lieReportsMax}. `total` counts all lies of this
+   * incarnation.
+   */
   | { readonly type: 'lies'; readonly lies: readonly LieReport[]; readonly total: number }
   /** The messages and timers that wait in a frozen room, sent at each change; `null` when the freeze has ended. */
   | { readonly type: 'waiting'; readonly waiting: WaitingInput | null }
@@ -215,13 +218,16 @@ export type FromReplicaWorker =
   | { readonly type: 'alive' }
   /** The output of the student's file since the last such message: at most the newest {@link printedLinesMax} lines. */
   | { readonly type: 'prints'; readonly lines: readonly string[] }
-  /** Messages for others, if any, and the lines of this incarnation's recording up to the steps that sent them. */
+  /**
+   * Asks the page to send `dispatches`, which may be empty. `recorded` holds the new lines of this incarnation's
+   * recording, up to the steps that produced these messages.
+   */
   | {
       readonly type: 'send';
       readonly dispatches: readonly OutgoingSections[];
       readonly recorded: string;
     }
-  /** `bytes`: a batch for all screens. `notes`: for this tab only, also those that the batch leaves out. */
+  /** A trace batch (`bytes`) for all screens. `notes` are only for this tab, and include those that the batch omits. */
   | { readonly type: 'trace'; readonly bytes: Uint8Array; readonly notes: readonly unknown[] }
   | ({ readonly type: 'stepped' } & SummarizedStep)
   /** The most recently written entries, newest first. The store has `total` entries. */
@@ -230,7 +236,7 @@ export type FromReplicaWorker =
       readonly entries: readonly (readonly [key: string, value: string])[];
       /** Who wrote each of `entries` last; `null` if the entry came with a snapshot. */
       readonly writers: readonly (MemberId | null)[];
-      /** For each of `entries` the parts of its value, in order; none if its last writer wrote all of it. */
+      /** Says who wrote which part of each value in `entries`, in order. Empty if the last writer wrote the whole value. */
       readonly parts: readonly (readonly ValuePart[])[];
       readonly total: number;
       /**
@@ -264,17 +270,17 @@ export interface MessageRefusal {
   readonly as: 'invalid' | 'lie';
 }
 
-/** Lies shown at a time, because a flood of them would fill the liar's screen. */
+/** The maximum number of lie reports shown at a time. A flood of them would fill the liar's screen. */
 export const lieReportsMax = 12;
 
-/** Lines of a file's `console.log` that its own screen keeps. */
+/** The maximum number of `console.log` lines that are kept from a student's code, for the student's own screen. */
 export const printedLinesMax = 100;
 
 export type ToClientWorker =
   | {
       readonly type: 'boot';
       readonly self: ClientId;
-      /** The key of the client's member. */
+      /** The secret key of the member that owns this client. */
       readonly secretKey: Uint8Array;
       readonly epoch: EpochConfig;
       /**
@@ -296,14 +302,14 @@ export type ToClientWorker =
   | { readonly type: 'replicaPaused' | 'replicaWoke' }
   /** In a frozen room, the client sends commands again only at `retry`. */
   | { readonly type: 'freeze' | 'unfreeze' | 'retry' }
-  /** A `get` without a log entry. */
+  /** Asks the client to read `key` without adding an entry to the log. */
   | {
       readonly type: 'query';
       readonly id: number;
       readonly key: string;
       readonly read: ReadMode;
     }
-  /** Runs a load, as in a benchmark. Its commands are not reported one by one. */
+  /** Starts a load test, as in a benchmark. The worker reports statistics instead of each command's result. */
   | ({ readonly type: 'load' } & ClientLoadOptions)
   | { readonly type: 'reply'; readonly from: ReplicaId; readonly bytes: Uint8Array }
   /** Requests the recorded history, from operation `first` on. */
@@ -330,7 +336,7 @@ export type FromClientWorker =
   | ReadReceipt
   | MessageRefusal;
 
-/** The measurements of a load. Latencies in ms, in the client worker from the command to its result. */
+/** The results of a load test. Latencies are in ms, measured in the client worker from submission to result. */
 export interface ClientLoadReport {
   readonly commands: number;
   readonly elapsedMs: number;
@@ -338,14 +344,14 @@ export interface ClientLoadReport {
   readonly p99: number;
 }
 
-/** Messages between the two workers of one tab: typed values, because both ends are this program. */
+/** The messages from a tab's client worker to its replica worker. Both ends are our code, so they are not encoded. */
 export type ClientToReplicaMessage = readonly ClientMessage[];
 export type ReplicaToClientMessage = readonly AddressedReply[];
 
 /** A part of a value: its length in characters, and who wrote it; `null` if that is unknown. */
 export type ValuePart = readonly [characters: number, writer: MemberId | null];
 
-/** The buffers that move to the page with `message`, and are empty in the worker afterwards. */
+/** Lists the buffers that `postMessage` transfers to the page without copying. The worker cannot use them afterwards. */
 export function transferablesOf(message: FromReplicaWorker): Transferable[] {
   if (message.type === 'trace') return [message.bytes.buffer as ArrayBuffer];
   if (message.type !== 'send') return [];

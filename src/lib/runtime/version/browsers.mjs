@@ -97,6 +97,9 @@ export const browserCheckHash = /** @type {const} */ (
   `sha256-${createHash('sha256').update(browserCheck).digest('base64')}`
 );
 
-/** @param {string} html a document with a comment that marks the place of the check */
+/**
+ * Inserts the script that detects too old browsers into an HTML document.
+ * @param {string} html a document with a comment that marks the place of the script
+ */
 export const withBrowserCheck = (html) =>
   html.replace('<!-- browser check -->', () => `<script>${browserCheck}</script>`);

@@ -1,6 +1,6 @@
 /**
- * The versions of what Synod stores or exports, and the sentence for data of another version. Synod does not convert
- * such data, and does not change or delete it. README.md says what each format covers.
+ * The format versions of the data that Synod stores or exports, and the error message for a version mismatch. Synod
+ * never converts, changes or deletes data of another version. README.md says what each format covers.
  */
 
 export interface StoredFormat {
@@ -11,7 +11,7 @@ export interface StoredFormat {
 }
 
 export const storedFormats = {
-  /** A seat's IndexedDB database with all its records, and the notes whose keys have the seat's id. */
+  /** The format of a seat's IndexedDB database, and of the browser storage items whose keys contain the seat's id. */
   seatDisk: { name: 'seat', version: 9 },
   /** A saved run. This version also covers runs within a workshop's file, and the `past` of a script. */
   savedRun: { name: 'saved run', version: 3 },

@@ -4,7 +4,7 @@
 export interface MemberFiles {
   /** The files that a member's page needs in addition to those that a guest in the hall has loaded. */
   readonly page: readonly string[];
-  /** All that the workers of clock, client and replica need to start. */
+  /** The files that the clock, client and replica workers need to start. */
   readonly workers: readonly string[];
   /** The files of libsodium, for browsers without native Ed25519. Over plain http, no browser has it. */
   readonly sodium: readonly string[];

@@ -18,7 +18,7 @@ export function onMissingChunk(listener: () => void): () => void {
   return () => listening.abort();
 }
 
-/** The message of an error for a chunk that is fetched, not imported. */
+/** The error message for a code chunk that failed to load through `fetch` rather than `import()`. */
 export const chunkLoadErrorText = 'A part of Synod did not load. Reload.';
 
 /**

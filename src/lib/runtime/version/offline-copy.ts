@@ -8,7 +8,7 @@ const hallPauseMs = { min: 15_000, spread: 30_000 };
 
 let timer: ReturnType<typeof setTimeout> | undefined;
 
-/** Makes the copy of this version soon, if the browser lacks it. Without https or without storage, nothing happens. */
+/** Schedules the download of this version's offline copy, if it is missing. It needs https and browser storage. */
 export function scheduleOfflineCopy(): void {
   if (import.meta.env.DEV) return;
   const isInHall = location.hash.startsWith('#/r/');
@@ -30,7 +30,7 @@ async function register(): Promise<void> {
   active?.postMessage(buildVersion);
 }
 
-/** Deletes the copy, unless the site does not answer: then this page could not be opened again. Never rejects. */
+/** Deletes the offline copy. Keeps it if the site is unreachable, because the page could not be reopened. Never rejects. */
 export async function forgetOfflineCopy(): Promise<void> {
   skipOfflineCopy();
   try {

@@ -1,9 +1,8 @@
 /**
- * Lists the files of the build that only somebody who writes or runs code needs: the editor, TypeScript, the judge and
- * the sandbox. The browser's copy gets them only when they are used, so it downloads 2.5 MB instead of 4.8 MB (gzip).
- * The same holds for libsodium: of the browsers that can make a copy, only older ones need it.
- *
- * It also lists the files that a member needs, which tabs download ahead of their use.
+ * Vite plugins that write two lists of the build's files:
+ * - Files that the offline copy fetches only on first use, which cuts it from 4.8 MB to 2.5 MB (gzip). These are the
+ * editor, TypeScript, the judge, the sandbox, and libsodium, which over https only older browsers need.
+ * - Files that a member of a room needs. Tabs prefetch them.
  */
 import { posix } from 'node:path';
 import type { Plugin, Rolldown } from 'vite';
@@ -31,7 +30,10 @@ const outlineOf = (chunk: Rolldown.OutputChunk) => ({
 type Chunk = ReturnType<typeof outlineOf>;
 
 const hallModules = [/\/pages\/EnterRoom\.svelte$/, /\/shell\/app\.svelte\.ts$/];
-/** A running room loads the pictures of its protocol at once. These are the usual protocols; Raft has no picture. */
+/**
+ * The modules to prefetch for a member. They include the diagrams of the usual protocols, which a running room loads at
+ * once. Raft has no diagram of its own.
+ */
 const memberModules = [
   /\/room\/member-bundle\.ts$/,
   /\/protocols\/pbft\/(SlotMatrix\.svelte|wall\.ts)$/,

@@ -298,11 +298,11 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
     ['- | - | -', /S3 flips a coin in phase 2 .*: soup/],
     ['- | - | -', ...[1, 2, 3].map((i) => RegExp(`S${i} decides soup in instance 1, phase 3`))],
   ],
-  'one-liar-of-six Thresholds for crashes': [
+  'one-liar-of-six Crash thresholds': [
     ['- | - | - | - | - | -', /S6 lies/],
     ['- | - | - | - | - | -', /S1 decides tea/, /S2 decides soup/, /^Violation/],
   ],
-  'one-liar-of-six Thresholds for liars': [
+  'one-liar-of-six Byzantine thresholds': [
     ['- | - | - | - | - | -', /S6 lies/],
     ['- | - | - | - | - | -', /S1 decides soup/, /S2 decides soup/],
   ],

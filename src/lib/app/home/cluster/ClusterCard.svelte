@@ -52,7 +52,7 @@
       grid-template-rows: 56px 290px 72px;
     }
 
-    /* The sentence above needs the whole width. */
+    /* On a narrow screen, the link sits lower so that the status sentence above it gets the full width. */
     a {
       top: 16px;
     }

@@ -1,4 +1,4 @@
-/** Plays the cluster of the first page while somebody watches it. While paused, it has no timer and no animation. */
+/** Animates the home page's cluster while the user is watching. While paused, it runs no timer or animation. */
 import { readStageClock, type StageClock } from '#ui/cluster/time/stage-clock.ts';
 import type { DemoCluster, DemoClusterView } from './demo-cluster.ts';
 
@@ -6,7 +6,7 @@ import type { DemoCluster, DemoClusterView } from './demo-cluster.ts';
 const rate = 1.5;
 /** The cluster pauses after this many ms without user input. */
 const idleTimeoutMs = 60_000;
-/** Events that are closer than this, in ms, are drawn together. */
+/** The minimum interval between two redraws, in ms. Events within one interval are drawn together. */
 const stepMsMin = 50;
 /** The most ticks that one step simulates. After a longer stall of the page, the cluster does not catch up. */
 const stepTicksMax = 3_000;
@@ -34,7 +34,7 @@ export class DemoClusterPlayer {
     else this.#pause();
   }
 
-  /** The person has moved the mouse, pressed a key, or touched the page. */
+  /** Records a mouse, key or touch event: resets the idle timeout, and resumes playback if the cluster is visible. */
   readonly noteInput = (): void => {
     this.#inputAt = performance.now();
     if (!this.isPaused || !this.#isVisible) return;

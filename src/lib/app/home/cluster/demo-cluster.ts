@@ -19,7 +19,7 @@ import { isSeatAlive, isLeading, seatView, type SeatView } from '#ui/cluster/mod
 export const demoProtocol = 'raft';
 const { script } = runningClusterSetup(demoProtocol).scenario;
 
-/** As many commands as the widest picture shows. */
+/** The number of recent commands in the view: enough to fill the widest layout. */
 const entriesShown = 4;
 /** The cluster runs this long before it is shown, which is enough to write `entriesShown` commands. */
 const headStartTicks = 30_000;
@@ -45,7 +45,7 @@ export interface DemoClusterView {
 }
 
 export class DemoCluster {
-  /** Everything up to this tick has happened. */
+  /** The current simulation time. All events up to this tick have been processed. */
   now: Ticks = 0;
   readonly #playback: ScriptPlayback;
   readonly #firstLeader: number;
@@ -81,7 +81,7 @@ export class DemoCluster {
   toggle(machine: number): void {
     const { simulation } = this.#playback;
     const at = this.now;
-    // The picture already shows an entry that is still being written as a copy, so the crash keeps that write.
+    // Let a pending disk write survive the crash, because the UI already shows its entry as stored.
     if (simulation.machines[machine]?.isUp)
       simulation.inject({ type: 'crash', at, machine, write: 'kept' });
     else simulation.inject({ type: 'restart', at, machine });

@@ -1,4 +1,4 @@
-/** A player's part in a lesson about two banks: it pays, reads and audits as it is told, and watches its own account. */
+/** A player's client in the two-banks lessons. It pays, reads and audits on command, and polls its own account. */
 import { bankOf, type TransferRecord } from '#features/banks/program/account-encoding.ts';
 import {
   accountNumbersOf,
@@ -35,7 +35,7 @@ function* watchRecord(transfer: string): Coroutine<TransferRecord['state'] | nul
   }
 }
 
-/** Waits until the payment of `payer` is settled. A teller answers first, so the payer has the answer by then. */
+/** Waits until the payment of `payer` is settled. The payer knows the outcome by then: tellers report it first. */
 function* awaitPaymentOf(payer: number): Coroutine<null> {
   while ((yield* readAccount(payer))?.versions.length === 1) yield* sleep(watchPauseTicks);
   yield* emitOutput(null);

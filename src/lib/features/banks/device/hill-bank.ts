@@ -40,8 +40,9 @@ function isNextStep(before: Account, text: string, sender: number): boolean {
 }
 
 /**
- * SH2. In a lesson, only the customers of River Bank pay. So Hill Bank has two keys, and a write must set the sender's
- * own hold on a payee, or settle a hold. No command writes free text, or sets a balance at will.
+ * Whether Hill Bank accepts `command` (SH2). In a lesson, only River Bank's customers pay, so Hill Bank has just two
+ * account keys. A write must set the sender's own hold on a payee, or settle a hold. It cannot store arbitrary text or
+ * an arbitrary balance.
  */
 function isAllowed(command: ProgramCommand, sender: number): boolean {
   const key = parseLedgerKey(command.key);

@@ -6,7 +6,7 @@ import type { DeepReadonly } from '#protocols/shared/contract/display/summary.ts
 import type { ActivityMessage } from '#runtime/room/activity.ts';
 import { allowedSenders } from '#runtime/room/guard/message-rule.ts';
 
-/** Only ASCII, so that a message stays within the byte limit of its rule. */
+/** Allows only printable ASCII, so that the length limit also keeps a message within its size limit in bytes. */
 const ascii = (lengthMax: number) =>
   v.pipe(v.string(), v.maxLength(lengthMax), v.regex(/^[ -~]*$/));
 const key = ascii(64);
@@ -36,7 +36,7 @@ export const bankingMessages = [
       type: v.literal('bankRequest'),
       epoch: integerSchema,
       id: integerSchema,
-      /** `null` if the request only asks for the room's time. */
+      /** The command for Hill Bank to execute; `null` if the request only asks for the room's time. */
       command: v.nullable(commandSchema),
     }),
     rule: { from: all, kB: 1.6, rate: [30, 48], travels: 'to one' },

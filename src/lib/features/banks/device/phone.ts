@@ -36,7 +36,7 @@ export interface BankPhoneDevice {
     program: Program<never, Output>,
     owner: ProgramOwner<Output>,
   ) => ProgramRunner<never, Output>;
-  /** The command or its answer may get lost, and the command may execute twice (SH2). */
+  /** Sends a command to the other bank. The command or its answer may be lost, and it may execute twice (SH2). */
   readonly sendToOtherBank: ProgramCommandSender;
   /** Gets every output of this phone's tellers. */
   readonly onProgress?: (progress: TransferProgress, to: number) => void;
@@ -87,7 +87,7 @@ export class BankPhone {
     };
   }
 
-  /** The ledger config, with a live ε from {@link clock}, since running programs also get each new time estimate. */
+  /** The ledger config. Its clock uncertainty ε is a getter on {@link clock}, so running programs see each update. */
   get ledger(): LedgerConfig {
     const epsilonNow = (): number => this.clock.epsilonMs;
     return {
@@ -143,7 +143,7 @@ export class BankPhone {
     const { transfer } = this;
     if (!transfer) return;
     transfer.runner.resume();
-    // Without a record or a wait, the teller may emit several steps at once. It then stops only before the first.
+    // With the transfer record or commit wait turned off, several steps may be emitted at once. Stop only at the first.
     transfer.runner.stopBefore((effect) => {
       if (effect.type !== 'output') return false;
       const { step } = effect.output;
@@ -153,7 +153,7 @@ export class BankPhone {
     });
   }
 
-  /** Ends the teller wherever it is, as closing the tab does. */
+  /** Terminates the teller program at its current step without any cleanup, as if the user had closed the tab. */
   walkAway(): void {
     this.transfer?.runner.end();
   }

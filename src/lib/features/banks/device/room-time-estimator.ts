@@ -7,7 +7,7 @@ interface Sample {
   readonly errorMs: number;
 }
 
-/** The samples cover about twenty seconds, in which two clocks drift apart by far less than 1 ms. */
+/** The number of clock samples to keep. They span about twenty seconds, in which clock drift is far below 1 ms. */
 const samplesMax = 20;
 
 export class RoomTimeEstimator {
@@ -23,7 +23,7 @@ export class RoomTimeEstimator {
     if (sentAt > now) return;
     const differenceMs = roomTime - (sentAt + now) / 2;
     const errorMs = (now - sentAt) / 2 + 1;
-    // The clock of a phone may stand still while it sleeps. Then the older samples contradict this one.
+    // Discard older samples that contradict the new one: a phone's clock may have stopped while it slept.
     const agreeing = this.#samples.filter(
       (old) => Math.abs(old.differenceMs - differenceMs) <= old.errorMs + errorMs,
     );

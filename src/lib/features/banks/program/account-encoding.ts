@@ -13,7 +13,7 @@ export const openingBalance = 100;
 export const paymentAmount = 10;
 export const balanceMax = 999_999;
 export const accountVersionsMax = 16;
-/** Texts are padded to these lengths, so that no step after the first needs more room in a store (SH6). */
+/** Stored values are padded to a fixed length, so that only the first write of a key needs space in the store (SH6). */
 export const encodedAccountLength = 512;
 const recordCharacters = 24;
 
@@ -60,7 +60,7 @@ const unwritten: Account = { revision: 0, hold: null, versions: [[0, openingBala
 export const newestVersionOf = ({ versions }: Account): BalanceVersion =>
   versions.at(-1) as BalanceVersion;
 
-/** A damaged account counts as empty. */
+/** Adds up the balances. A damaged account (`null`) counts as 0. */
 export const sumBalances = (balances: readonly (number | null)[]): number =>
   balances.reduce<number>((sum, balance) => sum + (balance ?? 0), 0);
 
@@ -110,7 +110,7 @@ export interface ParsedLedgerKey {
   readonly transfer: string | null;
 }
 
-/** `null` if `key` is no key of the banks. */
+/** Parses the store key of an account or of a transfer record. Returns `null` for any other key. */
 export function parseLedgerKey(key: string): ParsedLedgerKey | null {
   const name = key.slice(key.lastIndexOf('/') + 1);
   const account = Number.parseInt(name);

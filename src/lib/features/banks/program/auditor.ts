@@ -71,7 +71,7 @@ const statusOf = (account: Account | null): AccountStatus => ({
   hold: account?.hold?.amount ?? null,
 });
 
-/** The pause between two reads of something that a screen shows. */
+/** The polling interval for the accounts and transfer records that the UI shows. */
 export const watchPauseTicks = 1_000;
 
 /** Polls one account and emits its status. It never resolves a hold. */

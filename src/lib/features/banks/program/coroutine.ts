@@ -34,9 +34,8 @@ const resendTicks = 4_000;
 const resendTicksMax = 16_000;
 
 /**
- * Returns once the command has executed, which it may do more than once (SH3).
- *
- * @param ifLate an output for the case that the answer takes long
+ * Sends `command` to `bank`, and retries until it has executed. It may execute more than once (SH3).
+ * @param ifLate the output to emit at the first timeout
  */
 export function* sendToBank<Output = never>(
   bank: BankIndex,
@@ -65,7 +64,10 @@ export function* runConcurrently<Output, Returned>(
   return (yield { type: 'all', coroutines }) as Returned[];
 }
 
-/** @param home the bank of the device's own cluster; `null` if it has none. Commands for any other name their bank as the `store`. */
+/**
+ * Wraps a coroutine as a client program.
+ * @param home the bank of the device's own cluster, or `null`. Commands for another bank name it as their `store`.
+ */
 export const programFromCoroutine = <Output>(
   coroutine: Coroutine<Output>,
   home: BankIndex | null,
@@ -134,7 +136,7 @@ class CoroutineRunner<Output> implements Program<never, Output> {
     this.#send(id, waiting, sending);
   }
 
-  /** Our addition: an epoch with an empty store drops all tasks (SH5). In any other, the timers resend the commands. */
+  /** Our addition: if a new epoch has an empty store, all tasks are dropped (SH5). Otherwise their timers resend. */
   #onEpoch({ isEmpty }: { readonly isEmpty: boolean }): void {
     if (this.#home === null) return;
     if (isEmpty) this.#waiting.clear();

@@ -9,7 +9,7 @@ import {
   type Account,
 } from './account-encoding.ts';
 
-/** The choices that all devices share. They stay the same as long as the accounts exist. */
+/** The banks' settings, which are the same on all devices and fixed for the lifetime of the accounts. */
 export interface BankSwitches {
   /** The clock uncertainty ε in ms: half a clock interval. It may grow on a device while a program runs (SH15). */
   readonly epsilonMs: number;
@@ -30,7 +30,7 @@ export interface LedgerConfig extends BankSwitches {
   readonly rules: BankRules;
 }
 
-/** A person may set the clock during a wait, so it is read at least this often. */
+/** The longest sleep between two clock readings during a wait, because the user may change the clock meanwhile. */
 const clockTicksMax = 1_000;
 
 export function* readClockInterval({ epsilonMs }: LedgerConfig): Coroutine<never, ClockInterval> {
@@ -65,8 +65,8 @@ export function* readAccount(number: number): Coroutine<never, Account | null> {
 }
 
 /**
- * Tries to change an account that was `current`. Returns what is there afterwards, whoever wrote it (SH4); `null` if that
- * is damaged, if a number would pass its limit, or if the bank is full.
+ * Updates an account by compare-and-swap against `current`. Returns its resulting state, whoever wrote it (SH4).
+ * Returns `null` if that state is damaged, if a number would exceed its limit, or if the bank is full.
  */
 export function* changeAccount(
   number: number,

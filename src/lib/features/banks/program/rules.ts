@@ -11,7 +11,7 @@ import {
   type TransferRecord,
 } from './account-encoding.ts';
 
-/** A reading of a clock, in whole ms. The clock promises that the room's time lies inside (SH14). */
+/** A clock reading with its uncertainty, in whole ms. A correct clock's interval contains the room's time (SH14). */
 export interface ClockInterval {
   readonly earliest: number;
   readonly latest: number;
@@ -25,19 +25,19 @@ export interface BankRules {
   ): number;
   /** Commit wait: whether the teller may now commit at `timestamp` (SH9). */
   mayCommit(clock: ClockInterval, timestamp: number): boolean;
-  /** SH10. The one command that decides a transfer. */
+  /** Builds the single command that commits or aborts a transfer, by updating its record at `key` (SH10). */
   decisionCommand(key: string, wanted: TransferDecision): ProgramCommand;
   /** The final decision, given the record after `decisionCommand`; `null` if there is none (SH4, SH10). */
   standingDecision(found: TransferRecord | null, wanted: TransferDecision): TransferDecision | null;
-  /** How long a helper waits before it aborts an open transfer (SH12). Safety does not depend on this. */
+  /** How long a program blocked by an open transfer waits before aborting it (SH12). Safety does not depend on this. */
   patience(epsilonMs: number): Ticks;
-  /** SH16. Whether an audit at `timestamp` may begin to read. */
+  /** Whether `timestamp` has certainly passed, so that an audit at that timestamp may start reading (SH16). */
   mayAudit(clock: ClockInterval, timestamp: number): boolean;
-  /** SH17. Whether the hold on `account` may still become a version at or below `timestamp`. */
+  /** Whether the transfer that holds `account` might still commit at or before `timestamp` (SH17). */
   isUncertain(account: Account, timestamp: number): boolean;
 }
 
-/** The time allowed for a teller. At the Wi-Fi pace, it covers the teller's commands and a change of leader. */
+/** How long a transfer may take before others abort it. At Wi-Fi pace it covers all commands and a leader change. */
 const tellerTicks = 10_000;
 
 export const bankRules: BankRules = {
@@ -57,7 +57,7 @@ export const bankRules: BankRules = {
     account.hold !== null && newestVersionOf(account)[0] < timestamp,
 };
 
-/** SH12: at a slower pace than Wi-Fi, helpers wait longer by the same factor as clients do. */
+/** Scales the timeout for aborting open transfers (SH12) like the clients' retry timeout, if slower than Wi-Fi. */
 export function bankRulesAt({ clientRetryTicks }: Timing): BankRules {
   const slowdown = Math.max(1, clientRetryTicks / profiles.wifi.clientRetryTicks);
   return { ...bankRules, patience: (epsilonMs) => 2 * epsilonMs + slowdown * tellerTicks };

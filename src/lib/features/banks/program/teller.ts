@@ -45,7 +45,7 @@ export type TellerStep =
 /** Why a teller itself aborts. `refused`: an account is damaged or at its limit, or a bank is full. */
 type Refusal = 'tooLittle' | 'refused';
 
-/** `aborted`: a helper aborted it first. `unknown`: the decision is unconfirmed; another outcome may follow. */
+/** How a transfer ended. `aborted`: by another program. `unknown`: unconfirmed, so another outcome may follow. */
 export type TransferOutcome = 'paid' | 'aborted' | 'unknown' | Refusal;
 
 /** A transfer's state. The teller emits it before each step, and whenever another field changes. */

@@ -1,4 +1,4 @@
-/** Deciding and settling, which anybody may do for any transfer. After CockroachDB's intents and transaction record. */
+/** Lets any client decide and settle any transfer. Modelled on CockroachDB's write intents and transaction records. */
 import { changeAccount, readAccount, type LedgerConfig } from './ledger.ts';
 import { readCurrentMoment, sendToBank, sleep, type Coroutine } from './coroutine.ts';
 import {

@@ -1,4 +1,4 @@
-/** Simulated banks under their checker, for random runs and for written schedules. */
+/** Combines the simulated banks with their invariant checker, for fuzzing and for hand-written schedules. */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import { auditorCoroutine, type AuditResult } from '#features/banks/program/auditor.ts';
 import {

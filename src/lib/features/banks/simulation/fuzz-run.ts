@@ -1,7 +1,9 @@
 /**
- * One seed of two banks under all faults: those of `npm run synod -- simulate` in each cluster, with its liars and tactics and with
- * bad disks; a network that loses, delays and copies messages; tellers that stall and walk away; phones that reload; and
- * clocks that jump between both ends of their promise. Afterwards it heals all.
+ * Fuzzes two banks with one seed, and then heals all faults. It injects:
+ * - in each cluster, the faults of `npm run synod -- simulate`, including liars, tactics and faulty disks;
+ * - message loss, delay and duplication;
+ * - tellers that stall or quit, and phones that reload;
+ * - clocks that jump between the two ends of their error bound.
  */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
@@ -66,7 +68,7 @@ class BanksFuzzRun {
     this.#options = options;
     this.#random = random;
     const epsilonMs = random.pick([100, 1_000] as const);
-    // The helpers' timeout is usually far too short, so that helpers and tellers race for the decision.
+    // Usually pick a far too short timeout for aborting others' transfers, so that aborts race with commits.
     this.#patience = random.pick([200, 1_000, 3_000, bankRules.patience(epsilonMs)]);
     this.#lossPerMille = random.pick([0, 5, 30]);
     this.#tellerFaultsPerMille = random.pick([0, 20, 100]);

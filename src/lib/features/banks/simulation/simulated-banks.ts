@@ -28,11 +28,11 @@ export const clusterWithoutFaults = (simulation: Simulation): SteppableCluster =
 });
 
 export interface SimulatedBanksOptions {
-  /** Each cluster needs a client for every second account. */
+  /** The total number of accounts. Each cluster holds half of them, and needs one client for each. */
   readonly accounts: number;
   readonly switches: BankSwitches;
   readonly rules?: BankRules;
-  /** The delay of each copy of a command for the other bank, or of its answer; none if it is lost. */
+  /** Returns one delay per delivered copy of a message to or from the other bank. An empty list drops the message. */
   readonly delays?: () => readonly Ticks[];
   /** How far the phones' estimate of the room's time is ahead, in ms. The phones also get this as their error bound. */
   readonly timeErrorMs?: () => number;
@@ -40,7 +40,7 @@ export interface SimulatedBanksOptions {
 }
 
 const linkTicks = 10;
-/** The monitor is in neither cluster. Its timers run in the first, under the number of a client that does not exist. */
+/** An unused client number, under which the monitor's timers run in the first cluster. It belongs to neither bank. */
 const monitorClient = 1_000;
 
 /** The number of an account's client in its bank, and of its machine if it has one. */

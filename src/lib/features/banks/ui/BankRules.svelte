@@ -3,7 +3,7 @@
   import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
   import { formatDuration } from '#ui/base/kit/text/durations.ts';
 
-  /** The switches of both banks. */
+  /** The controls for both banks' settings: who decides a transfer, commit wait, and clock uncertainty. */
   interface Props {
     switches: BankSwitches;
   }

@@ -6,7 +6,7 @@
   import { banksPanel, paymentOrderPanel } from './panels.ts';
   import type { BanksView } from './view.ts';
 
-  /** The pictures of the lessons: both banks with the last audit, and the order of each person's last payment. */
+  /** Shows both banks with the latest audit, and the order of everyone's last payment, using the lessons' panels. */
   const { view }: { readonly view: BanksView } = $props();
 
   const { customers, audited, protocols } = $derived(view);

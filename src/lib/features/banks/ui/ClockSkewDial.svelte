@@ -3,7 +3,7 @@
   import { honestClockSkew } from '#features/banks/device/phone.ts';
   import { describePhoneClock, type BankPhoneView } from './view.ts';
 
-  /** The interval of a phone's clock, as a band. The line in the middle is the room's time. */
+  /** Draws a phone's clock uncertainty interval as a band. The centre line marks the room's time. */
   interface Props {
     readonly phone: BankPhoneView;
     readonly onSkew: (skew: number) => void;

@@ -5,13 +5,15 @@ import { cellSizeOf, largest, sum } from '#ui/cluster/scene/sizes.ts';
 import type { Size } from '#ui/cluster/stage/ring/geometry.ts';
 
 /**
- * `beside`: the banks stand side by side. `stacked`: one stands above the other, for a phone. `lines`: each account also
- * has only one line, so that half of a wall has large type. A count needs its reads below the accounts, side by side.
+ * Chooses the layout of the two banks:
+ * - `beside`: side by side. A panel with a count needs this, to show the values read below the accounts.
+ * - `stacked`: one above the other, for a phone.
+ * - `lines`: stacked with one line per account, so that the text stays large on half of a wall.
  */
 export const banksFormOf = ({ count }: SceneBanks, { room }: PanelContext) =>
   count ? 'beside' : ({ wide: 'beside', phone: 'stacked', half: 'lines' } as const)[room];
 
-/** There is always room for a payment, so that the picture keeps its size when one begins. */
+/** The panel's size in em. It reserves space for a payment, so the layout does not shift when one starts. */
 export function banksSizeOf(panel: SceneBanks, context: PanelContext): Size {
   const heightsFrom = (bankHeight: number) =>
     panel.banks.map(

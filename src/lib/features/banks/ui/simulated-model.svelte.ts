@@ -1,4 +1,4 @@
-/** Free play in two simulated clusters, for one person who holds every phone. */
+/** The model of the banks' free-play page: two simulated clusters, and one user who can control every phone. */
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import { quietWorld } from '#protocols/shared/checking/schedule.ts';
 import { bankIndices, type BankIndex } from '#features/banks/program/account-encoding.ts';
@@ -25,7 +25,7 @@ const headStartTicks = 4_000;
 const paymentPauseTicks = 1_000;
 
 export class SimulatedBanksModel {
-  /** Whether the phones that the person does not hold pay at random. */
+  /** Whether all phones except the selected one make random payments. */
   areOthersPaying = $state(false);
   #person = 0;
   #changes = $state(0);
@@ -70,7 +70,7 @@ export class SimulatedBanksModel {
     };
   }
 
-  /** Does something with the phone that the person holds. */
+  /** Applies `action` to the selected phone, and refreshes the view. */
   withPhone(action: (phone: BankPhone) => void): void {
     action(this.#phone);
     this.#changes++;

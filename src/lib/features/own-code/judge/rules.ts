@@ -114,6 +114,6 @@ export interface BrokenRule {
   readonly sentence: string;
   /** The replica that broke the rule, from 1. `null` if it was the cluster as a whole. */
   readonly replica: number | null;
-  /** The line of an error, from 1. */
+  /** The source line of a compile or runtime error, counted from 1; `null` if there is none. */
   readonly line: number | null;
 }

@@ -56,7 +56,7 @@ const stepSchema = v.variant('type', [
     count: whole(1, judgedRunLimits.commandsMax),
     /** The first command is not new: a client sends the last one again, as it does when it gets no answer. */
     isRetry: v.optional(v.literal(true)),
-    /** Each command is as long as two of a room's longest values. */
+    /** If set, each command is padded to twice the maximum length of a value in a room. */
     isLarge: v.optional(v.literal(true)),
   }),
   /** A replica crashes, and starts again from its disk. */
@@ -75,7 +75,7 @@ const stepSchema = v.variant('type', [
      * under constant writes.
      */
     lasts: v.optional(v.literal(true)),
-    /** From stage 3 on: clients then write a few hundred commands, and the last must not cost much more than earlier ones. */
+    /** If set, from stage 3 on, checks that the cost per command stays about constant over a few hundred commands. */
     measuresCost: v.optional(v.literal(true)),
   }),
 ]);

@@ -2,7 +2,7 @@
 import { profileTitles, timingOf, type PaceChoice } from '#protocols/shared/contract/timing.ts';
 import type { FileSetting } from '#protocols/own/calls.ts';
 
-/** The pace of a run that does not specify one. A room that measures its pace never gets a faster one. */
+/** The pace of a run that specifies none. It is also the fastest pace that a room's latency measurement can select. */
 const defaultJudgedPace = 'fast';
 
 /** The heartbeat interval, the election timeouts and the network latency of a run, all in ms. */

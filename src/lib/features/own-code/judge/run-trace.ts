@@ -61,12 +61,12 @@ export interface VariableValue {
   readonly close: '' | ']' | '}';
 }
 
-/** A top-level variable of a file, or a field of one, has a new value. The file can forge it, so draw it only as text. */
+/** A change to a file's top-level variable or to one of its fields. It is untrusted data: render it only as text. */
 export interface VariableChange {
   readonly replica: number;
   /** The variable's name, such as `votes` or `saved.term`. */
   readonly name: string;
-  /** `null`: the variable no longer exists. */
+  /** The variable's new value; `null` if the variable no longer exists. */
   readonly value: VariableValue | null;
   /** Whether the variable is part of the object from `disk()`, and so survives a crash. */
   readonly isDurable: boolean;
@@ -104,10 +104,7 @@ export interface RunTraceStep {
   readonly lines: readonly number[];
   /** The number of file calls in this step, including those that a `stretch` hides. */
   readonly calls: number;
-  /**
-   * The variables that this step changed; at the start, all variables. After a failed reading it is `null` in every
-   * step.
-   */
+  /** The variables that this step changed (all of them at the start). `null` in every step if they could not be read. */
   readonly variableChanges: readonly VariableChange[] | null;
   readonly prints: readonly string[];
   readonly sent: readonly TracedMessage[];

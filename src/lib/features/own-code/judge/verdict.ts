@@ -18,9 +18,15 @@ export interface JudgeProgress {
 
 /** How far the search of one stage got. A move is one thing that happens to a replica, such as a rival's request. */
 export interface SearchExtent {
-  /** The number of start states. In each, a replica ran some code for the first time in its situation. */
+  /**
+   * The number of start states of the search. Each is a moment at which a replica ran some code for the first time in a
+   * given situation (such as its role, and whether it has a log).
+   */
   readonly states: number;
-  /** The number of states, the rarest, that were searched two moves deep. Only a move with an effect gets a second. */
+  /**
+   * The number of start states, rarest first, that were searched two moves deep. The search tries a second move only if
+   * the first had an effect.
+   */
   readonly withTwoMoves: number;
   /** The number of further states that were searched one move deep. The budget did not cover the remaining states. */
   readonly withOneMove: number;
@@ -32,7 +38,7 @@ export interface JudgeStageResult {
   /** The number of runs that broke no rule. If it is less than `runs`, the next run failed. */
   readonly passed: number;
   readonly runs: number;
-  /** Those of the passed runs that ended early, because the file needed more calls than a large run may have. */
+  /** The number of passed runs that ended early, because the file exceeded the call budget of a large run. */
   readonly cutShort: number;
   /** How far the search got. `null` if the stage has no search, or if a run failed before the search. */
   readonly search: SearchExtent | null;
@@ -57,7 +63,7 @@ export function describeJudgeVerdict({ stages, failure }: JudgeVerdict): string 
   return failure?.sentence ?? `Nothing found in ${runs} runs.`;
 }
 
-/** The searches of all stages together; `null` if none has played. */
+/** Sums the search statistics of all stages. Returns `null` if no stage ran a search. */
 function searchExtentIn({ stages }: JudgeVerdict): SearchExtent | null {
   const searches = stages.flatMap(({ search }) => search ?? []);
   const sum = (key: keyof SearchExtent) => searches.reduce((all, one) => all + one[key], 0);

@@ -2,7 +2,10 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { printingLimits, type PrinterStatusBoard } from './messages.ts';
 
-/** A belief expires after this many ms without a report. This is long, as a sleeping phone is silent but believes. */
+/**
+ * A client's belief that it holds the lock expires after this many ms without a report. The timeout is long, because a
+ * sleeping phone sends nothing but still believes it.
+ */
 const silentMsMax = 60_000;
 
 interface Span {
@@ -12,7 +15,7 @@ interface Span {
 }
 
 export class LockBeliefTracker {
-  /** Each member's spans of belief. Members stay in the order of their first belief, so that no bar moves. */
+  /** The periods in which each member believed that it held the lock. Insertion order keeps the chart's rows stable. */
   readonly #spans = new Map<MemberId, readonly Span[]>();
 
   record(member: MemberId, believes: boolean, now: number): void {
@@ -25,7 +28,7 @@ export class LockBeliefTracker {
     }
   }
 
-  /** Returns the bars of the most recent believers, and forgets members whose spans are too old to show. */
+  /** Returns the chart rows of the latest members to believe that they held the lock. Drops rows too old to show. */
   at(now: number): PrinterStatusBoard['beliefs'] {
     const { barMs, believersMax } = printingLimits;
     const endOf = (member: MemberId): number => this.#spans.get(member)?.at(-1)?.to ?? 0;

@@ -17,10 +17,10 @@ export class LockView {
   readonly #polled = new Map<string, string | null>();
   #polledKeys: readonly string[] = [];
   #keys: readonly string[] = [];
-  /** The last text of each key that `onChange` got. */
+  /** For each key, the last value that was passed to `onChange`. */
   readonly #lastEmitted = new Map<string, string | null>();
 
-  /** @param onChange called when a followed key has another text than before */
+  /** @param onChange called when the value of a followed key changes */
   constructor(
     device: PrintingDevice,
     pollTicks: Ticks,
@@ -56,7 +56,7 @@ export class LockView {
     this.#emitChanges();
   }
 
-  /** Takes a watch update of the own replica, and returns the events that are new. */
+  /** Applies a watch update from this device's replica, and returns the events that were not seen before. */
   applyUpdate(update: WatchUpdate): readonly WatchEvent[] {
     const events = this.watch.applyUpdate(update);
     if (events.length > 0) this.#emitChanges();

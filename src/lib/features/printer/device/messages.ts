@@ -1,4 +1,4 @@
-/** The messages between the print clients and the print server. None has a text, so none needs moderation. */
+/** The messages between the print clients and the print server. They carry no free text, so they need no moderation. */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -50,7 +50,10 @@ const printRequestSchema = v.strictObject({
   believes: v.boolean(),
   /** Set while the sender waits: the ms until it takes over the lock, unless the holder renews it (LK5). */
   waitsMs: v.exactOptional(v.pipe(integerSchema, v.maxValue(ttlMsMax))),
-  /** The sender's newest lines. They are resent, as a waking phone has no link at first. `serial` rises per line. */
+  /**
+   * The sender's newest lines, with increasing `serial`. Each request repeats them, since a phone that has just woken
+   * up may not be connected yet.
+   */
   lines: list(v.strictObject({ serial: integerSchema, ...lineEntries }), linesPerPage),
 });
 /** From a print client to the print server. */
@@ -106,8 +109,8 @@ export const emptyPrinterBoard: PrinterStatusBoard = {
 const { all, facilitators } = allowedSenders;
 
 /**
- * `printer`: the `id` of the config that the sender follows. A client with a fast clock prints ten lines a second, and
- * the board goes out at most four times.
+ * The printer's message types. `printer` is the `id` in the sender's printer config. The rate limits allow for ten
+ * lines a second from a client with a fast clock, and four status boards a second.
  */
 export const printingMessages = [
   {
@@ -132,9 +135,9 @@ export type PrintingMessage = ActivityMessage<typeof printingMessages>;
 /** What a person does with a print client. */
 export type PrintClientCommand =
   | { readonly type: 'print' | 'cancel' | 'wake' }
-  /** The program will stop between its check and the printing of this line of its page, or of any later one (LK12). */
+  /** Pauses the program after its lease check, just before it prints line `line` or a later one (LK12). */
   | { readonly type: 'sleep'; readonly line: number }
   /** Wakes the program at the worst moment: when the next holder is in the middle of a page. */
   | { readonly type: 'wakeOnNextPage' }
-  /** Opens the session. */
+  /** Opens this client's session: a key that it keeps renewing to show that it is present. */
   | { readonly type: 'openSession' };

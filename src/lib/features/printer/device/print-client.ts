@@ -37,7 +37,7 @@ export interface PrintClientView {
   /** What is left of the lease, from 1 to 0, by the device's clock. */
   readonly leaseLeft: number;
   readonly ttl: TimeToLive;
-  /** The key for which the store has no room; `null` if there is none. Its program goes on trying (LK17). */
+  /** The key that could not be written because the store is full, or `null`. The client keeps retrying (LK17). */
   readonly lacksRoomFor: 'lock' | 'session' | null;
   /** `set`: the program will be stopped before a line. `asleep`: it is stopped now. */
   readonly sleepState: 'off' | 'set' | 'asleep';
@@ -70,7 +70,7 @@ export class PrintClient {
   #believes = false;
   /** Starts with one request due, which clears any belief that this member reported before a page reload. */
   #sent = { at: -Infinity, repeatsLeft: 1 };
-  /** The lock's text, as the program knew it at the last request. */
+  /** The lock key's observed value at the time of the last request to the print server. */
   #lastSentText: string | null | undefined;
 
   /** @param send sends to the print server; a request may get lost */
@@ -85,7 +85,7 @@ export class PrintClient {
     this.#updateKeys();
   }
 
-  /** LK4: the token under which its program holds the lock now; `null` if it does not. */
+  /** The fencing token under which this client holds the lock now, or `null` if it has no valid lease (LK4). */
   get token(): number | null {
     return this.#page.lock.leaseAt(this.#runner.now)?.token ?? null;
   }
@@ -148,7 +148,7 @@ export class PrintClient {
     }
   }
 
-  /** Takes a watch update of the own replica, and returns the events that are new. */
+  /** Applies a watch update from this device's replica, and returns the events that were not seen before. */
   onWatch(update: WatchUpdate): readonly WatchEvent[] {
     const events = this.lockView.applyUpdate(update);
     if (events.length > 0)
@@ -181,7 +181,7 @@ export class PrintClient {
     this.lockView.close();
   }
 
-  /** A paused program takes no lock. */
+  /** Whether this client is waiting for the lock. A paused client does not count, because it cannot take the lock. */
   get #isWaiting(): boolean {
     return this.phase === 'waiting' && !this.#runner.condition.isPaused;
   }
@@ -205,14 +205,17 @@ export class PrintClient {
     return { key, holder: lockHolderIdOf(self, this.#device.random()), ttl, rules };
   }
 
-  /** Each poll is an entry of the log, so a device without a replica polls only while it waits. */
+  /**
+   * Chooses the keys to follow. Each poll adds a log entry, so a device without a replica polls only while it waits for
+   * the lock.
+   */
   #updateKeys(): void {
     if (this.lockView.isPolling)
       this.lockView.updateKeys(this.phase === 'waiting' ? [printerLockKey] : []);
     else this.lockView.updateKeys([printerLockKey, sessionKey(this.#device.self)]);
   }
 
-  /** Only a seat has a session. Nobody would read the renewals of another device. */
+  /** Starts or ends the session. A device without a seat gets none, because nobody would read its renewals. */
   #updateSession(): void {
     if (this.lockView.isPolling) {
       this.#session?.runner.end();

@@ -1,4 +1,7 @@
-/** The facilitator's side: the printer (LK9 to LK11, LK13), the sweeper of sessions, and the board that all screens show. */
+/**
+ * The print server in the facilitator's tab. It runs the printer (LK9 to LK11, LK13), ends expired sessions, and
+ * produces the status board that all screens show.
+ */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
@@ -21,7 +24,10 @@ import { LockWaiterTracker } from './waiter-tracker.ts';
 
 /** How many senders' serials are remembered. It exceeds the number of members in a room. */
 const sendersMax = 128;
-/** How long a false token's sender is ignored, in ms. Not for ever: another person may have lowered the lock's token. */
+/**
+ * How long the printer ignores a sender whose token the lock never issued, in ms. The ban expires because the sender
+ * may be innocent: somebody else may have overwritten the lock with a lower token.
+ */
 export const falseTokenBanMs = 60_000;
 
 export const printServerStateSchema = v.strictObject({
@@ -133,7 +139,7 @@ export class PrintServer {
     this.lockView.close();
   }
 
-  /** Reads the lock's token through the log, so that no line with a higher token can have been printed yet (LK11). */
+  /** Initialises `highest` by reading the lock through the log. A stale read could miss a printed token (LK11). */
   #readHighest(): void {
     const device = this.#device;
     const reader = device.run(new CreateLockProgram(device.ttl().short / 10), (text) => {

@@ -40,7 +40,7 @@ export class FencingTokenCheck {
     this.#onFalse = onFalse;
   }
 
-  /** At most one read is in flight, however many lines come. */
+  /** Checks a token against the lock. If a read is in flight, only the highest token waits for the next read. */
   verify(suspect: SuspectFencingToken): void {
     if (this.#reader) {
       if (!this.#next || suspect.token > this.#next.token) this.#next = suspect;

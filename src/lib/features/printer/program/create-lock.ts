@@ -4,7 +4,10 @@ import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { Program, ProgramEffect, ProgramEvent } from '#protocols/shared/programs/program.ts';
 import { encodeFreeLock, printerLockKey } from './lock-encoding.ts';
 
-/** Outputs the lock key's value after the command, or `null` if the store is full. The caller then ends it. */
+/**
+ * Creates the lock key if it is absent, and outputs its value (`null` if the store is full). The caller must then end
+ * the program.
+ */
 export class CreateLockProgram implements Program<never, string | null> {
   readonly #retryTicks: Ticks;
   #sent = 0;

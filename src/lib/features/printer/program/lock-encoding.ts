@@ -1,11 +1,11 @@
-/** The keys of locks and sessions, and their texts. */
+/** The store keys of the lock and the sessions, and the encoding of their values. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 
 export const printerLockKey = 'printer';
 export const sessionKeyPrefix = 'here/';
 
-/** Stands for a member in keys and texts. A name would not do: it can change, and a facilitator can hide it. */
+/** A short id for a member in keys and values. Names are unsuitable: they change, and a facilitator can hide them. */
 const memberTagOf = (member: MemberId): string => member.slice(-8);
 export const sessionKey = (member: MemberId): string => sessionKeyPrefix + memberTagOf(member);
 
@@ -21,7 +21,7 @@ export interface HeldLock {
   readonly holder: string;
   readonly token: number;
   readonly beat: number;
-  /** How long others must see this text before they take over (LK15). Whole ms, at most {@link ttlMsMax}. */
+  /** How long waiters must see this value unchanged before they take over (LK15). Whole ms, at most {@link ttlMsMax}. */
   readonly ttl: Ticks;
 }
 
@@ -38,7 +38,7 @@ export const lockTokenMax = 999_999_999_999;
 /** The largest time to live that can be encoded. It exceeds the real one under every protocol and pace. */
 export const ttlMsMax = 99_999_999;
 
-/** LK17: all texts are padded to the longest one, so that only the first write of a key needs room in the store. */
+/** Lock values are padded to this length, so that only a key's first write needs free space in the store (LK17). */
 const textLength = 50;
 
 export const encodeHeldLock = ({ holder, token, beat, ttl }: HeldLock): string =>

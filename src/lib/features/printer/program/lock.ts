@@ -1,6 +1,6 @@
 /**
- * A lock with a time to live, as a part of a program: LK1 to LK8, LK14 and LK15. Kubernetes elects its controllers this
- * way (`client-go/tools/leaderelection`). In etcd the cluster ends a lease; here the waiter does.
+ * A lease-based lock for client programs (LK1 to LK8, LK14 and LK15), like Kubernetes' leader election
+ * (`client-go/tools/leaderelection`). Unlike in etcd, a waiting client expires the lease, not the cluster.
  */
 import type { Result } from '#protocols/shared/contract/service/client.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
@@ -30,7 +30,7 @@ export interface LockConfig {
   readonly rules: LockRules;
 }
 
-/** What a watch or a poll has found in a key. It may be old (WT5). */
+/** A key's value as a watch or a poll has reported it. The value may be stale (WT5). */
 export interface KeyObservation {
   readonly type: 'observed';
   readonly key: string;
@@ -66,7 +66,7 @@ export class LeaseLock {
   #highest = 0;
   /** The last successful claim, until an answer shows a different value in the key. Its lease may have expired. */
   #own: (Claim & { readonly until: Ticks }) | null = null;
-  /** The last claim that is not yet confirmed. It may still execute, as a duplicate can even after a refusal. */
+  /** The last unconfirmed attempt to take or renew the lock. Even after a refusal, a duplicate may still execute. */
   #claim: Claim | null = null;
   /** The lock's command that is in flight. There is at most one at a time (LK3). */
   #inFlight: { readonly id: number; readonly sentAt: Ticks; readonly isRead: boolean } | null =
@@ -76,7 +76,7 @@ export class LeaseLock {
   #isClusterSlow = false;
   /** When to read the key, to learn the unknown outcome of a command; `null` if no such read is needed. */
   #readsAt: Ticks | null = null;
-  /** When an answer last showed the text of the key. */
+  /** When the cluster last confirmed the key's value in an answer to one of this lock's commands. */
   #confirmedAt: Ticks = -Infinity;
   /** How many claims in a row were answered after their lease had ended. */
   #lateClaims = 0;
@@ -159,7 +159,7 @@ export class LeaseLock {
     return [{ type: 'send', id: this.#inFlight.id, command: next.command }];
   }
 
-  /** The next command, and its time. */
+  /** Chooses the next command (read, take, renew or release) and when to send it; `null` if none is needed. */
   #next(moment: StepContext): { at: Ticks; command: ProgramCommand; claims?: HeldLock } | null {
     const { key, holder, rules } = this.#config;
     const { short, full } = this.#config.ttl();

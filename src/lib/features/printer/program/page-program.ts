@@ -1,6 +1,6 @@
 /**
- * Prints one page under the lock. For each line it checks its lease, prepares the line, and sends it. Whatever stops the
- * program after a check, the line is still sent: no program can check and print in one instant.
+ * Prints one page under the lock. For each line it checks its lease, prepares the line, and sends it. Checking and
+ * sending are not atomic: a program that pauses in between sends the line even if its lease has expired.
  */
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type {
@@ -86,7 +86,7 @@ export class PrintPageProgram implements Program<PrintPageProgramInput, PrintPag
     return this.#become('lost');
   }
 
-  /** LK16: a renewal with the same token proves that nobody else has had the lock meanwhile. */
+  /** Resumes the page after a late renewal. An unchanged token proves that nobody else has held the lock (LK16). */
   #resume(now: Ticks): Effects {
     if (this.phase !== 'renewing') return [];
     const { number, token } = this.line;
@@ -100,7 +100,7 @@ export class PrintPageProgram implements Program<PrintPageProgramInput, PrintPag
     return { type: 'setTimer', timer: 'line', ticks: this.#lineTicks };
   }
 
-  /** The next check is a step of its own, so that it reads the clock after the line has left. */
+  /** Sends the line. The next lease check runs in a separate step, so that it reads the clock after the send. */
   #print(): Effects {
     return [
       { type: 'output', output: { type: 'line', ...this.line } },

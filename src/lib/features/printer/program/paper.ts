@@ -1,4 +1,4 @@
-/** Lines, pages and the paper as data. Messages need these without the programs. */
+/** The data types for lines, pages and the paper. They are separate, so that messages need not import the programs. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 
 export const linesPerPage = 5;
@@ -18,7 +18,7 @@ export interface SubmittedPageLine extends PageLine {
 }
 
 export interface PaperLine extends SubmittedPageLine {
-  /** Counts all lines that have reached the printer, from 1. */
+  /** The line's sequence number among all lines that have reached the printer, from 1. */
   readonly place: number;
   /** What the printer did with the line. `mixed`: it printed it on a page that somebody else had begun. */
   readonly fate: 'printed' | 'mixed' | 'refused';

@@ -3,7 +3,7 @@ import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { ProgramCommand } from '#protocols/shared/programs/program.ts';
 import { encodeFreeLock, encodeHeldLock, type HeldLock } from './lock-encoding.ts';
 
-/** A text of the key, and since when this program has seen it without a change, by its own clock. */
+/** The lock key's observed value, and the local time since which it has been unchanged. */
 export interface LockObservation {
   readonly text: string | null;
   readonly since: Ticks;
@@ -32,7 +32,7 @@ export const lockRules: LockRules = {
   // Each renewal changes the value, since only a change tells waiters that the holder is alive (LK3).
   renewed: (held) => ({ ...held, beat: held.beat + 1 }),
 
-  // LK6: the key keeps the token, so that the next one is higher.
+  // A released lock keeps its token, so that the next holder gets a higher one (LK6).
   releaseCommand: (key, held) => ({
     op: 'cas',
     key,

@@ -36,7 +36,7 @@ export class SessionProgram implements Program<KeyObservation, never> {
   }
 }
 
-/** A key as the sweeper knows it. `isConfirmed`: a read through the log has shown this text once more. */
+/** The sweeper's last known value of a session key. `isConfirmed`: a read through the log returned the same value. */
 interface SweptKey {
   readonly text: string | null;
   readonly isConfirmed: boolean;

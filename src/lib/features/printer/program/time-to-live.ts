@@ -29,7 +29,7 @@ export function timeToLiveOf(protocol: AnyOutline, cluster: Cluster): TimeToLive
   return { short, full: Math.max(short, 1_000 * seconds) };
 }
 
-/** How long a command takes if as many replicas are down as the protocol tolerates, and in the worst places. */
+/** The worst-case latency of a command while as many replicas are down as the protocol tolerates. */
 function longestWaitOf(protocol: AnyOutline, cluster: Cluster): Ticks {
   const { voters, timing, switches } = cluster;
   const down = voters.length - protocol.quorum(voters.length, switches);
@@ -50,8 +50,8 @@ const silenceOf = ({ clientRetryTicks, flightTicks }: Timing): Ticks =>
   suspicionTicks({ retryTicks: clientRetryTicks, flightTicks });
 
 /**
- * The leader is down, and so are the replicas after it, or every second or third of them. Gaps are worse for a protocol
- * that needs two or three living leaders in a row.
+ * The worst ways for `down` replicas to fail: starting with the leader, either consecutive replicas or every second or
+ * third one. Spread-out failures are worse for a protocol that needs two or three live leaders in a row.
  */
 function worstOutagesOf({ voters, timing, switches }: Cluster, down: number): Outage[] {
   return [1, 2, 3].map((step) => {

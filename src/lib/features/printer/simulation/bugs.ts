@@ -25,7 +25,10 @@ export interface PrintingBug {
 
 const readLock = { op: 'get', key: printerLockKey } as const;
 
-/** Instead of a fence, the printer asks "is this still the holder?", and then prints. The race has only moved. */
+/**
+ * The bug: instead of checking fencing tokens, the printer reads the lock and then prints. The lock can still change
+ * hands between those two steps.
+ */
 const printerAsks: PrintingBug = {
   name: 'printer-asks',
   breaks: 'LKI3',
@@ -41,7 +44,7 @@ const printerAsks: PrintingBug = {
   }),
 };
 
-/** The first person's watch is a `get` in a loop. Each value is right, but it does not know what it has missed. */
+/** The bug: the first client polls with `get` instead of watching, so it misses changes without noticing. */
 const watchByGet: PrintingBug = {
   name: 'watch-by-get',
   breaks: 'LKI5',

@@ -1,6 +1,7 @@
 /**
  * Checks safety from outside, by the true clock: rising tokens (LKI1), mutual exclusion (LKI2), fencing (LKI3, LK10)
- * and watches (LKI5). `fuzz-run.ts` checks LKI4 and LKI6; `lone-holder.ts` checks LKI7 and LKI8.
+ * and watches (LKI5). `fuzz-run.ts` checks that locks and sessions recover after healing (LKI4, LKI6).
+ * `lone-holder.ts` checks that an uncontended holder finishes its page, even in a full store (LKI7, LKI8).
  */
 import { isAdminCommand } from '#protocols/shared/contract/service/commands.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
@@ -16,7 +17,10 @@ import { commonQuota } from '#protocols/shared/contract/service/rights.ts';
 
 type Change = Extract<WatchEvent, { type: 'change' }>;
 
-/** The drift bound, in millionths, that keeps each clock at 0.8 of any other or more, as mutual exclusion needs (LKI2). */
+/**
+ * The largest safe clock drift, in ppm. Mutual exclusion needs each clock to run at least 0.8 times as fast as any
+ * other (LKI2).
+ */
 export const leaseClockDriftMax = 110_000;
 
 export class PrintingChecker {
@@ -53,7 +57,7 @@ export class PrintingChecker {
     );
     if (holders.length < 2) return;
     this.counts.twoHolders++;
-    // A faulty clock excuses two holders for twice the time to live. By then, all that it timed has ended.
+    // Allow two holders for two TTLs after a clock fault. By then, all leases and waits on that clock have ended.
     if (this.#hasBadClock || this.#simulation.queue.now < this.#badClockAt + 2 * this.#ttl) return;
     this.#found('LKI2', `${holders.join(' and ')} hold the lock at once`);
   }
@@ -121,7 +125,7 @@ export class PrintingChecker {
     }
   }
 
-  /** LKI1: each take has a higher token than all before it. */
+  /** Checks that each acquisition of the lock has a higher token than all earlier ones (LKI1). */
   #checkTake(textBefore: string | null, text: string | null): void {
     const before = lockStateOf(textBefore);
     const after = lockStateOf(text);

@@ -47,7 +47,7 @@ export function runPrinterFuzz(options: PrinterFuzzOptions): PrinterFuzzOutcome 
   const onCreated = (simulation: Simulation): void =>
     void (fuzzRun = new PrinterFuzzRun(simulation, options));
   const trace = (event: TraceEvent<unknown, unknown>): void => fuzzRun.printing.onEvent(event);
-  // One person has no replica, and the last client is the printer's.
+  // Add two clients without a replica: one more person, and the print server.
   const seedOptions = {
     ...faultsForClientPrograms(harness, seed),
     nodes,
@@ -117,7 +117,7 @@ class PrinterFuzzRun implements PrintingWithChecker {
     }
     this.#inject({ type: 'heal', core: machines.map((_, machine) => machine) });
     for (const printClient of printClients) printClient.perform({ type: 'wake' });
-    // Lost disks can leave the last voters without a quorum, and timeouts that have grown take long to expire.
+    // The cluster may not recover in time: lost disks can leave it without a quorum, and backoff makes timeouts long.
     const isDone = (): boolean => printClients.every(({ phase }) => phase !== 'waiting');
     if (!this.#awaitLock(isDone)) return null;
     this.#runUntil(() => false, 2 * ttl);
@@ -168,7 +168,10 @@ class PrinterFuzzRun implements PrintingWithChecker {
     return this.#runUntil(isReached, 3 * Math.min(slowest, this.printing.ttl / 2));
   }
 
-  /** Returns whether `isReached` holds in the end. If it does not although the cluster answers, the lock is stuck. */
+  /**
+   * Runs until `isReached` holds, and returns false on a timeout. If the cluster answers but the lock stays stuck, it
+   * also reports a violation (LKI4).
+   */
   #awaitLock(isReached: () => boolean): boolean {
     const { clients, queue, monitor } = this.simulation;
     const { ttl } = this.printing;

@@ -19,7 +19,7 @@ export interface ToleratedFaults {
   readonly nodes: number;
   readonly pace: PaceChoice;
   readonly switches: readonly string[];
-  /** The machines that crash, all at once. A quorum must be left. Their people stay awake. */
+  /** The machines that crash, all at once. A quorum must remain. Their print clients keep running. */
   readonly crashed: readonly number[];
   /** When the machines crash, in ms after the first person has pressed *Print*. */
   readonly crashesAfter: Ticks;
@@ -37,7 +37,7 @@ export interface LoneHolderOutcome {
   readonly longestWaitTtls: number;
 }
 
-/** Half of the seeds have as many crashes as the protocol tolerates. The others have a full store. */
+/** Picks the faults for a seed: either as many crashes as the protocol tolerates, or a full store (50% each). */
 export function drawToleratedFaults(
   { protocol }: AnyHarness,
   nodes: number,
@@ -83,7 +83,7 @@ export function runLoneHolder(
   };
 }
 
-/** `client` writes ever shorter values, until the store refuses even a key of one character. It needs a quorum. */
+/** Fills the store: `client` writes shorter and shorter values until nothing fits. The cluster must have a quorum. */
 export function fillStore(simulation: Simulation, client: number): void {
   const { clients } = simulation;
   const fits = (characters: number): boolean => {
@@ -141,7 +141,7 @@ class LoneHolderRun {
     return longest / this.#printing.ttl;
   }
 
-  /** Returns what went wrong; `null` if nothing did. */
+  /** Plays the run, and returns a description of the failure, or `null` if it passed. */
   play(): string | null {
     const { nodes, people, fillsStore } = this.#faults;
     const { printClients, printServer, ttl } = this.#printing;

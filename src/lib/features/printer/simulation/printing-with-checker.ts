@@ -1,4 +1,4 @@
-/** Print clients and a print server under their checker. A violation ends the run, like one of the protocol. */
+/** Connects the simulated print clients and server to their invariant checker. A violation ends the run. */
 import type { Simulation } from '#runtime/simulator/simulation.ts';
 import { PrintingChecker } from './checker.ts';
 import {
@@ -18,7 +18,7 @@ export function createPrintingWithChecker(
 ): PrintingWithChecker {
   const ttl = options.ttl ?? simulatedTimeToLiveOf(simulation);
   const checker = new PrintingChecker(simulation, ttl.full);
-  // The first update of a watch comes while the clients are made, and is empty.
+  // `made` is still `null` during each watch's first update, which is empty and arrives inside the constructor.
   let made: SimulatedPrinting | null = null;
   made = new SimulatedPrinting(simulation, {
     ...options,

@@ -21,7 +21,7 @@ import type { Simulation } from '#runtime/simulator/simulation.ts';
 const requestTicks = 20;
 
 export interface SimulatedPrintingOptions {
-  /** Person i has client i, and the replica of machine i if there is one. The printer has the world's last client. */
+  /** The number of people. Person i uses client i, and machine i's replica if any. The printer uses the last client. */
   readonly people: number;
   readonly switches: PrinterSwitches;
   /** The time to live; by default, it is derived from the cluster. */
@@ -33,9 +33,9 @@ export interface SimulatedPrintingOptions {
     request: PrintRequest,
     deliver: (request: PrintRequest) => void,
   ) => void;
-  /** Replaces the feed of a person's watch with whatever calls {@link SimulatedPrinting.onWatch}. */
+  /** If set, the replicas do not feed the watches. The caller does, through {@link SimulatedPrinting.onWatch}. */
   readonly hasOwnFeeds?: true;
-  /** For checkers: a program has taken an answer, the printer has stored something, or a watch has had an update. */
+  /** Hooks for checkers, called after a program gets an answer, the printer saves its state, or a watch updates. */
   readonly onAnswer?: () => void;
   readonly onSaved?: (state: PrintServerState) => void;
   readonly onWatched?: (person: number, events: readonly WatchEvent[]) => void;
@@ -59,7 +59,7 @@ export class SimulatedPrinting {
   readonly #timeToLive: TimeToLive;
   readonly #random: SeededRandom;
   readonly #seats: readonly MemberId[];
-  /** By machine: the feed of its current incarnation, and the index that this incarnation has committed. */
+  /** The change feed and the commit index of each machine's current incarnation. */
   readonly #feeds = new Map<MemberId, ChangeFeed>();
   readonly #committed = new Map<MemberId, number>();
   #state: PrintServerState | null = null;
@@ -115,7 +115,7 @@ export class SimulatedPrinting {
     return this.#committed.get(this.#simulation.idOf(machine)) ?? 0;
   }
 
-  /** The printer's tab is reloaded, and has lost what it had stored. */
+  /** Simulates a reload of the printer's tab that loses its stored state. */
   wipePrinter(): void {
     this.#state = null;
     this.#reload(this.serverClient);

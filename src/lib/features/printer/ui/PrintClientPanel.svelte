@@ -138,7 +138,7 @@
     font-size: 1rem;
   }
 
-  /* Room for the longest sentences, so that the buttons do not move. */
+  /* Reserve height for the longest status text, so that the buttons below do not move. */
   .state {
     min-height: 6em;
     line-height: 1.25;

@@ -6,8 +6,8 @@
   import { layoutPaper, type PrintedLine } from './printed-pages.ts';
 
   /**
-   * The newest pages of the printer, and beside them the lines that it has refused. Each line has its sender's colour
-   * and its ticket. It needs no script.
+   * Draws the printer's newest pages beside the refused lines. Each line shows its sender's colour and its fencing
+   * token ("ticket"). It renders without JavaScript.
    */
   const { panel }: { readonly panel: ScenePrintout } = $props();
   const { sheets, refused, rows, columnWidth } = $derived(layoutPaper(panel));

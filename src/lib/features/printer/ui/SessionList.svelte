@@ -3,7 +3,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { userColourOf, type PrinterUsers } from './view.ts';
 
-  /** The names with a live session, and then those without one. */
+  /** Lists the seated members: first those with a live session, then those who are away. */
   interface Props {
     readonly title: string;
     readonly here: readonly MemberId[];

@@ -8,7 +8,7 @@
   import PrinterSwitches from './PrinterSwitches.svelte';
   import { describeLockHolders, describeLateLine, describePrinterPaper } from './view.ts';
 
-  /** One simulated person's phone, beside the wall. Time passes while the page is in sight. */
+  /** Shows one simulated person's phone beside the wall screen. The simulation runs only while the page is visible. */
   const { model }: { readonly model: SimulatedPrinterModel } = $props();
   const { people } = $derived(model);
   const { board, printClient, switches, rate, isCutOff } = $derived(model.view);

@@ -5,7 +5,7 @@ import type { RoomPrinterModel } from './room-model.svelte.ts';
 
 export type PrinterController = ActivityController<PrinterConfig, RoomPrinterModel>;
 
-/** Puts a new printer into this tab, in the place of any other. */
+/** Starts a new printer that this tab hosts. It replaces the room's current printer, if there is one. */
 export function openPrinter(controller: PrinterController, guard: PrinterGuard): Promise<void> {
   const { id: tab, clock } = controller.room;
   const config = { tab, id: clock.wallClock(), guard, waitsAtRandom: true };

@@ -1,4 +1,4 @@
-/** The glossary of the printer. Where it is the subject, these terms replace the common meanings. */
+/** The glossary of the printer. On pages about the printer, these entries override the general glossary. */
 import {
   buildGlossaryIndex,
   glossary,

@@ -31,7 +31,7 @@ export class RoomPrinterModel implements ActivityInstance {
     return this.#tracked.isPrinterSilent;
   }
 
-  /** Shows a change at once, and not only with the next tick. */
+  /** Updates the screen immediately, without waiting for the next tick. */
   refresh(): void {
     this.#changes++;
   }

@@ -94,7 +94,7 @@ export class SimulatedPrinterModel implements PrintClientActions {
     });
   }
 
-  /** A link stays cut while one of its ends is cut off. */
+  /** Disconnects or reconnects the selected person's machine. Links to other disconnected machines stay cut. */
   toggleCut(): void {
     const machine = this.person;
     const others = this.#cutOff.filter((one) => one !== machine);

@@ -183,7 +183,7 @@ export function describeLockWaiters(
   return `${who}. Without a renewal, the lock passes on in ${Math.ceil(leftMs / 1_000)}\u00a0s.`;
 }
 
-/** What became of the last line with an old ticket. Empty if the newest page has none. */
+/** Says whether the last line with a stale token was misprinted or refused. Empty if the newest page had none. */
 export function describeLateLine({ paper }: PrinterStatusBoard, { nameOf }: PrinterUsers): string {
   const begun = paper.lines.findLastIndex(({ number, fate }) => number === 1 && fate === 'printed');
   const late = paper.lines.slice(begun + 1).findLast(({ fate }) => fate !== 'printed');
@@ -206,7 +206,7 @@ type Span = readonly [fromAgo: number, toAgo: number];
 
 /** The parts of `span` in which another client also believed that it held the lock. */
 export function overlappingSpansOf(span: Span, others: readonly Span[]): readonly Span[] {
-  // The release and the next take are reported over different links, so a moment of overlap means nothing.
+  // Ignore shorter overlaps: a release and the next acquisition are reported over links with different delays.
   const leastMs = 300;
   return others
     .map(([from, to]): Span => [Math.min(from, span[0]), Math.max(to, span[1])])

@@ -7,7 +7,7 @@
   import { messageNameParts } from '#ui/cluster/diagram/message-name.ts';
   import PhaseArrows from '#ui/cluster/diagram/PhaseArrows.svelte';
 
-  /** A lane for each party, and an arrow for each message. Time runs to the right if all steps fit, else downwards. */
+  /** A sequence diagram with a lane for each participant. Time runs to the right if all steps fit, else downwards. */
   const { flow, lanes }: { flow: MessageFlow; lanes: readonly FlowLane[] } = $props();
 
   /** Widths in px: of the column with the lanes' names, and of one letter in a message's name. */
@@ -175,7 +175,7 @@
     padding-bottom: var(--s3);
   }
 
-  /* The names stay in sight beside a long run. */
+  /* Keep the participants' names visible while the user scrolls through a long diagram. */
   .down ul {
     position: sticky;
     top: 0;

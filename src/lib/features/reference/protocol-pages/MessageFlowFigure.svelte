@@ -9,7 +9,7 @@
   import { flowFaultTitle, flowLanesOf, messageMeaningsIn } from './message-flow-text.ts';
   import MessageFlowDiagram from './MessageFlowDiagram.svelte';
 
-  /** One decision of the protocol, with or without a fault. The page simulates it when it is chosen. */
+  /** Simulates one decision of the protocol under the selected fault, and draws its messages. */
   const { harness, guide }: { harness: AnyHarness; guide: Guide } = $props();
   const { protocol } = $derived(harness);
   const faults = $derived(flowFaultsOf(protocol));

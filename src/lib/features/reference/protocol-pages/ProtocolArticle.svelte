@@ -113,7 +113,7 @@
     gap: var(--s4);
   }
 
-  /* An open list does not stretch its neighbour. */
+  /* When one list is expanded, do not stretch the card beside it to the same height. */
   .pair:has(:global([aria-expanded='true'])) {
     align-items: start;
   }

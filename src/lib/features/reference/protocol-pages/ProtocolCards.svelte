@@ -5,7 +5,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { protocolAddress, protocolGroups, clusterSketchOf } from './groups.ts';
 
-  /** A link to the page of each protocol. It needs the registry, so the first page must load it on demand. */
+  /** Cards that link to each protocol's page. They import the protocol registry, so the home page must lazy-load them. */
 </script>
 
 {#snippet words(title: string, tagline: string, translate?: 'no')}

@@ -7,7 +7,7 @@
   import { protocolAddress, protocolGroups } from './groups.ts';
   import ProtocolArticle from './ProtocolArticle.svelte';
 
-  /** The page of one protocol, beside the list of all. On a phone the list follows it. */
+  /** The page of one protocol, with a navigation list of all protocols beside it, or below it on a phone. */
   const { name }: { name: ProtocolName } = $props();
   const { title } = $derived(protocolNamed(name));
   const family = $derived(familyOf(name));

@@ -1,4 +1,4 @@
-/** What the page of a protocol says. Only the guide is written by hand; the rest follows from the code that runs. */
+/** Builds the content of a protocol's page. Only the guide is hand-written; the rest is derived from the code. */
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 import { familyOf, protocolNamed, type ProtocolName } from '#protocols/registry.ts';
@@ -90,12 +90,12 @@ async function lieLinks(name: ProtocolName): Promise<ArticleLink[]> {
   }));
 }
 
-/** Mistakes with a prepared run come first. The others open a cluster that has the mistake. */
+/** Links to the protocol's planted bugs. Those with a prepared run come first; the rest open a cluster with the bug. */
 function mistakeLinks({ protocol, bugs, scenarios }: AnyHarness): ArticleLink[] {
   const all = bugs.map(({ name, title, breaks, seenIn, scripts }) => {
     const scenario = scenarios.find(({ versions }) => versions[0]?.bug === name);
     const run = scenario?.name ?? (scripts.length > 0 ? name : null);
-    // The numbers of mistakes refer to a table in a README, which the page does not show.
+    // Remove "classic mistake N": the number refers to a README table that this page does not show.
     const origin = seenIn.replace(/; classic mistake \d+/, '');
     const link = {
       href: run

@@ -58,7 +58,7 @@ function messagesOf({ counts, instances, terms }: AnyProtocol): ProtocolKeyFigur
 function delaysOf(harness: AnyHarness, guide: Guide): ProtocolKeyFigure {
   const { steps } = recordMessageFlow(harness, guide, 'none');
   const decided = steps.findIndex(({ deciders }) => deciders.length > 0);
-  // With a log, the first step only brings the client's request.
+  // For a protocol with a log, do not count the first step, which only delivers the client's request.
   return harness.protocol.instances
     ? { title: 'Message delays', value: `${decided + 1}`, remark: 'in the run without a fault' }
     : {

@@ -58,7 +58,7 @@ export interface MessageFlow {
   readonly script: Script;
 }
 
-/** The faults that the diagram offers. A leader's crash needs a protocol with a log, since no other replaces its leader. */
+/** The faults that the diagram offers. A leader crash is offered only with a log: other protocols elect no new leader. */
 export const flowFaultsOf = ({ terms, instances }: AnyProtocol): readonly FlowFault[] =>
   terms.legend.leader === null || instances ? ['none', 'follower'] : ['none', 'follower', 'leader'];
 
@@ -100,7 +100,10 @@ export function recordMessageFlow(
   };
 }
 
-/** Finds the machine that proposes the first command after the warm-up. With rotating leaders, it is not the leader yet. */
+/**
+ * Finds, by a trial run, the machine that proposes the first command after the warm-up. With rotating leaders, this
+ * differs from the current leader.
+ */
 function nextProposer(harness: AnyHarness): number {
   const trial = new FlowRecorder(harness);
   trial.warmUp();
@@ -189,7 +192,7 @@ class FlowRecorder {
     this.#heartbeats = this.sent.map(({ name }) => name);
   }
 
-  /** Drops the record so far, and returns the time. */
+  /** Clears the recorded messages and decisions, and returns the current simulated time. */
   begin(): Ticks {
     this.sent = [];
     this.decided.clear();

@@ -41,7 +41,7 @@ export class ClusterSimulation {
     this.runner.started(simulatedEpoch);
   }
 
-  /** What the runner must know of the cluster besides the reports. */
+  /** The simulated cluster's state that the lesson runner needs in addition to the players' reports. */
   get input(): Partial<LessonRunnerInput> {
     const { convicted, isForked, board, isScenarioPlaying = false } = this.#simulation.runnerInput;
     return this.#withPlayerIds({ convicted, isForked, board, isScenarioPlaying });
@@ -52,7 +52,7 @@ export class ClusterSimulation {
     this.#skippedTurn = this.runner.run.turn;
   }
 
-  /** Ticks the runner. The cluster's time stands still at a question and at a result. */
+  /** Advances the simulation and the lesson runner. The simulation pauses while a question or a result is shown. */
   tick(ms: number): void {
     const { runner } = this;
     if (!isStepRunning(runner.run)) {

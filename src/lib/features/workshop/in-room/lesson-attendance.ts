@@ -7,7 +7,10 @@ import type { LessonRun } from '#features/workshop/lessons/messages.ts';
 
 /** A member that has not reported for this long counts as gone, in ms. */
 const silentMs = 10_000;
-/** A tab repeats its report every 2 s. After this long without one, in ms, no step ends until it is back or gone. */
+/**
+ * A player is overdue after this many ms without a report (tabs report every 2 s). No step ends until that player
+ * reports again or counts as gone.
+ */
 const overdueMs = 3_000;
 
 export class LessonAttendance {
@@ -42,7 +45,7 @@ export class LessonAttendance {
     this.#returningMs = silentMs;
   }
 
-  /** Bots and screens have no vote. */
+  /** Whether this member or hall guest may vote on questions. Bots and screens may not. */
   mayVote(id: MemberId): boolean {
     return this.#voters.has(id) || this.#handle.hall.mayVote(id);
   }

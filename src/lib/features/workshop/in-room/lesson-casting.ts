@@ -43,8 +43,8 @@ export class LessonCasting {
   }
 
   /**
-   * Whether all people of `cast` have links to each other, by the report of either end. A guest gets its seat as soon as
-   * it has a link to this tab, where the bots are.
+   * Whether every pair of people in `cast` is connected, as reported by either of the two. Bots need no check: they run
+   * in this tab, and a guest gets a seat only after connecting to it.
    */
   areLinked(cast: LessonRun['cast']): boolean {
     const { members } = this.#handle.room;
@@ -60,7 +60,8 @@ export class LessonCasting {
     { holder, staying }: CastingOptions,
   ): Promise<LessonRun['cast']> {
     const { seating, room } = this.#handle;
-    // Wiping a disk destroys its key, so other facilitators get no role. The presenter gets the only safe one.
+    // In a lesson that wipes disks, other facilitators get no role, since a wipe would destroy their identity key. The
+    // presenter gets the only role that is safe from this.
     const isAtRisk = ({ id }: RoleCandidate): boolean =>
       wipesDisks(lesson) && id !== room.id && room.facilitators.includes(id);
     const seats = lessonRolesOf(lesson, Infinity).length;

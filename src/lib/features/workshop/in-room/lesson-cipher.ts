@@ -48,7 +48,7 @@ export class LessonCipher {
   readonly #keyOf: (member: MemberId) => Uint8Array | null;
   readonly #shared = new Map<MemberId, Uint8Array>();
 
-  /** @param keyOf the key that a member has proved; `null` before that */
+  /** @param keyOf returns a member's public key, or `null` until the member has proved that it owns the key */
   constructor(
     { randomBytes }: Pick<Platform, 'randomBytes'>,
     own: Identity,

@@ -1,6 +1,7 @@
 /**
- * Lets a facilitator lead lessons from any device: it receives the presenter's status, and sends commands to that tab.
- * Before the lessons, the founder's tab executes commands. So a phone can start them, and the bots run on the wall.
+ * Lets a facilitator control lessons from any device, by sending commands to the presenter's tab and receiving its
+ * status. Until there is a presenter, the founder's tab executes commands. So a phone can start a lesson whose bots run
+ * on the wall's computer.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
@@ -34,7 +35,7 @@ export class LessonControls {
   /** Why the last button press was ignored. Each ignored press creates a new object. */
   ignored = $state.raw<{ readonly why: string } | null>(null);
   readonly #handle: WorkshopRoom;
-  /** Whether this browser uses this member as a remote. */
+  /** Persists `isRemote` for this member in the browser's storage. */
   readonly #remoteFlag: BrowserFlag;
   readonly #changed: () => void;
   readonly #answers: PeerRequests<number, { readonly refusal: CommandRefusal | null }>;

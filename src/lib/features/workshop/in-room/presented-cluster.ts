@@ -56,7 +56,10 @@ export class PresentedCluster {
       : this.#controls.applications.isLost(runner.run);
   }
 
-  /** Whether a facilitator has replaced the lesson's epoch. If they missed this tab's epoch, theirs can have any number. */
+  /**
+   * Whether another epoch has replaced the lesson's. A facilitator who missed the lesson's epoch may start one with the
+   * same or a lower number, so cluster ids are compared too.
+   */
   isReplaced({ epoch }: LessonRun): boolean {
     const { run } = this.#handle.room;
     if (!run) return false;

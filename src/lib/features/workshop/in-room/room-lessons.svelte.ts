@@ -1,7 +1,7 @@
 /**
- * One member's side of lessons in a room. The room config names the presenter. That tab sends the state of
- * the workshop, and every tab reports on its own part. Both are whole states, not changes: so a latecomer, a reload and
- * another presenter need nothing else.
+ * Runs lessons in one member's tab. The presenter's tab broadcasts the workshop's state, and every tab reports its own
+ * state back. Both messages are full snapshots, not deltas, so late joins, reloads and a change of presenter need no
+ * extra recovery.
  */
 import * as v from 'valibot';
 import { lessonsActivity } from '#features/workshop/activity.ts';
@@ -56,11 +56,14 @@ import {
 /** In ms: how often a tab ticks, and how often it repeats a message that has not changed. */
 const tickMs = 200;
 const repeatMs = 2_000;
-/** Without lessons, only facilitators tick, and only so that a remote can start them. In ms. */
+/** The tick interval outside lessons, in ms. Only facilitators tick then, so that a remote control can start lessons. */
 const idleTickMs = 1_000;
 /** A member gets the whole workshop at most this often, in ms: a small report must not cause a large answer each time. */
 const workshopPauseMs = 1_000;
-/** A report delays the next by one tick per this many characters, so a flooded replica keeps its rate limit (T5). */
+/**
+ * After a report, wait one tick for each block of this many characters. This keeps the large reports of a flooded
+ * replica within the rate limit (T5).
+ */
 const reportCharactersPerTick = 12_000;
 
 const noWorkshop: Workshop = {
@@ -96,7 +99,7 @@ export class RoomLessons implements LessonActions {
   /** Whether this tab is the presenter, and the presenter's name. */
   isPresenter = $state(false);
   presenterName = $state('');
-  /** All that a facilitator does to the lessons goes through this. */
+  /** The single entry point for a facilitator's lesson commands. */
   readonly controls: LessonControls;
   readonly nameOf: MemberNameLookup = (id) => bidiIsolate(this.handle.room.nameOf(id));
   readonly handle: WorkshopRoom;
@@ -115,7 +118,7 @@ export class RoomLessons implements LessonActions {
   #version = 0;
   /** The voters whom the published counts leave out. */
   #excluded: ReadonlySet<MemberId> | null = null;
-  /** The last known workshop, at first from the disk; `null` while that is read, and after `close`. */
+  /** The last known workshop, initially loaded from disk. `null` until it has loaded, and after `close`. */
   #stored: StoredWorkshop | null = null;
   #timer: TimerHandle | null = null;
   #tickedAt = 0;
@@ -280,7 +283,7 @@ export class RoomLessons implements LessonActions {
     this.agenda = this.controller?.workshop.agenda ?? null;
     if (presenter === null) return this.#idle();
     this.#timer = clock.setTimeout(() => this.#tick(), tickMs);
-    // The time for which a tab has slept does not count.
+    // Cap the elapsed time, so that the lesson does not jump ahead after the tab was suspended.
     const ms = Math.min(repeatMs, clock.now() - this.#tickedAt);
     this.#tickedAt = clock.now();
     if (this.controller && this.isPresenter) this.#tickPresenter(this.controller, ms);
@@ -295,7 +298,7 @@ export class RoomLessons implements LessonActions {
   #idle(): void {
     const { id, founder, facilitators, clock } = this.handle.room;
     this.#forget();
-    // The room was started with an agenda. A clicker or a remote can begin it.
+    // If the room was created with an agenda, load it, so that a clicker or a remote control can start it.
     const ready = id === founder && this.controller && !this.agenda ? pendingAgenda() : null;
     if (ready) {
       this.controller?.followAgenda(ready.agenda);
@@ -387,7 +390,7 @@ export class RoomLessons implements LessonActions {
     if (room.isFacilitator) this.#showHall(view, topScores);
   }
 
-  /** `lesson` is made from the public run, so the hall learns no more than a member without a role. */
+  /** Shows the lesson or its summary in the hall. `lesson` holds only public data, so no secret role leaks. */
   #showHall(lesson: PublicLessonView | null, topScores: TopScores | null): void {
     const isOver = this.workshop?.run === null && !lesson;
     const verdicts = this.past.map(verdictSummaryOf);
@@ -424,7 +427,7 @@ export class RoomLessons implements LessonActions {
       this.handle.room.channel(lessonsActivity).send(presenter, { ...message, report: sent });
   }
 
-  /** Names are looked up anew each time: the facilitator can change them. */
+  /** Updates the displayed state. Names are looked up on every call, because a facilitator can rename members. */
   #show(presenter: MemberId, view: LessonView | null): void {
     this.presenterName = this.nameOf(presenter);
     if (this.workshop && !view) {

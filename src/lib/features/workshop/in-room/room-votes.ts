@@ -134,7 +134,7 @@ export class RoomVotes {
 
   #onMemberVote(from: MemberId, vote: AudienceVote): void {
     this.#onVote(from, vote);
-    // The confirmation of this vote was lost.
+    // The member has resent a vote that is already confirmed, so the acknowledgement was lost. Send it again.
     if (isSame(this.counter.ownOf(from).vote, vote)) this.#unconfirmed.add(from);
   }
 

@@ -1,6 +1,6 @@
 /**
- * Chooses the players of each lesson in turn. In a room with a hall, it brings them from there, and sends the previous
- * ones back.
+ * Rotates the seats among people from lesson to lesson. In a room with a hall, it calls the new players from the hall,
+ * and sends the previous players back.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { WorkshopRoom } from './workshop-room.ts';
@@ -13,7 +13,7 @@ import {
 } from '#features/workshop/lessons/roles/seat-queue.ts';
 import type { DiskValue } from '#runtime/room/seats/member-storage.ts';
 
-/** The history of turns is on this tab's disk, so it survives a reload. Each facilitator keeps its own. */
+/** Keeps the history of who has had a seat on disk, so that it survives a reload. Each facilitator has its own. */
 export class SeatRotation {
   readonly #handle: WorkshopRoom;
   readonly #storedHistory: DiskValue<SeatHistory>;
@@ -54,7 +54,7 @@ export class SeatRotation {
     const offered = seated.filter((id) => !staying.includes(id));
     this.#history = withSeatOffers(history, offered);
     void this.#storedHistory.save(this.#history);
-    // Members who only watch stay, as long as they are here.
+    // Send members without a seat back to the hall, except facilitators and spectators who are still connected.
     const leaving = (seating.outsideHall() ?? [])
       .filter((id) => !seated.includes(id) && !room.facilitators.includes(id))
       .filter((id) => here.includes(id) || !links.isReachable(id));

@@ -1,6 +1,6 @@
 /**
- * A facilitator's ballots, and what each voter learns of them. A vote is confirmed only when the disk has it. Votes
- * that arrive close together share one write, as in a group commit.
+ * Counts and stores the audience's votes in a facilitator's tab. A vote is acknowledged only once it is on disk. Votes
+ * that arrive close together share one write (group commit).
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';

@@ -66,7 +66,7 @@ import { publicWorkshopOf } from './public-workshop.ts';
 import type { VoteCounter } from './vote-counter.ts';
 import type { WorkshopRoom } from './workshop-room.ts';
 
-/** A step waits this long for somebody who is gone but not removed, and then begins again without them. */
+/** How long a step waits for a disconnected player before it restarts without them. It never waits for a removed one. */
 const goneMsMax = 20_000;
 
 export interface LessonStartOptions extends Pick<Workshop, 'isScored' | 'isByName'> {
@@ -93,7 +93,7 @@ export interface FacilitatorScreen extends LessonClusterControls {
 }
 
 export class WorkshopController {
-  /** The workshop's state, replaced at every change. While this tab presents, it has the true roles and no cards. */
+  /** The workshop's state, replaced at every change. In the presenter's tab, the secret roles are unencrypted. */
   workshop: Workshop;
   /** Why the last queued task failed, as a sentence; empty if it succeeded. */
   problem = '';
@@ -110,7 +110,7 @@ export class WorkshopController {
   #isStartingCluster = false;
   #goneMs = 0;
 
-  /** The workshop and its ballots are as this tab last knew them: before a reload, or from the presenter. */
+  /** `workshop` and `counter` hold the last known state, either from before a reload or from the presenter. */
   constructor(
     handle: WorkshopRoom,
     screen: FacilitatorScreen,
@@ -166,7 +166,7 @@ export class WorkshopController {
     return lesson && voteState ? voteCountsOf(lesson, run, voteState, this.ballots) : [];
   }
 
-  /** The finished lessons, and what the running one has so far. */
+  /** The records of all finished lessons, plus a partial record of the running lesson. */
   get records(): readonly LessonRecord[] {
     const { run, past } = recountedWorkshop(this.workshop, this.ballots);
     const lesson = lessonOf(run);
@@ -175,7 +175,7 @@ export class WorkshopController {
     return record ? [...past, record].slice(-lessonLimits.pastMax) : past;
   }
 
-  /** The workshop as every member may know it. */
+  /** The copy of the workshop that is sent to all members: no agenda, and secret roles are encrypted. */
   publicWorkshop(): Workshop {
     return publicWorkshopOf(recountedWorkshop(this.workshop, this.ballots), this.#handle.cipher);
   }
@@ -252,7 +252,7 @@ export class WorkshopController {
       void this.start({ agenda, index: run.place.index + 1 }, { isScored, isByName, holder: null });
   }
 
-  /** After an unexpected result of the room's own cluster, a simulated one plays the step. */
+  /** Ends the current phase. If the real cluster gave an unexpected result, replays the step in a simulation instead. */
   #endPhase(): void {
     if (!this.#runner) return;
     const { lesson, run } = this.#runner;
@@ -272,7 +272,7 @@ export class WorkshopController {
     });
   }
 
-  /** Brings everybody back, and stays at this item. */
+  /** Calls the groups back into the room, without advancing to the next agenda item. */
   undoSplit(): void {
     const returned = this.#handle.facilitator.callBack();
     void this.#enqueue(() => returned);
@@ -288,7 +288,7 @@ export class WorkshopController {
     this.#runner?.showAgain();
   }
 
-  /** See `LessonRunner.liveScene`. */
+  /** The live picture of the running step's cluster, or `null`. See `LessonRunner.liveScene`. */
   get liveScene(): ClusterScene | null {
     return this.#runner?.liveScene ?? null;
   }
@@ -302,7 +302,7 @@ export class WorkshopController {
     this.workshop = { ...this.workshop, isByName };
   }
 
-  /** All screens show `page`, and the lesson waits. Without one, they show the lesson again. */
+  /** Pauses the lesson and shows an earlier `page` on all screens. With `undefined`, returns to the running lesson. */
   showEarlier(page: LessonPage | undefined): void {
     const workshop = withoutEarlier(this.workshop);
     this.workshop = page ? { ...workshop, earlier: page } : workshop;
@@ -338,7 +338,7 @@ export class WorkshopController {
     this.#setRun(null);
   }
 
-  /** Gives everybody a seat in a new epoch of the default protocol, and all controls. */
+  /** Leaves the lessons: starts an epoch of the default protocol, in which everybody has a seat and all controls. */
   leave(): void {
     void this.#enqueue(async () => {
       if (this.isSplit) await this.#handle.facilitator.callBack();
@@ -409,7 +409,7 @@ export class WorkshopController {
     void this.#work.then(() => (this.workshop = withoutAfterSplit(this.workshop)));
   }
 
-  /** Stores `run`, and adds its record to `past` at the verdict. An item without a cluster never has two records. */
+  /** Stores `run`, and adds its record to `past` at the verdict. A slide item's new record replaces its old one. */
   #recordRun(lesson: Lesson, run: LessonRun): void {
     const past = [
       ...this.workshop.past.filter((record) => !run.item || record.lesson !== run.lesson),

@@ -62,7 +62,7 @@ export interface WorkshopRoom {
   isFacilitatorHere(facilitator: MemberId): boolean;
   /** Connects a lesson to this member's replica, until the member leaves. */
   openReplica(hooks: LessonReplicaHooks): LessonReplica;
-  /** The faults of these players that the room has seen proved or declared. */
+  /** The faults of these players that the room knows of: proved lies, declared disk wipes, and a fork. */
   knownFaultsOf(
     players: readonly MemberId[],
   ): Pick<LessonRunnerInput, 'convicted' | 'wiped' | 'isForked'>;

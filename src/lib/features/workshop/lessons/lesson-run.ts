@@ -53,7 +53,7 @@ export const isCustomText = ({ item }: LessonRun): boolean =>
   item !== undefined && ('text' in item || 'instruction' in item);
 export const isQuestionPhase = ({ phase }: LessonRun): boolean =>
   phase === 'ask' || phase === 'voted';
-/** Whether the step waits for the cluster or for acts. */
+/** Whether the step is in progress: it waits for the cluster to start, for button presses, or for their effect. */
 export const isStepRunning = ({ phase }: LessonRun): boolean =>
   ['setup', 'act', 'watch'].includes(phase);
 /** Whether the run shows an unexpected result. Later steps build on the expected one, so they cannot follow. */
@@ -66,7 +66,7 @@ export const isClusterStarting = (lesson: Lesson, run: LessonRun): boolean =>
 export const lessonActionsOf = ({ steps }: Lesson) =>
   steps.flatMap(({ acts = [] }) => acts.flatMap(({ actions }) => actions));
 
-/** The step whose cards are secret now, if any. */
+/** The step whose cards (secret instructions for players) must stay hidden at the moment, if there is one. */
 export const currentSecretStep = (lesson: Lesson, run: LessonRun): LessonStep | undefined =>
   [lessonStepOf(lesson, run), isQuestionPhase(run) ? lesson.steps[run.step - 1] : undefined].find(
     isSecretStep,
@@ -157,7 +157,7 @@ export const voteStateOf = ({ votes, step }: LessonRun): VoteState | undefined =
 /** The id of the newest round of voting: the turn at which it began. Each vote carries this id. */
 export const voteRoundOf = ({ turns }: VoteState): number => turns.at(-1) ?? 0;
 
-/** A question has at most two rounds, and the second comes before its answer is shown. */
+/** Whether a second round of voting may start: the first round is closed, and the answer is not shown yet. */
 export const mayRepeatQuestion = (run: LessonRun): boolean =>
   run.phase === 'voted' && voteStateOf(run)?.turns.length === 1;
 

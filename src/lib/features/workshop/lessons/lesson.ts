@@ -34,8 +34,8 @@ export interface Lesson {
   /** The title on all screens. It must not reveal the answer to a question. */
   readonly title: string;
   /**
-   * What it is about, in one to four of the field's standard words: `Leader election`. Screens show it with the title, so
-   * it must not give the answer away either. Empty for an item of an agenda that is played as a lesson.
+   * The lesson's topic, in one to four standard technical words: `Leader election`. Screens show it with the title, so
+   * it must not reveal an answer. Empty for an agenda item that is played as a lesson.
    */
   readonly subject: string;
   /** The index of the lesson's chapter in `chapterTitles`; 0 is the introduction. */
@@ -62,16 +62,16 @@ export interface Lesson {
   readonly more?: { readonly title: string; readonly href: string };
   /** A related case from real systems. At the verdict, every screen but a wall shows it beside the results. */
   readonly realCase?: RealWorldCase;
-  /** What the run has shown, if the result of every step is as expected. */
+  /** The lesson's conclusion. Screens show it at the end, if every step had the expected result. */
   readonly verdict: string;
 }
 
-/** A new, empty epoch. L leads it at first; A, B, C … follow in the order of the ring. */
+/** The cluster that a step starts, in a new, empty epoch. Role L leads first; A, B, C … follow around the ring. */
 export interface LessonCluster extends ApplicationSettings {
   readonly protocol: ProtocolName;
   /** The smallest number of replicas. Bots fill the seats for which there are no people. */
   readonly seats: number;
-  /** If more people are here, up to this many get a seat; at most 9. */
+  /** The largest number of replicas, used if more people than `seats` are present. At most 9. */
   readonly seatsMax?: number;
   /** The timing profile; `wifi` by default. */
   readonly profile?: ProfileName;
@@ -79,7 +79,7 @@ export interface LessonCluster extends ApplicationSettings {
   readonly switches?: readonly string[];
   /** Whether the newcomer (role Z) takes part, without a seat. */
   readonly hasNewcomer?: true;
-  /** The scenario that `play` takes its steps from. In a room, such a cluster is simulated. */
+  /** The scenario whose steps the action `play` runs. A cluster with a scenario is simulated, even in a room. */
   readonly scenario?: string;
 }
 
@@ -90,11 +90,11 @@ export interface LessonStep {
   readonly cluster?: LessonCluster;
   readonly ask?: LessonQuestion;
   /**
-   * The setting, in a few words: `These three run Zab.` It is true before anybody presses, and until the result. It
-   * names no act and no effect: screens make the instruction from `acts`.
+   * Describes the situation in a few words: `These three run Zab.` It must be true from before the first button press
+   * until the result. Do not mention acts or their effects: screens build the instruction from `acts`.
    */
   readonly caption?: string;
-  /** The buttons of this step. If several acts name a role, it gets the first. */
+  /** The players' buttons in this step. A role that appears in several acts gets only the first of them. */
   readonly acts?: readonly RoleAct[];
   /** What `until` waits for, as a noun: `a new leader`. */
   readonly waits: string;
@@ -104,8 +104,9 @@ export interface LessonStep {
   /** Returns the panels, arrows and bubbles that illustrate the result, in addition to the ring. */
   readonly show?: (observed: ObservedCluster) => StepPicture;
   /**
-   * The verdict shows the picture of this result again, under this label of two to four words: `Without the rule`. At
-   * most two steps have one. If none has, the verdict shows the result that answers the last question.
+   * A label of two to four words, such as `Without the rule`. If set, the verdict shows this step's picture again,
+   * under the label. At most two steps may set it. By default, the verdict shows the result that answers the last
+   * question.
    */
   readonly recap?: string;
   /** Marks a review: a step that runs nothing, but explains the reports of the last step that ran. Set by `walkThrough`. */
@@ -120,12 +121,12 @@ export type LessonQuestion = {
   /** The premise of the question: what is going to happen. */
   readonly given: string;
   readonly text: string;
-  /** Why the tempting answer is wrong. Phones, notes and the handout have it; a wall does not. */
+  /** Explains why the tempting answer is wrong. It appears on phones, in notes and in the handout, but not on a wall. */
   readonly why: string;
   /** Overrides the question's picture, if the step's acts say less than `given`, or would reveal the answer. */
   readonly situation?: QuestionSituation;
 } &
-  /** 2 to 6 answers. `right`: the place of one, from 0; `null` if none is right. */
+  /** A question has 2 to 6 answers. `right` is the index of the correct one, or `null` if none is correct. */
   (
     | { readonly answers: readonly string[]; readonly right: number | null }
     | { readonly suspects: RoleSelector; readonly right: LessonRole }
@@ -154,8 +155,8 @@ export interface RoleAct {
 export interface SendAction {
   readonly send: ClientCommand;
   /**
-   * Plays an application that gives up after each of these times, and makes a new request for the same command. It
-   * stops when an attempt is answered in time. The attempt after the last timeout waits for as long as it takes.
+   * Simulates an application that retries: after each of these timeouts, it sends the command as a new request. It
+   * stops when an attempt is answered in time. The final attempt has no timeout.
    */
   readonly timeoutsMs?: readonly number[];
   /** If set, the participant replaces `random()` with a random number before it sends the command. */
@@ -181,7 +182,7 @@ export type LessonAction =
   | { readonly stallMs: number }
   /** Starts a Byzantine behaviour. `lie` is its id in the menu of lies. */
   | { readonly lie: string; readonly to?: RoleSelector; readonly with?: RoleSelector }
-  /** The leader's participant asks its replica for this membership change, until the step ends. */
+  /** Changes the membership to these voters. The leader's participant repeats the request until the step ends. */
   | { readonly voters: RoleSelector }
   /** Plays the scenario's steps within this range of ticks: after the first number, up to the second. */
   | { readonly play: readonly [number, number] };
@@ -202,7 +203,10 @@ export interface CommandAnswer {
   readonly sends: number;
 }
 
-/** One replica and its client, by its own report. A text that the lesson did not write is `unknownStringPlaceholder`. */
+/**
+ * The reported state of one replica and its client. Any string that is not from the lesson is replaced with
+ * `unknownStringPlaceholder`.
+ */
 export interface ReportedReplica
   extends
     VotingState,
@@ -233,7 +237,7 @@ export interface ReportedReplica
 
 /** The cluster as the lesson runner observes it through the players' reports. */
 export interface ObservedCluster extends Readonly<Record<LessonRole, ReportedReplica>> {
-  /** The replicas with a seat. One may be left out, if its report alone keeps the step from ending. */
+  /** The replicas that have a seat. One may be omitted, if only its report prevents the step from ending. */
   readonly all: readonly ReportedReplica[];
   /** The size of the cluster. */
   readonly seats: number;
@@ -241,7 +245,7 @@ export interface ObservedCluster extends Readonly<Record<LessonRole, ReportedRep
   readonly leader: ReportedReplica | undefined;
   /** Whether all client commands have been answered. */
   readonly isAnswered: boolean;
-  /** Whole seconds since everybody has acted, and since any report last changed. */
+  /** `seconds` counts whole seconds since all players acted, and `stillSeconds` since any report last changed. */
   readonly seconds: number;
   readonly stillSeconds: number;
   /** The time since the first button press of this step took effect, in ms. */
@@ -255,7 +259,7 @@ export interface ObservedCluster extends Readonly<Record<LessonRole, ReportedRep
   }[];
   /** How many messages were sent for decisions in this step, without heartbeats and elections. */
   readonly messages: number;
-  /** The recorded messages of this cluster. Only a review, and the step before it, have any. */
+  /** Returns the cluster's recorded messages. The list is empty except in a review step and the step before it. */
   readonly transmissions: () => readonly Transmission[];
   /** The replicas that are proved to have lied, by evidence that the presenter has verified. */
   readonly convicted: readonly ReportedReplica[];
@@ -266,7 +270,7 @@ export interface ObservedCluster extends Readonly<Record<LessonRole, ReportedRep
   readonly figures: readonly number[];
   /** The events of this step with this name. */
   readonly events: (name: LessonProtocolEventName) => readonly ReportedProtocolEvent[];
-  /** The names of a list of ids in an event, as text. */
+  /** Formats member ids, such as those of an event, as a list of names for a sentence. */
   readonly names: (ids: readonly MemberId[] | undefined) => string;
 }
 
@@ -322,12 +326,12 @@ export const hasCommittedWord = (
   { log, indexes, committed }: ReportedReplica,
   word: string,
 ): boolean => log.some((text, i) => text.includes(word) && (indexes[i] ?? Infinity) <= committed);
-/** Whether all have executed `lunch = food` last. */
+/** Whether the key `lunch` has the value `food` in the store of every one of `replicas`. */
 export const allHaveLunch = (
   replicas: readonly ReportedReplica[],
   food: string | undefined,
 ): boolean => food !== undefined && replicas.every(({ store }) => store['lunch'] === food);
-/** The value that more than half of `replicas` report. Use it for a sentence about all: one report may be false. */
+/** The value that more than half of `replicas` report. Use it to describe the cluster, since one report may be false. */
 export function majorityValue<T>(
   replicas: readonly ReportedReplica[],
   read: (one: ReportedReplica) => T,

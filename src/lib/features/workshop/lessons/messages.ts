@@ -1,8 +1,7 @@
 /**
- * The messages between the presenter of a lesson and its participants. Cut links do not stop them.
- *
- * No sentence has a name: it has `{id}` in its place, so that the facilitator can rename or hide a person later.
- * Only the presenter sends sentences. A report has numbers and ids (T6).
+ * The messages between the presenter of a lesson and its participants. Simulated link faults do not affect them.
+ * Texts contain the placeholder `{id}` instead of a name, so that the facilitator can rename or hide a person later.
+ * Only the presenter sends text. A participant's report contains only numbers and ids (T6).
  */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
@@ -22,7 +21,7 @@ import { messageRecordingSchema } from './walk-throughs/recorded-message.ts';
 import { voteAnswersMax } from '#runtime/hall/content.ts';
 import { sceneReplaySchema, clusterSceneSchema } from './scenes/scene-schema.ts';
 
-/** The seats in the order of the ring, and the newcomer. */
+/** The roles in a lesson: one for each seat, in ring order, and Z for a newcomer who starts without a seat. */
 export const lessonRoles = ['L', 'A', 'B', 'C', 'D', 'E', 'F', 'G', 'H', 'Z'] as const;
 export type LessonRole = (typeof lessonRoles)[number];
 
@@ -38,7 +37,7 @@ export const lessonLimits = {
   questionsMax: 5,
   /** The most pictures that a verdict shows. */
   recapMax: 2,
-  /** The most restarts of steps after interruptions in one lesson, so that no player can block it for ever. */
+  /** How often interruptions may restart steps in one lesson. The limit keeps a player from blocking it for ever. */
   interruptionsMax: 3,
   /** The most finished lessons that a workshop keeps. All of them are sent to every latecomer. */
   pastMax: 40,
@@ -46,7 +45,7 @@ export const lessonLimits = {
   playersMax: 100,
   /** The limit on each of these lists in a report: keys of the store, answers to commands, and decisions. */
   itemsMax: 24,
-  /** The most sets of equal votes in one report. */
+  /** The maximum length of a report's `heldVotes`. Each item groups the votes for one value in one round. */
   heldVotesMax: 12,
   /** How many of the step's newest protocol events a report carries. */
   notesMax: 64,
@@ -106,7 +105,7 @@ const resultSchema = v.strictObject({
  */
 export const lessonPhases = ['ask', 'voted', 'setup', 'act', 'watch', 'result', 'verdict'] as const;
 
-/** The turn at which each round of a question began. */
+/** The value of the counter `LessonRun.turn` at the start of each voting round of a question. */
 const turns = v.pipe(list(integerSchema, 2), v.minLength(1));
 
 const voteStateSchema = v.strictObject({
@@ -114,7 +113,7 @@ const voteStateSchema = v.strictObject({
   turns,
   /** The vote is open (`ask`) or closed (`voted`), or the lesson has moved on (`over`). */
   phase: v.picklist(['ask', 'voted', 'over']),
-  /** Whether the screens said that the lecturer may save who answered what. */
+  /** Whether voters were told that the lecturer may save their answers with their names. */
   isByName: v.boolean(),
   /** The vote counts, by round and answer. Empty until they may be shown to everybody. */
   counts: list(list(integerSchema, answersMax), 2),
@@ -124,7 +123,7 @@ export type VoteState = Of<typeof voteStateSchema>;
 
 const runSchema = v.strictObject({
   lesson: textSchema(64),
-  /** The agenda item, if it has no cluster. `lesson` is then an id that no other run has. */
+  /** The agenda item being played, if it needs no cluster. In that case, `lesson` is an id unique to this run. */
   item: v.exactOptional(slideItemSchema),
   /** The position in the agenda; absent for a lesson outside an agenda. */
   place: v.exactOptional(agendaPositionSchema),
@@ -143,13 +142,13 @@ const runSchema = v.strictObject({
   replayTo: integerSchema,
   /** The steps that began again because a player's tab had reloaded or been away. */
   interrupted: v.exactOptional(list(integerSchema, lessonLimits.interruptionsMax)),
-  /** In a room: the first steps of the clusters that the presenter's tab simulates. */
+  /** The indexes of the steps that start a cluster which the presenter's tab simulates. Used only in a room. */
   simulated: v.exactOptional(list(integerSchema, stepsMax)),
   /** Whether bots now act for the people who have not pressed their buttons. */
   isLate: v.boolean(),
   votes: list(voteStateSchema, lessonLimits.questionsMax),
   results: list(resultSchema, stepsMax),
-  /** The results of the reviews that are still to come. Only the presenter has them. */
+  /** The precomputed results of the upcoming review steps. Only the presenter has them. */
   reviews: v.exactOptional(list(resultSchema, stepsMax)),
   /** The last picture of each step that has no result, and is followed by a question. */
   endScenes: v.exactOptional(
@@ -205,7 +204,7 @@ export const topScoresSchema = list(
 );
 export type TopScores = Of<typeof topScoresSchema>;
 
-/** A run as the screens showed it, and how many had answered then. */
+/** A snapshot of a lesson run as the screens showed it, with the number of people who had answered by then. */
 export const lessonPageSchema = v.strictObject({
   run: runSchema,
   answered: integerSchema,
@@ -216,11 +215,11 @@ export type LessonPage = Of<typeof lessonPageSchema>;
 export const workshopSchema = v.strictObject({
   /** The running lesson; `null` when the workshop is over and screens show its summary. */
   run: v.nullable(runSchema),
-  /** After *Back*: the screens show this page, and `run` waits. */
+  /** The earlier page that the screens show after the presenter presses *Back*. Meanwhile `run` is paused. */
   earlier: v.exactOptional(lessonPageSchema),
-  /** What the presenter does once the groups are back: the next item, or after a takeover the step again. */
+  /** What the presenter does when the groups return: start the next item, or restart the step after a takeover. */
   afterSplit: v.exactOptional(v.picklist(['next', 'restart'])),
-  /** While roles are secret: the role of each player, which only that player can open. */
+  /** Each player's role, encrypted so that only that player can read it. Used while roles are secret. */
   cards: list(v.strictObject({ holder: replicaIdSchema, role: sealed(1) }), lessonRoles.length),
   /** The agenda that was started last. Only facilitators have it: for everybody else it is `null`. */
   agenda: v.nullable(agendaSchema),
@@ -230,7 +229,7 @@ export const workshopSchema = v.strictObject({
   /** Whether the next questions announce that the lecturer may save who answered what. */
   isByName: v.boolean(),
   past: list(lessonRecordSchema, lessonLimits.pastMax),
-  /** The names that players typed, since a latecomer has not met those who have left. Moderation decides what screens show. */
+  /** The names that players typed, so that a latecomer can name players who have left. Moderation still applies. */
   players: v.exactOptional(
     list(v.strictObject({ id: replicaIdSchema, name: nameSchema }), lessonLimits.playersMax),
   ),
@@ -245,7 +244,7 @@ export const lessonProgressSchema = v.strictObject({
   /** How many people have answered in this round. `voters` counts them plus all other voters who are present. */
   answered: integerSchema,
   voters: integerSchema,
-  /** Players: who has yet to act, for whom a bot has acted, and who is gone. */
+  /** Three lists of players: those who have not acted yet, those for whom a bot acted, and those who are gone. */
   waiting: players,
   helped: players,
   gone: players,
@@ -260,7 +259,7 @@ const count = v.pipe(integerSchema, v.maxValue(lessonLimits.countMax));
 /** An index into the lesson's string table: see replica-report.ts. */
 const stringIndex = count;
 
-/** The events of protocols that lessons ask for. A report has no others. */
+/** The names of the protocol events that lessons use. Reports omit all other events. */
 export const lessonProtocolEventNames = [
   'ballotLost',
   'becameLeader',
@@ -291,7 +290,7 @@ export const lessonProtocolEventNames = [
   'voteWithheld',
 ] as const;
 export type LessonProtocolEventName = (typeof lessonProtocolEventNames)[number];
-/** The reasons of events that lessons ask for. */
+/** The values of a protocol event's `reason` that lessons use. */
 export const lessonProtocolEventReasons = ['locked', 'log-behind'] as const;
 
 const noteSchema = v.strictObject({
@@ -304,7 +303,7 @@ const noteSchema = v.strictObject({
   ids: players,
   reason: v.nullable(v.picklist(lessonProtocolEventReasons)),
 });
-/** An event of the protocol, as a report has it. */
+/** A protocol event in the reduced form that a participant's report carries. */
 export type ReportedProtocolEvent = Of<typeof noteSchema>;
 
 const replicaSchema = v.strictObject({
@@ -342,7 +341,7 @@ const replicaSchema = v.strictObject({
   isRecovering: v.boolean(),
   /** Whether the replica has stopped because it found an assumption of its protocol violated. */
   hasStoppedVoting: v.boolean(),
-  /** The keys of the lesson, with their values. */
+  /** The key-value pairs in the replica's store, limited to the keys that the lesson uses. */
   store: list(v.strictTuple([stringIndex, stringIndex]), itemsMax),
   /** In the store without consensus: the timestamp of each key, by its writer's clock, in ms modulo `countMax`. */
   stamps: list(v.strictTuple([stringIndex, count]), itemsMax),
@@ -400,8 +399,9 @@ export type LessonReport = Of<typeof lessonReportSchema>;
 const { all, facilitators } = allowedSenders;
 
 /**
- * `version` names the state of the workshop. The presenter sends that state to whoever reports another version.
- * Versions have no order: the room config names the presenter. A tab ticks five times a second.
+ * The schemas and rate limits of all lesson messages. A tab ticks five times a second.
+ * `version` identifies a state of the workshop. The presenter sends its state to any tab that reports a different
+ * version. Versions need no order, because the room config says who the presenter is.
  */
 export const lessonMessages = [
   {

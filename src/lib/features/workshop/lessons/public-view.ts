@@ -32,9 +32,9 @@ const questionSchema = v.strictObject({
   isByName: v.boolean(),
   given: text,
   text,
-  /** `answer`: the number to vote with. */
+  /** The choices. `answer` is the number that a voter sends to select a choice. */
   answers: list(v.strictObject({ answer: integerSchema, text }), lessonLimits.answersMax),
-  /** Whether the answers are people. */
+  /** Whether the question asks voters to pick a suspect, so that each choice is a player's name. */
   isAccusation: v.boolean(),
 });
 
@@ -45,7 +45,7 @@ export const publicLessonViewSchema = v.strictObject({
   subject: text,
   /** The position in the agenda; absent for a lesson outside an agenda. */
   place: v.optional(agendaPositionSchema),
-  /** Only for an item of an agenda that has no cluster. `route`: where one person can play it. */
+  /** Describes an agenda item that has no cluster; absent otherwise. `route` is the page for playing it alone. */
   item: v.optional(
     v.strictObject({
       type: v.picklist(['question', 'sentence', 'scenario', 'groups', 'alone']),
@@ -76,15 +76,18 @@ export const publicLessonViewSchema = v.strictObject({
   replay: v.nullable(sceneReplaySchema),
   /** The pictures of the lesson's results that the verdict shows again. A label may be empty. */
   recap: list(v.strictObject({ label: text, scene: clusterSceneSchema }), lessonLimits.recapMax),
-  /** The large line: who must do what (a line for each act), what the step waits for, its result, or the verdict. */
+  /** The main text on screen: the instructions (one line per act), what the step waits for, its result, or the verdict. */
   caption: text,
   /** While a step runs: a sentence about the situation before anybody has pressed a button. */
   setting: text,
   /** How many people or bots have a button, while the step waits for their presses; else 0. */
   actors: integerSchema,
-  /** What even a wall must say beside `caption`, in a few words: a simulated or doubtful result, or a lesson that is held up. */
+  /**
+   * A short warning beside `caption`, shown even on a wall: the result is simulated or doubtful, or the lesson is
+   * blocked.
+   */
   warning: text,
-  /** Whose reports the result in `caption` comes from. */
+  /** A text that names the players on whose reports the result in `caption` is based. */
   source: text,
   /** Details that a wall leaves out: what bots have done, and what happens if a player stays away. */
   status: text,
@@ -92,7 +95,10 @@ export const publicLessonViewSchema = v.strictObject({
   /** The current question; `null` outside the phases `ask` and `voted`. */
   question: v.nullable(questionSchema),
   mayAskAgain: v.boolean(),
-  /** The question that the result has just answered; in the phase `voted`, both rounds of one that was asked again. */
+  /**
+   * The vote counts of the question that the result has just answered. In the phase `voted`, it instead has both rounds
+   * of a repeated question.
+   */
   poll: v.nullable(pollSchema),
   /** The record of the finished lesson; `null` before the verdict. */
   record: v.nullable(lessonRecordSchema),
@@ -118,7 +124,7 @@ export const hallViewSchema = v.strictObject({
 });
 export type HallView = DeepReadonly<v.InferOutput<typeof hallViewSchema>>;
 
-/** What a guest needs to check the broadcasts of its host. */
+/** The schemas with which a guest in the hall validates its host's broadcasts. */
 export const hallContentSchemas: HallContentSchemas<HallView> = {
   view: hallViewSchema,
   progress: lessonProgressSchema,
@@ -126,8 +132,8 @@ export const hallContentSchemas: HallContentSchemas<HallView> = {
 };
 
 /**
- * A lecturer's texts are cut to this length, so that a full agenda's verdicts, in any alphabet, fit one frame to the
- * hall.
+ * A lecturer's texts are cut to this length, so that all verdicts of a full agenda fit into one network frame to the
+ * hall, in any alphabet.
  */
 const ownCharactersMax = 160;
 
@@ -138,7 +144,7 @@ function beginningOf(own: string): string {
     : own;
 }
 
-/** What the end of a workshop shows of `record`. A custom question is its own title. */
+/** A lesson's title and verdict for the workshop's summary. For a custom question, the title is the question's text. */
 export const verdictSummaryOf = ({ title, verdict, polls, isCustomText }: LessonRecord) =>
   isCustomText
     ? { title: beginningOf(polls[0]?.text ?? title), verdict: beginningOf(verdict), isCustomText }
@@ -156,7 +162,8 @@ export interface OwnAnswer {
 }
 
 /**
- * @param own what the presenter has last confirmed to this person
+ * Computes one person's answer to the question on the screen, and whether it is counted and correct.
+ * @param own the vote and score that the presenter has last confirmed to this person
  * @param sent the last vote that this person has sent
  */
 export function ownAnswer(

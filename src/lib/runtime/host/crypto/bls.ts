@@ -34,10 +34,10 @@ const sumsMax = 256;
 /** The size of the cache of decoded shares. Each share is needed twice: to check it, and then to add it. */
 const decodedMax = 64;
 
-/** The point that all shares of `text` are multiples of. */
+/** Hashes `text` to a point of G1. Each signature share of `text` is this point times a secret key. */
 export const hashToSharePoint = (text: string): Share => bls.hash(utf8ToBytes(text), shareTag);
 
-/** A member that signs with shares. */
+/** Creates the BLS signature shares of one member. */
 export interface BlsShareSigner {
   /** The member's BLS public key, as 192 lowercase hex digits. */
   readonly publicKey: string;
@@ -64,7 +64,10 @@ export function createBlsShareSigner(seed: Uint8Array): BlsShareSigner {
   };
 }
 
-/** @param owner the Ed25519 key that `key` belongs to. It makes a copied proof useless to others. */
+/**
+ * The text that a proof of possession signs.
+ * @param owner the Ed25519 key that `key` belongs to. It is included so that nobody else can reuse the proof.
+ */
 function possessionText(owner: string, key: string): string {
   return `synod/possession/1 ${owner} ${key}`;
 }
@@ -84,7 +87,7 @@ function keyFrom(hex: string): Key {
   return key;
 }
 
-/** Noble throws if a value is not a point of the group. */
+/** Turns an exception of `check` into `false`. The noble library throws on invalid curve points. */
 function orFalse(check: () => boolean): boolean {
   try {
     return check();

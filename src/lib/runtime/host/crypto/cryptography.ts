@@ -19,6 +19,7 @@ export interface Cryptography {
 }
 
 /**
+ * Creates the cryptographic operations with the fastest implementation that is available.
  * @param subtle WebCrypto; `null` in an insecure context
  * @param sodium the fallback for `subtle`. If absent, the noble library is the fallback
  */

@@ -38,8 +38,9 @@ export async function hasEd25519(subtle: SubtleCrypto | null): Promise<boolean> 
 }
 
 /**
+ * Creates a signing function that uses WebCrypto if possible, else libsodium, else the noble library.
  * @param secretKey the 32-byte seed of RFC 8032
- * @param sodiumSource asked only if `subtle` is `null` or lacks Ed25519
+ * @param sodiumSource called only if `subtle` is `null` or lacks Ed25519
  */
 export async function createEd25519Sign(
   secretKey: Uint8Array,

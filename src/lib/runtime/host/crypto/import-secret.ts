@@ -1,6 +1,6 @@
 /** Imports a Curve25519 secret key into WebCrypto, which takes such keys only as PKCS #8. */
 
-/** `arc`: the last number of the algorithm's identifier (RFC 8410 §3). */
+/** The import parameters of each algorithm. `arc` is the last number of its ASN.1 OID (RFC 8410 §3). */
 const algorithms = {
   Ed25519: { arc: 112, usage: 'sign' },
   X25519: { arc: 110, usage: 'deriveBits' },

@@ -16,7 +16,10 @@ import type { HostEnvironment } from '../environment.ts';
 import type { ReplicaHostOptions } from '../host.ts';
 import { isPromise, type MaybePromise, type Signer, type Verifier } from './signer.ts';
 
-/** @param receive gets the answer, at once or later; a crash in between loses it. */
+/**
+ * Runs a job that the core has requested: a coin flip, or a cryptographic operation.
+ * @param receive called with the result, at once or later. A crash before that call loses the result.
+ */
 export function runCoreJob(
   options: Pick<ReplicaHostOptions, 'answer' | 'signer' | 'sybilSigner'>,
   environment: Pick<HostEnvironment<unknown, unknown>, 'random'>,

@@ -20,8 +20,8 @@ interface SignedEntry {
 export class MessageSigner {
   readonly #signer: Signer;
   /**
-   * The messages and statements of this turn, the last first, so that a repeated message is signed only once. They are
-   * few, so this list is faster than a map with objects as keys.
+   * A linked list of everything signed in this turn, newest first, so that a repeated message is signed only once. The
+   * list is short, and so faster than a `Map`.
    */
   #lastSigned: SignedEntry | null = null;
 
@@ -39,7 +39,7 @@ export class MessageSigner {
     return signed;
   }
 
-  /** Ends the turn. Later copies of a message are signed again. */
+  /** Clears the cache of signed messages at the end of the replica's turn. */
   endTurn(): void {
     this.#lastSigned = null;
   }
@@ -88,7 +88,7 @@ export class MessageSigner {
   #signParts<T extends object>(whole: T): MaybePromise<T> {
     let copy: T | null = null;
     let later: Promise<void>[] | null = null;
-    // A core's messages have no inherited fields, so `for … in` is safe and makes no list.
+    // `for … in` avoids allocating an array of keys. It is safe, because messages have no inherited fields.
     for (const key in whole) {
       const part = whole[key];
       if (typeof part !== 'object') continue;

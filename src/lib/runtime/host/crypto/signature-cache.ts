@@ -12,7 +12,7 @@ export interface SignatureCacheBounds {
 
 export class SignatureCache {
   readonly #bounds: SignatureCacheBounds;
-  /** The full signed text by key and signature: a known signature with another text proves nothing. */
+  /** The signed texts, by public key and then by signature. A cache hit requires the whole text to match. */
   readonly #byKey: BoundedMap<string, BoundedMap<string, string>>;
 
   constructor(bounds: SignatureCacheBounds) {

@@ -15,7 +15,7 @@ export interface SignatureClaims {
   readonly aggregates: Aggregate[];
 }
 
-/** Searches all of `value`, which has passed a schema. */
+/** Collects all signed statements, requests and aggregates in `value`, which must have passed its schema. */
 export function signatureClaimsIn(value: unknown): SignatureClaims {
   const claims: SignatureClaims = { statements: [], requests: [], aggregates: [] };
   if (typeof value === 'object' && value !== null) collect(value, claims);
@@ -57,7 +57,7 @@ function collect(value: object, claims: SignatureClaims): void {
 }
 
 function collectParts(whole: object, claims: SignatureClaims): void {
-  // A value that has passed a schema has no inherited fields, so `for … in` is safe and makes no list.
+  // `for … in` avoids allocating an array of keys. It is safe: validated values have no inherited fields.
   for (const key in whole) {
     const part = (whole as Record<string, unknown>)[key];
     if (typeof part === 'object' && part !== null) collect(part, claims);

@@ -44,7 +44,10 @@ export async function createSigningKey(
   return { self, publicKey: ed25519.getPublicKey(secretKey), sign };
 }
 
-/** @param verifier this replica's verifier. It caches the signatures made here, to skip them when they come back nested. */
+/**
+ * Creates the signer of one member for one epoch.
+ * @param verifier this replica's verifier. It caches our signatures, and skips them when other messages quote them.
+ */
 export function createEpochSigner(
   holder: SigningKey,
   domain: SigningDomain,
@@ -79,7 +82,7 @@ interface Claim {
   readonly text: string;
 }
 
-/** A client's key. It may be missing from the roster, and may be new when a replica passes on the client's request. */
+/** The cached check of a client's public key. The roster may lack the key, and a forwarded request can bring a new one. */
 interface ClientKey {
   readonly owner: MemberId;
   /** Whether the key passes `isAcceptableKey`, as every member's key must. */

@@ -54,7 +54,7 @@ const bySecret = <T>(
   COIN: make('COIN', 0),
   DECRYPT: make('DECRYPT', 1),
 });
-/** The polynomial's value at 0 is the secret, so seats count from 1. */
+/** The x coordinate of a seat's secret share. It starts at 1, because the value at x = 0 is the secret. */
 const xOf = (index: number): bigint => BigInt(index + 1);
 type RandomBytes = (length: number) => Uint8Array;
 /** Reducing 48 random bytes gives a scalar with negligible bias. */
@@ -77,7 +77,10 @@ function orNull<T>(compute: () => T): T | null {
   }
 }
 
-/** @param publicKeys the Ed25519 keys of the seats, in the order of the roster */
+/**
+ * Acts as the dealer: generates the coin and decryption secrets, and encrypts a share of each to every seat.
+ * @param publicKeys the Ed25519 keys of the seats, in the order of the roster
+ */
 export function createThresholdKeyDeal(
   publicKeys: readonly string[],
   random: RandomBytes = randomBytes,

@@ -45,7 +45,10 @@ export class RelayCipher {
     this.#receiving = halves[isLow ? 1 : 0];
   }
 
-  /** `null` if the other end's key is invalid, or of small order: then anybody could compute the shared secret. */
+  /**
+   * Derives the cipher from our key pair and the peer's public key. Returns `null` if that key is invalid, or of small
+   * order, in which case anybody could compute the shared secret.
+   */
   static between(own: RelayKeyPair, other: Uint8Array): RelayCipher | null {
     try {
       return new RelayCipher(own, other, x25519.getSharedSecret(own.secretKey, other));

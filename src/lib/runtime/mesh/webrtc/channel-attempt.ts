@@ -22,11 +22,11 @@ export interface ChannelAttemptEvents {
   over(): void;
 }
 
-/** Once it has opened, the attempt is the channel. */
+/** An attempt to open a WebRTC data channel. After it succeeds, the same object serves as the channel. */
 export interface ChannelAttempt extends Channel {
   readonly id: string;
   readonly isOpening: boolean;
-  /** Handles a later step from the other side. */
+  /** Handles an offer, an answer or an ICE candidate from the peer. */
   signal(signal: NegotiationStep['signal']): void;
 }
 

@@ -37,7 +37,10 @@ export function icePathOf(stats: RTCStatsReport): LinkPath | null {
   return ends.includes('prflx') && hasStunAddress ? 'stun' : 'direct';
 }
 
-/** Answers of the other end's network stack so far, even while its page sleeps. `null` while no pair is chosen. */
+/**
+ * The number of ICE checks that the peer has answered, even while its page sleeps; `null` until ICE has chosen a
+ * candidate pair.
+ */
 export function iceResponseCountOf(stats: RTCStatsReport): number | null {
   const all = entriesOf(stats).map(([, report]) => report);
   // Do not filter by state: a working pair returns to `in-progress` during each check.

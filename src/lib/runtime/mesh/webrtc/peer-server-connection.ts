@@ -186,7 +186,7 @@ export class PeerServerConnection {
       case 'INVALID-KEY':
         return true;
       case 'LEAVE':
-        // On this message PeerJS would close working channels. They notice by themselves when they end.
+        // Never pass `LEAVE` to PeerJS, which would close working channels. Each channel detects its own end.
         if (message.src === this.id) this.#onEcho();
         return false;
       case 'EXPIRE':
@@ -206,7 +206,7 @@ export class PeerServerConnection {
   }
 
   #acceptsStep(connection: object | null): boolean {
-    // PeerJS would keep messages without a connection for ever.
+    // Drop messages for an unknown connection, because PeerJS would buffer them for ever.
     if (connection === null) return false;
     const steps = (this.#steps.get(connection) ?? 0) + 1;
     this.#steps.set(connection, steps);

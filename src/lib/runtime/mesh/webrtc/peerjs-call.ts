@@ -8,7 +8,7 @@ import type { LinkPath } from '../transport.ts';
 
 const unreachable = 'no way through the network between the two devices';
 
-/** `peer` is the claimed identity of the other end. A call to a member is a {@link Channel}. */
+/** One PeerJS data connection. If `peer`, the other end's claimed member id, is set, it is a {@link Channel}. */
 export class PeerCall<P extends MemberId | null = MemberId | null> {
   readonly #connection: DataConnection;
   /** Our own references, because PeerJS clears its connection and its data channel on close. */
@@ -31,7 +31,7 @@ export class PeerCall<P extends MemberId | null = MemberId | null> {
     this.#connection = connection;
     this.#rtc = connection.peerConnection;
     connection.on('data', (data) => {
-      // We never send text. It becomes an empty frame, which counts as malformed.
+      // Honest peers send only binary data. Turn a text message into an empty frame, which counts as malformed.
       this.#inbox.receive(data instanceof ArrayBuffer ? new Uint8Array(data) : new Uint8Array(0));
     });
     connection.on('open', () => this.#open());
@@ -101,7 +101,7 @@ export class PeerCall<P extends MemberId | null = MemberId | null> {
     this.#over();
   }
 
-  /** Ends the call for a reason from outside. */
+  /** Closes the call, and reports `why` to its `failed` callback, or to `onClose` if it was already open. */
   fail(why: string): void {
     const before = this.#state;
     if (before === 'closed') return;

@@ -13,7 +13,7 @@ import { OfferRateLimiter } from './offer-rate-limiter.ts';
 import type { PeerCall } from './peerjs-call.ts';
 import { parseNegotiationStep, type NegotiationStep, type MeshSignaling } from '../signaling.ts';
 
-/** What the links need from the holder of this tab's id at a PeerServer. */
+/** The interface through which the mesh makes and receives PeerJS calls. */
 export interface PeerJsDialer {
   /** Dials a member. Returns `null` if its id at the PeerServer is unknown, or signaling is not available now. */
   call(peer: MemberId): PeerCall<MemberId> | null;

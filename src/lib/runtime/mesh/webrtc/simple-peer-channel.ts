@@ -150,7 +150,7 @@ class SimplePeerAttempt implements ChannelAttempt {
     wire.binaryType = 'arraybuffer';
     wire.bufferedAmountLowThreshold = meshLimits.channelRefillBytes;
     wire.onmessage = ({ data }: MessageEvent<unknown>) => {
-      // We never send text. It becomes an empty frame, which counts as malformed.
+      // Honest peers send only binary data. Turn a text message into an empty frame, which counts as malformed.
       this.#inbox.receive(data instanceof ArrayBuffer ? new Uint8Array(data) : new Uint8Array(0));
     };
     wire.onbufferedamountlow = () => this.#drained();
@@ -175,9 +175,7 @@ class SimplePeerAttempt implements ChannelAttempt {
   }
 }
 
-/**
- * The browser's WebRTC for simple-peer. It reports the connection that is made, and keeps the channel dialled on it.
- */
+/** Wraps the browser's WebRTC classes, so that we can access the connection and channel that simple-peer creates. */
 function observed(made: (connection: RTCPeerConnection) => void) {
   class ObservedConnection extends RTCPeerConnection {
     dialled: RTCDataChannel | undefined;

@@ -267,7 +267,7 @@ class TranscriptChecker {
   #forks(): TranscriptFork[] {
     const forks: TranscriptFork[] = [];
     const reported = new Set<string>();
-    // A statement may have reached this tab only as a part of evidence. Such a part can hold false signatures.
+    // Also use the statements inside evidence, which may appear nowhere else. Skip those with invalid signatures.
     const parts = [...this.#convictions.values()]
       .flatMap((evidence) => evidence.parts)
       .filter((part) => [...this.#rules.statementsIn(part)].every(this.#verification.isSigned));

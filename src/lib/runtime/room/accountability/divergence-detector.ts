@@ -1,7 +1,7 @@
 /**
- * Compares what others executed with what this tab's replica executed, by one digest over the whole history: one
- * difference stays visible for ever. What a page says of its replica proves nothing. So where two replicas differ, this
- * looks for the first slot that differs and asks both for the votes that decided it.
+ * Detects forks. It compares this tab's replica with each other replica by a digest of the whole executed history, so a
+ * difference never disappears. A peer's claim is no proof. So on a mismatch, it searches for the first slot that
+ * differs, and asks both replicas for the votes that decided that slot.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ExecutedSlot } from '#protocols/shared/contract/protocol.ts';
@@ -24,7 +24,7 @@ const claimsMin = 2;
 const claimsMax = 32;
 
 export type DigestQuestion =
-  /** Asks `replica` for the newest `count` slots that it knows among the {@link slotsPerAnswerMax} from `first` on. */
+  /** Asks `replica` what it executed in the {@link slotsPerAnswerMax} slots from `first`; only the newest `count`. */
   | {
       readonly about: 'slots';
       readonly replica: ReplicaId;
@@ -36,7 +36,7 @@ export type DigestQuestion =
       readonly about: 'votes';
       readonly replica: ReplicaId;
       readonly slot: number;
-      /** How often this replica's claims have led to this question, this time included. */
+      /** How many times we have asked this replica for votes, including this time. */
       readonly times: number;
     };
 
@@ -78,7 +78,7 @@ export class DivergenceDetector {
     const questions: DigestQuestion[] = [];
     for (const slot of slots) {
       const { n, digest } = slot;
-      // A snapshot hides what the others did in the slots that it skips, so ask them about the slots before it.
+      // Our replica skipped ahead by a snapshot, which could hide a fork. So compare our last slots with the others'.
       if (digest === null && n > this.#last && this.#last > 0) questions.push(...this.#askAll());
       if (digest === null && this.#own.has(n)) continue;
       this.#own.set(n, slot);
@@ -92,7 +92,7 @@ export class DivergenceDetector {
     return questions;
   }
 
-  /** Handles another replica's claim of how far it is. */
+  /** Compares the history that another replica claims to have executed with ours. Returns the questions to send. */
   compare(from: ReplicaId, claim: ProgressClaim): readonly DigestQuestion[] {
     this.#claimants.add(from);
     const search = this.#searches.get(from);
@@ -107,7 +107,7 @@ export class DivergenceDetector {
     return this.#own.get(n) ?? null;
   }
 
-  /** What this tab's replica executed from slot `first` on, to answer a question: the newest `count`, at least 1. */
+  /** Answers a peer's question: the newest `count` (at least 1) of our executed slots in the window from `first`. */
   from(first: number, count = slotsPerAnswerMax): readonly ExecutedSlot[] {
     const slots: ExecutedSlot[] = [];
     for (let n = first; n < first + slotsPerAnswerMax; n++) {
@@ -117,7 +117,7 @@ export class DivergenceDetector {
     return slots.slice(-count);
   }
 
-  /** Handles an answer of `from`. Answers without a question are ignored. */
+  /** Compares the slots that `from` sent with ours, and returns follow-up questions. Ignores unrequested answers. */
   onAnswer(from: ReplicaId, slots: readonly ExecutedSlot[]): readonly DigestQuestion[] {
     const search = this.#searches.get(from);
     const first = search?.first;

@@ -101,7 +101,7 @@ export class EvidenceArchive {
     return [...this.#convictions.values()];
   }
 
-  /** The first fork of the epoch. After it, statements about later slots mean nothing. */
+  /** The first proved fork of the epoch, or `null`. Later forks are ignored: the ledgers have already diverged. */
   get fork(): ProvedFork | null {
     return this.#fork;
   }
@@ -117,7 +117,7 @@ export class EvidenceArchive {
     return this.#fork ? [...evidence, this.#forkMessage(this.#fork)] : evidence;
   }
 
-  /** The members that say that their own replicas got all parts of this conviction. */
+  /** The members that claim that their own replicas received all statements in this evidence. */
   holdersOf(conviction: Evidence): readonly MemberId[] {
     return this.#holders.get(convictionIdOf(conviction)) ?? [];
   }
@@ -156,7 +156,7 @@ export class EvidenceArchive {
     return topics.sort().join();
   }
 
-  /** Keeps valid evidence and passes it on, unless its replica is convicted of that kind already. */
+  /** Stores and broadcasts verified evidence, unless the accused is already convicted of that kind of misbehaviour. */
   found(evidence: Evidence): void {
     const key = convictionIdOf(evidence);
     if (this.#convictions.has(key)) return;
@@ -236,7 +236,7 @@ export class EvidenceArchive {
     return null;
   }
 
-  /** The sides, if their votes are valid and contradict each other; otherwise what is wrong. */
+  /** Verifies that a reported fork has two valid, conflicting certificates. Returns them, or an error message. */
   #readSides(from: MemberId, [one, other]: ForkMessage['sides']): ProvedFork['sides'] | string {
     const first = this.#readVotes(from, one.votes);
     if (!first.ok) return first.error;
@@ -311,7 +311,7 @@ export class EvidenceArchive {
     return { ok: true, votes };
   }
 
-  /** The statements, if all signatures in them are good; otherwise what is wrong. */
+  /** Parses the statements that support a fork report, and verifies them. Returns them, or an error message. */
   #readGrounds(from: MemberId, value: unknown): readonly Signed[] | string {
     if (this.#isIgnored(from)) return 'too many false grounds';
     const { rules, genesis } = this.#options;

@@ -67,7 +67,7 @@ export class RoomForensics {
   lies: readonly NumberedLie[] = [];
   /** The first lie that the replica has told for each behaviour in `lying`. */
   firstLies: readonly NumberedLie[] = [];
-  /** How this tab's replica is set to lie. Others may know less: see `declaredLies`. */
+  /** The lies that this tab's replica is set to tell. Other members see only what `declaredLies` reveals. */
   lying: readonly Behaviour[] = [];
   /** The last custom lie that this tab's user has written in this epoch, even if it is no longer active. */
   ownLie: OwnLieReport | null = null;
@@ -208,7 +208,7 @@ export class RoomForensics {
     await this.#onLostDisk(lost);
   }
 
-  /** Handles what a member says. Returns what is wrong with it, `null` if nothing is. */
+  /** Handles a member's message about faults or evidence. Returns why it was rejected, or `null`. */
   receive(from: MemberId, message: ForensicsMessage): MaybePromise<string | null> {
     const run = this.#run;
     if (!run || message.cluster !== run.setting.cluster) {
@@ -330,9 +330,7 @@ export class RoomForensics {
     return { type: 'declared', cluster, behaviours, lostWrites };
   }
 
-  /**
-   * Everybody who learns of a lost disk forwards the message. Resolves to what is wrong with it, `null` if nothing is.
-   */
+  /** Verifies, records and forwards a member's notice that its disk is lost. Resolves to an error message or `null`. */
   async #onLostDisk(lost: DiskLostMessage): Promise<string | null> {
     if (this.#lostDisks.some(({ publicKey }) => publicKey === lost.publicKey)) return null;
     const from = await verifiedDiskOwner(lost, this.#options.platform.crypto.verify);

@@ -1,4 +1,4 @@
-/** Messages about an epoch that this tab has not entered: they may have overtaken its room config. */
+/** Buffers messages for an epoch that this tab has not entered yet. They can arrive before its room config. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ForensicsMessage } from '../messages.ts';
 

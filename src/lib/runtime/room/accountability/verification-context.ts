@@ -59,7 +59,7 @@ function schemeOf(genesis: Genesis, domain: SigningDomain): BlsScheme {
   return scheme;
 }
 
-/** Checks with noble only; `false` also for malformed signatures. */
+/** Verifies an Ed25519 signature synchronously, with the noble library. Returns `false` if it is malformed. */
 export function isValidEd25519Signature(
   signature: string,
   text: string,

@@ -13,13 +13,14 @@ import { earlierClustersMax, epochSignerOf, type RoomConfig } from './room-confi
 import type { Clock } from '#runtime/platform/clock.ts';
 
 /**
- * How much each kind of change adds to the policy's number. One echo ({@link EchoCounter}) outweighs any likely number
- * of plain orders, and a new epoch outweighs all echoes of the previous one.
+ * How much each kind of change adds to the policy's number; the highest number wins a conflict. An echo is one tab's
+ * acknowledgement of the epoch ({@link EchoCounter}). It outweighs any likely number of plain orders, and a new epoch
+ * outweighs all echoes of the previous one.
  */
 const numberSteps = { order: 1, echo: 1_000, epoch: 100_000 } as const;
 const echoesMax = 64;
 
-/** Echoes are counted for this long after the first, in ms. */
+/** How long to collect other tabs' acknowledgements (echoes) of a new epoch, in ms from the first one. */
 const echoWaitMs = 500;
 
 /** By how much the number of the policy grows when the facilitator `self` changes the config. */
@@ -27,7 +28,8 @@ export function numberStepOf(before: RoomConfig, after: RoomConfig, self: Member
   if (after.genesis === before.genesis) {
     return numberSteps.order + numberSteps.echo * (after.echoes - before.echoes);
   }
-  // Replacing an epoch that nobody has echoed adds little, so all epochs started offline count as one.
+  // Add only a small step if no tab has acknowledged the replaced epoch. So an isolated facilitator gains no priority
+  // by starting many epochs.
   return awaitsEchoes(before, self) ? numberSteps.order : numberSteps.epoch;
 }
 
@@ -41,8 +43,9 @@ interface EchoCounterOptions {
 }
 
 /**
- * Each tab passes on a config that it adopts, also to its signer: that is an echo. The tab that has started an epoch
- * counts the echoes, and writes their number into the config once. A false echo can only favour a facilitator's epoch.
+ * Counts how many tabs have adopted the epoch that this tab started, and writes that number into the config once. Each
+ * tab sends a config that it adopts back to the signer; we call this acknowledgement an echo. A false echo can only
+ * favour an epoch that a facilitator has signed.
  */
 export class EchoCounter {
   readonly #options: EchoCounterOptions;
@@ -84,8 +87,8 @@ export class EchoCounter {
 export type EpochLoss = 'undone' | 'emptied';
 
 /**
- * How a tab loses the epoch of `before` when it adopts `after`; `null` if it keeps it, or changes in the usual way.
- * The clocks of two devices differ, so only `presence` can tell whether an order is late.
+ * Whether adopting `after` unexpectedly discards the writes of the epoch in `before`, and how; `null` if not. Device
+ * clocks differ, so `presence` is used to tell whether the order arrived late.
  */
 export function epochLossOf(
   before: RoomConfig,

@@ -5,7 +5,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 
-/** A link to the signer may be dead before anybody knows. So each member also gets the config from this many others. */
+/** How many peers besides the signer forward a config to each member, in case the signer's link has failed silently. */
 const spareCopies = 2;
 
 export interface ConfigLinks {
@@ -25,7 +25,7 @@ export interface ConfigLinks {
  */
 export function configRecipientsOf(links: ConfigLinks): readonly MemberId[] {
   const { self, signer, facilitators, linked, linksOf } = links;
-  // This tab is the signer, or the signer may be gone.
+  // Forward to every peer if there is no link to the signer: either this tab is the signer, or the signer may be gone.
   if (!linked.includes(signer)) return linked;
   const served = linked
     .filter((id) => !facilitators.includes(id))

@@ -39,7 +39,7 @@ import { SerialQueue } from '#runtime/tab/serial-queue.ts';
 
 const recordKey = (room: string): string => `config/${room}`;
 
-/** A change that lost against another facilitator's is made again if it is at most this old, in ms. */
+/** A change that lost to another facilitator's concurrent change is retried if it is at most this old, in ms. */
 export const configRetryWindowMs = 60_000;
 
 export interface RoomConfigStoreOptions {
@@ -73,7 +73,7 @@ type Terms = {
   readonly deputies: readonly MemberId[];
 };
 
-/** Returns what is to change. It may be called again with a later room config, so it must have no effects. */
+/** Computes the fields to change. It may be retried on a newer room config, so it must have no side effects. */
 type Change<T> = (before: T) => Partial<T>;
 
 interface OwnChange {
@@ -87,7 +87,7 @@ export class RoomConfigStore {
   #newest: SignedRoomConfig | null = null;
   /** The last config passed to `adopted`. One that is replaced while it is being stored is never passed. */
   #adopted: SignedRoomConfig | null = null;
-  /** The newest delegation that came without a room config. */
+  /** The newest signed list of deputies that arrived without a room config. */
   #announced: Delegation | null = null;
   /** This tab's recent changes, each with its count in {@link RoomConfig.changes}. */
   #recent: readonly (OwnChange & { readonly count: number })[] = [];
@@ -248,7 +248,10 @@ export class RoomConfigStore {
     await this.#adopt(signed);
   }
 
-  /** The rank of the policy after `last`. `null`: this edition has no number left, and this is not the founder's tab. */
+  /**
+   * The delegation and number for the policy after `last`. Returns `null` if a new delegation is needed, because the
+   * deputies changed or the numbers ran out, and this tab is not the founder's.
+   */
   async #rankAfter(
     last: SignedPolicy | null,
     deputies: readonly MemberId[],

@@ -138,7 +138,10 @@ export class DevicePairing {
     this.#request.end();
   }
 
-  /** The answer to a member, or to a guest in the hall, who has sent `code`. `null`: this tab has none to give. */
+  /**
+   * Answers a member or hall guest who sent a pairing code. Returns `null` if this tab is not the founder's, or the
+   * sender is already a facilitator.
+   */
   answer(from: MemberId, code: string): PairingAnswer | null {
     const { self, founder, configStore, clock, changed } = this.#options;
     // A device that was just confirmed may not know it yet, and must not be refused.
@@ -166,7 +169,7 @@ export class DevicePairing {
     } else if (from === founder) this.#request.onAnswer(message);
   }
 
-  /** To be called every second or two. */
+  /** Resends this device's request, and expires the code and silent devices. Call it every second or two. */
   tick(): void {
     const { clock, changed } = this.#options;
     if (this.#isFacilitator && this.#request.state.step !== 'idle') this.#request.end();

@@ -17,7 +17,7 @@ function without(ids: readonly MemberId[], others: readonly MemberId[]): MemberI
 /** How many guests may be members while the hall is open. The other places are reserved for facilitators. */
 export const promotedGuestsMax = policyLimits.hallMembersMax - policyLimits.deputiesMax - 1;
 
-/** Sets the entry mode. When an open door closes, `listed` (the guest list, with absent people) stay admitted. */
+/** Sets the room's entry mode. When entry becomes restricted, everybody in `listed` stays admitted, even if absent. */
 export function withEntryMode(door: Door, entry: Door['entry'], listed: readonly MemberId[]): Door {
   if (entry === 'open' && !door.allowListOnly) {
     const { removed, hall } = door;

@@ -47,7 +47,7 @@ export interface EpochPlan {
   readonly toHall?: readonly MemberId[];
 }
 
-/** `ok`: the epoch has begun, or it waits in the room config. Otherwise the order has no effect, now or later. */
+/** The result of ordering an epoch. `ok` means that it has begun or is pending. A failed order never takes effect. */
 export type EpochChangeOutcome =
   | { readonly ok: true }
   | { readonly ok: false; readonly error: string };
@@ -57,7 +57,10 @@ const catchUpMs = 4_000;
 
 export class EpochChanger {
   readonly #session: RoomSession;
-  /** The room config that this tab has stored and passed on. A `stop` must not go out before its order does. */
+  /**
+   * The newest room config that this tab has stored and forwarded. We act only on this one, so that peers get the order
+   * for a new epoch before the `stop` command for the old one.
+   */
   #roomConfig: RoomConfig | null = null;
   #waitsSince: number | null = null;
   #isCatchingUp = false;
@@ -140,7 +143,7 @@ export class EpochChanger {
     this.#roomConfig = roomConfig;
     this.#waitsSince = roomConfig.next ? (this.#waitsSince ?? clock.now()) : null;
     if (before || !roomConfig.next || facilitators.length === 1) return;
-    // The room config may be from this tab's disk, and another facilitator may have started an epoch since.
+    // Wait for a newer config: this one may be from disk, and another facilitator may have started an epoch since.
     this.#isCatchingUp = true;
     clock.setTimeout(() => {
       this.#isCatchingUp = false;
@@ -148,7 +151,7 @@ export class EpochChanger {
     }, catchUpMs);
   }
 
-  /** Takes the step that the room config and the running cluster call for, if there is one. */
+  /** Drives an epoch change: asks the running cluster to stop, or starts the next epoch once it has stopped. */
   #advance(): void {
     const { run, isFacilitator, clock } = this.#session;
     const roomConfig = this.#roomConfig;
@@ -164,7 +167,10 @@ export class EpochChanger {
     }
   }
 
-  /** @param end `null`: the ended epoch has no state to pass on, so the next one starts empty */
+  /**
+   * Signs and publishes the genesis of the pending epoch.
+   * @param end the final state of the ended epoch; if `null`, the next epoch starts empty
+   */
   async #startNext(
     ended: Genesis,
     { draft }: NextEpoch,

@@ -77,7 +77,7 @@ export class FacilitatorPresence {
     this.#hereSince.delete(peer);
   }
 
-  /** To be called every second or two. */
+  /** Updates which facilitators are present, and since when. Call it every second or two. */
   tick(): void {
     const { clock, facilitators } = this.#options;
     const now = clock.now();

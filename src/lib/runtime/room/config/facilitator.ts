@@ -25,13 +25,13 @@ import type { RoomSession } from '../session.ts';
 import { randomBelowOf } from '../random.ts';
 import { groupLimits } from '#runtime/groups/messages.ts';
 
-/** What all groups run, and the line that their phones show. */
+/** The protocol that all breakout groups run, and the instruction that their phones show. */
 export type GroupPlan = Pick<NonNullable<RoomConfig['split']>, 'protocol' | 'instruction'>;
 
 const instructionLineOf = (typed: string): string =>
   shorten(typed.trim(), groupLimits.instructionCharactersMax);
 
-/** Relaying ends after few people have been present for this long. A failed network has often recovered by then. */
+/** The room returns to a full mesh after few people have been present for this long. The delay outlasts short outages. */
 const fewPresentMs = 40_000;
 
 export class Facilitator {
@@ -69,8 +69,8 @@ export class Facilitator {
   }
 
   /**
-   * Founder only: `deputy` is a guest again. No order that it signs from now on holds, whatever its number. Those of its
-   * bots that have a seat stay until the next epoch, because the quorum may need them.
+   * Founder only: revokes a deputy's rights. All orders that it signs from now on are invalid, whatever their number.
+   * Its seated bots stay until the next epoch, because the quorum may need them.
    */
   async withdraw(deputy: MemberId): Promise<void> {
     const { configStore, run, founder } = this.#session;
@@ -112,7 +112,7 @@ export class Facilitator {
     return this.#update(() => ({ lies }));
   }
 
-  /** Whether the replicas' clients write by themselves. */
+  /** Sets whether the replicas' clients generate writes automatically. */
   keepWriting(keepWriting: boolean): Promise<void> {
     return this.#update(() => ({ keepWriting }));
   }
@@ -180,7 +180,7 @@ export class Facilitator {
     }));
   }
 
-  /** Changes the line on the phones of all groups. An empty one clears it. */
+  /** Sets the instruction that the phones of all groups show. An empty string clears it. */
   instructGroups(instruction: string): Promise<void> {
     const line = instructionLineOf(instruction);
     return this.#update(({ split }) => ({ split: split && { ...split, instruction: line } }));
@@ -203,7 +203,7 @@ export class Facilitator {
     return this.#update(() => ({ split: null }));
   }
 
-  /** Another facilitator, or this one before a reload, may have ordered or ended the relays. */
+  /** Updates `#relays` if another facilitator, or this tab before a reload, has switched relaying on or off. */
   #noteRelays({ roomConfig, before, policy }: RoomConfigUpdate): void {
     if (before?.relayed === roomConfig.relayed) return;
     if (!before || policySignerOf(policy) !== this.#session.id) this.#relays = roomConfig.relayed;

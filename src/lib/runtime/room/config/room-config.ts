@@ -47,7 +47,7 @@ import { rollCallOrderSchema } from '../roll-call/messages.ts';
 import { groupSplitEntries } from '#runtime/groups/messages.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 
-/** A freeze ends by itself after this long: the facilitator's battery may be empty. */
+/** A freeze ends automatically after this long, in case the facilitator's device dies and cannot end it. */
 export const freezeMsMax = 600_000;
 
 /** Maximum of bots in a room: each costs its tab two workers and a disk, and everybody else a link. */
@@ -69,7 +69,7 @@ export type SignedGenesis = v.InferOutput<typeof signedGenesisSchema>;
 export const epochSignerOf = ({ publicKey }: SignedGenesis): MemberId =>
   memberIdOf(hexToBytes(publicKey));
 
-/** An epoch that is ordered, and begins with the state of the running one when that has committed its `stop`. */
+/** A pending epoch. It begins, with the running epoch's state, once that epoch has committed its `stop` command. */
 const nextEpochSchema = v.strictObject({
   /** The new epoch's genesis without `carried`. It is fixed in advance, so all facilitators sign the same genesis. */
   draft: genesisSchema,
@@ -99,7 +99,7 @@ const roomConfigEntries = {
   genesis: v.nullable(signedGenesisSchema),
   /** The cluster ids of the epochs that have led to the running one, the newest last. */
   earlierClusters: v.pipe(v.array(shortDigestSchema), v.maxLength(earlierClustersMax)),
-  /** How many other tabs have echoed the running epoch back to its signer; 0 until counted, and without a deputy. */
+  /** How many other tabs have acknowledged the running epoch to its signer; 0 until counted, or if there is no deputy. */
   echoes: integerSchema,
   /** The epoch that waits for the running one to end; `null` if there is none. */
   next: v.nullable(nextEpochSchema),
@@ -115,7 +115,7 @@ const roomConfigEntries = {
   partition: v.nullable(v.strictTuple([idsSchema, idsSchema])),
   /** Whether people may make their own replicas lie. */
   lies: v.boolean(),
-  /** Whether the replicas' clients write by themselves, outside lessons and activities. */
+  /** Whether the replicas' clients generate writes automatically, outside lessons and activities. */
   keepWriting: v.boolean(),
   /** Whether the guests of the hall may write to the cluster. */
   hallWrites: v.boolean(),
@@ -272,7 +272,7 @@ export async function roomConfigProblem(
   if (digestOf(roomConfig) !== policy.roomConfig)
     return 'a room config that its facilitator did not write';
   if (roomConfig.room !== room.code) return 'a room config of another room';
-  // A bot's traffic goes through its host tab, so that tab could cut such a facilitator off from everybody.
+  // Reject a facilitator listed as a bot: its traffic would go through the bot's host tab, which could drop it.
   if (roomConfig.bots.some(({ id }) => facilitatorsOf(policy).includes(id))) {
     return 'a room config that calls a facilitator a bot';
   }
@@ -301,7 +301,7 @@ async function genesisProblem(
     : 'a genesis with a false signature';
 }
 
-/** Other facilitators sign the draft as it is, so it must pass the checks of a genesis. */
+/** Validates the pending epoch's draft like a genesis, because other facilitators will sign it unchanged. */
 async function nextEpochProblem(
   { room, genesis, next }: RoomConfig,
   known: RoomConfig | null,

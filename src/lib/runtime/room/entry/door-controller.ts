@@ -111,7 +111,7 @@ export class DoorController {
     this.#schedulePoll();
   }
 
-  /** Calls `changed` when somebody begins or ceases to wait. Returns a function that stops this. */
+  /** Calls `changed` when the list of people who wait for approval changes. Returns a function that unsubscribes. */
   onChange(changed: () => void): () => void {
     this.#listeners.add(changed);
     return () => this.#listeners.delete(changed);
@@ -135,7 +135,7 @@ export class DoorController {
     return [...this.#waiting.values()].filter(({ id }) => !this.#removals.all.has(id as MemberId));
   }
 
-  /** How many removed keys this tab has met. */
+  /** The number of removed identities that this tab knows of. */
   get removedCount(): number {
     return this.#removals.all.size;
   }
@@ -161,7 +161,7 @@ export class DoorController {
     const present = this.#session.members.present().map(({ id }) => id);
     const seated = this.#session.run?.membership.members.filter((id) => ids.includes(id)) ?? [];
     return this.#change((door) => {
-      // `admitted` evicts people when it is full. Under `allowListOnly` that would remove them, so it is not used then.
+      // Avoid the `admitted` list under `allowListOnly`: a full list evicts entries, which would remove those people.
       if (!door.hall && !door.allowListOnly) return withMembersAdmitted(door, ids, present);
       const removed = door.removed.filter((id) => !ids.includes(id));
       const admitted = withGuestsAdmitted({ ...door, removed }, ids);
@@ -174,12 +174,12 @@ export class DoorController {
   }
 
   /**
-   * Removes many at once, and with them all keys that this tab does not know, and all sockets that have made no link. An
-   * open door changes to approval.
+   * Removes the `chosen` people, all identities unknown to this tab, and all who reached the server but never made a
+   * link. If entry was open, it now requires approval.
    */
   removeAll(chosen: readonly MemberId[]): Promise<void> {
     this.#list.update();
-    // A guest who was just called from the hall has had no time for a link.
+    // Spare the hall's guests: one who was just promoted to member has had no time to make a link.
     const inHall = new Set(this.#hall.guests.map(({ id }) => id));
     const sockets = this.unlinked.map(({ id }) => id).filter((id) => !inHall.has(id));
     const ids = [...new Set([...chosen, ...sockets])];

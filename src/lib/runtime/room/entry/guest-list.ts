@@ -1,6 +1,6 @@
 /**
- * Keeps the room's members as a list of real people: in the order of their arrival, with those who are absent, and
- * without sockets that have left the server. A facilitator's seat stores it, because a lock admits only those on the list.
+ * The list of people in the room, in order of arrival. It keeps absent members, but drops those who left the server
+ * without ever making a link. A facilitator's seat stores the list, because a locked room admits only the people on it.
  */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
@@ -70,7 +70,7 @@ export class GuestList {
     // If Sybil identities overfill the list, keep the earliest guests that have made a link.
     const places = policyLimits.admittedMax - (guests.length - absent.length - removed.length);
     const kept = new Set(absent.filter((guest) => guest.hasLinked).slice(0, Math.max(0, places)));
-    // A socket whose dial has failed still holds a place at the server, so a facilitator must be able to remove it.
+    // Keep an unreachable guest who is still connected to the server, so that a facilitator can see and remove it.
     const forgotten = new Set(
       absent.filter((guest) => !kept.has(guest) && !members.get(guest.id)?.isAtServer),
     );

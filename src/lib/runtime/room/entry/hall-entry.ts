@@ -101,7 +101,7 @@ export class HallEntry<View extends HallContent> {
     });
   }
 
-  /** After a sleep, the connection may be dead without any sign of it. So a tab that is visible again replaces it. */
+  /** Reconnects if the tab is visible again after a long pause, because the connection may have died silently. */
   report(): void {
     if (this.#options.tab().presence !== 'visible') return;
     const now = this.#options.platform.clock.wallClock();

@@ -64,14 +64,17 @@ export function createHallHost(
   return hall;
 }
 
-/** The host is the first of these who is here: the counter of a roll call, the presenter, the founder, the deputies. */
+/**
+ * The candidates for hosting the hall, by priority: the facilitator who runs a roll call, the presenter, the founder,
+ * the deputies. The first one who is present is the host.
+ */
 const ranksOf = ({ roomConfig, presenter, facilitators }: ScreenSession) => [
   roomConfig?.rollCall?.counter ?? null,
   presenter,
   ...facilitators,
 ];
 
-/** The facilitator who hosts the hall, or would. */
+/** The present facilitator with the highest priority, who hosts the hall if there is one; `null` if none is present. */
 export const firstFacilitatorOf = (session: ScreenSession): MemberId | null =>
   ranksOf(session).find((one) => one !== null && session.facilitatorPresence.isHere(one)) ?? null;
 

@@ -7,7 +7,10 @@ import type { SignalingClient } from './signaling-client.ts';
 
 type Handle = Pick<JoinedRoom, 'session' | 'hall' | 'door'>;
 
-/** The delay before the hall opens. A hall that was just closed keeps its guests until the server gets the policy. */
+/**
+ * The delay before a full room opens its hall. Without it, a hall that was just closed would reopen: its guests stay in
+ * it until the server gets the new policy.
+ */
 const overflowMs = 4_000;
 
 /** The hall closes only after everybody would have fitted into the room for this long. This prevents flapping. */

@@ -103,7 +103,7 @@ export class LocalSignaling implements MeshSignaling {
     return this.#others.has(member);
   }
 
-  /** This tab is in the room, and can make links. */
+  /** Call it once this tab is in the room. It then announces itself to the other tabs, and welcomes newcomers. */
   enter(room: EnteredRoom): void {
     this.#room = room;
     this.#announce();

@@ -144,7 +144,7 @@ export class PeerServerConnector implements RoomConnector, PeerJsDialer {
     else this.#dial(connection, entry, attempt);
   }
 
-  /** Takes a slot for this tab: the one it had, else the lowest that is free. `taken`: none is free. */
+  /** Claims a PeerServer slot: this tab's previous one, else the lowest free one. Fails with `taken` if none is free. */
   #claimOwnSlot(): Promise<PeerIdOutcome> {
     this.#claiming ??= this.#findSlot().finally(() => (this.#claiming = null));
     return this.#claiming;

@@ -16,8 +16,8 @@ export const callMsMax = 15_000;
 const usualLinkMs = 5_000;
 
 /**
- * While seats are free, more guests are called at these times after the first ones: at first a few, because a phone may
- * be asleep, and then as many as the room can link with.
+ * When to invite substitutes while seats stay empty, in ms after the first invitation. The first round invites a few
+ * guests, because a phone may be asleep. The second invites as many as the room can link with.
  */
 const substituteRounds = [
   { atMs: usualLinkMs, guestsPerSeat: 3, silentShare: 0 },
@@ -40,9 +40,9 @@ function isSeated({ run, roomConfig }: ScreenSession, id: MemberId): boolean {
 }
 
 /**
- * Facilitators only. Resolves to the first `seats` of the line who are members with a link, after at most
- * {@link callMsMax}. So a slow phone keeps its turn until then, also if a substitute is faster. All other guests who were
- * called return to the hall.
+ * Facilitators only: invites hall guests to become members. Resolves, within {@link callMsMax}, to the first `seats`
+ * candidates that have made a link. Until that timeout, a slow phone keeps its priority over faster substitutes. The
+ * other invited guests return to the hall.
  */
 export async function promoteGuests(handle: Handle, call: SeatCall): Promise<readonly MemberId[]> {
   const { session, door, hall } = handle;
@@ -79,7 +79,10 @@ export async function promoteGuests(handle: Handle, call: SeatCall): Promise<rea
   return chosen;
 }
 
-/** How many more members fit into a full mesh. In a relay tree, a Sybil identity could become a person's parent. */
+/**
+ * How many more members fit into a full mesh. More would need a relay tree, in which a Sybil identity could become a
+ * real person's relay.
+ */
 const freeLinksOf = ({ facilitators, door }: ScreenSession): number =>
   fullMeshMembersMax - new Set([...facilitators, ...(door.hall?.members ?? [])]).size;
 
@@ -93,8 +96,8 @@ function uncalledGuestsOf({ hall, door }: Handle, ids: readonly MemberId[]): Unc
 }
 
 /**
- * Follows the calls of all facilitators, and notes who misses one. If the calling tab reloads or goes away, the host
- * returns the guests without a link to the hall.
+ * Tracks the hall guests that any facilitator calls to a seat, and marks those who fail to connect. If the calling tab
+ * reloads or leaves, the host sends them back to the hall.
  */
 export function watchCalls({ session, door, hall }: Handle, isHost: () => boolean): void {
   const { clock } = session;
@@ -113,7 +116,7 @@ export function watchCalls({ session, door, hall }: Handle, isHost: () => boolea
     for (const [id, at] of calledAt) {
       if (members.includes(id)) continue;
       calledAt.delete(id);
-      // A substitute may be sent back before it had time to link.
+      // Count the call as missed only if the guest had time to connect. A substitute may be sent back sooner.
       if (now - at >= usualLinkMs && session.isInHall(id)) hall.lowerHand(id, 'missed');
     }
     const called = members.filter((id) => !event.policyBefore?.door.hall?.members.includes(id));

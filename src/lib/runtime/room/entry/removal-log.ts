@@ -1,6 +1,6 @@
 /**
- * The removed keys that a facilitator's tab has met. It keeps them off the list of those who wait, and lets the
- * facilitator undo the last removal, also after a reload. The door alone decides who is removed.
+ * Remembers the removed identities that a facilitator's tab has seen. This hides them from the waiting list, and lets
+ * the facilitator undo the last removal, even after a reload. The signed policy, not this log, decides who is removed.
  */
 import * as v from 'valibot';
 import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
@@ -42,9 +42,8 @@ export class RemovalLog {
   }
 
   /**
-   * To be called with each room config, whichever facilitator has signed it.
-   *
-   * @param inHall all guests of the hall: the table of names may lack the newest
+   * Updates the log of removed identities. Call it with each new room config, whoever has signed it.
+   * @param inHall all guests of the hall, because the room's table of names may lack the newest ones
    */
   update(inHall: readonly MemberId[]): void {
     const { moderation, seat, door } = this.#session;

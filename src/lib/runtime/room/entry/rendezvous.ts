@@ -68,7 +68,7 @@ function iceServersOf(text: string): IceServers | null {
     if (part === '') continue;
     const [, scheme, username, credential, host, port, transport] = icePattern.exec(part) ?? [];
     if (scheme === undefined || found.length >= iceServersMax) return null;
-    // A browser would refuse these with an exception, at each attempt to link.
+    // Reject an invalid port, STUN with a transport, and TURN without credentials: RTCPeerConnection would throw.
     if (Number(port) > 65_535) return null;
     if (scheme === 'stun' ? transport !== undefined : username === undefined) return null;
     const urls = `${scheme}:${host}`;

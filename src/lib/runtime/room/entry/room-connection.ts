@@ -72,7 +72,7 @@ export class RoomConnection<View extends HallContent = HallContent> {
     });
   }
 
-  /** The parts that follow the tab's lifecycle. */
+  /** The active connections, to the group's room and to the main room, which must get the tab's lifecycle events. */
   get entries(): readonly Pick<RoomEntry, 'report' | 'probe' | 'restart' | 'disconnect'>[] {
     return [this.groups.entry?.room ?? null, this.#side].filter((entry) => entry !== null);
   }

@@ -58,7 +58,7 @@ const presentMemberOf = ({ id, name, signer }: Seat): PresentMember => ({
   publicKey: bytesToHex(signer.publicKey),
 });
 
-/** Whether signaling would let `newcomer` in without a question. */
+/** Whether `newcomer` may join at once: the policy admits it as a member, and no present member has a similar name. */
 const mayEnter = ({ policy, members }: RoomSession, newcomer: PresentMember): boolean =>
   policy !== null &&
   isMemberBy(policy, newcomer.id as MemberId) &&
@@ -191,8 +191,8 @@ export class RoomEntry {
   }
 
   /**
-   * What this tab knows of the room before signaling answers: as its founder, from an earlier page load, or from the draw
-   * of groups.
+   * The room's founder and this tab's wish for a seat, if known before signaling answers: because this tab is the
+   * founder, has a stored record, or was assigned to this group.
    */
   async #known(code: string): Promise<KnownRoom | null> {
     const { seat, group, wantsSeat } = this.#options;
@@ -381,7 +381,7 @@ export class RoomEntry {
 
   #onOrder({ policy, policyBefore, roomConfig, before }: RoomConfigUpdate): void {
     if (roomConfig.split || before?.split) this.reviewLinks();
-    // The server may announce a newcomer before the policy that admits it has come here.
+    // Dial the members that the previous policy did not admit. The server may announce them before the new one arrives.
     for (const id of this.#present) {
       if (!isMemberBy(policyBefore, id)) this.#dial(id);
     }

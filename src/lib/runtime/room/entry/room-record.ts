@@ -17,7 +17,7 @@ const roomRecordSchema = v.strictObject({
 });
 export type RoomRecord = v.InferOutput<typeof roomRecordSchema>;
 
-/** `null` if the seat was never in the room with this code. */
+/** Loads the seat's record of the room with this code; `null` if the seat was never in that room. */
 export async function loadRoomRecord(seat: Seat, code: string): Promise<RoomRecord | null> {
   const stored = await seat.get(recordKey(code));
   const record = v.safeParse(roomRecordSchema, stored.ok ? stored.value : undefined);

@@ -26,8 +26,8 @@ export type SeatLockOutcome =
 /** Milliseconds that a tab has to answer. A busy page receives a broadcast within tens of milliseconds. */
 const answerMs = 300;
 /**
- * Milliseconds to wait for a lock: a page being reloaded may still hold it when the next one asks. A copy of a tab,
- * whose original keeps the lock, learns that after this long.
+ * The timeout for the seat's lock, in ms. After a reload, the old page may briefly still hold it. A duplicated tab
+ * waits this long before it learns that the original tab has the seat.
  */
 const lockMs = 500;
 /** The timeout for a lock that this page itself has released, which a busy browser may do late. */

@@ -1,7 +1,7 @@
 /**
- * The tab's connection to the signaling server: enters a room, proves this member's key, and reconnects. Newcomers need
- * it. The server is not believed about authority: it cannot change the founder, and its refusals put nobody out of a
- * room.
+ * The tab's connection to the signaling server, which newcomers need to join. It enters a room, proves this member's
+ * key, and reconnects. The server is untrusted: it cannot change the founder, and its refusal alone removes nobody from
+ * a room.
  */
 import type { HelloSigner } from '#runtime/mesh/hello.ts';
 import { bytesToHex, concatBytes, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
@@ -52,7 +52,7 @@ const otherVersionPauseMs = 3_000;
 const answerMs = 10_000;
 /** A connection on which nothing has come for this long gets a ping. */
 const quietMs = 10_000;
-/** Time for the answer to a ping when there is a reason to doubt the connection. */
+/** The shorter ping timeout that applies when the connection may be dead, such as after the device slept. */
 const doubtMs = 3_000;
 /** The most signals buffered before anybody listens: enough for a few peers' offers and candidates, but no flood. */
 const earlySignalsMax = 512;
@@ -70,8 +70,8 @@ const transientErrorsForMembers: readonly SignalingError[] = [
 /** Shown to a member in place of the server's own reason, which may be false. */
 const notLetIn = 'The server does not let this tab in.';
 /**
- * After a wipe, the old seat gives its name back on the old connection, and the entry on the new connection can
- * overtake that. So the new member asks again, at most this often.
+ * How many times to retry `name-taken` after a disk wipe. The new join can reach the server before the old connection
+ * has released the name.
  */
 const oldNameRetriesMax = 3;
 const oldNameHeld = 'The server still keeps your name for your old seat.';
@@ -98,12 +98,12 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
   #signals = new Set<(from: MemberId, data: string) => void>();
   /** Signals that came before anybody listened: a peer may dial before this tab has opened its disk. */
   #early: [from: MemberId, data: string][] = [];
-  /** Each member's last relayed frame that came before anybody listened. A browser without WebRTC dials with one. */
+  /** Each member's last relayed frame from before a listener was set. It may be the request to open a relayed channel. */
   readonly #earlyFrames = new Map<MemberId, Uint8Array>();
   #undelivered = new Set<(to: MemberId) => void>();
   #relayed = new Set<(from: MemberId, bytes: Uint8Array) => void>();
   #hallFrames = new Set<(from: MemberId, bytes: Uint8Array) => void>();
-  /** For a facilitator: who is in the hall. Their frames must not reach the links. */
+  /** The ids of the hall's guests, in a facilitator's tab. Their frames go to the hall's host, never to the mesh. */
   #hallGuests = new Set<string>();
   #lost = new Set<() => void>();
   /** Messages dropped because they were malformed, oversized or out of turn. */
@@ -148,7 +148,10 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
     this.#request({ type: 'policy', policy });
   }
 
-  /** Facilitators only: reports who has made a link, and which `guests` (packed ids) have spoken in the hall. */
+  /**
+   * Facilitators only: tells the server which members have made a link, and which hall `guests` (packed ids) have
+   * authenticated.
+   */
   reportLinked(members: readonly MemberId[], guests: string): void {
     this.#request({ type: 'linked', members: [...members], guests });
   }
@@ -387,7 +390,7 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
     this.#setTimer(answerMs, () => this.#retry(''));
   }
 
-  /** A connection can die without an event: on another access point, or behind a NAT that has forgotten it. */
+  /** Pings the server when the connection is idle. A change of access point or a NAT timeout can kill it silently. */
   #watchConnection(): void {
     const leftMs = this.#receivedAt + quietMs - this.options.clock.now();
     if (leftMs < 1) this.#ping(answerMs);

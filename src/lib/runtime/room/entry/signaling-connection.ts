@@ -25,7 +25,7 @@ export type OpenSignalingConnection = (
   events: SignalingConnectionEvents,
 ) => SignalingConnection;
 
-/** The first letter of the code, by which a proxy chooses between several servers. The rest stays out of its log. */
+/** The URL query by which a proxy picks a server. It has only the room code's first letter, to keep codes out of logs. */
 function queryOf(entry: SignalingEntryRequest): string {
   return entry.type === 'create' ? '' : `?room=${entry.code.slice(0, 1)}`;
 }

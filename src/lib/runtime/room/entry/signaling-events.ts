@@ -17,7 +17,7 @@ export type SignalingState =
   | { readonly state: 'connected' }
   /** The client retries automatically. `why` is empty if the server cannot be reached. */
   | { readonly state: 'reconnecting'; readonly why: string }
-  /** A member whose room runs another version. It tries again, since the facilitator may reload. */
+  /** The room runs another version of Synod. The client keeps retrying, since the facilitator may reload. */
   | { readonly state: 'other version' }
   /** The client has given up. `why` is a sentence to show to the user. */
   | { readonly state: 'refused'; readonly error: SignalingError; readonly why: string }
@@ -37,7 +37,10 @@ export type SignalingEvent =
 
 export type SignalingEntryRequest =
   | { readonly type: 'create' }
-  /** `founder`: from the link, absent for a typed code. `wiped`: this member replaces one whose disk was wiped. */
+  /**
+   * Joins a room. `founder` comes from the invitation link, and is absent if the code was typed. `wiped` is set if this
+   * member replaces one whose disk was wiped.
+   */
   | {
       readonly type: 'join';
       readonly code: string;
@@ -46,7 +49,7 @@ export type SignalingEntryRequest =
     }
   | { readonly type: 'resume'; readonly code: string; readonly founder: MemberId };
 
-/** `null` when it is not a message of the signaling server. */
+/** Parses a message from the signaling server. Returns `null` if it is oversized or malformed. */
 export function parseServerMessage(data: unknown): MessageToTab | null {
   if (typeof data !== 'string' || data.length > signalingLimits.messageBytesMax) return null;
   const result = v.safeParse(messageToTabSchema, parseSmallJson(data), { abortEarly: true });

@@ -60,7 +60,7 @@ const callsPerSlotMax = 3;
 export const callRatePerPeerSlot = { burst: 6, perSecond: 0.2 } as const;
 /** Signals are dropped while their receiver has more bytes than this buffered, so a flood cannot disconnect it. */
 const signalBytesMax = 262_144;
-/** If more bytes than this wait for a tab, it has stopped reading. */
+/** A tab is disconnected when more bytes than this are buffered for it, because it has stopped reading. */
 const bufferedBytesMax = 1_048_576;
 
 /** The calls and rate limits of one slot. They are kept per slot, so that a new call does not reset the limits. */

@@ -42,7 +42,10 @@ function leastCrowdedFirst(guests: readonly UncalledGuest[]): readonly UncalledG
     .map(({ guest }) => guest);
 }
 
-/** Orders the calls: per free seat, the next in line and one who has linked before; then the least Sybil-like. */
+/**
+ * Orders the guests to call. For each free seat, it takes the next guest in line and a guest who has linked before. The
+ * rest follow, starting with those least likely to be Sybil identities.
+ */
 function callingOrderOf(guests: readonly UncalledGuest[], freeSeats: number): readonly MemberId[] {
   const order = [
     ...guests.slice(0, freeSeats),

@@ -55,7 +55,7 @@ export class BaseStateStore {
     this.#requests = new PeerRequests(options.clock);
   }
 
-  /** From now on, this tab answers questions for this state if its seat has it. */
+  /** Starts to answer peers' requests for the state with this digest, if this tab has stored it. */
   serve(digest: string): void {
     this.#served.set(digest, {});
   }
@@ -115,7 +115,7 @@ export class BaseStateStore {
     if (data !== undefined) send(to, { type: 'piece', state, piece: question.piece, data });
   }
 
-  /** All who wait for a state share one download. It ends when nobody waits any more. */
+  /** Starts a download, unless one is running: all callers share it. It ends when no caller waits any more. */
   #download(digest: string): void {
     if (this.#downloads.has(digest)) return;
     const download = new StateDownload(digest, this.#options.send);

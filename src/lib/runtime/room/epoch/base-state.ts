@@ -1,4 +1,4 @@
-/** Which state an epoch ends with, by the reports of its seats. The next epoch starts from it. */
+/** Determines an epoch's final state from the reports of its seats. The next epoch starts from that state. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isCorroborated, confirmationsNeededAmong } from '../corroboration.ts';
 import type { EpochRun } from './epoch-run.ts';
@@ -57,8 +57,8 @@ export function agreedEpochEndOf(
 }
 
 /**
- * Whether a planted bug has left the voters with so many different states that too few can agree on one, whatever the
- * others will report.
+ * Whether a planted bug has made the voters' final states diverge so far that no state can get enough confirmations,
+ * even with the reports that are still missing.
  */
 export function hasNoCommonEndState(ends: readonly EpochEndReport[], run: EndingEpoch): boolean {
   const { setting, membership } = run;

@@ -53,7 +53,7 @@ export class EpochEndReports {
     changed();
   }
 
-  /** The messages that a latecomer needs. */
+  /** This tab's own end-of-epoch reports, to send to a member who connects later. */
   catchUpMessages(): readonly EndMessage[] {
     return this.#reports
       .filter(({ from }) => from === this.#options.self)

@@ -37,7 +37,7 @@ import {
 } from '../corroboration.ts';
 import type { MemberPlatform } from '#runtime/platform/platform.ts';
 
-/** The events of an epoch's workers, unchanged; and that a lying disk has lost writes. */
+/** An event from the epoch's workers, or `lostWrites`: the disk has lost writes that it had acknowledged. */
 export type EpochEvent = ReplicaMachineEvent | ClientMachineEvent | { readonly type: 'lostWrites' };
 
 /** If the initial state has not arrived after this long, the user is told. The replica still starts if it arrives. */
@@ -63,7 +63,7 @@ export class EpochRun {
   readonly membership: Membership;
   readonly traceDecoder: TraceDecoder;
   readonly lostWrites: LostWriteTracker;
-  /** `null` in a tab without a replica, and until the initial state of the epoch has arrived. */
+  /** This tab's replica; `null` if the tab has none, or until the epoch's initial state has arrived. */
   machine: ReplicaMachine | null = null;
   /** The input that waits for the frozen replica; `null` unless the room is frozen and the replica is up. */
   waiting: WaitingInput | null = null;
@@ -182,7 +182,7 @@ export class EpochRun {
     return this.#client.load(options);
   }
 
-  /** The client of this tab, as its commands name it. */
+  /** The id that this tab's client puts in its commands. */
   get client(): ClientId {
     return this.#client.id;
   }

@@ -1,6 +1,7 @@
 /**
- * Whether the room is frozen for this tab: as ordered, until {@link freezeMsMax} after the order or the last step, and
- * only while a facilitator is here who could end it. It is also frozen for as long as its people are in groups.
+ * Tracks whether the room is frozen for this tab. An ordered freeze expires {@link freezeMsMax} after the order or the
+ * last manual step. It applies only while a facilitator is present, who could end it. The room is also frozen while it
+ * is split into groups.
  */
 import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 import { freezeMsMax, type RoomConfig } from '../config/room-config.ts';
@@ -27,7 +28,7 @@ export class RoomFreeze {
     return this.#isSplit || this.until !== null;
   }
 
-  /** Whether people may let single messages and timers pass. */
+  /** Whether the room is frozen in manual mode, where people deliver messages and fire timers one at a time. */
   get isByHand(): boolean {
     return this.until !== null && this.#byHand;
   }

@@ -88,8 +88,8 @@ export const genesisSchema = v.pipe(
     /** The protocol's switches that are on, by name. */
     switches: switchNamesSchema,
     /**
-     * Milliseconds since 1970 on the facilitator's machine. An epoch that carries the state keeps the time of the one
-     * before, so that two facilitators who order the same one name the same cluster.
+     * The creation time, in Unix ms on the facilitator's machine. An epoch that carries the state over keeps its
+     * predecessor's time, so that two facilitators who order the same epoch get the same cluster id.
      */
     createdAt: integerSchema,
   }),
@@ -160,7 +160,10 @@ export function epochSettingOf(genesis: Genesis): EpochConfig {
   };
 }
 
-/** Why a replica of this page cannot take part, in words, or `null`. It would reject all signatures of the others. */
+/**
+ * An error message if this page has another protocol version than the cluster, otherwise `null`. With another version,
+ * its replica would reject all signatures of the other replicas.
+ */
 export function protocolVersionProblem({ protocol, protocolVersion }: Genesis): string | null {
   const { title, version } = protocolNamed(protocol);
   if (protocolVersion === version) return null;

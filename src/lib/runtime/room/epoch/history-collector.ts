@@ -28,7 +28,7 @@ import type { CollectedHistory, ClockSample } from './merge-histories.ts';
 const pageMsMax = 5_000;
 /** The timeout for a whole history, so that a malicious peer cannot prolong the request with tiny pages. */
 const wholeMsMax = 30_000;
-/** Maximum of client names in one answer: each load of a tab is a client. */
+/** The maximum number of client ids in one history message. Each page load creates a new client. */
 const historyClientsMax = 512;
 
 /** Asks for the receiver's own history of an epoch, from operation `first` on. */
@@ -73,7 +73,7 @@ export interface RoomHistory {
   /** `silent`: present members that did not answer. `uneven`: members whose clock stood still. */
   readonly silent: readonly MemberId[];
   readonly uneven: readonly MemberId[];
-  /** Members that say they ran more operations than are kept. */
+  /** The members that report a truncated history: they ran more operations than a client records. */
   readonly full: readonly MemberId[];
   /** Clients whose commands were executed but whose history is lost: their tabs were closed or reloaded. */
   readonly lost: readonly ClientId[];
@@ -175,7 +175,7 @@ export function buildHistoryReport(
   clients: readonly ClientId[],
   { operations, ...page }: HistoryPage,
 ): HistoryReport {
-  // Long values make a page larger than a message. The asker then asks for the rest.
+  // With long values, a page may not fit in one message. Send what fits; the requester asks for the rest.
   const bytesOf = (operation: RecordedOperation): number => 4 * JSON.stringify(operation).length;
   const [fitting = []] = cutIntoBatches(operations, bytesOf, historyPageMax);
   return {

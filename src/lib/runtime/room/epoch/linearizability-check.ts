@@ -76,14 +76,17 @@ export class LinearizabilityCheck {
     });
   }
 
-  /** Handles a question of another member, or an answer. */
+  /** Answers another member's request for this tab's history, or takes in a page of that member's history. */
   async onMessage(from: MemberId, message: HistoryMessage): Promise<void> {
     if (message.cluster !== this.#run.setting.cluster) return;
     if (message.type === 'history') this.#histories.onReport(from, message);
     else this.#room.router.send(from, await this.#own(message.first));
   }
 
-  /** @param judged the read modes that should be linearizable */
+  /**
+   * Collects the histories of all present members and checks them for linearizability.
+   * @param judged the read modes that should be linearizable
+   */
   async ask(
     judged: ReadonlySet<ServedReadMode>,
     onProgress: (progress: LinearizabilityProgress) => void,

@@ -44,7 +44,10 @@ export function localTimeBounds(
   return [Math.floor(askedAt + time - now - 1 - drift), Math.ceil(receivedAt + time - now + drift)];
 }
 
-/** @param judged the read modes that should be linearizable; other reads are left out */
+/**
+ * Merges the clients' histories into one list of operations, timed by this tab's clock.
+ * @param judged the read modes that should be linearizable; other reads are left out
+ */
 export function mergeHistories(
   histories: readonly CollectedHistory[],
   judged: ReadonlySet<ServedReadMode>,

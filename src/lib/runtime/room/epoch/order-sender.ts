@@ -37,7 +37,10 @@ interface EpochOrders {
   isStopWanted: boolean;
 }
 
-/** The people who are here and have proved their keys, and the bots. Bare sockets at the server get no grant. */
+/**
+ * The members who should get a grant: the bots, and the present people who have proved their keys. A connection to the
+ * server alone is not enough.
+ */
 export function membersToGrant(session: RoomSession): MemberId[] {
   const people = session.members
     .present()
@@ -76,7 +79,7 @@ export class OrderSender {
     if (this.#epoch) this.#epoch.isCrowded = true;
   }
 
-  /** To be called every second or two. */
+  /** Sends the orders that are due. Call it every second or two. */
   tick(): void {
     const { facilitatorPresence, founder, clock } = this.#session;
     if (facilitatorPresence.isHere(founder)) this.#founderSeenAt = clock.now();
@@ -113,7 +116,10 @@ export class OrderSender {
     epoch.granted = new Set(isOfThisEpoch ? record.output.granted : initial);
   }
 
-  /** A seat ends the epoch only while a deputy is here, who will start the next one. */
+  /**
+   * Submits the `stop` if a next epoch is waiting. A voter other than the founder submits it only while a deputy is
+   * present to start that epoch.
+   */
   #sendStop(): void {
     const epoch = this.#epoch;
     const { roomConfig, facilitators, facilitatorPresence } = this.#session;
@@ -145,7 +151,7 @@ export class OrderSender {
     }
   }
 
-  /** After most errors, the next tick sends the order again. */
+  /** Records the result of an order. After most errors, the next tick sends the order again. */
   #onSettled({ id, result }: SettledCommand): void {
     const epoch = this.#epoch;
     if (!epoch) return;

@@ -4,9 +4,8 @@ import { protocolNamed } from '#protocols/registry.ts';
 import type { ScreenSession } from '../joined-room.ts';
 
 /**
- * The state of the epoch that follows without the removed seats; `null` if no epoch follows.
- *
- * @param isChosen whether a removal that is not ordered yet would take this member too
+ * Whether the epoch after a removal of seats keeps the state or starts empty; `null` if no new epoch is needed.
+ * @param isChosen whether this member is selected for a removal that is not ordered yet
  */
 export function stateAfterRemoval(
   { run, roomConfig, moderation }: ScreenSession,

@@ -55,7 +55,7 @@ const firstSources = 3;
  * are also retried after a period in which nothing arrived.
  */
 const periodsPerRepeat = 3;
-/** The downloads of a protocol tell several states apart by this number. Here there is one state. */
+/** The protocols' download code identifies each state by a checkpoint number. Here there is only one state. */
 const checkpoint = 0;
 
 export class StateDownload {
@@ -72,7 +72,7 @@ export class StateDownload {
   #holders: readonly MemberId[] = [];
   #chunkDigests: readonly string[] | null = null;
   #periods = 0;
-  /** Whether nothing has come in this period. */
+  /** Whether no answer has arrived since the last tick. */
   #isQuiet = false;
 
   constructor(state: string, send: SendStateMessages) {

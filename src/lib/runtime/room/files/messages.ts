@@ -14,7 +14,7 @@ export const fileSourceSchema = v.pipe(v.string(), v.maxLength(sourceCharactersM
  */
 export const fileOriginSchema = v.picklist(['sample', 'draft', 'opened', 'offered']);
 
-/** An upper bound on the stages of the course. */
+/** An upper bound on the number of stages in the course. */
 const stagesMax = 16;
 export const passedStagesSchema = v.pipe(
   v.array(integerSchema),

@@ -1,5 +1,6 @@
 /**
- * Students' files in a room: this seat's own with its prints, what the others say of theirs, and a facilitator's offer.
+ * Manages students' source files in a room: this seat's file and its printed output, the other members' claims about
+ * their files, and the file that a facilitator offers.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
@@ -118,7 +119,7 @@ export class RoomFiles {
     this.#options.changed();
   }
 
-  /** The guard has checked that only a facilitator offers and orders. */
+  /** Handles a message about files. The guard has already checked that offers and orders come from a facilitator. */
   onMessage(from: MemberId, message: FileMessage): void {
     if (message.type === 'sampleOrder') return this.#takeSample(message.cluster, 'facilitator');
     if (message.type === 'fileClaim') this.#claims.set(from, message);
@@ -127,7 +128,10 @@ export class RoomFiles {
     this.#options.changed();
   }
 
-  /** The messages that a latecomer needs. So does a tab that was away while an offer ended. */
+  /**
+   * This tab's file claim and offer, for a member who connects later. A facilitator without an offer sends `null`,
+   * because the member may have missed a withdrawal.
+   */
   catchUpMessages(): readonly FileMessage[] {
     const { self, facilitators } = this.#options;
     const claim = this.#claims.get(self);

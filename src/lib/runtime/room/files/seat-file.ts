@@ -1,6 +1,6 @@
 /**
- * The file that this member's replica runs in an epoch of `own`. It changes only at a press, or with a new epoch: typing
- * in the editor, a crash and a reload leave it as it is.
+ * The file that this member's replica runs when the cluster runs students' code (`own`). It changes only when somebody
+ * presses a button, or with a new epoch. Edits, crashes and reloads do not change it.
  */
 import * as v from 'valibot';
 import type { Seat } from '../seats/seats.ts';
@@ -17,7 +17,7 @@ export type ChosenFile = Readonly<v.InferOutput<typeof chosenFileSchema>>;
 
 export const sampleFileChoice: ChosenFile = { origin: 'sample', source: null, passed: [] };
 
-/** The text of the page *Write code*. */
+/** The student's code from the editor of the page *Write code*, with its progress in the course. */
 export interface StudentDraft {
   readonly source: string;
   /** The stages that exactly this source has passed, counted from 1, including the given ones. */
@@ -47,7 +47,7 @@ export type SetAsideFile = Readonly<v.InferOutput<typeof setAsideSchema>>;
 const recordSchema = v.strictObject({
   /** The file that new epochs start with. If `null`, they use the current draft, or the sample if there is none. */
   choice: v.nullable(chosenFileSchema),
-  /** The file of the last epoch, by its cluster. */
+  /** The file that ran in the latest epoch, with that epoch's cluster id. */
   last: v.nullable(
     v.strictObject({
       cluster: v.string(),
@@ -77,7 +77,7 @@ export class SeatFile {
     this.#options = options;
   }
 
-  /** Reads what the seat has stored. A group begins with the file of the big room. */
+  /** Loads the stored choice of file. In a group, it defaults to the choice made in the main room. */
   async load(): Promise<void> {
     const { seat, code } = this.#options;
     for (const room of new Set([seat.room, code])) {
@@ -102,7 +102,7 @@ export class SeatFile {
       : sampleFileChoice;
   }
 
-  /** A replica starts in `cluster`. Returns its file, which stays until the person chooses another. */
+  /** Pins and returns the file for a replica that starts in `cluster`. It stays until the person chooses another. */
   settle(cluster: string): ChosenFile {
     const file = this.in(cluster);
     if (this.#record.last?.cluster !== cluster) {
@@ -111,13 +111,19 @@ export class SeatFile {
     return file;
   }
 
-  /** @param cluster `null` while no replica runs a file */
+  /**
+   * Stores the person's choice of file, for the running cluster and for later epochs.
+   * @param cluster `null` while no replica runs a file
+   */
   choose(file: ChosenFile, cluster: string | null): void {
     const choice = file.origin === 'draft' ? null : file;
     this.#save({ choice, last: cluster === null ? null : { cluster, file } });
   }
 
-  /** The sample runs for the rest of `cluster`, or until the person chooses a file. Later epochs are as before. */
+  /**
+   * Replaces the seat's file with the sample until `cluster` ends or the person chooses a file. Later epochs are not
+   * affected.
+   */
   setAside(cluster: string, by: SetAsideFile['by']): void {
     const setAside = { file: this.in(cluster), by };
     this.#save({ ...this.#record, last: { cluster, file: sampleFileChoice, setAside } });

@@ -60,7 +60,7 @@ export class FloodReports {
     this.#options.changed();
   }
 
-  /** The messages that a latecomer needs. */
+  /** This tab's report of muted members, if it has one, to send to a member who connects later. */
   catchUpMessages(): readonly FloodReport[] {
     return this.#own.size > 0 ? [this.#report()] : [];
   }

@@ -23,7 +23,7 @@ import {
   type MessageType,
 } from './message-table.ts';
 
-/** A sender may be this far ahead of the rate before its messages wait, in ms. */
+/** The rate limiter's burst allowance: a sender may send this many ms' worth of messages at once. */
 export const guardBurstMs = 2_000;
 /** A queue's capacity: as many messages as their rate limit allows in this time. */
 export const guardQueueMs = 4_000;
@@ -126,7 +126,7 @@ export class MessageGuard {
     return this.#waitingBytes;
   }
 
-  /** Counts a frame or a carried section. Returns whether to read it. */
+  /** Charges a frame or a carried section to its sender's rate limit. Returns whether it should be read. */
   count(from: MemberId, type: LinkMessageType, bytes: number): boolean {
     const { budgets } = this;
     if (budgets.isMuted(from)) return false;
@@ -142,13 +142,13 @@ export class MessageGuard {
     return true;
   }
 
-  /** Takes a section from the link of `from`. */
+  /** Checks a message that came over the direct link from `from`, and calls `pass` once it is admitted. */
   fromLink(from: MemberId, section: FrameSection, pass: OnMessageAdmitted): void {
     const message = this.#read(from, section);
     if (message) this.#admit(from, 'link', { message, pass, isFirstHand: true, isForUs: true });
   }
 
-  /** Takes the section inside a relayed message, for this tab or to be forwarded. */
+  /** Checks a relayed message, whether for this tab or to be forwarded, and calls `pass` once it is admitted. */
   fromRelay({ author, forwarder, to, section }: ForwardedSection, pass: OnMessageAdmitted): void {
     const message = this.#read(author, section);
     if (!message) return;

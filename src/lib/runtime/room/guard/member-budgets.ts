@@ -43,7 +43,7 @@ export const refusalForDecodeError = (error: string): GuardRefusal =>
 export const firstMuteMs = 60_000;
 const muteMsMax = 16 * firstMuteMs;
 
-/** Why the link is closed, for the screens of both sides. */
+/** The reason that both peers see when their link is closed because one has muted the other. */
 export const mutedCloseReason =
   'too many messages came over the link, so it stays closed for a while';
 

@@ -29,7 +29,7 @@ const { all, seats, facilitators } = allowedSenders;
 const messageKB = limits.messageBytesMax / 1_000;
 const frameKB = meshLimits.frameBytesMax / 1_000;
 
-/** Sections of kind `room`. */
+/** The guard's rule for each type of room message: who may send it, its size and rate limits, and its route. */
 export const roomMessageRules: Readonly<Record<RoomMessage['type'], MessageRule>> = {
   // The room and its people. A tab describes itself at most twice a second, and its device every two seconds.
   roomConfig: { from: all, kB: 256, rate: [20, 1_000], travels: 'onward' },
@@ -44,7 +44,7 @@ export const roomMessageRules: Readonly<Record<RoomMessage['type'], MessageRule>
   seats: { from: all, kB: 8, rate: [8, 25], travels: 'newest' },
   overspent: { from: all, kB: 4, rate: [4, 10], travels: 'newest' },
 
-  // Groups. A tab and the coordinator each tick twice a second. An assignment may have the board.
+  // Messages about groups. Tabs and the coordinator tick twice a second. An assignment may include the board.
   groupStatus: { from: all, kB: 1.2, rate: [8, 10], travels: 'link' },
   groupAssignment: { from: facilitators, kB: 60, rate: [4, 240], travels: 'link' },
   groupTable: { from: facilitators, kB: 90, rate: [8, 400], travels: 'link' },
@@ -124,9 +124,10 @@ export const traceMessageRules = {
 } as const satisfies Record<string, MessageRule>;
 
 /**
- * Sections that a worker opens. Their senders are as fast as their disks: a full load makes about a thousand turns and
- * some MB a second, and the lie "Flood" sends eight times the bytes. tab/flow-control.ts protects a slower worker. A
- * client may send as much as a cluster executes: 11,000 short writes are 1.5 MB.
+ * The guard's rules for messages that a worker decodes. Only the disk limits their senders: under full load, a replica
+ * makes about a thousand turns and sends a few MB a second, and the lie "Flood" sends eight times the bytes.
+ * Backpressure protects a slower worker (tab/flow-control.ts). A client may send as much as a cluster executes: 11,000
+ * short writes are 1.5 MB.
  */
 export const workerMessageRules = {
   consensus: { from: seats, kB: messageKB, rate: [8_000, 100_000], travels: 'link' },
@@ -187,7 +188,7 @@ export const builtInMessageRules = {
   ...signalMessageRules,
 };
 
-/** The rows of a room: the built-in ones, and those of its activities. */
+/** The rules and schemas of all messages in a room: the built-in ones, and those of the room's activities. */
 export class MessageTable {
   readonly #rules = new Map<MessageType, MessageRule>(Object.entries(builtInMessageRules));
   readonly #roomSchemas = new Map<MessageType, MessageSchema>();

@@ -35,7 +35,10 @@ export function encodeSection<M extends TaggedMessage>({ type, ...rest }: M): Fr
   return sectionOfBody(type, encodeJson({ type, ...rest }));
 }
 
-/** @param body JSON that begins with its type, perhaps packed. */
+/**
+ * Wraps an encoded message in a frame section. A packed body gets its type as a plain-text prefix.
+ * @param body JSON that begins with its type, perhaps packed.
+ */
 export function sectionOfBody(type: MessageType, body: Uint8Array): FrameSection {
   const kind = hasRuleIn(traceMessageRules, type) ? 'trace' : 'room';
   if (!isPackedPayload(body)) return { kind, bytes: body };

@@ -11,7 +11,10 @@ import { truncateText } from './writer-index.ts';
 /** The most entries in each list. A guest can create keys and values for free, and a room config must stay small. */
 export const moderationEntriesMax = 256;
 
-/** The most texts that a proxy vouches for: as many keys and values as a screen shows of the store. */
+/**
+ * The most texts that a proxy (a facilitator who writes for the hall) can vouch for. It equals the number of keys and
+ * values that a screen shows of the store.
+ */
 export const vouchedTextsMax = 400;
 /** The most proxies in a room config: twice the maximum number of deputies. */
 const proxiesMax = 8;

@@ -21,7 +21,7 @@ export interface ModerationSource {
 
 /** The merged moderation orders of all rooms that this member follows. The object is replaced only when they change. */
 export interface ModerationRules extends ModerationConfig {
-  /** The removed people whom this tab knows, or whom a door names. For any other key, ask `Moderation.isRemoved`. */
+  /** The removed people whom this tab knows or the door's list names. For any other id, use `Moderation.isRemoved`. */
   readonly removed: ReadonlySet<MemberId>;
   /** Whether anybody is removed. */
   readonly hasRemoved: boolean;
@@ -64,8 +64,8 @@ export class Moderation {
   }
 
   /**
-   * Also follows the rooms of `other`, and their orders come first. A group follows the big room, and a bot follows
-   * the person in whose tab it runs.
+   * Also applies the moderation orders of `other`, ahead of this room's own. A group applies those of the main room,
+   * and a bot those of the person in whose tab it runs.
    */
   follow(other: Moderation): void {
     this.#rooms = [...other.#rooms, ...this.#rooms];

@@ -63,7 +63,7 @@ export class ProxyLog {
     });
   }
 
-  /** This tab's client writes `texts`, the key first, for `writer`: a guest of the hall, or its own person. */
+  /** Records that this tab's client writes `texts` (the key first) on behalf of a hall guest or of its own user. */
   note(texts: readonly string[], writer: MemberId): void {
     if (texts.every(isSampleText)) return;
     this.#writes.push([writer, ...texts.map(textFingerprintOf)]);

@@ -1,4 +1,4 @@
-/** The names that a room draws: short, friendly, and no insult for anybody. */
+/** Random display names for people. They are short and friendly, and none is an insult. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 
 /** The pool of random names. It has more than a full room needs. */

@@ -44,8 +44,8 @@ export interface ReturningMember {
 }
 
 /**
- * Present people whose name is that of somebody else with a number, or the very name of somebody absent: the name of a
- * person who pressed *Leave*, or whose disk was wiped, is free again.
+ * Finds present people who may be back on another device. Their name is either another person's with a number added, or
+ * exactly an absent person's: *Leave* or a wiped disk frees a name.
  */
 export function findReturningMembers(people: readonly NamedPerson[]): readonly ReturningMember[] {
   const families = new Map<string, NamedPerson[]>();

@@ -13,7 +13,7 @@ export interface WrittenValuePart {
 
 /** A part of a value in a copy of the store. */
 interface FoundPart extends WrittenValuePart {
-  /** Whether the copy names the writer. If not, the writer comes from this tab's memory. */
+  /** Whether the reported store names the writer. If not, the writer is the one that this tab remembers. */
   readonly isClaimed: boolean;
 }
 
@@ -35,13 +35,13 @@ export function valuePrefixesOf(parts: readonly WrittenValuePart[]): string[] {
 }
 
 export class ValuePartIndex {
-  /** The last value with several parts of each key, in the order of their last mention. */
+  /** For each key, its latest value that has several parts. The least recently reported key comes first. */
   readonly #byKey = new BoundedMap<string, { value: string; parts: readonly WrittenValuePart[] }>(
     multipartValuesMax,
     'write',
   );
 
-  /** The parts of a value in a copy of the store. Joined, they give the value, whatever the copy claims. */
+  /** Splits a value into its writers' parts by the untrusted `claims`. The parts always join to the whole value. */
   divide(key: string, value: string, claims: readonly PartClaim[]): FoundPart[] {
     const known = this.#byKey.get(key)?.parts ?? [];
     const found: FoundPart[] = [];
@@ -57,7 +57,7 @@ export class ValuePartIndex {
     return parts;
   }
 
-  /** The parts of a value that a client read. It may be longer than in any copy of the store. */
+  /** Splits a value that a client has read into parts. The value may be longer than any that a store has reported. */
   of(value: string): readonly WrittenValuePart[] {
     const [longest] = [...this.#byKey.values()]
       .filter((known) => value.startsWith(known.value))
@@ -75,7 +75,7 @@ export class ValuePartIndex {
   }
 }
 
-/** Divides a text of unknown writers, as far as it begins with the `known` parts. */
+/** Splits off the `known` parts with which `text` begins. The rest becomes one part with an unknown writer. */
 function asBefore(text: string, known: readonly WrittenValuePart[]): FoundPart[] {
   const parts: FoundPart[] = [];
   let rest = text;

@@ -58,7 +58,7 @@ interface ReporterClaims {
 export interface TextAuthorship {
   readonly text: string;
   readonly kind: ModeratedTextKind;
-  /** The reporters, by writer. */
+  /** For each claimed writer of the text, the members who reported that claim. */
   readonly claims: Map<MemberId | null, MemberId[]>;
 }
 
@@ -103,7 +103,8 @@ export class WriterIndex {
   }
 
   /**
-   * The facilitator `host` has sent this tab one of its {@link latestProxied}. Replicas may have named `host` already.
+   * Records a text that the facilitator `host` wrote for a guest (see {@link latestProxied}), and drops earlier claims
+   * that `host` itself is the writer.
    */
   onProxiedWrite({ text, kind, writer }: ProxiedWrite, host: MemberId): void {
     this.#proxied.set(text, host);
@@ -136,9 +137,8 @@ export class WriterIndex {
   }
 
   /**
-   * The writers of `text` who are not `removed`, by reporters who are not removed either.
-   *
-   * @param proxies they write keys and values for others, so they count only as the writers of their replicas' words
+   * The writers of a text, ignoring all writers and reporters in `removed`.
+   * @param proxies members who write keys and values for others; they count as writers only for the kind `words`
    */
   of(
     whole: string,

@@ -38,7 +38,7 @@ const written = new Set([
 /** Ids of members and of their clients, keys, digests and signatures. */
 const digits = /^[0-9a-f]{32,512}(?:\/[0-9a-f]{1,32})?$/;
 
-/** What one protocol declares. */
+/** The field names and words that one protocol declares. The anonymizer keeps only these texts. */
 interface Vocabulary {
   /** Its field names, each with the words that the field may hold. */
   readonly fields: ReadonlyMap<string, ReadonlySet<unknown>>;
@@ -56,7 +56,7 @@ export class Anonymizer {
   /** A cache of scrambled values, because the same ids and digests occur in many steps. */
   readonly #recent = new Map<string, string>();
 
-  /** @param nameOf another name for a member */
+  /** @param nameOf returns the pseudonym that replaces a member's name */
   constructor(nameOf: (member: MemberId) => string) {
     this.#nameOf = nameOf;
   }

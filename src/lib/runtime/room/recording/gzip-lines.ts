@@ -33,7 +33,7 @@ export interface LineBatch {
   readonly lines: readonly string[];
   /** How many of the compressed bytes have been read. */
   readonly read: number;
-  /** Where the gzip file with these lines begins: the text can be read from there, too. */
+  /** The offset of the concatenated gzip file that contains these lines. Decompression can also start there. */
   readonly start: number;
 }
 

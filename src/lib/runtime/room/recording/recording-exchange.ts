@@ -1,6 +1,6 @@
 /**
- * Stores the recordings of this tab's replica, and fetches those of others. The questions travel as room messages,
- * which no declared fault cuts.
+ * Stores the recordings of this tab's replica, and fetches those of other members. The requests are room messages, so
+ * injected link faults do not block them.
  */
 import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
@@ -44,10 +44,10 @@ export type RecordingMessage =
   | v.InferOutput<typeof recordingWantedSchema>
   | v.InferOutput<typeof recordingSchema>;
 
-/** What has come of a member's recordings, compressed and not yet checked. */
+/** The bytes of a member's recordings that have arrived, still compressed and not yet validated. */
 export interface ReceivedRecordings {
   readonly packed: Bytes;
-  /** `false`: the member did not send the rest in time. */
+  /** Whether all bytes have arrived; `false` if the member did not send the rest in time. */
   readonly isWhole: boolean;
 }
 
@@ -78,7 +78,7 @@ export class RecordingExchange {
     this.#requests = new PeerRequests(clock);
   }
 
-  /** Handles a question of `from`, or an answer. Answers that were not asked for are ignored. */
+  /** Answers a request for this tab's recordings, or takes in a chunk. Unsolicited chunks are ignored. */
   async onMessage(from: MemberId, message: RecordingMessage): Promise<void> {
     if (message.type === 'recording') {
       return this.#requests.answer(from, { ...message, bytes: hexToBytes(message.bytes) });
@@ -128,7 +128,7 @@ async function readAllChunks(
     if (!chunk || chunk.total - chunk.first > recordedBytesMax) break;
     // Ignores steps that are recorded after the first answer.
     until = Math.min(until, chunk.total);
-    // If incarnations were dropped meanwhile, the first incarnation that is left begins here.
+    // The sender has evicted old incarnations during the download, so start again from the oldest that remains.
     if (chunk.first > next) chunks = [];
     chunks.push(chunk.bytes.subarray(0, Math.max(0, until - chunk.first)));
     next = chunk.first + chunk.bytes.byteLength;

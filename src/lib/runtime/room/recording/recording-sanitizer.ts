@@ -16,7 +16,7 @@ import {
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { gzip, readGzipLines, toJsonLine } from './gzip-lines.ts';
 
-/** Text that is compressed at once, in characters. */
+/** How many characters of text are compressed into one chunk. */
 const pieceCharacters = 262_144;
 /** How many lines a recording may have regardless of its compressed size: its quota of the whole file's allowance. */
 const freeLines = inputBudgets.run.lines.count / inputBudgets.run.membersMax;
@@ -26,7 +26,10 @@ const encoder = new TextEncoder();
 export interface SanitizedRecording {
   /** The valid lines, up to the first invalid one. Each incarnation begins a new gzip file. */
   readonly packed: readonly Bytes[];
-  /** `invalid`: a line was not valid, not the sender's own, or over its budget. `late`: the saver had no more time. */
+  /**
+   * Why sanitizing ended. `invalid`: a line was malformed, not the sender's own, or over its budget. `late`: the time
+   * for saving the run ran out.
+   */
   readonly end: 'whole' | 'invalid' | 'late';
 }
 
@@ -103,7 +106,7 @@ export class RecordingSanitizer {
     return { ...line, name: sender.name };
   }
 
-  /** Whether the genesis belongs to this room. Epochs that the saver has not seen pass; a replay cross-checks those. */
+  /** Whether the genesis belongs to this room. Past epochs that this tab has not seen pass; a replay checks them. */
   #isOfRoom({ genesis }: IncarnationHeader): boolean {
     const current = this.#options.current();
     if (!current || genesis.room !== current.room || genesis.epoch < 1) return false;

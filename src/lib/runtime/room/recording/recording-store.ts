@@ -13,7 +13,7 @@ import type { Clock } from '#runtime/platform/clock.ts';
 
 /** Space for the recordings of one replica in its page, in bytes. */
 export const recordedBytesMax = inputBudgets.recording.bytesMax;
-/** Text that is compressed at once, in characters. */
+/** How many characters of text are compressed into one chunk. */
 const pieceCharacters = 262_144;
 /** New lines are buffered up to this many characters. If that takes less than `calmMs`, the replica is under load. */
 const freshMax = 65_536;
@@ -39,7 +39,7 @@ interface IncarnationRecording {
   readonly packed: Bytes[];
   /** Text that is not compressed yet. */
   plain: string[];
-  /** The newest lines. They come with every message that the replica sends. */
+  /** A buffer for the newest lines. The worker hands over lines with every message that the replica sends. */
   fresh: string;
   /** The total length of the recorded text, before compression. */
   characters: number;
@@ -103,7 +103,7 @@ export class RecordingStore {
     return this.#makeRoom(recording);
   }
 
-  /** The running incarnation ends, if there is one. */
+  /** Ends the recording of the running incarnation, if there is one. */
   end(why: RecordingEndReason): void {
     const recording = this.#incarnations.at(-1);
     if (!recording || recording.ended) return;

@@ -63,7 +63,10 @@ const runSchema = v.strictObject({
   savedAt: integerSchema,
   /** Whether names and values were left out. Then cores compute other digests, so the run cannot be replayed. */
   anonymous: v.boolean(),
-  /** Seats of the last epoch without a whole recording, and other members whose answers were cut. */
+  /**
+   * The members whose recordings are missing or incomplete: seats of the last epoch, and other members whose answers
+   * were truncated.
+   */
   missing: listOf(missingSchema, inputBudgets.run.membersMax),
 });
 export type SavedRunHeader = v.InferOutput<typeof runSchema>;
@@ -79,7 +82,7 @@ const incarnationSchema = v.strictObject({
   genesis: genesisSchema,
   /** The state the epoch started from; `null`: an empty one. */
   base: v.nullable(storeSnapshotSchema),
-  /** The student's file that it ran; absent under a built-in protocol, and in an anonymous run. */
+  /** The student's source code that the replica ran; absent under a built-in protocol and in an anonymous run. */
   source: v.exactOptional(fileSourceSchema),
   /** Set if the replica's disk lost acknowledged writes in an earlier incarnation in this epoch. */
   hasLostWrites: v.exactOptional(v.literal(true)),
@@ -141,7 +144,10 @@ const lineSchema = v.variant('type', [
 ]);
 export type SavedRunLine = v.InferOutput<typeof lineSchema>;
 
-/** @throws OverBudgetError, FormatVersionError, or another error if `text` is no line. No message repeats untrusted text */
+/**
+ * Parses one line of a saved run. Its error messages never quote the untrusted text.
+ * @throws OverBudgetError, FormatVersionError, or another error if `text` is not a valid line
+ */
 export function parseSavedRunLine(text: string): SavedRunLine {
   const value = parseBoundedJson(text);
   const line = v.safeParse(lineSchema, value, { abortEarly: true });

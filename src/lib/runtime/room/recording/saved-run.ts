@@ -85,7 +85,10 @@ export async function buildSavedRun(
   return { file, missing };
 }
 
-/** The saver's own answer comes first, then the others by size: a large one cannot use up the time of small ones. */
+/**
+ * Collects the recordings: this tab's own first, then the others from smallest to largest, so that a large one cannot
+ * use up the time for checking the small ones.
+ */
 async function answersTo(
   { recordings, members, id: self, trustedFacilitators }: ScreenSession,
   { onProgress, signal }: SaveRunOptions,

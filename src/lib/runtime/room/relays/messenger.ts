@@ -49,7 +49,10 @@ export interface MessengerOptions {
   readonly verify: HelloVerifier;
   /** The number of this page load. */
   readonly incarnation: number;
-  /** Whether this tab knows `member`. Sybil identities are free, but each message costs every tab a signature check. */
+  /**
+   * Whether this tab knows `member`. Unknown authors are ignored, because Sybil identities cost an attacker nothing,
+   * while each message costs every tab a signature check.
+   */
   readonly knows: (member: MemberId) => boolean;
   readonly guard: MessageGuard;
   /** Handles a message for this tab that the guard let pass. */
@@ -66,7 +69,7 @@ export class RoomMessenger {
   readonly #log = new RelayedMessageLog();
   readonly #ownLimiter = new RelayRateLimiter();
   readonly #keys = new MemberMap<Uint8Array>();
-  /** By author: the peer that delivered its last message. */
+  /** The routing table: for each author, the peer that delivered that author's last message. */
   readonly #nextHops = new MemberMap<MemberId>();
   readonly #children = new Set<MemberId>();
   /** For each forwarder, the number of its messages that wait for a signature check. */
@@ -92,7 +95,7 @@ export class RoomMessenger {
     return up.map(({ peer }) => peer);
   }
 
-  /** The key by which `author` signed its messages; `null` before the first. */
+  /** The public key of `author`; `null` until a relayed message from that author has been verified. */
   keyOf(author: MemberId): Uint8Array | null {
     return this.#keys.get(author) ?? null;
   }
@@ -135,7 +138,7 @@ export class RoomMessenger {
     }
   }
 
-  /** Sends to everybody; or only to all linked members, if the table lets the message travel no further. */
+  /** Sends to all members, or only to directly linked ones if the message's rule forbids relaying. */
   broadcast(section: FrameSection, except?: ReadonlySet<MemberId>): void {
     if (!this.#isSendable(section)) return;
     const { mesh, guard } = this.#options;
@@ -148,7 +151,10 @@ export class RoomMessenger {
     if (this.clusterMembers) void this.#write(section, null);
   }
 
-  /** The peers that get this tab's trace over a link. A small room includes hidden pages, which can show it later. */
+  /**
+   * The peers that get this tab's trace over a direct link. Hidden pages are included only in a small room, where they
+   * can show the trace later.
+   */
   screens(): readonly MemberId[] {
     const screens = this.#direct();
     const isSmall = screens.length < limits.smallRoomMax;
@@ -172,7 +178,7 @@ export class RoomMessenger {
     for (const peer of watching) this.#options.mesh.send(peer, [section]);
   }
 
-  /** Takes a section from the link of `from`. */
+  /** Handles a frame section that arrived over the direct link from `from`, once the guard admits it. */
   onSection(from: MemberId, section: FrameSection): void {
     const { guard, receive } = this.#options;
     guard.fromLink(from, section, (message) => {
@@ -223,7 +229,7 @@ export class RoomMessenger {
     });
   }
 
-  /** Keeps a message for latecomers if the table says so. `false`: a newer one has replaced it. */
+  /** Keeps a message for latecomers if its rule asks for that. Returns `false` if a newer one has superseded it. */
   #retain(message: RelayedMessage, { type, rule }: ClassifiedSection): boolean {
     const isKept = message.to === null && rule.travels === 'newest';
     return !isKept || this.#log.retain(message, type);

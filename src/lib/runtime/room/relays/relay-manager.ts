@@ -18,7 +18,7 @@ import type { SessionOptions } from '../session-options.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 
-/** With more people than this, not everybody is linked with everybody. The largest cluster has as many links. */
+/** The most people in a full mesh; a larger room uses the relay tree. It equals the largest cluster size. */
 export const fullMeshMembersMax = limits.votersMax;
 
 /** How often the links are polled, in ms. */
@@ -29,7 +29,7 @@ const dialEveryMs = 3_000;
 const linkMsMax = 12_000;
 /** How long a silent tab is not chosen as a parent, in ms, unless it is heard again. */
 const avoidMs = 30_000;
-/** A link that this tab does not need is kept this long, in ms: the other end may see other members, and need it. */
+/** How long an unneeded link is kept, in ms. The peer may have a different view of the room and still need it. */
 const graceMs = 10_000;
 
 /** Makes and ends links. */
@@ -118,7 +118,7 @@ export class RelayManager {
     });
   }
 
-  /** The key that a member has proved, over a link or by its messages; `null` before. */
+  /** The public key that `member` has proved, over a link or by a signed message; `null` if it has not yet. */
   keyOf(member: MemberId): Uint8Array | null {
     return this.#options.keyOf(member) ?? this.messenger.keyOf(member);
   }
@@ -144,7 +144,7 @@ export class RelayManager {
     return state === 'up' || state === 'suspect' || this.#parent?.id === peer || this.wants(peer);
   }
 
-  /** Handles what a page reports of itself and its replica. */
+  /** Records from a member's report whether its replica is running and whether its page is visible. */
   reported(member: MemberId, { condition, lag }: Pick<MachineReport, 'condition' | 'lag'>): void {
     if (condition === 'running') this.#ranAt.set(member, this.#options.clock.now());
     else this.#ranAt.delete(member);
@@ -217,7 +217,7 @@ export class RelayManager {
     return wanted;
   }
 
-  /** The relay tree without the bots: a bot's parent is the person of its tab. */
+  /** Computes the relay tree without the bots. A bot's parent is always the person in whose tab it runs. */
   #tree({ members, present, tabs }: RoomTopology): ReturnType<typeof relayTreeOf> {
     const self = this.#self;
     const at = this.#options.clock.now();

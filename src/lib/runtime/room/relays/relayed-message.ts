@@ -66,7 +66,7 @@ export async function encodeRelayedMessage(
   return bytes;
 }
 
-/** `null` when malformed. Does not verify the signature. */
+/** Decodes a relayed message, or returns `null` if it is malformed. It does not verify the signature. */
 export function decodeRelayedMessage(bytes: Uint8Array): RelayedMessage | null {
   if (bytes.byteLength < bodyAt || bytes.byteLength > relayedBytesMax) return null;
   const kind = kinds[bytes[1] as number];
@@ -92,7 +92,7 @@ export function relayedBytesToSign(bytes: Uint8Array, room: string): Uint8Array 
   return concatBytes(domain, bytes.subarray(1, signatureAt), bytes.subarray(bodyAt));
 }
 
-/** The message for the next tab; `null` after too many hops. */
+/** A copy of the message with its hop limit decremented; `null` if the limit is used up. */
 export function bytesForNextHop({ bytes }: RelayedMessage): Uint8Array | null {
   const hops = bytes[0] as number;
   if (hops <= 1) return null;

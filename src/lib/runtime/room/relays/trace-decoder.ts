@@ -19,7 +19,7 @@ export class TraceDecoder {
     this.#schemas = epochMessageSchemasOf(protocolNamed(protocol));
   }
 
-  /** `null` for a trace of another epoch. */
+  /** Decodes and validates a trace message. The decoded value is `null` if it belongs to another epoch. */
   decode(type: TraceMessageType, body: Uint8Array): DecodeResult<TraceMessage | null> {
     const schema = this.#schemas[type] as v.GenericSchema<unknown, TraceMessage>;
     return decodeForCluster(schema, body, this.#cluster);

@@ -1,4 +1,4 @@
-/** A roll call in the room config, and its messages between members. None of them contains the code. */
+/** The schemas of a roll call: its entry in the room config, and its messages. None contains the secret code. */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
@@ -23,7 +23,7 @@ export const rollCallAnswerSchema = v.strictObject({
 
 const countSchema = v.strictObject({
   call: integerSchema,
-  /** The keys that gave the right code, and the others that are here now. Facilitators and bots are in neither. */
+  /** How many people gave the right code, and how many present people have not. Facilitators and bots do not count. */
   answered: integerSchema,
   missing: integerSchema,
   /** Whether the cluster would start again empty without those who have not answered. */

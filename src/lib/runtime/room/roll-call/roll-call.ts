@@ -94,7 +94,10 @@ export class RollCall {
     return configStore.update(({ rollCall }) => ({ rollCall: rollCall ?? order }));
   }
 
-  /** Facilitators only: the counter removes all who have not answered. If its tab is away, it does so on its return. */
+  /**
+   * Facilitators only: tells the counting tab to remove everybody who has not answered. If that tab is away, it does so
+   * when it returns.
+   */
   finish(): Promise<void> {
     return this.#change((order) => ({ ...order, isConfirmed: true }));
   }

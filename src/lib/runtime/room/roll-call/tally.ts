@@ -45,7 +45,10 @@ export class RollCallTally {
     this.#answered = new Set(answered);
   }
 
-  /** @param now ms since 1970 */
+  /**
+   * Creates the tally of a new roll call, with a random code.
+   * @param now ms since 1970
+   */
   static draw(call: number, now: number, below: RandomBelow): RollCallTally {
     const code = String(below(10 ** rollCallDigits)).padStart(rollCallDigits, '0');
     return new RollCallTally({ call, code, closesAt: now + rollCallLimits.openMs, answered: [] });

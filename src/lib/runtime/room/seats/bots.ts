@@ -84,7 +84,7 @@ export class Bots {
     });
   }
 
-  /** Channels for the tab's person: those of `direct`, and those to all bots. */
+  /** The channel source for the tab's person. It adds channels to all bots to the channels of `direct`. */
   source(direct: ChannelSource): ChannelSource {
     return this.#lines.own(direct);
   }
@@ -118,7 +118,10 @@ export class Bots {
     this.#changed = changed;
   }
 
-  /** The tab's person is in the room: connects to bots in other tabs, and brings back its own after a reload. */
+  /**
+   * Call it once the tab's person has joined. It connects to other tabs' bots, and restarts this tab's bots after a
+   * reload.
+   */
   async begin(person: ConnectedMember, handle: JoinedRoom): Promise<void> {
     this.#person = { ...person, handle };
     this.#lines.connect(person.mesh);
@@ -130,7 +133,10 @@ export class Bots {
     this.dialAll();
   }
 
-  /** Adds `n` bots to this tab. If places are short, it takes those of bots that are gone. `problem` is empty if all went well. */
+  /**
+   * Adds `n` bots to this tab. If that would exceed the room's limit, it first drops the bots that are gone. `problem`
+   * is an error message, or empty.
+   */
   add(n: number): Promise<{ readonly added: readonly MemberId[]; readonly problem: string }> {
     return this.#working.run(async () => {
       const { platform } = this.#options;
@@ -160,7 +166,7 @@ export class Bots {
     return true;
   }
 
-  /** Bots stop with their tab. It or another tab can restart them, unless their seats are `forgotten`. */
+  /** Stops all bots of this tab. This or another tab can restart them later, unless their seats are `forgotten`. */
   leave(reason: CloseReason, seats: 'kept' | 'forgotten'): void {
     this.#left = true;
     for (const { session, seat } of this.#bots) {
@@ -196,7 +202,7 @@ export class Bots {
     if (tab !== session.id) {
       // Only a facilitator can tell the room where the bot runs.
       if (!session.isFacilitator || clock.now() - missing.since < takeOverAfterMs) return null;
-      // Without Web Locks, the seats of a busy tab seem free.
+      // Without Web Locks, a busy tab's seats look free, so do not take over while that tab is still present.
       if (!platform.locks() && session.members.get(tab)?.present) return null;
     }
     missing.hasDisk ??= await hasBotSeat(platform, id, session.code);
@@ -260,7 +266,7 @@ export class Bots {
     seat.onGone(() => this.#stop(bot, 'its seat moved to another tab'));
   }
 
-  /** Dials everybody who is present: their links were dropped, or nobody in this tab knew them. */
+  /** Dials every link with a bot at either end, because such links may have been dropped or never made. */
   dialAll(): void {
     const linked = this.#person?.session.relays.messenger.linked() ?? [];
     this.#dial([...linked, ...this.#configuredBots().map(({ id }) => id)]);
@@ -312,7 +318,7 @@ export class Bots {
       else if (tab === person.session.id) continue;
       // Another facilitator's config dropped a bot that still runs here. List it again, or nobody could reach it.
       else if (person.session.isFacilitator) void this.#working.run(() => this.#publishBots());
-      // This tab's right to have the bot was withdrawn.
+      // The config no longer lists the bot, and this tab is no longer a facilitator, so remove the bot.
       else if (tab === undefined) void this.remove(id);
       else this.#stop(bot, 'its seat moved to another tab');
     }

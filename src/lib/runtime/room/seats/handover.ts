@@ -1,6 +1,6 @@
 /**
- * What a copy of a tab may ask of the tab that holds the seat: to let go, so that the replica moves to the copy; or to
- * act as two replicas with one key, like a cloned disk.
+ * A duplicated tab's request to the tab that holds the seat. `let go`: release the seat, so that the replica moves to
+ * the duplicate. `twin`: run as two replicas with one key, like a cloned disk.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSeatHeld } from '../entry/seat-claim.ts';
@@ -13,7 +13,7 @@ const channelName = 'synod-handover';
 
 /** How long the holding tab usually takes to act on a request. */
 const answerMs = 400;
-/** How long a busy tab may take to let go, in ms. One that the browser has frozen never does. */
+/** How long a busy tab may take to release its seat, in ms. A tab that the browser has frozen never releases it. */
 const letGoMsMax = 10_000;
 
 /** Asks the tab that holds `id`, and gives it time to act. */

@@ -1,6 +1,7 @@
 /**
- * A disk was deleted, and with it all promises of its replica. Before that, its owner signs a last statement with the
- * old key. That member is then gone, so its owner's browser stores the statement, and all pass it on.
+ * The signed statement that a replica's disk, and so all its promises, were deleted. The owner signs it with the old
+ * key before the deletion. The old member is then gone, so the owner's browser stores the statement, and all members
+ * forward it.
  */
 import { bytesToHex, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
@@ -29,7 +30,7 @@ export async function signDiskLost(cluster: string, signer: HelloSigner): Promis
   return { type: 'diskLost', cluster, publicKey: bytesToHex(signer.publicKey), signature };
 }
 
-/** The member whose disk it was; `null` if the signature is false. */
+/** Verifies the statement, and returns the member who lost the disk; `null` if the signature is invalid. */
 export async function verifiedDiskOwner(
   lost: DiskLostMessage,
   verify: Ed25519Verify,

@@ -34,7 +34,10 @@ function parseOrNull<T>(schema: v.GenericSchema<unknown, T>, stored: unknown): T
   return parsed.success ? parsed.output : null;
 }
 
-/** Each `name` must be unique among the values of its kind, and each value must be plain JSON data. */
+/**
+ * Stores one member's values on disk, in the tab or as browser flags. Each `name` must be unique within its kind of
+ * storage, and each value must be plain JSON data.
+ */
 export class MemberStorage {
   readonly #options: MemberStorageOptions;
 

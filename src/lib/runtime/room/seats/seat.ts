@@ -83,7 +83,7 @@ export class Seat {
     return this.#facts.role;
   }
 
-  /** Grows with every page load that takes this seat. It is stored before this getter returns it. */
+  /** A counter of the page loads that have opened this seat. It is on disk before this getter returns it. */
   get pageIncarnation(): number {
     return this.#facts.pageIncarnation;
   }

@@ -10,7 +10,7 @@ const checksumBytes = 4;
 
 const checksumOf = (base: Uint8Array | undefined): number => (base ? crc32(base) || 1 : 0);
 
-/** A keyframe if there is no `base`. `null` if `text` is too long for a packed message. */
+/** Encodes `text` as a delta against `base`, or as a keyframe without one. Returns `null` if it is too long. */
 export function encodeDelta(text: Uint8Array, base?: Uint8Array): Uint8Array | null {
   const packed = packWithDictionary(text, base);
   const checksum = new Uint8Array(checksumBytes);

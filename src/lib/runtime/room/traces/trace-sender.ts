@@ -15,7 +15,10 @@ import type { RoomSession } from '../session.ts';
 import { briefBatchOf } from './brief-trace.ts';
 import { encodeDelta } from './delta.ts';
 
-/** A running replica publishes a batch every 2 s. After this long without one, in ms, its page reports by itself. */
+/**
+ * If no batch comes for this long, in ms, the page sends the machine report on its own. A running replica publishes a
+ * batch every 2 s.
+ */
 const overdueMs = 2_500;
 
 /** The text that was last sent for one level of detail. */
@@ -52,7 +55,10 @@ export class TraceSender {
     }
   }
 
-  /** @param batch what `bytes` decode to; `null` if they do not */
+  /**
+   * Sends one batch of this replica's trace to all screens; in a large cluster, as deltas.
+   * @param batch the decoded `bytes`; `null` if decoding failed
+   */
   send(run: EpochRun, bytes: Uint8Array, batch: TraceBatch<unknown> | null): void {
     this.served.clear();
     if (batch && run.membership.isLarge) {

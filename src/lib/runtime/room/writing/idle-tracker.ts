@@ -51,7 +51,7 @@ export class IdleTracker {
     return this.#ageMs(subject) < restAfterMs + announceEveryMs;
   }
 
-  /** A person has done something in this tab. It is cheap enough for every press of a key. */
+  /** Records and announces a user action in this tab. It is rate-limited, so it may be called for every keystroke. */
   note(subject: Subject = 'anything'): void {
     if (this.#ageMs(subject) >= announceEveryMs) this.announce(subject);
   }
@@ -83,7 +83,7 @@ export class IdleTracker {
     this.#options.changed();
   }
 
-  /** The messages that a latecomer needs. */
+  /** The recent user actions with their ages, to send to a member who connects later. */
   catchUpMessages(): readonly ActiveMessage[] {
     return [...this.#lastAt.keys()]
       .filter((subject) => this.isRecent(subject))

@@ -1,9 +1,8 @@
 /**
- * This member's part in a room that writes by itself. The clients of the replicas write in turn.
- *
- * No message passes a turn on, so nobody can keep or steal one. Each tab counts turns on its own clock, from the last
- * event that all tabs see at about the same time: the start of the cluster, the end of a rest, a partition or a lie. A
- * tab that counts differently, as after a reload, makes the writes less even but not more frequent.
+ * This member's part in the room's automatic writing. The replicas' clients take turns to write. No message passes the
+ * turn on, so nobody can keep or steal it. Each tab counts turns on its own clock, from the last event that all tabs
+ * see at about the same time: the start of the cluster, the end of an idle period, a partition or a lie. A tab that
+ * counts differently, as after a reload, makes the writes less even but not more frequent.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
@@ -25,7 +24,7 @@ export type WritingState = 'on' | 'resting' | 'off';
 /** A feature that needs the cluster for itself, and so stops automatic writing even if it is enabled. */
 export type WritingBlocker = 'lesson' | 'activity';
 
-/** The delay before the first turn to write, in ms. By then the other tabs have cut their links, or begun to lie. */
+/** The delay before the first turn, in ms. It gives the other tabs time to apply a new partition or lie. */
 const firstTurnMs = 250;
 /** A replica that has not reported for this long, in ms, gets no turn. */
 const silentMs = 7 * reportIntervalMs;
@@ -141,7 +140,7 @@ export class RoomWriter {
     if (policySignerOf(policy) === id) this.idle.note();
     // Write soon after a partition, so that the side without a quorum gets a command before its leader steps down.
     if (before && !isSame(before.partition, roomConfig.partition)) this.#restartTurns();
-    // With relays, a newcomer greets only a few members. It can reach the others once it knows of the relay tree.
+    // With relays, a newcomer has links to only a few members, so announce its arrival again over the relay tree.
     if (!before && roomConfig.relayed)
       clock.setTimeout(() => this.idle.announce('anything'), reportIntervalMs);
   }

@@ -14,7 +14,8 @@ import { AnswerLatencyCheck } from './answer-latency.ts';
 /** Time limit for convergence. All limits are counted in longest election timeouts. */
 const boundTimeouts = 60;
 /**
- * Time limit to catch up while clients write. The slowest of 3,000 runs took half of it; a liar led every fifth view.
+ * The time limit for replicas to catch up while clients write, in election timeouts. The slowest of 3,000 runs, in
+ * which a Byzantine replica led every fifth view, took half of it.
  */
 const catchUpTimeouts = 50;
 /**
@@ -150,7 +151,8 @@ export class ConvergenceCheck {
     }
     // A replica that changed views alone keeps uncommitted proposals until the others change views too.
     const unfinished = followers.filter(({ commitIndex, lastIndex }) => commitIndex !== lastIndex);
-    // A lying leader can propose an executed request again, beyond a gap. Nobody waits for it, so no timer runs.
+    // A Byzantine leader can propose an executed request again, after a gap in the log. No client waits for it, so no
+    // timer forces a commit. Under such a leader, only the entry right after the commit index counts.
     const hasNextEntry = unfinished.some(({ log, commitIndex }) =>
       log.some(({ index }) => index === commitIndex + 1),
     );

@@ -43,7 +43,7 @@ export interface ForensicRecord {
   readonly convicted: number;
   /** Convicted replicas that never lied. This must be empty. */
   readonly framed: readonly ReplicaId[];
-  /** The first fork, and the verdict on it. */
+  /** The first fork, and the forensic verdict on who caused it; `null` if there was no fork. */
   readonly fork: {
     readonly what: string;
     readonly isAcross: boolean;

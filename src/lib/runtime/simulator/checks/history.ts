@@ -44,7 +44,7 @@ export function checkClientHistory(
   return wrong ?? checkOrder(current);
 }
 
-/** The verdict on the answers of a whole simulation. Without a log, only their order can be judged. */
+/** Checks all answers that clients got in a simulation. Without a log, it checks only their linearizability. */
 export function checkClientAnswers({ options, clients, monitor }: Simulation): HistoryFinding {
   if (options.harness.protocol.isUnordered) return checkOrder(clients.history);
   return checkClientHistory(clients.history, monitor.applied);

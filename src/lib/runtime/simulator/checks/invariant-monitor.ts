@@ -17,7 +17,7 @@ export interface AppliedEntry {
 }
 
 export class InvariantMonitor {
-  /** The first execution at each index, from index 1. */
+  /** The command and result at each log index, from the first replica that executed it. Item 0 is index 1. */
   readonly applied: AppliedEntry[] = [];
   /** The first violation. Later ones are ignored, because they may only be its consequences. */
   violation: Violation | null = null;

@@ -42,7 +42,7 @@ export class RightsCheck {
   readonly #granted: Set<MemberId>;
   /** For each order, such as a grant: the seats that have ever sent it. */
   readonly #senders = new Map<string, Set<MemberId>>();
-  /** By key: its value, and the quota of the last writer that made it larger. */
+  /** A model of the store: for each key, its value and the quota of the last writer that made the value larger. */
   readonly #store = new Map<string, { readonly value: string; readonly quota: QuotaId }>();
   readonly #bytes = new Map<QuotaId, number>();
   #checkedUpTo = 0;

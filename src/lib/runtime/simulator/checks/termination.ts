@@ -20,7 +20,7 @@ export class TerminationCheck {
   readonly #random: SeededRandom;
   /** The instance that all healed replicas must decide. No replica had begun it when the faults ended. */
   readonly #target: number;
-  /** The highest phase at the healing. The faults may have caused any number of phases. */
+  /** The highest phase when the faults ended. The limit on phases counts from here, as faults can cause any number. */
   readonly #phasesBefore: number;
   #moved = { to: '', at: 0 };
   #nextPollAt: Ticks = 0;
@@ -63,7 +63,7 @@ export class TerminationCheck {
     return this.#core.flatMap((i) => this.#simulation.summary(i)?.instances?.open ?? []);
   }
 
-  /** Machines outside the core get inputs too, so that they can interfere. */
+  /** Gives a random input to each machine that needs one. Unhealed machines get one too, so they can interfere. */
   #proposeInputs(): void {
     const simulation = this.#simulation;
     simulation.machines.forEach(({ paused }, machine) => {

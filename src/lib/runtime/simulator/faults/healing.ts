@@ -29,7 +29,10 @@ export interface ScriptStepSource {
  */
 export type UnhealedMachineMode = 'away' | 'meddling' | 'crashed';
 
-/** How many of these states each mode draws from, in this order: down, cut off, can only send, can only receive. */
+/**
+ * For each mode, how many states an unhealed machine can be put in. The mode takes that many from the start of this
+ * list: down, cut off, can only send, can only receive.
+ */
 const kindsOfExclusion: Readonly<Record<UnhealedMachineMode, number>> = {
   crashed: 1,
   away: 2,
@@ -51,14 +54,14 @@ export interface HealingOptions {
 }
 
 /**
- * Times of requests after the healing. A request may be answered while one replica is still changing views alone; then
- * only the next request brings the cluster together.
+ * When clients write after the healing, in ticks. Several writes are needed: one may be answered while a replica is
+ * still changing views alone, and then only the next brings all replicas into one view.
  */
 const writesAfter = [1, 5_000, 10_000, 15_000, 20_000, 25_000];
 /** Times of writes after the healing if links stay partly cut. Then only their answers show that the cluster is live. */
 const tangledWritesAfter = [1, 1_000, 2_000, 3_000, 4_000, 5_000, 6_000];
 
-/** A busy room writes 25 times a second. */
+/** The ticks between two writes in a busy run: 25 writes a second. */
 const writeEvery = 40;
 
 /**

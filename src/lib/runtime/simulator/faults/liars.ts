@@ -48,7 +48,7 @@ export class SimulatedLiars {
     return this.#behaviours.size;
   }
 
-  /** Adds a lie; `null` ends all lies. A behaviour that is not on the protocol's menu has no effect. */
+  /** Adds a lie to a replica; `null` ends all its lies. A lie that the protocol does not offer has no effect. */
   turn(id: ReplicaId, behaviour: Behaviour | null): void {
     const behaviours = this.#behaviours.get(id) ?? [];
     this.#behaviours.set(id, behaviours);

@@ -39,7 +39,7 @@ export class RandomFaultSource {
   readonly #random: SeededRandom;
   readonly #workload: Workload;
   readonly #lost = new Set<number>();
-  /** When the absent machine returns. */
+  /** When the current `absence` fault ends, and its crashed or isolated machine returns. */
   #backAt: Ticks = 0;
   readonly #voterSets: (readonly number[])[];
 
@@ -56,7 +56,7 @@ export class RandomFaultSource {
     this.#planRequest(0);
   }
 
-  /** Machines that lost their disk. They can be in no healed core. */
+  /** The machines that have lost their disks. They cannot be healed. */
   get lost(): ReadonlySet<number> {
     return this.#lost;
   }

@@ -16,7 +16,7 @@ export class FaultStepPlanner {
     return this.#planned[0]?.at ?? Infinity;
   }
 
-  /** Steps of one tick keep the order in which they were planned. */
+  /** Schedules `draw` to create a step at tick `at`. Steps of one tick keep the order in which they were planned. */
   plan(at: Ticks, draw: PlannedStep['draw']): void {
     const planned = this.#planned;
     let index = planned.length;

@@ -107,7 +107,7 @@ export function synchronousSwarm({ world, ...swarm }: SwarmConfig): SwarmConfig 
   return others.reduce(withoutFaultKind, { ...swarm, world: timely });
 }
 
-/** Draws from the ranges of TigerBeetle's VOPR, scaled to the fast profile. */
+/** Draws a run's fault configuration. The ranges come from TigerBeetle's VOPR, scaled to the fast timing profile. */
 export function drawSwarm(seed: number, nodes: number): SwarmConfig {
   const random = new SeededRandom(seed, 'swarm');
   /** Returns 0 with probability `nonePerMille` / 1,000, and otherwise a uniform integer in [min, max]. */

@@ -14,7 +14,7 @@ import {
 import { createEventLoopYielder } from '#runtime/budget/time-budget.ts';
 import { playbackOf } from './playback.ts';
 
-/** The dry run goes on after the script's end, in longest election timeouts, so that every timer expires. */
+/** How long the dry run continues after the script ends, in longest election timeouts, so that every timer fires. */
 const timeoutsAfter = 2;
 
 /** Plays `script` once, in the thread of the dry run. `onProgress` gets the fraction that is done, from 0 to 1. */

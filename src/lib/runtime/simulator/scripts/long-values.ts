@@ -9,7 +9,7 @@ import { SeededRandom } from '../random.ts';
 
 /** Lengths are halved up to this many times, so most texts are short. */
 const halvingsMax = 14;
-/** Number of keys with the longest texts. With the keys of the workload, they just fit into the state. */
+/** How many keys get values of maximum length. With the workload's keys, they just fit the store's size limit. */
 const longKeys = 24;
 
 export class LongValueGenerator {
@@ -22,7 +22,7 @@ export class LongValueGenerator {
     this.#charactersMax = charactersMax;
   }
 
-  /** The command with its full text. */
+  /** Returns the command with its short values padded to their full length. */
   commandOf(command: Command): Command {
     if (this.#charactersMax === 0 || isAdminCommand(command)) return command;
     return withTexts(command, (text, holds) => (holds === 'value' ? this.#textOf(text) : text));

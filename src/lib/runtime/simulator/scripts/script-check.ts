@@ -22,7 +22,7 @@ const short = (text: string, charactersMax = quotedCharactersMax): string =>
 
 export type ScriptParseResult =
   | { readonly ok: true; readonly script: Script }
-  /** `error` completes a sentence after a colon. `isScript`: whether the text has the form of a script. */
+  /** `error` is a clause, meant to follow a colon in a message. `isScript`: whether the text looks like a script. */
   | { readonly ok: false; readonly isScript: boolean; readonly error: string };
 
 const tooManySteps = `it has more than ${formatThousands(budget.stepsMax)} steps.`;

@@ -25,7 +25,10 @@ export interface LinkedScript {
   readonly warning: string;
 }
 
-/** @throws an error that says why the link cannot be played */
+/**
+ * Decodes and validates the script in a shared link.
+ * @throws an error that says why the link cannot be played
+ */
 export function parseScriptLink(version: string, code: string): LinkedScript {
   if (!/^\d{1,6}\.\d{1,6}$/.test(version)) throw new Error(damaged);
   const text = decodeLinkPayload(code);

@@ -13,7 +13,7 @@ import type { AggregateVerifier } from '#runtime/host/crypto/signer.ts';
 import type { RecordedSignatures } from '../scripts/continuation.ts';
 
 const shareDigits = 96;
-/** The digits of a share that form its number. */
+/** How many hex digits at the end of a signature share hold its numeric value. */
 const numberDigits = 8;
 
 /** Converts a symbolic signature to a share. */

@@ -7,7 +7,7 @@ import type { Command } from '#protocols/shared/contract/service/commands.ts';
 
 /** The limit on recorded operations. Later ones are dropped; the recorded prefix can still be checked. */
 export const historyOperationsMax = 4_096;
-/** Characters of recorded commands and answers: a few long values can be as large as thousands of short ones. */
+/** The limit on the total characters of recorded commands and results, because a few values may be very long. */
 const charactersMax = 1_048_576;
 /** Operations in one page of the history. */
 export const historyPageMax = 256;

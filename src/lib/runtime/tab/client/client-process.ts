@@ -32,7 +32,7 @@ import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 type Boot = Extract<ToClientWorker, { type: 'boot' }>;
 type Settled = Extract<FromClientWorker, { type: 'settled' }>;
 
-/** A submitted command; `id` is `null` if it belongs to a load. */
+/** A command that waits for its result. `id` is `null` if a load test submitted it. */
 interface Submitted {
   readonly id: number | null;
   readonly at: number;

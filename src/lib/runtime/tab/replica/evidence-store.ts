@@ -8,7 +8,7 @@ import type { EpochConfig } from '../worker-messages.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 import { repeatOnClock } from '#runtime/platform/clock.ts';
 
-/** Interval of the writes in ms: a crash loses at most this much. */
+/** How often new statements are flushed to disk, in ms. A crash loses at most one such interval. */
 const writeMs = 1_000;
 
 type StatementListeners = Pick<EvidencePool, 'signed' | 'accepted'>;

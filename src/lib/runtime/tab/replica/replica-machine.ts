@@ -226,7 +226,7 @@ export class ReplicaMachine {
     this.#post({ type: 'traceWanted' });
   }
 
-  /** The last batch of trace was sent; the worker may post the next. */
+  /** Tells the worker that its last trace batch has been sent, so that it may post the next one (backpressure). */
   traceTaken(): void {
     this.#post({ type: 'traceTaken' });
   }

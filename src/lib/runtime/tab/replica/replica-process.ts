@@ -1,4 +1,4 @@
-/** The program of a replica's worker: the core in its host, with its disk and its trace. */
+/** The main program of a replica's worker. It runs the protocol core, and connects it to the disk and the page. */
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type { Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { ClientMessage } from '#protocols/shared/contract/service/client.ts';
@@ -81,7 +81,7 @@ interface Running {
   readonly core: SwitchableReplica;
   readonly service: Service;
   readonly recorder: ReplicaRecorder;
-  /** Creates a new replica like `core` at its start. */
+  /** Creates a second honest replica with the same identity, in its initial state. Lies can use it as a twin. */
   readonly createTwin: () => AnyReplica;
 }
 
@@ -98,7 +98,7 @@ export interface InspectedReplica {
   readonly summary: ReplicaSummary;
   /** The value of `Service.executedAt`. It can differ from `commitIndex`, which may count slots or blocks. */
   readonly executedAt: number;
-  /** The value of `key` in its store; `null` if there is none. */
+  /** Reads `key` from the replica's store; returns `null` if the key does not exist. */
   readonly read: (key: string) => string | null;
 }
 
@@ -120,7 +120,7 @@ export class ReplicaProcess {
   /** The report on a user-written lie that has not been posted to the page yet. */
   #ownLie: OwnLieReport | null = null;
   #prints: string[] = [];
-  /** The newest executed slot, and the slots that the page does not know yet. */
+  /** The number of the last executed slot. `#unreportedSlots` holds the slots not yet posted to the page. */
   #executed = 0;
   #unreportedSlots: ExecutedSlot[] = [];
   /** The waiting messages and timers as last posted to the page, in JSON, to detect changes. */
@@ -285,7 +285,7 @@ export class ReplicaProcess {
     this.#poller.wake();
   }
 
-  /** Posts all updates for the page. Returns for how many ms there will be none, unless the replica gets work. */
+  /** Posts all pending updates to the page. Returns how long the poller may sleep if the replica stays idle, in ms. */
   #publish(running: Running): number {
     const { gate, feed, recorder } = running;
     this.#publishReports();

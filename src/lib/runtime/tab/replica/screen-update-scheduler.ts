@@ -36,7 +36,7 @@ export class ScreenUpdateScheduler<M, S, N> {
   readonly #trace: TracePublisher<M, S, N>;
   readonly #store: StorePublisher;
   readonly #digests: ExecutedDigests;
-  /** Whether the page has not sent the last batch yet. */
+  /** True while the page has not yet sent out the last trace batch. The next batch waits for that (backpressure). */
   #isPending = false;
   #lastAt = 0;
   /** The state of the rate limiter: when all batches so far would have been sent at {@link bytesPerMs}. */
@@ -56,7 +56,7 @@ export class ScreenUpdateScheduler<M, S, N> {
     this.#digests.add(event.effects);
   }
 
-  /** The page has sent the last batch of trace. */
+  /** Called when the page has sent out the last trace batch, so that the next one may be posted. */
   taken(): void {
     this.#isPending = false;
   }
@@ -71,7 +71,7 @@ export class ScreenUpdateScheduler<M, S, N> {
     return this.#lastAt + this.#trace.dueAfterMs - this.#options.environment.now();
   }
 
-  /** Posts whatever is due. */
+  /** Posts the next trace batch and the next store report to the page, each only if it is due. */
   publishDue(): void {
     this.#publishTrace(this.#trace.dueAfterMs);
     // Screens must not see a write in the store before they see it in the log.
@@ -87,7 +87,7 @@ export class ScreenUpdateScheduler<M, S, N> {
     this.#publishTrace(this.#trace.followsAfterMs);
   }
 
-  /** Posts a batch although none is due, unless the page still has one to send. */
+  /** Posts a trace batch before it is due. Does nothing while the last batch is unsent or the rate limit applies. */
   showNow(): void {
     this.#publishTrace(0);
   }

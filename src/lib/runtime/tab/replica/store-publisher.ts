@@ -12,7 +12,7 @@ import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import type { FromReplicaWorker, ValuePart } from '../worker-messages.ts';
 
-/** Entries sent to a screen. */
+/** The maximum number of store entries in one report to a screen. */
 export const storeEntriesPublishedMax = 200;
 /** The minimum interval between two reports of the store to a live screen, in ms. */
 const storeMs = 250;

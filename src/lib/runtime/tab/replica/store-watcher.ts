@@ -1,11 +1,14 @@
-/** Feeds the page's watches from the replica's store. The code for that is loaded only when somebody watches. */
+/** Reports changes of watched keys in the replica's store to the page. The watch code is loaded on first use. */
 import type { Service } from '#protocols/shared/contract/service/service.ts';
 import type { ChangeFeed, WatchUpdate } from '#protocols/shared/programs/watch.ts';
 import type { TracedEffect } from '#runtime/host/trace.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 
 export class StoreWatcher {
-  /** A replica must not start before this resolves, or its watches would miss what it executes from its disk. */
+  /**
+   * Resolves when loading the watch code has ended. The replica waits for it before it starts; otherwise watches would
+   * miss the commands that it replays from disk.
+   */
   loaded: Promise<void> = Promise.resolve();
   readonly #platform: Platform;
   readonly #emit: (update: WatchUpdate) => void;

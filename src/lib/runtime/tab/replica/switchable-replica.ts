@@ -9,7 +9,7 @@ export class SwitchableReplica implements AnyReplica {
   readonly #honest: AnyReplica;
   readonly #onSwitch: (behaviours: readonly Behaviour[]) => void;
   #current: AnyReplica;
-  /** Number of the last request. It cancels an earlier request whose lies are still being loaded. */
+  /** Counts the calls of `behave`. A call that is still loading its lies is dropped if a newer call was made. */
   #order = 0;
 
   /** @param onSwitch called when the lies change, before the first step that uses the new ones */

@@ -17,26 +17,29 @@ import type { TraceEvent } from '#runtime/host/trace.ts';
 import { packText } from '#runtime/host/packing.ts';
 import type { EpochConfig } from '../worker-messages.ts';
 
-/** One data-channel frame without its headers, in case compression does not make the text smaller. */
+/** The size limit of a batch. It fits the payload of one data-channel frame even if compression saves nothing. */
 const batchCharactersMax = 15_800;
 /** How fast a screen can read the text of each replica. A slow phone takes 10 ms to parse and check a full batch. */
 const charactersPerMs = 40;
 /** Matches writer ids and the field names of commands. They repeat and are cheap, so the rate limit ignores them. */
 const repeatedText = /,"writer":"\w+"|"(?:batch|command|op|key|value)":/g;
 /**
- * Batches a second that a screen gets in a large room, from all replicas together. Routine events then wait for the
- * regular report. Without this limit, 31 tabs sent each other 4,000 batches a second for heartbeats alone.
+ * The rate limit of a large room: trace batches per second to one screen, from all replicas together. Routine events
+ * wait for the regular report. Without this limit, 31 tabs exchanged 4,000 batches a second for heartbeats.
  */
 const batchesPerSecond = 16;
 /** Interval of the regular report of an idle replica, in ms, in a small and in a large room. */
 const aliveMs = { few: 1_000, many: 2_000 } as const;
 /** The minimum interval of batches that other replicas trigger, because a liar could trigger one with every message. */
 const followMs = 20;
-/** Notable events kept for the next batch: about as many as one batch can hold. */
+/** The maximum number of non-routine events queued for the next batch: about as many as one batch can hold. */
 const notableMax = 128;
-/** Notes kept for the replica's own page between two batches. */
+/** The maximum number of protocol notes that are buffered for the replica's own page between two batches. */
 const ownNotesMax = 128;
-/** Routine events in one batch. An idle room has fewer: 100 a second for five replicas in `fast`. */
+/**
+ * The maximum number of routine events in one batch. An idle room stays below it: five replicas with the `fast` timing
+ * produce 100 events a second.
+ */
 export const routineTraceEventsMax = 16;
 
 export class TracePublisher<M, S, N> {
@@ -140,7 +143,7 @@ export class TracePublisher<M, S, N> {
     this.#notable = fit(this.#notable);
     // Drop an event that is too large for any batch, or it would block all later ones.
     if (this.#notable.length > 0 && shown.length === 0) this.#notable.shift();
-    // If notable events are left over, they must come before any later event.
+    // Add routine events only if all notable ones fit, so that no later event is sent before a notable one.
     if (this.#notable.length === 0) fit(this.#routine.reverse());
     this.#routine = [];
     this.#hasWork = false;

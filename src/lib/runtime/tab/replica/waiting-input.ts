@@ -29,7 +29,7 @@ export interface WaitingInput {
   readonly timers: readonly RunningTimer[];
 }
 
-/** A step by hand. `retry`: the tab's client sends its unanswered commands again. */
+/** A step that the user triggers in a frozen room. With `retry`, the tab's client resends its unanswered commands. */
 export type ManualStep =
   | { readonly type: 'deliver'; readonly ids: readonly number[] }
   | { readonly type: 'expire'; readonly timer: string }

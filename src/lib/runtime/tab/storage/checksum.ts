@@ -4,7 +4,7 @@
 const [table0, table1, table2, table3] = makeTables();
 const encoder = new TextEncoder();
 
-/** The sum of the UTF-8 bytes of `text`, which must be well-formed. JSON text always is. */
+/** The CRC-32 of the UTF-8 bytes of `text`. The text must have no lone surrogates; JSON text never has any. */
 export function crc32OfText(text: string): number {
   return crc32(encoder.encode(text));
 }
@@ -15,7 +15,7 @@ export function crc32(bytes: Uint8Array): number {
   const end = bytes.length;
   let crc = -1;
   let i = 0;
-  // Four bytes at a time, because every write waits for this: 1,000 bytes take 1 µs.
+  // Process four bytes at a time, because every disk write waits for its checksum. 1,000 bytes take 1 µs.
   for (; i + 4 <= end; i += 4) {
     crc ^= view.getUint32(i, true);
     crc =
@@ -51,7 +51,7 @@ function mix(sum: number, word: number): number {
   return product ^ (product >>> 15);
 }
 
-/** FNV-1a. */
+/** Hashes `text` with FNV-1a, truncated to 30 bits. */
 function sumOfText(text: string): number {
   const { length } = text;
   let sum = 0x811c9dc5 | 0;

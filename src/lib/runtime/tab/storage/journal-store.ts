@@ -9,7 +9,7 @@ import {
 } from './journal.ts';
 import type { SeatDb } from './seat-db.ts';
 
-/** Records read at once: at most 60 MB of text, with 30,000 characters each. */
+/** The maximum number of records in one read request. At 30,000 characters each, that is at most 60 MB. */
 const recordsPerRead = 1_000;
 
 type ValidJournal = Extract<JournalContents, { ok: true }>;
@@ -38,7 +38,7 @@ export function writeJournal(
   transaction.onabort = () => onDone({ error: thrown ?? transaction.error ?? 'interrupted' });
   try {
     work(transaction.objectStore('journal'));
-    // Without this call, the browser first waits for an event on this thread in case there are more requests.
+    // Commit explicitly to cut latency: auto-commit first waits for this thread, in case it makes more requests.
     transaction.commit();
   } catch (error) {
     thrown = error;
@@ -46,7 +46,7 @@ export function writeJournal(
   }
 }
 
-/** If `work` threw, the browser must not commit the requests made so far. */
+/** Rolls back a transaction whose code threw, so that the browser does not commit the requests made so far. */
 function abort(transaction: IDBTransaction): void {
   try {
     transaction.abort();

@@ -22,7 +22,7 @@ export interface JournalRecord {
   readonly body: string;
 }
 
-/** The position of a record. */
+/** Identifies a record: its epoch (`cluster`), the number of its journal's first record (`base`), and its number. */
 export interface JournalRecordPosition {
   readonly cluster: string;
   readonly base: number;
@@ -30,13 +30,13 @@ export interface JournalRecordPosition {
 }
 
 /**
- * Characters of one body. Chromium stores values above 64 KiB as separate files. This makes a write 2 ms slower, and
- * disk cleaners have deleted such files (MDN, IDBRequest.error, "large value read failure"). If one character is not
- * Latin, each takes two bytes.
+ * The maximum length of a record's body. It stays below 64 KiB even at two bytes per character (non-Latin text).
+ * Chromium stores larger values as separate files. That makes a write 2 ms slower, and disk cleaners have deleted such
+ * files (MDN, IDBRequest.error, "large value read failure").
  */
 export const journalBodyCharactersMax = 30_000;
 
-/** A longer journal is compacted when it is next read, because each record delays a start by about 10 µs. */
+/** A journal with more records than this is compacted at the next start: each record delays a start by about 10 µs. */
 export const recordsBeforeCompaction = 1_000;
 
 const checksumOf = ({ cluster, base, number }: JournalRecordPosition, body: string): number =>
@@ -67,7 +67,7 @@ export function journalBodiesOf(writes: readonly Write[]): string[] {
   return bodies;
 }
 
-/** The bodies of a journal that holds `durable` and nothing else. */
+/** Encodes the state `durable` as the record bodies of a compacted journal, with one `put` per key. */
 export function compactedJournalBodies(durable: DurableState): string[] {
   return journalBodiesOf([...durable].map(([key, value]) => ({ type: 'put', key, value })));
 }

@@ -40,7 +40,7 @@ export class SeatConnection {
     this.#gone = gone;
   }
 
-  /** The parameters are those of {@link openSeatDb}. */
+  /** Opens a connection to the database of `member`'s seat. {@link openSeatDb} describes the parameters. */
   static async open(
     platform: Platform,
     member: MemberId,
@@ -76,7 +76,7 @@ export class SeatConnection {
     }
   }
 
-  /** Resolves to whether there is a new connection. */
+  /** Reconnects to the database, and resolves to whether that succeeded. Concurrent calls share one attempt. */
   reopen(): Promise<boolean> {
     return (this.#reopening ??= this.#reopen().finally(() => (this.#reopening = null)));
   }

@@ -44,7 +44,7 @@ export function removeFromSeatIndex(platform: PagePlatform, member: MemberId): v
   );
 }
 
-/** The seats of this browser by the index alone, which answers at once. */
+/** Lists this browser's seats from our own index. Unlike the browser's list of databases, it is synchronous. */
 export function indexedSeats({ browserStorage }: PagePlatform): MemberId[] {
   return (browserStorage.get(indexKey) ?? '').split(' ').filter(isMemberId);
 }

@@ -22,13 +22,13 @@ const metadataSchema = v.object({
   name: v.string(),
   /** Code of the room. */
   room: v.string(),
-  /** `removed`: the facilitator removed it, and the room no longer admits this key. */
+  /** The seat's role in the room. `removed` means that the facilitator removed the seat, and its key is refused. */
   role: v.picklist(['member', 'facilitator', 'bot', 'removed']),
   /** Number of page loads with this seat so far. */
   pageIncarnation: counter,
   /** Number of starts of this seat's replicas so far, in all epochs. */
   replicaIncarnation: counter,
-  /** Milliseconds since 1970, by this machine's clock. `lastSeen`: when a page last took the seat. */
+  /** When the seat was created, and when a page last took it (`lastSeen`), in Unix ms by this machine's clock. */
   createdAt: counter,
   lastSeen: counter,
 });

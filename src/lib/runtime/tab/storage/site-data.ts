@@ -8,7 +8,7 @@ import type { KeyValueStorage } from '#runtime/platform/platform.ts';
 
 class FallbackStorage implements KeyValueStorage {
   readonly #storage: () => Storage;
-  /** Values that the browser refused. */
+  /** An in-memory fallback for the values that the browser refused to store. */
   readonly #refused = new Map<string, string>();
 
   constructor(storage: () => Storage) {

@@ -13,9 +13,9 @@ import type { Platform } from '#runtime/platform/platform.ts';
 
 /** The size of the ring buffer of records: a new record replaces the oldest. */
 export const statementRecordsMax = 16;
-/** Statements in one record. All records together hold as many as a replica keeps in memory. */
+/** The maximum number of statements in one record. All records together hold as many as a replica keeps in memory. */
 export const statementsPerRecordMax = limits.statementsArchivedMax / statementRecordsMax;
-/** Characters of one record, unless a single statement is longer. */
+/** The maximum length of one record, in characters. Only a record with a single statement may be longer. */
 const recordCharactersMax = 524_288;
 
 const recordSchema = v.object({ number: v.pipe(v.number(), v.safeInteger()), body: v.string() });
@@ -28,9 +28,9 @@ export class StatementStore {
   #connection: SeatConnection | null = null;
   /** Number of the next record. */
   #next = 0;
-  /** Statements since the last record, by signature. */
+  /** The statements that wait to be written in the next record, keyed by signature. */
   readonly #pending = new BoundedMap<string, Signed>(statementsPerRecordMax);
-  /** Signatures in the last record, to skip repetitions: most come within a second. */
+  /** The signatures in the last written record, for deduplication: most duplicates arrive within a second. */
   #written: ReadonlySet<string> = new Set();
 
   /** @param statement schema of the protocol's signed statements */

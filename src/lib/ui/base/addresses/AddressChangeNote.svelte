@@ -3,7 +3,7 @@
   import Note from '#ui/base/kit/Note.svelte';
   import { getSiteAddress } from './site-address-context.ts';
 
-  /** Tells the person at the server's machine that the invitation has another address now. */
+  /** Tells the user at the server's machine that the address in the invitation link has changed. */
   const site = getSiteAddress();
 </script>
 

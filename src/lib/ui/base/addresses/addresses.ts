@@ -39,7 +39,7 @@ export function signalUrl(page: Page): string {
   return url.href;
 }
 
-/** How the tabs of a room find each other: by the PeerServer `place`, or by the page's own server for `null`. */
+/** Chooses the signaling service of a room: the PeerServer `place`, or the page's own server if `place` is `null`. */
 export function rendezvousFor(
   page: Page,
   place: PeerServerConfig | null,
@@ -71,7 +71,7 @@ const queryOf = (invitation: string): URLSearchParams =>
 
 /** The founder's id in an invitation, or in its part after `#`; `null` if it has none. */
 export function parseFounderId(invitation: string): MemberId | null {
-  // A sentence around a pasted link may put a full stop after it.
+  // Drop trailing punctuation: a link pasted from a sentence may end with a full stop.
   const [founder = ''] = /^\w*/.exec(queryOf(invitation).get(founderParameter) ?? '') ?? [];
   return isMemberId(founder) ? founder : null;
 }

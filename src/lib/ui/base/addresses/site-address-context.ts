@@ -2,7 +2,7 @@
 import { getContext, setContext } from 'svelte';
 import type { SiteAddress } from './site-address.svelte.ts';
 
-/** Returns `null` until the app is loaded, and in `embed.html`. */
+/** A getter for the site's address. It returns `null` until the app has loaded, and always in `embed.html`. */
 type SiteAddressGetter = () => SiteAddress | null;
 
 const key = Symbol('site address');

@@ -8,7 +8,7 @@
   } from './text/notices.ts';
   import { formatLastSeen } from './text/amounts.ts';
 
-  /** Says what happened and what to do. */
+  /** A full-page notice that tells the user what happened, and offers buttons for what to do next. */
   interface Props {
     readonly kind: NoticeKind;
     /** Details for this case, shown below the usual text. */

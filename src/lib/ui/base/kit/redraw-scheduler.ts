@@ -14,8 +14,8 @@ export const msUntilNextRedraw = (now: number, restMs = 0): number => {
 };
 
 /**
- * The pause between drawings is this many times the cost of the last one, including its wait for the processor. So slow
- * and busy devices draw less often, and replicas do not wait.
+ * The interval between redraws is at least this factor times the duration of the last one, including its scheduling
+ * delay. So slow or busy devices redraw less often, and leave the CPU to the replicas.
  */
 const costFactor = 8;
 /** The upper bound of the pause between two drawings, in ms. */
@@ -43,10 +43,9 @@ export class RedrawScheduler {
   #changedAt: number;
 
   /**
-   * Calls `draw` when asked to, and every `everyMs`, since some texts say how long ago something was. While the screen
-   * is hidden or idle, it calls `recordHistory` instead.
-   *
-   * @param recordHistory returns whether the picture changes with time, so that the screen is not idle
+   * Calls `draw` on request, and also every `everyMs` to refresh texts such as "5 s ago". While the screen is hidden or
+   * idle, the periodic call goes to `recordHistory` instead.
+   * @param recordHistory returns whether the picture changes with time; if so, the screen is not idle
    */
   constructor(page: Page, draw: () => void, recordHistory: () => boolean, everyMs: number) {
     this.#draw = draw;
@@ -84,7 +83,7 @@ export class RedrawScheduler {
   now(): void {
     if (this.#due !== null) this.#clock.clear(this.#due);
     this.#drawnAt = this.#clock.now();
-    // If the drawing ran early, its waiting time is zero.
+    // Measure the cost from the due time, so that a late start counts. An early redraw is measured from its start.
     const since = this.#due === null ? this.#drawnAt : Math.min(this.#dueAt, this.#drawnAt);
     this.#due = null;
     this.#draw();

@@ -5,7 +5,7 @@
   const { hash = location.hash }: { readonly hash?: string } = $props();
 </script>
 
-<!-- For embed.html, whose links open the main page in a new tab. -->
+<!-- A link from the embedded view (embed.html) to the full site. Links in that view open in a new tab. -->
 <a class="button quiet" href={hash}><Icon name="link" /><Text value="Open in Synod" /></a>
 
 <style>

@@ -3,7 +3,7 @@
   import CopyField from '#ui/base/kit/controls/CopyField.svelte';
   import { embedIframeHtml } from './share-links.ts';
 
-  /** The link and the iframe for one address. */
+  /** Two fields to copy for sharing a page: its link, and the HTML of an iframe that embeds it. */
   interface Props {
     /** The address within the page, such as `#/lessons/who-takes-over`. */
     readonly hash: string;

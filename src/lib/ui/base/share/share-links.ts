@@ -1,4 +1,4 @@
-/** Embeds a scenario, a lesson or a run. `page`: this page's address; `hash`: the part from `#` on. */
+/** Builds the HTML that embeds a scenario, a lesson or a run. `page` is this page's URL; `hash` starts at the `#`. */
 
 /** Escapes an HTML attribute. A run's title may come from an untrusted link, and the HTML goes into another site. */
 const attribute = (text: string): string =>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The name of a page in the browser's tab and history. A tool that fills the window uses it without `Page`. */
+  /** Sets the title in the browser's tab and history. Full-window tools use it directly, because they have no `Page`. */
   const { title }: { readonly title: string } = $props();
 </script>
 

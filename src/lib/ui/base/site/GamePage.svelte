@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import Page from './Page.svelte';
 
-  /** A game of *Learn* that one person plays on simulated clusters. */
+  /** The page layout of the single-player games in the *Learn* section, which run on simulated clusters. */
   interface Props {
     readonly title: string;
     readonly lead: string;

@@ -23,7 +23,7 @@
   const { title, section, lead, heading, onForgotten, children }: Props = $props();
 
   let main: HTMLElement;
-  /** After “Forget me” the page is drawn anew, so that it reads again what the browser keeps. */
+  /** A key that re-creates the page after “Forget me”, so that the page reads the browser's storage again. */
   let timesForgotten = $state(0);
 
   function forgotten() {

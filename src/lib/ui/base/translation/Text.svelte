@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import { createTextWriter } from './text-writer.ts';
 
-  /** A text that stays correct under a browser's translator when it changes. `null` and `undefined` show nothing. */
+  /** Renders a text that still updates after the browser has translated the page. `null` and `undefined` show nothing. */
   const { value }: { readonly value: string | number | null | undefined } = $props();
   const text = $derived(String(value ?? ''));
   const firstText = untrack(() => text);

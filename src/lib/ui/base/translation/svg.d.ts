@@ -1,7 +1,7 @@
 import 'svelte/elements';
 
 declare module 'svelte/elements' {
-  /** SVG does not define this attribute, but the translators that look into SVG obey it. */
+  /** Allows `translate="no"` on SVG elements. It is not standard there, but page translators that read SVG obey it. */
   // oxlint-disable-next-line no-unused-vars -- the parameters must be those of Svelte's declaration
   export interface SVGAttributes<T extends EventTarget> {
     translate?: 'no';

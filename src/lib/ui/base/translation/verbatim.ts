@@ -1,4 +1,4 @@
-/** Finds what a translator must leave as it is in a sentence: names, keys, values, commands and identifiers. */
+/** Finds the parts of a sentence that the browser must not translate: names, keys, values, commands, identifiers. */
 import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
 
 export interface TextSegment {
@@ -37,9 +37,9 @@ const ownWords = [
   '[Pp]izza|[Ss]oup|[Tt]ea|[Rr]ice|[Cc]ake|[Cc]offee|[Cc]urry|[Ss]alad',
   String.raw`(?<!\b(?:[Aa]n|[Tt]he|[Tt]his|Sybil) )(?:attack|retreat)`,
   'Synod|Raft|(?:Multi-)?Paxos|Viewstamped Replication|Zab|Tendermint|Jolteon|Ben-Or|etcd',
-  // AppendEntries and votedFor; PRE-PREPARE, S1, R17, and the codes of rooms.
+  // Matches camel-case identifiers (AppendEntries, votedFor) and upper-case ones (PRE-PREPARE, S1, R17, room codes).
   String.raw`[A-Za-z][a-z]+[A-Z]\w*|\d*[A-Z][A-Z\d]+(?:-[A-Z]+)*`,
-  // `put x = 1`, `lunch=soup`, and formulas such as `f = 1`.
+  // Matches commands and formulas with an equals sign: `put x = 1`, `lunch=soup`, `f = 1`.
   String.raw`(?:(?:${operations}) )?\w+ ?= ?\w+`,
 ];
 const ownPattern = new RegExp(

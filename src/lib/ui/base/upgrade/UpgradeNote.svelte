@@ -4,7 +4,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { upgradeNotes, type UpgradeNoteKind } from './upgrade-notes.ts';
 
-  /** Says who must reload, and why. It lies over the page, so that no control moves. */
+  /** A note that tells who must reload the page, and why. It overlays the page, so the layout does not shift. */
   const { kind, onClose }: { kind: UpgradeNoteKind; onClose: () => void } = $props();
   const { title, text, offersReload } = $derived(upgradeNotes[kind]);
 

@@ -1,4 +1,4 @@
-/** Collects what this tab knows about upgrades. Versions are compared with the site's only when the answer matters. */
+/** Tracks whether this tab must show an upgrade note. It fetches the site's version only if the note depends on it. */
 import { onMissingChunk } from '#runtime/version/missing-chunks.ts';
 import { siteVersion } from '#runtime/version/version.ts';
 import { upgradeNoteOf, type RoomVersionStatus, type UpgradeNoteKind } from './upgrade-notes.ts';

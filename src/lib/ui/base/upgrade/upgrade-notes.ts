@@ -4,9 +4,9 @@ import type { SiteVersion } from '#runtime/version/version.ts';
 /** The role and the version status of a tab in a room. */
 export interface RoomVersionStatus {
   readonly isFacilitator: boolean;
-  /** Signaling says that the room runs another version. */
+  /** Whether signaling refused this tab because the room runs another version of Synod. */
   readonly isKeptOut: boolean;
-  /** An earlier page used this seat with another version. */
+  /** Whether an earlier page load used this seat with another version of Synod. */
   readonly isUpgraded: boolean;
 }
 

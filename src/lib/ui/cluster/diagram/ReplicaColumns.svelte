@@ -37,7 +37,7 @@
 
   let pointed = $state.raw<SpaceTimePoint | null>(null);
 
-  /** How a point relates to the one under the pointer, or else to the chosen one. */
+  /** The causal relation of `point` to the hovered point, or to the selected one if none is hovered, as a CSS class. */
   function relation(point: SpaceTimePoint): string {
     const other = pointed ?? chosen;
     if (!other) return '';
@@ -158,7 +158,7 @@
     stroke-dasharray: 2 5;
   }
 
-  /* Without a graphics card, wider or dashed lines would make scrolling stutter. */
+  /* Arrows are thin and solid, because wider or dashed lines make scrolling stutter without a GPU. */
   .arrow {
     stroke: var(--ink);
     stroke-width: 1;

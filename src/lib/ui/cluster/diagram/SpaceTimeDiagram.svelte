@@ -56,7 +56,7 @@
     Math.min(steps.end - 1, first + Math.ceil(height / diagramRowHeight) + 3 * spareRows),
   );
 
-  // The newest step stays in sight until somebody scrolls up. A dialog has no height before it is open.
+  // Auto-scroll to the newest step until the user scrolls up. Skip it while the dialog is closed (height 0).
   $effect(() => {
     if (follows && box && height > 0) box.scrollTop = rows * diagramRowHeight;
   });

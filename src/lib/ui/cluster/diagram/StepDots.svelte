@@ -4,7 +4,7 @@
   import { diagramRowHeight, timeColumnWidth } from './layout.ts';
   import { getTextFilter } from '#ui/cluster/model/untrusted/text-filter-context.ts';
 
-  /** The steps on the columns, with the names of the messages that they send. */
+  /** Draws a dot for each step on its replica's column, and labels the messages that the steps send. */
   interface Props {
     readonly points: readonly SpaceTimePoint[];
     readonly chosen: SpaceTimePoint | null;

@@ -13,7 +13,7 @@
     readonly first: number;
     readonly last: number;
     readonly chosen: SpaceTimePoint | null;
-    /** Where the words begin, in pixels; `null`: there is no room to show them, but screen readers read them. */
+    /** The left offset of the descriptions, in px. If `null`, they do not fit, and only screen readers get them. */
     readonly left: number | null;
     readonly onChoose: (point: SpaceTimePoint) => void;
   }

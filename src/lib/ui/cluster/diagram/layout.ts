@@ -14,7 +14,7 @@ export interface DiagramColumns {
   readonly width: number;
 }
 
-/** Spreads `seats` over `width`. With many of them, the diagram is wider than that. */
+/** Lays out one column per seat within `width`. Columns have a minimum width, so many seats may exceed `width`. */
 export function layoutDiagramColumns(seats: readonly ReplicaId[], width: number): DiagramColumns {
   const share = (width - timeColumnWidth) / Math.max(1, seats.length);
   const step = Math.min(columnWidth.max, Math.max(columnWidth.min, share));

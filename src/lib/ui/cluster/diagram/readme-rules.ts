@@ -25,7 +25,7 @@ export function findRuleText(readmes: readonly string[], rule: string): string {
   return readmes.flatMap(rulesIn).find(({ id }) => id === rule)?.text ?? '';
 }
 
-/** The rules to read first, and then the others in the order of the README. */
+/** Returns the README's rules that match `ids`. Those listed in `first` come before the others. */
 export function selectReadmeRules(readme: string, { ids, first }: RuleSelection): ReadmeRule[] {
   const rules = rulesIn(readme).filter(({ id }) => ids.test(id));
   return [...new Set([...rules.filter(({ id }) => first.includes(id)), ...rules])];

@@ -13,7 +13,7 @@ import type { UntrustedTextFilter } from '#ui/cluster/model/untrusted/text-filte
 export interface StepSentence {
   readonly text: string;
   readonly tone: Tone;
-  /** The rule that decided, if its event names one. */
+  /** The id of the protocol rule behind this event, such as `R4`, if the event names one. */
   readonly rule?: string | null;
 }
 
@@ -26,7 +26,7 @@ export interface StepTextContext {
   readonly filterText: UntrustedTextFilter;
 }
 
-/** What happened at `point`: its events, or else its message. Never empty. */
+/** Describes a step in at least one sentence: by its protocol events or, if it has none, by its messages. */
 export function describeStep(
   point: SpaceTimePoint,
   context: StepTextContext,

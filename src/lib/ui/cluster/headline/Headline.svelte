@@ -19,7 +19,7 @@
    * height. It reads earlier pictures from the screen's time travel.
    */
   interface Props {
-    /** The moment on the stage, past or present. */
+    /** The cluster state that the stage shows: the current one, or a past one during time travel. */
     readonly picture: HeadlinePicture;
     /** The current header of the live room, even if the picture shows the past. */
     readonly room?: RoomHeader | null | undefined;
@@ -33,7 +33,7 @@
     readonly onProof?: (() => void) | undefined;
     /** Handles the button *Try it under PBFT*. In a room, only a facilitator sees the button. */
     readonly onPbft?: (() => void) | undefined;
-    /** The buttons for a headline that blames the files of these seats. */
+    /** Returns the buttons to offer when the headline blames the student code of the replicas in `blamed`. */
     readonly remediesFor?: (blamed: readonly ReplicaId[]) => readonly HeadlineRemedy[];
   }
   const {
@@ -122,7 +122,7 @@
     overflow-wrap: anywhere;
   }
 
-  /* The buttons follow the last word, but are not read aloud with it. */
+  /* Inline, so that the buttons follow the text. They are outside the status, so screen readers do not announce them. */
   [role='status'],
   .reason {
     display: inline;

@@ -17,7 +17,7 @@ import type { Situation } from './situation.ts';
 
 const numberWords = ['three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
 
-/** `both`, `all four`, `all 16`. */
+/** Words for a whole group of `count` replicas: `both`, `all four`, `all 16`. */
 const allOf = (count: number): string =>
   count === 2 ? 'both' : `all ${numberWords[count - 3] ?? count}`;
 

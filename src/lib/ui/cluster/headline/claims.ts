@@ -18,7 +18,10 @@ interface ClaimBasis {
   readonly seats: readonly SeatView[];
 }
 
-/** The claims assume that time runs and the faults do not change. Without a log, "commit" means decide or store. */
+/**
+ * What the headline asserts about a cluster, assuming that time runs and the faults do not change. In a protocol
+ * without a log, "commit" means decide or store.
+ */
 export interface ClusterClaims {
   /** The leader that a quorum follows. Always `null` if the protocol rotates its leader or has none. */
   readonly leader: ReplicaId | null;
@@ -50,7 +53,7 @@ export function follows(seat: SeatView, leader: SeatView): boolean {
   return seat === leader || (summary.role === 'follower' && summary.leader === leader.id);
 }
 
-/** The voters that take part and follow `leader` on its side of any cut, with `leader` itself. */
+/** The active voters that follow `leader` and are on its side of any partition, including `leader` itself. */
 export function followersOf(leader: SeatView, { up, sides }: Reach): readonly SeatView[] {
   const side = sides.find((one) => one.includes(leader)) ?? [];
   return up.filter((seat) => side.includes(seat) && follows(seat, leader));
@@ -89,7 +92,7 @@ function isQuorumDecisive(picture: ClaimBasis, { absences, sides }: Reach): bool
   const { seats, header } = picture;
   if (seats.filter(isUntrusted).length > liarsToleratedIn(picture)) return false;
   if (absences.size === 0 && sides.length === 1) return true;
-  // A joint configuration needs two majorities, and a synchronous round ends by the clock.
+  // Two exceptions: a joint configuration needs two majorities, and a synchronous round ends on time without a quorum.
   const isJoint = seats.some(({ membership }) => membership === 'leaving');
   return !isJoint && protocolNamed(header.protocol).timing !== 'synchronous';
 }

@@ -20,8 +20,8 @@ function disputedIndicesIn(picture: HeadlinePicture): readonly number[] {
 }
 
 /**
- * The entry that the headline names, or else the first on which the logs differed. `null` unless the headline has found
- * a safety violation, because any replica can report a false log (T4).
+ * Finds the log entry on which replicas disagree: the one that the headline names, or else the first. Returns `null`
+ * unless the headline has found a safety violation, because any replica can report a false log (T4).
  */
 export function disputedEntryOf(past: Past): DisputedEntry | null {
   const { picture: shown, history } = past;

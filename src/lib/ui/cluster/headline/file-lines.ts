@@ -19,7 +19,7 @@ import {
 import type { Situation } from './situation.ts';
 import { whys } from './whys.ts';
 
-/** The failing files, except those of unreachable replicas, whose last report may be out of date. */
+/** Lists the students' files that fail. Skips unreachable replicas, whose last report may be out of date. */
 function failingIn({ picture: { header, seats }, absences }: Situation): readonly FailingFile[] {
   if (isBuiltIn(header.protocol)) return [];
   return failingFilesOf(seats).filter(({ seat }) => absences.get(seat.id) !== 'silent');
@@ -64,7 +64,7 @@ export function failingFileLine(situation: Situation): HeadlineLine | null {
   };
 }
 
-/** The headline for a halted file. It outranks the headlines about absent replicas, because it gives the cause. */
+/** The headline when a student's code has halted. It outranks those about absent replicas, because it gives the cause. */
 export function endedFileLine(situation: Situation): HeadlineLine | null {
   const { you, up, picture } = situation;
   const ended = failingIn(situation).filter(({ seat }) => seat.condition === 'halted');

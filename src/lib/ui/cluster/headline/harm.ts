@@ -53,14 +53,15 @@ export function harmIn(picture: ClusterPicture): Harm | null {
 
 type EntryDisagreement = Disagreement & { readonly index: number };
 
-/** The places for which two replicas report different committed entries. */
+/** Finds the log indexes at which two replicas report different committed entries. */
 export function disagreementsIn({ seats, header }: ClusterPicture): readonly EntryDisagreement[] {
   const found: EntryDisagreement[] = [];
   const seen = new Map<number, { readonly seat: SeatView; readonly entry: EntrySummary }>();
   for (const seat of seats) {
     const { log = [], commitIndex = 0, snapshotIndex = 0 } = seat.summary ?? {};
     for (const entry of log) {
-      // Compare only committed entries after the snapshot, which may have replaced what the replica had accepted.
+      // Skip uncommitted entries, and entries that a snapshot covers: it may have replaced what the replica had
+      // accepted.
       if (entry.index > commitIndex || entry.index <= snapshotIndex) continue;
       const first = seen.get(entry.index);
       if (!first) seen.set(entry.index, { seat, entry });

@@ -1,8 +1,7 @@
 /**
- * The sentence above the ring: what is happening, and why. It is a function of what one screen knows.
- *
- * reach.ts finds who takes part, and claims.ts what follows from that. The files `*-lines.ts` have the words for each
- * situation, and this file chooses the most important one. reading-time.ts keeps it long enough to be read.
+ * Computes the headline above the ring, which says what is happening and why, from what one screen knows. reach.ts
+ * finds the active replicas, claims.ts derives who can commit, and the files `*-lines.ts` word each situation. This
+ * file picks the most important one, and reading-time.ts shows it long enough to be read.
  */
 import { isCorroborated } from '#runtime/room/corroboration.ts';
 import { describeClusterChange, describeFreeze } from '#ui/cluster/status/status-text.ts';
@@ -117,7 +116,7 @@ function roomLine(situation: Situation, ofCluster: HeadlineLine): HeadlineLine |
   return { topic: 'frozen', title: [note.title], reason, tone: 'plain', why: whys.frozen };
 }
 
-/** Reminds the reader of harm and convictions, which still hold when the headline moves on to another topic. */
+/** Repeats an earlier safety violation or conviction, which still holds after the headline has changed its topic. */
 function reminderOf(situation: Situation, { topic }: HeadlineLine): string {
   const { harm, picture, claims } = situation;
   const differing = picture.isForked ? 'logs' : harm?.type === 'disagreement' && harm.of;

@@ -1,4 +1,4 @@
-/** Headlines for harm, convictions and unproven lies. A function returns `null` if it does not apply. */
+/** Headlines for safety violations, convictions and unproven lies. A function returns `null` if it does not apply. */
 import { sanitizeInline } from '#protocols/shared/contract/display/words.ts';
 import { shortPositionOf } from '#protocols/shared/kit/evidence/evidence.ts';
 import { isBuiltIn } from '#protocols/registry.ts';
@@ -24,7 +24,7 @@ import {
 import { leftAloneOf, newsMs, pictureBefore, type Situation } from './situation.ts';
 import { whys } from './whys.ts';
 
-/** Whether a liar has harmed a cluster that tolerates none, so that PBFT would have done better. */
+/** Whether a liar has broken safety in a protocol without signatures, so that PBFT would have done better. */
 export function isHarmedByLiar({ harm, protocol, room, picture }: Situation): boolean {
   if (!harm || protocol.signed) return false;
   // A screen that joined late may have missed the liar. Without a bug, only a liar can have caused the harm.

@@ -28,19 +28,19 @@ export type HeadlineOffer = 'proof' | 'pbft';
 
 export interface HeadlineLine {
   readonly topic: HeadlineTopic;
-  /** What is happening: a statement, which has the colour of {@link tone}, and maybe its consequence. */
+  /** The title: a statement, drawn in the colour of {@link tone}, and optionally its consequence. */
   readonly title: readonly [statement: string, consequence?: string];
   /** The explanation below the title, in one or two sentences. */
   readonly reason: string;
   /** The colour of the statement. `grey` means that this screen lacks information. */
   readonly tone: 'plain' | 'warning' | 'fail' | 'grey';
-  /** The answer to "Why?". */
+  /** The explanation that the headline's "Why?" button opens. */
   readonly why: Rationale;
   /** The seats whose students' files this headline blames. */
   readonly blamed?: readonly ReplicaId[];
 }
 
-/** A button that ends the fault of a blamed file. */
+/** A button that offers a remedy when the headline blames a student's code. */
 export interface HeadlineRemedy {
   readonly label: string;
   readonly onPress: () => void;

@@ -8,7 +8,7 @@ import { isUntrusted, leadershipOf } from './claims.ts';
 import type { Absence } from './reach.ts';
 import type { Situation } from './situation.ts';
 
-/** A predicate for one replica, and for several or for "you": `['leads', 'lead']`. */
+/** A verb phrase in its singular and plural forms: `['leads', 'lead']`. The subject "you" takes the plural. */
 type Predicate = readonly [singular: string, plural: string];
 
 /** Joins the parts that are not empty. */
@@ -34,7 +34,7 @@ export function clause(situation: Situation, seats: readonly SeatView[], [one, m
   return `${listOf(situation, seats, 'You')} ${isSingular ? one : many}`;
 }
 
-/** `Ana’s`, or `pronoun` for this screen's replica. */
+/** The possessive form of a seat's name, such as `Ana’s`. For this screen's own replica, it is `pronoun`. */
 export const possessive = ({ you }: Situation, seat: SeatView, pronoun = 'your'): string =>
   seat === you ? pronoun : `${bidiIsolate(seat.name)}’s`;
 

@@ -18,17 +18,17 @@ export type Absence =
 
 export interface Reach {
   readonly voters: readonly SeatView[];
-  /** The replicas that take part, learners too. */
+  /** The active replicas, including learners. */
   readonly up: readonly SeatView[];
   /** The reason for the absence of each replica that is not in `up`. */
   readonly absences: ReadonlyMap<ReplicaId, Absence>;
   /** The sides of a network partition. Without a partition, there is a single side. */
   readonly sides: readonly (readonly SeatView[])[];
-  /** The faulty links inside the sides, between replicas that may take part. */
+  /** The faulty links that do not cross a partition, and whose two ends may both be active. */
   readonly faultyLinks: readonly FaultyLink[];
 }
 
-/** Whether a replica with this absence, or with none, may be voting now or in a moment. */
+/** Whether a replica may be voting now or soon: it is not absent, it is starting, or it only sends us no reports. */
 export const mayTakePart = (absence: Absence | undefined): boolean =>
   absence === undefined || ['starting', 'silent', 'awaited'].includes(absence);
 

@@ -21,7 +21,7 @@ const fleeting: readonly HeadlineTopic[] = ['starting', 'calm'];
 
 const wordsOf = (headline: Headline): string => `${titleText(headline)} ${headline.reason}`;
 
-/** How long `shown` stays in all before `next` replaces it, in ms. */
+/** The total time for which the headline `shown` stays on screen before `next` may replace it, in ms. */
 export function holdMsOf(shown: Headline, next: Headline): number {
   const isOtherTopic = shown.topic !== next.topic;
   const isOtherCase = isOtherTopic || !isSame(shown.claims.canCommit, next.claims.canCommit);

@@ -19,7 +19,7 @@ export type HeadlinePicture = Pick<
 >;
 
 export interface HeadlineContext {
-  /** The pictures that this screen knew, and the time of the shown one in ms. Without them, nothing counts as new. */
+  /** This screen's past pictures, and the time of the shown one in ms. Without a history, no change counts as recent. */
   readonly history?: { readonly run: StageHistory; readonly now: number } | null;
   /** The room's header. Set only if the picture shows the present state of a live room. */
   readonly room?: RoomHeader | null;
@@ -33,7 +33,7 @@ export interface Situation extends Reach, Required<HeadlineContext> {
   readonly picture: HeadlinePicture;
   readonly protocol: AnyOutline;
   readonly claims: ClusterClaims;
-  /** The replica that is called "you". */
+  /** This screen's own replica, which the headline addresses as "you". `undefined` on a public screen. */
   readonly you: SeatView | undefined;
   /** The seat of the leader named in {@link claims}. */
   readonly leader: SeatView | undefined;
@@ -43,7 +43,7 @@ export interface Situation extends Reach, Required<HeadlineContext> {
   readonly harm: (Harm & { readonly isNew: boolean; readonly hadLiar: boolean }) | null;
 }
 
-/** How long a new leader, a conviction or a harm counts as news, in ms. */
+/** How long a leader change, a conviction or a safety violation counts as recent, in ms. */
 export const newsMs = 10_000;
 /** A replica is behind if it lacks what the cluster had committed this long ago, in ms. Reports take a second or two. */
 const behindMs = 4_000;
@@ -51,7 +51,7 @@ const behindMs = 4_000;
 /** A replica counts as alone in its view change if too few others have joined within this time, in ms. */
 const aloneMs = 2_000;
 
-/** Pictures of the past are sampled: one every `stepMs`, for `spanMs`. */
+/** The search for a former leader samples one past picture every `stepMs`, and goes back at most `spanMs`. */
 const leaderSearch = { stepMs: 500, spanMs: 30_000 } as const;
 const harmSearch = { stepMs: 4_000, spanMs: 3_600_000 } as const;
 
@@ -165,7 +165,7 @@ export function leftAloneOf(situation: Situation): readonly SeatView[] {
   const view = leader?.summary?.term;
   if (!protocol.neverRejoinsView || view === undefined) return [];
   const hasLeft = ({ summary }: SeatView) => summary?.role === 'candidate' && summary.term > view;
-  // Some replica is always the first in a view change, so count only those that had left `aloneMs` ago.
+  // In a normal view change one replica also leaves first. So count only those that left at least `aloneMs` ago.
   const before = (pictureBefore(situation, aloneMs) ?? picture).seats.filter(hasLeft);
   return up.filter((seat) => hasLeft(seat) && before.some(({ id }) => id === seat.id));
 }

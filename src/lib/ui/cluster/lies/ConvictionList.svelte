@@ -10,7 +10,7 @@
   import SeeMoment from './SeeMoment.svelte';
   import { momentOfProof } from './proof-moment.ts';
 
-  /** The replicas that evidence convicts, with the statements that prove it. It grows with the font of its parent. */
+  /** Lists the convicted replicas, each with the signed statements that prove its lie. It scales with the parent's font. */
   interface Props {
     readonly convictions: readonly ConvictionView[];
     readonly seats: readonly Pick<SeatView, 'id' | 'name' | 'hasLostWrites'>[];

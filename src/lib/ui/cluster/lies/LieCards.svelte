@@ -10,7 +10,7 @@
     readonly menu: LieMenu;
     readonly liar: LiarView;
     readonly isLeader: boolean;
-    /** A sentence that holds for all lies; may be empty. */
+    /** A warning shown below the cards, whichever lie is selected. It may be empty. */
     readonly note: string;
     readonly onBehave: (behaviours: readonly Behaviour[]) => void;
     /** Opens the editor in which users write their own lie. Absent if this screen has no editor. */

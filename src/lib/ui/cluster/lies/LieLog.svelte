@@ -4,7 +4,7 @@
 
   /** Each lie of this tab's replica, next to what an honest replica would have done. */
   interface Props {
-    /** Newest first. */
+    /** The lies that this tab's replica has told, newest first. */
     readonly lies: readonly LieView[];
   }
   const { lies }: Props = $props();

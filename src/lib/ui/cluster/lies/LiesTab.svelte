@@ -17,7 +17,7 @@
   interface Props {
     /** The moment that the ring shows. */
     readonly picture: Pick<StagePicture, 'header' | 'seats' | 'convictions' | 'isForked'>;
-    /** The fork that signed votes prove. It is shown only if `picture` has it. */
+    /** The fork that signed votes prove. It is shown only if `picture.isForked` is set. */
     readonly fork: ForkView | null;
     /** The tolerated and the declared faults. Absent in a saved run. */
     readonly budget?: FaultBudgetView | null | undefined;

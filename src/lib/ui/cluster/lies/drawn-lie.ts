@@ -1,6 +1,7 @@
 /**
- * A lie as the ring draws it: who was told what, who compared, and whether there is a proof. A liar goes on lying in
- * every slot, so only its first lie and each new conviction are drawn, one at a time.
+ * Models a lie for drawing on the ring: which replica got which version, which replicas compared their versions, and
+ * whether there is a proof. A liar lies in every slot, so only its first lie and each new conviction are drawn, one at
+ * a time.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { shortPositionOf } from '#protocols/shared/kit/evidence/evidence.ts';
@@ -65,8 +66,8 @@ export interface LieSchedule {
 export const emptyLieSchedule: LieSchedule = { current: null, seen: [] };
 
 /**
- * The schedule at `now`; the same object if nothing has changed. A proof takes the place of a lie without one. Other
- * lies of the same liar are skipped while one is drawn, and those of other liars wait.
+ * Decides which lie is drawn at `now`; returns `before` if nothing has changed. A proven lie replaces an unproven one.
+ * While a lie is drawn, further lies of the same liar are skipped, and those of other liars wait.
  */
 export function nextLieSchedule(
   before: LieSchedule,

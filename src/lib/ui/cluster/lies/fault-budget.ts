@@ -7,7 +7,7 @@ import { formatShortList } from '#ui/base/kit/text/names.ts';
 export interface FaultBudgetUsage {
   /** How many replicas may fail in any way while the rest can still decide. */
   readonly tolerated: number;
-  /** One for each faulty replica: it declared that it lies or lost its memory, or it is away. */
+  /** One item per faulty replica: `declared` if it reports that it lies or lost its state, `away` if it is not voting. */
   readonly spent: readonly ('declared' | 'away')[];
   /** More faults than the protocol tolerates: some of its guarantees no longer hold. */
   readonly isPast: boolean;
@@ -53,13 +53,13 @@ export function faultBudgetUsageOf(
   return { tolerated: crashes, spent, isPast: past !== '', text };
 }
 
-/** One number if lies and crashes share one budget; otherwise both numbers. */
+/** Says how many faults are tolerated. It gives separate numbers for crashes and lies only if they differ. */
 function toleratedText({ f, crashes }: FaultBudgetView): string {
   if (f === crashes) return `${f} may fail or lie (f = ${f})`;
   return `${crashes} may crash, ${f === 0 ? 'none' : f} may lie`;
 }
 
-/** Which guarantee no longer holds; empty while all hold. Only liars can break what was decided. */
+/** Says which guarantee is lost when there are too many faults; empty otherwise. Only liars can break safety. */
 function exceededText(
   { f, crashes, declared }: FaultBudgetView,
   away: number,

@@ -42,7 +42,7 @@ import { type LieVersion, reportedVersionsOf } from './lie-versions.ts';
 export interface FaultBudgetView {
   /** The number of liars tolerated; 0 if the protocol tolerates only crashes. */
   readonly f: number;
-  /** How many may be away, including liars, while the others still decide; at least `f`. */
+  /** The number of replicas, including liars, that may be down while the others still decide. It is at least `f`. */
   readonly crashes: number;
   /** Declared faults. Where only crashes are tolerated, a lost disk is not listed: it counts as a crash. */
   readonly declared: readonly {
@@ -71,7 +71,7 @@ export interface LieView {
   readonly taken: readonly LieMessageView[];
 }
 
-/** This tab's replica, which its owner can make lie. */
+/** The view model for the lie controls of this tab's replica: whether it may lie, its active lies and its past lies. */
 export interface LiarView {
   /** The reason why the replica cannot lie, as display text; `null` if it can. */
   readonly refusedBecause: string | null;
@@ -85,7 +85,7 @@ export interface LiarView {
   readonly isLoading: boolean;
   /** The titles of the lies in `lying`. A title is empty while the menu of lies is loading. */
   readonly titles: readonly string[];
-  /** Its newest lie as a sentence (`You sign two different votes.`), or why that is suspended. Empty if it does not lie. */
+  /** Describes the newest active lie (`You sign two different votes.`), or why it is suspended. Empty if there is none. */
   readonly doing: string;
   /** Whether the newest lie was told, but needs a role that the replica has lost since. */
   readonly isSuspended?: boolean;
@@ -130,7 +130,7 @@ export interface ForensicsInput extends EvidenceContext {
   readonly voters: readonly MemberId[];
   readonly declarationOf: (id: MemberId) => FaultDeclaration;
   readonly convictions: readonly Evidence[];
-  /** The replicas that got all parts of a conviction. */
+  /** Returns the replicas that received all signed statements of the given evidence. */
   readonly holdersOf: (conviction: Evidence) => readonly MemberId[];
   readonly fork: ProvedFork | null;
   readonly reports: ProposalReports;
@@ -141,7 +141,7 @@ export interface ForensicsInput extends EvidenceContext {
   /** The lies of the protocol; empty while they are being loaded. */
   readonly menu: readonly LieDescription[];
   readonly seats: readonly SeatView[];
-  /** The details of its own lies that this tab knows but does not declare. Set only in a live room. */
+  /** The private details of this tab's own lies, which it does not tell other tabs. Set only in a live room. */
   readonly secrets?: Pick<LiarView, 'lying' | 'own'>;
   readonly isRunning: boolean;
   readonly isLoadingLies: boolean;
@@ -243,7 +243,10 @@ function liarOf(input: ForensicsInput): LiarView | null {
 
 const receiversNamedMax = 4;
 
-/** The versions of the newest lie that sent a command or value, or else of the newest that changed any sends. */
+/**
+ * Returns who got which version of a recent lie. Prefers the newest lie that sent a command or value; falls back to the
+ * newest that changed any outgoing message.
+ */
 function recentVersionsOf(lies: readonly NumberedLie[], liar: MemberId): readonly LieVersion[] {
   const lie =
     lies.findLast(({ sent }) => sent.some(({ carries }) => carries)) ??

@@ -33,7 +33,7 @@ export interface LieMenuItem extends Omit<LieDescription, 'targetsHalf'> {
   readonly targetsHalf: boolean;
 }
 
-/** All ways to lie, with what each would do in `room`. The first is one that this replica will soon tell. */
+/** Lists all lies, each with its predicted effect in `room`. The first suits the replica's role, so it triggers soon. */
 export type LieMenu = (
   room: ClusterCounts & { readonly isLeader: boolean },
 ) => readonly LieMenuItem[];

@@ -1,4 +1,7 @@
-/** Lets the menu of lies open the editor. A screen that sets nothing, such as an embedded one, has no such entry. */
+/**
+ * A Svelte context with which the menu of lies opens the editor. If it is unset, as in an embed, the menu omits that
+ * item.
+ */
 import { getContext, setContext } from 'svelte';
 
 const key = Symbol('lie writer');

@@ -39,8 +39,8 @@ export function lieWaitText(lie: LieDescription, situation: LiarSituation): stri
 }
 
 /**
- * For a lie that has been told: a sentence if its replica has lost the role that the lie needs, and else `null`. Where
- * leaders take turns, that role comes back at once, so the lie counts as going on.
+ * Returns a sentence if a lie is suspended because its replica no longer has the role that the lie needs; otherwise
+ * `null`. With rotating leaders the role soon returns, so a lie is never suspended.
  */
 export function suspendedLieText(
   { waitsFor }: LieDescription,

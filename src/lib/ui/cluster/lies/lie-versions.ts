@@ -1,4 +1,4 @@
-/** What a liar said to whom, in plain words: by its own report, or by the evidence against it. */
+/** Describes which version of a lie each replica received, based on the liar's own report or on the evidence. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { BatchSummary } from '#protocols/shared/contract/display/summary.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
@@ -15,7 +15,7 @@ export interface LieVersion {
   readonly isVerbatim: boolean;
   /** The value from which `filteredValueColour` picks the colour: `rice`. Absent unless `text` is a command. */
   readonly value?: string;
-  /** The replicas that got it, as far as this screen knows. One replica may get several versions. */
+  /** The replicas that received this version, as far as this screen knows. One replica may receive several versions. */
   readonly to: readonly ReplicaId[];
 }
 

@@ -7,8 +7,8 @@ const detailOf = ({ versions, comparisons }: DrawnLie): number =>
   versions.flatMap(({ to }) => to).length + comparisons.flat().length;
 
 /**
- * The first moment at which the ring drew this conviction with all receivers, whose traces may come after the proof.
- * `null` if the history has no picture with it.
+ * Finds the earliest time at which the ring drew this conviction in full. That can be later than the proof, because the
+ * receivers' traces may arrive late. Returns `null` if the history does not contain the conviction.
  */
 export function momentOfProof(
   { moments }: StageHistory,

@@ -1,4 +1,4 @@
-/** Lies on the screen of a live room, during one epoch. All text in it has tags for the filter of untrusted text. */
+/** Builds a live room's view of lies and evidence for one epoch. Its texts are tagged for the untrusted-text filter. */
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import { lieComparisonSchema } from '#runtime/lie/comparison.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';

@@ -13,13 +13,13 @@ export interface MessageKindCount {
   readonly count: number;
 }
 
-/** Recent messages per decision, beside those in theory. */
+/** The recently measured number of messages per decision, and the number that theory predicts. */
 export interface MessageCountsView {
-  /** Members of the cluster. */
+  /** The number of replicas in the cluster. */
   readonly n: number;
   /** The unit that messages are counted per, if it is not the decision. */
   readonly per: 'phase' | 'round' | null;
-  /** Log entries in the measurement. The following fields are about their messages. */
+  /** The number of log entries decided during the measurement. The following fields count the messages for them. */
   readonly decisions: number;
   readonly all: number;
   /** The mean number of entries per round of messages (the batch size); 0 before the first round. */
@@ -63,7 +63,7 @@ const nothing: Sample = { at: -Infinity, decided: 0, totals: {} };
 
 export class MessageMeter {
   readonly #counts: MessageCountSpec<unknown>;
-  /** After this long without a message, in ms, all have arrived and all counts are known. */
+  /** The idle time after which all messages have arrived and all replicas have reported their counts, in ms. */
   readonly #quietMs: number;
   #samples: readonly Sample[] = [nothing];
   #now: Sample = nothing;

@@ -22,7 +22,7 @@ import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
 import { MessageMeter, type MessageCountsView } from './message-meter.ts';
 import type { SeatTrackers } from '#ui/cluster/model/seat-tracker.ts';
 
-/** One operation of a violation. Times are in ms since the first of them. */
+/** One client operation in a linearizability violation. Times are in ms since the first of these operations began. */
 export interface ViolationOperationView {
   readonly id: number;
   readonly who: string;
@@ -38,10 +38,10 @@ export interface ViolationOperationView {
   readonly isUnexplained: boolean;
 }
 
-/** The check whether one order of the operations explains what the clients saw. */
+/** The state of the linearizability check: idle, running, or finished with a verdict. */
 export type LinearizabilityView =
   | { readonly state: 'idle' }
-  /** `share` of the work is done, in [0, 1]. */
+  /** The check is running. `share` is the completed fraction, from 0 to 1. */
   | { readonly state: 'working'; readonly text: string; readonly share: number }
   | {
       readonly state: 'done';
@@ -59,7 +59,7 @@ const promised: readonly ServedReadMode[] = ['log', 'index', 'lease', 'quorum'];
 export interface LinearizabilityCheckOptions {
   /** Replaces the verdict's keys and values with tags for the filter of untrusted text. */
   readonly tagged: (verdict: HistoryVerdict) => HistoryVerdict;
-  /** Whether reads by `local` are also judged as if they promised the newest value. */
+  /** Whether `local` reads are checked too, although that read mode does not promise linearizability. */
   readonly local: boolean;
   /** Called when the view changed. */
   readonly onProgress: () => void;
@@ -138,7 +138,7 @@ function elsewhere(own: RoomProtocolName, n: number): MessageCountsView['elsewhe
   });
 }
 
-/** Gathering the histories counts as the first half of the work. */
+/** Converts the check's progress for display. Collecting the histories fills the first half of the progress bar. */
 function progressViewOf(progress: LinearizabilityProgress): LinearizabilityView {
   if (progress.step === 'gathering') {
     const { answered, members } = progress;
@@ -215,7 +215,10 @@ function describeMissingHistories(
   return doubts;
 }
 
-/** Names the other people on whose histories a violation rests (T4); empty if nobody else was asked. */
+/**
+ * Warns that a violation relies on histories that other tabs reported, and names their users (T4). Empty if no other
+ * tab was asked.
+ */
 export function describeTrustedHistories(
   { verdict, asked }: Pick<LinearizabilityResult, 'verdict' | 'asked'>,
   name: (id: MemberId) => string,

@@ -1,4 +1,4 @@
-/** The numbers of *Health of this tab*, in the inspector. */
+/** Collects the diagnostics for the inspector's section *Health of this tab*. */
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import type { SeatTrackers } from '#ui/cluster/model/seat-tracker.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
@@ -11,7 +11,7 @@ export interface TabHealth {
   readonly traceGaps: number;
   /** RTCPeerConnections this page made; Chromium refuses the 500th. */
   readonly connections: number;
-  /** Whether the disk survives eviction: `persisted`, `best effort`. */
+  /** Whether the browser may evict this site's storage: `persisted` (no) or `best effort` (yes). */
   readonly storage: string;
 }
 

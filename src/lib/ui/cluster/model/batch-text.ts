@@ -5,7 +5,7 @@ import { type BatchSummary, andMoreSuffix } from '#protocols/shared/contract/dis
 import { sanitizeInline } from '#protocols/shared/contract/display/words.ts';
 import { markCommandVerbatim } from './untrusted/mark-verbatim.ts';
 
-/** A no-op in plain words. Only *Details* has each protocol's own term. */
+/** The label of a no-op entry. Only the *Details* panel uses each protocol's own name for it. */
 export const noCommandLabel = 'no command';
 
 /** Describes a batch by its first command: `put x = 1 and 3 more`. Empty for an empty batch. */
@@ -19,7 +19,10 @@ export function batchText(batch: BatchSummary): string {
 export const typedCommandText = (command: Command): string =>
   describeCommand(withTexts(command, sanitizeInline));
 
-/** For narrow places: `soup` for `put lunch = soup`. `null` unless the batch begins with a `put`. */
+/**
+ * A short label for a batch: only the value, such as `soup` for `put lunch = soup`. `null` unless it starts with a
+ * `put`.
+ */
 export function putValueOf(batch: BatchSummary): string | null {
   const { command } = batch;
   return command?.op === 'put' ? sanitizeInline(command.value) + andMoreSuffix(batch) : null;

@@ -1,4 +1,4 @@
-/** What screens say about the replicas of a protocol without a log. */
+/** Derives the texts and table rows that screens show for single-value consensus protocols, which have no log. */
 import type { InstanceSpec } from '#protocols/shared/contract/instances.ts';
 import type {
   InstanceSummary,
@@ -19,7 +19,7 @@ export function startedInstancesOf(summary: ReplicaSummary | null): readonly Ins
   return all.filter(({ input, decision, phase }) => (input ?? decision) !== null || phase > 0);
 }
 
-/** The era that screens show. Between two instances, it is the phase in which the last one ended. */
+/** The term, view or phase to show for a replica. Between two instances, it is the last instance's final phase. */
 export const eraOf = (summary: ReplicaSummary): number =>
   summary.term || (startedInstancesOf(summary).at(-1)?.phase ?? 0);
 
@@ -31,7 +31,7 @@ export function botsOnlyInputHint(seats: readonly SeatView[], { inputs }: Instan
   return `Bots do not begin by themselves: the facilitator gives an input on the screen of ${first.name}.`;
 }
 
-/** The newest instance that a picture of all seats may show. */
+/** The highest instance number to show. A seat that reports a number implausibly far ahead does not count. */
 export const lastShownInstance = (seats: readonly Omit<Seat, 'name' | 'liar'>[]): number =>
   highestPlausibleNumber(
     seats,

@@ -1,4 +1,4 @@
-/** Answers to "Why?" for what a screen shows of any protocol. The answers for events are in each protocol's folder. */
+/** Protocol-independent explanations for the "Why?" button. Those for protocol events are in each protocol's folder. */
 import type { Rationale } from '#protocols/shared/contract/display/events.ts';
 import { bidiIsolate } from '#protocols/shared/contract/display/words.ts';
 import { isBuiltIn, type RoomProtocolName } from '#protocols/registry.ts';

@@ -43,7 +43,7 @@ export class ForkDetector {
   readonly #claimSource: (id: ReplicaId) => ClaimSource;
   /** For each seat and position, the first digest reported, plus the latest if it differs. */
   readonly #digests = new Map<ReplicaId, Map<string, readonly string[]>>();
-  /** The places with more than one digest. */
+  /** The log positions for which replicas have reported different digests. */
   readonly #disputed = new Map<string, DigestPosition>();
   /** The disputed positions with new digests since the last check. Checks are frequent, so they skip the others. */
   readonly #changed = new Set<string>();

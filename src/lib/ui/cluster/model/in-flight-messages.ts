@@ -10,7 +10,7 @@ export interface InFlightMessage {
   readonly to: ReplicaId;
   readonly message: MessageSummary;
   readonly startedAt: number;
-  /** How long the dot takes: the real flight time in a lecture, a visible minimum otherwise. */
+  /** The duration of the dot's animation: the message's latency under lecture timing, or else a visible minimum. */
   readonly durationMs: number;
   /** Whether this screen knows that a cut link or injected loss drops the message. Its dot then stops half way. */
   readonly lost?: boolean;
@@ -18,7 +18,7 @@ export interface InFlightMessage {
 
 /** The maximum number of dots drawn at once. More would be confusing, and slow on a phone. */
 export const inFlightMessagesMax = 40;
-/** Without a real flight time, heartbeats and their answers are shown for only this part of each period, in ms. */
+/** Without simulated latency, heartbeats and their answers are drawn only for this many ms in each `lightPeriodMs`. */
 const lightShownMs = 1_000;
 const lightPeriodMs = 8_000;
 export const areHeartbeatsShown = (now: number): boolean => now % lightPeriodMs < lightShownMs;
@@ -57,7 +57,7 @@ export class InFlightMessages {
     return true;
   }
 
-  /** Whether a dot that starts at `now` would cover an equal one. */
+  /** Whether a dot with the same sender, receiver and message name already starts at `now`, so the two would overlap. */
   #covers({ from, to, message }: Pick<InFlightMessage, 'from' | 'to' | 'message'>, now: number) {
     return this.#flights.some((one) => {
       const isTwin = one.startedAt === now && one.from === from && one.to === to;
@@ -90,7 +90,8 @@ export class InFlightMessages {
             from,
             to,
             message: effect.message,
-            // Without a real flight time, the dot starts when it is drawn.
+            // Without simulated latency, the message has already arrived, so its dot starts now instead of at the send
+            // time.
             startedAt: flightMs > 0 ? at : now,
             durationMs,
             lost: lost(to),

@@ -10,7 +10,7 @@ export interface FaultyLink {
   readonly b: ReplicaId;
   readonly cutAtoB: boolean;
   readonly cutBtoA: boolean;
-  /** Delays, loses, duplicates or reorders messages, and is not cut both ways. */
+  /** Whether the link delays, loses, duplicates or reorders messages. `false` if it is cut in both directions. */
   readonly disturbed: boolean;
 }
 

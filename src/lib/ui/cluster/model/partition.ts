@@ -1,11 +1,11 @@
-/** The sides of a cluster whose links are cut, and how a facilitator chooses them. */
+/** Computes the sides of a network partition, and helps the facilitator to choose them. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { faultyLinksOf } from './link-faults.ts';
 import { isLeading, isReplicaDown, isSeatAlive, isVotingSeat, type SeatView } from './seat-view.ts';
 
-/** The groups of seats that can reach each other, whoever has cut the links. A seat that is down connects nobody. */
+/** Groups the seats into the connected components of the network. A replica that is down does not join two groups. */
 export function partitionSidesOf(seats: readonly SeatView[]): readonly (readonly SeatView[])[] {
   const cut = faultyLinksOf(seats).filter(({ cutAtoB, cutBtoA }) => cutAtoB && cutBtoA);
   const pairs = new Set(cut.flatMap(({ a, b }) => [`${a} ${b}`, `${b} ${a}`]));
@@ -21,14 +21,14 @@ export function partitionSidesOf(seats: readonly SeatView[]): readonly (readonly
   return inOrder.sort(([a], [b]) => (a?.index ?? 0) - (b?.index ?? 0));
 }
 
-/** The seats that `id` can reach, with its own; `undefined` if it has no seat. */
+/** The seats on the same side of the partition as `id`, including its own; `undefined` if `id` has no seat. */
 export const partitionSideWith = (
   id: ReplicaId,
   seats: readonly SeatView[],
 ): readonly SeatView[] | undefined =>
   partitionSidesOf(seats).find((side) => side.some((seat) => seat.id === id));
 
-/** A side is named after its leader. If leaders take turns, or it has none, after its first replica. */
+/** Names a partition's side after its leader, or after its first replica if it has no leader or leaders rotate. */
 export function sideNameOf(side: readonly SeatView[], { staleLeaderText }: Terms): string {
   return ((staleLeaderText ? side.find(isLeading) : undefined) ?? side[0])?.name ?? '';
 }

@@ -1,4 +1,4 @@
-/** Names for pictures that show members without a seat, such as the writer of a value. The events use the same names. */
+/** A Svelte context for looking up members' names, including members without a seat. The event log uses the same names. */
 import { getContext, setContext } from 'svelte';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 

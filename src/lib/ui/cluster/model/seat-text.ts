@@ -1,4 +1,4 @@
-/** A seat in words. Every colour and mark of its picture also has words here. */
+/** Text labels for a seat's state. Every colour and mark in a seat's picture has a text equivalent here. */
 import {
   isAccurateClock,
   type ClockRate,

@@ -57,7 +57,7 @@ export class SeatTracker {
   /** When the last trace batch arrived. */
   #arrivedAt = 0;
   silence: SilentPeriod | null = null;
-  /** The last change of its clock's rate: when it was reported, and the rate before. */
+  /** The last change of the replica's clock rate: when it was reported, and the previous rate. */
   #rateChange: { readonly at: number; readonly before: ClockRate } = { at: -Infinity, before: 1 };
   #incarnation = 0;
   /** The incarnation of `summary`. */
@@ -100,7 +100,7 @@ export class SeatTracker {
     return this.#summarized === this.#incarnation;
   }
 
-  /** Messages that it sent to others in this epoch, by kind. */
+  /** The number of messages of each kind that the replica has sent to others in this epoch, across restarts. */
   get sent(): MessageTotals {
     return sumMessageTotals([this.#sentBefore, this.#sent]);
   }
@@ -130,7 +130,7 @@ export class SeatTracker {
     this.settings = { ...this.settings, faults };
   }
 
-  /** Whether a declared cut drops its messages to `peer`. */
+  /** Whether this seat has declared a link fault that drops all its messages to `peer`. */
   isCutTowards(peer: ReplicaId): boolean {
     return this.faults.some((fault) => fault.peer === peer && isLinkCut(fault, 'out'));
   }
@@ -206,7 +206,7 @@ export class SeatTrackers {
     this.of(id).condition = 'removed';
   }
 
-  /** The removal of `id` was undone: its seat is unknown until it reports. */
+  /** Resets the tracker of `id` after its removal was undone. The seat's state is unknown until it reports again. */
   readmit(id: ReplicaId): void {
     this.#trackers.delete(id);
   }

@@ -20,24 +20,24 @@ import type { SeatSlowness } from './slowness.ts';
 /** What the machine of a replica is doing, as far as this screen knows. */
 export type ReplicaCondition =
   | 'running'
-  /** Its worker was terminated; only its disk is left. */
+  /** The replica's worker was terminated; only its disk is left. */
   | 'crashed'
-  /** Its owner stopped its clock and inbox, like a closed laptop. */
+  /** The owner has paused the replica: its clock stops and its messages wait, as on a sleeping laptop. */
   | 'paused'
   /** The facilitator stopped time for the whole room. */
   | 'frozen'
-  /** Its worker starts and reads its disk. */
+  /** The replica's worker is starting and reading its disk. */
   | 'starting'
-  /** Its disk was wiped: the seat stays empty until the next epoch. */
+  /** The replica's disk was wiped. The seat stays empty until the next epoch. */
   | 'wiped'
-  /** It cannot continue, usually because its disk cannot be read or written. */
+  /** The replica hit a fatal error, usually because its disk cannot be read or written. */
   | 'halted'
-  /** The facilitator removed its person from the room. */
+  /** The facilitator removed the replica's owner from the room. */
   | 'removed'
-  /** This screen has no update from it yet. */
+  /** This screen has not received any update from the replica yet. */
   | 'unknown';
 
-/** A learner gets the log and has no vote. A replica that is leaving counts until the change is done. */
+/** A seat's voting status. A learner gets the log but has no vote. A leaving replica votes until the change is done. */
 export type SeatMembership = 'voter' | 'learner' | 'leaving';
 
 /** One member of the cluster, as this screen knows it. Facts about other members come from their traces. */
@@ -51,11 +51,11 @@ export interface SeatView extends ClaimSource, ReplicaSettings {
   /** Says where a bot runs: `a bot in Leo’s tab`. Empty for a person's seat. */
   readonly bot: string;
   readonly condition: ReplicaCondition;
-  /** `declared`: its owner says that it lies. `convicted`: evidence proves that it has lied in this epoch. */
+  /** Whether the replica lies: `declared` by its owner, or `convicted` by evidence from this epoch; otherwise `null`. */
   readonly liar: 'declared' | 'convicted' | null;
   /** The writes that a lying disk has acknowledged without an fsync. After a crash, the writes that it lost. */
   readonly unstored: UnstoredWrites | null;
-  /** Its owner says that its disk has lost acknowledged writes in this epoch. */
+  /** Whether the replica's owner reports that its disk has lost acknowledged writes in this epoch. */
   readonly hasLostWrites: boolean;
   /** The fork that the replicas' digests reveal, or `null`. All seats of a cluster have the same value. */
   readonly fork: ReportedFork | null;
@@ -148,7 +148,10 @@ export const isVotingNow = (seat: SeatView): boolean =>
   !seat.summary?.isRecovering &&
   !seat.summary?.assumptionBroken;
 
-/** Whether it has left the term or view of a leader that still runs. It votes again only after a change of leader. */
+/**
+ * Whether the replica is a candidate in a later term or view than a running leader. It votes again only after a leader
+ * change.
+ */
 export function hasLeftLeader({ summary }: SeatView, seats: readonly SeatView[]): boolean {
   if (summary?.role !== 'candidate') return false;
   return seats.some(
@@ -162,7 +165,10 @@ export function isLeading(seat: SeatView): boolean {
   return up && seat.summary?.role === 'leader';
 }
 
-/** Whether the replica is a candidate with votes. One without backs another, or has not counted its own vote yet. */
+/**
+ * Whether the replica is a candidate that holds votes. A candidate with no votes supports another replica, or has not
+ * counted its own vote yet.
+ */
 export const isCountingVotes = ({ role, votes }: ReplicaSummary): boolean =>
   role === 'candidate' && votes.length > 0;
 

@@ -9,12 +9,13 @@ import { formatDuration, formatLatency } from '#ui/base/kit/text/durations.ts';
 
 export interface SeatSlowness {
   /**
-   * - `late`: messages reach it late, by its own measurement
-   * - `asleep`: its browser announced that it stops the tab
-   * - `silent`: its page says nothing, but its device still answers
+   * The evidence that the seat is slow:
+   * - `late`: its tab measures that messages reach it late
+   * - `asleep`: its browser announced that it suspends the tab
+   * - `silent`: its page sends nothing, but its device still answers
    */
   readonly why: 'late' | 'asleep' | 'silent';
-  /** How late it is, or how long it has been silent, in ms. */
+  /** The seat's lag if it is `late`, or else how long it has been silent, in ms. */
   readonly ms: number;
 }
 

@@ -12,7 +12,7 @@ export class StoreCopySelector {
   shown: StoreCopy | null = null;
   /** The latest copy from each seat, with its JSON for comparisons. The newest comes last. */
   readonly #latest = new Map<ReplicaId, { readonly copy: StoreCopy; readonly text: string }>();
-  /** The seats that have sent another copy since the shown one. */
+  /** The seats that have sent a copy of the store since the shown copy was chosen. */
   readonly #ahead = new Set<ReplicaId>();
 
   /** Adds a remote replica's copy. `isAlone` means that no other seat is reporting to this screen. */

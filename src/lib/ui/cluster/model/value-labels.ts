@@ -59,14 +59,17 @@ export function valueLabelsOf(
   });
 }
 
-/** What the first command writes, or else the command itself; `null` if there is no command. */
+/**
+ * The text that determines a batch's colour: the value that its first command writes, or else that command's text.
+ * `null` for an empty batch.
+ */
 export function colouredValueIn({ command }: BatchSummary): string | null {
   if (!command) return null;
   const writes = fieldsOf(command.op).some(({ name }) => name === 'value');
   return writes ? String(commandFieldIn(command, 'value')) : batchText({ command });
 }
 
-/** `soup` for `put lunch = soup`, and `soup +2` if two more commands follow. */
+/** A short label for a batch: `soup` for `put lunch = soup`, or `soup +2` if two more commands follow. */
 function wordFor(batch: BatchSummary, empty: string): string {
   const word = sanitizeInline(colouredValueIn(batch) ?? batch.label ?? empty);
   return batch.more ? `${word} +${batch.more}` : word;

@@ -16,7 +16,7 @@
     /** The title of the first column, and its name for screen readers if that differs. */
     readonly corner?: string;
     readonly cornerLabel?: string;
-    /** The other columns: replicas, or titles. */
+    /** The headers of the columns after the first. Each is a replica or a plain title. */
     readonly columns: readonly (ReplicaColumn | string)[];
     /** The width of the first column, and the least width of each other. Without it, the content decides. */
     readonly widthsPx?: { readonly first?: number; readonly other: number };

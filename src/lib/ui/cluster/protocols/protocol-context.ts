@@ -6,7 +6,7 @@ import { protocolUiOf } from './registry.ts';
 
 const key = Symbol('protocol');
 
-/** Read `screen` anew each time: the next epoch may have another protocol. */
+/** Gives access to the UI of the room's protocol. Do not cache `screen`: the next epoch may use another protocol. */
 export interface RoomProtocolContext {
   readonly screen: ProtocolUi;
 }

@@ -24,7 +24,7 @@ export interface ProtocolUiParts {
   readonly newestWrites: (
     summary: ReplicaSummary,
   ) => readonly { readonly key: string; readonly value: string | null; readonly time: number }[];
-  /** Loads the picture for a wall: fewer facts, in whole words. */
+  /** Loads the protocol's table for the wall, which shows fewer details and no abbreviations. */
   readonly wall: () => Promise<ProtocolWallModule>;
   /** Loads the status and controls of this tab's replica, shown below the input. Only for a protocol without clients. */
   readonly mine: () => Promise<{ readonly default: Component<OwnReplicaProps> }>;
@@ -49,7 +49,7 @@ export interface ProtocolUi extends Pick<ProtocolUiParts, 'progress'> {
   readonly waitingSlot: ProtocolUiParts['waitingSlot'] | null;
 }
 
-/** The votes that the slot of a proven lie has so far; `null` if it does not wait. */
+/** Finds the vote counts of the slot that a convicted replica lied about; `null` if that slot is no longer pending. */
 export type WaitingSlotFinder = (
   conviction: ConvictionView,
   seats: readonly SeatView[],
@@ -80,7 +80,7 @@ export interface LostWrite {
   /** The key and the value of the lost write, truncated with `…` if long. A `null` value is a delete. */
   readonly key: string;
   readonly value: string | null;
-  /** Unique among the writes of one client. At most 40 characters. */
+  /** An id of the lost write, unique among one client's writes. It has at most 40 characters. */
   readonly id: string;
   /** The write that won, always named by its writer and never as "your": `Ana’s “pizza”`. */
   readonly winner: string;
@@ -101,10 +101,10 @@ export interface StoreCopiesProps {
 
 export interface ProtocolDetailProps {
   readonly seats: readonly SeatView[];
-  /** The pictures so far, and the time of the stage. */
+  /** The history of the cluster's pictures, and the clock that says which moment is shown. */
   readonly time: { readonly run: StageHistory; readonly clock: StageClock };
   /** The names of the epoch's switches that are on. */
   readonly switches: readonly string[];
-  /** Shows a sentence, and explains its words. */
+  /** A component that renders a sentence with clickable glossary terms. */
   readonly Explained: Component<{ readonly text: string }>;
 }

@@ -1,4 +1,4 @@
-/** What screens draw for each protocol. All have their own terms; some also have a picture. */
+/** The registry of protocol-specific UI. Every protocol has its own vocabulary; some also have their own diagrams. */
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import { hotStuffProgressOf as progress } from './hotstuff/progress.ts';
 import { instanceProgressOf } from '#ui/cluster/model/consensus-instances.ts';

@@ -1,4 +1,4 @@
-/** What a protocol shows on a wall: a few facts about each seat, in whole words. `ui/cluster/wall` draws them. */
+/** The types of a protocol's table on the wall, which shows a few facts about each seat. `ui/cluster/wall` draws it. */
 import type { BatchSummary } from '#protocols/shared/contract/display/summary.ts';
 import { batchText, noCommandLabel, putValueOf } from '#ui/cluster/model/batch-text.ts';
 import type { PeopleDirectory } from '#ui/cluster/model/people-context.ts';
@@ -8,7 +8,7 @@ import { filteredValueColour, type ValueLabel } from '#ui/cluster/model/value-la
 export interface WallCell {
   /** The cell's text: one or two words. */
   readonly text: string;
-  /** `open`: not final yet. `done`: final. `fault`: a lie or a loss. */
+  /** The cell's style: `open` if its content is not final yet, `done` if it is, and `fault` for a lie or a loss. */
   readonly state: 'plain' | 'open' | 'done' | 'fault';
   /** The value's colour, if the text is a value. */
   readonly colour?: string;
@@ -48,7 +48,7 @@ export interface WallTableInput {
 /** Builds a protocol's table. If it returns `null`, the wall shows the logs instead. */
 export type WallTableBuilder = (facts: WallTableInput) => WallTable | null;
 
-/** Sentences for the top of the wall, in the place of those about lies and forks; empty if there is nothing to say. */
+/** Builds a protocol's warning for the top of the wall; empty if none. It replaces the usual text about lies and forks. */
 export type WallWarningBuilder = (seats: readonly SeatView[]) => string;
 
 /** What the file `wall.ts` of a protocol exports. */

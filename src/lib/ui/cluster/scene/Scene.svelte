@@ -20,7 +20,7 @@
     readonly featureUis?: FeaturePanelUis;
     /** Whether the scene has only half of a wall. If it has panels, it then omits its ring. */
     readonly isBrief?: boolean;
-    /** Drawn over the ring, in the box of its seats. */
+    /** Extra content that is drawn over the ring, in the same coordinates as the seats. */
     readonly overlay?: Snippet<[seats: readonly PlacedSeat[]]> | undefined;
   }
   const { scene, featureUis = {}, isBrief = false, overlay }: Props = $props();

@@ -53,7 +53,7 @@
       >
         <path d="M0 0 4 2 0 4Z" />
       </marker>
-      <!-- The shaft stretches with the ring. The head must keep its shape, so it has a line of its own. -->
+      <!-- The arrow's shaft stretches with the ring. The arrowhead must not be distorted, so it is a separate element. -->
       <svg viewBox="0 0 100 100" preserveAspectRatio="none">
         <polyline points={shaft.map(({ x, y }) => `${x},${y}`).join(' ')} />
       </svg>

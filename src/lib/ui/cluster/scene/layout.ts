@@ -15,7 +15,10 @@ import {
 } from './sizes.ts';
 import type { Box, Point, Size } from '#ui/cluster/stage/ring/geometry.ts';
 
-/** `x` and `y` are in percent of a box that reaches from the centre of the highest circle to that of the lowest. */
+/**
+ * A seat and its position in the ring. `x` and `y` are in percent; `y` runs from the top seat's centre to the bottom
+ * seat's.
+ */
 export interface PlacedSeat {
   readonly seat: SceneSeat;
   /** The seat's index in the scene. */
@@ -102,7 +105,7 @@ function labelSizeOf(seat: SceneSeat, facts: readonly Size[]): Size {
       smallType * status.width,
       ...facts.map((one) => one.width),
     ]),
-    // One line of status is always kept free, so that the ring does not move when a replica crashes.
+    // Always reserve one line for the status, so that the layout does not shift when a replica crashes.
     height:
       lineHeight +
       smallType * Math.max(lineHeight, status.height) +
@@ -147,7 +150,7 @@ function sidesOf(scene: ClusterScene, hasFacts: boolean, growth: number) {
 function grownRing(scene: ClusterScene, hasFacts: boolean, growth: Size) {
   const sides = sidesOf(scene, hasFacts, growth.width);
   const all = sides.flatMap(({ seats }) => seats);
-  // Without arrows, each label stands below its seat. It may not reach the crown of a seat below it.
+  // Without arrows, labels go below their seats. Compute the ring height that keeps each clear of the seat beneath it.
   const clearances = all.flatMap((upper) =>
     all
       .filter(

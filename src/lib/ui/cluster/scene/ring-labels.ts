@@ -59,7 +59,10 @@ const hitsOf = (box: Box, taken: readonly Box[]): number =>
 const boxesAlong = (points: readonly Point[]): readonly Box[] =>
   points.map((point) => squareAround(point, lineReach));
 
-/** The result for the first choice without collisions, or else with the fewest. `choices` must not be empty. */
+/**
+ * Tries the choices in order. Returns the first result without collisions, or else the one with the fewest. `choices`
+ * must not be empty.
+ */
 export function leastColliding<Choice, Result extends { readonly collisions: number }>(
   choices: readonly Choice[],
   attempt: (choice: Choice) => Result,
@@ -83,7 +86,7 @@ const crownOf = ({ x, y, seat }: SeatToLabel): readonly Box[] =>
   seat.lead ? [{ x: x - 0.6, y: y - crownHeight, width: 1.2, height: crownHeight - radius }] : [];
 const signOf = (one: SeatToLabel): readonly Box[] => [squareAround(one, radius), ...crownOf(one)];
 
-/** A parabola, without the parts under the circles and crowns at its ends. */
+/** The points of a parabolic arrow between two seats. Points hidden under the seats' circles and crowns are left out. */
 function curveBetween(from: SeatToLabel, to: SeatToLabel, bend: number): readonly Point[] {
   const length = distanceBetween(from, to);
   const count = Math.ceil((length * (1 + Math.abs(bend))) / pointGap);

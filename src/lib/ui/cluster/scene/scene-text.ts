@@ -1,4 +1,4 @@
-/** A scene in words: under each seat, and for screen readers. */
+/** Describes a scene in text: the status under each seat, and a full description for screen readers. */
 import { seconds } from '#protocols/shared/contract/display/words.ts';
 import type {
   ClusterScene,

@@ -4,7 +4,7 @@
   /** A symbol on a small disc. It is `--badge` wide, by default 1.5em. */
   interface Props {
     readonly symbol: SignSymbol;
-    /** `suspected`: the colour of a failure, but not filled, because nothing proves it. */
+    /** The badge's colour. `suspected` is an outline in the failure colour, for a fault that is not proven. */
     readonly tone?: 'ink' | 'unknown' | 'fail' | 'suspected';
   }
   const { symbol, tone = 'ink' }: Props = $props();

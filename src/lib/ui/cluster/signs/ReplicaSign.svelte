@@ -15,7 +15,7 @@
   interface Props extends ReplicaLook {
     /** The radius of the replica's circle, as a CSS length. Children can read it as `--r`. */
     readonly radius: string;
-    /** The middle of the crown, in px from the centre, if there is no room for it on top. */
+    /** The crown's position, in px from the replica's centre. By default, the crown is on top of the replica. */
     readonly crownAt?: { readonly x: number; readonly y: number } | undefined;
     /** Content for the inside of the circle, below `text`. */
     readonly children?: Snippet | undefined;

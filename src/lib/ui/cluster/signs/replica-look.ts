@@ -8,9 +8,9 @@ export interface ReplicaLook {
   readonly role?: 'leader' | 'candidate' | undefined;
   /** Makes the replica grey. `down` means that it is known to be down; `unknown`, that it has no recent reports. */
   readonly state?: 'down' | 'unknown' | undefined;
-  /** A dashed halo if it says that it lies, a solid one if that is proven. */
+  /** Marks a liar with a halo: dashed if the replica declares that it lies, solid if a lie is proven. */
   readonly liar?: 'declared' | 'convicted' | null | undefined;
-  /** A small word above `text`: `term`. */
+  /** A small label above the text in the circle, such as "term". */
   readonly caption?: string | undefined;
   /** The text in the circle: the replica's term or view, or its initials. It is never translated. */
   readonly text?: string | undefined;

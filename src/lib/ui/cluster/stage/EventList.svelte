@@ -55,7 +55,7 @@
     if (box) box.scrollTop = 0;
   }
 
-  // The moment shown stays in sight.
+  // While the user views the past, scroll to the end of the list, which is where the viewed moment is.
   $effect(() => {
     if (position < Infinity) toEnd();
   });

@@ -7,7 +7,7 @@
   import WhyButton from '#ui/base/kit/glossary/WhyButton.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** One event, a link to its moment. */
+  /** One row of the event list. Clicking it shows the moment at which the event happened. */
   interface Props {
     readonly line: EventLogLine;
     /** The moment that the screen shows. Later events are pale. */

@@ -6,7 +6,7 @@
   import WhyButton from '#ui/base/kit/glossary/WhyButton.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** One box for each fault that the protocol tolerates, filled when the fault occurs, and the same in words. */
+  /** Shows how many of the tolerated faults have occurred, as text and as one box for each fault. */
   interface Props {
     readonly budget: FaultBudgetView;
     readonly seats: readonly SeatView[];

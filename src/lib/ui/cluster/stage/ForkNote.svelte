@@ -4,7 +4,7 @@
   import { describeForkPosition, isForkOfLogs } from '#ui/cluster/model/fork-detector.ts';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 
-  /** Shows a fork that convicts nobody: which replicas report which digest for one index (DK5). */
+  /** Lists which replicas report which digest for a forked index. Unsigned digests convict nobody (DK5). */
   const { seats }: { readonly seats: readonly SeatView[] } = $props();
   const fork = $derived(seats.find((seat) => seat.fork)?.fork);
   const sides = $derived.by(() => {

@@ -5,7 +5,7 @@
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import ErrorBoundary from '#ui/base/kit/layout/ErrorBoundary.svelte';
 
-  /** The protocol's own picture. A room loads only the one that it shows. */
+  /** Loads and shows the protocol-specific detail picture. Other protocols' pictures are not downloaded. */
   interface Props {
     readonly load: Own['closeUp'];
     readonly of: Pick<StagePicture, 'header' | 'seats'>;
@@ -14,7 +14,7 @@
   const timeTravel = getTimeTravel();
 </script>
 
-<!-- Without the key, the old picture would get the seats of the next protocol until that one is loaded. -->
+<!-- Remount when the protocol changes, or the old picture would get the new protocol's seats during loading. -->
 {#key load}
   {#await load() then { default: Detail }}
     <ErrorBoundary>

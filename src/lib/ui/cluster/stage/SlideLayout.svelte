@@ -123,7 +123,7 @@
     border-top: 1px solid var(--line);
   }
 
-  /* Nobody scrolls a wall. The picture gets the height that the caption leaves. */
+  /* A wall is projected and never scrolled, so the picture and the caption must share the screen's height. */
   @media (--not-phone) {
     .wall {
       height: 100dvh;

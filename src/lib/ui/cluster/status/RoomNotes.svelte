@@ -14,7 +14,7 @@
     describeGoneBots,
   } from './status-text.ts';
 
-  /** Important notes for everybody: problems, and what blocks the room, until when, and who can end it. */
+  /** Shows room-wide notices: errors, missing facilitators or bots, cluster changes, freezes and server loss. */
   interface Props {
     readonly header: RoomHeader;
     readonly actions: RoomMoveActions & {
@@ -22,7 +22,7 @@
     };
     /** Whether the screen has a headline, which already reports freezes and cluster changes. */
     readonly hasHeadline?: boolean;
-    /** A wall says that the room is frozen or changes, and leaves the reason to the other screens. */
+    /** Whether this is a wall, which announces a freeze or a cluster change without the explanation. */
     readonly isWall?: boolean;
   }
   const { header, actions, hasHeadline = false, isWall = false }: Props = $props();

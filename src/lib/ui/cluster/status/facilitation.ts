@@ -7,7 +7,7 @@ import type { PairingState } from '#runtime/room/config/device-pairing.ts';
 import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 
-/** All facilitators of a room are gone. */
+/** Describes the absence of all of a room's facilitators. */
 export interface FacilitatorAbsenceView {
   /** The names of the absent facilitators, as far as this tab knows them. */
   readonly names: readonly string[];

@@ -1,11 +1,11 @@
-/** What the screens of members know of the hall. Only facilitators know who is in it. */
+/** The hall's status, for members' screens. Only facilitators have the list of guests. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { signalingLimits } from '#signaling/rules/messages.ts';
 import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 
 export interface HallGuestView {
   readonly id: MemberId;
-  /** The display name, as plain text. With tags, a thousand names would have to be filtered for each picture. */
+  /** The display name as plain text, not a name tag: resolving a thousand tags in every frame would be slow. */
   readonly name: string;
   /** When the guest arrived, in ms since 1970. */
   readonly since: number;
@@ -30,7 +30,7 @@ export interface HallStatus {
   readonly mayWrite: boolean;
   /** The number of people in the hall now. Screens that only watch are not counted. */
   readonly count: number;
-  /** Those who have raised a hand, the earliest first. */
+  /** The guests who have raised a hand, earliest first. */
   readonly hands: readonly MemberId[];
   /** All guests in order of arrival, including absent ones. Members and removed guests are not listed. */
   readonly guests: readonly HallGuestView[];

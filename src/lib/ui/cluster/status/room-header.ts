@@ -62,13 +62,13 @@ export interface RoomHeader {
   readonly locked: boolean;
   /** Whether people may make their replicas lie. */
   readonly lies: boolean;
-  /** Whether the room writes by itself. */
+  /** The state of automatic writing (the *Keep writing* switch). */
   readonly writing: WritingState;
   readonly writingBlocker: WritingBlocker | null;
-  /** The facilitator's partition; `null`: there is none. People may have cut links besides. */
+  /** The partition that a facilitator has set, or `null`. It does not include links that members cut themselves. */
   readonly partition: PartitionSides | null;
   readonly recorded: boolean;
-  /** Whether there are too many members to link each pair. */
+  /** Whether messages are relayed, because the room has too many members for a full mesh of direct links. */
   readonly relayed: boolean;
   /** The number of voters. `alive` of them are reachable, as far as this screen knows, and `quorum` are needed. */
   readonly voters: number;
@@ -110,10 +110,10 @@ export function roomHeaderOf(
   const removed = session.door.removed.includes(session.id);
   const voters = seats.filter(isVotingSeat);
   const leading = displayedFacilitatorOf(session);
-  // The first member of a group gives no orders, so no sentence names it as the facilitator.
+  // In a group's room, name no facilitator: the group's first member does not control the room.
   const facilitator = !group && session.moderation.names.has(leading) ? memberNameTag(leading) : '';
   return {
-    code: code,
+    code,
     phase: removed ? 'removed' : !roomConfig ? 'joining' : run ? 'running' : 'lobby',
     problem,
     epoch: run?.genesis.epoch ?? 0,

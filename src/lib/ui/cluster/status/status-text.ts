@@ -75,7 +75,7 @@ export function facilitatorNames({ facilitators }: FacilitationView): string {
   return formatShortList(names, names.length);
 }
 
-/** Something that holds up the whole room, and until when. */
+/** The notice for a freeze or a slow cluster change: what blocks the room, and when that ends. */
 export interface RoomHoldup {
   readonly title: string;
   readonly reason: string;

@@ -3,7 +3,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import type { TimeTravel } from './time-travel.svelte.ts';
 
-  /** Plays or pauses this screen's view. `isBrief`: for a wall, without words. */
+  /** The button that plays or pauses this screen's view. With `isBrief`, it shows only its icon, for a wall. */
   interface Props {
     readonly timeTravel: TimeTravel;
     readonly isBrief?: boolean;

@@ -36,7 +36,7 @@
   // The time of the newest moment. It is updated whenever the room is drawn.
   const now = $derived(timeTravel.run.end ?? timeTravel.run.moments.at(-1)?.at ?? 0);
   const first = $derived(timeTravel.run.moments[0]?.at ?? 0);
-  /** The live slider moves on only this often, in ms: a picture that always moves would cost a phone its battery. */
+  /** The live slider advances in steps of this many ms, because continuous movement would drain a phone's battery. */
   const turnMs = $derived(header || now > 5_000 ? 5_000 : 500);
   const end = $derived(header || status ? Math.ceil((now + 1) / turnMs) * turnMs : now);
   /** The time span of the slider: the whole run, but at most 90 seconds. */

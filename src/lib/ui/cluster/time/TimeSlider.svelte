@@ -6,7 +6,7 @@
   import { nearestEventAt, xToTime, timeToX } from './timeline-layout.ts';
   import TimelineChart from './TimelineChart.svelte';
 
-  /** The slider of the time bar. Pointing at it says what happened there. */
+  /** The slider of the time bar. On hover, a tooltip shows the time and the nearest event. */
   interface Props {
     readonly timeTravel: TimeTravel;
     readonly from: number;
@@ -28,7 +28,7 @@
   const past = $derived(timeTravel.picture !== null);
   const at = $derived(past ? timeTravel.position : now);
   const near = $derived(pointed === null ? null : nearestEventAt(run, frame, pointed, reach));
-  /** The wall clock of a moment. */
+  /** Formats a moment of the run as a time of day. */
   const dated = (moment: number) => formatClockTime(wallClockOf(run, moment));
 
   function drag(event: PointerEvent & { currentTarget: HTMLElement }) {

@@ -12,7 +12,7 @@
     timelineLabelsOf,
   } from './timeline-layout.ts';
 
-  /** Part of a run: its events, the number of messages, and the leaders. */
+  /** Charts a time window of a run: its events, its message rate, and the terms that had a leader. */
   interface Props {
     readonly run: StageHistory;
     readonly frame: TimelineWindow;
@@ -65,7 +65,7 @@
     <path class="head {tone}" d={xs.map((x) => `M${x} 6h0`).join('')} />
   {/each}
 </svg>
-<!-- The labels are outside the SVG, where browser translators could miss them. They keep their keys as they move. -->
+<!-- The labels are HTML, because browser translators can miss SVG text. Their keys are stable while they move. -->
 <div aria-hidden="true">
   {#each bands as band, i (i)}
     {#if band.to - band.from > 56 && (band.isMany || band.eras.length === 1)}

@@ -1,4 +1,4 @@
-/** The clock by which a picture moves: that of the page, or one in the past, which may be slower, faster or still. */
+/** The clock that drives a stage's animations: real time when live, or a playback clock with adjustable speed. */
 
 export interface StageClock {
   /** The time that this clock showed at `since`, in ms. */

@@ -27,7 +27,7 @@ export interface StagePicture {
   readonly commands: readonly CommandHistoryEntry[];
   readonly store: StoreView;
   readonly convictions: readonly ConvictionView[];
-  /** The newest lie that this screen knows of, while it is drawn; else `null`. */
+  /** The newest lie that this screen knows of; `null` if no lie is to be drawn now. */
   readonly lie: DrawnLie | null;
   readonly isForked: boolean;
 }
@@ -43,7 +43,7 @@ export interface PastStagePicture extends StagePicture {
 export interface HistoryMoment {
   readonly at: number;
   readonly picture: StagePicture;
-  /** Messages that the replicas had sent until then, as far as the screen knew. */
+  /** The total number of messages that the replicas had sent by this moment, as far as the screen knew. */
   readonly sent: number;
 }
 
@@ -52,7 +52,7 @@ export interface StageHistory {
   readonly moments: readonly HistoryMoment[];
   /** What happened, in words, oldest first. */
   readonly events: readonly EventLogLine[];
-  /** Whether there is a picture of each change. A live screen draws only from time to time. */
+  /** Whether the history has a picture for every change. A live room's history has only periodic samples. */
   readonly isExact?: boolean;
   /** The wall-clock time of time 0, in ms since 1970. Set only outside a live room. */
   readonly zeroAt?: number;
@@ -167,7 +167,7 @@ function removedAt(
   return null;
 }
 
-/** The words of the protocol that ran at `time`. Each epoch may have another one. */
+/** Returns the terminology of the protocol that ran at `time`. The protocol can differ between epochs. */
 export const protocolTermsAt = (run: StageHistory, time: number): Terms =>
   protocolNamed(run.moments[momentIndexAt(run, time)]?.picture.header.protocol ?? defaultProtocol)
     .terms;
@@ -213,7 +213,7 @@ export function milestonesOf(run: StageHistory): readonly TimelineMilestone[] {
   return [...elected, ...marked].sort((a, b) => a.moment - b.moment);
 }
 
-/** When this screen first showed each new leader. */
+/** Returns a milestone for each new leader, at the time when this screen first showed it as the leader. */
 function leaderships({ moments }: StageHistory): readonly TimelineMilestone[] {
   let epoch = 0;
   let newest = 0;

@@ -4,7 +4,10 @@ import type { TimeTravel } from './time-travel.svelte.ts';
 
 const key = Symbol('time');
 
-/** @param current must read reactive state: a page may show another of its members. */
+/**
+ * Provides the screen's time travel to all descendant components.
+ * @param current must read reactive state, because the page can switch to another member's view
+ */
 export function setTimeTravel(current: () => TimeTravel): void {
   setContext(key, current);
 }

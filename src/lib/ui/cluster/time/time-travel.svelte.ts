@@ -32,7 +32,7 @@ const broadcastMs = 250;
 export interface SimulatedTimeControl {
   /** The moments at which playback pauses, in ascending order. */
   stops(): readonly number[];
-  /** Simulates towards `to`. Returns `false` if its time cannot go on by itself. */
+  /** Advances the simulation towards the time `to`. Returns `false` if time cannot advance automatically. */
   goOn(to: number): boolean;
   /** Resumes the simulated time, if the user has stopped it. */
   resume(): void;
@@ -57,7 +57,7 @@ export class TimeTravel {
   run = $state.raw<StageHistory>({ moments: [], events: [] });
   /** The past picture that the stage shows; `null` while it shows the live room. A saved run always has one. */
   picture = $state.raw<PastStagePicture | null>(null);
-  /** The moment in the past, in ms. */
+  /** The playback position in the run, in ms. */
   position = $state(0);
   /** Where the last {@link seek} went, in ms. Playing does not change it. */
   soughtTo = $state(0);
@@ -72,7 +72,7 @@ export class TimeTravel {
   #isBarWanted = $state(false);
   readonly #options: TimeTravelOptions;
   readonly #pageClock: Clock;
-  /** The moment on the stage. */
+  /** The recorded moment that the stage currently shows. */
   #moment: HistoryMoment | undefined;
   #stopPlaying: (() => void) | undefined;
   #broadcastTimer: TimerHandle | undefined;
@@ -92,7 +92,7 @@ export class TimeTravel {
     return this.#options.broadcast !== null;
   }
 
-  /** Whether it plays a saved run. */
+  /** Whether the run is a saved run, rather than a live room or a simulation. */
   get isSaved(): boolean {
     return !this.isOpen && !this.#options.simulated;
   }
@@ -189,7 +189,7 @@ export class TimeTravel {
     const at = this.#shownTime;
     const isAtEnd = this.isPlaying && at >= this.#end;
     if (isAtEnd) simulated?.resume();
-    // A saved run that has ended begins again.
+    // Pressing Play at the end of a saved run restarts it from the beginning.
     this.#jumpTo(isAtEnd && !simulated ? -Infinity : at);
   }
 

@@ -43,7 +43,7 @@ const sparseMs = 3_000;
 /** The minimum width of a column, in px. A narrower one would be invisible. */
 const columnMin = 3;
 
-/** The moments of a frame, and one on either side. */
+/** Returns the moments inside the time window, plus one before it and one after it. */
 function within({ moments }: StageHistory, { from, to }: TimelineWindow): readonly HistoryMoment[] {
   const first = moments.findIndex(({ at }) => at > from);
   const end = moments.findLastIndex(({ at }) => at < to);
@@ -71,7 +71,7 @@ export function messageRatePath(run: StageHistory, frame: TimelineWindow, height
   return path;
 }
 
-/** Where pictures are missing: thinned out, or never made because the page slept. Each as start and end, in px. */
+/** Returns the gaps in the history as `[start, end]` in px. There, pictures were discarded or the page was suspended. */
 export function historyGapRanges(
   run: StageHistory,
   frame: TimelineWindow,
@@ -113,7 +113,8 @@ export function leaderBandsOf(run: StageHistory, frame: TimelineWindow): readonl
     const eras = [...new Set(leading.map(({ summary }) => summary?.term ?? 0))]
       .sort((a, b) => b - a)
       .slice(0, terms.staleLeaderText ? 2 : 1);
-    // An exact picture holds until the next one. A live screen shows what happened since the last one.
+    // In an exact history, a picture covers the time until the next one; in a live one, the time since the previous
+    // one.
     const [since, until] = run.isExact
       ? [at, moments[i + 1]?.at ?? run.end]
       : [moments[i - 1]?.at, at];

@@ -23,7 +23,7 @@ export function describeEquivocation(liar: SeatView, heard: readonly WallReceive
 
 const rowsSearched = 8;
 
-/** Without evidence, the logs of honest followers still show that their leader gave them different entries. */
+/** Describes a leader's equivocation by comparing its honest followers' logs. This needs no signed evidence. */
 function lieInLogs(seats: readonly SeatView[]): string {
   const liars = seats.filter(({ liar }) => liar);
   const rows = liars.length > 0 ? logRows(seats, rowsSearched) : [];

@@ -1,4 +1,4 @@
-/** The words of a wall: one plain state for each seat. */
+/** Builds the simple status text that a wall shows for each seat. */
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
 import { instanceProgressOf } from '#ui/cluster/model/consensus-instances.ts';
@@ -52,7 +52,7 @@ function deviceTroubleOf(seat: SeatView, role: string): string | undefined {
   return role === '' ? fault : undefined;
 }
 
-/** The one thing about `seat` that matters most. The text is empty for a seat that simply runs. */
+/** Returns the seat's most important status, for a wall. The text is empty for a healthy follower. */
 export function wallSeatStatusOf(
   seat: SeatView,
   seats: readonly SeatView[],

@@ -2,7 +2,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import type { SeatTransfer } from './bot-seats.ts';
 
-  /** Gives the seat of a bot to a latecomer. */
+  /** Lists the buttons that give a bot's seat to a member who joined late. */
   interface Props {
     readonly seatTransfers: readonly SeatTransfer[];
     readonly onTransfer: (transfer: SeatTransfer) => void;

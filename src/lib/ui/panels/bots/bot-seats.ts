@@ -1,4 +1,4 @@
-/** What a screen says about bots, and what the facilitator can do with them, with a forecast. */
+/** Builds the view of a room's bots, and of the seat transfers that a facilitator can make, with their effects. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';

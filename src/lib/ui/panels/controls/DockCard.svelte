@@ -4,7 +4,7 @@
   import DockLineText from './DockLineText.svelte';
   import type { DockLine } from './dock-line.ts';
 
-  /** One half of the dock: a title and a line above a row of controls. The dock sets the heights of both. */
+  /** One of the dock's two cards: a title and a status line above a row of controls. The dock sets both row heights. */
   interface Props {
     readonly title: string;
     /** Whether a phone shows the title too. */

@@ -5,10 +5,7 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /**
-   * Stands above the dock, and covers none of it. It belongs to its parent element: a press or the focus outside that
-   * closes it, and so do Esc and its cross.
-   */
+  /** A popover that opens above the dock. Esc, its close button, and a press or focus outside its parent close it. */
   interface Props {
     readonly title: string;
     /** A closed popover is only hidden, so its content keeps its state. */

@@ -44,7 +44,7 @@
     text-align: left;
   }
 
-  /* The reason takes no width, so the field beside the switch keeps its size. */
+  /* Give the "disabled because" text zero width, so that the field beside the switch keeps its size. */
   small {
     display: block;
     width: 0;

@@ -3,7 +3,7 @@
   import ConfirmButton from '#ui/base/kit/controls/ConfirmButton.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** For the person whose replica leads: hand over, admit latecomers, and remove members that are gone. */
+  /** The leader's actions: transfer leadership, admit members who joined late, and remove members that are gone. */
   interface Props {
     readonly members: readonly LeaderActionRow[];
     readonly onAct: (operation: LeaderAction['operation']) => void;

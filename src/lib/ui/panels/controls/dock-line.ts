@@ -1,11 +1,11 @@
-/** The one line of state or forecast that each card of the dock has. */
+/** The status line of a dock card, which shows the current state or a forecast. */
 
 /** A status line. Its parts are joined in this order with spaces: `Your` `drink = tea` `waits:` `there is no leader.` */
 export interface DockLine {
   readonly before?: string;
   /** A command, which is not translated. */
   readonly command?: string;
-  /** The words that matter most. They are bold, and have the `tone`. */
+  /** The key words of the line. They are shown in bold, in the colour given by `tone`. */
   readonly main: string;
   readonly after?: string;
   readonly tone: 'plain' | 'ok' | 'unknown' | 'fail';

@@ -27,7 +27,7 @@ export interface OutageRemainder {
   readonly liars: number;
   /** The number of further voters on this replica's side whose state is unknown: they are silent or still starting. */
   readonly unknown: number;
-  /** How many of `unknown` have had no time for their first report. */
+  /** The number of voters whose state is unknown only because their first report is not due yet. */
   readonly awaited: number;
   /** Whether some replicas can commit without this one, by the same rules as the headline uses. */
   readonly canCommit: boolean;
@@ -35,7 +35,7 @@ export interface OutageRemainder {
   readonly isSynchronous: boolean;
   /** Whether the protocol takes inputs from only one replica, and that replica is this one or is already down. */
   readonly lacksCommander: boolean;
-  /** The other side with the most voters that take part; `null` without a partition. */
+  /** The other partition side with the most active voters: its name and their number. `null` without a partition. */
   readonly farSide: { readonly name: string; readonly present: number } | null;
   /** How long commands are delayed by the outage, in ms; 0 if they are not. */
   readonly waitMs: number;
@@ -105,7 +105,7 @@ export interface OutageContext {
   readonly present: readonly ReplicaId[];
 }
 
-/** How long commands wait, in ms, once `self` is gone too. */
+/** Estimates how long commands are delayed, in ms, if replica `self` fails in addition to those already absent. */
 export function outageWaitMs(
   { self, summary, voters, present }: OutageContext,
   { protocol: name, profile, switches }: Rules,

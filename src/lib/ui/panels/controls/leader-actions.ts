@@ -9,7 +9,7 @@ import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import type { SeatView, SeatMembership } from '#ui/cluster/model/seat-view.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 
-/** A button for the person of the leading replica. If it is disabled, it stays visible and says why. */
+/** A button for the user whose replica is the leader. A disabled button stays visible and shows the reason. */
 export interface LeaderAction {
   readonly label: string;
   /** A sentence that predicts the effect of the action on the room. */
@@ -22,7 +22,7 @@ export interface LeaderAction {
 export interface LeaderActionRow {
   readonly id: MemberId;
   readonly name: string;
-  /** `outside`: has a ready replica, but is not a member. */
+  /** The member's role in the cluster; `outside` if its replica is ready but not in the cluster. */
   readonly standing: SeatMembership | 'outside';
   readonly actions: readonly LeaderAction[];
 }
@@ -37,7 +37,10 @@ interface LeadershipOptions {
   readonly protocol: AnyOutline;
 }
 
-/** {@link leaderActionsOf} in a room. The leader of a group can only hand over, because the coordinator assigns its seats. */
+/**
+ * Builds the leader's actions ({@link leaderActionsOf}) for a live room. In a group, the leader can only transfer
+ * leadership, because the coordinator assigns the seats.
+ */
 export function leaderActionsInRoom(
   { session, group }: Pick<JoinedRoom, 'session' | 'group'>,
   seats: readonly SeatView[],

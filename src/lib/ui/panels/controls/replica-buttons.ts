@@ -67,7 +67,7 @@ export interface ReplicaPanelState extends OutageRemainder {
   /** Why the replica has stopped voting; `null` if it has not. */
   readonly assumptionBroken: string | null;
   readonly settings: ReplicaSettings;
-  /** How many writes its lying disk keeps in memory; while it is down, how many the crash has lost. */
+  /** The number of writes that a lying disk holds only in memory or, after a crash, the number that it lost. */
   readonly unstoredWrites: number;
   readonly liar: Pick<LiarView, 'lying' | 'refusedBecause' | 'isDeclared' | 'doing' | 'waitsFor'>;
   readonly frozen: boolean;
@@ -258,7 +258,7 @@ function shortageLineOf(state: ReplicaPanelState): DockLine {
   return { before: 'Even with you,', main, after, tone: 'plain' };
 }
 
-// In a room
+// Building the panel for a live room
 
 function wipeDisabledBecause(session: ScreenSession, { group }: RoomHeader): string | null {
   if (session.isFacilitator && group) return 'The key that started this group is on this disk too.';

@@ -4,7 +4,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { loadBugChoices, type BugChoice } from '#ui/cluster/lies/lie-and-bug-menus.ts';
 
-  /** Makes an epoch a lab: all its replicas make one classic mistake. The list of mistakes is loaded on request. */
+  /** Lets the user plant a classic bug in all replicas of an epoch (a *lab*). The list of bugs is loaded on demand. */
   interface Props {
     readonly protocol: ProtocolName;
     readonly chosen: string | null;

@@ -30,7 +30,7 @@
   const { header, members, seats, onPlan, onClose }: Props = $props();
 
   const voting = (id: MemberId) => seats.some((seat) => seat.id === id);
-  // The sheet starts from the room as it was when it opened.
+  // The editable settings of the next epoch. They start from the room's settings at the time the sheet opened.
   type Draft = { -readonly [Key in Exclude<keyof EpochChoice, 'seats'>]: EpochChoice[Key] };
   const first = (): Draft => ({
     protocol: header.protocol,

@@ -18,7 +18,10 @@
     const titles = switches.filter(({ name }) => excluded.includes(name)).map(({ title }) => title);
     return `Cannot be combined with: ${titles.join(', ')}.`;
   };
-  /** The box keeps its old state until the choice is confirmed, because one choice may turn another off. */
+  /**
+   * Reports the toggle and resets the checkbox. The parent decides the new state, because switches can exclude each
+   * other.
+   */
   function turn(name: string, box: HTMLInputElement) {
     const on = box.checked;
     box.checked = chosen.includes(name);

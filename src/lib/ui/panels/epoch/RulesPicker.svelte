@@ -26,7 +26,7 @@
     rules: EpochRules<Name>;
     readonly families: readonly ProtocolFamily<Name>[];
     readonly seats: number;
-    /** The switches that the choice of a protocol turns on. Absent: none. */
+    /** Returns the switches to turn on when a protocol is chosen. By default, there are none. */
     readonly defaultSwitches?: (protocol: Name) => readonly string[];
     /** More rows of settings. */
     readonly children?: Snippet;

@@ -9,7 +9,7 @@ import { familyOf, protocolNamed, type RoomProtocolName } from '#protocols/regis
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
 
-/** The protocols that are offered first, each in a few words. */
+/** Short descriptions of the protocols that the picker shows first. */
 export const taglines: Partial<Record<RoomProtocolName, string>> = {
   raft: 'Replicas may crash. A majority decides.',
   pbft: 'Replicas may lie. All check with all.',

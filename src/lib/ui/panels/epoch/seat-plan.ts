@@ -23,7 +23,7 @@ export interface SeatRequest {
 export interface SeatPlan {
   /** All seats: those of `people`, `bots` and `fromHall`, and `missingBots`. */
   readonly size: number;
-  /** The range in which the facilitator can choose. */
+  /** The minimum and maximum number of seats that the facilitator can choose. */
   readonly sizeMin: number;
   readonly sizeMax: number;
   readonly people: readonly MemberId[];

@@ -2,7 +2,7 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** Stops every clock of the room, and lets them run again. */
+  /** The button that freezes the room (stops all of its clocks) or unfreezes it. */
   interface Props {
     readonly isFrozen: boolean;
     readonly onFreeze: (isFrozen: boolean) => void;

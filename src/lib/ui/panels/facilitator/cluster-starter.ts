@@ -31,10 +31,10 @@ const botLinkMsMax = 120_000;
 export class ClusterStarter {
   readonly #handle: JoinedRoom;
   readonly #onProblem: (problem: string) => void;
-  /** The start or change that is under way. A second press joins it, and so adds no more bots. */
+  /** The start or change in progress. A second request shares this promise, so that bots are not added twice. */
   #work: Promise<void> | null = null;
 
-  /** @param onProblem shows a sentence to the person; an empty one clears it. */
+  /** @param onProblem shows an error message to the user; an empty string clears it */
   constructor(handle: JoinedRoom, onProblem: (problem: string) => void) {
     this.#handle = handle;
     this.#onProblem = onProblem;

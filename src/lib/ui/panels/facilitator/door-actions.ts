@@ -15,9 +15,9 @@ export interface DoorActions {
   removalEmptiesStore(guests: readonly MemberId[]): boolean;
   /** The removed people who have exactly this name or number. */
   findRemoved(query: string): readonly RemovedGuest[];
-  /** The wall shows a fresh code, and all other screens ask for it. Does nothing while a roll call runs. */
+  /** Starts a roll call, unless one is running: the wall shows a new code, and all other screens ask for it. */
   startRollCall(): Promise<void>;
-  /** Removes all who have not answered. Newcomers then need approval. */
+  /** Ends the roll call, and removes everybody who has not answered. Newcomers then need approval. */
   finishRollCall(): Promise<void>;
   /** Ends the roll call without removing anybody. */
   cancelRollCall(): Promise<void>;

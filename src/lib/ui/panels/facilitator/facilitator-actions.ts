@@ -21,7 +21,7 @@ import {
 import { type EpochChoice, seatPlanOf } from '#ui/panels/epoch/epoch-choice.ts';
 import { type ClusterChange, ClusterStarter } from './cluster-starter.ts';
 
-/** Each action resolves when its change is written. A failure is shown on the screen. */
+/** The facilitator's actions. Each resolves once its change is written, and shows any failure on the screen. */
 export interface FacilitatorActions
   extends DoorActions, ModerationActions, SeatingActions, GroupActions {
   chooseProtocol(protocol: RoomProtocolName): Promise<void>;
@@ -62,13 +62,13 @@ export interface FacilitatorActions
    * quorum.
    */
   dropRemovedSeats(): Promise<void>;
-  /** Whether people may have their own replicas lie. */
+  /** Sets whether members may make their own replicas lie. */
   allowLies(allowed: boolean): Promise<void>;
   /** Turns the room's automatic writes on or off. */
   keepWriting(isOn: boolean): Promise<void>;
-  /** Whether the guests of the hall may write to the cluster. */
+  /** Sets whether the guests of the hall may write to the cluster. */
   allowHallWrites(allowed: boolean): Promise<void>;
-  /** Whether the room is recorded. */
+  /** Turns the recording of the room on or off. */
   record(recorded: boolean): Promise<void>;
   remove(member: MemberId): Promise<void>;
   /** Starts `more` additional bots in this tab. */
@@ -83,7 +83,7 @@ export interface FacilitatorActions
   withdraw(deputy: MemberId): Promise<void>;
   /** Founder only: shows a code for a second device. */
   offerPairing(): void;
-  /** Founder only: makes the device that shows `number` a deputy. Resolves to whether there is exactly one. */
+  /** Founder only: makes the device that shows `number` a deputy. Resolves to `false` unless exactly one device matches. */
   confirmPairing(number: string): Promise<boolean>;
   /** On the second device: sends the code that {@link offerPairing} showed. */
   askPairing(code: string): void;
@@ -91,7 +91,10 @@ export interface FacilitatorActions
   endPairing(): void;
 }
 
-/** @param onProblem shows a sentence to the person; an empty one clears it. */
+/**
+ * Creates the facilitator's actions for a room.
+ * @param onProblem shows an error message to the user; an empty string clears it
+ */
 export function facilitatorActionsOf(
   handle: JoinedRoom,
   onProblem: (problem: string) => void,

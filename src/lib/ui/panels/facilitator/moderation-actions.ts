@@ -15,7 +15,7 @@ import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import { hideableTextsOf, type HideableText } from '#ui/cluster/model/untrusted/hideable-texts.ts';
 
 export interface ReturningMemberView extends ReturningMember {
-  /** The display name of `id`. `nameBefore` is the display name of `was`. */
+  /** The member's current display name. `nameBefore` is the name of the earlier member that it seems to be. */
   readonly name: string;
   readonly nameBefore: string;
   /** Whether the person's previous device is still connected. */
@@ -37,7 +37,7 @@ export interface ModerationActions {
   drawNames(drawn: boolean): Promise<void>;
   /** The keys and values that can be hidden now. */
   written(): readonly HideableText[];
-  /** Whether all screens hide the keys and values with these fingerprints. */
+  /** Hides or unhides, on all screens, the keys and values with these fingerprints. */
   hide(fingerprints: readonly string[], hidden: boolean): Promise<void>;
   blankWall(blank: boolean): Promise<void>;
 }

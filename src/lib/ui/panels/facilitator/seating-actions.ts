@@ -1,4 +1,4 @@
-/** The facilitator's actions for the hall: its switch, and seats for its guests outside lessons. */
+/** The facilitator's actions for the hall: opening and closing it, and seating its guests outside lessons. */
 import * as v from 'valibot';
 import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
@@ -11,10 +11,9 @@ import { pluralize } from '#ui/base/kit/text/amounts.ts';
 export interface SeatingActions {
   setHall(isOpen: boolean): Promise<void>;
   /**
-   * Brings guests from the hall. If a cluster runs, the next epoch keeps its state, and they replace its bots or get
-   * new seats. Resolves to what went wrong; empty if nothing did.
-   *
-   * @param substitutes they get the seats of guests who do not connect, in this order
+   * Gives seats to hall guests. If a cluster is running, a new epoch keeps its state, and the guests replace bots or
+   * get new seats. Resolves to an error message, or an empty string on success.
+   * @param substitutes the guests who replace, in this order, those who fail to connect
    */
   giveSeats(guests: readonly MemberId[], substitutes?: readonly MemberId[]): Promise<string>;
   /** Moves a member to the hall. A voter moves only when an epoch without it begins. Resolves as {@link giveSeats} does. */

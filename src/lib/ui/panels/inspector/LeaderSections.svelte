@@ -6,7 +6,7 @@
   import LeaderActions from '#ui/panels/controls/LeaderActions.svelte';
   import InspectorSection from './InspectorSection.svelte';
 
-  /** What a person can ask of their replica while it leads, and what came of the last request. */
+  /** The inspector sections with the leader's actions, and with the result of the user's last request. */
   interface Props {
     readonly view: ControlsView;
     readonly controls: ReplicaControls;

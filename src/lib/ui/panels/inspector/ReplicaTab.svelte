@@ -4,7 +4,7 @@
   import SeatDetails from '#ui/cluster/stage/SeatDetails.svelte';
   import type { InspectorState } from './inspector-state.svelte.ts';
 
-  /** What this screen knows about one replica: the pressed one, or else the person's own. */
+  /** The inspector's *Replica* tab: details of the selected replica, by default the user's own. */
   interface Props {
     readonly inspector: InspectorState;
     readonly seats: readonly SeatView[];

@@ -11,7 +11,10 @@
   } from '#ui/cluster/status/status-text.ts';
   import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
 
-  /** For the top bar: `PBFT · 3 of 4 needed · no more may fail or lie`. A phone shows only the protocol. */
+  /**
+   * The cluster's status in the top bar: `PBFT · 3 of 4 needed · no more may fail or lie`. A phone shows only the
+   * protocol.
+   */
   interface Props {
     readonly picture: Pick<StagePicture, 'header' | 'seats'>;
     readonly budget: FaultBudgetView | null;
@@ -29,7 +32,7 @@
       countActiveLiars(budget, seats),
     ),
   );
-  // With a cut link, replicas that this screen reaches may not reach each other. Only a failing margin is shown then.
+  // Whether any link is cut. The count of tolerated faults may then be too high, so only a lost quorum is shown.
   const isCut = $derived(seats.some(({ faults }) => faults.some(({ cut }) => cut)));
 </script>
 

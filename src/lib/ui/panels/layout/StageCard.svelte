@@ -213,7 +213,7 @@
     }
   }
 
-  /* There is little height, so the ring gets all of it, and the rest stands at its left. */
+  /* A phone in landscape mode has little height, so give the ring all of it and put the rest on its left. */
   @media (--phone-sideways) {
     .stage {
       grid-template:

@@ -2,7 +2,7 @@
   import Wordmark from '#ui/base/kit/graphics/Wordmark.svelte';
   import PeopleButton from './PeopleButton.svelte';
 
-  /** What a big screen shows while the wall is blank: nothing that a guest wrote. */
+  /** The neutral page that a wall shows while a facilitator has blanked it. It contains no text from guests. */
   interface Props {
     /** Shows the wall again. It is `null` on guests' screens, which get no such button. */
     readonly onShow: (() => void) | null;

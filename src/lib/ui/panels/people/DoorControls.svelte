@@ -40,7 +40,7 @@
   ] as const satisfies readonly { entry: Door['entry']; title: string; why: string }[];
   const chosen = $derived(entries.findIndex(({ entry }) => entry === door.entry));
 
-  /** The id of the last guest who stays; `none`: no guest stays; empty: nothing is chosen. */
+  /** The cut-off for bulk removal: the id of the last guest to keep, `none` to keep nobody, or empty if not chosen. */
   let last = $state('');
   const later = $derived.by(() => {
     const index = guests.findIndex(({ id }) => id === last);

@@ -10,7 +10,7 @@
   interface Props {
     readonly view: Pick<PeopleSheetView, 'header' | 'members'>;
     readonly actions: FacilitatorActions;
-    /** A name as this screen may show it. */
+    /** Formats a name for display. It masks the name if the audience must not read it. */
     readonly displayName: (name: string) => string;
   }
   const { view, actions, displayName }: Props = $props();

@@ -2,12 +2,12 @@
   import type { PairingOfferView } from '#ui/cluster/status/facilitation.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** The founder says which device is her own: with one press if only one has sent the code, or else by its number. */
+  /** Lets the founder confirm the second device: with one press or, if several sent the code, by typing its number. */
   interface Props {
     readonly offer: PairingOfferView;
     /** Resolves to `false` unless exactly one device has this number. */
     readonly onConfirm: (number: string) => Promise<boolean>;
-    /** A name as this screen may show it. */
+    /** Formats a name for display. It masks the name if the audience must not read it. */
     readonly displayName: (name: string) => string;
   }
   const { offer, onConfirm, displayName }: Props = $props();

@@ -3,7 +3,7 @@
   import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** On a device that has sent the founder's code: the number to compare, or why there is none. */
+  /** The pairing sheet on the second device. It shows the number to compare, or else the pairing's status. */
   interface Props {
     readonly pairing: PairingView;
     readonly onClose: () => void;

@@ -58,7 +58,7 @@
   const isMasked = $derived(isOnWall && !isInFull);
 
   const displayName = (name: string): string => (isMasked && !isDrawn ? maskText(name) : name);
-  /** Computed only while the sheet is open. Reading `view` makes it run again whenever the view changes. */
+  /** The members who seem to be back on another device. Reading `view` recomputes the list when the view changes. */
   const returners = $derived(view && actions.returners());
 
   const counts = $derived(

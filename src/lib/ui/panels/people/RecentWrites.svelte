@@ -9,7 +9,7 @@
 
   /** The latest keys and values with their writers. The list refreshes only on request, so no row moves during a tap. */
   interface Props {
-    /** The fingerprints of all that the facilitator has hidden. */
+    /** The fingerprints of the texts that a facilitator has hidden. */
     readonly hidden: readonly string[];
     readonly actions: Pick<ModerationActions, 'written' | 'hide'>;
     /** Whether keys and values are masked, so that the audience cannot read them. */

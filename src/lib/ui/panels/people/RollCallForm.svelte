@@ -4,7 +4,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import RollCallReminder from './RollCallReminder.svelte';
 
-  /** Asks a guest or a member for the code of a roll call. If they close it without an answer, a button stays. */
+  /** The sheet that asks for a roll call's code. If it is closed without an answer, a button lets the user reopen it. */
   interface Props {
     readonly step: RollCallStep;
     readonly onCode: (code: string) => void;

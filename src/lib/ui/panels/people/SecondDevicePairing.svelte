@@ -8,14 +8,14 @@
   import Text from '#ui/base/translation/Text.svelte';
   import PairingConfirmation from './PairingConfirmation.svelte';
 
-  /** The founder's side of adding a second device: a code on request, then a number to compare. */
+  /** The founder's controls for pairing a second device. They show a pairing code, and then a number to compare. */
   interface Props {
     readonly pairing: PairingView;
     readonly inviteUrl: string;
     /** Whether the room has left its lobby. */
     readonly isRunning: boolean;
     readonly actions: Pick<FacilitatorActions, 'offerPairing' | 'confirmPairing' | 'endPairing'>;
-    /** A name as this screen may show it. */
+    /** Formats a name for display. It masks the name if the audience must not read it. */
     readonly displayName: (name: string) => string;
   }
   const { pairing, inviteUrl, isRunning, actions, displayName }: Props = $props();

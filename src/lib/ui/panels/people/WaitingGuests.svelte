@@ -4,7 +4,7 @@
   import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
   import { maskText } from './people-view.ts';
 
-  /** The guests who wait for approval. A script can bring many, so a facilitator can look for one by its number. */
+  /** Lists the guests who wait for approval. A script can flood the list, so it can be searched by name or number. */
   interface Props {
     readonly guests: readonly WaitingGuest[];
     readonly actions: Pick<FacilitatorActions, 'admit' | 'remove'>;

@@ -26,7 +26,7 @@ export interface DoorGuest {
 export interface DoorView {
   readonly entry: Door['entry'];
   readonly waiting: readonly WaitingGuest[];
-  /** The guests on the list, earliest first. */
+  /** The admitted guests, in order of arrival. */
   readonly guests: readonly DoorGuest[];
   /** Guests who are connected to the server, but have opened no link within `linkedWithinMs`. */
   readonly unlinked: readonly MemberId[];

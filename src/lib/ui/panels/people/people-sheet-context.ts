@@ -7,7 +7,7 @@ interface PeopleOpener {
   readonly waiting: number;
   /** How many members have exceeded their rate limit. */
   readonly flooding: number;
-  /** Raised hands in the hall, while no lesson gives out the seats. */
+  /** The number of raised hands in the hall. They are counted only outside lessons, which assign seats themselves. */
   readonly hands: number;
 }
 

@@ -48,7 +48,7 @@ export interface PeopleView {
   readonly hidden: readonly string[];
 }
 
-/** All that the sheet shows. */
+/** The data that the *People* sheet displays. */
 export interface PeopleSheetView {
   readonly header: RoomHeader;
   readonly members: readonly LobbyMember[];

@@ -7,7 +7,7 @@
   import { timelineFrameDigest } from './timeline-frame.ts';
   import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
 
-  /** Passes on a simulated run: as a link, as an iframe, or as a file. */
+  /** Lets the user share a simulated run as a link, an iframe or a file. */
   const { cluster }: { readonly cluster: SimulatedCluster } = $props();
   const { title } = $derived(cluster.scenario);
   const script = $derived({ ...cluster.timeline.script, title });

@@ -17,7 +17,7 @@
   import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
   import type { SimulationSheet } from './SimulationSheets.svelte';
 
-  /** The bar of a simulated cluster: what runs, the tools that a facilitator has in a room, and the menu. */
+  /** The top bar of a simulated cluster: its title and status, the main tools, and the menu. */
   interface Props {
     readonly cluster: SimulatedCluster;
     readonly budget: FaultBudgetView | null;

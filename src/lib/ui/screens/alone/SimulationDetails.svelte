@@ -38,7 +38,7 @@
   // The observer is not reactive, so depend on `frame`: its chart grows only when a frame is added.
   const steps = $derived((void frame, timeline.observer.tracker.steps));
 
-  /** The result of a check belongs to the branch that was checked. */
+  /** The last linearizability result, with the timeline that was checked, so that other branches do not show it. */
   let check = $state.raw<{ readonly of: object; readonly view: LinearizabilityView } | null>(null);
 
   function checkAnswers(local: boolean) {

@@ -33,7 +33,7 @@
       return 'The others are shown as this replica last knew them. The time bar and the controls show what is true.';
     }
     const nextStop = stops.find(({ at }) => at > timeTravel.position);
-    // On a phone, the steps by hand take the place of the play button.
+    // In *By hand* mode, point to the stop's button, because on a phone the manual steps hide the play button.
     if (nextStop && cluster.isByHand) return `Press “${nextStop.title}” to see what happens next.`;
     if (nextStop) return 'Press play: it stops where there is something to see.';
     if (frame !== timeline.last) return 'If you act here, a new branch begins.';
@@ -121,7 +121,7 @@
     line-height: 1.25;
   }
 
-  /* One row that scrolls, so that the ring keeps its height. */
+  /* On a phone, the choices scroll sideways instead of wrapping, so that they take no height from the ring. */
   @media (--phone) {
     .choices {
       flex-wrap: nowrap;

@@ -2,7 +2,7 @@
   import { inputBudgets } from '#runtime/budget/limits.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** A full page while a run is simulated. If the run is long, it asks whether to go on. */
+  /** The progress page shown while a run is being simulated. For a long run, it asks whether to continue. */
   interface Props {
     /** The fraction of the work that is done, from 0 to 1. */
     readonly share: number;

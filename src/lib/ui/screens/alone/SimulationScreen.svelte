@@ -23,7 +23,7 @@
   import SimulationNotices from './SimulationNotices.svelte';
   import SimulationSheets, { type SimulationSheet } from './SimulationSheets.svelte';
 
-  /** A simulated cluster in the frame of a room. One person controls every replica, and time. */
+  /** The screen of a simulated cluster, with the same layout as a room. The user controls all replicas and the time. */
   const { cluster, onClose }: { cluster: SimulatedCluster; onClose: () => void } = $props();
   const { frame, machine, machines, picture, timeTravel } = $derived(cluster);
   const { protocol, behaviours } = $derived(cluster.timeline.harness);

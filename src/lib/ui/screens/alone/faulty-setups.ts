@@ -1,4 +1,4 @@
-/** Simulated clusters in which one replica lies, or all have a classic mistake. The page of a protocol leads to them. */
+/** Sets up simulated clusters in which one replica lies, or all have a classic bug. Each protocol's page links to them. */
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import type { Script } from '#protocols/shared/checking/schedule.ts';
 import { votersMinOf } from '#protocols/shared/contract/switches.ts';

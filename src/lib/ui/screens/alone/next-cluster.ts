@@ -11,7 +11,7 @@ export const nextClusterSetup = (
 ): SimulationSetup =>
   withAutoWriter(clusterSetup(protocol, plan), frame.writer?.isOn ? 'on' : 'off');
 
-/** An empty cluster of PBFT that survives a liar, in which the person controls the same replica. */
+/** Sets up an empty PBFT cluster, large enough to tolerate one liar. The user keeps control of the same replica. */
 export function sameRunUnderPbft(cluster: SimulatedCluster): SimulationSetup {
   const { profile, roster } = cluster.timeline.genesis;
   const nodes = Math.max(seatsForOneFault('pbft', []), roster.length);

@@ -1,8 +1,8 @@
-/** What a scenario itself says about the moment on the stage. */
+/** Finds a scenario's caption for the moment that the stage shows. */
 import { scenarioTaskAt } from './scenarios.ts';
 import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
 
-/** The stop that the stage shows, if any. */
+/** Returns the scenario's stop (a captioned moment at which playback pauses) for the current frame, if any. */
 export const stopOnStage = ({ stops, timeline, frame }: SimulatedCluster) =>
   stops.findLast(({ at }) => timeline.frameAt(at) === frame);
 

@@ -31,7 +31,7 @@ interface Gallery {
   readonly bugs: readonly ScenarioLink[];
 }
 
-/** Scripts of the page *Side by side* that belong to the scenarios of a protocol. */
+/** Links to *Side by side* comparisons, which are listed among a protocol's scenarios. */
 const comparisons: Partial<Record<ProtocolName, ScenarioLink>> = {
   honeybadger: {
     href: '#/compare/slow-leader/4/pbft,honeybadger',
@@ -83,7 +83,7 @@ export async function loadScenario(protocol: string, name: string): Promise<Simu
 export async function setupFromLink(version: string, code: string): Promise<SimulationSetup> {
   const { script, warning } = parseScriptLink(version, code);
   const { scenarios } = await protocolOfScript(script).harness();
-  // A run that began with a scenario keeps its versions and tasks, but not its stops.
+  // Find the scenario that this run started from, to restore its versions and tasks, but not its captioned stops.
   const origin = scenarios.find(
     ({ title, versions }) =>
       title === script.title && versions.some(({ bug }) => bug === script.bug),
@@ -173,7 +173,7 @@ export function clusterSetup(
 /** How far *Try alone* runs before it is shown: enough for a leader and first decisions under the profile `lecture`. */
 const headStartTicks = 15_000;
 
-/** What *Try alone* opens with: a cluster that runs already, so slow that people see each message. */
+/** The initial setup of *Try alone*: a cluster that is already running, slowly enough to follow each message. */
 export function runningClusterSetup(protocol: ProtocolName): SimulationSetup {
   const { script } = withAutoWriter(
     clusterSetup(protocol, { profile: 'lecture', entries: [] }),
@@ -215,7 +215,7 @@ export function scenarioTaskAt({ tasks = [] }: Scenario, { moments }: StageHisto
   return task && { ...task, number: done + 1, since };
 }
 
-/** The first script of each planted bug. */
+/** Builds a scenario for each planted bug, from the bug's first script. */
 export const bugScenariosOf = ({ bugs }: AnyHarness): readonly Scenario[] =>
   bugs.flatMap(({ name, title, scripts: [script] }) =>
     script ? { ...scenarioOf({ ...script, title, bug: name }), name } : [],

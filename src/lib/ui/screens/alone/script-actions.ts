@@ -1,4 +1,4 @@
-/** What people do to a simulated cluster, as steps of its script. */
+/** Converts the user's actions on a simulated cluster into script steps. */
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type { ScriptAction, Script } from '#protocols/shared/checking/schedule.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -96,7 +96,7 @@ function heal(frame: TimelineFrame, machine: number): readonly ScriptAction[] {
   return [...healLinks(frame, machine), ...deviceSteps(frame, machine, faultlessDevice)];
 }
 
-/** One step for each part of `wanted` that differs from what the machine has. */
+/** Returns the script steps that set a machine's clock and disk to `wanted`. Unchanged settings get no step. */
 function deviceSteps(
   { replicas }: TimelineFrame,
   machine: number,
@@ -193,7 +193,7 @@ export function healAllActions(frame: TimelineFrame, { steps }: Script): readonl
   return last?.type === 'filter' ? [...heals, { type: 'unfilter' }] : heals;
 }
 
-/** Replaces the partition `before` by `after`; `null` is none. Links that neither of them cuts stay as they are. */
+/** Returns the steps that replace partition `before` with `after` (`null` for none). Other links are unchanged. */
 export function partitionActions(
   frame: TimelineFrame,
   before: PartitionSides | null,
@@ -224,7 +224,7 @@ export function inputScriptActions(
   });
 }
 
-/** Lets a timer expire, after the shorter ones that would have expired by then on all `nodes` machines. */
+/** Returns the steps that fire a timer, after firing on all machines the shorter timers that would precede it. */
 export function timerExpiryActions(
   { terms }: AnyOutline,
   nodes: number,

@@ -40,7 +40,7 @@ import { protocolOfScript } from './script-text.ts';
 /** How a simulated cluster begins. */
 export interface SimulationSetup {
   readonly scenario: Scenario;
-  /** `running`: it plays at once. `start`, `end`: it waits at that end of its script. */
+  /** The initial playback state: playing (`running`), or paused at the script's `start` or `end`. */
   readonly at: 'running' | 'start' | 'end';
   /** The machine whose controls are shown first; 0 by default. */
   readonly machine?: number;
@@ -57,7 +57,7 @@ export class SimulatedCluster {
   /** The scenario of each epoch. */
   epochs = $state.raw<readonly Scenario[]>([]);
   branches = $state.raw<readonly SimulationBranch[]>([]);
-  /** The branch on the stage, and how far it is played. */
+  /** The branch that the stage shows, with its simulated timeline and its playback position. */
   branch = $state.raw() as SimulationBranch;
   timeline = $state.raw() as SimulationTimeline;
   timeTravel = $state.raw() as TimeTravel;
@@ -77,7 +77,7 @@ export class SimulatedCluster {
   #partitions = $state.raw<readonly PartitionSides[]>([]);
   /** A promise chain that runs changes one at a time, in the order of the requests. */
   #changes: Promise<void> = Promise.resolve();
-  /** Aborted to end the long work that is going on. */
+  /** Cancels the long computation in progress, such as simulating a script. */
   #work = new AbortController();
 
   readonly scenario = $derived(this.epochs[this.branch.epoch] as Scenario);
@@ -86,7 +86,7 @@ export class SimulatedCluster {
   );
   /** The scenario's stops that lie on the current branch. */
   readonly stops = $derived(this.version.stops.filter((stop) => this.#passes(this.branch, stop)));
-  /** The number of the event on the stage. */
+  /** The index of the timeline frame that the stage shows. */
   readonly event = $derived(this.timeline.indexAt(this.timeTravel.position));
   readonly frame = $derived(this.timeline.frames[this.event] as TimelineFrame);
   readonly viewContext: SimulationViewContext = $derived({
@@ -120,7 +120,7 @@ export class SimulatedCluster {
     };
   });
 
-  /** Begins the first or a further epoch. Until the first has begun, only `progress` and `problem` can be read. */
+  /** Starts a new epoch from `setup`. Before the first epoch has started, only `progress` and `problem` may be read. */
   open(setup: SimulationSetup | Promise<SimulationSetup>): Promise<void> {
     return this.#change(async () => {
       const { scenario, at, machine = 0, warning = '', check } = await setup;
@@ -192,7 +192,7 @@ export class SimulatedCluster {
     return this.goTo((ours.find((one) => this.#passes(one, stop)) ?? this.branch).number, stop.at);
   }
 
-  /** Plays the same steps of all branches of this epoch with another version of the rules. */
+  /** Switches all branches of this epoch to another version (with or without a bug), and replays the current one. */
   choose({ bug }: ScenarioVersion): Promise<void> {
     return this.#change(async () => {
       const { branch, frame } = this;
@@ -210,7 +210,7 @@ export class SimulatedCluster {
     });
   }
 
-  /** `branch`, played to its end. */
+  /** Returns the timeline of a branch, and simulates its script first unless it is the current branch. */
   async timelineOf({ number, script }: SimulationBranch): Promise<SimulationTimeline> {
     return number === this.branch.number ? this.timeline : this.#simulate(script);
   }
@@ -246,7 +246,7 @@ export class SimulatedCluster {
     }
   }
 
-  /** Ends the long work that is going on. The stage stays as it was. */
+  /** Cancels the long computation in progress. The stage keeps its previous state. */
   cancel(): void {
     this.#work.abort(new Error('You have cancelled the simulation.'));
     this.#work = new AbortController();
@@ -284,7 +284,10 @@ export class SimulatedCluster {
     return divergenceTickOf(script.steps, stop.steps ?? this.scenario.script.steps) > stop.at;
   }
 
-  /** Keeps the steps up to `until`, and adds `actions` at `at`. If a branch does just that already, shows that one. */
+  /**
+   * Starts a branch with the steps up to tick `until`, plus `actions` at tick `at`. Reuses a matching branch if one
+   * exists.
+   */
   async #branchOff(until: Ticks, at: Ticks, actions: readonly ScriptAction[]): Promise<void> {
     const { epoch, script: before } = this.branch;
     const steps = [...before.steps.filter((step) => step.at <= until), ...stepsAt(at, ...actions)];

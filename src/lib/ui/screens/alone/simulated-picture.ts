@@ -178,8 +178,8 @@ export const messagesInPacket = ({ packet }: PacketInTransit): readonly unknown[
 const waits = { startedAt: -8e9, durationMs: 1e10 } as const;
 
 /**
- * The packets at `position`, and recent ones that were too fast to be seen at this `rate`. At full speed,
- * heartbeats are shown only from time to time, as in a room.
+ * Returns the messages to draw at `position`: those in flight, and recent ones that were too fast to see at this
+ * playback `rate`. At full speed, heartbeats are sampled, as in a room.
  */
 export function inFlightMessagesAt(
   timeline: SimulationTimeline,

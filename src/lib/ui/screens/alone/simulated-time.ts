@@ -1,4 +1,4 @@
-/** The time bar's view of a simulated cluster: its future is computed when somebody asks for it. */
+/** Lets the time bar drive a simulated cluster, which is simulated lazily as playback advances. */
 import type { CaptionedStop } from '#protocols/shared/checking/scenario.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
 import { Stopwatch } from '#runtime/budget/time-budget.ts';

@@ -53,7 +53,7 @@ export class SimulationObserver {
   readonly #commands = new CommandHistory();
   /** The automatic writer's commands. They are kept apart, or they would push the user's commands out of the list. */
   readonly #autoWrites = new CommandHistory();
-  /** Commands without an answer, by their place in the history. */
+  /** The commands that have no answer yet, keyed by their index in the clients' history. */
   readonly #open = new Map<number, Call>();
   #calls = 0;
   #evidenceSeen = 0;
@@ -106,7 +106,7 @@ export class SimulationObserver {
     if (tone) this.eventLog.add(text, tone, 'machine' in step ? [idOf(step.machine)] : []);
     if (step.type === 'turn') this.tracker.forks.distrust(idOf(step.machine));
     if (step.type === 'crash') this.#reportLostWrites(step.machine);
-    // These steps leave the cause to the replica's own event, which names the message.
+    // Use the step as the frame's cause, except for deliveries and freezes: the replica's event names the message.
     if (!['deliver', 'deliverAll', 'freeze'].includes(step.type)) this.#cause = text;
     this.#flush();
     for (const one of machines)

@@ -48,7 +48,7 @@ export class SimulationTimeline {
   readonly observer: SimulationObserver;
   /** The frames captured so far, oldest first. There is always at least one. */
   readonly frames: TimelineFrame[];
-  /** Everything up to this tick has happened. */
+  /** The current tick. All events up to it have been simulated. */
   now: Ticks = 0;
   /** Called with every step of a replica from now on. */
   onEvent?: (event: TraceEvent<unknown, unknown>) => void;
@@ -239,7 +239,7 @@ export class SimulationTimeline {
     return found;
   };
 
-  /** Whether a frozen cluster still works on the last step. */
+  /** Whether a frozen cluster is still processing the effects of the last manual step. */
   get #isSettling(): boolean {
     const { network, machines } = this.simulation;
     if (network.frozenAt === null) return false;
@@ -298,7 +298,10 @@ export class SimulationTimeline {
     if (this.#change && (this.now === 0 || this.#isFlowing || !this.#isSettling)) this.#capture();
   }
 
-  /** Reads the summaries that have changed since the frame `before`. */
+  /**
+   * Records the summaries that changed since frame `before`, and returns the reports on the proposals that the
+   * convictions and the fork refer to.
+   */
   #reports(
     replicas: TimelineFrame['replicas'],
     before: TimelineFrame | undefined,

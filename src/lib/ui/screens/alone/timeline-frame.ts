@@ -69,7 +69,7 @@ export interface TimelineFrame {
   readonly arrived: readonly PacketInTransit[];
   /** Whether clocks stand still and packets wait. */
   readonly isFrozen: boolean;
-  /** Whether “Deliver all” is in progress: the packets arrive in the next tick, unless a step comes first. */
+  /** Whether “Deliver all” is in progress: pending packets arrive in the next tick, unless a script step comes first. */
   readonly isFlowing: boolean;
   /** The commands of all clients except the automatic `writer`. */
   readonly commands: readonly CommandHistoryEntry[];
@@ -90,11 +90,11 @@ export interface TimelineFrame {
   readonly reportedFork: ReportedFork | null;
   /** What the replicas reported about the proposals that the convictions and the fork refer to. */
   readonly reports: ProposalReports;
-  /** A sentence on the last request to a leader; empty if there was none. */
+  /** The status of the last operator request to a leader, as a sentence; empty if there was none. */
   readonly requestStatus: string;
 }
 
-/** 16 hex digits over the replicas, their timers and all packets. Equal runs have equal digests in every browser. */
+/** Hashes a frame's replicas, timers and packets to 16 hex digits. Equal runs give equal digests in every browser. */
 export function timelineFrameDigest({ replicas, transit }: TimelineFrame): string {
   const states = replicas.map(({ at, condition, summary, timers, store }) => [
     at,
@@ -106,7 +106,7 @@ export function timelineFrameDigest({ replicas, transit }: TimelineFrame): strin
   return sha256Hex(JSON.stringify([states, transit])).slice(0, 16);
 }
 
-/** Which lie is drawn in the frame after `before`. */
+/** Updates the schedule that decides which lie is drawn, for the frame that follows `before`. */
 export function lieScheduleAfter(
   before: TimelineFrame | undefined,
   { at, replicas, convictions }: Pick<TimelineFrame, 'at' | 'replicas' | 'convictions'>,
@@ -128,7 +128,7 @@ export function machineConditionOf({
   return paused ? 'paused' : 'running';
 }
 
-/** Follows one machine, and makes its frames. */
+/** Observes one simulated machine, and builds a snapshot of its state for each timeline frame. */
 export class ReplicaFrameBuilder {
   readonly #simulation: Simulation;
   readonly #protocol: AnyProtocol;
@@ -222,7 +222,7 @@ export class ReplicaFrameBuilder {
     };
   }
 
-  /** The faults of its link to `peer`, which is the machine `other`. */
+  /** Returns the faults of this machine's link to `peer`, whose machine index is `other`. */
   #faultOf(peer: ReplicaId, other: number): LinkFault {
     const { network } = this.#simulation;
     const outgoing = network.faultsOf(this.#index, other);

@@ -4,7 +4,7 @@
   import type { IconName } from '#ui/base/kit/graphics/icons.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** One thing that a visitor can do: a heading, some sentences, and the form or button for it. */
+  /** A card for one action that a visitor can take, with a heading, a description, and a form or button. */
   interface Props {
     readonly icon: IconName;
     readonly title: string;

@@ -15,7 +15,7 @@
   }
   const { id, button, busy, isPage = false, onName }: Props = $props();
 
-  /** Read once, before the field is drawn. From then on, only the person changes it. */
+  /** The text in the name field. It starts as the last used name; afterwards, only the user changes it. */
   let typed = $state(lastUsedName());
   const name = $derived(parseName(typed));
 

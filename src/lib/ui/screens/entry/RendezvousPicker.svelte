@@ -2,7 +2,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import type { RendezvousView } from './entry-actions.ts';
 
-  /** Chooses how the tabs of a room find each other. */
+  /** Lets the user choose a room's signaling server: this page's Synod server, or a PeerServer. */
   const { rendezvous }: { readonly rendezvous: RendezvousView } = $props();
   const { place, hasOwnServer, actions } = $derived(rendezvous);
 </script>

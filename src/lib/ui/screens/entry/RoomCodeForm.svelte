@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The one form that asks for the code of a room. A pasted link works too. */
   interface Props {
-    /** Resolves to whether the text named a room. */
+    /** Opens the room for the typed code or link. Resolves to `false` if the text is neither. */
     readonly onFollow: (typed: string) => Promise<boolean>;
   }
   const { onFollow }: Props = $props();

@@ -9,7 +9,7 @@
 
   /** The less used features of the page *Rooms*: three links, each of which opens a card. */
   interface Props {
-    /** The id of the card that the address names. */
+    /** The id of the card to open, taken from the URL. */
     readonly anchor: string;
     /** The signaling settings; `null` until the JavaScript for rooms has loaded. */
     readonly rendezvous: RendezvousView | null;

@@ -14,7 +14,7 @@
   import RoomsExtras from './RoomsExtras.svelte';
   import SeatOffers from './SeatOffers.svelte';
 
-  /** The page *Rooms*: every way into a room of real replicas. */
+  /** The *Rooms* page, where users run a demo, or start, join or rejoin a room of real replicas. */
   interface Props {
     readonly actions: RoomsScreenActions;
     readonly offers: readonly SeatOfferView[];
@@ -28,7 +28,7 @@
     readonly busy: boolean;
     /** What the user has already chosen for the new room on another page. */
     readonly brings: 'nothing' | 'protocol' | 'agenda';
-    /** The part of this page that the address names; empty if none. */
+    /** The id of the section that the URL points to; empty if there is none. */
     readonly anchor: string;
   }
   const { actions, offers, seatVersionProblem, rendezvous, problem, busy, brings, anchor }: Props =

@@ -3,7 +3,7 @@
   import type { SeatOfferView } from '#ui/base/kit/text/notices.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** The seats that this browser keeps, and that no tab uses now. */
+  /** Lists the seats that are stored in this browser and not used by any tab, each with a button to rejoin. */
   interface Props {
     readonly offers: readonly SeatOfferView[];
     readonly busy: boolean;

@@ -1,4 +1,4 @@
-/** The clusters that one press runs in the tabs of one browser. The first page loads this file, so it imports no protocol. */
+/** The one-click demos, which run a cluster in several tabs. The start page loads this file, so it imports no protocol. */
 import { MediaQuery } from 'svelte/reactivity';
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import type { ClusterSketchData } from '#ui/base/kit/graphics/cluster-sketch.ts';
@@ -45,7 +45,7 @@ export interface DemoActions {
   prefetch(): void;
 }
 
-/** A phone or a tablet stops the tabs that it does not show, so bots take the other seats there. */
+/** Matches phones and tablets, which suspend background tabs. There, demos use bots instead of extra tabs. */
 export const hiddenTabsSleep = new MediaQuery('(pointer: coarse)');
 
 /** What follows `Run Raft` on a button: `in 3 tabs`, `with 2 bots`. */

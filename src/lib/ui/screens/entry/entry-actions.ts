@@ -10,7 +10,7 @@ export interface RoomsScreenActions {
   readonly demos: DemoActions;
   /** Rejoins a room with a stored seat. `offer` is the id of a `SeatOfferView`. */
   resume(offer: MemberId): void;
-  /** Looks again for the seats of this browser. */
+  /** Reloads the list of seats that are stored in this browser. */
   refresh(): void;
 }
 

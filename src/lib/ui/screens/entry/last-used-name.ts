@@ -13,7 +13,7 @@ export function saveLastUsedName(name: string): void {
   browserStorage.set(nameKey, name);
 }
 
-/** Whether this browser may have a seat, also if its person has never typed a name. */
+/** Whether this browser may hold a stored seat. It is true after entering a room, even without typing a name. */
 export const hasEnteredRoom = (): boolean => browserStorage.get(nameKey) !== null;
 
 export function noteRoomEntered(storage: KeyValueStorage): void {

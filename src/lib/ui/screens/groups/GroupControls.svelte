@@ -8,7 +8,7 @@
   import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
   import InstructionField from './InstructionField.svelte';
 
-  /** A facilitator's orders to all groups, on the wall and on the remote. */
+  /** The facilitator's buttons that affect all groups. Both the wall and the remote control show them. */
   interface Props {
     readonly plan: GroupPlan;
     readonly allowsLies: boolean;

@@ -5,7 +5,7 @@
   import GroupBanner from './GroupBanner.svelte';
   import { describeGroupWait } from './place-text.ts';
 
-  /** A person's screen from the split until the cluster of their group runs. */
+  /** The waiting screen that a user sees after the room splits, until their group's cluster is running. */
   interface Props {
     readonly groups: GroupState;
     /** Whether this tab has loaded the JavaScript that runs a replica. */

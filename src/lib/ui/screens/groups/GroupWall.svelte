@@ -11,7 +11,7 @@
   import GroupGrid from './GroupGrid.svelte';
   import GroupKey from './GroupKey.svelte';
 
-  /** The wall of a split room. A screen in the hall loads it, so it imports no protocol. */
+  /** The wall of a room that is split into groups. It must not import protocol code, because hall screens load it. */
   interface Props {
     readonly groups: GroupState;
     /** The code of the main room. With `url`, it makes up the invitation. */

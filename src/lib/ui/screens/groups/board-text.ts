@@ -1,4 +1,4 @@
-/** What a wall says about the groups. A screen in the hall loads it, so it imports no protocol. */
+/** The texts that a wall shows about the groups. Hall screens load this file, so it must not import protocol code. */
 import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import type { GroupState } from '#runtime/groups/follower.ts';
 import {
@@ -30,7 +30,7 @@ const counted = (count: number, forms: Forms): string[] =>
 export const groupStateLabel = (state: ClusterState, verb: Verb): string =>
   state === 'commits' ? `${verb}s` : state === 'silent' ? 'no news' : state;
 
-/** `31 of 40 clusters commit. 6 have lost their quorum.`, or why this screen does not know. */
+/** Summarises all groups (`31 of 40 clusters commit. 6 have lost their quorum.`), or says why there is no data. */
 export function describeGroupBoard({
   board,
   isCoordinatorHere,
@@ -71,7 +71,7 @@ const seatPredicates: Readonly<Record<string, Forms>> = {
   unknown: ['sends no news', 'send no news'],
 };
 
-/** All that the ring of one group shows: `Group 3 commits. Ana leads. Ben has crashed.` */
+/** Describes one group's state in words: `Group 3 commits. Ana leads. Ben has crashed.` */
 export function describeGroupPicture(
   { number, state, seats, leader, unseated }: GroupPicture,
   verb: Verb,

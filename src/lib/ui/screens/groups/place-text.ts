@@ -1,4 +1,4 @@
-/** What a phone says about its place in a group. A guest of the hall loads it, so it imports no protocol. */
+/** The texts about a user's group assignment. Hall guests load this file, so it must not import protocol code. */
 import type { GroupState } from '#runtime/groups/follower.ts';
 import { groupLimits } from '#runtime/groups/messages.ts';
 

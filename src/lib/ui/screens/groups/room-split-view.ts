@@ -11,7 +11,7 @@ export interface RoomSplitView {
   readonly disabledBecause: string | null;
   /** The plan of the current split; `null` if the room is not split. */
   readonly plan: GroupPlan | null;
-  /** The members of each group, by its number − 1. */
+  /** The members of each group. Group 1 is at index 0. */
   readonly groups: readonly (readonly MemberId[])[];
 }
 

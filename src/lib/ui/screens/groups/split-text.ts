@@ -4,7 +4,7 @@ import { groupLimits } from '#runtime/groups/messages.ts';
 import { groupSeatsMin, groupSizeOf, groupSizes } from '#runtime/groups/rules.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 
-/** `14 people make 4 groups of 3 or 4. Bots fill each group up to 4 replicas.` */
+/** Previews a split: `14 people make 4 groups of 3 or 4. Bots fill each group up to 4 replicas.` */
 export function describeGroupSizes(people: number, protocol: RoomProtocolName): string {
   if (people === 0) return 'No guest is here yet. People who come later get a group at once.';
   const { groupsMax, seatsMax } = groupLimits;

@@ -14,7 +14,7 @@
     /** For facilitators: the button *Lessons*, and more buttons for the menu *Room*. */
     readonly lessonButtons: Snippet;
     readonly menuItems: Snippet;
-    /** The line about students' files. */
+    /** Renders the status line about the protocol code that students have written. */
     readonly files: Snippet;
   }
   const { view, actions, lessonButtons, menuItems, files }: Props = $props();

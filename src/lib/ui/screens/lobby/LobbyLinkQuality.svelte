@@ -18,7 +18,7 @@
   } from './link-quality.ts';
   import RoundTripMatrix from './RoundTripMatrix.svelte';
 
-  /** How well the devices reach each other, what would help, and the timing profile that suits them. */
+  /** Shows the quality of the links between the devices, advice for problems, and a suitable timing profile. */
   interface Props {
     readonly header: RoomHeader;
     readonly members: readonly LobbyMember[];

@@ -5,7 +5,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { isIndirectPath, linkTones, describeLink } from '#ui/cluster/model/link-text.ts';
 
-  /** One chip for each member. */
+  /** Lists the lobby's members, each with an icon, a name, tags and any link problem. */
   const { members }: { readonly members: readonly LobbyMember[] } = $props();
 
   function iconOf({ facilitator, bot, wantsSeat }: LobbyMember): IconName {

@@ -21,7 +21,7 @@
   interface Props {
     readonly view: LobbyView;
     readonly actions: LobbyActions;
-    /** The line about students' files. */
+    /** Renders the status line about the protocol code that students have written. */
     readonly files: Snippet;
   }
   const { view, actions, files }: Props = $props();
@@ -36,7 +36,7 @@
 
   const opener = getPeopleSheetOpener();
   const door = $derived(opener());
-  /** Only people have devices; a bot runs on one of them. */
+  /** The members that have their own device. Bots are excluded, because they run in a person's tab. */
   const devices = $derived(membersWithOwnDevice(members));
   const links = $derived(
     linkSummaryOf(pairLinkQualitiesOf(devices).filter(({ linked }) => linked || !header.relayed)),

@@ -27,7 +27,7 @@
     width * height > 0 && ringLayout([count], { width, height, em, nameWidth }),
   );
 
-  /** All links of one kind are a single path. 465 separate elements would each be compared at every update. */
+  /** Builds one SVG path for all links of a kind, which is cheaper to update than up to 465 separate elements. */
   function pathOf(kind: ReturnType<typeof linkKindOf>, points: readonly RingPlace[]): string {
     const ends = places.map((place, i) => ({ place, ...(points[i] as RingPlace) }));
     return ends

@@ -12,7 +12,7 @@
   import type { LobbyActions, LobbyView } from './lobby-view.ts';
   import StartButton from './StartButton.svelte';
 
-  /** The settings and *Start*; for a guest, what happens next. A phone keeps the settings in a sheet. */
+  /** The lobby's card with the settings and *Start*. Guests see what happens next. On a phone, settings open in a sheet. */
   interface Props {
     readonly view: LobbyView;
     readonly actions: LobbyActions;

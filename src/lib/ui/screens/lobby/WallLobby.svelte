@@ -7,13 +7,13 @@
   import SlideLayout from '#ui/cluster/stage/SlideLayout.svelte';
   import RoomCode from './RoomCode.svelte';
 
-  /** The wall before the start: how to get in, and who has come. */
+  /** The wall before the cluster starts. It shows the invitation, and the names of the people who have joined. */
   interface Props extends Record<'notes' | 'foot', Snippet> {
     readonly code: string;
     readonly url: string;
     /** The names of the people who have joined, in order of arrival. */
     readonly names: readonly string[];
-    /** How many have come, for a screen that does not know their names. */
+    /** The number of people who have joined. Pass it if the screen does not know their names. */
     readonly people?: number;
     /** Content shown below the names. */
     readonly children?: Snippet;

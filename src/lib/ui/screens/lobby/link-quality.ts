@@ -1,4 +1,4 @@
-/** How well the devices of a room are connected: every pair, a remedy for the worst, and a timing profile. */
+/** Rates the links between a room's devices, suggests a remedy for the worst link, and proposes a timing profile. */
 import { roundTripMsMax, type MeasuredPace } from '#protocols/shared/contract/timing.ts';
 import type { LinkPath } from '#runtime/mesh/transport.ts';
 import type { DeviceReport } from '#runtime/room/entry/device-report.ts';
@@ -60,11 +60,11 @@ export function membersWithOwnDevice(members: readonly LobbyMember[]): readonly 
     .map((one) => (seated && one.facilitator ? { ...one, wantsSeat: true } : one));
 }
 
-/** Every pair once, in the order of the members. */
+/** Returns the link quality of each pair of members, in the order of the member list. */
 export const pairLinkQualitiesOf = (members: readonly LobbyMember[]): readonly PairLinkQuality[] =>
   members.flatMap((a, i) => members.slice(i + 1).map((b) => pairOf(a, b)));
 
-/** The worst first: without a link, then through the server, then the slowest. */
+/** Sorts pairs by link quality, worst first: not linked, then relayed by the server, then by round-trip time. */
 export const worstPairsFirst = (pairs: readonly PairLinkQuality[]): readonly PairLinkQuality[] =>
   [...pairs].sort((one, other) => badness(other) - badness(one));
 
@@ -167,14 +167,14 @@ const pathMarks: Readonly<Record<LinkPath, string>> = {
   carried: '',
 };
 
-/** A cell of the table: `12`, `48 R`, `–`. R: relayed by the server; T: by a TURN server. */
+/** Formats a round-trip time for the table: `12`, `48 R` (relayed by the server), `48 T` (TURN) or `–` (no link). */
 export function formatRoundTrip({ linked, tripMs, path }: PairLinkQuality): string {
   if (!linked) return '–';
   const mark = path === null ? '' : pathMarks[path];
   return [tripMs === null ? '…' : String(tripMs), mark].filter((part) => part !== '').join(' ');
 }
 
-/** `48 ms, through the server, because no direct link works`: the cell in words. */
+/** Describes a link in words: `48 ms, through the server, because no direct link works`. */
 export function describePairLinkQuality({ linked, tripMs, path }: PairLinkQuality): string {
   if (!linked) return 'not connected';
   const trip = tripMs === null ? 'measuring' : `${tripMs} ms`;

@@ -8,7 +8,7 @@ export interface LobbyPlace {
   readonly key: string;
   /** The member in this seat; `null` if the seat is free or reserved for a guest of the hall. */
   readonly member: LobbyMember | null;
-  /** `waiting`: a person whose link is not there yet. */
+  /** The kind of occupant. `waiting` is a person who has no link yet. */
   readonly kind: 'person' | 'bot' | 'waiting' | 'hall' | 'free';
   readonly name: string;
   /** A few words below the name. */

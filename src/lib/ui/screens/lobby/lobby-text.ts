@@ -20,7 +20,7 @@ const namesOf = (members: readonly LobbyMember[]): string =>
     namedMax,
   );
 
-/** `Ana and Ben are here.`, or `301 people are here.` */
+/** Says who is in the lobby: `Ana and Ben are here.` or `301 people are here.` */
 export function describeAttendance(members: readonly LobbyMember[], hall: HallStatus): string {
   const people = peopleOf(members);
   const count = people.length + hall.count;
@@ -30,7 +30,7 @@ export function describeAttendance(members: readonly LobbyMember[], hall: HallSt
   return `${count} ${count === 1 ? 'person' : 'people'} ${verb} here.`;
 }
 
-/** Who gets the seats, and who does not. */
+/** Builds the lobby's text that explains who will get a seat and who will not. */
 export function describeSeats(view: LobbyView): string {
   const { members, hall, header } = view;
   const unlinked = peopleOf(members).filter(({ hasLinked }) => !hasLinked);

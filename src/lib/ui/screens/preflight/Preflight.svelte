@@ -4,7 +4,7 @@
   import Page from '#ui/base/site/Page.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** Checks of this device before a workshop. Each line says what would help. */
+  /** The page that checks whether this device can run a replica, and suggests a remedy for each problem. */
   const preflight = new DeviceCheck();
   const { checks, summary, running } = $derived(preflight);
   onMount(() => void preflight.run());

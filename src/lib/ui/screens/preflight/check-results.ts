@@ -158,7 +158,7 @@ function screenResult(screen: boolean, secure: boolean): CheckResult {
   return fair('This page cannot keep it on, and a sleeping phone is a slow replica.', remedy);
 }
 
-/** `1.2 GB`, `300 MB`. */
+/** Formats a storage quota, such as `1.2 GB` or `300 MB`. */
 function formatQuota(bytes: number): string {
   const gigabytes = bytes / 1e9;
   return gigabytes >= 1

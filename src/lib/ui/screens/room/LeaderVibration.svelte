@@ -27,7 +27,7 @@
     // Do not vibrate if the replica was already the leader when this screen first showed it.
     const hasJustWon = era !== null && watched === self;
     watched = self;
-    // Not all browsers can vibrate, and none before the first press.
+    // Not all browsers support vibration, and none allows it before the user has interacted with the page.
     if (hasJustWon && navigator.userActivation?.hasBeenActive) navigator.vibrate?.(200);
   });
 </script>

@@ -22,7 +22,7 @@
   import RoomSheets, { type RoomSheet } from './RoomSheets.svelte';
   import type { RoomView, RoomActions } from './room-view.ts';
 
-  /** The running room. The snippets are the parts that only the app knows. */
+  /** The screen of a running room. The app passes in its own parts, such as lessons and editors, as snippets. */
   interface Props {
     readonly view: RoomView;
     readonly actions: RoomActions;
@@ -41,7 +41,7 @@
     readonly memberChoice: Snippet;
     /** The panels for students' files. */
     readonly files: Snippet;
-    /** The sheet in which a person edits the file of the seat. */
+    /** The sheet in which the user edits the protocol code that their replica runs. */
     readonly fileEditor: Snippet<[onClose: () => void]>;
     /** The sheet in which a person writes a lie. */
     readonly lieEditor: Snippet<[onClose: () => void]>;

@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  /** Leads from the controls back to a lesson, an activity or the wall, or from a bot's screen to the person's own. */
+  /** A button that returns to a lesson, an activity or the wall, or from a bot's screen to the user's own. */
   export interface BackButton {
     readonly label: string;
     readonly onPress: () => void;

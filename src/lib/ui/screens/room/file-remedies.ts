@@ -1,4 +1,4 @@
-/** What a screen offers beside a headline that blames students' files. */
+/** Builds the buttons that appear when the headline reports a failure in students' protocol code. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { bidiIsolate } from '#protocols/shared/contract/display/words.ts';
 import type { HeadlineRemedy } from '#ui/cluster/headline/line.ts';

@@ -1,4 +1,4 @@
-/** One epoch's cluster as a live screen knows it: from the updates of other tabs, of which any may lie (T4). */
+/** Tracks one epoch's cluster for a live screen, using updates from other tabs. The updates are untrusted (T4). */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
@@ -63,7 +63,7 @@ export class LiveCluster {
     this.tracker.addCut(this.#order.next(now), shownAt);
   }
 
-  /** The facilitator removed `id`: nothing that it sent is shown any more. Returns whether this is new. */
+  /** Discards all that a member sent, after a facilitator removed it. Returns `false` if it was already removed. */
   remove(id: MemberId): boolean {
     if (this.#removed.has(id)) return false;
     this.#removed.add(id);

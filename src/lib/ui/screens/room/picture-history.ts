@@ -69,7 +69,7 @@ export class PictureHistory {
   }
 }
 
-/** The pictures that are kept at `now`. */
+/** Downsamples the history: the older the pictures are at `now`, the fewer of them are kept. */
 function thinned(moments: readonly HistoryMoment[], now: number): readonly HistoryMoment[] {
   let last = -Infinity;
   return moments.filter(({ at }) => {

@@ -38,7 +38,7 @@ export interface RoomView extends StagePicture, ControlsView, LobbyView, PeopleS
   /** The message counts for the inspector's panel *Measured*; `null` if the protocol defines none. */
   readonly counts: MessageCountsView | null;
   readonly linearizability: LinearizabilityView;
-  /** Bots' seats for latecomers; empty on the screens of guests. */
+  /** The possible transfers of a bot's seat to a member who joined late. Empty except for facilitators. */
   readonly seatTransfers: readonly SeatTransfer[];
 }
 

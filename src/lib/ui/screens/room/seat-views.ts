@@ -21,7 +21,7 @@ import {
 } from '#ui/cluster/model/seat-view.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 
-/** A seat that has sent nothing this long after the tab entered the epoch is stale, in ms. Links and workers need time. */
+/** The timeout for a seat's first report, in ms after this tab entered the epoch. It allows links and workers to start. */
 const firstReportMsMax = 10_000;
 
 export function liveSeatViewsOf(

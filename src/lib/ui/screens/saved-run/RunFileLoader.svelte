@@ -20,7 +20,7 @@
   let running: AbortController | null = null;
   $effect(() => () => running?.abort());
   const result = $derived(played?.runCode ? null : played?.report);
-  /** Whether to show the room as soon as it can be shown. */
+  /** Whether to open the player automatically once the replay has finished. */
   let isWatching = false;
 
   const tones = { equal: 'ok', different: 'fail', 'not replayed': 'unknown' } as const;

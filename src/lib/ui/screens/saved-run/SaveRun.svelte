@@ -9,7 +9,7 @@
   interface Props {
     readonly recorded: boolean;
     readonly isFacilitator: boolean;
-    /** Resolves to the recordings that are missing. */
+    /** Saves the run, and resolves to the list of recordings that could not be included. */
     readonly onSave: (options: SaveRunOptions) => Promise<SavedRunHeader['missing']>;
   }
   const { recorded, isFacilitator, onSave }: Props = $props();

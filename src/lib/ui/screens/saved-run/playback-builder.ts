@@ -112,7 +112,7 @@ export class PlaybackBuilder {
     }
   }
 
-  /** The machine of `tracer` crashed, runs again, or runs with other settings. */
+  /** Records that a replayed replica's machine has crashed, has restarted, or has changed its settings. */
   report(tracer: ReplayTracer, condition: 'crashed' | 'running'): void {
     if (!this.#hasSeat(tracer)) return;
     const { member: from, incarnation, device } = tracer;

@@ -40,7 +40,7 @@ export class PlaybackEvidence {
       });
   }
 
-  /** Everything that is proved so far. */
+  /** The convictions and the fork that have been proven so far, ready for display. */
   get shown(): Pick<ForensicsView, 'convictions' | 'fork'> {
     const { convictions = [], fork = null } = this.#archive ?? {};
     const reports = this.#proposals.about(convictions, fork);
@@ -52,7 +52,7 @@ export class PlaybackEvidence {
     };
   }
 
-  /** Resolves to the facts that `message` proves for the first time. */
+  /** Verifies a recorded evidence message, and resolves to any new convictions or fork that it proves. */
   async offer(from: MemberId, message: unknown): Promise<readonly EvidenceEvent[]> {
     const { success, output } = v.safeParse(roomMessageSchema, message, { abortEarly: true });
     if (!success) return [];

@@ -9,8 +9,8 @@ import {
 } from '#ui/cluster/model/events/message-matcher.ts';
 
 /**
- * A message counts as lost only if its receiver's recording goes on for this many times `flightVisibleMsMin` after the
- * send.
+ * A message counts as lost only if its receiver's recording continues for `settled` × `flightVisibleMsMin` after it was
+ * sent.
  */
 const settled = 6;
 
@@ -50,7 +50,7 @@ export class PlaybackInFlightMessages {
   /** All messages in the order in which they left. Those that never arrived are marked as lost. */
   end(): readonly InFlightMessage[] {
     for (const flight of this.#open.values()) {
-      // The last messages that a replica received may be missing in its recording.
+      // Assume a loss only if the receiver's recording continues long enough: its last messages may be unrecorded.
       const isKnown =
         (this.#lastAt.get(flight.to) ?? -Infinity) >
         flight.startedAt + settled * flightVisibleMsMin;

@@ -1,4 +1,4 @@
-/** Files that a person can save. */
+/** Downloads a room's signed transcript or its recorded run as a file. */
 import type { SavedRunHeader } from '#runtime/room/recording/saved-run-format.ts';
 import { buildSavedRun, type SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
 import type { ScreenSession } from '#runtime/room/joined-room.ts';

@@ -20,7 +20,7 @@ export function embeddedRunHtml(run: Uint8Array | null): string {
 };</script>`;
 }
 
-/** Bytes of a page that are decoded at once; a multiple of 4, as base64 needs. */
+/** The chunk size for decoding the embedded run, in bytes. Base64 requires a multiple of 4. */
 const chunkBytes = 262_144;
 /** The run's tag must be within this many bytes of the start of the page. */
 const textBytesMax = 4_194_304;

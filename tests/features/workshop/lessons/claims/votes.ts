@@ -1,4 +1,4 @@
-/** Claims about votes, locks and lies, and about what a protocol for liars costs. */
+/** Claims about votes, locks and lies, and about what a BFT protocol costs. */
 import type { ClusterScene, SceneCell, SceneSeat } from '#runtime/hall/cluster-scene.ts';
 import { cellsIn, columnOf, hasCell, panelsOf, tallyRowsOf, type Claim } from './claim.ts';
 

@@ -104,7 +104,7 @@ export class ElectionChecks {
     const { id, before } = call;
     const request = receivedMessageOf(call, 'RequestVote');
     const hasVoted = ballot.votedFor !== null;
-    // A vote for the replica that is known to have won changes no election.
+    // Tolerate a vote for the term's known winner, because it cannot change the election's result.
     const winner = ballot.hasSeenLeader ? this.#leaders.get(ballot.term) : undefined;
     const isFree = !hasVoted && !ballot.hasSeenLeader && !ballot.hasCrashed;
     for (const { to, granted } of sentMessagesOf(call, 'Vote')) {

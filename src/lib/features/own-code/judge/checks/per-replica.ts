@@ -1,4 +1,4 @@
-/** What a check remembers of each replica. A value must be plain data, because a fork copies it. */
+/** Stores a check's state for each replica. The state must be plain data, because a fork clones it. */
 export class PerReplica<Value> {
   readonly #first: () => Value;
   #values: Value[] = [];

@@ -74,7 +74,10 @@ export class RuleMonitor {
     return this.#checks.timers;
   }
 
-  /** @throws BrokenRuleError for the first rule of this stage or an earlier one that `call` breaks */
+  /**
+   * Runs all rule checks on one call of the student's file.
+   * @throws BrokenRuleError for the first broken rule of this stage or an earlier one
+   */
   check(call: CheckedFileCall): void {
     const report: ReportViolation = (rule, sentence) => {
       if (judgeRules[rule].stage <= this.#stage) throw brokenRuleError(rule, call.id, sentence);

@@ -41,7 +41,7 @@ const boundsOf = ({ heartbeat, electionMin, electionMax }: RunTiming) => ({
 });
 /** The number of election timeouts that the judge samples before it checks their spread. */
 export const timeoutsForSpread = 24;
-/** The number of equal timeouts that shows that a file does not randomize them, even if it counts in whole heartbeats. */
+/** After this many identical election timeouts, a file counts as not randomizing them, even if it counts in ticks. */
 const equalTimeouts = { first: 5, later: 8 } as const;
 
 /** An event after which a replica should restart its election timer. */
@@ -71,7 +71,10 @@ export class TimerChecks {
     votedIn: 0,
     /** The times that the replica waited between its consecutive elections. */
     timeouts: [] as number[],
-    /** The replica has handled a RequestVote right after an Append, so it does not ignore candidates as §6 allows. */
+    /**
+     * Set once the replica handles a RequestVote right after an Append. It then does not use the §6 option to ignore
+     * it.
+     */
     answersCandidates: false,
     /** While the replica leads: the time at which it won, and the time of its last Append to each follower. */
     lead: null as { readonly since: number; readonly sentAt: number[] } | null,

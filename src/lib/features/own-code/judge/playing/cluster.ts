@@ -19,10 +19,7 @@ import { judgedRunLimits, type JudgedRun } from '../run-schema.ts';
 import { runTimingOf, type RunTiming } from '../run-timing.ts';
 
 const largeCommandCharacters = 2 * limits.valueCharactersMax;
-/**
- * The characters that one reference to an entry costs in a run's budget. Logs and messages share the entries
- * themselves.
- */
+/** The cost of one reference to a log entry in a run's memory budget, in characters. Entries are shared, not copied. */
 const referenceSize = 2;
 /** The limits of a small run. A run with more replicas or commands, or with a slower pace, counts as large. */
 const smallRun = { replicasMax: 5, commandsMax: 500 } as const;
@@ -59,7 +56,7 @@ export interface PostedMessage {
   arrivals: number;
 }
 
-/** A call of a file, before the checks see it. */
+/** The raw result of one call into a student's file, before the rule checks run. */
 export interface ExecutedFileCall {
   readonly id: number;
   readonly input: FileCallInput;
@@ -213,7 +210,7 @@ export class JudgedCluster {
     this.#call(replica, { type }, null);
   }
 
-  /** How long the replica's clock can run until a timer expires, or until it has been silent for too long. */
+  /** The ms until the replica's next timer expires, or until it misses a deadline for an election or a heartbeat. */
   idleMs(id: number): number {
     const replica = this.replica(id);
     const due = Math.min(

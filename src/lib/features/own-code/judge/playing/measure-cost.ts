@@ -5,8 +5,8 @@ import type { JudgedCluster } from './cluster.ts';
 import type { HealedCluster } from './healed-cluster.ts';
 
 /**
- * The log's length at the first measurement; the second is at twice this length. These lengths let a leader pass that
- * always resends its last 256 entries.
+ * The log length for the first cost measurement; the second uses twice as many entries. With these lengths, a leader
+ * that always resends its last 256 entries still passes.
  */
 const firstLength = 160;
 /** The size of a batch of commands while the log grows, and the number of commands that one measurement averages. */

@@ -166,7 +166,7 @@ function foldHealing(
   return withStretches(groups, start, (i) => shown.has(recordedCalls[i] as RecordedCall));
 }
 
-/** A leader that waits for a whole timeout sends many heartbeats. If they are lost, a trace shows the first and the last. */
+/** Collapses a series of lost heartbeats from one leader, so that the trace shows only the first and the last. */
 function withFewHeartbeats(groups: readonly CallGroup[]): CallGroup[] {
   return withStretches(groups, { at: 0, replicas: [] }, (i) => {
     const { replica, recordedCalls, replicas } = groups[i] as CallGroup;
@@ -244,7 +244,7 @@ class MessagesInFlight {
 
 /** @param starts the number of groups that belong to the start */
 function stepsOf(groups: readonly CallGroup[], starts: number): RunTraceStep[] {
-  /** By message: the group that sent it, and the last one that delivers it. */
+  /** Maps each message to the indices of the call group that sent it and of the last group that delivered it. */
   const transits = new Map<PostedMessage, { readonly sent: number; arrived: number | null }>();
   for (const [i, { recordedCalls }] of groups.entries()) {
     for (const { posted, sent } of recordedCalls) {

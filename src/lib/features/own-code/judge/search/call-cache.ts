@@ -1,6 +1,6 @@
 /**
- * Lets many runs share the incarnations of a file. An incarnation follows from its calls, so all incarnations with the same start form a tree. The
- * sandbox runs only for a call that is new at its place in the tree, and it starts from the nearest snapshot.
+ * Memoizes the calls into a student's file across runs. The file is deterministic, so all incarnations with the same
+ * start form a tree of calls. Only a call that is not in the tree runs in the sandbox, from the nearest snapshot.
  */
 import type { FileCall, FileStep, OpenFile, RunningFile } from '#protocols/own/calls.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
@@ -49,7 +49,7 @@ export class CallCache {
     return step;
   }
 
-  /** An incarnation in the sandbox that has the state of `node`. */
+  /** Restores the state of `node` in the sandbox, by replaying the calls since the nearest snapshot. */
   openAt(node: IncarnationNode): RunningFile {
     const calls: FileCall[] = [];
     let origin = this.#snapshotOf(node) ?? node.origin;
@@ -78,7 +78,7 @@ export class CallCache {
 class CachedFile implements RunningFile {
   readonly #cache: CallCache;
   #node: IncarnationNode;
-  /** The incarnation in the sandbox, while there is one with the state of the node. */
+  /** The running sandbox instance, if there is one in the state of `#node`. A cache miss opens it. */
   #live: { readonly file: RunningFile; calls: number } | null = null;
 
   constructor(cache: CallCache, node: IncarnationNode) {

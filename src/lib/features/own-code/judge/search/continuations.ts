@@ -148,7 +148,7 @@ class ContinuationSearch {
     return true;
   }
 
-  /** A leader's mistake may break no rule at once, and yet leave a follower behind for good. */
+  /** Checks a leader's liveness on a healed network: a bug may break no rule at once, yet stall a follower for ever. */
   #heal(player: JudgedRunPlayer): boolean {
     if (player.cluster.replica(this.#replica).observed.role !== 'leader') return true;
     return this.#play(player, (run) => run.heal()) !== null;

@@ -9,7 +9,7 @@ import type { ScheduleBuilder } from './schedule-builder.ts';
 /** One event that the search tries, such as a rival's RequestVote. It plays one or several steps. */
 export type Move = (run: ScheduleBuilder) => void;
 
-/** The most terms that a rival may be behind. It needs one election for each term to catch up. */
+/** The search skips a rival candidate that is more terms behind than this: each term costs it one election. */
 const termsBehindMax = 6;
 
 /** The moves that can follow in `run` for the replica `id`. */

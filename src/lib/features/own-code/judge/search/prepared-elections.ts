@@ -26,7 +26,7 @@ export function electUnanimously(run: ScheduleBuilder): void {
   run.elect(1, run.othersThan(1));
 }
 
-/** A request for a vote arrives just before the timeout. */
+/** S1's RequestVote reaches each other replica just before that replica's election timeout. */
 function lateRequest(run: ScheduleBuilder): void {
   run.stand(1);
   for (const id of run.othersThan(1)) run.deliverLate(run.newest(1, id, 'RequestVote'));
@@ -56,7 +56,7 @@ export const faultFreeElectionSchedules: readonly ScheduleTemplate[] = [
   ...templatesForClusterSizes([judgedRunLimits.replicasMax], buildFirstElection),
 ];
 
-/** Two candidates of one term ask everybody, and each other. */
+/** S1 and S2 are candidates in the same term, and each requests votes from all other replicas. */
 function rivals(run: ScheduleBuilder): void {
   run.stand(1);
   run.stand(2);
@@ -65,7 +65,7 @@ function rivals(run: ScheduleBuilder): void {
   for (const vote of votes) run.deliver(vote);
 }
 
-/** One vote arrives twice, and the next one only in the next election. */
+/** A candidate receives one vote twice, and receives another vote only after it has started its next election. */
 function oneVoter(run: ScheduleBuilder): void {
   run.stand(1);
   const vote = run.ask(1, 2);
@@ -140,7 +140,7 @@ const lateAnswer = (role: 'follower' | 'candidate') => (run: ScheduleBuilder) =>
   run.deliver(run.ask(1, 3));
 };
 
-/** A candidate learns of a higher term from a refused vote. It then has a free vote, and gets old and new requests. */
+/** A candidate learns a higher term from a refusal. Before it votes again, it gets a stale and a current RequestVote. */
 function outbid(run: ScheduleBuilder): void {
   for (const id of [1, 3, 2, 2]) run.stand(id);
   run.deliver(run.ask(1, 2));
@@ -160,7 +160,7 @@ function oldLeader(run: ScheduleBuilder): void {
   run.deliver(toSecond);
 }
 
-/** A follower that has just heard from its leader, and later a leader, get a request of a higher term. */
+/** A higher-term RequestVote reaches a follower right after an Append, and another one later reaches a leader. */
 function disturbed(run: ScheduleBuilder): void {
   run.elect(1);
   run.exchange(1, 2);
@@ -206,7 +206,7 @@ function leadsAgain(run: ScheduleBuilder): void {
   run.heal({ lasts: true });
 }
 
-/** A leader hears from nobody for so long that it may resign. Then a rival of its own term asks for its vote. */
+/** A leader gets no replies for so long that it may step down. Then a candidate of the same term requests its vote. */
 function resigned(run: ScheduleBuilder): void {
   run.stand(3);
   run.stand(1);

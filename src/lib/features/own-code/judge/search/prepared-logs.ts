@@ -22,7 +22,7 @@ function flush(run: ScheduleBuilder, from: number, to: number): PostedMessage[] 
   return waiting;
 }
 
-/** S1 wins all votes, and every follower hears of it. */
+/** Elects S1 unanimously, and delivers its first Appends and their answers. */
 export function electWithoutFaults(run: ScheduleBuilder): void {
   electUnanimously(run);
   for (const id of run.othersThan(1)) {
@@ -57,7 +57,7 @@ function burst(run: ScheduleBuilder): void {
   run.deliver(run.deliver(longestFirst[0]));
 }
 
-/** Only a bare majority answers in time. */
+/** A run in which the leader must commit with a bare majority, because the other followers are slow. */
 function slowMinority(run: ScheduleBuilder): void {
   electWithoutFaults(run);
   run.write(1);
@@ -80,7 +80,7 @@ const longerOrNewer = (candidate: number, voter: number) => (run: ScheduleBuilde
   run.elect(candidate, [voter]);
 };
 
-/** Logs that end in the same term, and differ by one entry. */
+/** A run in which S2 and S3 ask each other for a vote. Their logs end in the same term, but S3's is shorter. */
 const shorterOfOneTerm = (shared: number) => (run: ScheduleBuilder) => {
   run.elect(1);
   run.write(1, shared);
@@ -91,7 +91,10 @@ const shorterOfOneTerm = (shared: number) => (run: ScheduleBuilder) => {
   run.elect(2, [3]);
 };
 
-/** Figure 8: a leader of a later term brings its old entry to a majority, while a newer one waits elsewhere. */
+/**
+ * Figure 8 of the Raft paper: a leader replicates an entry of an old term to a majority, while another replica has a
+ * newer entry at that index.
+ */
 function figureEight(run: ScheduleBuilder): void {
   const last = run.ids.length;
   const voters = run.enoughOf(run.ids.slice(1, -1));
@@ -153,8 +156,8 @@ function oldLeaderWrites(run: ScheduleBuilder): void {
 }
 
 /**
- * A follower gets the same Append repeatedly, each time just before its timeout, and must refuse it because the logs do
- * not match. Then the leader gets all the refusals, which are more than it has entries to step back over.
+ * A run in which a follower refuses the same Append repeatedly (the logs do not match), each time just before its
+ * timeout. The leader then gets all refusals. If it lowers `nextIndex` for each, it passes the start of its log.
  */
 function onlyMisfits(run: ScheduleBuilder): void {
   run.elect(1);
@@ -215,7 +218,7 @@ function reordered(run: ScheduleBuilder): void {
   run.heal();
 }
 
-/** S1 leads twice, and its entries were replaced in between. What S2 confirmed in the first term is then worthless. */
+/** S1 leads twice, and its entries are replaced in between. It must then ignore S2's old acknowledgement. */
 function secondLeadership(run: ScheduleBuilder): void {
   run.elect(1, [3, 4]);
   run.write(1, 5);
@@ -282,7 +285,7 @@ function crashAfterLateVote(run: ScheduleBuilder): void {
   run.ask(3, 1);
 }
 
-/** All crash after a commit. They must elect again, and commit everything again from index 1. */
+/** All replicas crash after a commit. They must elect a leader, and commit everything again from index 1. */
 export const blackout = (crashes: number) => (run: ScheduleBuilder) => {
   run.elect(1);
   run.write(1, 2);
@@ -291,7 +294,7 @@ export const blackout = (crashes: number) => (run: ScheduleBuilder) => {
   run.heal({ lasts: true });
 };
 
-/** Only the leader crashes, with an entry on its way. */
+/** A run in which the leader crashes after S2 has stored its entry, but before the acknowledgement arrives. */
 function leaderCrashes(run: ScheduleBuilder): void {
   run.elect(1);
   run.write(1);

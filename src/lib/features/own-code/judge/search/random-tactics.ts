@@ -36,7 +36,7 @@ const withLeader =
     else act(run, leader, run.random.pick(run.othersThan(leader)));
   };
 
-/** A random majority elects a new leader, and the others hear nothing of it. */
+/** A random majority elects a new leader. The other replicas receive no message of this election. */
 const churn: StepTactic = (run) => {
   const [id, ...others] = run.random.shuffle(run.ids) as [number, ...number[]];
   run.elect(id, run.enoughOf(others));
@@ -53,16 +53,16 @@ const earlyTimeout: StepTactic = (run) => {
   }
 };
 
-/** One of the last messages arrives. */
+/** Delivers one of the most recently sent messages that are still in flight. */
 const deliverRecent: StepTactic = (run) => {
   const waiting = run.posted.filter(({ arrivals }) => arrivals === 0);
   deliverChain(run, anyOf(run, waiting.slice(-3 * run.ids.length)));
 };
 
-/** Any message of the past arrives, perhaps again. */
+/** Delivers a random message of the whole run, even if it has been delivered before. */
 const deliverAny: StepTactic = (run) => deliverChain(run, anyOf(run, run.posted));
 
-/** An old answer reaches a replica that has just asked something. */
+/** Delivers any earlier Vote to a candidate, or any earlier Appended to a leader, even from an old term. */
 const deliverStaleAnswer: StepTactic = (run) => {
   const awaited = { candidate: 'Vote', leader: 'Appended', follower: null };
   const answers = run.posted.filter(({ to, message }) => message.type === awaited[run.at(to).role]);
@@ -124,7 +124,7 @@ const repairing = [
   heartbeat,
 ];
 
-/** A replica crashes just after a message has reached it. */
+/** From now on, restarts the receiver after each delivery with the probability `perMille`, if `mayCrash` allows. */
 export function crashAfterDeliveries(
   run: ScheduleBuilder,
   perMille: number,

@@ -12,7 +12,10 @@ import type { JudgedRunPlayer } from '../playing/run-player.ts';
 import type { JudgedRun, StageNumber, JudgedRunStepOf } from '../run-schema.ts';
 import type { RunTiming } from '../run-timing.ts';
 
-/** The most waits for a new election. A candidate may first resend its RequestVotes several times. */
+/**
+ * How often `stand` waits for a timer before it gives up. A candidate may resend its RequestVotes several times before
+ * it starts a new election.
+ */
 const waitsMax = 40;
 const electionsMax = 4;
 const roundsMax = 12;
@@ -79,7 +82,7 @@ export class ScheduleBuilder {
     return commonLogPrefixLength(this.at(follower).log, log) === log.length;
   }
 
-  // Single steps
+  // Methods that add a single step to the run
 
   wait(replica: number): void {
     this.#player.apply({ type: 'wait', replica });
@@ -127,7 +130,7 @@ export class ScheduleBuilder {
     return answer;
   }
 
-  // Moves
+  // Moves: methods that add as many steps as their goal needs
 
   /** Delivers the message just before the receiver's election timeout, which exposes a missing timer restart at once. */
   deliverLate(posted: PostedMessage | undefined): PostedMessage | undefined {
@@ -138,19 +141,22 @@ export class ScheduleBuilder {
     return answer;
   }
 
-  /** Time passes at a follower or candidate until it stands for a new term. */
+  /** Lets time pass at a follower or candidate until it starts an election in a new term. */
   stand(id: number): void {
     const { term } = this.at(id);
     for (let i = 0; i < waitsMax && this.at(id).term === term && !this.leads(id); i++)
       this.wait(id);
   }
 
-  /** The voter gets the candidate's last request. @returns the vote, which has not arrived yet */
+  /**
+   * Delivers the candidate's latest RequestVote to the voter.
+   * @returns the voter's answer, which has not been delivered yet
+   */
   ask(candidate: number, voter: number): PostedMessage | undefined {
     return this.deliver(this.newest(candidate, voter, 'RequestVote'));
   }
 
-  /** The replica learns the highest term that was sent to it, if possible from a message that leaves its log alone. */
+  /** Delivers messages so that the replica adopts the highest term sent to it, if possible without changing its log. */
   learnTerm(id: number): void {
     for (const kind of ['RequestVote', 'Vote', 'Appended', 'Append'] as const) {
       const sent = this.posted.filter(({ to, message }) => to === id && message.type === kind);

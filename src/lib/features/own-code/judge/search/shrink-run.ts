@@ -1,6 +1,6 @@
 /**
- * Shrinks a failing run. A change is kept if the run still breaks the same rule. Steps are explicit, so removing one moves
- * no other, and delta debugging (Zeller and Hildebrandt 2002) gets very far.
+ * Shrinks a failing run by delta debugging (Zeller and Hildebrandt 2002). A change is kept if the run still breaks the
+ * same rule. This works well because steps are explicit: removing one does not reschedule the others.
  */
 import type { JudgedFiles } from '../playing/cluster.ts';
 import { playRunSteps, type JudgedRunOutcome } from '../playing/run-player.ts';
@@ -66,8 +66,8 @@ export function shrinkRun(
 }
 
 /**
- * Removes the steps at the indices `removed`. If a delivery's message was sent in one, it takes the last matching
- * message before that step.
+ * Removes the steps at the indices `removed`. If a removed step sent a message that a later step delivers, that later
+ * step delivers the last matching message from before the removed step instead.
  */
 function withoutSteps(run: JudgedRun, removed: readonly number[]): JudgedRun {
   const moved = (index: number): number => index - removed.filter((one) => one <= index).length;
@@ -83,7 +83,7 @@ function atPlainerPaces({ pace, ...run }: JudgedRun): JudgedRun[] {
   return typeof pace === 'string' ? [run] : [run, { ...run, pace: 'lecture' }];
 }
 
-/** The run without its last replicas, the smallest cluster first. */
+/** Variants of the run with the highest-numbered replicas removed, the smallest cluster first. */
 function withFewerReplicas(run: JudgedRun): JudgedRun[] {
   if (run.replicas <= 3) return [];
   const smaller = withoutReplica(run, run.replicas);

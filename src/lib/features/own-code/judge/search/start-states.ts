@@ -1,4 +1,7 @@
-/** Collects the start states of the search: one for each coverage probe of the file, in each situation that has hit it. */
+/**
+ * Collects the states from which the search starts: one for each pair of a coverage probe in the student's file and a
+ * replica situation in which that probe was hit.
+ */
 import type { CoverageProbe } from '#protocols/shared/contract/sandbox.ts';
 import type { JudgedRunPlayer } from '../playing/run-player.ts';
 import type { JudgedRun } from '../run-schema.ts';

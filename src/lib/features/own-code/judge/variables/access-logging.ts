@@ -1,6 +1,6 @@
 /**
- * Rewrites a file, so that it logs each expression that it evaluates, and each name and field that it uses there. Every
- * statement stays on its line.
+ * Instruments a student's file to log each evaluated expression, with the variables and fields that it uses. Line
+ * numbers do not change.
  */
 import type { AnyNode, ClassBody, MemberExpression } from 'acorn';
 import { childrenOf, isChangingMethod, isInChain } from '#runtime/sandbox/instrument.ts';
@@ -8,11 +8,11 @@ import type { ParsedSourceFile } from '#runtime/sandbox/parse.ts';
 import { ScriptEditor } from '#runtime/sandbox/script-editor.ts';
 import { type Binding, bindingsOf, isFunctionNode, namesInPattern, nodesWithin } from './scopes.ts';
 
-/** The globals that the rewritten file calls. `inspecting-runtime.ts` has them. */
+/** The names of the global functions that the instrumented file calls. `inspecting-runtime.ts` defines them. */
 export const loggingGlobals = {
   /** Logs a value at a site, and returns the value: `(site, value) => value`. */
   log: '$synodLog',
-  /** Takes the top-level variables, as pairs of a name and a function that reads it. */
+  /** Registers the file's top-level variables, each as a pair of its name and a getter function. */
   declare: '$synodDeclare',
   /** Registers a function that returns the private fields of a class instance, as pairs of name and value. */
   declarePrivate: '$synodDeclarePrivate',
@@ -39,7 +39,7 @@ export interface ExpressionSite {
   readonly controls: readonly Binding[];
 }
 
-/** A place at which the file logs. The log names it by its index. */
+/** An instrumented place in the student's file. The access log refers to a site by its index in `sites`. */
 export type LoggingSite =
   | ExpressionSite
   | { readonly type: 'end'; readonly of: ExpressionSite }
@@ -67,7 +67,7 @@ interface Context {
   readonly scopes: readonly ReadonlyMap<string, Binding>[];
   readonly guard: ExpressionSite | null;
   readonly owner: AnyNode;
-  /** A `target` is assigned to, declared or deleted. Only a `value` can be wrapped in a call. */
+  /** How the node is used. A `target` is assigned, declared or deleted. Only a `value` can be wrapped in a call. */
   readonly role: 'value' | 'target' | 'callee';
 }
 
@@ -113,7 +113,7 @@ function namesAssignedBy(node: AnyNode): string[] {
   return node.type === 'UpdateExpression' ? namesInPattern(node.argument) : [];
 }
 
-/** The pattern that takes the value of an expression below `parent`. */
+/** The name or pattern that `parent` binds, if it is a variable declarator, a `for…of` or a `for…in` loop. */
 function patternOf(parent: AnyNode): AnyNode | undefined {
   if (parent.type === 'VariableDeclarator') return parent.id;
   if (parent.type !== 'ForOfStatement' && parent.type !== 'ForInStatement') return undefined;

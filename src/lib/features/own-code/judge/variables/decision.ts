@@ -118,7 +118,7 @@ export interface VariableFacts {
   readonly constants: ReadonlySet<string>;
   /** The variable that is the disk's `log`. */
   readonly log: string | undefined;
-  /** By variable: the index of the step in which it last changed. */
+  /** For each variable, the index of the step in which it last changed. */
   readonly changedIn: ReadonlyMap<string, number>;
 }
 
@@ -134,7 +134,7 @@ function reachable(
   return [...found];
 }
 
-/** The parts of an evaluation. A result or a condition also includes its guard, which decided that it ran. */
+/** The evaluation's `parts`. For a result or a condition, this adds its guard: the condition that let it run. */
 function partsOf({ parts, site, guard }: Evaluation): (Evaluation | null)[] {
   return site.kind === 'result' || site.kind === 'condition' ? [...parts, guard] : parts;
 }
@@ -246,7 +246,7 @@ class DecisionSearch {
   }
 }
 
-/** Follows a value back through the names that only pass it on. */
+/** Finds the evaluation that computed `value`, by following plain copies such as `a = b` backwards. */
 function originOf(value: Evaluation): Evaluation {
   const passedOn = ({ site, inputs }: Evaluation) => (site.isName ? [...inputs].slice(0, 1) : []);
   return reachable(value, passedOn).at(-1) ?? value;

@@ -1,4 +1,4 @@
-/** Turns the log of a file into a dynamic dependence graph: what each expression read and wrote, and why it ran. */
+/** Turns a file's access log into a dynamic dependence graph: what each expression read and wrote, and why it ran. */
 import type { ExpressionSite, LoggingSite } from './access-logging.ts';
 import type { Reading } from './inspecting-sandbox.ts';
 import type { Binding } from './scopes.ts';
@@ -12,7 +12,7 @@ export interface Evaluation {
   /** The variables that the evaluation read, under their names in a trace. */
   readonly reads: Set<string>;
   readonly writes: Set<string>;
-  /** The evaluations of its object fields, and of the return values of the functions that it called. */
+  /** The nested evaluations that make up this value: object fields, and the return values of called functions. */
   readonly parts: Evaluation[];
   /** The evaluations that assigned the local variables which this one read. */
   readonly inputs: Set<Evaluation>;
@@ -33,7 +33,7 @@ const assignmentsMax = 8;
 type SiteOf<Type> = Extract<LoggingSite, { type: Type }>;
 
 class GraphBuilder {
-  /** By variable: the line of its last write. */
+  /** For each variable, the source line that last wrote it. */
   readonly writeLines = new Map<string, number>();
   call = { handler: [] as Evaluation[], status: [] as Evaluation[] };
   readonly #variables: readonly string[];
@@ -164,7 +164,7 @@ const isTopLevel = ({ scope }: Binding): boolean => scope.type === 'Program';
 
 export interface EvaluatedReading {
   readonly lastCall: EvaluatedCall;
-  /** By variable: the line of its last write in any call. A write through `Object.assign` has none. */
+  /** For each variable, the source line that last wrote it, in any call. Writes by `Object.assign` are not seen. */
   readonly writeLines: ReadonlyMap<string, number>;
 }
 

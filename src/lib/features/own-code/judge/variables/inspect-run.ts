@@ -29,13 +29,13 @@ class RunInspector implements JudgedRunObserver {
   /** The variable changes of each step that has been replayed so far, including the start. */
   readonly changes: VariableChange[][] = [];
   decision: TracedDecision | null = null;
-  /** The incarnation that the current call has gone to. A neighbour has none. */
+  /** The incarnation that handles the current call, or `null` if that replica does not run the student's file. */
   called: InspectedIncarnation | null = null;
   readonly #trace: RunTrace;
   readonly #steps: readonly RunTraceStep[];
   readonly #decidingStep: number;
   readonly #known = new Map<number, KnownVariables>();
-  /** By replica: the incarnations that have run in the current step. */
+  /** The incarnations that have run in the current step, keyed by replica id. */
   readonly #incarnations = new Map<number, InspectedIncarnation>();
   #callsInStep = 0;
   #characters = 0;

@@ -149,7 +149,10 @@ const describingSource = `
   }
 `;
 
-/** Wraps the source of a Raft file's runtime. A reading has the variables, and the log since the reading before. */
+/**
+ * Adds variable inspection to `inner`, the source of a Raft file's runtime. Each reading returns the variables, and the
+ * access log since the previous reading.
+ */
 const sourceAround = (inner: string): string => `({ load, host, show }) => {
   const limits = ${JSON.stringify(readingLimits)};
   const texts = ${JSON.stringify(inspectionTexts)};

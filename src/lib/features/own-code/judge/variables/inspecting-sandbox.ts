@@ -1,4 +1,4 @@
-/** A sandbox whose files can be asked for their variables. A file can forge the answer, so a schema checks every part. */
+/** A sandbox that can read the variables of a student's file. The file could forge them, so a schema validates them. */
 import * as v from 'valibot';
 import {
   type CompiledFile,
@@ -52,7 +52,7 @@ const readingSchema = v.pipe(
   }),
 );
 
-/** The variables of an incarnation, and its log since the reading before. */
+/** A snapshot of an incarnation's variables, with the accesses that it has logged since the previous snapshot. */
 export type Reading = v.InferOutput<typeof readingSchema> & { readonly file: LoggingFile };
 
 export class InspectedIncarnation implements FileIncarnation {

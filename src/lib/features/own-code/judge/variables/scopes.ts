@@ -46,7 +46,7 @@ function declaredBy(node: AnyNode, scope: AnyNode): Binding[] {
 const isVar = (node: AnyNode): boolean =>
   node.type === 'VariableDeclaration' && node.kind === 'var';
 
-/** The names whose scope is `scope`, in the order of the text. Most nodes have none. */
+/** The names that are declared in the scope of this node, in source order. Most nodes declare none. */
 export function bindingsOf(scope: AnyNode): Binding[] {
   if (scope.type.startsWith('Export') || scope.type === 'SwitchCase') return [];
   const children = childrenOf(scope).map(({ child }) => child);

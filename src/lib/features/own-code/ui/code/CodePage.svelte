@@ -26,7 +26,7 @@
   interface Props {
     /** All that follows `#/code/` in the address. */
     readonly payload: string;
-    /** Called when the text differs from the link's, so that the caller can keep a reload from opening the link again. */
+    /** Called when the editor's text no longer matches the opened link, so that a reload does not reopen the link. */
     readonly onLeaveLink: () => void;
     readonly rooms: FileRooms;
   }

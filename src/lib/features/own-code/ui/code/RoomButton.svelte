@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  /** The rooms that a file can be taken to. */
+  /** The two ways to run a student's file in a room: in one that is already open, or in a new one. */
   export interface FileRooms {
     /**
      * Sends `source` to this browser's seat in a room that runs students' files. Resolves to the room's code, or to

@@ -5,7 +5,7 @@
   import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** The link to a file, or to a run of it. */
+  /** A dialog with a link that shares the student's file, or one run of that file. */
   interface Props {
     readonly code: CodeLinkPayload;
     readonly onClose: () => void;

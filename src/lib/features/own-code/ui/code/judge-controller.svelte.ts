@@ -33,7 +33,7 @@ export class JudgeController {
   outcome = $state.raw<JudgeState>({ type: 'none' });
   /** The source text that produced `outcome`. */
   source = $state('');
-  /** The run that failed last, or that a link brought. */
+  /** The run to replay after each edit: the last one that failed, or the one from a shared link. */
   run = $state.raw<JudgedRun | null>(null);
   displayed = $state.raw<TraceWithSource | null>(null);
 
@@ -149,6 +149,6 @@ export class JudgeController {
   }
 }
 
-/** False if the file has an error before the first step. Then there is nothing to watch. */
+/** Whether the trace has anything to show. It has nothing if the file fails with an error before the first step. */
 const hasStarted = ({ steps, failure }: RunTrace): boolean =>
   steps.length > 0 || failure?.rule !== 'error';

@@ -1,4 +1,4 @@
-/** What this browser stores of a file that somebody writes. A room reads it without loading the editor. */
+/** Stores the editor's drafts in the browser. It is a separate module, so a room can read a draft without the editor. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';

@@ -1,4 +1,4 @@
-/** The text of one file. It is saved at every change, and a text that is replaced stays among the earlier ones. */
+/** The draft of one source file. Every change is saved, and a replaced text is kept in the draft's history. */
 import {
   readDraftRecord,
   sourceDigest,
@@ -20,7 +20,7 @@ export class CodeDraft {
   readonly #blank: DraftRecord;
   /** The stored record, as this tab last read or wrote it. */
   #record: DraftRecord;
-  /** The text of a link. It is shown in place of the stored one, until it is edited or saved. */
+  /** The source text from a shared link. It is shown instead of the stored draft until it is edited or saved. */
   #previewText = $state.raw<DraftText | null>(null);
   #previewPassed = $state.raw<DraftRecord['passed']>({});
   /** The text of the last opened link. It outlasts the preview, because a check of that text may finish later. */
@@ -73,7 +73,7 @@ export class CodeDraft {
     this.#replaceBy({ source, isForeign: origin === 'foreign' });
   }
 
-  /** Shows the text of a link, and stores nothing. */
+  /** Shows the source text from a shared link, without overwriting the stored draft. */
   preview(source: string): void {
     this.#previewedSource = source;
     this.#previewText = source === this.#record.source ? null : { source, isForeign: true };
@@ -84,7 +84,7 @@ export class CodeDraft {
     this.#previewText = null;
   }
 
-  /** Stores the text that is shown, also if it is a link's or the first text. */
+  /** Stores the displayed text as the draft, even if it is a link's preview or the unedited initial text. */
   save(): void {
     this.#replaceBy(this.#previewText ?? this.#record);
   }
@@ -115,7 +115,7 @@ export class CodeDraft {
     return this.#record.passed[id] && !this.#previewText ? 'passedEarlier' : 'open';
   }
 
-  /** Shows what another tab has stored or deleted. */
+  /** Reloads the draft from storage, because another tab may have changed or deleted it. */
   syncFromStorage(): void {
     this.#record = readDraftRecord(this.#name) ?? this.#blank;
   }

@@ -7,7 +7,10 @@ export function downloadText(text: string, name: string): void {
   downloadFile(new Blob([text], { type: 'application/octet-stream' }), name);
 }
 
-/** The text of `file`, with `\n` at the ends of lines. Rejects with a sentence if it is too large or is no text. */
+/**
+ * Reads `file` and normalises its line endings to LF. Rejects with a message for the user if the file is too large or
+ * is not text.
+ */
 export async function readSourceFile(file: Blob): Promise<string> {
   const { bytesMax } = inputBudgets.sourceFile;
   if (file.size > bytesMax) {

@@ -1,4 +1,4 @@
-/** Draws the marks of a run. They move with their lines while somebody types. */
+/** Draws a run's line marks in the editor. The marks move with their lines as the user edits. */
 import { RangeSet, StateEffect, StateField, type Text } from '@codemirror/state';
 import {
   Decoration,

@@ -7,6 +7,6 @@ export interface LineMark {
    * code never ran during a whole check.
    */
   readonly kind: 'untested' | 'ran' | 'changed' | 'deciding' | 'error';
-  /** A few words at the end of the line. */
+  /** A short note that the editor shows at the end of the line. */
   readonly note?: string | undefined;
 }

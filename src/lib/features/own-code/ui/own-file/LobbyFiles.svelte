@@ -10,7 +10,7 @@
   interface Props {
     readonly filesState: RoomFilesState;
     readonly wantsSeat: boolean;
-    /** The panels. */
+    /** The file panels, shown in the dialog that the button opens. */
     readonly children: Snippet;
   }
   const { filesState, wantsSeat, children }: Props = $props();

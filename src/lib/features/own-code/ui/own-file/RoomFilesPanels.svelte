@@ -8,7 +8,7 @@
   import MemberFilesPanel from './MemberFilesPanel.svelte';
   import MyFilePanel from './MyFilePanel.svelte';
 
-  /** All that a lobby or a running room shows of students' files. */
+  /** The panels about students' Raft files, for both the lobby and the running room. */
   interface Props {
     readonly room: RoomHandle;
     readonly files: RoomFiles;

@@ -21,7 +21,7 @@ export const fileOriginLabels: Readonly<
 export const formatLineCount = (source: string): string =>
   pluralize(source.trimEnd().split('\n').length, 'line');
 
-/** The last stage up to which all are given or passed; 0 if there is none. */
+/** The highest stage `n` such that stages 1 to `n` are all passed or given by a skeleton; 0 if there is none. */
 function highestPassedStage(passed: readonly number[], given = 0): number {
   const open = stageNumbers.findIndex((stage) => stage > given && !passed.includes(stage));
   return open < 0 ? stageNumbers.length : open;

@@ -8,7 +8,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { lieLink, type LieLinkPayload } from './lie-link.ts';
 
-  /** The menu *File* of a lie, with its link. */
+  /** The *File* menu of the lie editor, with its dialog for sharing a link. */
   interface Props {
     readonly draft: CodeDraft;
     readonly about: Omit<LieLinkPayload, 'source'>;

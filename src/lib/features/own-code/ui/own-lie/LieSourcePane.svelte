@@ -14,7 +14,7 @@
   import LieFileMenu from './LieFileMenu.svelte';
   import type { LieTrialCluster } from './trial-types.ts';
 
-  /** The editor with its tools: examples, the types, and the file. */
+  /** The lie editor with its toolbar: example lies, the message types, and the *File* menu. */
   interface Props {
     readonly draft: CodeDraft;
     readonly cluster: LieTrialCluster;

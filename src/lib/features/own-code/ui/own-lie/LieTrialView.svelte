@@ -13,7 +13,7 @@
   import { lieFindings } from './findings.ts';
   import type { LieTrialCluster, LieTrialTrace } from './trial-types.ts';
 
-  /** The trace of one trial: the ring at any moment, beside the findings, the logs or the events. */
+  /** Replays a simulated trial of a lie: the ring of replicas, beside the findings, the logs or the events. */
   interface Props {
     readonly trace: LieTrialTrace;
     readonly cluster: LieTrialCluster;

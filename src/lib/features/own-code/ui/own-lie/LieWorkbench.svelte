@@ -22,12 +22,15 @@
   } from './trial-types.ts';
   import { LieTrialRunner, type LieTrialResult } from './trial-runner.svelte.ts';
 
-  /** The editor, the honest and the sent messages, and the run. The page and the room share it. */
+  /**
+   * The workspace for writing a lie: the editor, a comparison of honest and sent messages, and the simulated run. Both
+   * `LiePage` and a room's `LieSheet` use it.
+   */
   interface Props {
     readonly draft: CodeDraft;
     readonly cluster: LieTrialCluster;
     readonly subject: string;
-    /** The newest lie of a live replica: what it has really sent, and why it has ended. */
+    /** In a room, the replica's latest lie: its source, the messages that it sent, and any error that stopped it. */
     readonly live?: {
       readonly source: string;
       readonly messages: readonly MessageTypeSamples[];
@@ -36,7 +39,7 @@
     /** Returns the feedback on a trial of the current text. It appears at the button, where a phone's user can see it. */
     readonly feedbackOn?: (outcome: LieOutcome) => string;
     readonly onTrialEnd?: (trialResult: LieTrialResult) => void;
-    /** The main buttons, if *Try it* is not the main one. */
+    /** Renders the caller's primary buttons. Without it, *Try it* is the primary button. */
     readonly actions?: Snippet;
     /** Renders the task or the rules. It gets the trial result for the current text, if there is one. */
     readonly children: Snippet<[LieTrialResult | null]>;

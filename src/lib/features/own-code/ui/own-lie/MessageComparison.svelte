@@ -6,7 +6,7 @@
   import MessageFields from './MessageFields.svelte';
   import type { LieMessageSample, MessageTypeSamples } from './trial-types.ts';
 
-  /** The honest messages beside the sent ones: one step of a liar at a time, by the type of message. */
+  /** Compares the honest messages with those that the lie sent instead, for one message type and one step at a time. */
   interface Props {
     readonly messages: readonly MessageTypeSamples[];
     /** The replicas' names, in the order of the roster. */
@@ -171,7 +171,7 @@
     font-size: var(--t-xs);
   }
 
-  /* The receivers stand above their two messages. */
+  /* On a narrow screen, put the receivers' names above the honest and the sent message. */
   @media (--narrow) {
     tr {
       display: grid;

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { formatComparedValue, type ComparedMessage } from '#runtime/lie/comparison.ts';
 
-  /** One message, with the fields marked in which it differs from the one beside it. */
+  /** Shows one message, and highlights the fields in which its honest and its sent version differ. */
   const { card }: { readonly card: ComparedMessage } = $props();
 
   /** Splits a field's path where a line may break. A changed field shows its full path, as the code of a lie needs it. */

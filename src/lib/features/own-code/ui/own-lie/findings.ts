@@ -1,4 +1,4 @@
-/** What a trial has shown, in sentences. */
+/** Describes the outcome of a lie's simulated trial in sentences for the user. */
 import { protocolNamed } from '#protocols/registry.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import type { LieTrialCluster, LieOutcome } from './trial-types.ts';

@@ -1,4 +1,4 @@
-/** The addresses of the page: `#/code/lie/` and a protocol, a challenge, or the payload of a whole lie. */
+/** Builds and parses the lie editor's URLs: `#/code/lie/` followed by a protocol, a challenge, or an encoded lie. */
 import * as v from 'valibot';
 import { lieCharactersMax } from '#protocols/shared/checking/behaviour.ts';
 import { familyOf, protocolNames } from '#protocols/registry.ts';
@@ -53,7 +53,7 @@ export function parseLieAddress(rest: string): LiePageParams | null {
       linkSchema,
       parseBoundedJson(decodeLinkPayload(rest)),
     );
-    // A lie for a challenge that was replaced keeps its protocol and its liars, so that it still does the same.
+    // A link to a retired challenge opens its protocol with the same liars, so that the lie behaves as before.
     const params = paramsOf(successorOf(subject)?.cluster.protocol ?? subject, liars);
     return params && { ...params, source, notice: noticeOf(subject) };
   } catch {

@@ -168,7 +168,7 @@ function momentsOf(timeline: SimulationTimeline): HistoryMoment[] {
   });
 }
 
-/** A replica is drawn as a liar only once it has sent something else than an honest one. */
+/** Hides a replica's liar mark until it has sent something that an honest replica would not have sent. */
 function withActiveLiars(frame: TimelineFrame): TimelineFrame {
   const replicas = frame.replicas.map((one) => (one.lies.length > 0 ? one : { ...one, lying: [] }));
   return { ...frame, replicas };

@@ -18,7 +18,10 @@ import type { LieOutcome } from './trial-types.ts';
 /** The record of one proposal. Commands are identified by their JSON, since the trial's client never repeats one. */
 interface ProposalRecord {
   readonly place: string;
-  /** The replicas whose votes an honest replica has sent or passed on. It passes on only what it has verified. */
+  /**
+   * The replicas that voted for the proposal. A vote counts once an honest replica has sent or forwarded it, since
+   * honest replicas forward only verified votes.
+   */
   readonly voters: Set<ReplicaId>;
   /** `isSaid`: a liar's honest core has made this proposal. `isSent`: the code of a lie has sent it. */
   isSaid: boolean;
@@ -31,7 +34,7 @@ export class StatementLog {
   readonly #rules: Accountability | null;
   readonly #voters: readonly ReplicaId[];
   readonly #liars: readonly ReplicaId[];
-  /** The liars' own statements: in the honest messages, and in those that the lie sent. */
+  /** The statements that liars have signed: `said` by their honest protocol code, and `sent` by the lie. */
   readonly #statements = { said: new Set<string>(), sent: new Set<string>() };
   readonly #proposals = new Map<string, ProposalRecord>();
   /** For each command, the honest replicas that have executed it. */
@@ -121,7 +124,7 @@ export class StatementLog {
     this.#executed.set(command, replicas.add(replica));
   }
 
-  /** The proposal that a statement makes or votes for; `null` if it is no such `act`. */
+  /** Returns the record of the proposal that a statement makes or votes for; `null` if its kind is not `act`. */
   #recordOf({ body }: Signed, act: 'proposal' | 'vote'): ProposalRecord | null {
     const subject = this.#rules?.subjectOf(body);
     if (subject?.act !== act) return null;

@@ -10,7 +10,7 @@ import type { LieTrialCluster } from './trial-types.ts';
 export const lieTrialTicks = (replicas: number): number =>
   replicas <= limits.smallRoomMax ? 60_000 : 8_000;
 
-/** The usual cluster of `protocol`. Its replicas are called by their numbers, as a lie calls them. */
+/** The default cluster for trying a lie under `protocol`. The names S1, S2, … match the ids in a lie's code. */
 export function defaultLieTrialCluster(
   protocol: ProtocolName,
   liars: readonly number[],

@@ -1,4 +1,4 @@
-/** The page's side of trials: starts a worker for each, watches it, and keeps the last result. */
+/** Runs each trial of a lie in a new worker, stops a worker that hangs, and keeps the last result. */
 import {
   workerSilenceMsMax,
   hungWorkerFailure,

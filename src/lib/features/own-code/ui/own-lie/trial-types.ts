@@ -25,7 +25,7 @@ export interface LieTrialInput extends LieTrialCluster {
 export interface LieMessageSample extends LieComparison {
   /** The number of the lying replica, from 1. */
   readonly from: number;
-  /** The time in the trace; `null` in a room. */
+  /** The simulated time of this sample, or `null` if the sample comes from a live room. */
   readonly at: Ticks | null;
 }
 
@@ -71,7 +71,7 @@ export interface LieOutcome {
   readonly accepted: readonly AcceptedProposal[];
   /** The number of already executed commands that honest replicas committed again from a false proposal. */
   readonly replayed: number;
-  /** Envelopes that receivers have refused. */
+  /** The number of envelopes that their receivers rejected, for example because of an invalid signature. */
   readonly refused: number;
   /** The most commands that one honest replica has executed, or instances that it has decided. */
   readonly decided: number;
@@ -80,7 +80,7 @@ export interface LieOutcome {
   /** The replica that leads at the end, from 1; `null` if none does. */
   readonly leader: number | null;
   readonly convictions: readonly LieEvent[];
-  /** Two honest replicas hold certificates of different decisions. */
+  /** The first moment at which two honest replicas held certificates for conflicting decisions, or `null`. */
   readonly fork: LieEvent | null;
   /** A violation that one of the simulator's checkers has found, or `null`. */
   readonly violation: LieEvent | null;

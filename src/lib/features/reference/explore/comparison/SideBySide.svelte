@@ -21,7 +21,7 @@
   import SideBySideTable from './SideBySideTable.svelte';
   import SingleDecisionTable from './SingleDecisionTable.svelte';
 
-  /** Plays one script under several protocols, and lets people change all three: script, size and protocols. */
+  /** Compares several protocols under one fault script. The user chooses the script, cluster size and protocols. */
   interface Props {
     readonly comparison: ComparisonConfig;
     readonly onChange: (next: ComparisonConfig) => void;

@@ -2,7 +2,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import type { ComparisonCell, comparisonRowTitles } from './side-by-side.ts';
 
-  /** One column for each protocol; the last ones may not be measured yet. On a phone, a row becomes a list. */
+  /** The comparison table, with one column per protocol, filled in as it is measured. On a phone, rows become lists. */
   interface Props {
     readonly titles: readonly string[];
     readonly rows: typeof comparisonRowTitles;

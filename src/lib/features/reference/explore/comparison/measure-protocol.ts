@@ -23,15 +23,18 @@ import { simulatedMemberNames } from '#ui/screens/alone/scenarios.ts';
 
 /** The delay of every message. During the fault, it is also the interval between the client's writes. */
 export const messageDelayTicks = 100;
-/** Just over one round trip. With commands at this interval, the messages for each can announce the previous commit. */
+/**
+ * The interval between streamed commands. It is just over one round trip, so that each command's messages can piggyback
+ * the previous commit.
+ */
 const roundTicks = 2 * messageDelayTicks + 1;
 /** How long a run waits for an expected condition before it continues anyway. */
 const patienceTicks = 60_000;
 /** Under a protocol without a leader, the attacker slows down each replica in turn for this long. */
 const turnTicks = 2_000;
-/** After this long, no message of an earlier command is on its way. */
+/** How long to wait until all messages of the previous command have arrived. */
 const quietTicks = 2_000;
-/** Only a longer gap between commits counts as a stop, because one normal slot of HoneyBadger can take 11 delays. */
+/** A gap between commits counts as a stall only above this length. A normal HoneyBadger slot can take 11 delays. */
 const stopTicks = 1_500;
 
 export interface ComparisonPlan {
@@ -41,13 +44,13 @@ export interface ComparisonPlan {
   readonly seed: number;
 }
 
-/** Messages between replicas by name, and when the first was sent. */
+/** The number of messages between replicas for each message name, and the time of the first message. */
 export interface MessageCountsByName {
   readonly at: Ticks;
   readonly byName: MessageTotals;
 }
 
-/** A client that tried to buy the car. */
+/** The outcome for one of the two clients that try to buy the same car during a partition. */
 export interface CarBuyerResult {
   readonly hasCar: boolean;
   /** The time from the buyer's request to the answer, or `null` if no answer came. */
@@ -67,16 +70,13 @@ export interface ProtocolMeasurements {
   readonly meanwhile: { readonly at: Ticks; readonly commands: number };
   /** All gaps between new commands that exceed `stopTicks`. With rotating leaders, one crashed replica causes many. */
   readonly stops: readonly ProtocolMeasurements['stop'][];
-  /**
-   * The recovery messages, from the fault to the end of the longest stop. Kinds that the stream used before are left
-   * out.
-   */
+  /** The recovery messages: those from the fault to the end of the longest stall, except kinds used before the fault. */
   readonly extra: MessageCountsByName;
   /** The leader's machine when the fault began, and when the longest commit gap ended; -1 for no leader. */
   readonly leaders: readonly [number, number];
-  /** Whether every machine led during the stream, without any fault. */
+  /** Whether leadership rotates: every machine was the leader at some time before the fault. */
   readonly takesTurns: boolean;
-  /** The buyer on the smaller side, then the one on the larger; empty in a script without buyers. */
+  /** The results of the two car buyers, the minority side of the partition first. Empty if the script has no buyers. */
   readonly buyers: readonly CarBuyerResult[];
   /** Which properties held. `linearizable` means that the checker found no violation, and `judged` that it finished. */
   readonly held: Readonly<
@@ -196,7 +196,7 @@ interface SentMessage {
   readonly isForDecision: boolean;
 }
 
-/** A cluster whose steps are decided while it runs, with a record of what it does. */
+/** A simulated cluster whose script is built while it runs. It records messages, executed commands and leaders. */
 class ComparisonRun {
   readonly simulation: Simulation;
   readonly sent: SentMessage[] = [];
@@ -259,7 +259,7 @@ class ComparisonRun {
     }
   }
 
-  /** The fault begins and ends while the client writes. */
+  /** Injects the fault for `ticks` and then heals it, while `client` keeps writing. */
   *streamThrough(
     client: number,
     { hits, kind, ticks, hasBuyers }: ComparisonFault,
@@ -296,7 +296,10 @@ class ComparisonRun {
     this.#act(links(null));
   }
 
-  /** The attacker chooses its victim again after each delay, so no message of a new leader gets through. */
+  /**
+   * Holds back the leader's messages while `client` writes. The target is chosen again after each message delay, so
+   * that a new leader is slowed at once.
+   */
   *#streamSlowed(client: number, ticks: Ticks): Generator<void> {
     const all = this.simulation.machines.map((_, i) => i);
     for (let passed = 0; passed < ticks; passed += messageDelayTicks) {

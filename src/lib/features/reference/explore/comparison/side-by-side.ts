@@ -22,7 +22,7 @@ import { endpointNameIn } from '#ui/screens/alone/script-text.ts';
 /** The protocols that have clients. Only these can run the comparison's script, which writes commands. */
 export const comparableProtocols = protocolNames.filter((name) => !protocolNamed(name).instances);
 
-/** Timeouts are random, so each protocol plays the script with each of these. */
+/** Each protocol runs the script once with each of these seeds, because timeouts are random. */
 export const comparisonSeeds = [1, 2, 3, 4, 5];
 
 export interface ComparisonConfig {

@@ -21,7 +21,7 @@ export const generalNames = ['Ana', 'Ben', 'Eva', 'Ida', 'Leo', 'Max', 'Noa', 'U
 const ben = 1;
 const you = 2;
 
-/** What a lieutenant does, by what it heard from the commander and what the other reported. */
+/** A lieutenant's decision rule. Its inputs are the commander's order, and the order that the other one relayed. */
 type Rule = (own: Order, reported: Order) => Order;
 const following = (rule: Rule): Partial<Rules> => ({
   majority: (own, [reported = retreat]) => rule(own, reported),

@@ -12,7 +12,7 @@
   import { bitLabel } from '#ui/cluster/protocols/benor/phases.ts';
   import PossibleOutcomes from './PossibleOutcomes.svelte';
 
-  /** The two votes that can arrive first, each with what would follow. */
+  /** One button for each of the two votes that could reach the next replica first, with the effect of that choice. */
   interface Props {
     readonly game: NetworkGameState;
     readonly onChoose: (move: NetworkGameMove) => void;

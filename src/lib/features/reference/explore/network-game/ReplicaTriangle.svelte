@@ -12,7 +12,7 @@
   import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** The three replicas, and the two votes that race to one of them. The choices say the same in words. */
+  /** Draws the three replicas, and the two votes in flight to one of them. `MoveChoices` has the same as text. */
   const { game }: { readonly game: NetworkGameState } = $props();
   const { values, moves } = $derived(currentGamePhaseOf(game));
   const choices = $derived(possibleGameMoves(game));

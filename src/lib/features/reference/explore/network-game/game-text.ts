@@ -11,7 +11,7 @@ import {
   type NetworkGameMove,
 } from './game.ts';
 
-/** What the receiver does: `proposes tea`. */
+/** Describes what the receiver of a vote does next, such as `proposes tea`. */
 export function describeMoveAction({ action, value }: NetworkGameMove): string {
   if (action === 'flip')
     return value === null ? 'flips a coin' : `flips a coin: ${bitLabel(value)}`;

@@ -40,7 +40,7 @@ export interface NetworkGameMove {
 export interface NetworkGamePhase {
   /** The value that each replica prefers at the start of the phase. */
   readonly values: readonly Bit[];
-  /** First the reports reach Ana, Ben and Eva, then the proposals. */
+  /** The moves so far, in a fixed order: one report for each replica, and then one proposal for each. */
   readonly moves: readonly NetworkGameMove[];
 }
 

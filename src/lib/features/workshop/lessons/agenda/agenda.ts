@@ -11,7 +11,10 @@ import { formatVersionProblem } from '#runtime/version/formats.ts';
 
 export const agendaVersion = 1;
 
-/** Text lengths are in UTF-16 units. A lesson's text may have 1,000, and `escapeMentions` doubles each brace. */
+/**
+ * An agenda's size limits; text lengths are in UTF-16 units. Displayed texts must stay within a lesson's limit of
+ * 1,000, even after `escapeMentions` doubles each brace.
+ */
 export const agendaLimits = {
   itemsMax: 40,
   titleMax: 120,
@@ -78,7 +81,7 @@ export const agendaVersionProblem = (data: unknown): string | null =>
     ? formatVersionProblem({ name: 'agenda', version: agendaVersion }, data.version)
     : null;
 
-/** The running item, from 0, and how many the agenda has. */
+/** The position in an agenda: the index of the running item, from 0, and the number of items. */
 export const agendaPositionSchema = v.strictObject({ index: integerSchema, count: integerSchema });
 
 /** The address of a lesson or a scenario within Synod, without `#/`. */
@@ -87,7 +90,7 @@ export const agendaItemRouteSchema = v.pipe(
   v.regex(/^(lessons|scenarios)(\/[\w-]{1,64}){1,2}$/),
 );
 
-/** An item that needs no cluster, with all that a screen needs to show it. It has no note. */
+/** An agenda item that needs no cluster, as it is sent to the screens. It omits the lecturer's private note. */
 export const slideItemSchema = v.variant('type', [
   v.strictObject({ ...question, title }),
   v.strictObject({ ...sentence, title }),

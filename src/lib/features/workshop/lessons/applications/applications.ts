@@ -16,7 +16,10 @@ export const applicationNames = ['printer', 'banks'] as const;
 export interface ApplicationSettings {
   /** Gives the cluster a new printer, and each seat a print client. */
   readonly printer?: PrinterGuard;
-  /** Makes the cluster River Bank, and opens a new Hill Bank. It needs Raft and four seats, each with a new account. */
+  /**
+   * Runs the two banks: this cluster is River Bank, and Hill Bank is simulated. It needs Raft and four seats, each of
+   * which gets a new account.
+   */
   readonly banks?: BankSwitches;
 }
 

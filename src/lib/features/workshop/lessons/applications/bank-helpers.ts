@@ -70,7 +70,7 @@ export function isPaymentOver(observed: ObservedCluster, payer: ReportedReplica)
   return transfer.state === 'aborted' || (hasPaid(payer) && showsIt(payer) && showsIt(payee));
 }
 
-/** How many balances this player's client has read in its count of all accounts. */
+/** The number of balances that this player's client has read so far while it sums all accounts. */
 export const readCountOf = ({ bankClient }: ReportedReplica): number =>
   bankClient?.counted.filter((balance) => balance !== null).length ?? 0;
 

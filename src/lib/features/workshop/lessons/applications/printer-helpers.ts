@@ -20,7 +20,7 @@ export const linesPrintedBy = ({ board }: ObservedCluster, { name }: ReportedRep
 export const hasLiveSession = ({ board }: ObservedCluster, { name }: ReportedReplica): boolean =>
   board.here.some((id) => memberMentionOf(id) === name);
 
-/** The paper, with the lines of those who have a seat. */
+/** The panel that shows the printer's paper. It leaves out lines from members without a seat. */
 export function paperPanel({ board: { paper }, all }: ObservedCluster): ScenePrintout {
   const lines = paper.lines.flatMap(({ from, ...line }) => {
     const name = memberMentionOf(from);

@@ -1,4 +1,4 @@
-/** What a lesson needs of a replica. */
+/** The interface through which a lesson controls and observes a replica. */
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type { Result } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
@@ -39,7 +39,10 @@ export interface LessonReplicaState {
  */
 export type AnswerCallback = (result: Result, ms: number, sends: number) => void;
 
-/** One replica and its client, in a tab or in a simulated cluster: a person's controls, and what they have caused. */
+/**
+ * Controls one replica and its client as a person would, and reads their state. The replica runs in a tab or in a
+ * simulated cluster.
+ */
 export interface LessonReplica extends ReplicaControls {
   /** The replica's current state; `null` until it has started. */
   state(): LessonReplicaState | null;

@@ -1,6 +1,6 @@
 /**
- * One member's part in a lesson: its act, and the report about its own replica. People and bots act through
- * the same methods.
+ * One member's side of a lesson: it performs the member's actions, and reports on the member's replica. People and bots
+ * use the same methods.
  */
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import { withDieRoll } from '#protocols/shared/checking/dice.ts';
@@ -47,7 +47,7 @@ import {
 import { StallInjector } from './stall-injector.ts';
 import { MessageRecorder } from '../walk-throughs/message-recorder.ts';
 
-/** A bot waits this long with its act, so that people can read what it is going to do. In ms. */
+/** How long a bot waits before it acts, in ms, so that people can read what it is going to do. */
 const readingMs = 3_000;
 /** The delay before a request to the leader is retried, in ms. */
 const againMs = 3_000;
@@ -142,7 +142,10 @@ export class LessonParticipant {
     );
   }
 
-  /** A press can be taken back while others have yet to act, unless it has sent a command, an input, or an action to an application. */
+  /**
+   * Whether the person may undo their button press. That is possible while the step waits for other players, unless the
+   * press has already sent a command, an input or an application action.
+   */
   get mayUndo(): boolean {
     const isSent =
       this.#isPerformed &&
@@ -150,7 +153,7 @@ export class LessonParticipant {
     return this.actedBy === 'person' && this.#run.phase === 'act' && !isSent;
   }
 
-  /** Takes the newest state of the run, `ms` after the last call. */
+  /** Updates this participant to the latest state of the run. `ms` is the time since the previous call. */
   follow(run: LessonRun, ms: number): void {
     const before = this.#run;
     this.#run = run;
@@ -212,7 +215,8 @@ export class LessonParticipant {
     if (run.epoch === 0 || (!saved && isClusterStarting(this.#lesson, run))) return;
     this.firstEntry = saved?.firstEntry ?? '';
     this.#isReloaded = true;
-    // A lesson with cards reports no loss: the card's actions are redone, and a restart would discard the vote on them.
+    // Never report lost state in a lesson with secret cards. The card's actions are redone anyway, and restarting the
+    // step would discard the audience's vote.
     const hasLoss =
       !hasSecretCards(this.#lesson) && (saved?.hasPart !== false || run.phase === 'watch');
     this.#reload = hasLoss ? 'with loss' : 'without loss';
@@ -280,7 +284,7 @@ export class LessonParticipant {
     return lessonPlayersOf(this.#lesson, this.#run, who).map(({ id }) => id);
   }
 
-  /** If its replica leads, repeats the request that this step has for the leader. */
+  /** If this replica is the leader, periodically asks it for the leadership transfer or membership change of this step. */
   #sendLeaderRequest({ summary }: LessonReplicaState, ms: number): void {
     this.#restMs -= ms;
     if (summary.role !== 'leader' || this.#restMs > 0) return;
@@ -290,7 +294,10 @@ export class LessonParticipant {
     this.#restMs = againMs;
   }
 
-  /** At the start: a transfer of leadership to the role L, unless that role is secret. Later: a change of the voters. */
+  /**
+   * The request that the leader should get now, if any. While the cluster starts, it is a leadership transfer to role
+   * L, unless roles are secret. Later it is the step's membership change.
+   */
   #requestToLeader(): OperatorRequest | null {
     const run = this.#run;
     const { cluster, acts = [] } = lessonStepOf(this.#lesson, run);
@@ -427,7 +434,7 @@ export class LessonParticipant {
   #replicaReport(): ReplicaReport | null {
     const state = this.#state;
     if (!state) return null;
-    // A command that waits for the others to press counts as unanswered.
+    // A command that is held back until the other players press their buttons is reported as unanswered.
     const isDue = !this.#isPerformed && this.act?.actions.some((one) => 'send' in one);
     const { protocol } = lessonClusterOf(this.#lesson, this.#run);
     const needsRecording = isStepRunning(this.#run) && isReviewed(this.#lesson, this.#run);

@@ -1,14 +1,12 @@
-/** An application that gives up waiting for an answer, and makes a new request for the same command. */
+/** Simulates an application that times out, and retries its command as a new request. */
 
-/** Watches the newest attempt of one command. */
+/** A timeout for the latest attempt to send one command. */
 export class RetryTimer {
   #due: { leftMs: number; readonly retry: () => void } | null = null;
 
   /**
-   * Calls `retry` after `timeoutMs`. Replaces the attempt that it watched before.
-   *
-   * @returns the function to call when this attempt is answered. For an earlier attempt it does nothing: nobody waits
-   *   for that answer any more
+   * Starts the timeout of a new attempt, and cancels the previous one. Calls `retry` after `timeoutMs`.
+   * @returns a function to call when this attempt is answered. It does nothing once a later attempt has begun
    */
   watch(timeoutMs: number, retry: () => void): () => void {
     const due = { leftMs: timeoutMs, retry };
@@ -22,7 +20,7 @@ export class RetryTimer {
     this.#due = null;
   }
 
-  /** @param ms the time since the last call */
+  /** Advances the timer by `ms`, and calls the retry callback if the timeout has expired. */
   tick(ms: number): void {
     const due = this.#due;
     if (!due) return;

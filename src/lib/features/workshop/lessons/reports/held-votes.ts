@@ -13,7 +13,10 @@ import { shortCommand } from '#protocols/shared/contract/service/command-text.ts
 import type { BatchSummary, ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { detailOf as tendermintDetailOf, voteMarks } from '#protocols/tendermint/summary.ts';
 
-/** Equal votes of one round: a general's orders, the commits of PBFT, a certificate of HotStuff, the prevotes of Tendermint, or the shares of a coin. */
+/**
+ * A group of votes for the same value in one round. Depending on the protocol, the votes are generals' orders, PBFT
+ * commits, a HotStuff certificate, Tendermint prevotes, or coin shares.
+ */
 export interface HeldVotes {
   /** The round of the votes; in PBFT and HotStuff, the view. */
   readonly round: number;
@@ -24,7 +27,7 @@ export interface HeldVotes {
 }
 
 export interface VotingState {
-  /** Oldest first. */
+  /** The votes that the replica holds, grouped by round and value, oldest first. */
   readonly heldVotes: readonly HeldVotes[];
   readonly lock: Omit<HeldVotes, 'from'> | null;
 }

@@ -1,6 +1,6 @@
 /**
- * What the reports of the players say about the cluster. Any one of them may be false (T4). So a leader needs a
- * majority, a step can end without one report, and a result names the reports on which it depends.
+ * Derives the state of the cluster from the players' reports. Any single report may be false (T4). So a majority must
+ * confirm the leader, a step may ignore one report, and each result names the reports that it depends on.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
@@ -179,7 +179,7 @@ function isFollowed(
   return leader.leads && isReplicaUp(leader) && 1 + followers.filter(isReplicaUp).length >= needed;
 }
 
-/** Whether the lesson has asked `id` for a command in this cluster. */
+/** Whether any step so far in this cluster makes player `id` send a client command. */
 function hasCommands(lesson: Lesson, run: LessonRun, id: MemberId): boolean {
   return lesson.steps
     .slice(clusterStartStep(lesson, run.step), run.step + 1)

@@ -28,7 +28,7 @@ export const unknownStringPlaceholder = 'something else';
 /** The text for a log entry that changes the membership. */
 const membershipChangeString = 'new voters';
 
-/** The commands, keys and values of one lesson. A command with `random()` adds one for each possible roll. */
+/** Maps a lesson's commands, keys and values to indexes. A command with `random()` gets an entry per possible roll. */
 export class LessonStringTable {
   readonly keys: readonly string[];
   readonly #all: readonly string[];
@@ -76,7 +76,7 @@ export class LessonStringTable {
   }
 }
 
-/** The nearest number that a report can carry. */
+/** Rounds `number`, and clamps it to the range that the report's schema allows. */
 export const clampReportedCount = (number: number): number =>
   Math.min(lessonLimits.countMax, Math.max(0, Math.round(number) || 0));
 

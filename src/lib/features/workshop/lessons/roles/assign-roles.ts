@@ -62,8 +62,8 @@ export function assignRoles(
     const first = people.filter(({ id }) => id === holder);
     players = [...new Set([...first, ...shuffled])];
   }
-  // The facilitator plays L, whose disk no lesson wipes: its key signs the room config. Its tab also expires sessions,
-  // so it must not be the one that sleeps or is cut off.
+  // Give the facilitator role L. Its key signs the room config, and no lesson wipes L's disk. Its tab also expires
+  // sessions, so it must not get a role that sleeps or is cut off.
   const own = players.find(({ id }) => id === facilitator);
   if (own && (wipesDisks(lesson) || opensSessions(lesson))) {
     players = players.filter((one) => one !== own).toSpliced(wanted.indexOf('L'), 0, own);

@@ -10,7 +10,7 @@ export const seatHistorySchema = v.array(v.array(replicaIdSchema));
 /** For each lesson so far: the people who were offered a seat, in the order in which they got roles. */
 export type SeatHistory = readonly (readonly MemberId[])[];
 
-/** `history` after one more lesson. */
+/** Appends one lesson's seat offers to `history`, and drops the oldest lessons beyond `lessonsMax`. */
 export const withSeatOffers = (history: SeatHistory, offered: readonly MemberId[]): SeatHistory =>
   [...history, offered].slice(-lessonsMax);
 
@@ -24,7 +24,7 @@ export interface SeatQueueInput {
   readonly random: () => number;
 }
 
-/** `ids` by how often they occur in `counted`, the rarest first. Equals keep their order. */
+/** Sorts `ids` by how often they occur in `counted`, the rarest first. The sort is stable. */
 function rarestFirst(ids: readonly MemberId[], counted: readonly MemberId[]): MemberId[] {
   const counts = new Map<MemberId, number>();
   for (const id of counted) counts.set(id, (counts.get(id) ?? 0) + 1);

@@ -21,7 +21,10 @@ export const areRolesSecret = (lesson: Lesson, run: LessonRun): boolean =>
   run.phase !== 'verdict' &&
   (currentSecretStep(lesson, run) !== undefined || lesson.steps.slice(run.step).some(isSecretStep));
 
-/** `run` as every member may know it. It tells who plays, and who the suspects of an open question are. */
+/**
+ * A copy of `run` that is safe to send to every member. While roles are secret, it has dummy roles, and reveals only
+ * who plays and who the suspects of an open question are.
+ */
 export function publicLessonRun(lesson: Lesson, run: LessonRun): LessonRun {
   if (!areRolesSecret(lesson, run)) return run;
   const { ask } = lessonStepOf(lesson, run);
@@ -37,7 +40,7 @@ export function publicLessonRun(lesson: Lesson, run: LessonRun): LessonRun {
   };
 }
 
-/** The public run as the holder of a card knows it: its own role is true. */
+/** Gives `holder` its true role in a run with dummy roles, by swapping with the player who has that role there. */
 export function withOwnRole(run: LessonRun, holder: MemberId, role: LessonRole): LessonRun {
   const own = run.cast.find(({ id }) => id === holder);
   const other = run.cast.find((one) => one.role === role);

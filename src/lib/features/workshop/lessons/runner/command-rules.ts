@@ -1,4 +1,4 @@
-/** Which commands are possible when. These rules keep a second press from skipping a vote or a result. */
+/** Decides which lecturer commands are allowed at each moment, so that a double press cannot skip a vote or a result. */
 import type {
   CommandRefusal,
   PresenterStatusVersion,

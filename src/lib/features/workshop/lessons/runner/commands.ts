@@ -10,12 +10,12 @@ import { allowedSenders } from '#runtime/room/guard/message-rule.ts';
 import { agendaSchema } from '../agenda/agenda.ts';
 
 /**
- * - `next`: what the status names as next; it starts the countdown of an open vote
- * - `back`: all screens show the page before, while the lesson waits; `present` ends that
- * - `playAgain`: plays the step on the screens again, in a new cluster
- * - `skip`: ends a running step without its effect, or leaves out the groups of an agenda
- *
- * While the room is split, `next` and `back` bring everybody back, and the others are refused.
+ * The commands that move through a lesson:
+ * - `next`: does what `PresenterStatus.next` announces; in an open vote, it starts the countdown
+ * - `back`: shows the previous page on all screens, and pauses the lesson until `present`
+ * - `playAgain`: plays the displayed step again, in a new cluster
+ * - `skip`: ends a running step without waiting for its effect, or skips an agenda's group work
+ * While the room is split into groups, `next` and `back` bring everybody back, and the others are refused.
  */
 const stepCommands = [
   'next',
@@ -92,23 +92,23 @@ const hallWriteSchema = v.strictObject({
 
 const presenterStatusSchema = v.strictObject({
   version: statusVersionSchema,
-  /** The label of `next`, and why it would be ignored now. */
+  /** `next` is the label of the `next` command. `nextRefusal` says why that command would be ignored now, if so. */
   next: textSchema(300),
   nextRefusal: refusalSchema,
   /** The step commands, besides `next` and `back`, that are possible now. */
   available: v.pipe(v.array(v.picklist(stepCommands)), v.maxLength(stepCommands.length)),
   /** Whether the page has been shown long enough to accept the commands in `available`. */
   isSettled: v.boolean(),
-  /** What `playAgain` plays, and about how long the room waits for that. */
+  /** Whether `playAgain` would repeat the step or the whole lesson, and the estimated wait in seconds. */
   again: v.strictObject({ what: v.picklist(['step', 'lesson']), seconds: integerSchema }),
   /** The expected and remaining seconds while bots replay earlier steps. `left` stays 0 if they take longer. */
   replaying: v.nullable(v.strictObject({ seconds: integerSchema, left: integerSchema })),
   /** Whole minutes since the lessons began; `null` before that. */
   minutes: v.nullable(integerSchema),
-  /** How many hands are raised in the hall, and the earliest of them in their order. */
+  /** `hands` counts the raised hands in the hall. `firstHands` lists the guests who raised theirs first, in order. */
   hands: integerSchema,
   firstHands: v.pipe(v.array(replicaIdSchema), v.maxLength(presenterStatusLimits.handsMax)),
-  /** The latest writes of the hall, the oldest first. Only the tab that passed them on knows their writers. */
+  /** The latest writes by the hall's guests, oldest first. Only the tab that forwarded them knows who wrote them. */
   written: v.pipe(v.array(hallWriteSchema), v.maxLength(presenterStatusLimits.writtenMax)),
   /** Why the last lesson did not start; empty if it did. */
   problem: textSchema(1_000),

@@ -1,6 +1,6 @@
 /**
- * Notices when a player's tab has reloaded or been away. Its replica then had a fault that the lesson did not order, so
- * what follows may say nothing about the protocol. Such a step begins again, and shows no result.
+ * Detects that a player's tab has reloaded or been away. That is an unplanned fault of its replica, so the step's
+ * outcome may be misleading. Such a step restarts without showing a result.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { LessonReport } from '../messages.ts';

@@ -62,7 +62,7 @@ export const lessonTimeoutsMs = {
   links: 10_000,
   /** The longest wait for the reports that bots have acted for late players. */
   lateAct: 5_000,
-  /** After this long, the lesson goes on if only one report holds it up. */
+  /** After this timeout, the runner may ignore one player's report if only that report blocks the step. */
   dissent: 30_000,
   /** After this long, screens say that a step is slow. */
   watch: 45_000,
@@ -70,7 +70,7 @@ export const lessonTimeoutsMs = {
   total: 120_000,
 } as const;
 
-/** What the driver knows at a tick. */
+/** The current facts that the driver (a room or a simulated cluster) supplies to the lesson runner. */
 export interface LessonRunnerInput {
   /** The people who are here and may answer questions. */
   readonly voters: ReadonlySet<MemberId>;
@@ -94,7 +94,7 @@ export interface LessonRunnerInput {
   readonly now: number;
 }
 
-/** Where the runner counts votes. It outlasts a lesson. */
+/** The store in which the lesson runner records the audience's votes. It is kept from one lesson to the next. */
 export interface BallotBox {
   readonly ballots: Ballots;
   /** Whether a new question announces that the lecturer may save who answered what. */
@@ -135,7 +135,7 @@ export class LessonRunner {
   #hasChanged = false;
   readonly #box: BallotBox;
   readonly #getInput: () => LessonRunnerInput;
-  /** In ms since the phase began: now, the end of the countdown, and the moment at which all had answered. */
+  /** Three times, in ms since the phase began: now, when the vote's countdown ends, and when all had answered. */
   #elapsed = 0;
   #closesAt: number | null = null;
   #completeAt: number | null = null;
@@ -183,7 +183,7 @@ export class LessonRunner {
       this.run = { ...this.run, replay: { ...replay, shown: replay.shown + 1 } };
   }
 
-  /** The driver's own page has reloaded. It has lost the earlier reports on this cluster, which pictures may need. */
+  /** Called after the tab that runs the lesson has reloaded. The reload lost earlier reports, which pictures may need. */
   onReload(): void {
     const { lesson, run } = this;
     if (run.epoch > 0 && !isClusterStarting(lesson, run)) this.#interruptions.onReload('with loss');
@@ -229,7 +229,7 @@ export class LessonRunner {
     });
   }
 
-  /** Starts the countdown that closes the vote after `lessonTimeoutsMs.vote`. Only a freeze can extend it. */
+  /** Starts the countdown that closes the vote after `lessonTimeoutsMs.vote`. A second call does not restart it. */
   startCountdown(): void {
     if (this.run.phase === 'ask') this.#closesAt ??= this.#elapsed + lessonTimeoutsMs.vote;
   }
@@ -318,7 +318,7 @@ export class LessonRunner {
     return replicas;
   }
 
-  /** Whether the step runs, and a press has taken effect. */
+  /** Whether the current step is in progress, and at least one player's button press has taken effect. */
   #hasBegun(): boolean {
     const { lesson, run } = this;
     const hasActed = ({ id }: RoleCandidate) =>
@@ -382,11 +382,15 @@ export class LessonRunner {
     return outcome?.isExpected === false ? 'unexpected' : 'expected';
   }
 
-  /** Whether the step must restart: always after lost state; after other interruptions, if it is stuck or unexpected. */
+  /**
+   * Whether an interruption (a reload or an absence) forces the step to restart. It does if state was lost, or if the
+   * step is stuck or has an unexpected result.
+   */
   #findsSpoiled(): boolean {
     const { run } = this;
     const { hasAny } = this.#interruptions;
-    // Ignore losses in a lesson with cards. A restart deals new cards, so a player could cancel a vote by claiming one.
+    // Ignore lost state if the lesson has secret cards. Otherwise a player could claim a loss to force a restart, which
+    // deals new cards and cancels the vote.
     const hasLoss = this.#interruptions.hasLoss && !hasSecretCards(this.lesson);
     const mayBeginAgain = (run.interrupted?.length ?? 0) < lessonLimits.interruptionsMax;
     if (!hasAny || !mayBeginAgain || !isStepRunning(run)) return false;
@@ -395,7 +399,7 @@ export class LessonRunner {
     return run.phase === 'watch' && this.#expectationOfEffect() === 'unexpected';
   }
 
-  /** A vote ends with the countdown, or when all have answered. No fraction is enough, because of Sybil identities. */
+  /** Whether the countdown has ended or all have answered. Sybil identities could reach any lower threshold. */
   #isVoteOver(): boolean {
     const { answered, missing } = this.#turnout();
     const isComplete = answered > 0 && missing === 0 && this.#getInput().areVotersKnown;
@@ -469,7 +473,10 @@ export class LessonRunner {
     this.#transition({ ...run, phase: 'result', results, reviews, replay, replayTo });
   }
 
-  /** @param standIns the reports to use for players who have not reported on this step */
+  /**
+   * Gathers the players' latest reports and the run's state, as input for results and pictures.
+   * @param standIns the reports to use for players who have not reported on this step
+   */
   #collected(standIns?: ReadonlyMap<MemberId, ReplicaReport>): CollectedLessonReports {
     const { run, lesson } = this;
     const { convicted, wiped, isForked, board } = this.#getInput();

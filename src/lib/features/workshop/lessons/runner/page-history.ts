@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { lessonPageSchema, type LessonPage, type LessonRun } from '../messages.ts';
 
-/** Enough for the longest built-in agenda. Older pages are forgotten. */
+/** The most pages that the history keeps. This is enough for the longest built-in agenda. */
 const pagesMax = 80;
 
 export const lessonPageHistorySchema = v.pipe(v.array(lessonPageSchema), v.maxLength(pagesMax));

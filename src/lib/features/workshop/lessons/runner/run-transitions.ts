@@ -3,7 +3,7 @@ import type { Lesson } from '../lesson.ts';
 import type { LessonRun } from '../messages.ts';
 import { clusterStartStep, hasSecretCards, lessonHasCluster, lessonStepOf } from '../lesson-run.ts';
 
-/** The start of a lesson. `turn` must differ from all before it in this room. */
+/** Creates the initial state of a lesson run. `turn` must differ from every turn used earlier in this room. */
 export function initialLessonRun(lesson: Lesson, cast: LessonRun['cast'], turn: number): LessonRun {
   const empty = { epoch: 0, replayTo: 0, isLate: false, votes: [], results: [] };
   return enterLessonStep(
@@ -25,7 +25,10 @@ export function lessonRunFromStep(
     : enterLessonStep(lesson, { ...run, replayTo: step }, 0);
 }
 
-/** Restarts the current step, and asks its question again. After the verdict, or with cards, restarts the lesson. */
+/**
+ * Restarts the current step, and asks its question again. After the verdict, or if the lesson has secret cards, it
+ * restarts the whole lesson.
+ */
 export function rewindLessonStep(
   lesson: Lesson,
   run: LessonRun,
@@ -69,7 +72,7 @@ export function restartInterruptedStep(
   return { ...again, interrupted: [...(run.interrupted ?? []), again.replayTo] };
 }
 
-/** What follows the question of `step`. Without a cluster, nothing has to happen, and the last step is the verdict. */
+/** The phase that follows the question of `step`. A lesson without a cluster goes straight to its result or verdict. */
 export function phaseAfterQuestion(lesson: Lesson, step: number): LessonRun['phase'] {
   if (!lessonHasCluster(lesson)) return step + 1 < lesson.steps.length ? 'result' : 'verdict';
   const { cluster, isReview } = lessonStepOf(lesson, { step });

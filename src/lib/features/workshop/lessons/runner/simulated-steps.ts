@@ -23,7 +23,7 @@ export const withScenariosSimulated = ({ steps }: Lesson, run: LessonRun): Lesso
   simulated: steps.flatMap(({ cluster }, step) => (cluster?.scenario ? step : [])),
 });
 
-/** The same step again, with its roles and votes. From now on, its cluster is simulated. */
+/** Restarts the current step in a simulated cluster, and keeps its roles and votes. */
 export function restartStepSimulated(lesson: Lesson, run: LessonRun): LessonRun {
   const simulated = [...(run.simulated ?? []), clusterStartStep(lesson, run.step)];
   return replayClusterTo(lesson, { ...run, simulated, interrupted: [] }, run.step);

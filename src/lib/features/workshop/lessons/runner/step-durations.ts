@@ -21,7 +21,7 @@ export class StepDurations {
     this.#took.set(key, before + ms);
   }
 
-  /** About how many whole seconds pass until people can act in `step` again: a new cluster, and the steps before. */
+  /** Estimates the whole seconds needed to return to `step`: to start a new cluster and replay the earlier steps. */
   secondsTo(lesson: Lesson, step: number): number {
     if (!lessonHasCluster(lesson)) return 0;
     const target = hasSecretCards(lesson) ? 0 : step;

@@ -7,7 +7,10 @@ import * as v from 'valibot';
 /** Matches the words that a missing value or a wrong calculation leaves in a text. */
 const brokenWord = /\b(?:undefined|NaN|Infinity)\b/;
 
-/** @throws unless `value` fits `schema`, has no broken text, and has at most `charactersMax` as JSON */
+/**
+ * Checks that `value` is safe to send to all screens.
+ * @throws if it violates `schema`, contains a word such as `NaN`, or is longer than `charactersMax` as JSON
+ */
 export function assertSendable(
   schema: v.GenericSchema,
   value: object,

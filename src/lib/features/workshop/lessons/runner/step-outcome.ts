@@ -31,7 +31,7 @@ const outcomeCharactersMax = 900;
 /** The fallback outcome if a step's `result` throws, or returns something invalid. */
 export const senselessOutcome = unexpectedOutcome('The reports make no sense together.');
 
-/** The runner calls a step's functions many times a second, so each is logged only at its first failure. */
+/** The step functions whose failure was already logged. They run many times a second, so each is logged only once. */
 const loggedFunctions = new WeakSet<object>();
 
 /** Logs an exception of a step's function. It may be a bug, but false reports cause it too, so the lesson goes on. */
@@ -42,7 +42,7 @@ function logFailure(step: LessonStep, name: 'until' | 'result', error: unknown):
   console.error(`“${name}” of the step “${step.title}” cannot handle these reports.`, error);
 }
 
-/** Whether what `step` waits for has happened. It has not if `until` throws. */
+/** Whether the step's end condition, `until`, is true. An exception counts as false. */
 export function hasEffect(step: LessonStep, observed: ObservedCluster): boolean {
   try {
     return step.until(observed);
@@ -80,7 +80,10 @@ export function reviewsAfter(collected: CollectedLessonReports): readonly Collec
   return [next, ...reviewsAfter(next)];
 }
 
-/** The outcome of a step that has run. It is unexpected also if one of its reviews would be, so that none of them is shown. */
+/**
+ * The outcome of a finished step. If one of the review steps after it has an unexpected outcome, that outcome is
+ * returned instead, so that no review is shown.
+ */
 export const runOutcomeOf = (
   collected: CollectedLessonReports,
   leftOut: MemberId | null,

@@ -43,8 +43,9 @@ export interface SceneResult {
 }
 
 /**
- * With `result`, the same picture has marks; without, it is a moment of a running step. While roles are secret, it has no
- * seats and no tables. It always fits its schema and a frame: if the step's `show` fails, it has only the ring.
+ * Builds the picture of the current step. Cells are highlighted only if `result` is given. While roles are secret, the
+ * picture has no seats and no tables. It always fits its schema and a network frame: if the step's `show` fails, only
+ * the ring is drawn.
  */
 export function buildLessonScene(
   collected: CollectedLessonReports,
@@ -84,7 +85,7 @@ function sceneOf(sources: Sources): ClusterScene {
     eraLabel: era,
     panels: panels.flatMap((panel) => panelOf(panel, seated)).slice(0, sceneLimits.panelsMax),
   };
-  // Replace the roles in every text with their players. Only a result keeps its marks.
+  // Replace the roles in every text with their players, and remove the highlights unless this is a result.
   return JSON.parse(JSON.stringify(scene), (key, value: unknown) => {
     if (key === 'isMarked' && !result) return false;
     return typeof value === 'string' ? substituteRoles(run, value) : value;
@@ -133,7 +134,7 @@ function seatsIn(seated: readonly SeatedReplica[], sources: Sources): readonly S
   const { collected, observed, picture, result } = sources;
   const { lesson, run, reports } = collected;
   const { distance, era, facts = [], hasWaits = true, hasConvictions = true } = picture;
-  // Mark no leader if every decision may have another one, or in a review, which shows an earlier moment.
+  // Show no leader if the protocol has no stable leader, or in a review step, which shows an earlier moment.
   const hasLeader =
     !lessonStepOf(lesson, run).isReview &&
     protocolNamed(lessonClusterOf(lesson, run).protocol).terms.staleLeaderText !== null;
@@ -197,7 +198,7 @@ function remarksOn({ id, replica }: SeatedReplica, sources: Sources): string[] {
   return remarks.flatMap((remark) => remark || []);
 }
 
-/** Either end can cut a link. */
+/** Whether messages from `from` to `to` are blocked. Either end may have cut the link. */
 const isBlocked = (from: SeatedReplica, to: SeatedReplica): boolean =>
   from.replica.cutTo.includes(to.id) || to.replica.cutFrom.includes(from.id);
 const areApart = (a: SeatedReplica, b: SeatedReplica): boolean =>

@@ -47,9 +47,8 @@ export interface Bar {
 }
 
 /**
- * One bar for each step of a lesson that measures the same thing again: the figures of the earlier steps, and then `now`.
- *
- * @param steps from the first one up to the running one. If one of them was skipped, only the last has a bar.
+ * Builds bars that compare one measurement across steps: the earlier steps' `figures`, followed by `now`.
+ * @param steps one item per step, up to the current one. If a step was skipped, only the last gets a bar.
  */
 export function barsOfSteps(
   { figures }: ObservedCluster,
@@ -104,9 +103,8 @@ export const timelinePanel = (
 });
 
 /**
- * What one replica did in this step, as its reports arrived: a span for as long as `cellOf` gives the same cell.
- *
- * @param cellOf `null`: nothing is drawn for that time
+ * Turns a replica's reports in this step into timeline spans. A span lasts while `cellOf` returns the same cell.
+ * @param cellOf maps a report to a cell, or to `null` to draw nothing
  */
 export function spansOf(
   { historyOf, stepMs }: ObservedCluster,

@@ -11,7 +11,7 @@ export interface CoinRowsOptions {
   readonly values: InstanceSpec['values'];
   /** The protocol event that carries a coin's value and the number of its phase or round. */
   readonly event: 'flipped' | 'coinOpened';
-  /** Stands for a coin that a replica has not seen. */
+  /** The cell to show for a coin that a replica has not seen. */
   readonly unseen: SceneCell;
 }
 

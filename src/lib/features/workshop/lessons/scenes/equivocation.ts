@@ -7,7 +7,7 @@ import { formatLogEntry, markedCell, valueCell, type StepPicture } from './step-
 /** The most seats for which proposals are drawn as labelled arrows. With more, the picture would be too small. */
 const arrowSeatsMax = 5;
 
-/** What L has proposed first to each of the others, by their own reports. */
+/** The first proposal that each other replica reports to have received from the leader L. */
 const toldBy = ({ all, L }: ObservedCluster) =>
   all
     .filter((one) => one !== L && !['', unknownStringPlaceholder].includes(one.firstEntry))
@@ -19,7 +19,7 @@ export const firstProposalsOf = (observed: ObservedCluster): readonly string[] =
 
 const signedCell = (proposal: string) => ({ ...valueCell(proposal), note: 'signed: {L}' });
 
-/** An arrow from L to each replica, with what it was told; beside the ring, the signed proposals. */
+/** Draws an arrow from the leader L to each replica with the proposal it received, and lists the signed proposals. */
 export function equivocationPicture(observed: ObservedCluster): StepPicture {
   const told = toldBy(observed);
   const rows = firstProposalsOf(observed).map((proposal) => ({

@@ -8,7 +8,7 @@ export interface MessagePhase {
   /** The name of the phase in the protocol's paper. */
   readonly name: string;
   readonly messages: readonly Transmission[];
-  /** Picks the messages that the sentence is not about, such as those of a rival. They are drawn faintly. */
+  /** Selects messages to draw faintly, because the result does not mention them: a rival candidate's, for example. */
   readonly isAside?: (message: Transmission) => boolean;
 }
 
@@ -45,7 +45,10 @@ function arrowsOf({ messages, isAside }: MessagePhase, seats: readonly ReportedR
   return [...arrows.values()];
 }
 
-/** @param seats in the order of the scene */
+/**
+ * Converts a step's message diagram into a scene panel.
+ * @param seats the replicas, in the order in which the scene draws them
+ */
 export function sceneFlowOf(flow: StepFlow, seats: readonly ReportedReplica[]): SceneFlow {
   const { phases, adds, carrier, carries, roleOf, rows } = flow;
   return {

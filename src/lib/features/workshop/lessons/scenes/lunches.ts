@@ -1,4 +1,4 @@
-/** The picture of the first lessons: the order of the writes in each log, and the lunch that follows from it. */
+/** The picture of the first lessons: the order of the writes in each log, and the resulting value of the key `lunch`. */
 import type { ObservedCluster } from '../lesson.ts';
 import { markedCell, valueCell, type SeatRow, type StepTable } from './step-picture.ts';
 import { logSeatRows, seatTable } from './tables.ts';
@@ -17,7 +17,7 @@ export const orderedWriteRows = (
     .filter(({ cellOf }) => observed.all.some((one) => cellOf(one)?.isValue))
     .map((row, i) => ({ ...row, label: `${ordinals[i]}${hasRoom(observed) ? ' in log' : ''}` }));
 
-/** The logs, and under them the lunch that each replica has now. */
+/** A table of the writes in each replica's log, with a last row for the current value of the key `lunch`. */
 export const lunchOrderTable = (observed: ObservedCluster): StepTable =>
   seatTable('', [
     ...orderedWriteRows(observed),

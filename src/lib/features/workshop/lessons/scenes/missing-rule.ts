@@ -1,4 +1,7 @@
-/** Helpers for steps that run a scenario without a safety rule, and then with it. Pizza and soup compete for one slot. */
+/**
+ * Helpers for steps that run a scenario first without a safety rule, and then with it. In these scenarios, two writes
+ * ("pizza" and "soup") compete for one log slot.
+ */
 import type { ClientCommand } from '#runtime/controls/actions.ts';
 import type { ObservedCluster, ReportedReplica } from '../lesson.ts';
 import {

@@ -1,6 +1,6 @@
 /**
- * The presenter sends only the scenes that screens hold now, or will show at the verdict: its message to all would
- * otherwise grow with every step. Each tab keeps those that it has seen, for the workshop's file.
+ * Keeps the presenter's broadcast from growing with every step. It includes only the scenes that screens show now or at
+ * the verdict. Each tab keeps the scenes that it has seen, for the workshop's saved file.
  */
 import { isQuestionPhase, recapResultsOf } from '../lesson-run.ts';
 import type { Lesson } from '../lesson.ts';

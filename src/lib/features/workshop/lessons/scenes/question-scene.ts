@@ -1,6 +1,6 @@
 /**
- * The picture of a question: the cluster as the step before left it, or as it will start, and what is planned. It needs
- * no report on the question's own step, so it cannot show an effect, and every screen has it from the first moment.
+ * Builds the picture shown with a question: the cluster before the step, and the planned actions. It uses no report
+ * from the step itself, so it cannot reveal the effect, and every screen can draw it at once.
  */
 import { protocolNamed } from '#protocols/registry.ts';
 import {
@@ -24,7 +24,7 @@ import type { LessonPlayer, LessonRole, LessonRun } from '../messages.ts';
 import { areRolesSecret } from '../roles/secret-roles.ts';
 import { textCell } from './step-picture.ts';
 
-/** `all` stands for each role that has no text of its own. */
+/** A text for each role. The key `all` is the default for roles without their own text. */
 type TextByRole = Readonly<Partial<Record<LessonRole | 'all', string>>>;
 
 /** Extra details for a question's picture that cannot be derived from its step. They must say no more than `given`. */
@@ -33,7 +33,7 @@ export interface QuestionSituation {
   readonly will?: TextByRole;
   /** A label for each role, in a word or two: `commander`. */
   readonly remarks?: TextByRole;
-  /** `false`: the panels and bubbles of the step before would mislead, so only its ring stays. */
+  /** `false` hides the previous step's panels and speech bubbles, and keeps only its ring. Use it if they would mislead. */
   readonly hasPanels?: false;
   /** The roles that will be cut off from the others, or be at the far end of `distance`. Only for a new cluster. */
   readonly apart?: readonly LessonRole[];
@@ -53,13 +53,13 @@ export function questionSceneOf(lesson: Lesson, run: LessonRun): ClusterScene | 
     const player = run.cast.find(({ id }) => id === seat.id);
     return player ? withPlan(seat, player, lesson, run) : seat;
   });
-  // Only a ring or a table has a place for bubbles.
+  // Plans appear as speech bubbles, which need a ring or a table. So show the ring if there is no table.
   const hasTable = scene.panels.some(({ type }) => type === 'table');
   const hasPlan = seats.some(({ facts }) => facts.some(({ state }) => state === 'planned'));
   return { ...scene, seats, arrows: [], hasRing: scene.hasRing || (hasPlan && !hasTable) };
 }
 
-/** How the step before has left the cluster; `undefined` if this step starts a new one. */
+/** The last scene of the previous step; `undefined` if the current step starts a new cluster. */
 export function sceneBeforeQuestion(lesson: Lesson, run: LessonRun): ClusterScene | undefined {
   if (lessonStepOf(lesson, run).cluster) return undefined;
   const ends = [...run.results, ...(run.endScenes ?? [])];

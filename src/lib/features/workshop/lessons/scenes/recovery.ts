@@ -35,7 +35,7 @@ function catchUpArrows(
     .map((leader) => [leader, one, valueCell(value)]);
 }
 
-/** If `value` came into the log of `one` in this step: an arrow from its leader, and a note on that cell of `table`. */
+/** Draws `table`. If replica `one` received `value` in this step, adds an arrow from its leader and marks the cell. */
 export function catchUpPicture(
   observed: ObservedCluster,
   table: StepTable,
@@ -54,7 +54,10 @@ export function catchUpPicture(
   return { panels: [{ ...table, rows }], arrows };
 }
 
-/** A replica may vote if it has a seat, and has not forgotten its state. A change in this step is marked. */
+/**
+ * A table row that shows whether each replica may vote: it must have a seat, and must not have lost its state. A change
+ * in this step is highlighted.
+ */
 export function mayVoteRow(observed: ObservedCluster): SeatRow {
   const mayVote = (one: ReportedReplica, all: readonly ReportedReplica[]): boolean => {
     const voters = majorityValue(all, (other) => other.voters) ?? [];

@@ -1,4 +1,4 @@
-/** The earlier reports of the players of one cluster. Pictures show from them what was lost, and what happened when. */
+/** Keeps the players' earlier reports on one cluster. Pictures use them to draw timelines and lost entries. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaReport } from '../messages.ts';
 
@@ -19,7 +19,7 @@ export class ReportHistory {
   readonly #ofEarlierSteps = new Map<MemberId, readonly PastReport[]>();
   readonly #ofThisStep = new Map<MemberId, readonly PastReport[]>();
 
-  /** Oldest first: the last report of each earlier step, and then those of this one. */
+  /** The reports of player `id`, oldest first: the last one of each earlier step, then those of the current step. */
   of(id: MemberId): readonly PastReport[] {
     return [...(this.#ofEarlierSteps.get(id) ?? []), ...(this.#ofThisStep.get(id) ?? [])];
   }
@@ -31,7 +31,7 @@ export class ReportHistory {
     this.#ofThisStep.set(id, [...kept, { atMs: this.stepMs, replica, endsStep: false }]);
   }
 
-  /** The next step begins, in the same cluster. */
+  /** Starts the next step in the same cluster. Keeps only each player's last report from the finished step. */
   beginStep(): void {
     for (const [id, reports] of this.#ofThisStep) {
       const last = reports.slice(-1).map(({ replica }) => ({ atMs: 0, replica, endsStep: true }));

@@ -11,12 +11,12 @@ export const clusterSceneSchema = sceneSchemaWith([paperPanelSchema, banksPanelS
 
 /** What a screen needs to show a result again, slowly. */
 export const sceneReplaySchema = v.strictObject({
-  /** From the beginning of the step, oldest first. `seconds`: how long before the result. */
+  /** The scenes that led to the result, oldest first. `seconds` is the time between a scene and the result. */
   earlier: list(
     v.strictObject({ seconds: number, scene: clusterSceneSchema }),
     sceneLimits.earlierMax,
   ),
-  /** How often the facilitator has shown it again on all screens. */
+  /** How many times the facilitator has replayed the result on all screens. */
   shown: number,
 });
 export type SceneReplay = DeepReadonly<v.InferOutput<typeof sceneReplaySchema>>;

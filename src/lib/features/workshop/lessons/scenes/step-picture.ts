@@ -32,7 +32,7 @@ export interface StepPicture {
     readonly sites: readonly [string, string];
     readonly label: string;
   };
-  /** Names a lie that breaks no rule: `loaded coin`. Its seats get this remark, and not the mask of a liar. */
+  /** A label for a lie that breaks no protocol rule, such as `loaded coin`. It replaces the liar's mask icon. */
   readonly harmlessLie?: string;
   /** `false` hides convictions. Use it if the cluster lacks a rule, so that evidence would convict honest replicas. */
   readonly hasConvictions?: false;
@@ -41,7 +41,7 @@ export interface StepPicture {
    * show messages, unless the cluster has an application.
    */
   readonly hasRing?: false;
-  /** `false`: no bubbles for the commands that wait, since the step is about something else. */
+  /** `false` hides the speech bubbles for pending commands. Use it if the step is not about them. */
   readonly hasWaits?: false;
 }
 
@@ -84,7 +84,7 @@ export const markedCell = (cell: SceneCell, isMarked = true): SceneCell =>
 export const formatLogEntry = (entry: string): string =>
   entry.replace(/^put (lunch|x)=/, '').replace(/^put ([\w ]+)=/, '$1 = ');
 
-/** The same fact about each of `replicas` for which `holds` is true. */
+/** Gives the speech bubble `cell` to each of `replicas` for which `holds` is true. */
 export const seatFacts = (
   replicas: readonly ReportedReplica[],
   holds: (one: ReportedReplica) => unknown,

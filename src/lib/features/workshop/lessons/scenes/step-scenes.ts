@@ -20,7 +20,7 @@ export class StepScenes {
       this.#recorded.push({ at: this.#now, scene });
   }
 
-  /** The first scene and some later ones, evenly spread. The last one is left out: the result shows it. */
+  /** Picks evenly spaced scenes for a replay, starting with the first. It omits the last, which the result shows. */
   replay(): SceneReplay {
     const before = this.#recorded.length > 1 ? this.#recorded.slice(0, -1) : this.#recorded;
     const count = Math.min(before.length, sceneLimits.earlierMax);

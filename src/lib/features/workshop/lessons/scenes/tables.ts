@@ -32,7 +32,7 @@ export interface LogRowsOptions {
   readonly era?: string;
   /** Marks the entries that have one of these words. */
   readonly mark?: readonly string[];
-  /** Stands for an entry without a command, such as the first one of a new leader. */
+  /** The text to show for a log entry without a command, such as a new leader's no-op. */
   readonly noWrite?: string;
   /** The most rows to show; 3 by default. Marked rows are preferred, and then the newest. */
   readonly rowsMax?: number;
@@ -58,8 +58,8 @@ function entriesOf({ log, indexes, terms, condition }: ReportedReplica): readonl
 }
 
 /**
- * Whether it has committed the entry that it has at `index`. A restart keeps the log, but may forget how much of it is
- * committed. So its earlier reports count too.
+ * Whether replica `one` has ever committed its current entry at `index`. Earlier reports count too, because a restart
+ * keeps the log but may lose the commit index.
  */
 export function hasEverCommitted(
   { historyOf }: ObservedCluster,
@@ -108,7 +108,7 @@ export function logSeatRows(
     ...now.filter(({ isWrite }) => isWrite),
     ...lost,
   ]);
-  // False reports can add thousands of places, so those that are marked or that many logs have come first.
+  // False reports can add thousands of log indexes. So prefer those that are highlighted, or that several logs have.
   const marked = new Set(
     writes.filter(({ command }) => isMarked(command)).map(({ index }) => index),
   );
@@ -154,7 +154,10 @@ export function logSeatRows(
   });
 }
 
-/** @param options `final`: the lesson's word for an entry that cannot be undone */
+/**
+ * A table of all replicas' logs, with a legend.
+ * @param options `final` is the lesson's word for a committed entry
+ */
 export function logsTable(
   observed: ObservedCluster,
   { final = 'committed', ...options }: LogRowsOptions & { readonly final?: string } = {},

@@ -10,7 +10,7 @@ export interface ReceivedVote {
   readonly value: string;
 }
 
-/** The votes that a replica has for the first place of its log, its own included. What a liar claims to have is left out. */
+/** The votes that a replica holds for its first log slot, including its own. Empty for a liar, whose report is ignored. */
 export function votesHeldBy(
   observed: ObservedCluster,
   { heldVotes, voters, isLying }: ReportedReplica,

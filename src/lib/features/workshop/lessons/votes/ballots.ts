@@ -13,7 +13,7 @@ const noAnswer = '-';
 
 export const ballotsSchema = v.strictObject({
   turns: v.pipe(v.array(integerSchema), v.maxLength(roundsMax)),
-  /** Id, name, and one character for each of `turns`: the answer, or a hyphen. */
+  /** One tuple per voter: id, name, and answers. The answers are one digit per round in `turns`, or `-` for no vote. */
   voters: v.pipe(
     v.array(
       v.strictTuple([
@@ -35,7 +35,7 @@ export class Ballots {
   version = 0;
   /** Everybody who has voted, in the order of their first votes, with the name that they last had. */
   readonly #names = new Map<MemberId, string>();
-  /** By turn, oldest first: the answer of each voter. */
+  /** Each voter's answer in each voting round. Rounds are keyed by their turn, oldest first. */
   readonly #rounds = new Map<number, Map<MemberId, number>>();
   /** The voters left out of all counts. Their votes are still kept and stored, because a removal can be undone. */
   #excluded: ReadonlySet<MemberId> = new Set();
@@ -165,7 +165,7 @@ export class Ballots {
     return new Map(turns.flatMap((turn) => [...this.answersIn(turn)]));
   }
 
-  /** One point for each right answer to `polls`. Somebody without a point is missing. */
+  /** Each voter's score: one point for each right answer to `polls`. Voters with no points are not in the map. */
   scores(polls: readonly Poll[]): ReadonlyMap<MemberId, number> {
     const scores = new Map<MemberId, number>();
     for (const poll of polls)

@@ -1,6 +1,6 @@
 /**
- * Counts closed votes again, because somebody may have been removed since, or let back in. A round that the ballots no
- * longer have keeps its counts.
+ * Recounts closed votes, because a voter may have been removed or readmitted since. A round whose ballots were deleted
+ * keeps its old counts.
  */
 import type { Ballots } from './ballots.ts';
 import type { LessonPage, LessonRecord, LessonRun, Poll, Workshop } from '../messages.ts';

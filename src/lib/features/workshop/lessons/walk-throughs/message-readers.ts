@@ -44,7 +44,7 @@ function readRaft(message: RaftMessage): ReadMessage | null {
 const slotFieldsOf = (body: Pick<PrePrepare, 'n' | 'digest'> | undefined) =>
   body && { index: body.n, digest: Number.parseInt(body.digest.slice(0, 4), 16) };
 
-/** Of a view change, only the first slot is read. */
+/** Extracts the fields to draw from a PBFT message. For VIEW-CHANGE and NEW-VIEW, it reads only the first slot. */
 function readPbft(message: PbftMessage): ReadMessage | null {
   switch (message.type) {
     case 'PRE-PREPARE':

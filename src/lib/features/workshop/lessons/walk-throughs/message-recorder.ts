@@ -1,4 +1,4 @@
-/** Records the messages of one replica in one cluster. It gets every step of that replica, and not a sample. */
+/** Records the messages that one replica sends and receives in one cluster. It sees every step, without sampling. */
 import { treeOf } from '#protocols/hotstuff/summary.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import { isQuery } from '#protocols/shared/contract/service/client.ts';
@@ -17,7 +17,7 @@ import {
 } from './recorded-message.ts';
 
 const { messagesMax, entriesMax, seatsMax, numberMax } = recordingLimits;
-/** A liar's message may have any number, and must not make its victim's report invalid. */
+/** Caps a number from a message, so that a huge value from a liar cannot make the receiver's report invalid. */
 const clamped = (number = 0): number => Math.min(number, numberMax);
 const client = [null];
 
@@ -28,7 +28,7 @@ export class MessageRecorder {
   readonly #strings: LessonStringTable;
   readonly #seats: readonly ReplicaId[];
 
-  /** @param seats in the order of the ring */
+  /** @param seats the ids of the cluster's replicas, in ring order */
   constructor(protocol: ProtocolName, seats: readonly ReplicaId[], strings: LessonStringTable) {
     this.#seats = seats.slice(0, seatsMax);
     this.#protocol = protocol;

@@ -16,7 +16,7 @@ export interface SlotRun {
   readonly commits: readonly Transmission[];
 }
 
-/** The votes of `view` for the pizza that L has proposed in view 0; `null` if that view has no such proposal. */
+/** Finds the messages of `view` for the write "pizza", which L proposed in view 0. `null` if `view` does not propose it. */
 export function findSlotRun(
   { L, A, B, C, seats, transmissions }: ObservedCluster,
   view: number,
@@ -51,7 +51,7 @@ export const commitsRow = (run: SlotRun): SeatRow =>
     hasProposal(run, one) ? votesAt(run.commits, one) : null,
   );
 
-/** How far each replica has come after a phase. A replica sends its COMMIT in the step in which it becomes prepared. */
+/** A table row with the slot's state at each replica after a phase. A replica counts as prepared if it sent a COMMIT. */
 export const slotRow = (run: SlotRun, after: 'proposals' | 'prepares' | 'commits'): SeatRow => ({
   label: 'pizza in slot 1',
   cellOf(one) {

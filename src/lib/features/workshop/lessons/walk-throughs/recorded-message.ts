@@ -1,4 +1,4 @@
-/** A message of Raft, PBFT or HotStuff as a report has it: its name and a few numbers, and no untrusted text (T6). */
+/** The form of a Raft, PBFT or HotStuff message in a report: its name and a few numbers, but no untrusted text (T6). */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { DeepReadonly } from '#protocols/shared/contract/display/summary.ts';
@@ -67,11 +67,11 @@ const stateSchema = v.strictObject({
 });
 export type RecordedState = DeepReadonly<v.InferOutput<typeof stateSchema>>;
 
-/** What one replica has sent and received in this cluster, oldest first. A repeated message stands in it once. */
+/** The messages that one replica has sent and received in this cluster, oldest first, without duplicates. */
 export const messageRecordingSchema = list(
   v.strictObject({
     isSent: v.boolean(),
-    /** The seats of its receivers, or of its sender; `null` is a client. A replica also sends votes to itself. */
+    /** The seat indexes of the message's receivers or its sender; `null` means a client. A replica may send to itself. */
     peers: list(v.nullable(number), seatsMax),
     message: messageSchema,
     /** The recording replica's state, right after the step that sent or received the message. */

@@ -95,7 +95,7 @@ export const votesAt = (messages: readonly Transmission[], one: ReportedReplica)
     ),
   ).length;
 
-/** A phase of votes for one collector, which acts on the first `needed`. The later ones are drawn faintly. */
+/** Builds a diagram phase in which one replica collects votes. Votes after the first `needed` are drawn faintly. */
 export function votePhase(name: string, messages: readonly Transmission[], needed: number) {
   const arrived = messagesWith(messages, { hasArrived: true }).toSorted(
     (a, b) => a.arrival - b.arrival,
@@ -105,7 +105,7 @@ export function votePhase(name: string, messages: readonly Transmission[], neede
   return { name, messages, isAside, count: counted.length };
 }
 
-/** The state of `one` after it has received the first of `messages`, or else sent it. */
+/** The state of replica `one` after the first of `messages` that it received or, failing that, the first it sent. */
 export const stateAfter = (
   messages: readonly Transmission[],
   one: ReportedReplica,

@@ -1,4 +1,4 @@
-/** Makes the steps that go through the messages of a run, one phase for each press. See the README of the lessons. */
+/** Builds lesson steps that explain recorded messages, one protocol phase per step. See the README of the lessons. */
 import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import type { SceneCell } from '#runtime/hall/cluster-scene.ts';
 import {
@@ -47,7 +47,7 @@ export const otherMessagesOutcome = unexpectedOutcome(
  */
 export function walkThrough<Run extends FoundRun>(find: (observed: ObservedCluster) => Run | null) {
   return {
-    /** For the `until` of the step that runs: whether no message of the diagram is still on its way. */
+    /** Whether no message of the diagram is still in flight. Use it in the `until` of the step that records them. */
     isRecorded(observed: ObservedCluster): boolean {
       const { stillSeconds } = observed;
       if (stillSeconds < 1) return false;
@@ -95,9 +95,8 @@ export const rolesWith =
   };
 
 /**
- * The count towards a quorum: `3 of 4` under `votes: 3 needed`.
- *
- * @param countAt `null` for a replica that does not count them
+ * A table row with each replica's progress towards a quorum: cells such as `3 of 4`, labelled `votes: 3 needed`.
+ * @param countAt returns a replica's count, or `null` if that replica collects no votes
  */
 export const quorumCountRow = (
   what: string,

@@ -2,7 +2,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import type { AgendaItemInfo } from './item-info.ts';
 
-  /** The subject and the goal of a lesson or a scenario, its protocols, and what it assumes. */
+  /** Shows the subject, goal, protocols and prerequisites of a lesson or a scenario. */
   const { info, minutes }: { info: AgendaItemInfo; minutes?: number } = $props();
   const assumes = $derived(info.assumes.map(({ title }) => `“${title}”`).join(' and '));
 </script>

@@ -7,7 +7,7 @@ import {
   type OpenedAgenda,
 } from '#features/workshop/ui/lessons/agendas/stored-agendas.ts';
 
-/** Leads to the page *Rooms*. The room that this tab starts there has the agenda ready. */
+/** Opens the page *Rooms*, and keeps the agenda for the room that this tab starts there. */
 export function startRoomWithAgenda({ agenda, isForeign }: OpenedAgenda): void {
   setPendingAgenda({ agenda, isForeign });
   void goto('#/rooms?agenda');

@@ -4,7 +4,10 @@
   import Scene from '#ui/cluster/scene/Scene.svelte';
   import { allFeaturePanelUis } from '#features/workshop/ui/lessons/panel-uis.ts';
 
-  /** A cluster outside lessons, as the lecturer's tab sees it: its seats and its newest entries, or its printer. */
+  /**
+   * Shows the hall the room's cluster while no lesson runs, as the lecturer's tab sees it: the seats and newest
+   * entries, or the printer.
+   */
   const { cluster }: { readonly cluster: HallCluster } = $props();
   const { scene, entries, total, isUnordered } = $derived(cluster);
 </script>

@@ -25,14 +25,14 @@
   import HallWriteForm from './HallWriteForm.svelte';
   import { raiseHandLabels, hallCountText, connectionProblemText } from './hall-text.ts';
 
-  /** The screen of a guest in the hall: the wait for the start, a lesson, a cluster that plays freely, or the end. */
+  /** The screen of a guest in the hall. It shows the welcome, a lesson, the cluster between lessons, or the summary. */
   interface Props {
     readonly handle: HallHandle<HallView>;
     readonly inviteUrl: string;
     readonly signaling: SignalingState;
     /** Whether this is a wall: a large screen that only displays, and does not take part. */
     readonly isWall: boolean;
-    /** `null` unless the room is split. Then a person sees `groupWait`, until they are in their group. */
+    /** The state of the breakout groups; `null` unless the room is split. A guest sees `groupWait` until in a group. */
     readonly groups: GroupState | null;
     readonly groupWait: Snippet;
     /** Called when the guest raises a hand, and so may soon become a member. */
@@ -87,7 +87,7 @@
 
   let isMoreOpen = $state(false);
   const questionTurn = $derived(lesson?.question?.turn);
-  // A sheet must not cover a new question.
+  // Close the *More* sheet when a new question appears, so that it does not cover the question.
   $effect(() => {
     if (questionTurn !== undefined) isMoreOpen = false;
   });

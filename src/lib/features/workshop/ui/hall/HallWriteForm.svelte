@@ -5,10 +5,10 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { writesClosedLabels, describeHallWrite } from './hall-text.ts';
 
-  /** A guest's writes to the cluster: the form, the quota, and the real answers. */
+  /** The form with which a guest writes to the cluster. It also shows the rate limit and the cluster's answers. */
   interface Props {
     readonly guestState: HallGuestState;
-    /** Returns whether the put was sent. */
+    /** Sends a write to the cluster. Returns whether it was sent. */
     readonly onWrite: (put: HallPut) => boolean;
   }
   const { guestState, onWrite }: Props = $props();

@@ -2,7 +2,7 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import type { LessonCompletion } from './completion.ts';
 
-  /** A circle that is empty, half full, or ticked. The text beside it must say the same. */
+  /** Shows a lesson as new (empty circle), begun (half full) or done (check mark). Callers must also say it in text. */
   const { completion }: { completion: LessonCompletion } = $props();
 </script>
 

@@ -59,7 +59,7 @@
   </div>
 {/if}
 
-<!-- While somebody types, the page must not become so short that the field moves. -->
+<!-- Keep the results tall during a search. If the page shrank, the search field would move while the user types. -->
 <div class:searching={query !== ''}>
   <p role="status">
     <Text value={query === '' ? '' : `${pluralize(found.length, 'lesson')} found.`} />

@@ -8,7 +8,7 @@
   import { lessonAddress, lessonCompletionOf } from './completion.ts';
   import CompletionIcon from './CompletionIcon.svelte';
 
-  /** The first lessons, as a line of stops. `next` is the lesson to continue with, if it is one of them. */
+  /** Shows the short path (the introductory lessons) along a progress line. It highlights `next` if that is one of them. */
   const { progress, next }: { progress: CourseProgress; next: Lesson | null } = $props();
   const isFirstVisit = $derived(progress.bookmark === null && progress.done.length === 0);
 </script>
@@ -110,7 +110,7 @@
     align-self: center;
   }
 
-  /* Each stop draws its part of the line, on both sides of its tick. */
+  /* Each lesson draws its own segment of the progress line, on both sides of its completion icon. */
   .stop {
     display: flex;
     align-items: center;

@@ -19,11 +19,11 @@ export function lessonCompletionOf(
   return bookmark?.id === id && bookmark.step !== null ? 'begun' : 'new';
 }
 
-/** Where the person stopped, or else the first lesson that is left; `null` if all are done. */
+/** The bookmarked lesson, or else the first unfinished one; `null` if all are done. */
 export const lessonToContinue = ({ done, bookmark }: CourseProgress): Lesson | null =>
   lessonNamed(bookmark?.id) ?? nextUnfinishedLesson(null, done);
 
-/** The step at which `lesson` opens: where the person stopped, or at the question that this step answers. */
+/** The step at which the lesson resumes: the bookmarked one, or an earlier question whose answer was not shown yet. */
 export function stepToContinue({ id, steps }: Lesson, { bookmark }: CourseProgress): number {
   const reached = bookmark?.id === id ? (bookmark.step ?? 0) : 0;
   if (reached >= steps.length) return 0;

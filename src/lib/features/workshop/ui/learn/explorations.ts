@@ -1,4 +1,4 @@
-/** What people can explore freely. None of it asks a question or has an order of steps: that would be a lesson. */
+/** The pages for free exploration. Unlike lessons, they have no questions and no fixed steps. */
 import type { ClusterSketchData } from '#ui/base/kit/graphics/cluster-sketch.ts';
 
 export interface ExploreLink {

@@ -17,7 +17,7 @@ const bookmarkSchema = v.object({
 });
 export type CourseBookmark = v.InferOutput<typeof bookmarkSchema>;
 
-/** A damaged part is dropped, and the other parts stay. */
+/** The schema of the stored progress. An invalid field falls back to its default, and the other fields are kept. */
 const progressSchema = v.pipe(
   v.string(),
   v.parseJson(),
@@ -33,7 +33,7 @@ const progressSchema = v.pipe(
 );
 export type CourseProgress = v.InferOutput<typeof progressSchema>;
 
-/** Never throws. If the browser refuses storage, progress lasts as long as the page. */
+/** Reads the stored progress, and never throws. If the browser refuses storage, progress lasts until the page closes. */
 export function readCourseProgress(): CourseProgress {
   const stored = v.safeParse(progressSchema, browserStorage.get(storageKey));
   return stored.success ? stored.output : { done: [], bookmark: null };

@@ -1,4 +1,4 @@
-/** Builds the texts of a slide. Until people have pressed, the main caption asks them to, and never reveals the effect. */
+/** Builds the texts of a slide. Before players press their buttons, the caption instructs them and hides the outcome. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
@@ -65,7 +65,7 @@ function captionOf(lesson: Lesson, run: LessonRun): string {
   return instructionsOf(lesson, run).join('\n') || `Waiting for ${waits}.`;
 }
 
-/** One sentence for each label of a button. Empty unless the step waits for presses. */
+/** The instructions to the players, one sentence per distinct button label. Empty unless the step waits for presses. */
 function instructionsOf(lesson: Lesson, run: LessonRun): readonly string[] {
   const step = lessonStepOf(lesson, run);
   const actors = actorsOf(lesson, run);

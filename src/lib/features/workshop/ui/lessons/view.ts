@@ -1,7 +1,7 @@
 /**
- * The screens of lessons. This file says what one screen shows of a lesson: nothing that this screen must not show yet.
- * alone-lesson-player.svelte.ts plays a lesson for one person, and room-lessons.svelte.ts in a room. The lessons themselves and their
- * engine are in src/lib/features/workshop/lessons.
+ * Builds the view of a lesson for one screen, leaving out whatever that screen must not show yet.
+ * alone-lesson-player.svelte.ts plays a lesson for one person, and room-lessons.svelte.ts in a room. The lessons
+ * themselves and their engine are in src/lib/features/workshop/lessons.
  */
 
 import { applicationOf } from '#features/workshop/lessons/applications/applications.ts';
@@ -56,9 +56,9 @@ export interface PersonalLessonView extends OwnAnswer, RoleView {}
 interface RoleView {
   /** Whether this person only watches and answers questions in this lesson. */
   readonly isAudience: boolean;
-  /** The label of the one thing to do; empty if there is none. */
+  /** The label of this person's action button; empty if they have nothing to press. */
   readonly button: string;
-  /** The secret card, and what this tab's replica has learned. */
+  /** The texts that only this person sees: their secret instruction, and a clue from their replica's log. */
   readonly secrets: readonly string[];
   /** In a lesson for one person: the statements of the simulated players before the person accuses one. */
   readonly testimonies: readonly string[];
@@ -156,7 +156,7 @@ export function publicLessonView(
   };
 }
 
-/** `view` with the picture of its running step. A question and a result keep their own. */
+/** Adds the live picture to `view`, unless it already has the picture of a question or a result. */
 export const withLiveScene = (
   view: PublicLessonView,
   live: ClusterScene | null,
@@ -184,7 +184,7 @@ export function ownRoleView(
 ): RoleView {
   const { id, act, actedBy, firstEntry } = participant;
   const secret = currentSecretStep(lesson, run);
-  // The cards are dealt after the question of their step, when its cluster has started.
+  // Show the secret cards only once their step's question is over and its cluster has started.
   const needsDealer =
     secret && run.epoch > 0 && !(secret === lessonStepOf(lesson, run) && isQuestionPhase(run));
   const secrets = needsDealer
@@ -236,7 +236,7 @@ export function aloneRoleView(
   };
 }
 
-/** What the players say before an accusation. The guilty one repeats what another says. */
+/** The simulated players' statements before the person picks a suspect. The guilty player copies another's statement. */
 function testimonies(
   lesson: Lesson,
   run: LessonRun,

@@ -6,7 +6,7 @@
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
   import { plannedStartMinute } from './agenda-clock.ts';
 
-  /** The agenda with its planned minutes. Two presses go to any item. */
+  /** Lists the agenda's items with their planned start times. The lecturer can jump to any item, after confirming. */
   const { lessons, agenda }: { lessons: RoomLessons; agenda: Agenda } = $props();
   const running = $derived(lessons.workshop?.run?.place?.index);
 

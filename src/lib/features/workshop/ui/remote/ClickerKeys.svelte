@@ -6,7 +6,7 @@
   /** Turns the keys of a presentation clicker into commands. It also shows why any key or button press was ignored. */
   interface Props {
     readonly controls: LessonControls;
-    /** Whether lessons run, or wait for their start. Otherwise the keys scroll. */
+    /** Whether lessons are running or ready to start. If not, the keys keep their default action, such as scrolling. */
     readonly isOn: boolean;
     readonly isWall: boolean;
     /** Whether this screen is blank. */

@@ -3,7 +3,7 @@
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
   import { lecturerNotesOf } from './lecturer-notes.ts';
 
-  /** The notes on the page that the screens show. They give the answer away. */
+  /** Shows the lecturer's private notes for the current slide. They reveal the right answer. */
   const { lessons }: { lessons: RoomLessons } = $props();
   const run = $derived(lessons.workshop?.earlier?.run ?? lessons.workshop?.run);
   const lines = $derived(run ? lecturerNotesOf(run, lessons.agenda, lessons.nameOf).lines : []);

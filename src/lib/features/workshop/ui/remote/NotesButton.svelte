@@ -3,7 +3,10 @@
   import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
 
-  /** The notes of a facilitator who takes part in the lesson. Never put it on a screen that the room sees. */
+  /**
+   * A button that opens the private notes, for a facilitator who also plays. Never put it on a screen that the room
+   * sees.
+   */
   const { lessons }: { lessons: RoomLessons } = $props();
   let isOpen = $state(false);
 </script>

@@ -249,7 +249,7 @@
     font-size: var(--t-l);
   }
 
-  /* A tool is wide here, so its count stands beside the icon. */
+  /* The toolbar buttons are wide here, so move each count badge next to its icon. */
   .tools :global(.count) {
     right: calc(50% - 2.6em);
   }

@@ -8,7 +8,7 @@
   import GroupMembers from '#ui/screens/groups/GroupMembers.svelte';
   import type { RoomSplitView } from '#ui/screens/groups/room-split-view.ts';
 
-  /** The wall of groups on a remote. The controls stand above the rings, which may be many. */
+  /** Shows the breakout groups on the lecturer's remote. The controls come first, since the list of groups may be long. */
   interface Props {
     readonly groups: GroupState;
     readonly split: RoomSplitView;

@@ -7,9 +7,9 @@ export const plannedStartMinute = (agenda: Agenda, index: number): number =>
   agendaMinutes({ ...agenda, items: agenda.items.slice(0, index) });
 
 /**
- * `12 of 45 min, 3 min behind`. The lecturer is on time while the running item has its planned minutes.
- *
- * @param index of the running item; `undefined` outside an agenda
+ * Formats the elapsed time, such as `12 of 45 min, 3 min behind`. The lecturer is on time between the planned start and
+ * end of the running item.
+ * @param index the index of the running item; `undefined` outside an agenda
  */
 export function formatAgendaClock(minutes: number, agenda: Agenda | null, index?: number): string {
   if (!agenda || index === undefined) return `${minutes} min`;

@@ -13,7 +13,7 @@ import type { RealWorldCase } from '#features/workshop/lessons/real-world-case.t
 import type { MemberNameLookup } from '#features/workshop/ui/lessons/view.ts';
 
 export interface LecturerNotes {
-  /** The place of the right answer to the newest question; `null` if it has none, or if it is a secret role. */
+  /** The index of the right answer to the latest question; `null` if there is none, or if it would reveal a secret role. */
   readonly right: number | null;
   readonly lines: readonly { readonly label: string; readonly text: string }[];
 }
@@ -33,7 +33,10 @@ const realCaseLines = ({
   { label: 'Sources', text: sources.map(({ title, href }) => `${title}: ${href}`).join('\n') },
 ];
 
-/** @param shown the public copy of the run, as every member has it */
+/**
+ * Collects the lecturer's private notes for the current step, including the right answer.
+ * @param shown the public copy of the run, as every member has it
+ */
 export function lecturerNotesOf(
   shown: LessonRun,
   agenda: Agenda | null,

@@ -7,7 +7,7 @@
   import { numberedQuestions } from './csv.ts';
   import { voterNameLookup, saveResultsCsv, saveWorkshop, type WorkshopResults } from './save.ts';
 
-  /** The files of a workshop, for a facilitator. It may be open on the wall, so it shows no votes. */
+  /** The dialog in which a facilitator downloads a workshop's results. It may be open on the wall, so it shows no votes. */
   interface Props {
     readonly handle: WorkshopRoom;
     /** The results to save. They are read again at each button press. */

@@ -1,4 +1,4 @@
-/** Scenes as HTML that needs no script and no other file: what the screens draw, with the rules that style it. */
+/** Renders scenes as static, self-contained HTML, together with the CSS rules that they need. */
 import { flushSync, mount, unmount } from 'svelte';
 import type { ClusterScene } from '#runtime/hall/cluster-scene.ts';
 import SceneDrawing from '#ui/cluster/scene/Scene.svelte';
@@ -27,7 +27,10 @@ function stylesOf(rules: CSSRuleList, drawn: Element): string {
   return texts.join('');
 }
 
-/** @param scenes with their mentions already replaced by names */
+/**
+ * Renders each scene to HTML, and collects the CSS that it needs.
+ * @param scenes the scenes, with their mentions already replaced by names
+ */
 export function renderScenes(scenes: readonly ClusterScene[]): RenderedScenes {
   const drawn = document.createElement('div');
   const mounted = scenes.map((scene) => {
@@ -40,7 +43,7 @@ export function renderScenes(scenes: readonly ClusterScene[]): RenderedScenes {
   });
   flushSync();
   const html = new Map(mounted.map(({ scene, target }) => [scene, target.outerHTML]));
-  // A browser's translator adds sheets from elsewhere, which a page may not read.
+  // Skip cross-origin style sheets, which a page may not read. A browser's translator adds such sheets.
   const sheets = [...document.styleSheets].filter(
     ({ href }) => !href || new URL(href).origin === location.origin,
   );

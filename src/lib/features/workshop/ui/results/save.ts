@@ -38,7 +38,10 @@ export function saveResultsCsv(
   downloadFile(file, `synod-${handle.room.code}-by-${by}.csv`);
 }
 
-/** Saves `records`, which have names, with the recordings. Resolves to the recordings that are missing. */
+/**
+ * Downloads the workshop as one web page with the members' recordings, and returns which recordings are missing. The
+ * mentions in `records` must already be replaced by names.
+ */
 export async function saveWorkshop(
   { room, saveRun }: WorkshopRoom,
   records: readonly LessonRecord[],

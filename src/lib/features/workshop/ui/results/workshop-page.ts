@@ -18,7 +18,7 @@ export interface RenderedScenes {
 const escaped = (text: string): string =>
   text.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
-/** An element with an untrusted text in any language; nothing if that is empty. */
+/** Wraps untrusted text, in any language, in an HTML element, and escapes it. Empty text gives an empty string. */
 const element = (tag: string, text: string): string =>
   text && `<${tag} dir="auto">${escaped(text)}</${tag}>`;
 
@@ -87,7 +87,8 @@ function sectionOf(
 }
 
 /**
- * @param records with names
+ * Builds the HTML of the workshop's saved page.
+ * @param records the lessons' records, with mentions already replaced by names
  * @param site the address of Synod, without a query or a hash
  * @param run a saved run; `null` if the room was not recorded
  */

@@ -5,7 +5,7 @@ import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { Simulation } from '../../simulation.ts';
 import type { TacticContext } from './tactic-context.ts';
 
-/** Each leader is cut off soon, for about as long as it takes to replace it. So a replica often leads twice. */
+/** Isolates each leader for about as long as an election takes, so that a replica often becomes leader twice. */
 export function isolateLeaderTactic(context: TacticContext): void {
   const { random, timeout, machines } = context;
   context.repeat(random.between(timeout / 4, 2 * timeout), (at) => {
@@ -68,7 +68,7 @@ export function electionChurnTactic(context: TacticContext): void {
   });
 }
 
-/** The step that lets the longest timer of `machine` expire: mostly the one that gives up on a leader. */
+/** A step that fires the longest timer of `machine`, which is usually its election or view-change timer. */
 function longestTimerAt({ machines }: Simulation, machine: number, at: Ticks): ScriptStep | null {
   const [longest] = (machines[machine]?.timers ?? []).toSorted((a, b) => b.ticks - a.ticks);
   return longest ? { type: 'ring', at, machine, timer: longest.name } : null;

@@ -2,7 +2,7 @@
 import { liesForRandomRuns } from '../liar-plan.ts';
 import type { TacticContext } from './tactic-context.ts';
 
-/** The liars change their lies again and again, so that each lie of a long menu meets the state in which it matters. */
+/** Keeps changing the liars' behaviours, so that each of the many lies gets to run in a state where it matters. */
 export function changingLiesTactic(context: TacticContext): void {
   const { random, timeout, machines, planner, simulation } = context;
   const behaviours = liesForRandomRuns(simulation.options.harness);

@@ -20,7 +20,10 @@ export function resendOldPacketsTactic(context: TacticContext): void {
 /** The most packets that {@link resendOldTermTactic} replays at once. */
 const aimedMax = 41;
 
-/** Old packets of one term arrive again, most often at a deposed leader. A newer term would only make it step down. */
+/**
+ * Replays old packets of one term, mostly to a deposed leader. It avoids terms newer than the receiver's, which would
+ * only make the receiver step down.
+ */
 export function resendOldTermTactic(context: TacticContext): void {
   const { random, timeout, machines, planner, simulation } = context;
   context.repeat(random.between(timeout / 12, timeout / 2), (at) => {
@@ -45,8 +48,8 @@ export function resendOldTermTactic(context: TacticContext): void {
 }
 
 /**
- * Just after a replica has asked something new, old packets reach it before the answers do. Each kind of message is
- * equally likely, so that a rare vote is not lost among heartbeats.
+ * Replays old packets to a replica just after it has sent a new request, before the real replies arrive. Each message
+ * type is equally likely, so that heartbeats do not crowd out the rare votes.
  */
 export function resendOldRepliesTactic(context: TacticContext): void {
   const { random, planner, simulation } = context;

@@ -47,15 +47,15 @@ export const tacticNames: readonly TacticName[] = [...withShares, ...forStamps];
 
 /** Tactics that find much more together than each does alone. Each combination also has `quiet`. */
 const combinations: readonly (readonly TacticName[])[] = [
-  // A deposed leader gets old answers while it is asked to read.
+  // A deposed leader receives replayed old replies while clients read from it.
   ['coup', 'sentry', 'aim'],
   // After the healing, no request drives the cluster forward, and an unhealed machine keeps starting elections.
   ['sieve', 'desert', 'babble'],
   // Random links of a minority stay cut permanently.
   ['tangle', 'desert'],
-  // Phases end at some replicas only, and terms change quickly.
+  // Only some replicas complete a protocol phase, and terms change quickly.
   ['sieve', 'haste', 'ambush'],
-  // Logs differ in many ways, and old answers come back.
+  // Rapid elections make the logs diverge; with `mimic`, old replies are replayed too.
   ['churn', 'visit'],
   ['churn', 'visit', 'mimic'],
   // Elections are interrupted in every phase.
@@ -136,7 +136,7 @@ export function withTactics(drawn: SwarmConfig, tactics: readonly TacticName[]):
   let swarm = drawn;
   if (tactics.includes('quiet')) swarm = quiet(swarm);
   if (tactics.includes('reshuffle')) swarm = reshuffled(swarm);
-  // These runs spend their events on elections and votes, not on clients.
+  // Send fewer client requests, so that these runs spend their event budget on elections and votes.
   if (tactics.includes('visit') || tactics.includes('witness')) {
     swarm = { ...swarm, requestEvery: 150 + swarm.requestEvery };
   }

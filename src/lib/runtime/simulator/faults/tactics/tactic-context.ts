@@ -58,7 +58,7 @@ export class TacticContext {
     return this.simulation.options.harness.protocol.summarizeMessage(packet.envelope.messages[0]);
   }
 
-  /** The client that only tactics use at `machine`. A new client first asks the machine of its seat. */
+  /** The number of the client that tactics use to probe `machine`. When new, that client contacts `machine` first. */
   probeClientAt(machine: number): number {
     const { clients, nodes } = this.simulation.options.world;
     return clients - 1 - ((clients - 1 - machine) % nodes);

@@ -7,7 +7,7 @@
    * move.
    */
   const visibleWords = new SvelteSet<HTMLElement>();
-  /** Made on first use, so that a text can also be rendered without a browser. */
+  /** The observer is created lazily, so that the component can also render outside a browser. */
   let observer: IntersectionObserver | undefined;
   function noteVisibility(changes: readonly IntersectionObserverEntry[]): void {
     for (const { target, isIntersecting } of changes) {
@@ -36,7 +36,7 @@
   import { createExplanationOpener } from './open-explanation.ts';
   import { getGlossarySubject } from './subject-context.ts';
 
-  /** A text whose words from the glossary can be pressed, each once per screen. Never put it inside a button. */
+  /** Renders a text with clickable glossary terms. Each term is clickable once per screen. Never use it in a button. */
   const { text }: { readonly text: string } = $props();
   const id = $props.id();
   const subject = getGlossarySubject();

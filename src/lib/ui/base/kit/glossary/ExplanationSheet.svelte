@@ -6,7 +6,7 @@
   import Sheet from '../overlays/Sheet.svelte';
   import { getLessonTitleLoader } from './lesson-titles.ts';
 
-  /** The meaning of a word or the reason for an event, and the lesson that shows it. */
+  /** A dialog that explains a term or the reason for an event, and links to the lesson about it. */
   interface Props extends Pick<Rationale, 'text'> {
     readonly lesson: Rationale['lesson'] | null;
     readonly title: string;
@@ -32,7 +32,7 @@
   {#if about}<p class="soft"><Text value={/[.…!?]$/.test(about) ? about : `${about}.`} /></p>{/if}
   <p class="answer"><Text value={text} /></p>
   {#if lesson}
-    <!-- In a new tab, so that nobody loses a seat or a simulated run. -->
+    <!-- The lesson opens in a new tab, so that the user does not lose their seat or their simulated run. -->
     <a class="button" href="#/lessons/{lesson}" target="_blank" rel="noopener">
       <Icon name="open" /><Text value="Lesson: {lessonTitle}" /><span class="unseen">
         (in a new tab)

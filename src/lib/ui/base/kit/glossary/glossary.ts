@@ -14,7 +14,7 @@ export interface GlossaryEntry {
   /** Further forms of the word, besides its plural with an s. */
   readonly also: readonly string[];
   readonly text: string;
-  /** The id of the lesson that shows it; `null` for a word of an application. */
+  /** The id of the lesson that teaches this term; `null` for a term from an application's own glossary. */
   readonly lesson: string | null;
 }
 

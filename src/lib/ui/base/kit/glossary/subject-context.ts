@@ -1,4 +1,4 @@
-/** Says what a part of a screen is about, so that a word with several meanings gets the right explanation. */
+/** A Svelte context that selects the glossary for a part of a screen, because a term can have several meanings. */
 import { getContext, setContext } from 'svelte';
 import type { GlossarySubject } from './glossary.ts';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { iconPaths, type IconName } from './icons.ts';
 
-  /** A shared icon by its name, or a feature's own by its strokes on the same grid. */
+  /** Draws an icon: a shared one given by `name`, or a custom one given as an SVG `path` on the 24 by 24 grid. */
   type Props = ({ readonly name: IconName } | { readonly path: string }) & {
     /** The width and height: a number of px, or a length relative to the font size. */
     readonly size?: number | `${number}em`;

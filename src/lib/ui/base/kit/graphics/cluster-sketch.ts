@@ -6,6 +6,6 @@ export interface ClusterSketchData {
   readonly leaders?: readonly number[];
   readonly crashed?: readonly number[];
   readonly liars?: readonly number[];
-  /** These seats have no links to the others. */
+  /** The seats that are partitioned from the rest of the cluster. */
   readonly cutOff?: readonly number[];
 }

@@ -5,7 +5,7 @@
   import type { IconName } from '../graphics/icons.ts';
   import ErrorBoundary from './ErrorBoundary.svelte';
 
-  /** A line that shows or hides the content below it. Hidden content is not drawn. */
+  /** A collapsible section: a title row that shows or hides the content below it. Hidden content is not rendered. */
   interface Props {
     readonly title: string;
     /** A few words about the content, such as what is chosen in it. */
@@ -107,7 +107,7 @@
     transition: rotate 120ms;
   }
 
-  /* Before the title, the arrow points right or down. After it, down or up. */
+  /* Rotates the arrow. In front of the title it points right (closed) or down (open); behind it, down or up. */
   :is(.plain, .card) > .row [aria-expanded='false'] .arrow {
     rotate: -90deg;
   }
@@ -120,7 +120,7 @@
     rotate: 180deg;
   }
 
-  /* With `:where`, so that a parent's style for `.toggle` wins. */
+  /* `:where` lowers the specificity, so that a parent's style for `.toggle` wins. */
   :where(.plain > .row, h2) > button {
     gap: var(--s1);
     padding: 0;

@@ -9,7 +9,7 @@
   interface Props {
     readonly label: string;
     readonly icon: IconName;
-    /** How many things in the list wait for a decision. */
+    /** The number in the button's badge: how many items in the menu wait for the user's decision. */
     readonly waiting?: number;
     /** Opens the list upwards, for a button at the left end of a footer. */
     readonly opensUp?: boolean;

@@ -1,11 +1,11 @@
 /**
- * How every popover closes. The class `popover` gives it its look, and its component places it. The browser's own
- * `popover="auto"` cannot do this for us: Safari has it since version 17, and Firefox since 125.
+ * The closing behaviour (light dismiss) of all popovers. The class `popover` styles them, and their components position
+ * them. We cannot use the native `popover="auto"`: it needs Safari 17 or Firefox 125.
  */
 import type { Attachment } from 'svelte/attachments';
 import { on } from 'svelte/events';
 
-/** `inside`: the focus must go back to the opener. `elsewhere`: the person has moved it already. */
+/** Where the focus is when a popover closes. If `inside`, it must return to the opener; if `elsewhere`, it stays. */
 export type PopoverFocus = 'inside' | 'elsewhere';
 
 /**
@@ -14,7 +14,7 @@ export type PopoverFocus = 'inside' | 'elsewhere';
  */
 export function lightDismiss(onClose: (focus: PopoverFocus) => void, opener?: Element): Attachment {
   return (popover) => {
-    /** A dialog over the popover, such as the answer to *Why?*, leaves it open. */
+    /** Events in a dialog above the popover, such as the *Why?* explanation, must not close the popover. */
     const isInOtherDialog = ({ target }: Event): boolean =>
       target instanceof Element && target.closest('dialog')?.contains(popover) === false;
 

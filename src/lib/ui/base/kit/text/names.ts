@@ -1,7 +1,7 @@
 /** Shortens names and lists of names for small spaces. */
 import { graphemesOf } from '#signaling/rules/names.ts';
 
-/** `Ana`, `Ana and Ben`, `Ana, Ben and 3 more`. */
+/** Joins names into a short list: `Ana`, `Ana and Ben`, `Ana, Ben and 3 more`. */
 export function formatShortList(names: readonly string[], shown = 3): string {
   if (names.length <= 1) return names[0] ?? '';
   const tail = names.length > shown ? `${names.length - shown} more` : names.at(-1);
@@ -9,7 +9,7 @@ export function formatShortList(names: readonly string[], shown = 3): string {
   return `${head.join(', ')} and ${tail}`;
 }
 
-/** Two letters for a node too small for a name. `Bot 21` is `21`, because `B2` is another bot. */
+/** Abbreviates a name to two characters, for a small node. `Bot 21` becomes `21`, because `B2` stands for `Bot 2`. */
 export function initialsOf(name: string): string {
   const words = name.trim().split(/\s+/);
   const [first = '', second] = words;

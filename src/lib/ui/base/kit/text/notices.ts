@@ -1,7 +1,7 @@
 /** The texts of full-page notices: what happened and what to do about it. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 
-/** For a browser that lets this page store nothing. */
+/** The notice that is shown when the browser denies this page all storage. */
 export const noStorageNotice = {
   title: 'This browser keeps no data for this page',
   remedy:

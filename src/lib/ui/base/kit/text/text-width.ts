@@ -6,7 +6,7 @@ const letterWidths: readonly (readonly [RegExp, number])[] = [
   [/^[frt-]/, 0.49],
   [/^[mwMW…@%]/, 1.06],
   [/^[a-z\d]/, 0.7],
-  // The rest of Latin; then Greek, Cyrillic, Hebrew and Arabic.
+  // The remaining Latin characters. The next pattern covers Greek, Cyrillic, Hebrew and Arabic.
   [/^[ -\u024f]/, 0.8],
   [/^[\u0370-\u06ff]/, 0.85],
 ];

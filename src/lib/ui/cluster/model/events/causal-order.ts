@@ -63,7 +63,7 @@ interface Seat {
   waiting: readonly Waiting[];
   /** The logical time up to which this seat's steps have been shown. */
   shown: LogicalMoment;
-  /** Other seats' updates were shown without waiting for this seat's steps up to this logical time. */
+  /** The logical time up to which this seat's steps are overdue: their effects on other seats were already shown. */
   owes: LogicalMoment;
   /** Whether the seat's tab reports that its replica has crashed or halted. */
   isDown: boolean;
@@ -113,7 +113,7 @@ export class CausalOrderBuffer {
     seat.isDown = ['crashed', 'halted'].includes(update.report.condition);
   }
 
-  /** Drops the waiting updates of `id`. Nobody waits for it any more. */
+  /** Drops the buffered updates of replica `id`, and marks it as down, so that no other update waits for it. */
   forget(id: ReplicaId): void {
     const seat = this.#seat(id);
     seat.waiting = [];
@@ -125,7 +125,7 @@ export class CausalOrderBuffer {
     return [...this.#seats.values()].flatMap(({ waiting }) => waiting.map(({ update }) => update));
   }
 
-  /** Everything new that can be shown at `now`. */
+  /** Removes from the buffer all updates that can be shown at `now`, and returns them as a consistent cut. */
   next(now: number): ConsistentCut {
     const ready = this.#ready(now);
     const cut = this.#toCut([...ready.values()].flat());
@@ -248,6 +248,6 @@ export class CausalOrderBuffer {
 
 const latest = (a: LogicalMoment, b: LogicalMoment): LogicalMoment => (isLaterMoment(a, b) ? a : b);
 
-/** The moment up to which `seat` is shown once these updates are shown. */
+/** The logical time up to which a seat's steps will have been shown after `updates` are released. */
 const reach = ({ shown }: Seat, updates: readonly Waiting[] = []): LogicalMoment =>
   updates.at(-1)?.reach ?? shown;

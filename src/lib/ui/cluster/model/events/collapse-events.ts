@@ -2,7 +2,7 @@
 import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import type { EventLogLine } from './event-log.ts';
 
-/** More replicas than this are counted, not named. */
+/** A collapsed line names at most this many further replicas. Above that, it gives only their number. */
 const namedMax = 4;
 
 /** Collapses runs of lines, but never across a fault, commit or similar line, so no effect moves before its cause. */

@@ -1,4 +1,4 @@
-/** Why a command did not do what it asked for. */
+/** The texts that tell the user why a command failed, or why its outcome is unknown. */
 import type { Result, ResultError } from '#protocols/shared/contract/service/client.ts';
 import { isStoreError, storeErrors } from '#protocols/shared/contract/service/commands.ts';
 

@@ -14,9 +14,9 @@ import { describeCommandError, leavesOutcomeOpen } from './command-error-text.ts
 /** A command this tab's client sent. */
 export interface CommandHistoryEntry {
   readonly id: number;
-  /** When it was sent. */
+  /** The time at which the client sent the command, in ms. */
   readonly moment: number;
-  /** As typed: `put colour = teal`. */
+  /** The command as the user would type it: `put colour = teal`. */
   readonly text: string;
   readonly state: 'waiting' | 'done' | 'refused' | 'unknown';
   /** The result in words; empty while waiting, and if the answer is a plain acknowledgement. */
@@ -31,7 +31,7 @@ export interface CommandHistoryEntry {
 /** The maximum number of commands in the history. */
 const linesMax = 100;
 
-/** What a read cost, and how far it can be trusted. */
+/** For each read mode, a text that explains its cost and its consistency guarantee. */
 const costs: Readonly<Record<ServedReadMode, string>> = {
   log: 'through the log: an entry on a quorum of disks',
   index: 'by a read index: one round of heartbeats, nothing written',

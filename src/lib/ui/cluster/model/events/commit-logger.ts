@@ -23,7 +23,7 @@ const appliedMax = 16;
 
 /** One replica's report that it executed an entry. */
 interface Applied extends ClaimSource {
-  /** `null`: an entry without a command, such as a new leader's. */
+  /** The executed command; `null` for a no-op, such as a new leader's first entry. */
   readonly command: Command | null;
   readonly from: ReplicaId;
   readonly at: number;
@@ -32,7 +32,7 @@ interface Applied extends ClaimSource {
 interface Seat extends ClaimSource {
   /** The highest index that this seat reports as committed. */
   readonly upTo: number;
-  /** By index, the entries that are not logged yet. */
+  /** The entries that this seat has executed and that the event log does not list yet, by log index. */
   readonly applied: Map<number, Applied>;
 }
 

@@ -1,4 +1,4 @@
-/** The list of events in plain words, newest last, bounded. */
+/** The event log that users read: a bounded list of sentences, newest last. */
 import type { ReplicaId, MemberId } from '#protocols/shared/contract/ids.ts';
 import type { EventSentence, Tone } from '#protocols/shared/contract/display/events.ts';
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
@@ -9,7 +9,7 @@ export interface EventLogLine extends Partial<Pick<EventSentence, 'why' | 'foldi
   readonly id: number;
   /** Wall clock, ms since 1970. */
   readonly at: number;
-  /** The time when the screen showed it. If the event arrived late, the time when it happened. */
+  /** The event's position on the time bar: when the screen showed it or, if it arrived late, when it happened. */
   readonly moment: number;
   readonly about: readonly ReplicaId[];
   /** The member that reported this event, if it is the only source. */
@@ -62,7 +62,7 @@ export class EventLog {
     const now = this.now();
     const place = this.#times.findLastIndex((time) => time <= at) + 1;
     const wallClock = Math.round(wallClockOf({ zeroAt: this.#zeroAt() }, at));
-    // The list never runs backwards, even if somebody sets the clock of this device.
+    // Clamp the timestamp between its neighbours, so that the list stays sorted even if the device's clock jumps.
     const before = this.#lines[place - 1]?.at ?? 0;
     const after = this.#lines[place]?.at ?? Infinity;
     const shownAt = Math.min(after, Math.max(before, wallClock));
@@ -105,6 +105,6 @@ export class EventLog {
   }
 }
 
-/** The word in front of an event, and beside its mark on the time bar; empty for plain ones. */
+/** The label of an event's kind, shown before its text and on the time bar. Empty for plain events. */
 export const eventToneLabel = (tone: EventLogLine['tone'], { change, decision }: Terms): string =>
   ({ plain: '', election: change, commit: decision })[tone as string] ?? tone;

@@ -28,7 +28,7 @@ import { linkPathLabels } from '../link-text.ts';
 import { describeClockChange, describeDiskChange } from '../seat-text.ts';
 import { describeLagChange } from '../slowness.ts';
 
-/** Changes of a replica's delays within this time, in ms, get one line. */
+/** The debounce time for logging changes of a replica's link delay or loss, in ms. */
 const oneChangeMs = 1_000;
 
 const conditions: Readonly<Record<ReplicaCondition, string | null>> = {
@@ -64,14 +64,14 @@ export class EventLogger {
   readonly sources: EventSources;
   readonly #eventLog: EventLog;
   readonly #name: (id: ReplicaId) => string;
-  /** This logger and the next are replaced in each epoch. */
+  /** The loggers for protocol notes and for commits. Both are replaced when a new epoch begins. */
   #notes: ReplicaNoteLogger;
   #commits: CommitLogger;
   /** The facilitator's partition. It is logged as one line, so the links that it cuts are not logged separately. */
   #partition: PartitionSides | null = null;
   readonly #delayLoggedAt = new Map<ReplicaId, number>();
 
-  /** @param claimSource how far a member's reports are trusted; absent: the page simulates or plays all replicas */
+  /** @param claimSource says how far a member's reports are trusted. By default all are, as in simulations and replays */
   constructor(
     eventLog: EventLog,
     name: (id: ReplicaId) => string,
@@ -125,7 +125,7 @@ export class EventLogger {
     this.#eventLog.forget(member);
   }
 
-  /** Adds a line reported only by `about[0]`, unless that member is over its rate limit. */
+  /** Logs an event whose only source is the first member in `about`, unless that member is over its rate limit. */
   #report(
     text: string,
     tone: Tone,

@@ -1,11 +1,11 @@
-/** Chooses the events for the list: each topic once for all replicas, and under load only a few decisions. */
+/** Samples events for the event log: it deduplicates them across replicas, and logs only a few decisions under load. */
 import type { EventContext, EventSentence } from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { seconds } from '#protocols/shared/contract/display/words.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import type { TracedStep } from './causal-order.ts';
 
-/** At most this many decisions per period (in ms): nobody can read more. */
+/** The rate limit of the event log: at most this many decisions per `periodMs`, because nobody can read more. */
 const decisionsMax = 4;
 const periodMs = 3_000;
 /** The maximum number of topics and decisions to remember. */
@@ -25,9 +25,9 @@ interface Decision {
 }
 
 export class EventSampler {
-  /** Topics and decisions that came up, and whether they are logged. */
+  /** Maps each recently seen topic or decision to whether it was selected for the event log. */
   readonly #known = new BoundedMap<string, boolean>(knownMax);
-  /** The last logged decisions: who began them, and when. */
+  /** The recently logged decisions, each with the replica that first reported it and the time of that report. */
   #recent: readonly Decision[] = [];
 
   /** Whether to log an event of the replica `from` that happened at `at`, in ms. */

@@ -1,4 +1,4 @@
-/** The members whose reports become lines: their names, how far they are trusted, and their rate limits. */
+/** Tracks the members that report to the event log: their names, how far they are trusted, and their rate limits. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isCorroborated, type ClaimSource } from '#runtime/room/corroboration.ts';
 

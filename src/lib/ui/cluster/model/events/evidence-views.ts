@@ -21,7 +21,7 @@ import { proposalKey, type ProposalReports } from './proposal-index.ts';
 /** An epoch as one member sees it: in a room, in a saved run or in a simulated cluster. */
 export interface EvidenceContext {
   readonly genesis: Pick<Genesis, 'protocol' | 'roster' | 'switches'>;
-  /** `null`: the screen belongs to no member. */
+  /** The member that owns this screen; `null` if the screen belongs to no member. */
   readonly self: MemberId | null;
   readonly name: (id: MemberId) => string;
 }
@@ -41,7 +41,7 @@ export interface SignedStatementView {
   readonly value: string | null;
   /** The string that determines the colour of `value`; `null` unless `value` is a command. */
   readonly colouredValue: string | null;
-  /** For a proposal: the replicas that have reported it, and their names. */
+  /** The replicas that report having received this proposal; `to` has their names. Empty for other statements. */
   readonly receivers: readonly MemberId[];
   readonly to: readonly string[];
 }
@@ -58,7 +58,7 @@ export interface ConvictionView {
   readonly title: string;
   /** The lie in a sentence: `Ben told Eva “x = 1”, and told Ana “x = 2”.` Empty unless both values are known. */
   readonly story: string;
-  /** What the statements prove, after the name: `proposed two batches …`. */
+  /** What the statements prove, as a phrase that follows the accused's name: `proposed two batches …`. */
   readonly claim: string;
   /** The one or two statements that prove the lie, all signed by the accused. */
   readonly statements: readonly SignedStatementView[];

@@ -51,7 +51,7 @@ export class LeaderRequestStatus {
   }
 }
 
-/** Whether the voters are those of `operation`, and no membership change is uncommitted. */
+/** Whether the membership change `operation` is complete: its voters are in effect, and no config entry is uncommitted. */
 function isCommitted(
   operation: OperatorRequest,
   { configuration, log, commitIndex }: ReplicaSummary,

@@ -1,6 +1,6 @@
 /**
- * Matches each received message with the sent one. A receipt names the step that sent its message, and the sender's own
- * trace must show such a message in that step. Nothing is guessed: without both, there is no match.
+ * Matches receive events in traces with their send events. A receive event names the sending step, and the sender's own
+ * trace must show the same message in that step. If either event is missing, there is no match.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { MessageSummary } from '#protocols/shared/contract/display/summary.ts';
@@ -55,7 +55,7 @@ export class MessageMatcher {
     return sendings;
   }
 
-  /** The sent message that `to` received, the same one for a duplicate; `null` if it is not known. */
+  /** Finds the send that matches a message received by `to`; `null` if unknown. A duplicate matches the same send. */
   receive(to: ReplicaId, { from, message, sentIn }: Receipt): SentMessage | null {
     if (!sentIn) return null;
     const matches = (one: SentMessage): boolean =>

@@ -81,7 +81,10 @@ export class ProposalIndex {
     this.#rules = protocolNamed(protocol).accountability;
   }
 
-  /** Evidence comes back after a reload, but old summaries do not. So the tab saves its reports under this key. */
+  /**
+   * Loads and saves the proposal reports under `storageKey`. Evidence survives a reload, but the replica summaries from
+   * which the reports come do not.
+   */
   persistIn(storage: KeyValueStorage, storageKey: string): void {
     this.#save = (text) => void storage.set(storageKey, text);
     const stored = v.safeParse(storedSchema, storage.get(storageKey));
@@ -101,7 +104,7 @@ export class ProposalIndex {
     }
   }
 
-  /** The reports on the proposals that this evidence names. They are saved from now on. */
+  /** Returns the commands and receivers of the proposals that the evidence refers to, and saves them for a reload. */
   about(convictions: readonly Evidence[], fork: ProvedFork | null): ProposalReports {
     const votes = fork?.sides.flatMap((side) => side.votes.slice(0, 1)) ?? [];
     const liars = convictions.map(({ accused }) => accused);

@@ -1,6 +1,6 @@
 /**
- * Logs the notes of replicas. Most are about the replica itself, and name it. A note about the whole cluster is logged
- * as "Ana says: …" until enough seats confirm it (T4); in an honest room that happens at once or within a round trip.
+ * Writes the replicas' protocol notes to the event log. A note about the whole cluster is untrusted, so it appears as
+ * "Ana says: …" until enough seats confirm it (T4). In an honest room that takes a round trip at most.
  */
 import type { EventSentence } from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';

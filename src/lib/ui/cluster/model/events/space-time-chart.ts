@@ -47,10 +47,10 @@ export interface SpaceTimePoint {
   readonly knows: StepVectorClock;
 }
 
-/** By replica, the `id` of the last known step. */
+/** A vector clock: it maps each replica to the `id` of that replica's last known step. */
 export type StepVectorClock = ReadonlyMap<ReplicaId, number>;
 
-/** A row that stands for routine steps. */
+/** A row of the diagram that replaces a run of routine steps, such as heartbeats. */
 export interface RoutineStepsRow {
   readonly row: number;
   /** The times of the first and the last of these steps, on this screen's clock. */
@@ -64,7 +64,7 @@ export type IsNotableStep = (event: WireTraceEvent<unknown>) => boolean;
 
 interface Column {
   points: SpaceTimePoint[];
-  /** The total size of the first `weighed` points, in characters. */
+  /** The total size in characters of the points measured so far. `weighed` is the number of these points. */
   characters: number;
   weighed: number;
   knows: StepVectorClock;
@@ -149,7 +149,7 @@ export class SpaceTimeChart {
     if (received?.point) received.arrived ??= point;
   }
 
-  /** The machine of `seat` is in this condition from `at` on. */
+  /** Records that the machine of `seat` changed its condition at time `at`, for example by a crash. */
   become(seat: ReplicaId, condition: ReplicaCondition, at: number): void {
     const column = this.#column(seat);
     if (column.condition === condition || condition === 'starting') return;
@@ -273,7 +273,7 @@ function joined(
 const laterEra = (era: number | null, { term }: MessageSummary): number | null =>
   term === null ? era : Math.max(term, era ?? 0);
 
-/** The diagram as one published view shows it: the rows before `end`. */
+/** A snapshot of the growing space–time diagram: only the rows before `end` belong to it. */
 export interface SpaceTimeView {
   readonly chart: SpaceTimeChart;
   readonly end: number;

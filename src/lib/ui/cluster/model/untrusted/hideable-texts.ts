@@ -23,7 +23,10 @@ import { memberNameTag, freeTextTag, storeValueTag } from './text-tags.ts';
 const rowsMax = 400;
 /** The maximum number of writers named in one row. */
 const namedMax = 3;
-/** The most values to hide because they contain one hidden part. More would evict older ones from the room config. */
+/**
+ * The limit on store values that are hidden because they contain a hidden part. More would evict older hidden texts
+ * from the room config.
+ */
 const undividedMax = 16;
 
 /** One text that a facilitator can hide. Its strings contain tags of untrusted text. */
@@ -38,7 +41,10 @@ export interface HideableText {
 
 const isShortened = ({ text }: TextAuthorship): boolean => text.length > 1 && text.endsWith('…');
 
-/** Lists keys and values (newest first), then free text used by only one other replica, then multi-part values. */
+/**
+ * Lists the texts that a facilitator can hide: keys and values (newest first), then free text that only one other
+ * replica uses, then values with several parts.
+ */
 export function hideableTextsOf(
   moderation: Pick<Moderation, 'writers' | 'valueParts' | 'lacksWriter'>,
   self: MemberId,
@@ -97,7 +103,10 @@ function joinedRows(valueParts: ValuePartIndex, others: readonly HideableText[])
   return rows;
 }
 
-/** The fingerprints to add to the room config, for values that were appended to after a part was hidden. */
+/**
+ * Finds values that contain hidden text but are not yet listed as hidden, as after an append. Returns their
+ * fingerprints, to be added to the room config.
+ */
 export function missingHiddenFingerprints({
   valueParts,
   rules,

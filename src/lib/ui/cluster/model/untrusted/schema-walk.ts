@@ -9,9 +9,9 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 /** The properties that a valibot schema can have. Its `type` determines which are present. */
 export interface SchemaNode extends v.GenericSchema {
   readonly entries?: Readonly<Record<string, SchemaNode>>;
-  /** Words in a picklist; schemas in a variant or a union. */
+  /** The allowed values of a picklist, or the alternative schemas of a variant or union. */
   readonly options?: readonly unknown[];
-  /** The field that tells the options of a variant apart; the schema of the keys of a record. */
+  /** For a variant, the name of its discriminator field. For a record, the schema of its keys. */
   readonly key?: string | SchemaNode;
   readonly value?: SchemaNode;
   readonly item?: SchemaNode;
@@ -21,7 +21,10 @@ export interface SchemaNode extends v.GenericSchema {
   readonly pipe?: readonly unknown[];
 }
 
-/** @param writer the member whom the data names as the author of this text; `null`: it names nobody */
+/**
+ * Returns the replacement for one untrusted string.
+ * @param writer the member that the data names as the text's author; `null` if it names none
+ */
 export type UntrustedTextReplacer = (
   text: string,
   kind: UntrustedTextKind,
@@ -123,7 +126,7 @@ function tupleMapper(items: readonly SchemaNode[]): Mapper | null {
     (tuple as unknown[]).map((item, i) => maps[i]?.(item, replace, writer) ?? item);
 }
 
-/** What a literal or a picklist accepts; nothing for another schema. */
+/** The values that a literal or picklist schema accepts. Empty for any other schema. */
 function valuesOf(schema: SchemaNode | undefined): readonly unknown[] {
   if (schema?.type === 'literal') return [schema.literal];
   return schema?.type === 'picklist' ? (schema.options ?? []) : [];

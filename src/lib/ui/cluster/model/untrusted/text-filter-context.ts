@@ -1,4 +1,4 @@
-/** The filter for untrusted text, for components that read more than the published view (text-filter.ts). */
+/** A Svelte context with the untrusted-text filter (text-filter.ts), for components that read unfiltered data. */
 import { getContext, setContext } from 'svelte';
 import type { UntrustedTextFilter } from './text-filter.ts';
 

@@ -1,8 +1,8 @@
 /**
- * The one way by which names, keys and values reach the screen of a room: it replaces their tags (text-tags.ts) by what the
- * facilitator allows now. A text is hidden if the facilitator hid it. Once somebody has been removed, a text is also
- * hidden unless this tab knows that an admitted person wrote it: the removed guest may have written whatever is unknown.
- * The words that a room writes by itself need no writer.
+ * The moderation filter through which all names, keys and values reach a room's screen. It replaces their tags
+ * (text-tags.ts) with the text, unless the facilitator has hidden it. After a guest was removed, it also hides any text
+ * that is not known to come from an admitted person, because that guest may have written it. Text that the room writes
+ * automatically is exempt from this second rule.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { sanitizeInline } from '#protocols/shared/contract/display/words.ts';
@@ -44,9 +44,9 @@ class Filter {
   readonly #moderation: Source;
   readonly #rules: ModerationRules;
   readonly #hidden: ReadonlySet<string>;
-  /** The table of names that `#used` was last compared with. */
+  /** The members' names at the last check of the cache. While this table is unchanged, the check is skipped. */
   #names: Moderation['names'];
-  /** The names in the results so far. */
+  /** The member names that appear in cached results. If one of them changes, the cache is invalid. */
   readonly #used = new Map<MemberId, string>();
   /** A cache of filtered objects. Pictures are immutable, and share most of their parts. */
   readonly #objects = new WeakMap<object, unknown>();
@@ -115,7 +115,8 @@ class Filter {
 
   #text(text: string): string {
     if (this.#isHidden(text)) return hiddenTextPlaceholder;
-    // After a removal, truncate long texts: only their start has known writers, so the rest may be the removed guest's.
+    // Once a guest was removed, truncate long texts: writers are tracked only for a prefix, so that guest may have
+    // written the rest.
     const isCut = this.#rules.hasRemoved && text.length > indexedTextCharactersMax;
     return isCut ? `${truncateText(text)}…` : text;
   }

@@ -6,19 +6,19 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { WrittenValuePart } from '#runtime/room/moderation/value-parts.ts';
 
-/** Unicode reserves these characters for a program's own use. */
+/** The delimiters of a tag. They are Unicode noncharacters, which are reserved for a program's internal use. */
 const open = '\ufdd0';
 const close = '\ufdd1';
 const tagPattern = /\ufdd0([ntv])([^\ufdd0\ufdd1]*)\ufdd1/g;
 
-/** Stands for the name of `id`. */
+/** Makes a placeholder tag that the text filter later replaces with the name of member `id`. */
 export const memberNameTag = (id: MemberId): string => `${open}n${id}${close}`;
 
 /** Makes the tag for a key, a value or other untrusted text. The text is escaped, so it cannot close the tag. */
 export const freeTextTag = (text: string): string =>
   text === '' ? '' : `${open}t${encoded(text)}${close}`;
 
-/** Stands for a value of the store, with the writer of each part. */
+/** Makes the placeholder tag for a value of the store. The tag records who wrote each part of the value. */
 export function storeValueTag(parts: readonly WrittenValuePart[]): string {
   const body = parts.map(({ text, writer }) => `${encoded(text)}:${writer ?? ''}`).join(',');
   return body === '' ? '' : `${open}v${body}${close}`;
@@ -26,7 +26,7 @@ export function storeValueTag(parts: readonly WrittenValuePart[]): string {
 
 export const hasUntrustedTextTags = (text: string): boolean => text.includes(open);
 
-/** `isAlone`: the tag is the whole string, not a part of a sentence. */
+/** A parsed tag. `isAlone` is true if the tag is the whole string rather than a part of a sentence. */
 export type UntrustedTextTag = { readonly isAlone: boolean } & (
   | { readonly type: 'name'; readonly id: MemberId }
   | { readonly type: 'text'; readonly text: string }
@@ -56,7 +56,7 @@ function decoded(body: string): string {
   try {
     return decodeURIComponent(body);
   } catch {
-    // Not one of our tags.
+    // The escaping is invalid, so this module did not make the tag. Show nothing for it.
     return '';
   }
 }

@@ -10,7 +10,10 @@ import { startedInstancesOf } from '#ui/cluster/model/consensus-instances.ts';
 export const bitLabel = (value: Bit | null): string =>
   value === null ? 'nothing' : instances.values[value];
 
-/** @param newest the newest instance that any replica has begun or decided */
+/**
+ * Says in a few words what a Ben-Or replica has decided, or what it waits for.
+ * @param newest the newest instance that any replica has begun or decided
+ */
 export function describeReplicaStep(summary: ReplicaSummary, newest: number): string {
   const { decision = null } =
     startedInstancesOf(summary).find(({ instance }) => instance === newest) ?? {};
@@ -25,7 +28,7 @@ export function describeReplicaStep(summary: ReplicaSummary, newest: number): st
   return words[detailOf(summary)?.step ?? 'input'];
 }
 
-/** The last bar stands for this phase and all later ones. */
+/** The number of bars in the histogram, one per phase. The last bar also counts all later phases. */
 export const histogramBarsMax = 10;
 /** The number of phases to calculate. Later phases would change the expected mean by less than 0.1. */
 const phasesCalculated = 600;

@@ -5,7 +5,7 @@
   /** Draws a round's common coin as an envelope, with one seal for each seat's share. */
   const { envelope }: { readonly envelope: CoinView } = $props();
   const { round, seals, needed, coin, isFixed } = $derived(envelope);
-  // A given share gets no check mark, because shares are verified only if they combine to an invalid coin.
+  // A released coin share gets a dot, not a check mark: shares are verified only if they combine to an invalid coin.
   const marks = { given: '●', false: '✗', missing: '' };
   const words = { given: 'share given', false: 'false share', missing: 'no share yet' };
 </script>

@@ -29,7 +29,7 @@ export interface CoinView {
   readonly isFixed: boolean;
 }
 
-/** The coin of one round, from what these replicas know of it. */
+/** Builds the view of one round's common coin, by merging the replicas' reports of that round (`known`). */
 export function coinViewOf(seats: readonly Seat[], known: readonly RoundSummary[]): CoinView {
   const seals = seats.map(({ id, name, mine }): CoinView['seals'][number] => {
     if (known.some((one) => one.falseShares.includes(id))) return { name, mine, share: 'false' };

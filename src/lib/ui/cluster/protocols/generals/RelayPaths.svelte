@@ -3,7 +3,7 @@
   import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import { namesOnPath, orderLabel, quoteRelayedOrder } from './order-text.ts';
 
-  /** One square for each path, in the colour of its round. It is filled for attack, and hollow for retreat. */
+  /** Draws each relayed order as a square in the colour of its round: filled for attack, hollow for retreat. */
   const { heard, names }: { heard: readonly ReceivedOrder[]; names: readonly string[] } = $props();
   const attacks = $derived(heard.filter(({ order }) => order === 1).length);
 </script>

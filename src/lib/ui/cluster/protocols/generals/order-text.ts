@@ -9,7 +9,7 @@ export const orderLabel = ({ order }: Pick<ReceivedOrder, 'order'>): string =>
 export const namesOnPath = (path: string, names: readonly string[]): string[] =>
   generalsOn(path).map((place) => names[place] ?? '?');
 
-/** The words of the last general on the path: `“Ben said: Ana said: attack.”` */
+/** Quotes a relayed order as the last general on its path said it: `“Ben said: Ana said: attack.”` */
 export function quoteRelayedOrder(
   { path, order }: ReceivedOrder,
   names: readonly string[],

@@ -5,7 +5,7 @@ import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import type { ProposalSummary } from '#protocols/honeybadger/summary.ts';
 import { sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';
 
-/** One stage of one batch. */
+/** A table cell with the progress of one batch in one stage: broadcast, agreement or content. */
 export interface BatchCell {
   readonly text: string;
   readonly state: 'ahead' | 'working' | 'done' | 'out';

@@ -1,4 +1,4 @@
-/** The batches of the newest slot for a wall, as an honest replica sees them. */
+/** HoneyBadger's table for the wall: the batches of the newest slot, as an honest replica sees them. */
 import { detailOf } from '#protocols/honeybadger/summary.ts';
 import { representativeSeatOf } from '#ui/cluster/model/confirmed-state.ts';
 import {

@@ -3,7 +3,7 @@
   import BlockBox from './BlockBox.svelte';
   import type { BlockPipeline } from './pipeline.ts';
 
-  /** The stages from left to right, each with its block. */
+  /** Draws the stages of HotStuff's pipeline from left to right, each with the block that is in that stage. */
   interface Props {
     readonly pipeline: BlockPipeline;
   }

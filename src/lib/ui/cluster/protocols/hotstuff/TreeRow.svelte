@@ -6,7 +6,7 @@
   import BlockMarkChip from './BlockMarkChip.svelte';
   import type { TreeTableRow } from './tree-rows.ts';
 
-  /** One row of the picture. Pressing a block shows everything known about it. */
+  /** One row of the block tree. Clicking a block shows its details. */
   interface Props {
     readonly row: TreeTableRow;
     readonly chosen: boolean;

@@ -12,7 +12,7 @@ export interface BlockMark {
   readonly text: string;
   /** The tooltip, with all names: `locked on it: Ana, Ben and Cleo`. */
   readonly title: string;
-  /** The colours of these replicas' views, as on their nodes: each once, and only a few. */
+  /** The distinct view colours of the marked replicas, as on their nodes. There are at most `coloursMax`. */
   readonly colours: readonly string[];
 }
 

@@ -46,7 +46,7 @@ function certifiedWord(
   return phaseLabels[phase === 'prepare' && isLocked ? 'pre-commit' : phase].certified;
 }
 
-/** The votes being collected for its latest phase, if no replica has that certificate yet. */
+/** The votes collected so far for the block's latest phase that has no certificate yet; `null` if there are none. */
 function ballotFor(
   { digest, certificate }: BlockSummary,
   { sources }: MergedBlockTree,

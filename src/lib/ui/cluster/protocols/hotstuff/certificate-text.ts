@@ -10,7 +10,7 @@ export interface CertificateFormRow {
 }
 
 const ed25519SignatureBytes = 64;
-/** A compressed point of G1. */
+/** The size of a BLS signature, which is a compressed point of the group G1. */
 const blsSignatureBytes = 48;
 
 /** The heading that names the form in use: `Certificates: lists of 3 signatures`. */

@@ -1,7 +1,4 @@
-/**
- * The block tree of all replicas together, as far as this screen knows: blocks by view, on the main branch and on
- * abandoned ones.
- */
+/** Merges the block trees that all replicas report into one tree, with a main branch and abandoned branches. */
 import { treeOf, type BlockSummary, type TreeSummary } from '#protocols/hotstuff/summary.ts';
 import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
@@ -13,17 +10,18 @@ import {
 } from '#runtime/room/corroboration.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 
-/** A seat whose tree is known. */
+/** A seat together with the block tree that its replica has reported. */
 export interface ReplicaTree {
   readonly seat: SeatView;
   readonly tree: TreeSummary;
 }
 
 /**
+ * The status of a block in the merged tree:
  * - `proposed`: no certificate is known
  * - `certified`: a quorum voted for it
- * - `committed`: by this tab's replica or by f + 1; a block without commands, by one replica
- * - `abandoned`: not committed, and the chain goes on without it
+ * - `committed`: this tab's replica or f + 1 replicas have committed it; for an empty block, one is enough
+ * - `abandoned`: it is not committed, and the chain continues without it
  */
 export type BlockStatus = 'proposed' | 'certified' | 'committed' | 'abandoned';
 
@@ -45,7 +43,7 @@ export interface MergedBlockTree {
   readonly names: readonly string[];
   /** All known blocks, sorted by ascending view. */
   readonly blocks: readonly TreeBlock[];
-  /** The blocks of lane 0, ascending: each is the parent of the next. */
+  /** The blocks of the main branch, oldest first. Each is the parent of the next. */
   readonly chain: readonly TreeBlock[];
 }
 
@@ -139,8 +137,8 @@ function usualOf(
 }
 
 /**
- * Merges the replicas' copies of each block. A block that too few hold is drawn only if its proposer reports it or is a
- * known liar. Its certificate is dropped, because the signers of a real one would hold the block.
+ * Merges the replicas' reports of each block. A block with too few reports is kept only if its proposer reports it or
+ * is a known liar. Its certificate is then dropped: if it were real, its signers would also report the block.
  */
 function mergedBlocks(sources: readonly ReplicaTree[]): BlockSummary[] {
   const copies = new Map<string, Map<SeatView, BlockSummary>>();
@@ -199,7 +197,7 @@ export function branchEndingAt(tip: BlockSummary, blocks: readonly BlockSummary[
   return parent ? [...branchEndingAt(parent, blocks), tip] : [tip];
 }
 
-/** Each branch gets the first lane that is free from its fork up to its tip. */
+/** Assigns a column (lane) to each block. A side branch gets the first lane that is free from its fork to its tip. */
 function lanesOf(
   blocks: readonly BlockSummary[],
   main: readonly BlockSummary[],

@@ -6,8 +6,9 @@ export interface ChainVariant {
   /** The names of the stages, in order. A committed block is in the last stage. */
   readonly stages: readonly string[];
   /**
-   * - `chain`: each certificate moves all blocks of the branch one stage on. With n stages, n - 1 certified blocks with
-   *   consecutive views commit the lowest of them
+   * How blocks move through the stages:
+   * - `chain`: each certificate advances all blocks of the branch by one stage. With n stages, n - 1 certified blocks
+   * with consecutive views commit the lowest of them
    * - `phases`: one block goes through all stages within its view
    */
   readonly form: 'chain' | 'phases';

@@ -1,4 +1,4 @@
-/** The rows of the picture, oldest first: blocks, views without a block, and the current view. */
+/** Builds the rows of the block tree, oldest first: blocks, views without a block, and the current view. */
 import { describeBlock, blockStatusText } from './block-text.ts';
 import { blockMarksAt, type BlockMark } from './block-marks.ts';
 import { describeSkippedViews, describeCurrentView } from './view-change-text.ts';
@@ -6,7 +6,7 @@ import type { MergedBlockTree, TreeBlock } from './merged-tree.ts';
 
 export type TreeTableRow = TreeRootRow | BlockRow | SkippedViewsRow | CurrentViewRow;
 
-/** Genesis, or everything older than the rows shown. */
+/** The top row of the block tree. It stands for genesis, or for all blocks older than those shown. */
 export interface TreeRootRow {
   readonly kind: 'root';
   readonly text: string;

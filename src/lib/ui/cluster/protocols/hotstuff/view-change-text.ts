@@ -55,7 +55,7 @@ export function describeLeaders({ frontier, names }: MergedBlockTree): string {
   return `${leader ?? '?'} ${resting ? 'will lead' : 'leads'} view ${view}${then}.`;
 }
 
-/** Why the chain does not grow; empty if it does. `waits` comes from its pipeline. */
+/** Explains why the chain does not grow; empty if it does. `waits` is the pipeline's text about a blocked commit. */
 export function describeChainStall(merged: MergedBlockTree, waits: string): string {
   const parts = [endingText(merged), givingUpText(merged), waits && `${waits}.`];
   return parts.filter((text) => text !== '').join(' ');

@@ -1,4 +1,4 @@
-/** The newest blocks for a wall, and how far each replica is with them. */
+/** HotStuff's table for the wall: the newest blocks, and each replica's progress on each of them. */
 import {
   batchLabel,
   wallTextCell,

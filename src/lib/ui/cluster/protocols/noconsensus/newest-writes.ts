@@ -1,4 +1,4 @@
-/** What the log strip shows of a replica without a log. */
+/** Lists a replica's newest writes. The log strip shows them instead of entries, because this protocol has no log. */
 import { detailOf } from '#protocols/noconsensus/summary.ts';
 import type { ProtocolUiParts } from '#ui/cluster/protocols/protocol-ui.ts';
 

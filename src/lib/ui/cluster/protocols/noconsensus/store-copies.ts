@@ -12,9 +12,9 @@ import type { LostWrite } from '#ui/cluster/protocols/protocol-ui.ts';
 
 export interface StoreWriteView {
   readonly key: string;
-  /** `null`: the key is deleted. */
+  /** The written value; `null` if the write deleted the key. */
   readonly value: string | null;
-  /** The name of its writer; empty for a value that the epoch began with. */
+  /** The name of the write's author; empty for a value from the epoch's initial state. */
   readonly by: string;
   readonly isMine: boolean;
   /** The colour of the writer's seat; grey if the writer has no seat. */
@@ -23,7 +23,10 @@ export interface StoreWriteView {
 
 export interface StoreKeyRow {
   readonly key: string;
-  /** One cell per seat. `absent`: it lacks the key. `unknown`: it has reported nothing, or only newer keys. */
+  /**
+   * Each seat's value for this key. `absent` if the seat lacks the key; `unknown` if it reported no keys or only newer
+   * ones.
+   */
   readonly cells: readonly (StoreWriteView | 'absent' | 'unknown')[];
 }
 
@@ -51,7 +54,7 @@ function writeViewOf(
   };
 }
 
-/** The `rowsMax` keys that were written last. They stand in alphabetical order, so that a write moves no row. */
+/** Builds rows for the `rowsMax` most recently written keys. They are sorted by key, so that a write moves no row. */
 export function storeKeyRows(
   seats: readonly SeatView[],
   rowsMax: number,
@@ -90,7 +93,7 @@ const aheadMsMax = 86_400_000;
 
 const byName = (write: StoreWriteView): string => `${write.by}’s “${wordOf(write)}”`;
 
-/** Why a write lost to an earlier one: one of the two clocks is wrong (NC2). */
+/** Explains that a write lost to an older one because of clock skew between the two writers (NC2). */
 function clockSkewText(aheadMs: number): string {
   const ahead = aheadMs > aheadMsMax ? 'more than a day' : formatDuration(aheadMs);
   return `, an older write whose stamp is ${ahead} ahead`;

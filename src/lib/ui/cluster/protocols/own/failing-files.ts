@@ -109,7 +109,7 @@ export function failingFilesOf(seats: readonly SeatView[]): readonly FailingFile
   return failing.sort((a, b) => Number(b.stopsAll ?? false) - Number(a.stopsAll ?? false));
 }
 
-/** The first failing file, if it blocks the whole cluster or a quorum needs the failing replicas. */
+/** Returns the first failing student file if it alone blocks the cluster, or if a quorum needs the failing replicas. */
 export function blockingFileOf(
   failing: readonly FailingFile[],
   seats: readonly SeatView[],

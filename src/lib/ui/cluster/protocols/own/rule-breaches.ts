@@ -8,7 +8,7 @@ import { describeForkPosition } from '#ui/cluster/model/fork-detector.ts';
 import { isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
 
 interface BreachFacts extends Pick<RuleBreach, 'term' | 'index'> {
-  /** The names of the candidates. */
+  /** The names of the candidates that the replica voted for. `second` is used only for a double vote. */
   readonly first: string;
   readonly second: string;
 }

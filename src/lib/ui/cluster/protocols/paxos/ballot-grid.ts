@@ -22,7 +22,10 @@ export interface AcceptedValue extends ValueLabel {
 
 export interface BallotCell {
   readonly card: AcceptedValue | null;
-  /** Whether the acceptor promised this ballot: as its newest promise, or before that. */
+  /**
+   * `holds` if this ballot is the acceptor's highest promise, `earlier` if a higher one followed, `null` if not
+   * promised.
+   */
   readonly promise: 'holds' | 'earlier' | null;
   /** Whether the acceptor has promised a higher ballot, and so can no longer accept in this one. */
   readonly isClosed: boolean;
@@ -45,7 +48,7 @@ export interface BallotRow {
 
 export interface BallotGrid {
   readonly slot: number;
-  /** The highest ballot first. */
+  /** The rows of the table, highest ballot first. */
   readonly rows: readonly BallotRow[];
   readonly chosen: AcceptedValue | null;
   /** The names of the replicas that know the decision. */
@@ -66,7 +69,7 @@ function actionsIn(seat: Seat, slot: number): readonly BallotAction[] {
   return [...own, { did: 'promise', slot, ballot: promised, step: 0, key: '', batch: {} }];
 }
 
-/** How many slots, and how many of its own ballots, an honest proposer may be ahead of the acceptors. */
+/** How far an honest proposer may be ahead of the acceptors: in slots, and (`turnsAheadMax`) in its own ballots. */
 const slotsAheadMax = 2;
 const turnsAheadMax = 8;
 
@@ -109,13 +112,13 @@ export function ballotGridOf(seats: readonly Seat[], slot: number): BallotGrid {
   return { ...table, text: [...describeBallots(seats, table), verdictOf(seats, table)].join(' ') };
 }
 
-/** A value without a command is a no-op. */
+/** Describes the value in a ballot action. A value without a command is called "a no-op". */
 const textOf = ({ batch }: BallotAction): string => batchText(batch) || 'a no-op';
 
 /** Identifies a value by key and text, so that one acceptor cannot relabel a value that the others accepted. */
 const valueOf = (action: BallotAction): string => `${action.key} ${textOf(action)}`;
 
-/** One card for each accepted value, by its key. */
+/** Gives each distinct accepted value a label and a colour. The map is keyed by `valueOf`. */
 function cardsOf(deeds: readonly BallotAction[]): ReadonlyMap<string, AcceptedValue> {
   const accepted = new Map(
     deeds.flatMap((action) => (action.did === 'accept' ? [[valueOf(action), action]] : [])),
@@ -226,7 +229,7 @@ function verdictOf(
   return `This screen does not hear ${joinNames(unheard)}, so it cannot tell whether a value is chosen.`;
 }
 
-/** A cache: the timer reads the same pictures again with each new one. */
+/** Caches each picture's ballot table, because `chosenAndKnownTimes` rescans the history for every new picture. */
 const tables = new WeakMap<HistoryMoment['picture'], BallotGrid>();
 
 /** Finds when a value was first shown as chosen in `slot`, and when a replica first learned it, up to `now`. */

@@ -1,4 +1,4 @@
-/** The ballots of one slot for a wall. */
+/** The Paxos table for the wall: what each acceptor has promised and accepted in the ballots of one slot. */
 import { noCommandLabel } from '#ui/cluster/model/batch-text.ts';
 import {
   wallValueCell,

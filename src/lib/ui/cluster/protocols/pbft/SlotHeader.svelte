@@ -4,7 +4,7 @@
   import { batchText } from '#ui/cluster/model/batch-text.ts';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 
-  /** The chosen slot, and the replica whose view of it is shown. */
+  /** The header of PBFT's vote table. It lets the user select a slot, and the replica whose knowledge is shown. */
   interface Props {
     readonly slot: SlotSummary;
     readonly colour: string;

@@ -2,7 +2,7 @@
   import { voteStateLabels, type VoteMatrix, type SlotPhase } from './vote-matrix.ts';
   import VoteMark from './VoteMark.svelte';
 
-  /** A row for each sender, a column for each phase, and how many votes are missing. */
+  /** A table of the votes for one PBFT slot: a row per sender, a column per phase, and a footer with the quorum counts. */
   interface Props {
     readonly matrix: VoteMatrix;
     /** The colour of the slot's view. */

@@ -8,8 +8,11 @@ import type { SeatView, SeatProgress } from '#ui/cluster/model/seat-view.ts';
 export type SlotPhase = 'prePrepare' | 'prepare' | 'commit';
 
 /**
- * `none`: nothing received. `late`: no longer needed. `implied`: the primary's pre-prepare counts as its prepare.
- * `misled`: it conflicts, but the primary is known to lie and its sender is not.
+ * The state of one vote, as one replica sees it:
+ * - `none`: it was not received
+ * - `late`: it arrived when it was no longer needed
+ * - `implied`: the primary's pre-prepare counts as its prepare
+ * - `misled`: it conflicts, but the primary is a known liar and the voter is not
  */
 export type VoteState =
   | 'none'

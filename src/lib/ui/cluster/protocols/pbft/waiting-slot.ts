@@ -6,7 +6,10 @@ import type { WaitingSlotFinder } from '#ui/cluster/protocols/protocol-ui.ts';
 
 const countOf = ({ counted, late }: VotesSummary): number => counted.length + late.length;
 
-/** Lists each backup's own vote counts. `null` once one has executed the slot, or all have left its view. */
+/**
+ * Lists each backup's vote counts for the slot in which the primary equivocated. Returns `null` once a backup has
+ * executed the slot, or all have left its view.
+ */
 export const pbftWaitingSlotOf: WaitingSlotFinder = ({ accused, statements }, seats) => {
   const subject = statements[0]?.subject;
   if (subject?.act !== 'proposal') return null;

@@ -1,4 +1,7 @@
-/** One PBFT slot for the wall. Honest replicas' cells use their own reports; a liar's use what an honest one got. */
+/**
+ * PBFT's table for the wall, for one slot. An honest replica's cells show its own report. A liar's cells show what an
+ * honest replica received from it.
+ */
 import { detailOf, type SlotSummary } from '#protocols/pbft/summary.ts';
 import { representativeSeatOf } from '#ui/cluster/model/confirmed-state.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';

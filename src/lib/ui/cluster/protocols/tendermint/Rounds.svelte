@@ -7,7 +7,10 @@
   import RoundRows from './RoundRows.svelte';
   import { roundGridOf } from './rounds.ts';
 
-  /** The rounds of one height, with each replica's lock above its votes. The newest is first, so a low panel shows it. */
+  /**
+   * A table of one Tendermint height, with each replica's lock and votes. The newest round is first, to fit a short
+   * panel.
+   */
   const { seats, Explained }: ProtocolDetailProps = $props();
   const table = $derived(roundGridOf(seats));
   const isNarrow = $derived((table?.columns.length ?? 0) > 7);

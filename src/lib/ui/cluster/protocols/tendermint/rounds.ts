@@ -21,7 +21,7 @@ import {
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { valueLabelsOf, type ValueLabel } from '#ui/cluster/model/value-labels.ts';
 
-/** A value with the round of a lock, a proof or a decision. */
+/** A value, and the round in which it was locked, got a quorum of prevotes, or was decided. */
 export interface ValueAtRound {
   readonly value: ValueLabel;
   readonly round: number;
@@ -61,7 +61,7 @@ export interface RoundGrid {
   readonly columns: readonly ValidatorColumn[];
   readonly rows: readonly RoundRow[];
   readonly values: readonly ValueLabel[];
-  /** A replica's lock that conflicts with the newest proposal, the proposal's proof, and whether that unlocks it. */
+  /** Set if a replica's lock conflicts with the newest proposal. `opens` says whether the proposal's proof unlocks it. */
   readonly contest: {
     readonly name: string;
     readonly lock: ValueAtRound;
@@ -89,7 +89,7 @@ const isUsed = ({ rounds }: HeightSummary): boolean =>
     ({ proposal, prevotes, precommits }) => proposal || /[^.]/.test(prevotes + precommits),
   );
 
-/** Builds the table of the newest height that has a proposal or a vote, or else of the first height. */
+/** Builds the table of the newest height that has a proposal or a vote, or else of the newest confirmed height. */
 export function roundGridOf(seats: readonly Seat[]): RoundGrid | null {
   const summary = seats.find((seat) => seat.summary?.detail)?.summary;
   const detail = summary && detailOf(summary);
@@ -136,7 +136,7 @@ export function roundGridOf(seats: readonly Seat[]): RoundGrid | null {
   return { ...table, contest, text: textOf({ ...table, contest }) };
 }
 
-/** The newest height that enough seats have reached, and in which something has happened; else the newest of all. */
+/** Picks the height to show among those that enough seats have reached: the newest with activity, or else the newest. */
 function heightOf(
   seats: readonly Seat[],
   heightsOf: (seat: Seat) => readonly HeightSummary[],
@@ -163,7 +163,10 @@ const areEnough = (
   says: (column: ValidatorColumn) => boolean,
 ): boolean => isCorroborated(columns.filter(says).map(({ seat }) => seat));
 
-/** @param own for each column, what its replica reports of the height */
+/**
+ * Builds one table row for each round of `height`.
+ * @param own each replica's own report of this height, in the order of `columns`
+ */
 function rowsOf(
   height: number,
   columns: readonly ValidatorColumn[],
@@ -177,7 +180,10 @@ function rowsOf(
   const locks: VoteLabel[] = [];
   return inOrder.map((round): RoundRow => {
     const seen = own.map((one) => one?.rounds.find((other) => other.round === round));
-    /** What the replica at `place` says of itself, or else what enough others say of it. */
+    /**
+     * Reads a fact about the replica at index `place` from its own report, or else from enough matching reports of
+     * others.
+     */
     const known = <T>(place: number, read: (at: number) => T | null | undefined): T | null => {
       const reported = columns.map((_, at) => read(at));
       const isSeen = (one: T): boolean => {

@@ -1,4 +1,4 @@
-/** The votes and locks of one height for a wall. */
+/** Tendermint's table for the wall: each replica's votes and lock at one height. */
 import {
   wallValueCell,
   wallTextCell,

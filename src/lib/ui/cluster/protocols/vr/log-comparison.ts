@@ -33,7 +33,7 @@ export interface LogComparison {
 const detailOf = ({ summary }: Seat) => summary?.detail as VrDetail | undefined;
 const isUp = ({ condition }: Seat): boolean => condition === 'running' || condition === 'frozen';
 
-/** The operations in `columns`, by their `batchText`. Their names are short: five logs must fit on a phone. */
+/** Gives each operation in the logs a label, keyed by its `batchText`. Labels are short, so five logs fit on a phone. */
 export function operationLabelsOf(
   columns: readonly CandidateLog[],
 ): ReadonlyMap<string, ValueLabel> {

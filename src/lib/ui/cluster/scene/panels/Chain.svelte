@@ -3,7 +3,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import Cell from '../Cell.svelte';
 
-  /** Blocks in a row. Each points to its parent. */
+  /** Draws a chain of blocks in a row, with a link from each block to its parent. */
   const { chain }: { readonly chain: SceneChain } = $props();
 </script>
 

@@ -37,7 +37,7 @@
     return liar ? 'mask' : lead && 'crown';
   }
 
-  /** Whether the nearest cell before this one has another text. */
+  /** Whether this cell's text differs from that of the previous non-empty cell in its row. */
   function differs({ cells }: SceneTable['rows'][number], track: number): boolean {
     const texts = tracks
       .slice(0, track + 1)

@@ -4,7 +4,7 @@
   import Cell from '../Cell.svelte';
   import { tallyGridOf } from './panel-sizes.ts';
 
-  /** Rows of equal cells. A bracket under the first ones shows how many a quorum needs. */
+  /** Draws a tally, such as votes, as rows of equal-sized cells. A bracket below a row marks the size of the quorum. */
   const { tally }: { readonly tally: SceneTally } = $props();
   const { columns } = $derived(tallyGridOf(tally));
 </script>

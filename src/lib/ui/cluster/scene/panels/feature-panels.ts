@@ -9,7 +9,7 @@ export interface FeaturePanelUi<Panel> {
   readonly Drawing: Component<{ panel: Panel; context: PanelContext }>;
   /** Returns the panel's size, in em. */
   sizeOf(panel: Panel, context: PanelContext): FittedSize;
-  /** Sentences for screen readers. */
+  /** Describes the panel in sentences, for screen readers. */
   describe(panel: Panel): readonly string[];
 }
 
@@ -18,7 +18,10 @@ export type FeaturePanelUis = {
   readonly [Type in keyof FeaturePanels]?: FeaturePanelUi<FeaturePanels[Type]>;
 };
 
-/** @throws if `uis` lacks it. Only a bug causes this, because the schema of a scene refuses unknown panels. */
+/**
+ * Looks up the renderer for a feature's panel type.
+ * @throws if `uis` has none. Only a bug causes this, because the scene's schema rejects unknown panel types.
+ */
 export function featurePanelUiOf<Type extends keyof FeaturePanels>(
   { type }: { readonly type: Type },
   uis: FeaturePanelUis,

@@ -1,4 +1,4 @@
-/** A diagram of messages in words. */
+/** Describes a sequence diagram of messages in sentences. */
 import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import type { SceneFlow, SceneSeat } from '#runtime/hall/cluster-scene.ts';
 
@@ -20,7 +20,7 @@ const endsOf = (
     ),
   );
 
-/** A sentence for each phase. */
+/** Describes each phase of a sequence diagram in one sentence that lists its senders and receivers. */
 export const describeFlowPhases = ({ phases }: SceneFlow, seats: readonly SceneSeat[]): string[] =>
   phases.map(({ name, arrows }) => {
     const parts = [...new Set(arrows.map(({ from }) => from))].map((sender) => {

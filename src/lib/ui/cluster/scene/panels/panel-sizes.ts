@@ -48,7 +48,7 @@ const rowLabelWidthMax = 6;
 const seatColumnsMax = 5;
 /** The aspect ratios (width to height) of half a wall and of a phone. */
 const aspects = { half: 1.4, phone: 1.05 } as const;
-/** A table is transposed only if its font grows by this factor, because people know it with a column per seat. */
+/** A table is transposed only if that enlarges its font by this factor, because users are used to a column per seat. */
 const turnGainMin = 1.3;
 
 /** Whether the table has a column for each seat. If not, it is transposed, with a row for each seat. */

@@ -6,7 +6,7 @@
   import Zigzag from '#ui/cluster/signs/Zigzag.svelte';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
 
-  /** Explains links, entries, terms, and messages without letters. */
+  /** The part of the legend that explains links, log entries, term colours and unlabelled message dots. */
   const room = getRoomProtocol();
   const { terms, instances, isUnordered } = $derived(room.screen);
 </script>

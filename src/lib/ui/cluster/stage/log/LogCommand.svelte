@@ -9,7 +9,7 @@
   /** The command of one row, spelled out. Where replicas differ, each version has a line, with the colour of its cells. */
   interface Props {
     readonly versions: readonly EntrySummary[];
-    /** One label for each version; empty if there is only one version. */
+    /** The label (name and colour) of each differing command in this row. Empty if the replicas agree. */
     readonly values: readonly ValueLabel[];
   }
   const { versions, values }: Props = $props();

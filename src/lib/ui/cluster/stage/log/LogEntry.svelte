@@ -9,10 +9,10 @@
   import { formatDuration } from '#ui/base/kit/text/durations.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** One entry of one log: its term, in a box that is filled once this replica committed it, and dashed before. */
+  /** One cell of the log table. It shows the entry's term in a box: filled if committed, otherwise dashed. */
   interface Props {
     readonly cell: LogCell;
-    /** Set only where replicas differ: which of the row's commands this one holds. */
+    /** The label of the command that this replica holds. Set only if replicas hold different commands here. */
     readonly value?: ValueLabel | undefined;
     readonly notStored?: NotStoredReason | null;
     /** While the user views the past: how many ms later the replica removed this entry, if it did. */

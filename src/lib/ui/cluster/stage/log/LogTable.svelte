@@ -20,7 +20,7 @@
   import { watchWidth } from '#ui/base/kit/layout/watch-width.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** One row for each index, newest at the bottom: its command, and a cell for each replica that holds it. */
+  /** The table of all replicas' logs: one row for each index (newest last), one column for each replica. */
   interface Props {
     readonly seats: readonly SeatView[];
     /** While the user views the past: the entries that were removed later. */
@@ -93,7 +93,7 @@
         </tr>
       </thead>
       <tbody>
-        <!-- A new row reuses the elements of an old one. -->
+        <!-- Rows are keyed modulo the row count, so that a new row reuses the DOM elements of the row it pushes out. -->
         {#each rows as row (row.index % height)}
           {@const values = versionLabelsOf(row, { charactersMax, empty: terms.noop })}
           <tr>

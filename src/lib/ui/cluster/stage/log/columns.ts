@@ -2,13 +2,13 @@
 
 export interface LogColumns {
   readonly indexPx: number;
-  /** The column of commands has at least this width, and takes what the replicas leave. */
+  /** The minimum width of the command column. It also gets any width that the replicas' columns do not use. */
   readonly commandPx: number;
   /** The width of each replica's column. If the columns do not all fit, the table scrolls sideways. */
   readonly cellPx: number;
   /** Whether the names are written vertically, because their columns are too narrow. */
   readonly isUpright: boolean;
-  /** Whether a word stands below the term in its cell, and not beside it. */
+  /** Whether a cell is so narrow that its value label goes below the term instead of beside it. */
   readonly isStacked: boolean;
   /** The length of the longest word that fits into a cell. */
   readonly charactersMax: number;
@@ -21,7 +21,10 @@ const cellPxRange = { min: 24, max: 84 };
 /** From this cell width on, a name is truncated rather than rotated, and a word fits beside the term. */
 const roomyCellPx = 60;
 
-/** @param highest the highest index, and the longest mark of a term, in the table */
+/**
+ * Computes the column widths of the log table.
+ * @param highest the highest index in the table, and its longest term label
+ */
 export function logColumns(
   tablePx: number,
   names: readonly string[],

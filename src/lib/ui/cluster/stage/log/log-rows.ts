@@ -23,7 +23,7 @@ export type LogCell =
 
 export interface LogRow {
   readonly index: number;
-  /** One entry for each command that replicas hold here: more than one where they differ, none if no summary shows it. */
+  /** The distinct commands at this index: several if replicas differ, none if no summary includes the index. */
   readonly versions: readonly EntrySummary[];
   /** One cell for each seat, in the order of the seats. */
   readonly cells: readonly LogCell[];
@@ -31,10 +31,13 @@ export interface LogRow {
 
 const none: LogCell = { kind: 'none' };
 
-/** The most rows shown beyond the corroborated end of the log, so that a false log cannot hide the others (T4). */
+/**
+ * The maximum number of rows after the last index that enough replicas confirm. Without this limit, a liar's long log
+ * could push the other logs out of view (T4).
+ */
 const rowsAheadMax = 5;
 
-/** At most `rowsMax` rows, oldest first: the end of the longest log. */
+/** Builds the log table's rows: the last `rowsMax` indices of the longest plausible log, oldest first. */
 export function logRows(seats: readonly SeatView[], rowsMax: number): readonly LogRow[] {
   const lastOf = ({ summary }: SeatView): number | undefined => summary?.lastIndex;
   const limit = highestPlausibleNumber(seats, lastOf, Math.min(rowsAheadMax, rowsMax >> 1));
@@ -68,7 +71,7 @@ const holds = ({ condition, summary }: SeatView, index: number): boolean =>
 /** Why an entry that a replica says it has stored is not on its disk (DK6). */
 export type NotStoredReason = 'only in memory' | 'lost in the crash';
 
-/** `null` if the entry at `index` is really stored, or if the replica does not hold it. */
+/** Returns why the entry at `index` is not on disk; `null` if it is, or if the replica has no such entry. */
 export function notStoredReasonAt(seat: SeatView, index: number): NotStoredReason | null {
   if (!seat.unstored || index <= seat.unstored.storedIndex || !holds(seat, index)) return null;
   return isReplicaDown(seat) ? 'lost in the crash' : 'only in memory';
@@ -91,7 +94,7 @@ function versionsAmong(entries: readonly EntrySummary[]): readonly EntrySummary[
   return [...byContent].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, entry]) => entry);
 }
 
-/** The words and colours of the cells of `row`, by version. Cells need none where all replicas agree. */
+/** Returns a label and a colour for each differing command in a row. Empty if the replicas agree. */
 export function versionLabelsOf(
   { versions }: LogRow,
   naming: ValueLabelOptions,

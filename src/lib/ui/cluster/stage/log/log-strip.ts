@@ -56,7 +56,7 @@ export interface StripCard {
   readonly place: string;
   /** The commands or values held at this place. There are several if replicas differ. */
   readonly versions: readonly StripVersion[];
-  /** One for each replica of the cluster, in the order of the roster. */
+  /** The version that each replica holds, in roster order. The card draws these as dots. */
   readonly copies: readonly StripCopy[];
   readonly state: StripState;
 }
@@ -66,7 +66,7 @@ export interface StripLog {
   readonly title: string;
   /** This screen has no news from any replica of this side, so the cards show what it last knew. */
   readonly isOutdated: boolean;
-  /** Oldest first. */
+  /** The cards to show, oldest first. */
   readonly cards: readonly StripCard[];
 }
 
@@ -142,13 +142,16 @@ export function copyCountText({ versions, copies }: StripCard): string {
   return `${counts.join(' + ')} of ${copies.length}`;
 }
 
-// What all cards share
+// Helpers for all kinds of cards
 
 /** The dot for a replica whose last report has no copy. If it is silent, it may have received one since. */
 const missingAt = (seat: SeatView): StripCopy =>
   hasNoNews(seat) && seat.condition !== 'wiped' ? 'unknown' : 'none';
 
-/** Whether enough seats support a claim. One must be honest, so a liar's tab does not trust only its own replica. */
+/**
+ * Whether enough seats support a claim. At least one must not be a known liar, so that a liar's tab does not rely on
+ * its own replica alone.
+ */
 const isBelieved = (supporters: readonly SeatView[]): boolean =>
   isCorroborated(supporters) && supporters.some(({ liar }) => !liar);
 
@@ -170,7 +173,7 @@ function outcomeOf(
   };
 }
 
-// With a log
+// Cards for protocols with a log
 
 function entryCards(scope: Scope, terms: Terms): StripCard[] {
   const rows = logRows(scope.side, logTailMax);
@@ -264,7 +267,10 @@ function entryCard(row: LogRow, { side, seats }: Scope, terms: Terms): StripCard
   };
 }
 
-/** Whether all running seats of `side` support a command. Seats that are ahead can confirm only its index (T4). */
+/**
+ * Whether all running seats of `side` support a command. This is required because the seats that are further ahead
+ * confirm only that the index is committed, not which command it holds (T4).
+ */
 function isUnanimous(side: readonly SeatView[], supporters: readonly SeatView[]): boolean {
   const asked = side.filter((seat) => supporters.includes(seat) || !isReplicaDown(seat));
   return asked.some(({ liar }) => !liar) && asked.every((seat) => supporters.includes(seat));
@@ -299,7 +305,7 @@ function snapshotCard({ index }: LogRow, { seats }: Scope): StripCard[] {
   return [{ place: index === 1 ? '1' : `1–${index}`, versions, copies, state: 'committed' }];
 }
 
-// Without a log
+// Cards for protocols without a log
 
 function instanceCards({ side, seats, cardsMax }: Scope, { values }: InstanceSpec): StripCard[] {
   return instanceRows(side, cardsMax)

@@ -2,7 +2,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { clamp, type Point, type Size } from './geometry.ts';
 
-  /** The outline of a replica under the pointer, and what a drop would do. */
+  /** Draws the outline of a dragged replica, with a text that says what dropping it would do. */
   interface Props {
     readonly at: Point;
     readonly radius: number;

@@ -6,7 +6,10 @@
   import { animateMessage } from './animations.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
 
-  /** A message in flight, with its letters. Without letters, requests are filled, and replies hollow with + or −. */
+  /**
+   * Draws a message in flight, labelled with its type's abbreviation. If it has no label, a request is a filled dot,
+   * and a reply is a hollow dot with + or −.
+   */
   interface Props {
     readonly flight: InFlightMessage;
     readonly from: Point;
@@ -20,7 +23,7 @@
   }
   const { flight, from, to, nodeRadius, clock, isBare = false, colour }: Props = $props();
 
-  // A flight itself never changes, only the picture around it.
+  // These values stay constant while the message is in flight. Only the surrounding layout can change.
   const { message, startedAt, durationMs, lost = false } = $derived(flight);
   const room = getRoomProtocol();
   const meanings = $derived(isBare ? [] : room.screen.terms.letters);

@@ -29,12 +29,12 @@
   import SeatMenu from './SeatMenu.svelte';
   import { linkToggleOf, moveForecastOf, sideHeadingsOf } from './sides.ts';
 
-  /** The replicas as this screen knows them, with their messages, sides and lies. It fills its parent. */
+  /** Draws the replicas in a ring, with their messages, any partition and any lie. It fills its parent. */
   interface Props {
     readonly picture: Pick<StagePicture, 'header' | 'seats' | 'flights' | 'lie'>;
-    /** Offers *Details* at a pressed replica. */
+    /** Opens a replica's details. If set, the popover of a pressed replica has a *Details* button. */
     readonly onOpen?: ((seat: ReplicaId) => void) | undefined;
-    /** Lets the person move replicas across the partition. `null` heals it. */
+    /** Called with the new sides when the user moves a replica across the partition; `null` heals the partition. */
     readonly onPartition?: ((sides: PartitionSides | null) => void) | undefined;
     /** Lets the person cut and restore the links of their own replica: perform `{ type: 'setLink', fault }`. */
     readonly onLink?: ((fault: LinkFaultChange) => void) | undefined;

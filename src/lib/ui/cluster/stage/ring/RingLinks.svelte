@@ -5,14 +5,14 @@
   import CutMark from '#ui/cluster/signs/CutMark.svelte';
   import { headingDegrees, interpolatePoint, trimSegment, type Point } from './geometry.ts';
 
-  /** The links within one side, inside an `svg`: a thin line for each while they are few, and their declared faults. */
+  /** Draws the links within one partition side, as SVG content. Healthy links are drawn only in small rings. */
   interface Props {
     readonly seats: readonly SeatView[];
     /** The position of each seat. It must contain all of `seats`. */
     readonly placeOf: ReadonlyMap<ReplicaId, Point>;
     readonly radius: number;
     readonly cutOff?: ReadonlySet<ReplicaId>;
-    /** Lets a pointer press the links of one's own replica. The keyboard has the buttons at a pressed replica. */
+    /** Called when the user clicks a link of their own replica. Keyboard users use the replica's popover instead. */
     readonly onPress?: ((peer: SeatView) => void) | undefined;
   }
   const { seats, placeOf, radius, cutOff, onPress }: Props = $props();

@@ -5,7 +5,7 @@
   import type { Point } from './geometry.ts';
   import MessageDot from './MessageDot.svelte';
 
-  /** The messages in flight. They lie above links and replicas, which are therefore not painted again when they move. */
+  /** Draws the messages in flight in their own layer, so that their movement does not repaint links and replicas. */
   interface Props {
     readonly flights: readonly InFlightMessage[];
     readonly placeOf: ReadonlyMap<ReplicaId, Point>;
@@ -15,7 +15,7 @@
     readonly isFaint?: boolean;
     /** Whether to omit the messages' letters. */
     readonly isBare?: boolean;
-    /** Whether a dot has the colour of its era. If not, all look alike. */
+    /** Whether each message dot has the colour of its term or view. Otherwise, all dots have one colour. */
     readonly hasEras?: boolean;
   }
   const {

@@ -18,10 +18,10 @@
   const { layout, headings, members, isMovable, target }: Props = $props();
   const { panels, isStacked, fonts } = $derived(layout);
 
-  /** A heading and the hint need this width, in units of the heading's font. */
+  /** The minimum width for showing the drag hint beside a heading, in multiples of the heading's font size. */
   const hintWidthMin = 24;
 
-  /** The middle half of the gap between two panels. */
+  /** Returns the box for the zigzag line: centred between two panels, and half as thick as their gap. */
   function gapBetween(a: Box, b: Box): Box {
     const gap = isStacked ? b.y - a.y - a.height : b.x - a.x - a.width;
     return isStacked

@@ -11,12 +11,12 @@
   import { statusWordsOf } from './seat-look.ts';
   import { cutOffIdsOf, linkToggleOf, type RingSide } from './sides.ts';
 
-  /** What a person can do with a pressed replica. Each button is there only if its callback is. */
+  /** The popover of a pressed replica, with its actions. A button is shown only if its callback is given. */
   interface Props {
     readonly seat: SeatView;
     readonly sides: readonly RingSide[];
     readonly quorum: number;
-    /** The replica in the ring. It gets the focus back. */
+    /** The pressed replica's element. The popover opens next to it, and returns the focus to it on closing. */
     readonly anchor: HTMLElement;
     readonly onMove: ((seat: ReplicaId) => void) | undefined;
     readonly onLink: ((fault: LinkFaultChange) => void) | undefined;
@@ -43,12 +43,15 @@
   );
   let popover: HTMLElement;
 
-  /** From the replica and from the edge of the window, in px. */
+  /** The popover's distance from the replica, and its minimum distance from the window's edge, in px. */
   const gap = 10;
 
-  /** Beside the replica if there is room, else below or above it. It may leave the ring, which can be lower than it is. */
+  /**
+   * Opens the popover beside the replica if it fits, otherwise below or above it. It may extend beyond the ring,
+   * because the ring's area can be less tall than the popover.
+   */
   function show(element: HTMLElement) {
-    // Safari has popovers since version 17. Before, it is an ordinary fixed element.
+    // Safari before version 17 has no `showPopover`. There, the menu is an ordinary fixed-position element.
     element.showPopover?.();
     const { width, height } = element.getBoundingClientRect();
     const { left, right, top, bottom } = anchor.getBoundingClientRect();
@@ -62,7 +65,7 @@
   }
 
   function close(focus: PopoverFocus) {
-    // A button may have moved the focus on purpose.
+    // Return the focus to the replica only if the pressed button has not moved it elsewhere.
     const hasFocus = popover.contains(document.activeElement);
     if (focus === 'inside' && hasFocus) anchor.focus({ preventScroll: true });
     onClose();

@@ -2,7 +2,7 @@
   import type { StageClock } from '#ui/cluster/time/stage-clock.ts';
   import { animateTimerArc, type TimeSpan } from './animations.ts';
 
-  /** An election timer that runs down around the middle of its parent. `--halo` is its radius, and `--timer` its colour. */
+  /** Draws an election timer as a shrinking arc, centred on its parent. `--halo` sets its radius, `--timer` its colour. */
   const { timer, clock }: { readonly timer: TimeSpan; readonly clock: StageClock } = $props();
   // Derive primitive values, so that the animation restarts only when the timer does.
   const { startedAt, durationMs } = $derived(timer);

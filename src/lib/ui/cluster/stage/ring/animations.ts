@@ -12,7 +12,7 @@ const preference =
 const reduced = () => preference?.matches ?? false;
 const translate = (to: Point) => `translate(${to.x.toFixed(1)}px, ${to.y.toFixed(1)}px)`;
 
-/** When something began, on the clock of its stage, and how long it takes. */
+/** The start time (on the stage's clock) and the duration of an animation. */
 export interface TimeSpan {
   readonly startedAt: number;
   readonly durationMs: number;
@@ -29,7 +29,7 @@ const frameMs = 1_000 / 30;
 /** Caps the steps of an animation. A message that waits for delivery by hand has a duration of years. */
 const framesMax = 1e6;
 
-/** Moves a dot along its link, and shows it only meanwhile. A lost message stops half way and fades out. */
+/** Animates a message's dot along its link, and hides it before and after. A lost message fades out half way. */
 export function animateMessage(
   path: readonly [Point, Point],
   { startedAt, durationMs }: TimeSpan,
@@ -101,7 +101,7 @@ export function animateTimerArc(
     const draw = (): void => {
       const gone = readStageClock(clock) - startedAt;
       const share = gone < restMs * clock.rate ? 0 : Math.min(1, gone / durationMs);
-      // Setting the same value again would still cost a frame.
+      // Skip the write if the value is unchanged, because any write makes the browser render a frame.
       if (Number(node.style.strokeDashoffset) !== share) node.style.strokeDashoffset = `${share}`;
       if (share === 1 || clock.rate === 0) return;
       timer = setTimeout(draw, msUntilNextRedraw(performance.now(), restMs - gone / clock.rate));

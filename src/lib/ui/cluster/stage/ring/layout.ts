@@ -1,6 +1,7 @@
 /**
- * Where everything stands in a ring, in pixels. It tries large replicas with names first, then smaller ones, and at last
- * initials. It reserves room for every crown, halo and status, so nothing overlaps, and nothing moves when they change.
+ * Computes all positions in a ring, in px. It tries large replicas with names first, then smaller ones, and finally
+ * initials only. It reserves space for every crown, halo and status, so nothing overlaps, and nothing moves when they
+ * change.
  */
 import { crownProportions, haloRadii } from '#ui/cluster/signs/proportions.ts';
 import {
@@ -41,11 +42,11 @@ export interface RingPanel {
 
 export interface RingLayout {
   readonly panels: readonly RingPanel[];
-  /** The panels stand one above the other. */
+  /** Whether the panels are arranged vertically instead of side by side. */
   readonly isStacked: boolean;
   /** The radius of a replica's circle. */
   readonly radius: number;
-  /** Font sizes. None is below `em`. */
+  /** The font sizes, in px. Each is at least the minimum font size, `RingSpace.em`. */
   readonly fonts: { readonly name: number; readonly status: number; readonly heading: number };
 }
 
@@ -131,7 +132,7 @@ function framesOf(counts: readonly number[], { width, height, em }: RingSpace) {
   const length = isStacked ? height : width;
   const gap = Math.min(panelGapEm * em, length / 20);
   const usable = length - gap * (counts.length - 1);
-  // Most of the room is shared evenly, so that the line between two sides moves little when a replica crosses it.
+  // Share most of the space evenly, so that the line between two sides moves little when a replica crosses it.
   const least = Math.min(usable / counts.length, Math.max(6 * em, (0.6 * usable) / counts.length));
   const total = counts.reduce((sum, count) => sum + count);
   let start = 0;
@@ -221,7 +222,10 @@ function labelSizesOf(style: LabelStyle, { em, nameWidth }: RingSpace): LabelSiz
   };
 }
 
-/** The largest ring around which all labels find room: with margins for them, or in the gaps between the replicas. */
+/**
+ * Places the replicas and their labels in the largest ring that fits; `null` if none does. Labels go into the margins
+ * or into the gaps between replicas.
+ */
 function namedPlacesOf(
   area: Box,
   count: number,
@@ -308,7 +312,10 @@ export const boxesTakenBy = (
   ...(place.label ? [place.label] : []),
 ];
 
-/** @param sides the ids on each panel of `layout`, in the order of its places */
+/**
+ * Maps each replica's id to its position in the layout.
+ * @param sides the ids on each panel, in the order of that panel's places
+ */
 export function placesById<Id>(
   sides: readonly (readonly Id[])[],
   { panels }: RingLayout,

@@ -1,4 +1,4 @@
-/** Where the cards and arrows of a lie stand in a ring, in pixels. Cards cover nothing; arrows bend to pass through them. */
+/** Positions the cards and arrows that show a lie, in px. Cards overlap nothing; arrows bend to pass through them. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
@@ -121,7 +121,7 @@ function cardSizeOf(
   style: CardStyle,
   stage: LieStage,
 ): Size {
-  // Values have a monospaced font, whose letters are 0.6 wide.
+  // Values use a monospaced font, whose characters are about 0.6 em wide.
   const value = isVerbatim
     ? Math.max(0.62 * text.length, 0.7 * textWidthOf(text))
     : textWidthOf(text);
@@ -139,7 +139,7 @@ function shortened(cards: readonly LieCard[]): readonly LieCard[] {
   return kindsOf(short) === kindsOf(cards) ? short : cards;
 }
 
-/** Gives each card the first of its `centresOf` that is free; `null` if one has none. */
+/** Puts each card at the first free position that `centresOf` offers. Returns `null` if any card does not fit. */
 function placeCards(
   cards: readonly LieCard[],
   style: CardStyle,
@@ -181,7 +181,8 @@ function marksOf(pairs: readonly (readonly Point[])[], stage: LieStage): readonl
       const box = firstFreeBox(near, size, { ...stage, taken });
       return box ? { box, between, text } : [];
     });
-    // How much further from its ideal position a mark may go to fit its word. A pair's mark must stay on their line.
+    // The extra distance from its ideal position that a mark may move to fit its label. It is small for a mark between
+    // two replicas, which must stay on the line that connects them.
     const wordWorth = (between.length > 1 ? 1 : 4) * font;
     const detourOf = ({ box, text }: ComparisonMark) =>
       distanceBetween(centreOf(box), ideal) - (text === '' ? 0 : wordWorth);

@@ -37,7 +37,7 @@ export class RingState {
   readonly isCrowd = $derived(this.#seats.length > fewSeatsMax);
   readonly cutOff = $derived(cutOffIdsOf(this.sides));
 
-  // Seats are new objects in every picture. This string and the next stay equal, so the layout is not recomputed.
+  // The seats' names as one string. Unlike the seat objects, it stays equal between frames, so the layout is reused.
   readonly #joinedNames = $derived(this.#seats.map(({ name }) => name).join('\n'));
   /** The seats' ids by side, as one string. It changes only when a replica changes its position. */
   readonly arrangement = $derived(
@@ -90,7 +90,7 @@ export class RingState {
   /** The boxes that the drawing of a lie must not cover. */
   readonly taken = $derived(this.youTag ? [...this.#taken, this.youTag] : this.#taken);
 
-  /** The number of the side of `id`; -1 if it is not in the ring. */
+  /** Returns the index of the partition side that contains replica `id`, or -1 if it is not in the ring. */
   sideOf(id: ReplicaId): number {
     return this.#ids.findIndex((ids) => ids.includes(id));
   }
@@ -102,7 +102,7 @@ export class RingState {
     return (isStacked ? y >= second.y : x >= second.x) ? 1 : 0;
   }
 
-  /** The two sides as they are drawn; `null` unless the facilitator has made them. */
+  /** The two sides of the facilitator's partition, as drawn; `null` if the ring shows no such partition. */
   get partition(): PartitionSides | null {
     const [first, second, third] = this.#ids;
     return this.#input().partition && first && second && !third ? [first, second] : null;

@@ -20,9 +20,9 @@ export interface StatusWord {
   readonly tone: 'plain' | 'strong' | 'grey' | 'unknown' | 'fail';
 }
 
-/** Plainer words for a ring, on a wall and during a lesson. Its messages then have no letters. */
+/** Simplified labels for the ring, used on walls and in lessons. With them, message dots are unlabelled. */
 export interface RingWording {
-  /** Whether circles show their era. If not, all look alike. */
+  /** Whether each replica shows the number and colour of its term or view. */
   readonly hasEras: boolean;
   readonly statusOf: (seat: SeatView) => StatusWord;
 }

@@ -1,4 +1,4 @@
-/** The sides that the ring draws, and what it says about them. */
+/** Splits the ring's replicas into partition sides, and builds the texts that describe each side. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import type { LinkFaultChange } from '#runtime/controls/link-fault.ts';
@@ -110,7 +110,7 @@ export function moveForecastOf(sides: readonly RingSide[], seat: SeatView, quoru
   return there ? `the other side still has ${enough}` : `neither side has ${enough}`;
 }
 
-/** Cuts the link from one's own replica to `peer`, or restores it if it is cut. */
+/** Returns the change that cuts the link from the user's replica to `peer`, or restores it if it is cut. */
 export function linkToggleOf(seats: readonly SeatView[], { id: peer }: SeatView): LinkFaultChange {
   const faults = seats.find(({ mine }) => mine)?.faults ?? [];
   return { peer, cut: faults.some((fault) => fault.peer === peer && fault.cut) ? null : 'both' };

@@ -8,7 +8,7 @@
   import PendingStepList from './PendingStepList.svelte';
   import type { PendingStepsView } from './pending-steps.ts';
 
-  /** In a frozen room: this tab's replica, and the steps that its person can take next. */
+  /** In a frozen room, shows this tab's replica with the pending messages and timers that the user can trigger. */
   interface Props {
     readonly waiting: PendingStepsView<ManualStep>;
     readonly seats: readonly SeatView[];

@@ -8,12 +8,12 @@
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import type { MessageFault, PendingStepsView } from './pending-steps.ts';
 
-  /** The messages and the timers that wait for one replica. These are two elements, which the parent lays out. */
+  /** Lists one replica's pending messages and timers, as two sibling elements that the parent lays out. */
   interface Props {
     readonly waiting: PendingStepsView<Step>;
     /** The name of the replica. */
     readonly name: string;
-    /** Whether a message shows all its fields at first, or one line of them. A press on it changes that. */
+    /** Whether messages start expanded (all fields) or collapsed (one line). Pressing a message toggles it. */
     readonly isUnfolded: boolean;
     readonly onStep: (step: Step) => void;
     /** Shown between the messages and the timers. */
@@ -123,7 +123,7 @@
     border-style: dashed;
   }
 
-  /* On a phone, four buttons leave too little room, and go below the text. */
+  /* The text has a base width, so that on a phone the four buttons wrap below it instead of squeezing it. */
   .words {
     display: block;
     flex: 1 1 10rem;

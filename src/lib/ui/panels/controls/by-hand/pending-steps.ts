@@ -1,13 +1,14 @@
 /**
- * The messages and timers that wait for one replica while a person takes its steps by hand. `room-steps.ts` makes this list
- * in a frozen room, and `ui/screens/alone/by-hand/pending-steps.ts` in a simulated cluster. `Step` is what a press does there.
+ * One replica's pending messages and timers while the user steps it by hand. `room-steps.ts` builds this list in a
+ * frozen room, and `ui/screens/alone/by-hand/pending-steps.ts` in a simulated cluster. `Step` is the type of the action
+ * that a button performs.
  */
 import type { MessageSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import { formatLatency } from '#ui/base/kit/text/durations.ts';
 
 export interface PendingStepsView<Step> {
-  /** Oldest first. */
+  /** The pending messages that are shown, oldest first. */
   readonly messages: readonly PendingMessageView<Step>[];
   /** The number of waiting messages, including those that are not shown because there are too many. */
   readonly total: number;
@@ -45,7 +46,7 @@ export interface PendingTimerView<Step> {
   readonly expire: Step;
 }
 
-/** One message of a replica. `fields`: `term 3, lastLogIndex 4`. */
+/** A protocol message with its fields formatted as text, such as `term 3, lastLogIndex 4`. */
 export interface DescribedMessage {
   readonly summary: MessageSummary;
   readonly fields: string;

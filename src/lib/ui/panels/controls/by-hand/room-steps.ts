@@ -1,4 +1,4 @@
-/** By hand, in a frozen room: the steps that a person can take next for their own replica. */
+/** Lists and performs the manual steps that a user can take for their own replica in a frozen room. */
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-history.ts';

@@ -42,9 +42,8 @@ export function commandHelpFor(line: string): string | undefined {
 }
 
 /**
- * Reads a command as its row in the table of commands says, such as `cas colour = teal -> plum`. A `get` may end with
- * its read mode: `get colour by index`.
- *
+ * Parses a typed command, such as `cas colour = teal -> plum`, using the syntax in the command table. A `get` may end
+ * with its read mode: `get colour by index`.
  * @param readModes the read modes that the room's protocol supports
  */
 export function parseCommand(line: string, readModes: readonly ServedReadMode[]): ParsedCommand {
@@ -81,7 +80,7 @@ function fieldTexts(op: StoreCommand['op'], operands: string): CommandFieldValue
   return texts;
 }
 
-/** What a person typed, by the names of the fields. */
+/** The texts that the user typed, keyed by field name. */
 export type CommandFieldValues = Readonly<Record<string, string>>;
 
 /**

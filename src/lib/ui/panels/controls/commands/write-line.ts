@@ -23,7 +23,7 @@ export interface WriteLineContext {
   /** The run's history, used to look up what the logs held before a command was sent. */
   readonly run: Pick<StageHistory, 'moments'>;
   readonly people: PeopleDirectory;
-  /** `null` if the protocol loses no writes. */
+  /** Finds the writes that the protocol has lost; `null` if the protocol never loses writes. */
   readonly findLostWrites: LostWritesFinder | null;
 }
 

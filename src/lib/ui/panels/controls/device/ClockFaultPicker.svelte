@@ -76,7 +76,7 @@
     align-items: center;
   }
 
-  /* Room for four lines, so that another speed does not move the buttons under the thumb. */
+  /* Reserve four lines for the forecast, so that the buttons do not move when its length changes. */
   p {
     min-height: 4lh;
     line-height: 1.3;

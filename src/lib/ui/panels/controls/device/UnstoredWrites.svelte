@@ -9,7 +9,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { isReplicaDown, type SeatView } from '#ui/cluster/model/seat-view.ts';
 
-  /** The writes that a lying disk keeps in memory, drawn as a tray that fills. A crash tips it over. */
+  /** Shows the writes that a lying disk has acknowledged but not stored, as a paper tray that tips over in a crash. */
   const { seat }: { readonly seat: SeatView } = $props();
   const sheetsMax = 6;
   const writes = $derived(seat.unstored?.writes ?? 0);

@@ -10,7 +10,7 @@
   import { captionOf } from '#ui/cluster/headline/headline.ts';
   import DecisiveEventSearch from './DecisiveEventSearch.svelte';
 
-  /** The ends of two branches side by side: the one on the stage, and another of its epoch. */
+  /** Compares the final states of two branches side by side: the current branch, and another of the same epoch. */
   const { cluster, onClose }: { cluster: SimulatedCluster; onClose: () => void } = $props();
   const room = getRoomProtocol();
   const own = untrack(() => cluster.branch);

@@ -5,7 +5,7 @@
   import type { SimulationTimeline } from '../simulation-timeline.ts';
   import type { SimulatedCluster } from '../simulated-cluster.svelte.ts';
 
-  /** Searches for the event that decided how a branch ends, and leads to it. */
+  /** Searches for the event that determined a branch's outcome, and offers a button that jumps to that event. */
   interface Props {
     readonly cluster: SimulatedCluster;
     readonly branch: number;

@@ -19,7 +19,7 @@ import type { SimulationTimeline } from '../simulation-timeline.ts';
 import { endpointNameIn } from '../script-text.ts';
 
 export interface DecisiveEvent {
-  /** The tick of the event that decided; `null`: none was found. */
+  /** The tick of the event that determined the outcome; `null` if none was found. */
   readonly at: Ticks | null;
   readonly text: string;
 }

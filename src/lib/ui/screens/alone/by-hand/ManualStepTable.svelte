@@ -10,7 +10,7 @@
   import PendingStepList from '#ui/panels/controls/by-hand/PendingStepList.svelte';
   import ReplicaCell from './ReplicaCell.svelte';
 
-  /** A row for each replica, with everything that can happen to it next. */
+  /** The table for manual stepping: one row for each replica, with its pending messages and timers. */
   const { cluster, onOpen }: { cluster: SimulatedCluster; onOpen: (seat: ReplicaId) => void } =
     $props();
   const room = getRoomProtocol();

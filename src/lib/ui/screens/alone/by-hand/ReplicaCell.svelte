@@ -13,7 +13,7 @@
   import { seatSentence } from '#ui/cluster/stage/captions.ts';
   import { seatStatusText } from '#ui/cluster/model/seat-text.ts';
 
-  /** A replica, and the things that people do to it most often. */
+  /** A replica's cell in the table of manual steps: its status, and buttons to write, crash or restart. */
   interface Props {
     readonly cluster: SimulatedCluster;
     readonly seat: SeatView;

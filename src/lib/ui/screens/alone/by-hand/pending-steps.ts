@@ -18,10 +18,10 @@ import { messagesInPacket, type SimulationViewContext } from '../simulated-pictu
 
 type Steps = readonly ScriptAction[];
 
-/** Packets shown for one machine. A script can put thousands in flight. */
+/** The maximum number of pending packets shown per machine, because a script can put thousands in flight. */
 const packetsShownMax = 60;
 
-/** What can happen to `machine` next, at tick `now`. */
+/** Lists the pending messages and timers of `machine` at tick `now`. */
 export function pendingStepsAtMachine(
   frame: TimelineFrame,
   machine: number,

@@ -7,7 +7,7 @@
   import LoadErrorPage from '#ui/base/site/LoadErrorPage.svelte';
   import NotFound from '#ui/base/site/NotFound.svelte';
 
-  /** `#/alone/pbft/lie/PB1`, or `#/alone/raft/mistake/<name>`. */
+  /** The simulation for the lie or bug in the URL, such as `#/alone/pbft/lie/PB1` or `#/alone/raft/mistake/<name>`. */
   const setup = $derived.by(async () => {
     const { kind, name = '' } = page.params;
     const protocol = protocolNames.find((one) => one === page.params.protocol);

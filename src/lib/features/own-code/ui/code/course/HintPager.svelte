@@ -3,7 +3,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import TextWithCode from './TextWithCode.svelte';
 
-  /** One hint at a time, so that nobody sees more than they asked for. */
+  /** Shows one hint at a time, so that students do not see more hints than they asked for. */
   interface Props {
     readonly ofFailure: string | null;
     readonly ofStage: readonly string[];

@@ -7,7 +7,7 @@
   import { stageTexts } from './stage-texts.ts';
   import { missingSkeletonSteps, skeletonSteps, insertStepComments } from './skeleton-steps.ts';
 
-  /** The steps of a stage, and two ways to get them into the file. */
+  /** A dialog that lists a stage's steps. It can insert them as comments, or replace the file with a skeleton. */
   interface Props {
     readonly stage: StageNumber;
     readonly source: string;

@@ -1,7 +1,7 @@
 <script lang="ts">
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
 
-  /** A text whose parts in backticks are code. */
+  /** Renders a text, and formats the parts between backticks as code. */
   const { text }: { readonly text: string } = $props();
 </script>
 

@@ -1,4 +1,4 @@
-/** What a file can call, and where that differs from the Raft paper. Code stands in backticks. */
+/** The guide to the API that a student's file can call, and its differences from the Raft paper. Backticks mark code. */
 
 export interface ApiGuideSection {
   readonly title: string;

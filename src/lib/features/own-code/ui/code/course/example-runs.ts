@@ -3,7 +3,7 @@ import type { JudgedRun, JudgedRunStep, StageNumber } from '#features/own-code/j
 
 const allWork: JudgedRunStep = { type: 'heal', among: [1, 2, 3], keepsMessages: true };
 
-/** S2 elects S1. */
+/** The steps in which S1 becomes leader with the vote of S2. */
 const election: JudgedRunStep[] = [
   { type: 'wait', replica: 1 },
   { type: 'deliver', from: 1, to: 2, kind: 'RequestVote', sentBy: 0 },
@@ -12,7 +12,7 @@ const election: JudgedRunStep[] = [
 
 const steps: Readonly<Record<StageNumber, JudgedRunStep[]>> = {
   1: [allWork],
-  // Two candidates stand in one term.
+  // S1 and S3 become candidates in the same term.
   2: [{ type: 'wait', replica: 1 }, { type: 'wait', replica: 3 }, allWork],
   3: [allWork],
   // S1 is cut off with an entry that nobody else has, and comes back under a new leader.

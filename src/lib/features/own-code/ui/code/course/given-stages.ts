@@ -54,8 +54,8 @@ export const givenStagesOf = (source: string): number =>
   Math.max(Number(givenNote.exec(source)?.[1] ?? 0), copiedStages(source));
 
 /**
- * The id under which a draft stores the result of `stage`. A given stage has a separate id, so that it does not
- * overwrite the pass of an earlier text.
+ * The key under which a draft records that it passed `stage`. A stage that a skeleton or the sample has solved (a
+ * *given* stage) has a separate key, so that it does not overwrite the student's own earlier pass.
  */
 export const stagePassId = (stage: number, given: number): string =>
   stage <= given ? `given-${stage}` : String(stage);

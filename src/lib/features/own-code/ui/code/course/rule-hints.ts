@@ -1,4 +1,4 @@
-/** For each rule of the judge: where to look if a file breaks it. Code stands in backticks. */
+/** For each rule of the judge, the hint for a student whose file breaks it. Backticks mark code. */
 import type { JudgeRuleId } from '#features/own-code/judge/rules.ts';
 
 export const ruleHints: Readonly<Record<JudgeRuleId, string>> = {

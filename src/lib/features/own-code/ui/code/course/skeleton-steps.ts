@@ -1,4 +1,4 @@
-/** The numbered steps of a skeleton, for a student who keeps their own file. */
+/** Extracts the numbered to-do comments from a stage's skeleton, and inserts them into the student's own file. */
 import { judgeStageSchema, type StageNumber } from '#features/own-code/judge/run-schema.ts';
 import { givenNote } from './given-stages.ts';
 import { codeSkeletonOf } from './skeleton.ts';

@@ -1,4 +1,4 @@
-/** What each stage asks for. Code stands in backticks. */
+/** The title, task and hints of each stage of the Raft course. Backticks mark code. */
 import type { StageNumber } from '#features/own-code/judge/run-schema.ts';
 
 export interface StageText {

@@ -5,7 +5,7 @@
   import type { RunFrame } from './frames.ts';
   import { logColumnsOf, logRowsOf } from './log-table.ts';
 
-  /** All logs after a step. An entry shows its term. */
+  /** A table of all replicas' logs after a step. Each entry is labelled with its term. */
   const { frame }: { readonly frame: RunFrame } = $props();
 
   /** The most characters of a command that the tooltip of its entry shows. */

@@ -16,7 +16,10 @@
   /** How far a message's label is shifted to the right of its link, in px. This leaves room for the answer. */
   const lane = 10;
   const nameHeight = 24;
-  /** The least vertical distance of a label from the middle of its link, in px, so that the answer's does not cover it. */
+  /**
+   * The minimum vertical offset of a label from the middle of its link, in px. It keeps the labels of a request and its
+   * answer from overlapping.
+   */
   const riseMin = 11;
 
   const crowded = $derived(isCrowded(replicas.length));

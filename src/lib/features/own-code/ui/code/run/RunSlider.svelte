@@ -64,7 +64,7 @@
     translate: -50%;
   }
 
-  /* The ends of the slider are the middles of the first and the last step. */
+  /* Align the ends of the slider with the centres of the first and the last step. */
   input {
     position: absolute;
     top: 50%;

@@ -8,7 +8,7 @@
   import { formatLineRanges, groupSentMessages } from './step-text.ts';
   import StepVariables from './StepVariables.svelte';
 
-  /** The variables after one step, what went into the file, and what came out. */
+  /** The details of one step: the variables, the messages received and sent, the timers and the console output. */
   const { frame }: { readonly frame: RunFrame } = $props();
   const { cause, lines, prints, replica, replicas, timers } = $derived(frame.step);
   const rule = $derived(

@@ -2,7 +2,7 @@
   import { formatDifference, formatValue } from './format-values.ts';
   import { isChangedIn, type VariableState } from './variables.ts';
 
-  /** A variable after a step. If the step has changed it, the old value stands before an arrow. */
+  /** Shows a variable's value after a step, as `old → new` if the step has changed it. */
   interface Props {
     readonly variable: VariableState;
     readonly step: number;

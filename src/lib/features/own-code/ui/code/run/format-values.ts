@@ -1,4 +1,4 @@
-/** Values of a student's file, short enough for one line. */
+/** Formats the variables and messages of a student's file so that each fits on one line. */
 import type {
   TracedMessage,
   TracedReplica,
@@ -9,7 +9,7 @@ const termsMax = 8;
 /** If a changed value has more characters than this, only the items that differ are shown. */
 const wholeCharactersMax = 28;
 
-/** Entries by their terms: `[t1 t1 t3]`. */
+/** Formats log entries as a list of their terms, such as `[t1 t1 t3]`. */
 function termsOf(entries: TracedReplica['log']): string {
   const terms = entries.slice(-termsMax).map(({ term }) => `t${term}`);
   const earlier = entries.length - terms.length;

@@ -1,4 +1,4 @@
-/** What the editor shows beside the lines of the file. */
+/** Computes the editor's line marks: which lines ran, changed a variable, caused a failure, or never ran. */
 import type { BrokenRule } from '#features/own-code/judge/rules.ts';
 import type { TracedDecision } from '#features/own-code/judge/run-trace.ts';
 import type { LineMark } from '#features/own-code/ui/editor/line-mark.ts';

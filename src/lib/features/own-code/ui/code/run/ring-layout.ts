@@ -17,10 +17,10 @@ export interface RunRingLayout {
 export const isCrowded = (replicas: number): boolean => replicas > 6;
 
 const discMax = 38;
-/** From the edge of the picture to the centre of a replica. */
+/** The minimum distance from each edge of the picture to the centre of a replica, in px. */
 const margin = { side: 44, top: 40, bottom: 46 };
 
-/** S1 is on top, and the others follow clockwise. */
+/** Places the replicas on a ring: S1 at the top, and the others clockwise. */
 export function ringLayoutOf(replicas: number, width: number, height: number): RunRingLayout {
   if (isCrowded(replicas)) return circleOf(replicas, width, height);
   const room = height - margin.top - margin.bottom;

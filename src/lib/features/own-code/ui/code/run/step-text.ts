@@ -234,7 +234,7 @@ export function groupSentMessages({ step, canLose }: RunFrame): readonly SentMes
   });
 }
 
-/** Ascending numbers, with neighbours joined: `3–5, 9`. */
+/** Formats ascending line numbers, and joins consecutive ones into ranges: `3–5, 9`. */
 export function formatLineRanges(lines: readonly number[]): string {
   return rangesOf(lines)
     .map(([first, last]) => (first === last ? first : `${first}–${last}`))

@@ -41,8 +41,8 @@ export const stateBefore = (variable: VariableState, number: number): VariableSt
   variable.step === number ? variable.earlier : variable;
 
 /**
- * `last changed in step 3, line 60, in term 1`. It names the term only if that is not `term`.
- *
+ * Describes where a value came from, such as `last changed in step 3, line 60, in term 1`. The term is omitted if it
+ * equals `term`.
  * @param origin `variable`, or its earlier state
  */
 export function describeOrigin(origin: VariableState, variable: VariableState, term: number) {

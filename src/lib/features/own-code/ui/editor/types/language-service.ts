@@ -3,7 +3,7 @@ import { createSystem, createVirtualTypeScriptEnvironment } from '@typescript/vf
 import ts from 'typescript';
 import { findUnmatchedBracket } from '#runtime/sandbox/unmatched-bracket.ts';
 
-/** Positions count UTF-16 units from the beginning of `source`. */
+/** A query to the TypeScript service. Positions are offsets into `source`, in UTF-16 code units. */
 export interface TypeScriptQuery {
   readonly source: string;
   /** The text of a `.d.ts` with all that the file may use. */

@@ -71,7 +71,7 @@ function copiesRow(
   };
 }
 
-/** The table of all copies. Times count from the first write of the lesson. */
+/** A table of each replica's stored values. Timestamps are shown relative to the lesson's first write. */
 function copies(observed: ObservedCluster, facts: readonly SeatFact[]): StepPicture {
   const { all, historyOf } = observed;
   const reports = all.flatMap((one) => [one, ...historyOf(one).map(({ replica }) => replica)]);

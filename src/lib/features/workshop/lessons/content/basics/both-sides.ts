@@ -38,7 +38,7 @@ function lastWriteOf(
   return valueCell(formatLogEntry(write), isCommitted ? 'done' : pending);
 }
 
-/** Each side has only one write, so one row shows both. */
+/** A picture of each replica's last write. One row is enough, as each side of the partition writes only once. */
 function sides({ A }: ObservedCluster): StepPicture {
   const row = { label: '', cellOf: (one: ReportedReplica) => lastWriteOf(one, 'open') };
   const key = [textCell('committed', 'done'), textCell('not yet', 'open')];
@@ -48,7 +48,7 @@ function sides({ A }: ObservedCluster): StepPicture {
   };
 }
 
-/** What each side had when the step began, above the logs as they are now. */
+/** A table of each replica's last write during the partition, above its current log. */
 function splitAndHealed(observed: ObservedCluster): StepPicture {
   const { L, A, historyOf } = observed;
   const cellOf = (one: ReportedReplica) => {

@@ -22,8 +22,8 @@ function silenceOf({ condition, cutTo, voters }: ReportedReplica): string | null
 }
 
 /**
- * A table of each replica's card and present state. It uses no earlier reports: the presenter loses them in a reload,
- * and a lesson with cards continues after that.
+ * A table of each replica's secret card and current state. It must not use the history of reports, because the
+ * presenter loses that in a reload while this lesson keeps running.
  */
 function cardsAndNow({ A, B, C, leader }: ObservedCluster): StepPicture {
   const cards = new Map([

@@ -17,7 +17,7 @@ import { tallyPanel } from '../../scenes/charts.ts';
 import { lunchOrderTable } from '../../scenes/lunches.ts';
 import { markedCell, textCell, valueCell, type StepPicture } from '../../scenes/step-picture.ts';
 
-/** A command that its client sent again may be in the log twice. Only the first one counts. */
+/** The lunch values in a replica's log, in order. A retried command can be in the log twice, but is listed once. */
 const lunchesIn = ({ log }: ReportedReplica): readonly string[] => [
   ...new Set(log.flatMap((entry) => /pizza|soup|rice|salad|curry/.exec(entry) ?? [])),
 ];

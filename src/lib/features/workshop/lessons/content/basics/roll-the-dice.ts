@@ -49,7 +49,7 @@ const ticketRow = (label: string, read: typeof storedTicket, isMarked = false): 
   },
 });
 
-/** The row of the logs above that of the stores, after any rows in `before`. */
+/** A table of the ticket number in each replica's log and in its store. The rows in `before` go on top. */
 function ticketsPicture(
   all: readonly ReportedReplica[],
   ...before: readonly SeatRow[]

@@ -16,7 +16,7 @@ import {
 } from '../../walk-throughs/transmissions.ts';
 import { quorumCountRow, rolesWith, walkThrough } from '../../walk-throughs/walk-through.ts';
 
-/** The view that decides pizza (Algorithm 2 of the paper). */
+/** Finds the recorded messages of the view that decides the write "pizza" (Algorithm 2 of the HotStuff paper). */
 function findView({ seats, transmissions }: ObservedCluster) {
   const all = transmissions();
   const proposal = messagesWith(all, { name: 'PROPOSAL', hasArrived: true }).find(

@@ -26,7 +26,7 @@ import { blockRow, blockStageCell } from '../../walk-throughs/hotstuff-block.ts'
 import { messagesWith, votePhase, type Transmission } from '../../walk-throughs/transmissions.ts';
 import { quorumCountRow, rolesWith, walkThrough } from '../../walk-throughs/walk-through.ts';
 
-/** The block with pizza, and the three that the next views put on it (§5 of the paper). */
+/** Finds the block with the write "pizza", and its descendants in the next three views (§5 of the HotStuff paper). */
 function findChain({ seats, transmissions }: ObservedCluster) {
   const all = transmissions();
   const received = messagesWith(all, { name: 'PROPOSAL', hasArrived: true }).filter(

@@ -45,7 +45,7 @@ function findFirstView(observed: ObservedCluster) {
 }
 const firstView = walkThrough(findFirstView);
 
-/** The change to the view in which the others have committed slot 1 (§4.4). */
+/** Finds the recorded messages of the view change after which the remaining replicas commit slot 1 (PBFT §4.4). */
 function findViewChange(observed: ObservedCluster) {
   const view = observed.A.terms[0] ?? 0;
   const slot = view > 0 ? findSlotRun(observed, view) : null;

@@ -13,7 +13,10 @@ import { catchUpPicture, mayVoteRow } from '../../scenes/recovery.ts';
 import type { StepPicture } from '../../scenes/step-picture.ts';
 import { logSeatRows, seatTable } from '../../scenes/tables.ts';
 
-/** @param behind the replica that lacks pizza at first */
+/**
+ * Draws which replicas have the write "pizza" in their logs, and which of them may vote.
+ * @param behind the replica that lacks the write at first
+ */
 function logsAndVoters(observed: ObservedCluster, behind: ReportedReplica): StepPicture {
   const logs = logSeatRows(observed)
     .filter(({ cellOf }) => observed.all.some((one) => cellOf(one)?.text === 'pizza'))

@@ -42,7 +42,7 @@ import {
 } from '../../walk-throughs/transmissions.ts';
 import { quorumCountRow, rolesWith, walkThrough } from '../../walk-throughs/walk-through.ts';
 
-/** Finds the recorded messages that replicate pizza, from the client's request to the commit (§5.3). */
+/** Finds the recorded messages that replicate the write "pizza", from the request to the commit (§5.3). */
 function findReplication({ L, seats, transmissions }: ObservedCluster) {
   const all = transmissions();
   const sent = messagesWith(all, { name: 'AppendEntries', from: L });
@@ -74,7 +74,10 @@ function findReplication({ L, seats, transmissions }: ObservedCluster) {
 }
 const replication = walkThrough(findReplication);
 
-/** Finds the AppendEntries whose consistency check failed at L, and the retry that replaced L's soup (§5.3). */
+/**
+ * Finds the AppendEntries whose consistency check failed at the old leader L, and the retry that overwrote L's
+ * uncommitted entry "soup" (§5.3).
+ */
 function findRepair({ L, leader, transmissions }: ObservedCluster) {
   if (!leader) return null;
   const all = messagesWith(transmissions(), { term: leader.term, hasArrived: true });

@@ -28,7 +28,10 @@ const cluster = { protocol: 'paxos', seats: 5, profile: 'lecture' } as const;
 const ballotEventsOf = ({ notes }: ReportedReplica) =>
   notes.filter(({ note }) => ['prepared', 'ballotLost', 'chosen'].includes(note));
 
-/** The timeline cell for a proposer's earlier report `then`: its ballot, with the outcome by `now`, or its backoff. */
+/**
+ * The timeline cell for a proposer at the time of its report `then`. The cell shows a backoff or a ballot. The ballot's
+ * outcome comes from the latest report, `now`.
+ */
 function ballotCell(then: ReportedReplica, now: ReportedReplica): SceneCell | null {
   const events = ballotEventsOf(then);
   const last = events.at(-1);

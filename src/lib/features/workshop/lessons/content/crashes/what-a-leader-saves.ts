@@ -34,7 +34,7 @@ const firstPhasesIn = ({ events }: ObservedCluster) => [
   ...events('electionStarted'),
 ];
 
-/** A row of first phases above a row of writes. A write that needed no first phase has an empty cell above it. */
+/** Draws one cell for each phase 1, above one cell for each write. A skipped phase 1 is an empty cell. */
 function phasesOfWrites(observed: ObservedCluster, title: string) {
   const phases = firstPhasesIn(observed).map((_, i) => textCell(`${i + 1}`));
   const writes = observed.L.answers.filter(Boolean).map(() => textCell('', 'done'));
@@ -57,7 +57,10 @@ function promisesToLeader({ all, leader, seats }: ObservedCluster): StepPicture 
   return { panels: [tallyPanel('', [promises])] };
 }
 
-/** Marks each ballot at the first report of any replica with that ballot or a higher one: reports arrive in any order. */
+/**
+ * Places the start of each ballot on the timeline. Reports arrive in any order, so the start is the earliest report,
+ * from any replica, that has this ballot or a higher one.
+ */
 function ballotSpansOf({ all, events, historyOf, stepMs }: ObservedCluster) {
   const reports = all.flatMap((one) => historyOf(one));
   return events('electionStarted')

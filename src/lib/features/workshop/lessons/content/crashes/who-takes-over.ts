@@ -92,7 +92,7 @@ const termRow = (messages: readonly Transmission[]): SeatRow => ({
   },
 });
 
-/** The timer of each replica that has got one of these messages. */
+/** A table row that shows the election timer as "reset" for each replica that received one of `messages`. */
 const timerRow = (messages: readonly Transmission[]): SeatRow => ({
   label: 'timer',
   cellOf: (to) =>

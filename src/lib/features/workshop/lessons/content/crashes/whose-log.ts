@@ -50,7 +50,7 @@ function turnsAboveLogs(observed: ObservedCluster): StepPicture {
   };
 }
 
-/** The logs of both sides at the end of the previous step. Entries that were discarded since are struck out. */
+/** Draws the logs that the two sides of the partition had before this step. Discarded entries are struck out. */
 function competingLogs(observed: ObservedCluster): StepPicture {
   const { L, B, C, D, events, names } = observed;
   const winner = names(events('viewStarted')[0]?.ids);

@@ -20,7 +20,7 @@ export const githubPostmortem = {
   href: 'https://github.blog/news-insights/company-news/oct21-post-incident-analysis/',
 };
 
-/** The label for the new leader's no-op entry, which has the same index as pizza. */
+/** The label for the new leader's no-op entry, which has the same log index as the write "pizza". */
 const words = { noWrite: 'other entry' };
 const cutAndWrite = roleAct(
   'L',
@@ -28,11 +28,11 @@ const cutAndWrite = roleAct(
   cutOffAction,
   putAction('lunch', 'pizza'),
 );
-/** The pictures of these steps show one leader, so they also wait until L has stepped down. */
+/** Whether there is a new leader and the old leader L has stepped down. The pictures show only one leader. */
 const hasOneNewLeader = (observed: ObservedCluster): boolean =>
   hasNewLeader(observed) && !observed.L.leads;
 
-/** The logs, and below them the lunch that each replica has executed. */
+/** A table of the replicas' logs, with a last row for the value of the key `lunch` in each replica's store. */
 function logsAndLunches(observed: ObservedCluster): StepTable {
   const logs = logsTable(observed, words);
   const lunches = new Set(observed.all.flatMap(({ store }) => store['lunch'] ?? []));

@@ -15,8 +15,8 @@ import { spansOf, timelinePanel } from '../../scenes/charts.ts';
 import { markedCell, textCell, type StepPicture } from '../../scenes/step-picture.ts';
 
 /**
- * The length of a stall. With the wait for the next heartbeat, it exceeds most election timeouts of the profile Wi-Fi,
- * and none of the profile Lecture.
+ * How long a leader stalls. Added to the wait for the next heartbeat, this exceeds most election timeouts of the timing
+ * profile "Wi-Fi", but none of the profile "Lecture".
  */
 const stallMs = 2_500;
 const stallsWanted = 4;
@@ -40,7 +40,7 @@ const laneOf = (observed: ObservedCluster, one: ReportedReplica) => ({
   }),
 });
 
-/** A lane for each replica. A larger cluster leaves out some that have never led. */
+/** Draws a timeline with a lane for each replica. A large cluster omits some replicas that have never led. */
 function leadersPicture(observed: ObservedCluster, timeout: string): StepPicture {
   const all = observed.all.map((one) => laneOf(observed, one));
   const shown = all.toSorted((a, b) => b.spans.length - a.spans.length).slice(0, lanesMax);

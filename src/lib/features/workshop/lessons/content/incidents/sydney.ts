@@ -22,7 +22,10 @@ const tripMs = 800;
 
 const farFrom = (europe: RoleSelector): LessonAction => ({ links: europe, delayMs: tripMs });
 
-/** The part of a step that waits for the write of `food`, and shows its latency as a bar below the bar `before`. */
+/**
+ * Builds the fields of a step that waits for the write of `food`, and draws its latency as a bar. `before` supplies the
+ * bar to compare it with.
+ */
 function timed(
   food: string,
   label: string,

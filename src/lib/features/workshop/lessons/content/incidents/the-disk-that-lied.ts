@@ -23,7 +23,7 @@ import {
 } from '../../scenes/step-picture.ts';
 import { hasEverCommitted, seatTable } from '../../scenes/tables.ts';
 
-/** The index of pizza in a replica's log. A starting replica has none: its report is from before the crash. */
+/** The log index of the write "pizza". `undefined` while the replica starts, because its report is then stale. */
 const pizzaIndexOf = ({ log, indexes, condition }: ReportedReplica): number | undefined =>
   condition === 'starting' ? undefined : indexes[log.findIndex((one) => one.includes('pizza'))];
 const isInMemory = (one: ReportedReplica): boolean =>
@@ -33,7 +33,7 @@ function isOnDisk(one: ReportedReplica): boolean {
   return index !== undefined && index <= (one.storedIndex ?? index);
 }
 
-/** Shows which replicas have pizza in memory and on disk, and which copies were lost since an earlier step. */
+/** Draws which replicas have the write "pizza" in memory and on disk, and which have lost a copy. */
 function copiesPicture(observed: ObservedCluster): StepPicture {
   const { L, B, historyOf } = observed;
   function copyOf(one: ReportedReplica, has: (then: ReportedReplica) => boolean) {

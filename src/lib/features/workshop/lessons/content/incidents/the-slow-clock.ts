@@ -22,7 +22,7 @@ const clockAt = (rate: ClockRate): LessonAction => ({ device: { clock: { rate, o
 const attemptsOf = ({ notes }: ReportedReplica): number =>
   notes.filter(({ note }) => note === 'preVoteStarted').length;
 
-/** How often B has asked for votes, and who has refused. */
+/** Draws how many pre-votes replica B has started, and which replicas refused to vote for it. */
 function attemptsPicture({ B, all }: ObservedCluster): StepPicture {
   const attempts = attemptsOf(B);
   const cells = Array.from({ length: attempts }, (_, i) =>
@@ -83,7 +83,7 @@ export const theSlowClockLesson: Lesson = {
         situation: { will: { L: 'read during its lease' } },
       },
       caption: 'A write gives the leader a lease. A slow clock runs 100 times too slowly.',
-      // At this rate the lease lasts two minutes, which is enough for the next two presses.
+      // With this slow clock, the lease lasts two minutes: enough for the players to do the next two steps.
       acts: [
         roleAct(
           'L',

@@ -26,7 +26,10 @@ import {
 } from '../../scenes/step-picture.ts';
 
 const slowMs = 1_000;
-/** `suspicionTicks` in this timing profile: then the client at a silent leader sends its write to a second replica. */
+/**
+ * How long a client waits for a silent leader before it sends its write to a second replica. This is `suspicionTicks`
+ * of the lesson's timing profile.
+ */
 const silenceMs = 750;
 const timeoutMs = 500;
 const attemptsMax = 10;
@@ -34,7 +37,7 @@ const writers = 3;
 
 const slowDown: LessonAction = { device: { disk: slowDisk(slowMs) } };
 
-/** How many entries were committed in this step. The previous result's figure is the commit index at that time. */
+/** How many entries were committed in this step. The last of `figures` is the commit index before the step. */
 const entriesIn = ({ L, figures }: ObservedCluster): number =>
   Math.max(0, L.committed - (figures.at(-1) ?? 0));
 
@@ -43,8 +46,8 @@ const stormEntriesOf = ({ figures: [before = 0, after = 0] }: ObservedCluster): 
   Math.max(0, after - before);
 
 /**
- * Explains the extra entries. In a real room there may be an election too: the slow disks use up two thirds of the
- * election timeout.
+ * The sentence that explains why the log has more entries than writes. Besides retries, an election can be the cause in
+ * a real room: the slow disks use up two thirds of the election timeout.
  */
 const causeOf = ({ events }: ObservedCluster): string =>
   events('becameLeader').length > 0
@@ -73,7 +76,7 @@ function stormPicture(observed: ObservedCluster): StepPicture {
     countedRow('Log, with quick retries', 'tea', entriesIn(observed)),
   ];
   const panels = [tallyPanel('', rows)];
-  // The ring shows the slow disks until the writes begin. Then the log needs its space.
+  // Hide the ring of replicas once the writes begin, to make space for the log. Before, it shows the slow disks.
   return writes > 0 ? { hasRing: false, panels } : { panels };
 }
 
@@ -85,7 +88,7 @@ function backoffPicture(observed: ObservedCluster): StepPicture {
   return { hasRing: false, panels: [tallyPanel('', rows)] };
 }
 
-/** Everybody writes once. Each timeout is `growth` times as long as the one before. */
+/** Builds a step in which every player writes `food` and retries. `growth` is the backoff factor of the timeouts. */
 function writing(food: string, growth: number): Pick<LessonStep, 'acts' | 'waits' | 'until'> {
   const timeoutsMs = Array.from({ length: attemptsMax - 1 }, (_, i) => timeoutMs * growth ** i);
   const send = { op: 'put', key: 'lunch', value: food } as const;

@@ -24,7 +24,7 @@ import { logSeatRows, logsTable, seatTable } from '../../scenes/tables.ts';
 const hasRefusedOlderLog = ({ notes }: ReportedReplica): boolean =>
   notes.some(({ note, reason }) => note === 'voteRefused' && reason === 'log-behind');
 
-/** The picture of the refused vote. It has no ring, where the cut link would look like the reason for the refusal. */
+/** Draws the refused vote. The ring is hidden, because its cut link would look like the reason for the refusal. */
 function requestAndRefusal(observed: ObservedCluster): StepPicture {
   const { A, B } = observed;
   const logs = logSeatRows(observed, { rowsMax: 1 }).map(({ cellOf }): SeatRow => ({

@@ -11,7 +11,7 @@ import {
 import { markedCell, textCell, type StepPicture } from '../../scenes/step-picture.ts';
 import { seatTable } from '../../scenes/tables.ts';
 
-/** What each buyer writes into the register. */
+/** The value that each buyer writes to the key `car`, to become the car's owner. */
 const owners = { A: 'buyer 1', B: 'buyer 2' } as const;
 const buyers = ['A', 'B'] as const;
 
@@ -45,7 +45,7 @@ const registersUnder = (protocol: string) => (): StepPicture => {
   return { hasRing: false, panels: [seatTable(`One car, under ${protocol}`, rows)] };
 };
 
-/** Whether both buyers have their answers, and all registers have the sale, if there was one. */
+/** Whether both buyers have got an answer, and every replica stores the new owner if a purchase succeeded. */
 function isSettled(observed: ObservedCluster): boolean {
   const owner = buyers.find((who) => observed[who].answer?.ok);
   return (

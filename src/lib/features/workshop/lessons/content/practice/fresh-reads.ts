@@ -34,10 +34,9 @@ export const pricesPicture = ({ L, all }: ObservedCluster): StepPicture => ({
 });
 
 /**
- * The price of the majority, and two reads of L. The second asks a majority.
- *
- * @param place of the first read among the commands of L
- * @param label of the first read
+ * Draws the price that the majority stores, and the results of two reads by replica L. The second is a quorum read.
+ * @param place the index of the first read among L's commands
+ * @param label the label of the first read
  */
 export function readsPicture(observed: ObservedCluster, place: number, label: string): StepPicture {
   const { L, all } = observed;

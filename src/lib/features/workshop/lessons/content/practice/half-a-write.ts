@@ -19,7 +19,7 @@ import { catchUpPicture } from '../../scenes/recovery.ts';
 import type { StepPicture } from '../../scenes/step-picture.ts';
 import { logsTable } from '../../scenes/tables.ts';
 
-/** The leader's epoch on the ring, and that of each entry in the logs. */
+/** Draws the logs with the Zab epoch of each entry. The ring shows the leader's current epoch. */
 const oldEntryInNewEpoch = (observed: ObservedCluster): StepPicture => ({
   ...catchUpPicture(observed, logsTable(observed, { era: 'epoch' }), observed.B, 'pizza'),
   era: 'epoch',
@@ -40,7 +40,7 @@ export const halfAWriteLesson: Lesson = {
   more: { title: 'Zab’s four phases', href: '#/scenarios/zab/four-phases' },
   steps: [
     {
-      // Anybody may be the first leader of Zab. The first three steps make sure that A is the next.
+      // Any replica can win Zab's first election. The first three steps make sure that A wins the next one.
       title: 'Write',
       cluster: { protocol: 'zab', seats: 3 },
       caption: 'These three run Zab, the protocol of ZooKeeper.',

@@ -11,7 +11,7 @@ import { textCell, type StepPicture } from '../../scenes/step-picture.ts';
 
 const patienceSeconds = 15;
 
-/** A timeline of the leaders, and of the wait for pizza. Both steps use the same time axis. */
+/** Draws a timeline of who leads, and of how long the write waits. Both steps use the same time axis. */
 function waitPicture(observed: ObservedCluster): StepPicture {
   const { L, A, all } = observed;
   const leaders = all

@@ -34,7 +34,10 @@ const prevoteOf = (observed: ObservedCluster, one: ReportedReplica, round: numbe
     .flatMap((then) => votesHeldBy(observed, then))
     .findLast((vote) => vote.sender === one && vote.round === round)?.value;
 
-/** @param isMarked whether the result is about the prevote of this replica */
+/**
+ * A table row with each replica's prevote in `round`.
+ * @param isMarked whether to highlight a replica's prevote, because the step's result mentions it
+ */
 const prevoteRow = (
   observed: ObservedCluster,
   round: number,

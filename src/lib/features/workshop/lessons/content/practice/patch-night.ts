@@ -16,7 +16,10 @@ import { tallyPanel } from '../../scenes/charts.ts';
 import { majorityRow, writesRow } from '../../scenes/quorums.ts';
 import { markedCell, valueCell, type StepPicture } from '../../scenes/step-picture.ts';
 
-/** Draws which replicas have `food`, why the others do not, and the write's outcome. A gets the software update. */
+/**
+ * Draws which replicas have the write of `food`, and its outcome. A stopped replica is labelled "crashed", except
+ * replica A, which is down for the software update.
+ */
 function copiesPicture({ L, A, all, seats }: ObservedCluster, food: string): StepPicture {
   const has = (one: ReportedReplica): boolean => isReplicaUp(one) && countWordInLog(one, food) > 0;
   const copies = majorityRow(`Copies of ${food}`, all, has, seats);
@@ -27,7 +30,7 @@ function copiesPicture({ L, A, all, seats }: ObservedCluster, food: string): Ste
       ? { ...cell, note: 'update' }
       : { ...cell, state: 'fault' as const, note: 'crashed' };
   });
-  // The long word “committed” stands in the label: in a cell, it would make all cells wide.
+  // Put the write's status in the row's label. In a cell, the long word “committed” would widen all cells.
   const cell = writesRow(L).cells.find(({ text }) => text === food);
   const write = {
     label: cell ? `The write: ${cell.note}` : 'The write',

@@ -28,8 +28,8 @@ const skew = 0.8;
 const { L, A, C } = accountOfRole;
 
 /**
- * Two payments without a common account. With one, the second teller would see the first timestamp, and choose a higher
- * one (SH8).
+ * Two payments, one after the other, that share no account. If they shared one, the second coordinator (teller) would
+ * see the first timestamp and choose a higher one (SH8).
  */
 const payInTurn = {
   acts: [
@@ -75,7 +75,10 @@ function isInTrueOrder(observed: ObservedCluster): boolean | null {
 const firstPaymentMs = (observed: ObservedCluster): number | undefined =>
   hasPaid(observed.L) ? observed.L.bankClient?.transfer?.tookMs : undefined;
 
-/** @param sentence gets how long the first payment took */
+/**
+ * The result of a step with commit wait. It is as expected if the timestamps match the order of the payments.
+ * @param sentence builds the result's text from the duration of the first payment
+ */
 function outcomeWithWait(
   observed: ObservedCluster,
   sentence: (took: string) => string,

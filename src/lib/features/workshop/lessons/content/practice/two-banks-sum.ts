@@ -21,7 +21,7 @@ import {
   type ObservedCluster,
 } from '../../lesson.ts';
 
-/** C reads one bank, L pays, and C reads the other. */
+/** Builds three steps: player C reads the first bank, L makes a payment, and C reads the second bank. */
 function stepsOf(type: 'read' | 'audit', label: string) {
   const show = (observed: ObservedCluster) => banksPicture(observed, label);
   return {

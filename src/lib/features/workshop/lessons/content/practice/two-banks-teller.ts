@@ -26,13 +26,16 @@ import {
 import { beforeStep } from '../../scenes/recovery.ts';
 import type { StepPicture } from '../../scenes/step-picture.ts';
 
-/** How long a payment must wait to count as blocked: longer than a teller waits before it aborts a record (SH12). */
+/** A payment counts as blocked after this wait. It exceeds the timeout for aborting a stalled payment (SH12). */
 const blockedSeconds = 15;
 
 const waitedSeconds = ({ B }: ObservedCluster): number =>
   Math.floor((B.bankClient?.transfer?.tookMs ?? 0) / 1_000);
 
-/** Marks the accounts that this step has freed. Reports have the record's decision, but not who wrote or applied it. */
+/**
+ * Draws the banks, and marks the accounts that an abort has unlocked in this step. The picture names no player, because
+ * reports do not say who wrote or applied the abort.
+ */
 function freedAccountsPicture(observed: ObservedCluster): StepPicture {
   if (observed.L.bankClient?.record !== 'abort') return banksPicture(observed);
   const accounts = customersOf(observed).flatMap((one, account) =>

@@ -23,7 +23,7 @@ const { values } = instances;
 const coinsIn = ({ events }: ObservedCluster) =>
   events('coinOpened').map(({ bit = 0 }) => values[bit]);
 
-/** The replicas that have not opened a coin. One that learns the decision from two others needs none. */
+/** The replicas that have not computed a coin. A replica needs no coin if two others tell it the decision. */
 const withoutCoin = ({ all }: ObservedCluster) =>
   all.filter((one) => !hasReportedEvent(one, 'coinOpened'));
 
@@ -41,7 +41,7 @@ function commonCoins(observed: ObservedCluster): StepPicture {
   return { hasRing: false, panels: [seatTable('', rows)] };
 }
 
-/** A share of the first coin counts as given once two replicas have it. */
+/** Draws the shares of the first coin, above the coins. A share counts as given once two replicas hold it. */
 function sharesAndCoin(observed: ObservedCluster): StepPicture {
   const { all, seats } = observed;
   const held = all.map((one) => votesHeldBy(observed, one).filter(({ round }) => round === 1));

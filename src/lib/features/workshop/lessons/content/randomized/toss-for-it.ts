@@ -22,7 +22,7 @@ const toss: LessonAction = { toss: true };
 const laterFlips = Array.from({ length: 40 }, () => [{ on: 'tossAwaited' }, toss]).flat();
 const loadCoin: LessonAction = { lie: benOrLie.biasCoin };
 
-/** The mean last phase under a fair network, by the number of replicas (`protocols/benor/probabilities.ts`). */
+/** The expected number of phases on a fair network, by cluster size (`protocols/benor/probabilities.ts`). */
 export const benOrExpectedPhases: Readonly<Record<number, number>> = {
   4: 4.2,
   5: 3.9,
@@ -30,7 +30,7 @@ export const benOrExpectedPhases: Readonly<Record<number, number>> = {
   7: 5.3,
 };
 
-/** What all have decided; `undefined` until they have, and if they differ. */
+/** The value that all replicas have decided; `undefined` if one has not decided yet, or if they disagree. */
 function decisionIn({ all }: ObservedCluster): string | undefined {
   const [first, ...others] = all.map(({ decisions }) => decisions[0]);
   return others.every((other) => other === first) ? first : undefined;

@@ -17,7 +17,7 @@
   import OpenAgendaForm from '#features/workshop/ui/lessons/picker/OpenAgendaForm.svelte';
   import { editAgendaCopy } from '../actions.ts';
 
-  /** The agendas of this browser, and the ways to begin one. */
+  /** Lists the agendas stored in this browser, with controls to create or import one. */
   let stored = $state.raw(storedAgendas());
   let problems = $state.raw(storedAgendaProblems());
 

@@ -19,7 +19,7 @@
   import QuestionFields from './QuestionFields.svelte';
   import TextField from '../TextField.svelte';
 
-  /** One item in the editor. An unfinished one is open at first. */
+  /** One agenda item in the editor. An incomplete item starts with its fields expanded. */
   interface Props {
     readonly draft: AgendaDraft;
     readonly row: AgendaDraftRow;
@@ -53,7 +53,7 @@
 
   const withUsualTime = ({ minutes: _minutes, ...rest }: AgendaItem): AgendaItem => rest;
 
-  /** An empty field means the usual time. */
+  /** Sets the item's duration from the input field. An empty field restores the default duration. */
   function setMinutes({ valueAsNumber }: HTMLInputElement) {
     const minutes = Math.min(agendaLimits.minutesMax, Math.max(0, Math.round(valueAsNumber)));
     change(Number.isNaN(minutes) ? withUsualTime(item) : { ...item, minutes });

@@ -1,4 +1,4 @@
-/** All that a lecturer can add to an agenda, in groups. */
+/** The catalog of the lessons and scenarios that a lecturer can add to an agenda. */
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { agendaLimits, type AgendaItem } from '#features/workshop/lessons/agenda/agenda.ts';
 import { chapterTitles } from '#features/workshop/lessons/chapters.ts';
@@ -29,7 +29,7 @@ export const lessonCatalog: readonly CatalogGroup[] = chapterTitles.map((title, 
     .map(({ id }) => entryOf({ type: 'lesson', id })),
 }));
 
-/** Loads the scenarios, grouped as on the page *Scenarios*: for each protocol, its own and its classic mistakes. */
+/** Loads two groups of scenarios per protocol, as on the page *Scenarios*: regular ones, and classic mistakes. */
 export async function loadScenarioCatalog(): Promise<readonly CatalogGroup[]> {
   const { bugScenariosOf } = await import('#ui/screens/alone/scenarios.ts');
   const groups = protocolNames.map(async (protocol) => {

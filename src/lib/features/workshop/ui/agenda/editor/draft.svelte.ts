@@ -24,7 +24,7 @@ export class AgendaDraft {
   removed = $state.raw<readonly { readonly row: AgendaDraftRow; readonly index: number }[]>([]);
   /** What the last change of the list did, as a sentence. */
   statusText = $state('');
-  /** `false` if the browser has refused the last change. */
+  /** Whether the last change was written to the browser's storage. */
   isSaved = $state(true);
   readonly isForeign: boolean;
   readonly #id: string;
@@ -43,7 +43,7 @@ export class AgendaDraft {
     this.follow(agenda);
   }
 
-  /** Shows `agenda`, which is saved already. */
+  /** Replaces the draft's content with an agenda that is already stored, so nothing is saved. */
   follow({ title, items }: Agenda): void {
     this.title = title;
     this.rows = items.map((item) => ({ key: this.#keys++, item }));

@@ -13,7 +13,7 @@ export interface HandoutQuestion {
 /** Replaces each role, such as `{L}`, with its letter: on a handout, the roles have no players. */
 export const withRoleLetters = (text: string): string => text.replace(/\{([A-Z])\}/g, '$1');
 
-/** Students get only the first question of a lesson, because a later one may tell the answer to it. */
+/** The questions to print for `item`. Students get only a lesson's first one, since later ones may reveal its answer. */
 export function handoutQuestions(
   item: AgendaItem,
   hasAnswers: boolean,

@@ -5,7 +5,7 @@
   import type { Homework } from './homework.svelte.ts';
   import HomeworkSlide from './HomeworkSlide.svelte';
 
-  /** A groups item as homework. A single person has no group, and follows the instruction in *Try alone*. */
+  /** Shows an agenda's group exercise as homework. The student has no group, and does it on the page *Try alone*. */
   const { homework, item, next }: { homework: Homework; item: GroupsItem; next: string } = $props();
 
   function onNext() {

@@ -33,7 +33,7 @@
     },
   };
 
-  // Restores the saved answer after a reload. An accusation is asked again, because the cards are dealt again.
+  // Restores the saved answer after a reload, unless it names a suspect: the secret roles are assigned again.
   onMount(() => {
     const given = homework.answerAt(step);
     if (given && question && !question.isAccusation) alone.answer(given.answer);

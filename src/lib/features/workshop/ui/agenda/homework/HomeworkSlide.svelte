@@ -4,7 +4,7 @@
   import SlideLayout from '#ui/cluster/stage/SlideLayout.svelte';
   import type { Homework } from './homework.svelte.ts';
 
-  /** The frame of an item of homework that is no lesson. */
+  /** The layout for any homework item other than a lesson: a heading, the content, and navigation buttons. */
   interface Props {
     readonly homework: Homework;
     readonly title: string;

@@ -16,7 +16,7 @@
   const right = $derived(judged.filter(({ outcome }) => outcome?.isRight));
   let summary: HTMLElement;
 
-  /** The file is what this page shows, so every untrusted text in it is escaped already. */
+  /** Downloads the summary as HTML. It copies the rendered page, so all untrusted text is already escaped. */
   function save() {
     const head = `<!doctype html><html lang="en"><meta charset="utf-8"><title>Homework</title>
 <meta name="viewport" content="width=device-width">

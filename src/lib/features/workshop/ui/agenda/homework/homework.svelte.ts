@@ -7,14 +7,14 @@ import { browserStorage } from '#runtime/tab/storage/site-data.ts';
 const number = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
 const answerSchema = v.object({
-  /** The item and its step, both from 0. */
+  /** The indexes of the agenda item and of the step that asked the question, both from 0. */
   index: number,
   step: number,
   question: v.string(),
-  /** The place and the text of the chosen answer. */
+  /** `answer` is the index of the chosen answer, and `chosen` is its text. */
   answer: number,
   chosen: v.string(),
-  /** `null` until the person has seen the result. `right` is `null` if no answer was right. */
+  /** How the answer was judged; `null` until the person has seen the result. `right` is `null` if no answer is right. */
   outcome: v.nullable(
     v.object({ right: v.nullable(v.string()), isRight: v.boolean(), why: v.string() }),
   ),
@@ -83,7 +83,7 @@ export class Homework {
     this.change({ index: Math.max(0, this.progress.index + by), step: 0 });
   }
 
-  /** The person has played the open item to its end. */
+  /** Marks the current item as done. */
   finishItem(): void {
     const { done, index } = this.progress;
     if (!done.includes(index)) this.change({ done: [...done, index] });

@@ -85,7 +85,10 @@ export async function resolveLessonChoice(
   return { content: await resolveItem(item, agenda.title), within: { place } };
 }
 
-/** @param title the title of the item's agenda */
+/**
+ * Converts an agenda item to the lesson or slide that a room plays.
+ * @param title the title of the item's agenda
+ */
 async function resolveItem(item: AgendaItem, title: string): Promise<Lesson | SlideItem> {
   if (agendaItemProblem(item) !== '') throw new Error(agendaItemProblem(item));
   const unknown = await unknownItemProblem(item);

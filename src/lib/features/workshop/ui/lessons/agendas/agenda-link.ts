@@ -1,4 +1,4 @@
-/** An agenda as a link and as a file. Every error is one sentence for people, and repeats no untrusted text. */
+/** Encodes and parses agendas as links and files. Each error is one sentence for the user, without untrusted text. */
 import * as v from 'valibot';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { parseBoundedJson } from '#runtime/budget/bounded-json.ts';
@@ -21,11 +21,14 @@ export function agendaLink(agenda: Agenda): string | null {
   return payload && `${linkStart}${checksumOf(payload)}/${payload}`;
 }
 
-/** @param link a whole address, or its part from `#` on */
+/**
+ * Decodes the agenda in a link, and throws if the link is invalid.
+ * @param link a whole URL, or its part from `#` on
+ */
 export function parseAgendaLink(link: string): Agenda {
   const [, code] = link.trim().split(linkStart);
   if (code === undefined) throw new Error('This is not the link of an agenda.');
-  // Some mail programs break long lines, and some sites add a query.
+  // Remove whitespace and any query string: some mail programs wrap long lines, and some sites append a query.
   const [checksum, payload = ''] = code.replace(/\s|[?&].*/g, '').split('/');
   const text = decodeLinkPayload(payload);
   if (text === '' || checksum !== checksumOf(payload))

@@ -28,7 +28,7 @@ const storedAgendaSchema = v.pipe(
   v.object({ agenda: agendaSchema, isForeign: v.boolean(), changedAt: v.optional(v.number(), 0) }),
 );
 
-/** `null` if there is none with this id. */
+/** Reads an agenda from the browser's storage; `null` if it is missing or invalid. */
 export function loadAgenda(id: string): StoredAgenda | null {
   const parsed = v.safeParse(storedAgendaSchema, browserStorage.get(prefix + id));
   return parsed.success ? { ...parsed.output, id } : null;

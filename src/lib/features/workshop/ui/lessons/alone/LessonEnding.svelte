@@ -5,7 +5,7 @@
   import type { Lesson } from '#features/workshop/lessons/lesson.ts';
   import CompletionIcon from '#features/workshop/ui/learn/CompletionIcon.svelte';
 
-  /** Below the verdict of a lesson alone: how far the person is, which lesson comes next, and where to see more. */
+  /** Shown below the verdict of a lesson played alone: the course progress, the next lesson, and a link to more. */
   interface Props {
     readonly lesson: Lesson;
     /** The ids of the finished lessons, with this one. */

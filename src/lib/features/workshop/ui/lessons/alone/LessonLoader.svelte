@@ -12,7 +12,7 @@
   import LessonPage from './LessonPage.svelte';
   import { SimulatedLesson } from './simulated-lesson.ts';
 
-  /** Opens the lesson of the address for one person: at the step of the address, or else where they stopped. */
+  /** Loads the lesson named in the URL, to play alone. It starts at the URL's step, or else where the person stopped. */
   let link = $state.raw({ ...page.params });
   const lesson = $derived(lessonNamed(link.id));
   /** The address of the step on the screen. The lesson updates it; only a different address reopens the lesson. */

@@ -6,7 +6,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { lessonStepAddress } from './lesson-links.ts';
 
-  /** The button *Share* of a lesson alone, and its sheet. */
+  /** The *Share* button of a lesson played alone, and the dialog that it opens. */
   const { lesson, step }: { readonly lesson: Lesson; readonly step: number } = $props();
   /** The step at which the sheet was opened: the lesson may run on behind it. `null` while it is closed. */
   let shared = $state<number | null>(null);

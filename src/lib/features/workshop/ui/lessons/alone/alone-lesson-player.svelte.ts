@@ -1,4 +1,4 @@
-/** A lesson for one person. The page runs it, and time stands still while the person reads, pauses or looks back. */
+/** Plays a simulated lesson for one person. Simulated time stops while they read, pause or view earlier slides. */
 import type { LessonRun } from '#features/workshop/lessons/messages.ts';
 import { ownAnswer, type PublicLessonView } from '#features/workshop/lessons/public-view.ts';
 import { earlierPagesOfRun } from '#features/workshop/lessons/runner/page-history.ts';
@@ -43,8 +43,9 @@ export class AloneLessonPlayer implements LessonActions {
   #clock!: StageClock;
 
   /**
-   * A link that opens the run so far in *Try alone*, with its time bar and all details. `null` while it would reveal a
-   * secret card, while time passes, and with an application, whose clients a script cannot contain.
+   * A link that opens the run so far in *Try alone*, with its time bar and all details. It is `null` while the
+   * simulation runs, or if it would reveal a secret card. It is also `null` if the cluster has an application, because
+   * a script cannot describe the application's clients.
    */
   readonly link = $derived.by(() => {
     const { application, timeline } = this.#simulation;
@@ -84,7 +85,7 @@ export class AloneLessonPlayer implements LessonActions {
     return this.view.record ? 0 : this.view.step;
   }
 
-  /** Lets time pass while a step runs and the page is in sight. Returns a function that stops this. */
+  /** Starts advancing simulated time whenever a step runs and the tab is visible. Returns a function that stops it. */
   play(): () => void {
     const timer = setInterval(() => document.hidden || this.#catchUp(), stepMs);
     return () => clearInterval(timer);

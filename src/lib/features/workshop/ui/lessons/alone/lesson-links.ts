@@ -8,11 +8,14 @@ export const lessonStepAddress = (lesson: Lesson, step: number): string =>
 
 export interface LinkedLessonStep {
   readonly step: number;
-  /** Why the lesson does not open where the link says; empty if it does. It never repeats the link. */
+  /** An error message if the lesson cannot open at the linked step; otherwise empty. It never quotes the link. */
   readonly problem: string;
 }
 
-/** @param text what follows the lesson's id in an address */
+/**
+ * Parses the step number in a lesson's URL. Falls back to the first step, with an error message.
+ * @param text the part of the URL after the lesson's id
+ */
 export function parseLinkedStep(lesson: Lesson, text: string): LinkedLessonStep {
   const step = text === '' ? 0 : lesson.steps.findIndex((_, i) => String(i + 1) === text);
   if (step < 0)

@@ -16,7 +16,10 @@ export interface SimulatedApplication {
   onEvent?(event: TraceEvent<unknown, unknown>): void;
 }
 
-/** Opens an application on a cluster that has executed no command yet, and has one more client than machines. */
+/**
+ * Starts an application on a simulated cluster. The cluster must not have executed any command yet, and must have one
+ * more client than it has machines.
+ */
 export type ApplicationOpener = (simulation: Simulation) => SimulatedApplication;
 
 /** Loads the code that opens the cluster's application. Resolves to `null` for a cluster without one. */

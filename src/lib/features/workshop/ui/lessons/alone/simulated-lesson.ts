@@ -106,9 +106,10 @@ export class SimulatedLesson {
   readonly #links = new Map<number, readonly ScriptAction[]>();
 
   /**
-   * @param seed decides the timeouts, the delays, the rolls, and who gets which secret card
-   * @param step the step to go on at
-   * @param people how many want a seat; a lesson with `seatsMax` then has more replicas
+   * Loads the code that `lesson` needs, and starts its simulation.
+   * @param seed determines the timeouts, the delays, the dice rolls, and who gets which secret card
+   * @param step the step to start at
+   * @param people how many people want a seat; a lesson with `seatsMax` then has more replicas
    */
   static async open(lesson: Lesson, seed: number, step = 0, people = 0): Promise<SimulatedLesson> {
     const harnesses = lesson.steps.flatMap(({ cluster }) =>
@@ -157,7 +158,7 @@ export class SimulatedLesson {
     if (voteState) this.runner.onVote(voter, { turn: voteRoundOf(voteState), answer });
   }
 
-  /** Lets at most a tenth of a second pass. */
+  /** Advances the simulation and the lesson by `ms`, but by at most 100 ms. */
   tick(ms = tickMs): void {
     const passed = Math.min(ms, tickMs);
     this.#advance(passed);
@@ -244,7 +245,7 @@ export class SimulatedLesson {
     const openApplication = this.#code.applications[clusterStartStep(this.lesson, this.run.step)];
     const clients = script.world.clients + (openApplication ? 1 : 0);
     const world = { ...script.world, clients, names, newcomers, seed: this.#seed + this.#epoch };
-    // Here, unlike in a room, L can simply be the first to stand for election.
+    // Expire L's election timer first, so that L becomes the leader. A room needs a leadership transfer for this.
     const [timer = ''] = harness.protocol.terms.leaderTimers;
     const stands = electsFirstLeader(cluster)
       ? timerExpiryActions(protocolNamed(protocol), nodes, { machine: 0, timer })
@@ -337,7 +338,10 @@ export class SimulatedLesson {
     if (heals.length > 0) this.#act(...heals.map((step) => this.#withPeersCut(step)));
   }
 
-  /** Adds the peer's cuts to `step`, which sets both directions of a link. As in a room, it must not undo them. */
+  /**
+   * Merges the peer's cuts into `step`. A link step sets both directions, so it would otherwise undo those cuts, which
+   * cannot happen in a room.
+   */
   #withPeersCut(step: ScriptAction): ScriptAction {
     if (step.type !== 'link' || step.peers.length !== 1) return step;
     const theirs = this.#links

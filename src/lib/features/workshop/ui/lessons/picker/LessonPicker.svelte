@@ -13,7 +13,7 @@
     readonly quiet?: boolean;
   }
   const { lessons, members, quiet = false }: Props = $props();
-  /** `first`: the agenda that the sheet shows first. */
+  /** The open *Lessons* sheet; `null` while it is closed. `first` is the agenda that it shows first. */
   let sheet = $state.raw<{ readonly first: OpenedAgenda | null } | null>(null);
   /** The agenda that the person has chosen with *Start a room with it*, until the lessons begin. */
   const ready = $derived(lessons.isOn ? null : pendingAgenda());

@@ -4,13 +4,13 @@
   import type { LessonControls } from '#features/workshop/in-room/lesson-controls.svelte.ts';
   import StepCommandButtons from './StepCommandButtons.svelte';
 
-  /** *Back* and *Next*. A disabled button can be pressed: the press then says why it did nothing. */
+  /** The presenter's *Back* and *Next* buttons. A disabled one still takes clicks, to explain why they are ignored. */
   interface Props {
     readonly controls: LessonControls;
     readonly status: PresenterStatus;
-    /** For a remote, which only the lecturer sees: *Next* says what it does, and the other steps stand above it. */
+    /** Selects the layout for the lecturer's remote: *Next* is labelled with its action, below the other commands. */
     readonly isLarge?: boolean;
-    /** Whether the result is unexpected. Every screen then spells out the choices, as a remote does. */
+    /** Whether the step's result is unexpected. If so, all commands are shown with full labels, as on a remote. */
     readonly isUnexpected?: boolean;
     /** Called when *Next* is pressed while no lesson is chosen. */
     readonly onChoose?: () => void;

@@ -1,4 +1,4 @@
-/** Plays a scenario from stop to stop. */
+/** Plays a scenario, pausing at each stop (a moment with a caption). */
 import { simulatedPicture } from '#ui/screens/alone/simulated-picture.ts';
 import { loadScenario } from '#ui/screens/alone/scenarios.ts';
 import { SimulatedCluster } from '#ui/screens/alone/simulated-cluster.svelte.ts';

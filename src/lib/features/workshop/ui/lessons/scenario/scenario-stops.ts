@@ -1,4 +1,4 @@
-/** A scenario as one row of stops, through which a lecturer goes with *Next*. */
+/** Turns a scenario into a list of stops (moments with a caption), which a lecturer steps through with *Next*. */
 import type {
   Scenario,
   CaptionedStop,
@@ -16,7 +16,7 @@ export interface ScenarioStop extends CaptionedStop {
   readonly version: ScenarioVersion;
 }
 
-/** A script without captions, such as that of a classic mistake, stops at the first violation, or at its end. */
+/** Finds the one stop of a script without captions, such as a classic mistake: its first violation, or else its end. */
 async function endOf(script: Script): Promise<CaptionedStop> {
   const timeline = new SimulationTimeline(script, await protocolOfScript(script).harness());
   const { observer } = timeline;
@@ -39,7 +39,7 @@ const cut = (script: Script, until: number): Script => ({
   until: Math.min(script.until, until),
 });
 
-/** The start, and then the stops of each version. */
+/** Lists the moments at which playback pauses: the start, and then the stops of each version of the scenario. */
 export async function scenarioStopsOf(scenario: Scenario): Promise<readonly ScenarioStop[]> {
   const { script, versions, intro = `${scenario.title}. Nothing has happened yet.` } = scenario;
   const all: ScenarioStop[] = [
@@ -58,7 +58,10 @@ export async function scenarioStopsOf(scenario: Scenario): Promise<readonly Scen
   return all.slice(0, lessonLimits.stepsMax);
 }
 
-/** @throws if the code of the protocol does not load */
+/**
+ * Whether `protocol` has a scenario called `name`.
+ * @throws if the code of the protocol does not load
+ */
 export async function scenarioExists(protocol: string, name: string): Promise<boolean> {
   try {
     await loadScenario(protocol, name);

@@ -7,7 +7,7 @@
   import Predictions from './Predictions.svelte';
   import VoteNote from './VoteNote.svelte';
 
-  /** The lower part of a lesson, where the thumb is: the answers, or one sentence and one button. */
+  /** The bottom of a lesson's slide, in reach of the thumb. It shows the answer choices, or a sentence and a button. */
   interface Props {
     readonly view: LessonView;
     readonly own: PersonalLessonView | null;

@@ -9,8 +9,8 @@
   import { allFeaturePanelUis } from '../panel-uis.ts';
 
   /**
-   * The one picture of a lesson: live while a step runs, and held at its result. The line above it keeps its height, so
-   * the picture keeps its place.
+   * A lesson's picture: live while a step runs, and frozen at its result. The heading above it keeps its height, so
+   * that the picture does not move.
    */
   interface Props {
     readonly view: Pick<PublicLessonView, 'turn' | 'phase' | 'scene' | 'replay'>;
@@ -36,15 +36,15 @@
   let at = $state(Infinity);
   let isOwnShown = $state(false);
   const moment = $derived(earlier[at]);
-  /** An earlier scene has no messages, so it needs a ring only if the result does. */
+  /** The scene to draw. A replayed scene shows no messages in flight, so it has a ring only if the result has one. */
   const shown = $derived(moment && scene ? { ...moment.scene, hasRing: scene.hasRing } : scene);
   const own = $derived(isHeld ? shown?.seats.find(({ id }) => id === self) : undefined);
-  /** In a walk-through, a player first sees the messages of their own replica. */
+  /** Whether the scene is a message diagram. If so, a player initially sees their own replica's messages. */
   const hasFlow = $derived(Boolean(scene && messageFlowIn(scene)));
   const timesShown = $derived(replay?.shown ?? 0);
   let timesFollowed = 0;
 
-  // Each step begins with the plain picture. A latecomer does not get the replays that it has missed.
+  // Reset the replay and the chosen view at each new step or result. Replays from before this moment are skipped.
   $effect.pre(() => {
     void [turn, isHeld];
     at = Infinity;
@@ -67,7 +67,7 @@
       const when = moment.seconds > 0 ? `${moment.seconds} s` : 'just';
       return `Again, ${at + 1} of ${earlier.length + 1}: ${when} before`;
     }
-    // A wall has few words, and its caption says whether the step runs.
+    // A wall shows no heading, to keep its text short. Its caption already says whether the step is running.
     if (large) return '';
     if (own && isOwnShown) return hasFlow ? 'Your replica’s messages' : 'What your replica knew';
     if (hasFlow) return isSimulated ? 'Simulated: a recording' : 'A recording of this run';

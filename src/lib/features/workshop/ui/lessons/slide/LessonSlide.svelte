@@ -37,11 +37,11 @@
     readonly isPaused?: boolean;
     /** More buttons above the picture of a running step or a result. */
     readonly pictureTools?: Snippet;
-    /** Draws the scenario of an agenda. Other screens show only its captions. */
+    /** Draws an agenda's scenario. A screen that omits this snippet shows only the scenario's captions. */
     readonly scenario?: Snippet<[route: string]> | undefined;
     readonly corner?: Snippet;
     readonly notes?: Snippet;
-    /** Below the results, after the verdict. */
+    /** Extra content that the verdict's slide shows below the results. */
     readonly ending?: Snippet | undefined;
     readonly foot: Snippet;
   }
@@ -232,7 +232,7 @@
     border-radius: var(--radius-l);
   }
 
-  /* All cards are equally large. */
+  /* Give all secret cards the same height, whatever their text. */
   .secret.open {
     min-height: 12em;
   }

@@ -6,7 +6,7 @@
   const { view, isWall }: { view: LessonView; isWall: boolean } = $props();
   const { title, subject, steps, step, record, place, item } = $derived(view);
   const hasSteps = $derived(!item || steps.length > 1);
-  /** The last stop of a scenario is a step like the others. */
+  /** Whether to show "done" instead of a step number. A scenario's last stop still shows its number. */
   const isDone = $derived(record !== null && !item);
   /** At a result, a wall shows the question as its heading, since there is no space beside the vote bars. */
   const heading = $derived(

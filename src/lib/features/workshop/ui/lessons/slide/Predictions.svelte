@@ -2,7 +2,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import type { Poll } from '#features/workshop/lessons/messages.ts';
 
-  /** What people had predicted, as bars. Wrong answers are normal: they get no colour. */
+  /** Shows the votes on a question as bars. Wrong answers get no warning colour, because wrong guesses are expected. */
   interface Props {
     readonly poll: Poll;
     readonly chosen: number | null;

@@ -2,7 +2,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import type { RealWorldCase } from '#features/workshop/lessons/real-world-case.ts';
 
-  /** What happened in the world, where the lesson differs, and the sources. */
+  /** Shows a lesson's real-world case: what happened, how the lesson's model differs, and the sources. */
   const { realCase }: { readonly realCase: RealWorldCase } = $props();
 </script>
 

@@ -87,7 +87,7 @@
     width: var(--disc);
   }
 
-  /* A dot that stands still would look like a part of the scene. */
+  /* With reduced motion, hide the message dots: if they stood still, they would look like part of the scene. */
   @media (prefers-reduced-motion: reduce) {
     .traffic {
       display: none;

@@ -2,7 +2,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import type { LessonView } from '../view.ts';
 
-  /** Back and forward, for one person alone. */
+  /** The *Back* and *Next* buttons of a lesson played alone. */
   interface Props {
     readonly view: LessonView;
     /** The label of the *Next* button at the verdict. */

@@ -8,12 +8,15 @@
   import Recap from './Recap.svelte';
   import Scores from './Scores.svelte';
 
-  /** What belongs to a verdict: its pictures and the scores. All screens but a wall add the results and the real case. */
+  /**
+   * The body of the verdict's slide: pictures and scores. Except on a wall, it adds the results and the real-world
+   * case.
+   */
   interface Props {
     readonly view: LessonView;
     readonly results: LessonRecord['results'];
     readonly isWall: boolean;
-    /** Whether to say whose reports each result is based on. Not needed alone, where no report can be false. */
+    /** Whether to name the players whose reports support each result. A lesson played alone has no false reports. */
     readonly hasSources: boolean;
     readonly ending?: Snippet | undefined;
   }

@@ -2,7 +2,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import type { OwnAnswer, PublicLessonView } from '#features/workshop/lessons/public-view.ts';
 
-  /** Below the answers in a room: what has become of this person's vote, and who will learn it. */
+  /** A note below the answer choices: whether this person's vote is counted, and whether it is saved with their name. */
   const { view, own }: { view: PublicLessonView; own: OwnAnswer | null } = $props();
   const isAgain = $derived(view.question?.round === 2);
 

@@ -116,8 +116,8 @@ export interface ProtocolFamily<Name = ProtocolName> {
 }
 
 function familyTitleOf(name: RoomProtocolName): string {
-  const { form, title } = protocolNamed(name);
-  return form?.of ?? title;
+  const { variant, title } = protocolNamed(name);
+  return variant?.familyTitle ?? title;
 }
 
 function familiesOf<Name extends RoomProtocolName>(names: readonly Name[]): ProtocolFamily<Name>[] {
@@ -125,12 +125,12 @@ function familiesOf<Name extends RoomProtocolName>(names: readonly Name[]): Prot
     const choices = names
       .filter((name) => familyTitleOf(name) === title)
       .map((name) => {
-        const { form, promise } = protocolNamed(name);
-        return { name, title, why: promise, ...form };
+        const { variant, whenToChoose } = protocolNamed(name);
+        return { name, title, description: whenToChoose, ...variant };
       });
     const forms = choices as [ProtocolChoice<Name>, ...ProtocolChoice<Name>[]];
     const first = protocolNamed(forms[0].name);
-    const { promise, signed, instances } = first;
+    const { whenToChoose: promise, signed, instances } = first;
     const demoSeats = signed ? seatsForOneFault(forms[0].name) : 5;
     return {
       title,

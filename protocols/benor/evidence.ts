@@ -4,18 +4,18 @@
  */
 import { simpleAccountability } from '#protocols/shared/kit/evidence/evidence-watch.ts';
 import {
-  twoByOneSigner,
+  bodyPairOfOneSigner,
   type Accountability,
   type EvidenceKind,
 } from '#protocols/shared/kit/evidence/evidence.ts';
 import { statementSchema, type BenOrStatement } from './messages.ts';
 import { instances } from './setting.ts';
 
-function positionOf(body: BenOrStatement): string {
+function positionLabel(body: BenOrStatement): string {
   if (body.kind === 'DECIDED') return `instance ${body.instance}`;
   return `phase ${body.phase} of instance ${body.instance}`;
 }
-const topicOf = (body: BenOrStatement): string => `${body.kind} ${positionOf(body)}`;
+const topicOf = (body: BenOrStatement): string => `${body.kind} ${positionLabel(body)}`;
 const valueName = ({ value }: BenOrStatement): string =>
   value === null ? 'nothing' : instances.values[value];
 
@@ -23,15 +23,15 @@ const valueName = ({ value }: BenOrStatement): string =>
 const doubleVote: EvidenceKind<BenOrStatement> = {
   id: 'E2',
   title: 'two votes in one step',
-  convicts(parts) {
-    const [a, b] = twoByOneSigner(parts) ?? [];
+  provenClaim(parts) {
+    const [a, b] = bodyPairOfOneSigner(parts) ?? [];
     if (!a || !b) return null;
     if (a.value === b.value || topicOf(a) !== topicOf(b)) return null;
-    return `signed ${a.kind} for ${[a, b].map(valueName).sort().join(' and for ')} in ${positionOf(a)}`;
+    return `signed ${a.kind} for ${[a, b].map(valueName).sort().join(' and for ')} in ${positionLabel(a)}`;
   },
 };
 
 export const accountability: Accountability<BenOrStatement> = {
   ...simpleAccountability({ statement: statementSchema, kinds: [doubleVote], topicOf }),
-  describeBody: (body) => `${valueName(body)} in ${positionOf(body)}`,
+  describeBody: (body) => `${valueName(body)} in ${positionLabel(body)}`,
 };

@@ -38,33 +38,35 @@ function chancesToReceive(n: number, wait: number, senders: number, needed: numb
 
 /** The probabilities of the outcomes of a phase. They add up to 1. */
 interface PhaseOutcome {
-  readonly allDecide: number;
-  readonly someDecide: number;
+  readonly allDecideChance: number;
+  readonly someDecideChance: number;
   /** Item k is the probability that no replica decides, and k replicas end up with the more frequent value. */
-  readonly noneDecides: Distribution;
+  readonly undecidedChances: Distribution;
 }
 
 /** The outcome probabilities of one phase in which `majoritySize` of `n` replicas report the same value. */
 function phaseOutcome(n: number, majoritySize: number, thresholds: Thresholds): PhaseOutcome {
-  const { wait, propose, adopt, decide } = thresholds;
+  const { votesToAwait, reportsToPropose, proposalsToAdopt, proposalsToDecide } = thresholds;
   const proposers = convolve(
-    chancesToReceive(n, wait, majoritySize, propose).map((p) => [1 - p, p]),
+    chancesToReceive(n, votesToAwait, majoritySize, reportsToPropose).map((p) => [1 - p, p]),
   );
-  const noneDecides: number[] = [];
-  let allDecide = 0;
+  const undecidedChances: number[] = [];
+  let allDecideChance = 0;
   for (const [senders, chance] of proposers.entries()) {
-    const decides = chancesToReceive(n, wait, senders, decide);
-    allDecide += decides.reduce((product, p) => product * p, chance);
-    const values = chancesToReceive(n, wait, senders, adopt).map((adopts, replica) => {
-      const flipsOneSide = (1 - adopts) / 2;
-      return [flipsOneSide, flipsOneSide + adopts - (decides[replica] ?? 0)];
-    });
+    const decides = chancesToReceive(n, votesToAwait, senders, proposalsToDecide);
+    allDecideChance += decides.reduce((product, p) => product * p, chance);
+    const values = chancesToReceive(n, votesToAwait, senders, proposalsToAdopt).map(
+      (adopts, replica) => {
+        const flipsOneSide = (1 - adopts) / 2;
+        return [flipsOneSide, flipsOneSide + adopts - (decides[replica] ?? 0)];
+      },
+    );
     for (const [count, p] of convolve(values).entries()) {
-      noneDecides[count] = (noneDecides[count] ?? 0) + chance * p;
+      undecidedChances[count] = (undecidedChances[count] ?? 0) + chance * p;
     }
   }
-  const someDecide = noneDecides.reduce((rest, p) => rest - p, 1 - allDecide);
-  return { allDecide, someDecide, noneDecides };
+  const someDecideChance = undecidedChances.reduce((rest, p) => rest - p, 1 - allDecideChance);
+  return { allDecideChance, someDecideChance, undecidedChances };
 }
 
 /**
@@ -88,9 +90,9 @@ export function lastPhaseChances(
   let decidesNext = 0;
   const chances: number[] = [];
   for (let phase = 1; phase <= phases; phase++) {
-    chances.push(Math.max(0, decidesNext + expectation((end) => end.allDecide)));
-    decidesNext = expectation((end) => end.someDecide);
-    undecided = counts.map((count) => expectation((end) => end.noneDecides[count] ?? 0));
+    chances.push(Math.max(0, decidesNext + expectation((end) => end.allDecideChance)));
+    decidesNext = expectation((end) => end.someDecideChance);
+    undecided = counts.map((count) => expectation((end) => end.undecidedChances[count] ?? 0));
   }
   return chances;
 }
@@ -106,4 +108,4 @@ export const splitVoteMeanPhases = (n: number): number => 1 + 2 ** (n - 1);
  * two need m phases until their flips agree, 2 on average. A decision follows only if the delayed replica starts with
  * their value and flips it m times in a row, which has the probability 1/2 × 1/3.
  */
-export const laggardMeanPhases = 1 + 2 * 6;
+export const slowReplicaMeanPhases = 1 + 2 * 6;

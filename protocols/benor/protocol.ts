@@ -1,7 +1,7 @@
 /** Ben-Or as an entry of the protocol registry. */
 import { signedRequestSchema } from '#protocols/shared/contract/service/client.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
-import type { ToleranceView, Terms } from '#protocols/shared/contract/display/terms.ts';
+import type { FaultToleranceInfo, Terms } from '#protocols/shared/contract/display/terms.ts';
 import { seconds } from '#protocols/shared/contract/display/words.ts';
 import { instanceTerms } from '#protocols/shared/instances/terms.ts';
 import { benOrEvents, type BenOrNote } from './events.ts';
@@ -16,10 +16,10 @@ import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts'
 const quorum = (n: number, enabled?: readonly string[]): number =>
   n - faultsOf(n, modelOf(enabled));
 
-function describeSize(n: number, enabled?: readonly string[]): ToleranceView {
+function describeSize(n: number, enabled?: readonly string[]): FaultToleranceInfo {
   const model = modelOf(enabled);
   const f = faultsOf(n, model);
-  const { wait, propose, decide } = thresholdsOf(n, f, model);
+  const { votesToAwait, reportsToPropose, proposalsToDecide } = thresholdsOf(n, f, model);
   const lies =
     model === 'crash'
       ? 'Lies tolerated: none. These thresholds hold only for crashes.'
@@ -28,34 +28,39 @@ function describeSize(n: number, enabled?: readonly string[]): ToleranceView {
     figures: [
       { symbol: 'n', value: n, meaning: n === 1 ? 'seat' : 'seats' },
       { symbol: 'f', value: f, meaning: model === 'crash' ? 'may be down' : 'may fail or lie' },
-      { symbol: 'n − f', value: wait, meaning: 'are waited for' },
+      { symbol: 'n − f', value: votesToAwait, meaning: 'are waited for' },
     ],
-    text: `${propose} equal reports make a proposal, and ${decide} equal proposals a decision. ${lies}`,
+    text: `${reportsToPropose} equal reports make a proposal, and ${proposalsToDecide} equal proposals a decision. ${lies}`,
   };
 }
 
 const terms: Terms = {
   ...instanceTerms('phase'),
-  changes: 'Coins',
-  change: 'coin',
+  leaderChangesLabel: 'Coins',
+  leaderChangeLabel: 'coin',
   faultVerb: 'fail',
-  onDisk: 'its input and its votes',
-  pace: ({ heartbeatTicks }) =>
+  durableStateText: 'its input and its votes',
+  timeoutsText: ({ heartbeatTicks }) =>
     `No timeout decides anything. A replica asks for lost messages after ${seconds(3 * heartbeatTicks)}.`,
-  size: describeSize,
+  faultTolerance: describeSize,
   faultsLeft: (alive, n, enabled) => Math.max(0, alive - quorum(n, enabled)),
   letters: [
-    { message: 'REPORT', letters: 'R', name: 'report', meaning: 'the value that its sender wants' },
     {
-      message: 'PROPOSAL',
+      messageType: 'REPORT',
+      letters: 'R',
+      name: 'report',
+      meaning: 'the value that its sender wants',
+    },
+    {
+      messageType: 'PROPOSAL',
       letters: 'P',
       name: 'proposal',
       meaning: 'the value that a majority reported, or nothing',
     },
-    { message: 'DECIDED', letters: 'D', name: 'decided', meaning: 'its sender has decided' },
+    { messageType: 'DECIDED', letters: 'D', name: 'decided', meaning: 'its sender has decided' },
   ],
-  dots: [{ shape: 'request', heavy: false, meaning: 'Asks for lost messages' }],
-  says: ({ name }) =>
+  dotLegend: [{ shape: 'request', heavy: false, meaning: 'Asks for lost messages' }],
+  describeMessage: ({ name }) =>
     ({
       REPORT: 'reports its value',
       PROPOSAL: 'sends its proposal',
@@ -73,13 +78,13 @@ export const benOr: Protocol<BenOrMessage, BenOrState, BenOrNote> = {
   name: 'benor',
   title: 'Ben-Or',
   tagline: 'Each replica flips its own coin',
-  promise: 'No leader and no timeout. If the replicas cannot agree, each flips its own coin.',
+  whenToChoose: 'No leader and no timeout. If the replicas cannot agree, each flips its own coin.',
   terms,
   instances,
   timing: 'asynchronous',
   version: 2,
   message: messageSchema,
-  counts,
+  messageCounts: counts,
   clientMessage: signedRequestSchema,
   events: benOrEvents,
   signed: true,
@@ -90,7 +95,7 @@ export const benOr: Protocol<BenOrMessage, BenOrState, BenOrNote> = {
   quorum,
   switches,
   repliesNeeded: (n, enabled) => (modelOf(enabled) === 'crash' ? 1 : faultsOf(n, 'byzantine') + 1),
-  reads: () => [],
+  readModes: () => [],
   operations: ['propose', 'toss'],
   create: (context) => createReplica(context),
   guide: async () => (await import('./guide.ts')).benOrGuide,

@@ -64,7 +64,7 @@ export function createReplica(context: ReplicaContext, rules: Rules = honestRule
     tallies: new Map(),
     hasFlipped: false,
     statistics: { phases: 0, results: [] },
-    answered: new Map(),
+    answerCounts: new Map(),
   };
   const benOr: BenOrCore = { state, rules, context, effects: [] };
   return {
@@ -91,7 +91,7 @@ function handleEvent(benOr: BenOrCore, event: Event<BenOrMessage>): void {
     case 'timeout':
       if (event.timer === timers.status) sendStatus(benOr);
       if (event.timer === timers.toss) tossCoin(benOr);
-      if (event.timer === timers.answers) benOr.state.answered.clear();
+      if (event.timer === timers.answers) benOr.state.answerCounts.clear();
       return;
     case 'wake':
       return onWake(benOr);
@@ -103,7 +103,7 @@ function handleEvent(benOr: BenOrCore, event: Event<BenOrMessage>): void {
 
 /** After the tab has slept, restarts the timers and asks the peers for missed messages. Our addition (K13). */
 function onWake(benOr: BenOrCore): void {
-  benOr.state.answered.clear();
+  benOr.state.answerCounts.clear();
   if (benOr.state.step === 'toss') setTossTimer(benOr);
   sendStatus(benOr);
 }
@@ -182,7 +182,11 @@ function onStatus(benOr: BenOrCore, from: ReplicaId, status: Status): void {
 
 /** Whether the rate limit allows sending the response `id` to `to` once more (K11). */
 function mayResend({ state, context, effects }: BenOrCore, to: ReplicaId, id: string): boolean {
-  const responder = { self: state.series.self, setting: state.series, answered: state.answered };
+  const responder = {
+    self: state.series.self,
+    setting: state.series,
+    answered: state.answerCounts,
+  };
   return mayAnswer({ state: responder, context, effects }, to, id, resendsMax);
 }
 

@@ -20,43 +20,43 @@ export function faultsOf(n: number, model: FaultModel): number {
 /** How many distinct replicas each rule needs. */
 export interface Thresholds {
   /** Reports or proposals to wait for (BO1, BO3). More may never come. */
-  readonly wait: number;
+  readonly votesToAwait: number;
   /** Matching reports needed to propose (BO2). Two such sets share an honest replica, so only one value is proposed. */
-  readonly propose: number;
+  readonly reportsToPropose: number;
   /** The matching proposals needed to adopt their value (BO3). At least one of them is from an honest replica. */
-  readonly adopt: number;
+  readonly proposalsToAdopt: number;
   /** The matching proposals needed to decide (BO3). Every other replica then hears enough of them to adopt. */
-  readonly decide: number;
+  readonly proposalsToDecide: number;
   /** The DECIDED messages needed to believe a decision (BO6). At least one of them is from an honest replica. */
-  readonly acceptDecision: number;
+  readonly decisionsToAccept: number;
   /** The DECIDED messages needed to leave the instance (BO6). Enough of them are honest to convince everybody. */
-  readonly halt: number;
+  readonly decisionsToHalt: number;
   /** The DECIDED messages needed to skip to a later instance (BO9). Enough of them are honest to make everybody skip. */
-  readonly skip: number;
+  readonly decisionsToSkip: number;
 }
 
 /** The thresholds of the paper's protocol A or B, for `n` replicas of which `f` may be faulty. */
 export function thresholdsOf(n: number, f: number, model: FaultModel): Thresholds {
   if (model === 'crash') {
     return {
-      wait: n - f,
-      propose: Math.floor(n / 2) + 1,
-      adopt: 1,
-      decide: f + 1,
-      acceptDecision: 1,
-      halt: 1,
-      skip: 1,
+      votesToAwait: n - f,
+      reportsToPropose: Math.floor(n / 2) + 1,
+      proposalsToAdopt: 1,
+      proposalsToDecide: f + 1,
+      decisionsToAccept: 1,
+      decisionsToHalt: 1,
+      decisionsToSkip: 1,
     };
   }
   const quorum = Math.floor((n + f) / 2) + 1;
   return {
-    wait: n - f,
-    propose: quorum,
-    adopt: f + 1,
-    decide: quorum,
-    acceptDecision: f + 1,
-    halt: n - f,
-    skip: 2 * f + 1,
+    votesToAwait: n - f,
+    reportsToPropose: quorum,
+    proposalsToAdopt: f + 1,
+    proposalsToDecide: quorum,
+    decisionsToAccept: f + 1,
+    decisionsToHalt: n - f,
+    decisionsToSkip: 2 * f + 1,
   };
 }
 
@@ -68,9 +68,12 @@ function mostFrequent(votes: readonly (Bit | null)[]): { value: Bit; count: numb
 }
 
 /** The proposal after the first n − f reports; `null` stands for none (step 2; BO2). */
-export function proposalOf(reports: readonly (Bit | null)[], { propose }: Thresholds): Bit | null {
+export function proposalOf(
+  reports: readonly (Bit | null)[],
+  { reportsToPropose }: Thresholds,
+): Bit | null {
   const { value, count } = mostFrequent(reports);
-  return count >= propose ? value : null;
+  return count >= reportsToPropose ? value : null;
 }
 
 export type ProposalsOutcome =
@@ -85,8 +88,8 @@ export function outcomeOf(
   thresholds: Thresholds,
 ): ProposalsOutcome {
   const { value, count } = mostFrequent(proposals);
-  if (count >= thresholds.decide) return { type: 'decide', value };
-  if (count >= thresholds.adopt) return { type: 'adopt', value };
+  if (count >= thresholds.proposalsToDecide) return { type: 'decide', value };
+  if (count >= thresholds.proposalsToAdopt) return { type: 'adopt', value };
   return { type: 'flip' };
 }
 

@@ -47,7 +47,7 @@ export interface BenOrState {
   /** Phase counts of past instances, for the histogram. Durable. */
   statistics: PhaseStatistics;
   /** Counts the responses to each peer's `STATUS` in the current rate-limit period (K11). */
-  readonly answered: AnswerCounts;
+  readonly answerCounts: AnswerCounts;
 }
 
 /** The context that every handler receives. */
@@ -74,6 +74,8 @@ export function countedVotes(state: Readonly<BenOrState>, kind: Vote['kind']): S
   const tally = tallies.get(series.open.instance)?.get(phase)?.[kind];
   if (!tally) return [];
   const own = tally.get(series.self);
-  const others = [...tally.values()].filter((vote) => vote !== own).slice(0, thresholds.wait - 1);
+  const others = [...tally.values()]
+    .filter((vote) => vote !== own)
+    .slice(0, thresholds.votesToAwait - 1);
   return own ? [own, ...others] : others;
 }

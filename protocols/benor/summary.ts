@@ -12,13 +12,13 @@ import { announcersOf, summarizeSeries } from '#protocols/shared/instances/serie
 import type { BenOrMessage } from './messages.ts';
 import { countedVotes, phaseOf, resultsKeptMax, phaseSteps, type BenOrState } from './state.ts';
 
-const resultSchema = v.strictTuple([integerSchema, v.nullable(bitSchema), integerSchema]);
+const instanceResultSchema = v.strictTuple([integerSchema, v.nullable(bitSchema), integerSchema]);
 
 export const detailSchema = v.strictObject({
   step: v.picklist(phaseSteps),
   hasFlipped: v.boolean(),
   phases: integerSchema,
-  results: v.pipe(v.array(resultSchema), v.maxLength(resultsKeptMax)),
+  results: v.pipe(v.array(instanceResultSchema), v.maxLength(resultsKeptMax)),
 });
 export type BenOrDetail = DeepReadonly<v.InferOutput<typeof detailSchema>>;
 
@@ -29,7 +29,7 @@ export function summarize(state: Readonly<BenOrState>): ReplicaSummary {
   const { instance, decision } = series.open;
   const tallies = (['REPORT', 'PROPOSAL'] as const).map((name) => ({
     name,
-    needed: thresholds.wait,
+    needed: thresholds.votesToAwait,
     votes: countedVotes(state, name).map(({ signer, body }) => ({
       from: signer,
       value: body.value,
@@ -57,12 +57,12 @@ export function summarizeMessage(message: BenOrMessage): MessageSummary {
 }
 
 export const counts: MessageCountSpec<BenOrMessage> = {
-  per: 'phase',
+  countedPer: 'phase',
   kinds: [
     { id: 'REPORT', title: 'reports' },
     { id: 'PROPOSAL', title: 'proposals' },
   ],
-  apart: [
+  overheadKinds: [
     { id: 'DECIDED', title: 'announcements: n(n − 1) for each decision' },
     { id: 'STATUS', title: 'questions for lost messages, with answers' },
   ],
@@ -73,14 +73,14 @@ export const counts: MessageCountSpec<BenOrMessage> = {
       perDecision: (n) => ({ REPORT: n * (n - 1), PROPOSAL: n * (n - 1) }),
     },
   ],
-  decided: (summary) => (detailOf(summary)?.phases ?? 0) + summary.term,
-  sorter() {
+  decisionCount: (summary) => (detailOf(summary)?.phases ?? 0) + summary.term,
+  createClassifier() {
     let isAnswer = false;
     return {
-      begin(cause) {
+      beginStep(cause) {
         isAnswer = cause?.message.type === 'STATUS';
       },
-      sort: (_, { type }) => (isAnswer ? 'STATUS' : type),
+      classify: (_, { type }) => (isAnswer ? 'STATUS' : type),
     };
   },
 };

@@ -108,7 +108,7 @@ export function onVote(benOr: BenOrCore, statement: Signed<Vote>): void {
   tally.set(statement.signer, statement);
   if (kind !== state.step) return;
   const votes = countedVotes(state, kind);
-  if (votes.length < state.thresholds.wait) return;
+  if (votes.length < state.thresholds.votesToAwait) return;
   if (kind === 'REPORT') onReportQuorum(benOr, votes);
   else onProposalQuorum(benOr, votes);
 }
@@ -232,12 +232,12 @@ export function onDecided(benOr: BenOrCore, from: ReplicaId, decision: InstanceD
   recordAnnouncement(series, from, decision);
   const count = announcersOf(series, decision).length;
   if (instance > series.open.instance) {
-    if (count < thresholds.skip) return;
+    if (count < thresholds.decisionsToSkip) return;
     effects.push({ type: 'note', note: { note: 'skipped', instance } });
     moveToInstance(benOr, instance);
   }
   if (series.open.decision === null) {
-    if (count < thresholds.acceptDecision) return;
+    if (count < thresholds.decisionsToAccept) return;
     decideAndAnnounce(benOr, value, []);
   }
   if (haltIfAnnounced(benOr, decision)) return;
@@ -250,7 +250,7 @@ export function onDecided(benOr: BenOrCore, from: ReplicaId, decision: InstanceD
 /** Leaves the instance once enough replicas have announced its decision (BO6). Returns whether it has left. */
 function haltIfAnnounced(benOr: BenOrCore, decision: InstanceDecision): boolean {
   const { series, thresholds } = benOr.state;
-  const isKnown = announcersOf(series, decision).length >= thresholds.halt;
+  const isKnown = announcersOf(series, decision).length >= thresholds.decisionsToHalt;
   if (isKnown) moveToInstance(benOr, decision.instance + 1);
   return isKnown;
 }

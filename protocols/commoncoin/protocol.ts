@@ -3,7 +3,7 @@ import { signedRequestSchema } from '#protocols/shared/contract/service/client.t
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
-import type { ToleranceView, Terms } from '#protocols/shared/contract/display/terms.ts';
+import type { FaultToleranceInfo, Terms } from '#protocols/shared/contract/display/terms.ts';
 import { instanceTerms } from '#protocols/shared/instances/terms.ts';
 import { sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';
 import { coinEvents, type CoinNote } from './events.ts';
@@ -16,7 +16,7 @@ import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts'
 
 const quorum = (n: number): number => n - faultsTolerated(n);
 
-function describeSize(n: number): ToleranceView {
+function describeSize(n: number): FaultToleranceInfo {
   const f = faultsTolerated(n);
   return {
     figures: [
@@ -41,14 +41,14 @@ const messageTexts = [
 
 const terms: Terms = {
   ...instanceTerms('round'),
-  changes: 'Coins',
-  change: 'coin',
-  size: describeSize,
-  letters: messageTexts.map(([message, letter, action]) => {
-    return { message, letters: letter, name: message, meaning: `its sender ${action}` };
+  leaderChangesLabel: 'Coins',
+  leaderChangeLabel: 'coin',
+  faultTolerance: describeSize,
+  letters: messageTexts.map(([messageType, letter, action]) => {
+    return { messageType, letters: letter, name: messageType, meaning: `its sender ${action}` };
   }),
-  dots: [{ shape: 'request', heavy: false, meaning: 'Asks for lost messages' }],
-  says: ({ name }) =>
+  dotLegend: [{ shape: 'request', heavy: false, meaning: 'Asks for lost messages' }],
+  describeMessage: ({ name }) =>
     messageTexts.find(([message]) => message === name)?.[2] ?? 'asks for lost messages',
   timers: { [timers.again]: { actionText: 'Ask for lost messages' } },
 };
@@ -57,14 +57,14 @@ export const commonCoin: Protocol<CoinMessage, CoinState, CoinNote> = {
   name: 'commoncoin',
   title: 'Common coin',
   tagline: 'One coin for all, opened together',
-  promise:
+  whenToChoose:
     'No leader and no timeout, and some may lie. All see the same coin, but nobody sees it early.',
   terms,
   instances,
   timing: 'asynchronous',
   version: 1,
   message: messageSchema,
-  counts,
+  messageCounts: counts,
   clientMessage: signedRequestSchema,
   events: coinEvents,
   signed: true,
@@ -75,7 +75,7 @@ export const commonCoin: Protocol<CoinMessage, CoinState, CoinNote> = {
   quorum,
   switches: [manualSharesSwitch, fixedCoinsSwitch, noConfSwitch],
   repliesNeeded: sharesNeeded,
-  reads: () => [],
+  readModes: () => [],
   operations: ['propose', 'toss'],
   create: (context) => createReplica(context),
   guide: async () => (await import('./guide.ts')).commonCoinGuide,

@@ -28,7 +28,7 @@ import {
   recoverAgreements,
   repeatStatements,
   type Agreement,
-  type Party,
+  type AgreementReplica,
 } from '#protocols/shared/kit/agreement/agreement.ts';
 import { messageOf, type AgreementMessage } from '#protocols/shared/kit/agreement/messages.ts';
 import { corruptionError } from '#protocols/shared/kit/corruption.ts';
@@ -36,12 +36,12 @@ import type { CoinNote } from './events.ts';
 import type { CoinMessage } from './messages.ts';
 import type { Rules } from './rules.ts';
 import { fixedCoinsSwitch } from './setting.ts';
-import { withheldShare, initialState, roundIn, timers, type CoinState } from './state.ts';
+import { withheldShare, initialState, currentRoundOf, timers, type CoinState } from './state.ts';
 
 export type CoinEffect = Effect<CoinMessage, CoinNote>;
 export type CoinReplica = Replica<CoinMessage, CoinState, CoinNote>;
 
-interface CoinCore extends Party {
+interface CoinCore extends AgreementReplica {
   readonly state: CoinState;
   readonly context: ReplicaContext;
   effects: CoinEffect[];
@@ -61,7 +61,7 @@ export function createReplica(context: ReplicaContext, rules: Rules = honestRule
     hasConfPhase: rules.hasConfPhase(state.switches),
     usesFixedCoins: state.switches.includes(fixedCoinsSwitch.name),
     emit(effect) {
-      if (effect.type === 'persist') state.hasSigned = true;
+      if (effect.type === 'persist') state.hasNewStatement = true;
       if (effect.type === 'send' && isWithheld(state, effect.message)) return;
       core.effects.push(effect);
     },
@@ -70,7 +70,7 @@ export function createReplica(context: ReplicaContext, rules: Rules = honestRule
     state,
     step(event) {
       core.effects = [];
-      if (state.stopped !== null) return core.effects;
+      if (state.stopReason !== null) return core.effects;
       handleEvent(core, event);
       finishInstances(core);
       return core.effects;
@@ -113,7 +113,7 @@ function onStart(core: CoinCore, durable: DurableState): void {
   recoverSeries(state, durable);
   const agreements = recoverAgreements(durable);
   if (!agreements) {
-    state.stopped = corruptionError('agreement');
+    state.stopReason = corruptionError('agreement');
     return;
   }
   for (const agreement of agreements) {
@@ -185,8 +185,8 @@ function finishInstances(core: CoinCore): void {
   for (;;) {
     const { instance, decision } = state.open;
     const open = state.agreements.get(instance);
-    if (open?.decided && decision === null) {
-      decide(state, open.decided.value, roundIn(open), core.effects);
+    if (open?.ownDecision && decision === null) {
+      decide(state, open.ownDecision.value, currentRoundOf(open), core.effects);
     }
     const agreements = [...state.agreements.values()];
     const isOver = agreements.some(
@@ -219,9 +219,9 @@ function moveToInstance(core: CoinCore, next: number): void {
  */
 function onTimeout(core: CoinCore): void {
   const { state } = core;
-  if (state.hasSigned) setResendTimer(core);
+  if (state.hasNewStatement) setResendTimer(core);
   else requestResend(core);
-  state.hasSigned = false;
+  state.hasNewStatement = false;
   state.resendCounts.clear();
 }
 

@@ -13,7 +13,7 @@ export interface CoinState extends InstanceSeries {
   /** The agreements by instance: at most `limits.instancesKept` before and after the open one. */
   readonly agreements: Map<number, Agreement>;
   /** Whether this replica has signed a new statement since its retransmission timer last expired. */
-  hasSigned: boolean;
+  hasNewStatement: boolean;
   /** How many resend requests (AGAIN) of each peer were served since the last timeout, for the rate limit. */
   readonly resendCounts: Map<ReplicaId, number>;
   /** The last coin whose share the user has released by hand. */
@@ -21,7 +21,7 @@ export interface CoinState extends InstanceSeries {
   /** The rounds completed since the start, for the count of messages per round. */
   roundsEnded: number;
   /** Why this replica has stopped; `null` while it runs. */
-  stopped: string | null;
+  stopReason: string | null;
 }
 
 export function initialState(context: ReplicaContext): CoinState {
@@ -29,20 +29,20 @@ export function initialState(context: ReplicaContext): CoinState {
     ...createSeries(context, instances),
     switches: context.switches ?? [],
     agreements: new Map(),
-    hasSigned: false,
+    hasNewStatement: false,
     resendCounts: new Map(),
     releasedCoin: null,
     roundsEnded: 0,
-    stopped: null,
+    stopReason: null,
   };
 }
 
 /** The round that an agreement is in; 0 if this replica has taken part in none. */
-export function roundIn(agreement: Agreement): number {
+export function currentRoundOf(agreement: Agreement): number {
   if (agreement.round > 1) return agreement.round;
-  if (agreement.sent.some(({ kind }) => kind === 'BVAL')) return agreement.round;
+  if (agreement.sentStatements.some(({ kind }) => kind === 'BVAL')) return agreement.round;
   // The DECIDED messages of peers can complete a round in which this replica has not voted.
-  return agreement.rounds.get(1)?.union ? agreement.round : 0;
+  return agreement.rounds.get(1)?.supportedValues ? agreement.round : 0;
 }
 
 /** The coin whose share is ready, and waits for the user to release it. */
@@ -50,8 +50,8 @@ export function withheldShare(state: CoinState): CoinName | null {
   if (!state.switches.includes(manualSharesSwitch.name)) return null;
   const agreement = state.agreements.get(state.open.instance);
   if (!agreement) return null;
-  const { instance, round, sent } = agreement;
+  const { instance, round, sentStatements } = agreement;
   if (state.releasedCoin?.instance === instance && state.releasedCoin.round === round) return null;
-  const isReady = sent.some((body) => body.kind === 'COIN' && body.round === round);
+  const isReady = sentStatements.some((body) => body.kind === 'COIN' && body.round === round);
   return isReady ? { kind: 'COIN', instance, round } : null;
 }

@@ -15,7 +15,7 @@ import { summarizeSeries, type InstanceProgress } from '#protocols/shared/instan
 import type { Agreement, AgreementRound } from '#protocols/shared/kit/agreement/agreement.ts';
 import { sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';
 import type { CoinMessage } from './messages.ts';
-import { withheldShare, roundIn, type CoinState } from './state.ts';
+import { withheldShare, currentRoundOf, type CoinState } from './state.ts';
 
 const roundsShownMax = 6;
 const valuesSchema = v.pipe(v.array(bitSchema), v.maxLength(2));
@@ -44,12 +44,12 @@ export const detailOf = (summary: ReplicaSummary | null) =>
   summary?.detail as CoinDetail | undefined;
 
 export function summarize(state: Readonly<CoinState>): ReplicaSummary {
-  const { agreements, open, stopped, roundsEnded } = state;
+  const { agreements, open, stopReason, roundsEnded } = state;
   const agreement = agreements.get(open.instance);
   const latest =
-    agreement && roundIn(agreement) > 0 ? agreement : agreements.get(open.instance - 1);
+    agreement && currentRoundOf(agreement) > 0 ? agreement : agreements.get(open.instance - 1);
   const rounds: RoundSummary[] = [];
-  const last = latest ? roundIn(latest) : 0;
+  const last = latest ? currentRoundOf(latest) : 0;
   for (let number = Math.max(1, last - roundsShownMax + 1); number <= last; number++) {
     const round = latest?.rounds.get(number);
     if (round) rounds.push(summarizeRound(number, round, state.voters.length));
@@ -57,20 +57,23 @@ export function summarize(state: Readonly<CoinState>): ReplicaSummary {
   const progress = progressOf(state, agreement);
   return {
     ...summarizeSeries(state, withheldShare(state) ? { ...progress, wantsToss: true } : progress),
-    ...(stopped !== null && { role: 'stopped', assumptionBroken: stopped }),
+    ...(stopReason !== null && { role: 'stopped', assumptionBroken: stopReason }),
     detail: { instance: latest?.instance ?? 0, rounds, roundsEnded } satisfies CoinDetail,
   };
 }
 
 function summarizeRound(round: number, votes: AgreementRound, n: number): RoundSummary {
-  const { union, confs, shares, coin } = votes;
+  const { supportedValues, confs, shares, coin } = votes;
   const isSoleValue = (value: Bit) =>
     [...confs.values()].some((conf) => conf.join() === `${value}`);
   const signers = [...shares.keys()];
   return {
     round,
-    left: union ?? [],
-    alone: union && confs.size >= n - faultsTolerated(n) ? union.filter(isSoleValue) : null,
+    left: supportedValues ?? [],
+    alone:
+      supportedValues && confs.size >= n - faultsTolerated(n)
+        ? supportedValues.filter(isSoleValue)
+        : null,
     shares: signers.filter((id) => shares.get(id)),
     falseShares: signers.filter((id) => !shares.get(id)),
     coin: coin === 'asked' ? null : coin,
@@ -79,15 +82,17 @@ function summarizeRound(round: number, votes: AgreementRound, n: number): RoundS
 
 function progressOf(state: CoinState, agreement: Agreement | undefined): InstanceProgress {
   const { self, voters } = state;
-  const phase = agreement ? roundIn(agreement) : 0;
+  const phase = agreement ? currentRoundOf(agreement) : 0;
   const round = agreement?.rounds.get(phase);
   if (!agreement || !round) return { phase, value: null, tallies: [], waitsFor: [] };
 
   const tallies = talliesOf(round, voters);
-  const ownVotes = agreement.sent.filter((body) => body.round === phase);
+  const ownVotes = agreement.sentStatements.filter((body) => body.round === phase);
   const step = tallies.findLast(({ name }) => ownVotes.some(({ kind }) => kind === name));
   const hasVoted = (id: ReplicaId) =>
-    agreement.decided ? agreement.decisions.has(id) : step?.votes.some(({ from }) => from === id);
+    agreement.ownDecision
+      ? agreement.decisions.has(id)
+      : step?.votes.some(({ from }) => from === id);
   const value = ownVotes.find((body) => body.kind === 'BVAL')?.value ?? null;
   return { phase, value, tallies, waitsFor: voters.filter((id) => id !== self && !hasVoted(id)) };
 }
@@ -131,14 +136,14 @@ function messagesPerRound(n: number, bvals: number) {
 }
 
 export const counts: MessageCountSpec<CoinMessage> = {
-  per: 'round',
+  countedPer: 'round',
   kinds: [
     { id: 'BVAL', title: 'BVAL' },
     { id: 'AUX', title: 'AUX' },
     { id: 'CONF', title: 'CONF' },
     { id: 'COIN', title: 'shares of the coin' },
   ],
-  apart: [
+  overheadKinds: [
     { id: 'DECIDED', title: 'announcements: n(n − 1) for each decision' },
     { id: 'AGAIN', title: 'questions for lost messages, with answers' },
   ],
@@ -146,14 +151,14 @@ export const counts: MessageCountSpec<CoinMessage> = {
     { title: 'with both values', text: '5n(n − 1)', perDecision: (n) => messagesPerRound(n, 2) },
     { title: 'with one value', text: '4n(n − 1)', perDecision: (n) => messagesPerRound(n, 1) },
   ],
-  decided: (summary) => (detailOf(summary)?.roundsEnded ?? 0) + summary.term,
-  sorter() {
+  decisionCount: (summary) => (detailOf(summary)?.roundsEnded ?? 0) + summary.term,
+  createClassifier() {
     let isAnswer = false;
     return {
-      begin(cause) {
+      beginStep(cause) {
         isAnswer = cause?.message.type === 'AGAIN';
       },
-      sort: (_, { type }) => (isAnswer ? 'AGAIN' : type),
+      classify: (_, { type }) => (isAnswer ? 'AGAIN' : type),
     };
   },
 };

@@ -28,7 +28,7 @@ export function giveOrder(context: Context, number: number, order: Order): void 
   // With oral messages, the commander's round 1 ends as soon as it gives the order.
   if (!context.state.isSigned && context.state.general.m > 0) instance.round = 2;
   persistAndRelay(context, instance, 0);
-  pruneOldest(context);
+  pruneOldestInstance(context);
 }
 
 /**
@@ -49,7 +49,7 @@ export function onOrder(context: Context, sender: number, message: OrderMessage)
   if (known) return receiveOrder(context, known, message);
   if (state.isSigned) onNewSignedOrder(context, message);
   else onNewOralOrder(context, sender, message);
-  pruneOldest(context);
+  pruneOldestInstance(context);
 }
 
 /**
@@ -93,7 +93,7 @@ function onNewOralOrder(context: Context, sender: number, message: OrderMessage)
   const path = `${commander}`;
   if (sender === commander && isTooOld(context, number, path)) return;
   bufferOrder(context, sender, message);
-  const witnesses = state.buffered.filter((buffer) => buffer.has(number));
+  const witnesses = state.bufferedOrders.filter((buffer) => buffer.has(number));
   const isOnlyCommander = sender === commander && witnesses.length === 1;
   const isWitnessed = !isOnlyCommander && witnesses.length >= rules.witnessesNeeded(state.general);
   if (!isWitnessed) {
@@ -109,7 +109,7 @@ function onNewOralOrder(context: Context, sender: number, message: OrderMessage)
 
 /** Buffers the first message on each path. To bound memory, it keeps only the sender's highest instances (K11). */
 function bufferOrder({ state, rules }: Context, sender: number, message: OrderMessage): void {
-  const buffer = state.buffered[sender] as BufferedOrders;
+  const buffer = state.bufferedOrders[sender] as BufferedOrders;
   const earlier = buffer.get(message.instance) ?? [];
   if (earlier.some(({ path }) => path.join() === message.path.join())) return;
   buffer.set(message.instance, [...earlier, message]);
@@ -152,7 +152,7 @@ function beginInstance({ state }: Context, number: number): Instance {
 }
 
 /** Deletes the lowest instance if the general keeps too many. The quotas ensure that it has ended (BG9, BG10). */
-function pruneOldest({ state, rules, effects }: Context): void {
+function pruneOldestInstance({ state, rules, effects }: Context): void {
   if (state.instances.length <= rules.instancesKept(state.general.n)) return;
   const { number, timer } = state.instances.shift() as Instance;
   if (timer !== null) effects.push({ type: 'cancelTimer', timer });

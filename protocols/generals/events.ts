@@ -40,7 +40,7 @@ const eventKinds = {
     'warning',
     orderFields,
     '{who} ignores “{order}” from {from}: its round is over. Either {from} is faulty, or the network is slower than assumed',
-    { once: ['instance', 'from'], rule: 'BG3' },
+    { dedupeFields: ['instance', 'from'], rule: 'BG3' },
   ),
   notBegun: event(
     'warning',
@@ -52,7 +52,7 @@ const eventKinds = {
       }),
     },
     '{who} does not begin instance {instance} without more witnesses: {reason}',
-    { once: ['instance'], rule: 'BG9' },
+    { dedupeFields: ['instance'], rule: 'BG9' },
   ),
   orderRefused: event(
     'warning',

@@ -9,7 +9,7 @@ import { detailOf } from './summary.ts';
 const conflictingOrders: EvidenceKind<OrderStatement> = {
   id: 'E1',
   title: 'two different orders',
-  convicts([first, second], { voters }) {
+  provenClaim([first, second], { voters }) {
     if (!first || !second) return null;
     if (first.signer !== voters[0] || second.signer !== voters[0]) return null;
     const a = first.body;

@@ -1,7 +1,7 @@
 /** The entry of the Byzantine generals in the protocol registry. */
 import { signedRequestSchema } from '#protocols/shared/contract/service/client.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
-import type { ToleranceView, Terms } from '#protocols/shared/contract/display/terms.ts';
+import type { FaultToleranceInfo, Terms } from '#protocols/shared/contract/display/terms.ts';
 import { delayBoundOf } from '#protocols/shared/contract/timing.ts';
 import { seconds } from '#protocols/shared/contract/display/words.ts';
 import { instanceTerms } from '#protocols/shared/instances/terms.ts';
@@ -20,7 +20,7 @@ import {
 import type { GeneralsState } from './state.ts';
 import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
 
-function describeSize(n: number, enabled?: readonly string[]): ToleranceView {
+function describeSize(n: number, enabled?: readonly string[]): FaultToleranceInfo {
   const { isSigned, m } = settingOf(enabled);
   const f = traitorsTolerated(n, enabled);
   const liars = m === 1 ? 'one liar' : 'two liars';
@@ -40,20 +40,21 @@ function describeSize(n: number, enabled?: readonly string[]): ToleranceView {
 const terms: Terms = {
   ...instanceTerms('round'),
   roles: { leader: 'commander', follower: 'lieutenant', candidate: '', stopped: 'stopped' },
-  emptyLog: 'The commander has given no order yet.',
-  withoutLeader: () => 'There is no commander, and so no next order.',
-  onDisk: 'all that it was told',
-  pace: (timing) =>
+  emptyLogText: 'The commander has given no order yet.',
+  leaderFailureText: () => 'There is no commander, and so no next order.',
+  durableStateText: 'all that it was told',
+  timeoutsText: (timing) =>
     `Assumption: every message arrives within Δ = ${seconds(delayBoundOf(timing))}.`,
-  size: describeSize,
+  faultTolerance: describeSize,
   faultsLeft: (alive, n, enabled) => Math.max(0, traitorsTolerated(n, enabled) - (n - alive)),
-  dots: [{ shape: 'request', heavy: true, meaning: 'An order, in the colour of its round' }],
-  legend: {
+  dotLegend: [{ shape: 'request', heavy: true, meaning: 'An order, in the colour of its round' }],
+  roleLegend: {
     leader: 'Commander, with its round',
     candidate: null,
     follower: 'Lieutenant; the arc is the time left in its round',
   },
-  says: ({ name, term }) => `${term === 1 ? 'orders' : 'reports'}: ${name.toLowerCase()}`,
+  describeMessage: ({ name, term }) =>
+    `${term === 1 ? 'orders' : 'reports'}: ${name.toLowerCase()}`,
   leaderTimers: roundTimerNames.slice(0, 1),
   timers: Object.fromEntries(
     roundTimerNames.map((name) => [name, { actionText: 'End the round' }]),
@@ -64,14 +65,14 @@ export const generals: Protocol<OrderMessage, GeneralsState, GeneralsNote> = {
   name: 'generals',
   title: 'Byzantine generals',
   tagline: 'One order, and somebody lies',
-  promise:
+  whenToChoose:
     'A commander orders attack or retreat. All honest generals do the same, even if the commander lies.',
   terms,
   instances,
   timing: 'synchronous',
   version: 2,
   message: messageSchema,
-  counts,
+  messageCounts: counts,
   clientMessage: signedRequestSchema,
   events: generalsEvents,
   // Signing affects only SM(m): oral orders contain no statements, so the host signs nothing in them.
@@ -83,7 +84,7 @@ export const generals: Protocol<OrderMessage, GeneralsState, GeneralsNote> = {
   quorum: (n, enabled) => n - traitorsTolerated(n, enabled),
   switches: [signedOrdersSwitch, twoLiarsSwitch],
   repliesNeeded: (n, enabled) => traitorsTolerated(n, enabled) + 1,
-  reads: () => [],
+  readModes: () => [],
   operations: ['propose'],
   create: (context) => createReplica(context),
   guide: async () => (await import('./guide.ts')).generalsGuide,

@@ -31,7 +31,7 @@ export function createReplica(
     timing,
     instances: [],
     prunedUpTo: 0,
-    buffered: voters.map(() => new Map()),
+    bufferedOrders: voters.map(() => new Map()),
     quotaPaths: new Map(),
   };
   return {

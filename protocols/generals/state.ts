@@ -41,7 +41,7 @@ export interface GeneralsState {
   /** The instances up to this one are forgotten, and their messages ignored. */
   prunedUpTo: number;
   /** Buffered oral messages for instances that this general has not begun, by the sender's index (BG7). */
-  readonly buffered: readonly BufferedOrders[];
+  readonly bufferedOrders: readonly BufferedOrders[];
   /** For each instance, the path whose quota it counts against. A restart resets all quotas (BG9). */
   readonly quotaPaths: Map<number, Path>;
 }

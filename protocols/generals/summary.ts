@@ -100,11 +100,14 @@ export const counts: MessageCountSpec<OrderMessage> = {
     { id: '2', title: 'passed on once' },
     { id: '3', title: 'passed on twice' },
   ],
-  apart: [],
+  overheadKinds: [],
   formulas: [
     { title: 'of OM(2)', text: '(n − 1)(1 + (n − 2)²)', perDecision: messageCountsUpTo(3) },
     { title: 'of OM(1) or SM', text: '(n − 1)²', perDecision: messageCountsUpTo(2) },
   ],
-  decided: ({ commitIndex }) => commitIndex,
-  sorter: () => ({ begin: () => undefined, sort: (_, { path }) => `${path.length}` }),
+  decisionCount: ({ commitIndex }) => commitIndex,
+  createClassifier: () => ({
+    beginStep: () => undefined,
+    classify: (_, { path }) => `${path.length}`,
+  }),
 };

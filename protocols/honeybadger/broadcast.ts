@@ -2,7 +2,7 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { mayAnswer, sendAnswer } from '#protocols/shared/kit/answers.ts';
 import { notYetSigned, toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
-import { othersThan } from '#protocols/shared/slots/state.ts';
+import { otherVoters } from '#protocols/shared/slots/state.ts';
 import { echoedWrite, readyWrite } from './durable.ts';
 import {
   digestOfPayload,
@@ -28,7 +28,7 @@ import {
 export function broadcast(badger: Badger, proposal: Proposal, payload: Payload): void {
   const batch = { digest: digestOfPayload(payload), payload, signature: notYetSigned };
   persistEchoed(badger, proposal, batch);
-  send(badger, othersThan(badger.state), valMessage(badger, proposal, batch));
+  send(badger, otherVoters(badger.state), valMessage(badger, proposal, batch));
   sendEcho(badger, proposal, badger.state.setting.voters);
 }
 
@@ -56,8 +56,8 @@ function onVal(
   const { digest, n } = body;
   const refuse = (reason: 'not-proposer' | 'wrong-digest' | 'second-batch'): void =>
     note(badger, { note: 'batchRefused', from: signer, n, reason });
-  if (digest === proposal.echoed?.digest) return;
-  if (digest === proposal.delivered?.digest) return;
+  if (digest === proposal.echoedBatch?.digest) return;
+  if (digest === proposal.deliveredBatch?.digest) return;
   if (signer !== proposerOf(state, proposal)) return refuse('not-proposer');
   if (digest !== digestOfPayload(message.payload)) return refuse('wrong-digest');
 
@@ -70,7 +70,7 @@ function onVal(
   }
 
   const isAwaited =
-    !proposal.delivered && digest === rules.digestToDeliver(proposal, voters.length);
+    !proposal.deliveredBatch && digest === rules.digestToDeliver(proposal, voters.length);
   if (!isAwaited) return advanceBroadcast(badger, proposal);
   if (proposal.askedPeers.size > 0) note(badger, { note: 'batchFetched', n, of: signer });
   deliver(badger, proposal, batch);
@@ -78,7 +78,7 @@ function onVal(
 
 /** Persists the batch: a replica that echoes a batch must serve it on request, even after a restart (HBR3). */
 function persistEchoed({ effects }: Badger, proposal: Proposal, batch: SignedPayload): void {
-  proposal.echoed = batch;
+  proposal.echoedBatch = batch;
   effects.push({ type: 'persist', writes: [echoedWrite(proposal, batch)] });
 }
 
@@ -92,8 +92,11 @@ export function advanceBroadcast(badger: Badger, proposal: Proposal): void {
     effects.push({ type: 'persist', writes: [readyWrite(proposal, ready)] });
     sendReady(badger, proposal, voters);
   }
-  const missingDigest = proposal.delivered ? null : rules.digestToDeliver(proposal, voters.length);
-  if (missingDigest === proposal.echoed?.digest) deliver(badger, proposal, proposal.echoed);
+  const missingDigest = proposal.deliveredBatch
+    ? null
+    : rules.digestToDeliver(proposal, voters.length);
+  if (missingDigest === proposal.echoedBatch?.digest)
+    deliver(badger, proposal, proposal.echoedBatch);
   askForBatches(badger, proposal, missingDigest);
 }
 
@@ -102,10 +105,10 @@ export function advanceBroadcast(badger: Badger, proposal: Proposal): void {
  * any batch that differs from its own copy, because two signed VALs prove that the proposer equivocated.
  */
 function askForBatches(badger: Badger, proposal: Proposal, missingDigest: string | null): void {
-  const { n, proposer, echoed, echoes, askedPeers } = proposal;
+  const { n, proposer, echoedBatch, echoes, askedPeers } = proposal;
   for (const [id, digest] of echoes) {
-    if (digest === echoed?.digest) continue;
-    const mayCompare = echoed !== null && !askedPeers.has(id);
+    if (digest === echoedBatch?.digest) continue;
+    const mayCompare = echoedBatch !== null && !askedPeers.has(id);
     if (digest !== missingDigest && !mayCompare) continue;
     const purpose = digest === missingDigest ? 'to deliver' : 'to compare';
     if (askedPeers.get(id) === purpose) continue;
@@ -120,19 +123,19 @@ function askForBatches(badger: Badger, proposal: Proposal, missingDigest: string
  */
 export function onFetchBatch(badger: Badger, from: ReplicaId, request: FetchBatch): void {
   const proposal = proposalAt(badger.state, request);
-  if (proposal?.echoed?.digest === request.digest) sendBatch(badger, proposal, from);
+  if (proposal?.echoedBatch?.digest === request.digest) sendBatch(badger, proposal, from);
 }
 
 /** Sends the echoed batch. The rate limit allows two requests in a period: one to compare, and one to deliver (K11). */
 export function sendBatch(badger: Badger, proposal: Proposal, to: ReplicaId): void {
-  if (!proposal.echoed) return;
+  if (!proposal.echoedBatch) return;
   if (!mayAnswer(badger, to, `batch ${instanceOf(proposal)}`, 2)) return;
-  sendAnswer(badger, to, valMessage(badger, proposal, proposal.echoed));
+  sendAnswer(badger, to, valMessage(badger, proposal, proposal.echoedBatch));
 }
 
 function deliver(badger: Badger, proposal: Proposal, batch: SignedPayload): void {
-  proposal.delivered = batch;
-  ensureSlot(badger.state, proposal.n).delivered.push(proposal);
+  proposal.deliveredBatch = batch;
+  ensureSlot(badger.state, proposal.n).deliveredProposals.push(proposal);
 }
 
 /** Retransmits this replica's ECHO and READY for `proposal`, unchanged. */
@@ -141,7 +144,7 @@ export function resendVotes(badger: Badger, proposal: Proposal, to: readonly Rep
   sendReady(badger, proposal, to);
 }
 
-function statementOn(
+function broadcastStatement(
   badger: Badger,
   position: ProposalId,
   kind: BroadcastStatement['kind'],
@@ -157,19 +160,19 @@ function statementOn(
 
 function valMessage(badger: Badger, proposal: Proposal, batch: SignedPayload): BroadcastMessage {
   const { digest, payload, signature } = batch;
-  const { body } = statementOn(badger, proposal, 'VAL', digest);
+  const { body } = broadcastStatement(badger, proposal, 'VAL', digest);
   const statement = { body, signer: proposerOf(badger.state, proposal), signature };
   return { type: 'VAL', statement, payload };
 }
 
 function sendEcho(badger: Badger, proposal: Proposal, to: readonly ReplicaId[]): void {
-  if (!proposal.echoed) return;
-  const statement = statementOn(badger, proposal, 'ECHO', proposal.echoed.digest);
+  if (!proposal.echoedBatch) return;
+  const statement = broadcastStatement(badger, proposal, 'ECHO', proposal.echoedBatch.digest);
   send(badger, to, { type: 'ECHO', statement });
 }
 
 function sendReady(badger: Badger, proposal: Proposal, to: readonly ReplicaId[]): void {
   if (proposal.readyDigest === null) return;
-  const statement = statementOn(badger, proposal, 'READY', proposal.readyDigest);
+  const statement = broadcastStatement(badger, proposal, 'READY', proposal.readyDigest);
   send(badger, to, { type: 'READY', statement });
 }

@@ -20,22 +20,22 @@ const subscriptionPeriods = 2;
  * Subscribes a lagging replica to newly executed slots, after it was sent all earlier ones. It has dropped the messages
  * of the running slots, so it needs their results until it is close enough to take part (HBR10).
  */
-export function addSubscriber({ subscribers }: BadgerState, id: ReplicaId): void {
-  subscribers.set(id, subscriptionPeriods);
+export function addSubscriber({ catchUpSubscribers }: BadgerState, id: ReplicaId): void {
+  catchUpSubscribers.set(id, subscriptionPeriods);
 }
 
 /** Sends the slot that was just executed to the replicas that are catching up. */
 export function sendToSubscribers(badger: Badger): void {
-  const { subscribers, executed } = badger.state;
-  for (const id of subscribers.keys()) sendDecision(badger, id, executed);
+  const { catchUpSubscribers, executed } = badger.state;
+  for (const id of catchUpSubscribers.keys()) sendDecision(badger, id, executed);
 }
 
 /** Resets the rate limit on responses, and expires subscribers that no longer ask for slots. Our addition (K11, HBR14). */
 export function onRateLimitReset(state: BadgerState): void {
   state.answered.clear();
-  for (const [id, periods] of state.subscribers) {
-    if (periods > 1) state.subscribers.set(id, periods - 1);
-    else state.subscribers.delete(id);
+  for (const [id, periods] of state.catchUpSubscribers) {
+    if (periods > 1) state.catchUpSubscribers.set(id, periods - 1);
+    else state.catchUpSubscribers.delete(id);
   }
 }
 
@@ -59,9 +59,9 @@ export function onExecutedReport(badger: Badger, from: ReplicaId, message: Execu
   const { state, rules } = badger;
   const { n, part, isLast, requests } = message;
   if (n <= state.executed || n > state.executed + limits.slotsPerAnswerMax) return;
-  const parts = state.reports.get(n) ?? [];
-  state.reports.set(n, parts);
-  const report = parts[part] ?? { digests: new Map(), confirmed: null };
+  const parts = state.slotReports.get(n) ?? [];
+  state.slotReports.set(n, parts);
+  const report = parts[part] ?? { digests: new Map(), confirmedReport: null };
   parts[part] = report;
   if (report.digests.has(from)) return;
 
@@ -69,7 +69,7 @@ export function onExecutedReport(badger: Badger, from: ReplicaId, message: Execu
   report.digests.set(from, digest);
   if (digest !== rules.confirmedDigest(report, state.setting.voters.length)) return;
 
-  report.confirmed = message;
+  report.confirmedReport = message;
   const batch = joinParts(parts);
   if (batch) state.learnedBatches.set(n, batch);
 }
@@ -78,16 +78,16 @@ export function onExecutedReport(badger: Badger, from: ReplicaId, message: Execu
 function joinParts(parts: readonly (ReportedPart | undefined)[]): Batch | null {
   const batches: Batch[] = [];
   for (const part of parts) {
-    if (!part?.confirmed) return null;
-    batches.push(part.confirmed.requests);
-    if (part.confirmed.isLast) return batches.flat();
+    if (!part?.confirmedReport) return null;
+    batches.push(part.confirmedReport.requests);
+    if (part.confirmedReport.isLast) return batches.flat();
   }
   return null;
 }
 
 /** Deletes the peers' reports about slots that have executed by now. */
-export function pruneReports({ reports, learnedBatches, executed }: BadgerState): void {
-  for (const bySlot of [reports, learnedBatches]) {
+export function pruneReports({ slotReports, learnedBatches, executed }: BadgerState): void {
+  for (const bySlot of [slotReports, learnedBatches]) {
     for (const n of bySlot.keys()) if (n <= executed) bySlot.delete(n);
   }
 }

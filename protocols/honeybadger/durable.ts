@@ -67,7 +67,7 @@ export function recover(
       const proposal = proposalAt({ n: Number(n), proposer: Number(proposer) });
       if (!proposal) return damaged(key);
       if (record === 'readied') proposal.readyDigest = parseDurable(digestSchema, key, value);
-      else proposal.echoed = parseDurable(signedPayloadSchema, key, value);
+      else proposal.echoedBatch = parseDurable(signedPayloadSchema, key, value);
     }
     for (let n = badger.state.stable.n + 1; durable.has(executedKey(n)); n++) {
       const key = executedKey(n);

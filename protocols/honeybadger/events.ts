@@ -19,7 +19,7 @@ const events = {
     'plain',
     { n: number, batch: commandsField(null) },
     '{who} proposes “{batch}” for slot {n}',
-    { decision: ['n'], rule: 'HBR1' },
+    { decisionFields: ['n'], rule: 'HBR1' },
   ),
   batchRefused: event(
     'warning',
@@ -33,19 +33,19 @@ const events = {
       }),
     },
     '{who} does not echo the batch of {from} for slot {n}: {reason}',
-    { rule: 'HBR2', once: ['from', 'n', 'reason'] },
+    { rule: 'HBR2', dedupeFields: ['from', 'n', 'reason'] },
   ),
   batchFetched: event(
     'election',
     { n: number, of: replica },
     '{who} lacked the batch of {of} for slot {n}, and got it from a replica that echoed it',
-    { rule: 'HBR3', decision: ['n'] },
+    { rule: 'HBR3', decisionFields: ['n'] },
   ),
   subsetAgreed: event(
     'plain',
     { n: number, batches: number, without: replicasField('') },
     'The replicas agree on {batches} batches for slot {n}[, without waiting for {without}]',
-    { rule: 'HBR6', once: ['n'], decision: ['n'] },
+    { rule: 'HBR6', dedupeFields: ['n'], decisionFields: ['n'] },
   ),
   sharesRefused: event(
     'warning',
@@ -61,13 +61,13 @@ const events = {
     'warning',
     { n: number, of: replica },
     'The batch of {of} for slot {n} holds no valid commands: all replicas count it as empty',
-    { rule: 'HBR7', once: ['n', 'of'] },
+    { rule: 'HBR7', dedupeFields: ['n', 'of'] },
   ),
   repeatAsked: event(
     'election',
     { n: number },
     '{who} has made no progress in slot {n}[ for {waited}], and asks the others to repeat their messages',
-    { rule: 'HBR12', once: ['n'] },
+    { rule: 'HBR12', dedupeFields: ['n'] },
   ),
   recovered: event(
     'plain',
@@ -78,7 +78,12 @@ const events = {
     '{who} is back, with {stable} and {slots} on its disk',
     { rule: 'HBR13' },
   ),
-  ...slotEvents({ title: 'HoneyBadger', slot: 'slot', checkpoints: 'HBR11', transfer: 'HBR11' }),
+  ...slotEvents({
+    title: 'HoneyBadger',
+    slotNoun: 'slot',
+    checkpointRule: 'HBR11',
+    transferRule: 'HBR11',
+  }),
 };
 
 export const badgerEvents = eventTable(events, reasons);

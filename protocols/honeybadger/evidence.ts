@@ -44,7 +44,7 @@ function conflictingDigests(parts: readonly Signed<BadgerStatement>[]) {
 const doubleProposal: EvidenceKind<BadgerStatement> = {
   id: 'E1',
   title: 'two batches for one slot',
-  convicts(parts) {
+  provenClaim(parts) {
     const conflict = conflictingDigests(parts);
     return conflict?.kind === 'VAL' ? `proposed ${conflict.both} for slot ${conflict.n}` : null;
   },
@@ -53,9 +53,9 @@ const doubleProposal: EvidenceKind<BadgerStatement> = {
 /** An honest replica sends one ECHO and one READY in each broadcast. These two may name different batches (HBR2). */
 const doubleVote: EvidenceKind<BadgerStatement> = {
   ...agreement.doubleVote,
-  convicts(parts, verification) {
+  provenClaim(parts, verification) {
     const conflict = conflictingDigests(parts);
-    if (!conflict) return agreement.doubleVote.convicts(parts, verification);
+    if (!conflict) return agreement.doubleVote.provenClaim(parts, verification);
     return conflict.kind === 'VAL'
       ? null
       : `sent ${conflict.kind} for ${conflict.both} as ${batchLabel(conflict)}`;

@@ -8,10 +8,10 @@ import { type Batch, requestKey } from '#protocols/shared/kit/requests/signed-ba
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { type CiphertextLabel, sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';
 import { checkpointIfDue } from '#protocols/shared/slots/checkpoints.ts';
-import { forwardTo } from '#protocols/shared/kit/requests/signed-requests.ts';
+import { forwardRequests } from '#protocols/shared/kit/requests/signed-requests.ts';
 import { executeSlot } from '#protocols/shared/slots/execution.ts';
 import { digestOf } from '#protocols/shared/slots/messages.ts';
-import { othersThan } from '#protocols/shared/slots/state.ts';
+import { otherVoters } from '#protocols/shared/slots/state.ts';
 import { broadcast } from './broadcast.ts';
 import { pruneReports, sendToSubscribers } from './catching-up.ts';
 import { executedWrite } from './durable.ts';
@@ -36,7 +36,7 @@ const cipherLabelOf = ({ n, proposer }: ProposalId): CiphertextLabel => ({
   instance: n,
   proposer,
 });
-export const proposalIdIn = ({ instance, proposer }: CiphertextLabel): ProposalId => ({
+export const proposalIdOfLabel = ({ instance, proposer }: CiphertextLabel): ProposalId => ({
   n: instance,
   proposer,
 });
@@ -55,7 +55,7 @@ export function beginSlot(badger: Badger): void {
   const slot = ensureSlot(state, n);
   if (slot.ownBatch !== null) return;
   // After a restart, only the disk knows that this replica has proposed.
-  if (slot.proposals[ownIndex(state)]?.echoed !== null) return;
+  if (slot.proposals[ownIndex(state)]?.echoedBatch !== null) return;
   const waiting = [...state.requests.roundRobin()];
   if (rules.fitsOneBatch(waiting, state.setting)) return encryptBatch(badger, slot, waiting);
   slot.ownBatch = 'drawing';
@@ -83,7 +83,7 @@ function encryptBatch(badger: Badger, slot: Slot, batch: Batch): void {
   const ownId = { n: slot.n, proposer: ownIndex(state) };
   slot.ownBatch = batch;
   note(badger, { note: 'proposed', n: slot.n, batch: summarizeBatch(batch) });
-  if (batch.length === 0 || !state.setting.encrypts) return propose(badger, ownId, batch);
+  if (batch.length === 0 || !state.setting.usesEncryption) return propose(badger, ownId, batch);
   effects.push({ type: 'ask', job: { type: 'encrypt', body: cipherLabelOf(ownId), batch } });
 }
 
@@ -93,7 +93,7 @@ function encryptBatch(badger: Badger, slot: Slot, batch: Batch): void {
  */
 export function propose(badger: Badger, ownId: ProposalId, payload: Payload): void {
   const proposal = proposalAt(badger.state, ownId);
-  if (ownId.n > badger.state.executed && proposal?.echoed === null) {
+  if (ownId.n > badger.state.executed && proposal?.echoedBatch === null) {
     broadcast(badger, proposal, payload);
   }
 }
@@ -107,10 +107,10 @@ export function advanceSlot(badger: Badger, slot: Slot): void {
 
 /** Inputs 1 for each delivered batch, and 0 for the rest once n − f agreements output 1 (Figure 4; HBR4 to HBR6). */
 function agreeOnSubset(badger: Badger, slot: Slot): void {
-  const { rules, party } = badger;
-  for (const { agreement } of slot.delivered) giveInput(party, agreement, 1);
+  const { rules, agreementParty } = badger;
+  for (const { agreement } of slot.deliveredProposals) giveInput(agreementParty, agreement, 1);
   if (rules.mayVoteZero(slot)) {
-    for (const { agreement } of slot.proposals) giveInput(party, agreement, 0);
+    for (const { agreement } of slot.proposals) giveInput(agreementParty, agreement, 0);
   }
   slot.subset = rules.subsetOf(slot);
   if (slot.subset) noteSubset(badger, slot, slot.subset);
@@ -141,7 +141,7 @@ export function sendShares(
   const shares: Signed<CiphertextLabel>[] = [];
   for (const proposal of proposals) {
     if (!proposal.isShareSent) continue;
-    const batch = proposal.delivered ?? proposal.echoed;
+    const batch = proposal.deliveredBatch ?? proposal.echoedBatch;
     if (!batch || !isEncrypted(batch.payload)) continue;
     shares.push(proposal.shares.get(self) ?? toBeSignedWithShare(self, cipherLabelOf(proposal)));
   }
@@ -158,11 +158,11 @@ export function onShare(proposal: Proposal, share: Signed<CiphertextLabel>): voi
  * signatures of the clients inside.
  */
 function decryptBatch({ state, effects }: Badger, proposal: Proposal): void {
-  const { delivered, decrypted } = proposal;
-  if (decrypted !== null || !delivered) return;
-  const { payload } = delivered;
+  const { deliveredBatch, decryptedBatch } = proposal;
+  if (decryptedBatch !== null || !deliveredBatch) return;
+  const { payload } = deliveredBatch;
   if (!isEncrypted(payload)) {
-    proposal.decrypted = payload;
+    proposal.decryptedBatch = payload;
     return;
   }
   const threshold = sharesNeeded(state.setting.voters.length);
@@ -170,7 +170,7 @@ function decryptBatch({ state, effects }: Badger, proposal: Proposal): void {
     .filter((share) => share !== null)
     .slice(0, threshold);
   if (shares.length < threshold) return;
-  proposal.decrypted = 'asked';
+  proposal.decryptedBatch = 'asked';
   effects.push({ type: 'ask', job: { type: 'decrypt', shares, ciphertext: payload } });
 }
 
@@ -179,7 +179,7 @@ function decryptBatch({ state, effects }: Badger, proposal: Proposal): void {
  * empty result means that the ciphertext was invalid, or held a forged request.
  */
 export function onDecrypted(badger: Badger, proposal: Proposal, batch: Batch): void {
-  proposal.decrypted = batch;
+  proposal.decryptedBatch = batch;
   if (batch.length > 0) return;
   note(badger, { note: 'garbageIgnored', n: proposal.n, of: proposerOf(badger.state, proposal) });
 }
@@ -191,19 +191,19 @@ export function onFalseShares(
   signers: readonly ReplicaId[],
 ): void {
   for (const signer of signers) proposal.shares.set(signer, null);
-  proposal.decrypted = null;
+  proposal.decryptedBatch = null;
   note(badger, { note: 'sharesRefused', n: proposal.n, of: signers, secret: 'batch' });
 }
 
 /** Executes the slots that follow `executed`, as far as their requests are known. */
 export function executeReady(badger: Badger): void {
   const { state, rules, context, effects } = badger;
-  while (state.stopped === null && rules.isInWindow(state.executed + 1, state)) {
+  while (state.stopReason === null && rules.isInWindow(state.executed + 1, state)) {
     const n = state.executed + 1;
-    const batch = state.learnedBatches.get(n) ?? requestsOf(badger, n);
+    const batch = state.learnedBatches.get(n) ?? requestsOfSlot(badger, n);
     if (!batch) return;
     const slot = ensureSlot(state, n);
-    slot.executed = batch;
+    slot.executedBatch = batch;
     executeSlot(badger, digestOf(batch), batch);
     // A request that its client has abandoned never executes. It is dropped here, or it would begin slots for ever.
     state.requests.deleteAnswered(context.service);
@@ -211,25 +211,25 @@ export function executeReady(badger: Badger): void {
     effects.push({ type: 'persist', writes: [executedWrite(n, batch)] });
     pruneReports(state);
     updatePauses(badger, slot);
-    forwardOmitted(badger, slot);
+    forwardOmittedRequests(badger, slot);
     sendToSubscribers(badger);
     checkpointIfDue(badger);
   }
 }
 
 /** The requests that slot `n` executes; `null` until all batches of its subset are decrypted (HBR8). */
-function requestsOf(badger: Badger, n: number): Batch | null {
+function requestsOfSlot(badger: Badger, n: number): Batch | null {
   const slot = badger.state.slots.get(n);
   if (!slot?.subset) return null;
-  const batches = badger.rules.executionOrder(slot).map(({ decrypted }) => decrypted);
-  return batches.every(isBatch) ? deduplicate(badger, batches.flat()) : null;
+  const batches = badger.rules.executionOrder(slot).map(({ decryptedBatch }) => decryptedBatch);
+  return batches.every(isBatch) ? uniqueNewRequests(badger, batches.flat()) : null;
 }
 
 /**
  * Forwards the requests that were left out twice in a row, so that the others propose them. Our addition (HBR16): while
  * the others have work, the batch of a slower replica is always late.
  */
-function forwardOmitted(badger: Badger, slot: Slot): void {
+function forwardOmittedRequests(badger: Badger, slot: Slot): void {
   const { state } = badger;
   if (!isBatch(slot.ownBatch)) return;
   const waiting = slot.ownBatch.filter((request) => state.requests.has(request));
@@ -238,11 +238,11 @@ function forwardOmitted(badger: Badger, slot: Slot): void {
     counts.set(key, (state.omissionCounts.get(key) ?? 0) + 1);
   state.omissionCounts = counts;
   const toSend = waiting.filter((request) => counts.get(requestKey(request)) === 2);
-  forwardTo(badger, othersThan(state), toSend);
+  forwardRequests(badger, otherVoters(state), toSend);
 }
 
 /** Removes duplicates and requests that earlier slots executed. All replicas have the same client table (HBR8). */
-function deduplicate({ context }: Badger, requests: Batch): Batch {
+function uniqueNewRequests({ context }: Badger, requests: Batch): Batch {
   const unique = new Map<string, SignedRequest>();
   for (const request of requests) {
     const key = requestKey(request);

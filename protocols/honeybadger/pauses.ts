@@ -15,13 +15,13 @@ export const pauseTimer = 'pause';
  */
 export function updatePauses(badger: Badger, slot: Slot): void {
   const { state, rules } = badger;
-  const executed = new Set(slot.executed?.map(requestKey));
+  const executed = new Set(slot.executedBatch?.map(requestKey));
   for (const proposal of slot.proposals) {
     const id = proposerOf(state, proposal);
-    const requests = isBatch(proposal.decrypted) ? proposal.decrypted : [];
+    const requests = isBatch(proposal.decryptedBatch) ? proposal.decryptedBatch : [];
     if (requests.some((request) => executed.has(requestKey(request)))) {
-      state.emptySlots.delete(id);
-      state.pauses.delete(id);
+      state.emptySlotCounts.delete(id);
+      state.pausedPeers.delete(id);
     }
     if (executed.size > 0) continue;
     if (id !== state.self && rules.wantsSlot(proposal)) countEmptySlot(badger, id);
@@ -29,23 +29,23 @@ export function updatePauses(badger: Badger, slot: Slot): void {
 }
 
 function countEmptySlot(badger: Badger, id: ReplicaId): void {
-  const { emptySlots, pauses } = badger.state;
-  const count = (emptySlots.get(id) ?? 0) + 1;
-  emptySlots.set(id, count);
+  const { emptySlotCounts, pausedPeers } = badger.state;
+  const count = (emptySlotCounts.get(id) ?? 0) + 1;
+  emptySlotCounts.set(id, count);
   const periods = badger.rules.pauseAfter(count);
   if (periods === 0) return;
-  if (pauses.size === 0) setPauseTimer(badger);
-  pauses.set(id, periods);
+  if (pausedPeers.size === 0) setPauseTimer(badger);
+  pausedPeers.set(id, periods);
 }
 
 /** Counts down the periods for which each rate-limited peer may not start a slot. Our addition (HBR15). */
 export function onPauseTimeout(badger: Badger): void {
-  const { pauses } = badger.state;
-  for (const [id, periods] of pauses) {
-    if (periods > 1) pauses.set(id, periods - 1);
-    else pauses.delete(id);
+  const { pausedPeers } = badger.state;
+  for (const [id, periods] of pausedPeers) {
+    if (periods > 1) pausedPeers.set(id, periods - 1);
+    else pausedPeers.delete(id);
   }
-  if (pauses.size > 0) setPauseTimer(badger);
+  if (pausedPeers.size > 0) setPauseTimer(badger);
 }
 
 function setPauseTimer({ context, effects }: Badger): void {

@@ -10,7 +10,7 @@ import type {
 import {
   coinNameIn,
   onCoin,
-  type Party,
+  type AgreementReplica,
   onAgreementMessage,
   repeatStatements,
 } from '#protocols/shared/kit/agreement/agreement.ts';
@@ -18,9 +18,9 @@ import { rateLimitTimer } from '#protocols/shared/kit/answers.ts';
 import { fetchTimer } from '#protocols/shared/kit/peer-rotation.ts';
 import { bytesOfBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import type { CiphertextLabel } from '#protocols/shared/kit/signatures/threshold.ts';
-import { takeRequests } from '#protocols/shared/slots/clients.ts';
+import { acceptClientRequests } from '#protocols/shared/slots/clients.ts';
 import { onSlotMessage, resumeSigning } from '#protocols/shared/slots/replica.ts';
-import { type OrderingHooks, othersThan, stopSigning } from '#protocols/shared/slots/state.ts';
+import { type OrderingHooks, otherVoters, stopSigning } from '#protocols/shared/slots/state.ts';
 import { onFetchTimeout, updateTransfer } from '#protocols/shared/slots/transfer.ts';
 import { onProbeTimeout, probeTimer } from '#protocols/shared/kit/probes.ts';
 import { onBroadcast, onFetchBatch, resendVotes } from './broadcast.ts';
@@ -42,7 +42,7 @@ import {
   onRandomSeed,
   onFalseShares,
   onShare,
-  proposalIdIn,
+  proposalIdOfLabel,
   propose,
 } from './ordering.ts';
 import { onPauseTimeout, pauseTimer } from './pauses.ts';
@@ -83,8 +83,8 @@ export function createReplica(
     context,
     rules: rulesCopy,
     effects: [],
-    ordering: orderingOf(() => badger),
-    party: {
+    ordering: orderingHooksOf(() => badger),
+    agreementParty: {
       self,
       voters,
       rules: rulesCopy,
@@ -102,7 +102,7 @@ export function createReplica(
       started = true;
       handleEvent(badger, event);
       executeReady(badger);
-      if (state.stopped !== null) return badger.effects;
+      if (state.stopReason !== null) return badger.effects;
       askIfBehind(badger);
       updateTransfer(badger);
       beginSlot(badger);
@@ -115,19 +115,20 @@ export function createReplica(
 /** The estimated size of an empty slot, in memory and in a response. */
 const emptySlotBytes = 512;
 
-function orderingOf(badger: () => Badger): OrderingHooks<Decision> {
+function orderingHooksOf(badger: () => Badger): OrderingHooks<Decision> {
   return {
     slotKeyPrefixes,
     leader: () => null,
-    decided(n) {
-      const batch = badger().state.slots.get(n)?.executed;
+    decisionAt(n) {
+      const batch = badger().state.slots.get(n)?.executedBatch;
       return batch ? splitIntoParts(n, batch) : null;
     },
     askForStatus: (id) => sendStatus(badger(), [id], 'ask'),
     lacksProofs: true,
     onAllSent: (requester) => addSubscriber(badger().state, requester),
-    bytesOf: (parts) => emptySlotBytes + bytesOfBatch(parts.flatMap(({ requests }) => requests)),
-    forget(n) {
+    decisionBytes: (parts) =>
+      emptySlotBytes + bytesOfBatch(parts.flatMap(({ requests }) => requests)),
+    discardUpTo(n) {
       const { state, effects } = badger();
       // Slot `n` itself is kept, because screens still show it.
       for (const key of state.slots.keys()) if (key < n) state.slots.delete(key);
@@ -143,7 +144,7 @@ function orderingOf(badger: () => Badger): OrderingHooks<Decision> {
 }
 
 /** Forwards an agreement's effects. Of its notes it keeps only invalid shares: the rest would flood the event list. */
-function emitFromAgreement(badger: Badger, effect: Parameters<Party['emit']>[0]): void {
+function emitFromAgreement(badger: Badger, effect: Parameters<AgreementReplica['emit']>[0]): void {
   if (effect.type !== 'note') {
     badger.effects.push(effect);
     return;
@@ -155,12 +156,12 @@ function emitFromAgreement(badger: Badger, effect: Parameters<Party['emit']>[0])
 
 function handleEvent(badger: Badger, event: Event<BadgerMessage>): void {
   // A stopped replica still handles requests, in order to refuse them.
-  if (badger.state.stopped !== null && event.type !== 'request') return;
+  if (badger.state.stopReason !== null && event.type !== 'request') return;
   switch (event.type) {
     case 'start':
       return onStart(badger, event.durable);
     case 'request':
-      takeRequests(badger, event.requests);
+      acceptClientRequests(badger, event.requests);
       return;
     case 'receive':
       return onReceive(badger, event.from, event.message);
@@ -169,7 +170,7 @@ function handleEvent(badger: Badger, event: Event<BadgerMessage>): void {
     case 'timeout':
       if (event.timer === rateLimitTimer) onRateLimitReset(badger.state);
       if (event.timer === fetchTimer) onFetchTimeout(badger);
-      if (event.timer === probeTimer) onProbeTimeout(badger, badger.state.rotation);
+      if (event.timer === probeTimer) onProbeTimeout(badger, badger.state.peerRotation);
       if (event.timer === pauseTimer) onPauseTimeout(badger);
       if (event.timer === resendTimer) onResendTimeout(badger);
       return;
@@ -187,8 +188,8 @@ function onWake(badger: Badger): void {
   const { state } = badger;
   state.progressAtTimer = null;
   onRateLimitReset(state);
-  state.pauses.clear();
-  sendStatus(badger, othersThan(state), 'ask');
+  state.pausedPeers.clear();
+  sendStatus(badger, otherVoters(state), 'ask');
   onFetchTimeout(badger);
 }
 
@@ -197,7 +198,7 @@ function onWake(badger: Badger): void {
  * or our repair of lost messages.
  */
 function onReceive(badger: Badger, from: ReplicaId, message: BadgerMessage): void {
-  const { state, party } = badger;
+  const { state, agreementParty } = badger;
   if (!state.setting.voters.includes(from)) return;
   switch (message.type) {
     case 'VAL':
@@ -215,12 +216,12 @@ function onReceive(badger: Badger, from: ReplicaId, message: BadgerMessage): voi
       const { signer, body } = message.statement;
       const proposal = admitStatement(badger, signer, proposalIdOf(body.instance));
       return updateProposal(badger, proposal, ({ agreement }) =>
-        onAgreementMessage(party, agreement, message),
+        onAgreementMessage(agreementParty, agreement, message),
       );
     }
     case 'SHARES':
       for (const share of message.shares) {
-        const proposal = admitStatement(badger, share.signer, proposalIdIn(share.body));
+        const proposal = admitStatement(badger, share.signer, proposalIdOfLabel(share.body));
         updateProposal(badger, proposal, (target) => onShare(target, share));
       }
       return;
@@ -265,25 +266,27 @@ function updateProposal(
 
 /** Handles the result of a host job: a coin, a random number, a ciphertext or a batch (Figure 1, steps 1 to 3). */
 function onJobResult(badger: Badger, answer: JobResult): void {
-  const { state, party } = badger;
+  const { state, agreementParty } = badger;
   const coin = coinNameIn(answer);
   if (coin) {
     const proposal = proposalAt(state, proposalIdOf(coin.instance));
-    return updateProposal(badger, proposal, ({ agreement }) => onCoin(party, agreement, answer));
+    return updateProposal(badger, proposal, ({ agreement }) =>
+      onCoin(agreementParty, agreement, answer),
+    );
   }
   switch (answer.type) {
     case 'flipped':
       return onRandomSeed(badger, answer.value);
     case 'encrypted':
-      return propose(badger, proposalIdIn(answer.body), answer.ciphertext);
+      return propose(badger, proposalIdOfLabel(answer.body), answer.ciphertext);
     case 'decrypted': {
-      const proposal = proposalAt(state, proposalIdIn(answer.body));
+      const proposal = proposalAt(state, proposalIdOfLabel(answer.body));
       return updateProposal(badger, proposal, (target) =>
         onDecrypted(badger, target, answer.batch),
       );
     }
     case 'falseShares': {
-      const proposal = proposalAt(state, proposalIdIn(answer.body as CiphertextLabel));
+      const proposal = proposalAt(state, proposalIdOfLabel(answer.body as CiphertextLabel));
       return updateProposal(badger, proposal, (target) =>
         onFalseShares(badger, target, answer.signers),
       );
@@ -296,7 +299,7 @@ function onJobResult(badger: Badger, answer: JobResult): void {
  * asks the peers to resend theirs. Our addition: the paper's replicas never restart (HBR12, HBR13).
  */
 function onStart(badger: Badger, durable: DurableState): void {
-  const { state, party } = badger;
+  const { state, agreementParty } = badger;
   if (durable.size === 0) return;
   const recovered = recover(badger, durable);
   if (!recovered.ok) return stopSigning(badger, recovered.error);
@@ -304,8 +307,8 @@ function onStart(badger: Badger, durable: DurableState): void {
   if (!resumeSigning(badger, recovered.stored)) return;
   for (const proposal of [...state.slots.values()].flatMap(({ proposals }) => proposals)) {
     resendVotes(badger, proposal, [state.self]);
-    repeatStatements(party, proposal.agreement, [state.self]);
+    repeatStatements(agreementParty, proposal.agreement, [state.self]);
   }
   executeReady(badger);
-  sendStatus(badger, othersThan(state), 'ask');
+  sendStatus(badger, otherVoters(state), 'ask');
 }

@@ -7,11 +7,11 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { repeatStatements } from '#protocols/shared/kit/agreement/agreement.ts';
 import { mayAnswer, retryPeriodOf } from '#protocols/shared/kit/answers.ts';
 import { awaitsCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
-import { sendMissing } from '#protocols/shared/slots/serving.ts';
+import { sendMissingHistory } from '#protocols/shared/slots/serving.ts';
 import { resendUnlessInFlight } from '#protocols/shared/slots/resending.ts';
 import { quorumOf } from '#protocols/shared/slots/setting.ts';
-import { othersThan } from '#protocols/shared/slots/state.ts';
-import { catchUp, peerIfLagging, transferProgress } from '#protocols/shared/slots/transfer.ts';
+import { otherVoters } from '#protocols/shared/slots/state.ts';
+import { catchUp, peerIfLagging, transferProgressKey } from '#protocols/shared/slots/transfer.ts';
 import { advanceBroadcast, sendBatch, resendVotes } from './broadcast.ts';
 import { addSubscriber } from './catching-up.ts';
 import { instanceOf, type ProposalId, proposalIdOf, type Status } from './messages.ts';
@@ -40,19 +40,19 @@ const resendsMax = 2;
 /** Called after every step: starts the timer if this replica or another one may lack a message. */
 export function updateResendTimer(badger: Badger): void {
   const { state, context, effects } = badger;
-  const hasDoubled = state.idleTimeouts > 0 && state.progressAtTimer !== null;
+  const hasDoubled = state.idleTimeoutCount > 0 && state.progressAtTimer !== null;
   if (hasDoubled && state.progressAtTimer !== progressKey(state)) resetBackoff(state);
   const isRunning = state.progressAtTimer !== null;
   if (isRunning) return;
   if (!awaitsPeers(state) && laggingPeers(state).length === 0) return;
   state.progressAtTimer = progressKey(state);
-  const ticks = retryPeriodOf(context.timing) * 2 ** state.idleTimeouts;
+  const ticks = retryPeriodOf(context.timing) * 2 ** state.idleTimeoutCount;
   effects.push({ type: 'setTimer', timer: resendTimer, ticksMin: ticks, ticksMax: ticks });
 }
 
 /** Resets the backoff. {@link updateResendTimer} then restarts the timer with its shortest duration. */
 function resetBackoff(state: BadgerState): void {
-  state.idleTimeouts = 0;
+  state.idleTimeoutCount = 0;
   state.progressAtTimer = null;
 }
 
@@ -69,11 +69,11 @@ export function onResendTimeout(badger: Badger): void {
     return resetBackoff(state);
   }
   state.progressAtTimer = null;
-  state.idleTimeouts = Math.min(state.idleTimeouts + 1, timerDoublingsMax);
+  state.idleTimeoutCount = Math.min(state.idleTimeoutCount + 1, timerDoublingsMax);
   if (!awaitsPeers(state)) return sendStatus(badger, laggingPeers(state), 'ask');
   const n = state.executed + 1;
   if (state.slots.has(n)) note(badger, { note: 'repeatAsked', n });
-  sendStatus(badger, othersThan(state), 'ask');
+  sendStatus(badger, otherVoters(state), 'ask');
   for (const id of undeliveredUpTo(n, state)) {
     const proposal = proposalAt(state, id);
     if (!proposal) continue;
@@ -91,7 +91,7 @@ export function askIfBehind(badger: Badger): void {
   if (lastAskedSlot !== null && executed < lastAskedSlot + limits.slotsPerAnswerMax / 2) return;
   state.lastAskedSlot = executed;
   resetBackoff(state);
-  sendStatus(badger, othersThan(state), 'tell');
+  sendStatus(badger, otherVoters(state), 'tell');
 }
 
 /** Sends this replica's progress and what it lacks (HBR12). With `ask`, the receivers reply with their own STATUS. */
@@ -103,7 +103,7 @@ export function sendStatus(
   const { state } = badger;
   const { stable, executed, requests, transfer, setting } = state;
   // While a quorum is sending it executed slots, this replica asks for no votes, to save bandwidth (K24).
-  const isFetching = (transfer?.ahead.size ?? 0) >= quorumOf(setting);
+  const isFetching = (transfer?.peersAhead.size ?? 0) >= quorumOf(setting);
   send(badger, to, {
     type: 'STATUS',
     stable: stable.n,
@@ -127,7 +127,7 @@ export function onStatus(badger: Badger, from: ReplicaId, status: Status): void 
   }
   if (mayAnswer(badger, from, 'status', limits.statusesAnsweredMax)) {
     if (status.asksBack) sendStatus(badger, [from], 'tell');
-    const isCaughtUp = sendMissing(badger, from, status);
+    const isCaughtUp = sendMissingHistory(badger, from, status);
     if (isCaughtUp && status.executed < state.executed) addSubscriber(state, from);
   }
   resendUnlessInFlight(badger, from, () => resendMissing(badger, from, status));
@@ -135,7 +135,7 @@ export function onStatus(badger: Badger, from: ReplicaId, status: Status): void 
 
 /** Resends this replica's messages that a STATUS asks for, each at most twice in a period of the rate limit (K11). */
 function resendMissing(badger: Badger, to: ReplicaId, status: Status): void {
-  const { state, party } = badger;
+  const { state, agreementParty } = badger;
   const mayResend = (key: string): boolean => mayAnswer(badger, to, key, resendsMax);
   for (const instance of status.undelivered) {
     const proposal = proposalAt(state, proposalIdOf(instance));
@@ -145,7 +145,8 @@ function resendMissing(badger: Badger, to: ReplicaId, status: Status): void {
   }
   for (const instance of status.running) {
     const agreement = proposalAt(state, proposalIdOf(instance))?.agreement;
-    if (agreement && mayResend(`agreement ${instance}`)) repeatStatements(party, agreement, [to]);
+    if (agreement && mayResend(`agreement ${instance}`))
+      repeatStatements(agreementParty, agreement, [to]);
   }
   const slot = state.slots.get(status.executed + 1);
   if (slot && mayResend(`shares ${slot.n}`)) sendShares(badger, slot.proposals, [to]);
@@ -169,7 +170,7 @@ function proposalIdsUpTo(last: number, { stable, setting }: BadgerState): Propos
 function undeliveredUpTo(last: number, state: BadgerState): ProposalId[] {
   return proposalIdsUpTo(last, state).filter((id) => {
     const proposal = proposalAt(state, id);
-    return !proposal?.delivered && proposal?.agreement.decided?.value !== 0;
+    return !proposal?.deliveredBatch && proposal?.agreement.ownDecision?.value !== 0;
   });
 }
 
@@ -193,17 +194,18 @@ function awaitsPeers(state: BadgerState): boolean {
 
 /** The peers that may know nothing of the last executed slot. All others ask for retransmission themselves. */
 function laggingPeers(state: BadgerState): ReplicaId[] {
-  return othersThan(state).filter((id) => (state.peerSlots.get(id) ?? 0) < state.executed);
+  return otherVoters(state).filter((id) => (state.peerSlots.get(id) ?? 0) < state.executed);
 }
 
 /** A text that changes whenever this replica makes progress. Byzantine messages alone cannot keep changing it. */
 function progressKey(state: BadgerState): string {
   const { executed, stable, requests, slots } = state;
   const steps = slots.get(executed + 1)?.proposals.map((proposal) => {
-    const { echoed, readyDigest, delivered, agreement, decrypted } = proposal;
+    const { echoedBatch, readyDigest, deliveredBatch, agreement, decryptedBatch } = proposal;
     return (
-      [echoed, readyDigest, delivered, decrypted].filter(Boolean).length + agreement.sent.length
+      [echoedBatch, readyDigest, deliveredBatch, decryptedBatch].filter(Boolean).length +
+      agreement.sentStatements.length
     );
   });
-  return [transferProgress(state), stable.n, requests.size > 0, steps].join(' ');
+  return [transferProgressKey(state), stable.n, requests.size > 0, steps].join(' ');
 }

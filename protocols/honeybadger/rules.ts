@@ -56,8 +56,8 @@ export function drawBatch(waiting: Batch, seed: number, setting: Setting): Batch
 }
 
 /** Whether the proposer claims to have a command for this slot (HBR10). Votes and empty batches claim nothing. */
-export function wantsSlot({ echoed, hasRequests }: Proposal): boolean {
-  return hasRequests || (echoed !== null && echoed.payload.length > 0);
+export function wantsSlot({ echoedBatch, hasRequests }: Proposal): boolean {
+  return hasRequests || (echoedBatch !== null && echoedBatch.payload.length > 0);
 }
 
 /** Whether to begin the next slot: this replica has requests, or a peer that is not rate-limited wants the slot (HBR10). */
@@ -65,7 +65,7 @@ export function hasWork(state: BadgerState): boolean {
   if (state.requests.size > 0) return true;
   const proposals = state.slots.get(state.executed + 1)?.proposals ?? [];
   const hasPause = ({ proposer }: Proposal): boolean =>
-    state.pauses.has(state.setting.voters[proposer] as ReplicaId);
+    state.pausedPeers.has(state.setting.voters[proposer] as ReplicaId);
   return proposals.some((proposal) => wantsSlot(proposal) && !hasPause(proposal));
 }
 
@@ -104,8 +104,8 @@ export function digestWithVotes(
  * Allows one ECHO for each broadcast (Figure 2; HBR2). Two quorums share an honest replica, so only one batch gets a
  * quorum.
  */
-export function mayEcho({ echoed }: Proposal): boolean {
-  return echoed === null;
+export function mayEcho({ echoedBatch }: Proposal): boolean {
+  return echoedBatch === null;
 }
 
 /**
@@ -133,7 +133,7 @@ export function digestToDeliver({ readies }: Proposal, n: number): string | null
  * enough: each replica may have delivered different batches, and then too few agreements would output 1.
  */
 export function mayVoteZero({ proposals }: Slot): boolean {
-  const accepted = proposals.filter(({ agreement }) => agreement.decided?.value === 1);
+  const accepted = proposals.filter(({ agreement }) => agreement.ownDecision?.value === 1);
   return accepted.length >= proposals.length - faultsTolerated(proposals.length);
 }
 
@@ -142,8 +142,8 @@ export function mayVoteZero({ proposals }: Slot): boolean {
  * all will deliver it.
  */
 export function subsetOf({ proposals }: Slot): readonly Proposal[] | null {
-  if (proposals.some(({ agreement }) => agreement.decided === null)) return null;
-  return proposals.filter(({ agreement }) => agreement.decided?.value === 1);
+  if (proposals.some(({ agreement }) => agreement.ownDecision === null)) return null;
+  return proposals.filter(({ agreement }) => agreement.ownDecision?.value === 1);
 }
 
 /**
@@ -152,7 +152,7 @@ export function subsetOf({ proposals }: Slot): readonly Proposal[] | null {
  */
 export function decryptableBatches({ subset }: Slot): readonly Proposal[] {
   if (subset === null) return [];
-  return subset.every(({ delivered }) => delivered !== null) ? subset : [];
+  return subset.every(({ deliveredBatch }) => deliveredBatch !== null) ? subset : [];
 }
 
 /** The batches of the subset execute in the roster order of their proposers, which all replicas share (HBR8). */

@@ -22,7 +22,7 @@ export const noEncryptionSwitch: Switch = {
 export interface Setting extends SlotSetting {
   /** The paper's batch size B: a replica samples its batch from this many pending requests (HBR1). */
   readonly requestsPerSlot: number;
-  readonly encrypts: boolean;
+  readonly usesEncryption: boolean;
   /** Whether only every third round of an agreement has a real coin (CC11). */
   readonly usesFixedCoins: boolean;
 }
@@ -43,7 +43,7 @@ export function settingOf(
     checkpointEvery,
     window: 2 * checkpointEvery,
     requestsPerSlot: options.requestsPerSlot ?? limits.requestsPerMessageMax,
-    encrypts: !switches.includes(noEncryptionSwitch.name),
+    usesEncryption: !switches.includes(noEncryptionSwitch.name),
     usesFixedCoins: !switches.includes(realCoinsSwitch.name),
   };
 }

@@ -4,7 +4,7 @@ import type { Effect } from '#protocols/shared/contract/replica.ts';
 import {
   type Agreement,
   newAgreement,
-  type Party,
+  type AgreementReplica,
 } from '#protocols/shared/kit/agreement/agreement.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
@@ -33,7 +33,7 @@ export interface SignedPayload {
 /** The batch of one proposer in one slot: its broadcast, the agreement about it, and its decryption. */
 export interface Proposal extends ProposalId {
   /** Durable. The batch that this replica has echoed, or proposed if it is the proposer. */
-  echoed: SignedPayload | null;
+  echoedBatch: SignedPayload | null;
   /** Whether the proposer has said in a STATUS that requests wait for this slot (HBR10). */
   hasRequests: boolean;
   /** Durable. The digest for which this replica has sent READY. */
@@ -44,7 +44,7 @@ export interface Proposal extends ProposalId {
   /** The peers that this replica has asked for their copy of the batch (HBR3), and why. */
   readonly askedPeers: Map<ReplicaId, 'to compare' | 'to deliver'>;
   /** The output of the broadcast. It never changes. */
-  delivered: SignedPayload | null;
+  deliveredBatch: SignedPayload | null;
   /** Decides whether the batch is in the subset. It outputs 1 only if an honest replica has delivered it (HBI3). */
   agreement: Agreement;
   /** Whether this replica has released its decryption share. */
@@ -52,7 +52,7 @@ export interface Proposal extends ProposalId {
   /** Each signer's first decryption share; `null` if that share was invalid. */
   readonly shares: Map<ReplicaId, Signed<CiphertextLabel> | null>;
   /** The decrypted requests; `asked` while the host decrypts them. */
-  decrypted: Batch | 'asked' | null;
+  decryptedBatch: Batch | 'asked' | null;
 }
 
 /** One run of the common subset protocol. The paper calls it an epoch. */
@@ -61,13 +61,13 @@ export interface Slot {
   /** One proposal for each replica, in the order of the roster. */
   readonly proposals: readonly Proposal[];
   /** The proposals whose broadcast has delivered, in the order of their delivery here. */
-  readonly delivered: Proposal[];
+  readonly deliveredProposals: Proposal[];
   /** This replica's batch; `drawing` while it waits for the host's random number to sample the requests. */
   ownBatch: Batch | 'drawing' | null;
   /** The common subset S, in the order of the roster; `null` until all agreements have an output (HBR6). */
   subset: readonly Proposal[] | null;
   /** Durable. The requests that this slot executed, in order. */
-  executed: Batch | null;
+  executedBatch: Batch | null;
 }
 
 /** The messages that report a slot's requests. They carry no proof, so f + 1 replicas must send the same (HBR14). */
@@ -77,7 +77,7 @@ export type Decision = readonly ExecutedReport[];
 export interface ReportedPart {
   /** The digest of each sender's first report. */
   readonly digests: Map<ReplicaId, string>;
-  confirmed: ExecutedReport | null;
+  confirmedReport: ExecutedReport | null;
 }
 
 export interface BadgerState extends SlotState<Decision> {
@@ -91,21 +91,21 @@ export interface BadgerState extends SlotState<Decision> {
   /** The replica's progress when the retransmission timer was set, to detect a stall; `null` if no timer runs (HBR12). */
   progressAtTimer: string | null;
   /** How often in a row the retransmission timer expired without progress. */
-  idleTimeouts: number;
+  idleTimeoutCount: number;
 
   /** The peers' reports of missed slots, by slot and part, up to `limits.slotsPerAnswerMax` slots after `executed`. */
-  readonly reports: Map<number, (ReportedPart | undefined)[]>;
+  readonly slotReports: Map<number, (ReportedPart | undefined)[]>;
   /** The requests of slots after `executed`, from f + 1 others or from the disk. */
   readonly learnedBatches: Map<number, Batch>;
   /** The value of `executed` at this replica's last catch-up request; `null` if it may ask again at once. */
   lastAskedSlot: number | null;
   /** The replicas that are behind and get each new slot, and for how many more periods (HBR14). */
-  readonly subscribers: Map<ReplicaId, number>;
+  readonly catchUpSubscribers: Map<ReplicaId, number>;
 
   /** For each peer, how many slots it has requested that stayed empty, since its last command (HBR15). */
-  readonly emptySlots: Map<ReplicaId, number>;
+  readonly emptySlotCounts: Map<ReplicaId, number>;
   /** The rate-limited peers, with the periods that remain. This replica begins no slot at their request. */
-  readonly pauses: Map<ReplicaId, number>;
+  readonly pausedPeers: Map<ReplicaId, number>;
   /** How often in a row each pending request of this replica's last batch was left out of a slot (HBR16). */
   omissionCounts: ReadonlyMap<string, number>;
 }
@@ -117,7 +117,7 @@ export interface Badger extends SlotsCore<Decision> {
   readonly state: BadgerState;
   readonly rules: Rules;
   /** The interface through which the binary agreements use this replica. */
-  readonly party: Party;
+  readonly agreementParty: AgreementReplica;
   /** Effects of the event that is being handled, in order. */
   effects: BadgerEffect[];
 }
@@ -128,13 +128,13 @@ export function initialState(self: ReplicaId, setting: Setting): BadgerState {
     peerSlots: new Map(),
     missedSlots: new Map(),
     progressAtTimer: null,
-    idleTimeouts: 0,
-    reports: new Map(),
+    idleTimeoutCount: 0,
+    slotReports: new Map(),
     learnedBatches: new Map(),
     lastAskedSlot: null,
-    subscribers: new Map(),
-    emptySlots: new Map(),
-    pauses: new Map(),
+    catchUpSubscribers: new Map(),
+    emptySlotCounts: new Map(),
+    pausedPeers: new Map(),
     omissionCounts: new Map(),
     ...initialSlotState<Decision>(self, setting),
     setting,
@@ -146,7 +146,14 @@ export function ensureSlot({ slots, setting }: BadgerState, n: number): Slot {
   const known = slots.get(n);
   if (known) return known;
   const proposals = setting.voters.map((_, proposer) => newProposal({ n, proposer }));
-  const slot = { n, proposals, delivered: [], ownBatch: null, subset: null, executed: null };
+  const slot = {
+    n,
+    proposals,
+    deliveredProposals: [],
+    ownBatch: null,
+    subset: null,
+    executedBatch: null,
+  };
   slots.set(n, slot);
   return slot;
 }
@@ -155,17 +162,17 @@ function newProposal(position: ProposalId): Proposal {
   return {
     n: position.n,
     proposer: position.proposer,
-    echoed: null,
+    echoedBatch: null,
     hasRequests: false,
     readyDigest: null,
     echoes: new Map(),
     readies: new Map(),
     askedPeers: new Map(),
-    delivered: null,
+    deliveredBatch: null,
     agreement: newAgreement(instanceOf(position)),
     isShareSent: false,
     shares: new Map(),
-    decrypted: null,
+    decryptedBatch: null,
   };
 }
 

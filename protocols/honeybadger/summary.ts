@@ -57,11 +57,11 @@ export const detailOf = ({ detail }: ReplicaSummary): BadgerDetail | null =>
   (detail as BadgerDetail | undefined) ?? null;
 
 export function summarize(state: Readonly<BadgerState>): ReplicaSummary {
-  const { setting, stopped, executed, stable, slots } = state;
+  const { setting, stopReason, executed, stable, slots } = state;
   const slot = slots.get(executed + 1) ?? slots.get(executed);
   const log: EntrySummary[] = [];
   for (let n = Math.max(stable.n, executed - logTailMax) + 1; n <= executed; n++) {
-    const batch = slots.get(n)?.executed ?? [];
+    const batch = slots.get(n)?.executedBatch ?? [];
     log.push({
       index: n,
       term: n,
@@ -71,7 +71,7 @@ export function summarize(state: Readonly<BadgerState>): ReplicaSummary {
     });
   }
   return {
-    role: stopped === null ? 'follower' : 'stopped',
+    role: stopReason === null ? 'follower' : 'stopped',
     term: slot?.n ?? executed,
     leader: null,
     votedFor: null,
@@ -82,7 +82,7 @@ export function summarize(state: Readonly<BadgerState>): ReplicaSummary {
     log,
     snapshotIndex: stable.n,
     configuration: { voters: setting.voters, votersOld: [], learners: [] },
-    assumptionBroken: stopped,
+    assumptionBroken: stopReason,
     executed: { n: executed, history: historyDigestOf(state) },
     ...(slot && { detail: { n: slot.n, proposals: slot.proposals.map(summarizeProposal) } }),
   };
@@ -98,19 +98,19 @@ function topVoteCount(votes: ReadonlyMap<ReplicaId, string>): number {
 }
 
 function summarizeProposal(proposal: Proposal): ProposalSummary {
-  const { echoed, delivered, agreement, decrypted } = proposal;
-  const batch = delivered ?? echoed;
-  const plaintext = batch && !isEncrypted(batch.payload) ? batch.payload : decrypted;
-  const [first] = agreement.sent;
+  const { echoedBatch, deliveredBatch, agreement, decryptedBatch } = proposal;
+  const batch = deliveredBatch ?? echoedBatch;
+  const plaintext = batch && !isEncrypted(batch.payload) ? batch.payload : decryptedBatch;
+  const [first] = agreement.sentStatements;
   return {
     digest: shortDigest(batch?.digest ?? ''),
-    isReceived: batch !== null && batch.digest === echoed?.digest,
+    isReceived: batch !== null && batch.digest === echoedBatch?.digest,
     echoes: topVoteCount(proposal.echoes),
     readies: topVoteCount(proposal.readies),
-    isDelivered: delivered !== null,
+    isDelivered: deliveredBatch !== null,
     input: first?.kind === 'BVAL' ? first.value : null,
     round: agreement.round,
-    output: agreement.decided?.value ?? null,
+    output: agreement.ownDecision?.value ?? null,
     shares: [...proposal.shares.values()].filter((share) => share !== null).length,
     isSealed: batch !== null && isEncrypted(batch.payload),
     batch: plaintext === null || plaintext === 'asked' ? null : summarizeBatch(plaintext),
@@ -181,10 +181,10 @@ const slotMessageTypes = Object.keys(messagesPerSlot(1, 1, 1));
 function createClassifier(): MessageClassifier<BadgerMessage> {
   let isResponse = false;
   return {
-    begin(cause) {
+    beginStep(cause) {
       isResponse = cause?.message.type === 'STATUS' || cause?.message.type === 'FETCH-BATCH';
     },
-    sort(_, { type }) {
+    classify(_, { type }) {
       if (slotMessageTypes.includes(type)) return isResponse ? 'again' : type;
       return type === 'CHECKPOINT' ? 'checkpoint' : 'help';
     },
@@ -193,7 +193,7 @@ function createClassifier(): MessageClassifier<BadgerMessage> {
 
 export const counts: MessageCountSpec<BadgerMessage> = {
   kinds: slotMessageTypes.map((id) => ({ id, title: id })),
-  apart: [
+  overheadKinds: [
     { id: 'again', title: 'repeated after a loss' },
     { id: 'checkpoint', title: 'checkpoints' },
     { id: 'help', title: 'help to catch up' },
@@ -210,6 +210,6 @@ export const counts: MessageCountSpec<BadgerMessage> = {
       perDecision: (n) => messagesPerSlot(n, 1, 0),
     },
   ],
-  decided: ({ commitIndex }) => commitIndex,
-  sorter: createClassifier,
+  decisionCount: ({ commitIndex }) => commitIndex,
+  createClassifier,
 };

@@ -37,12 +37,12 @@ export function mayPropose({ view, newViews, setting }: HotStuffState): boolean 
 /** Whether a block with commands was prepared in a view that failed, and is not committed yet. */
 export function needsEmptyBlock(
   { commandHeight }: BranchHeights,
-  { committed }: HotStuffState,
+  { lastCommitted }: HotStuffState,
 ): boolean {
-  return commandHeight > committed.height;
+  return commandHeight > lastCommitted.height;
 }
 
 /** The committed height that a proposal proves. It carries the last decision, so its receivers execute up to there. */
-export function provenCommittedHeight(_head: Node, { committed }: HotStuffState): number {
-  return committed.height;
+export function provenCommittedHeight(_head: Node, { lastCommitted }: HotStuffState): number {
+  return lastCommitted.height;
 }

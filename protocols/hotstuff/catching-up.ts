@@ -3,7 +3,7 @@ import { mayAnswer, sendAnswer } from '#protocols/shared/kit/answers.ts';
 import { listBytesMax } from '#protocols/shared/kit/requests/batches.ts';
 import {
   serveChunks,
-  isCheaperThan,
+  isStateTransferCheaper,
   type ChunkedState,
 } from '#protocols/shared/kit/certified-state.ts';
 import {
@@ -14,8 +14,8 @@ import {
   fastestSource,
   hasDelivered,
   isFetching,
-  isIdle,
-  noDownloads,
+  areDownloadsIdle,
+  emptyDownloads,
   type ChunkRequest,
   acceptOffer,
   acceptChunk,
@@ -30,7 +30,7 @@ import {
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { statementBytesMax, bytesOfBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
-import { prefixWithin, sizeOf } from '#protocols/shared/kit/answer-sizes.ts';
+import { prefixWithin, jsonSizeOf } from '#protocols/shared/kit/answer-sizes.ts';
 import { startProbing, type Probe, handleProbe } from '#protocols/shared/kit/probes.ts';
 import { digestOf, type Node, voteBodies } from './certificates.ts';
 import { makeStable, keepCheckpointDigest } from './execution.ts';
@@ -56,7 +56,7 @@ import {
   missingBlockQC,
   nextFetchPeer,
   type OfferedCheckpoint,
-  othersThan,
+  otherVoters,
 } from './state.ts';
 
 // State transfer: if the missing blocks are pruned or larger than the state, a replica fetches the state in chunks
@@ -70,15 +70,16 @@ function offerCheckpoint(hotStuff: HotStuff, to: ReplicaId, above: number): void
   const { state } = hotStuff;
   const offer = checkpointAbove(hotStuff, above);
   if (!offer || !mayAnswer(hotStuff, to, `stable ${offer.height}`)) return;
-  state.offered ??= offer;
+  state.offeredCheckpoint ??= offer;
   const { block, certificate } = offer;
   sendAnswer<HotStuffMessage>(hotStuff, to, { type: 'STABLE', block, certificate });
 }
 
 function checkpointAbove({ state }: HotStuff, above: number): StableCheckpoint | null {
   return (
-    [state.offered, state.stable].find((checkpoint) => checkpoint && checkpoint.height > above) ??
-    null
+    [state.offeredCheckpoint, state.stableCheckpoint].find(
+      (checkpoint) => checkpoint && checkpoint.height > above,
+    ) ?? null
   );
 }
 
@@ -92,17 +93,17 @@ export function onStable(
   { block, certificate }: Extract<HotStuffMessage, { type: 'STABLE' }>,
 ): void {
   const { state, rules } = hotStuff;
-  const { fetching, committed } = state;
+  const { blockFetch, lastCommitted } = state;
   const { checkpoint } = block;
-  if (!fetching || !othersThan(state).includes(from)) return;
+  if (!blockFetch || !otherVoters(state).includes(from)) return;
   if (!checkpoint) return;
   const { height } = checkpoint;
-  if (height <= committed.height || !admitOffer(fetching.downloads, from, height)) return;
+  if (height <= lastCommitted.height || !admitOffer(blockFetch.downloads, from, height)) return;
   const isCertified =
     certificate.block === digestOf(block, state.setting) &&
     isValidQC(hotStuff, certificate, rules.phases[0]);
   if (!isCertified) return note(hotStuff, { note: 'stateRefused', height, from });
-  fetching.offers.set(from, { ...checkpoint, block, certificate });
+  blockFetch.offers.set(from, { ...checkpoint, block, certificate });
   send(hotStuff, [from], { type: 'FETCH-STATE', height, pieces: [] });
 }
 
@@ -119,9 +120,11 @@ export function onFetchState(
   { height, pieces }: FetchState,
 ): void {
   const { state } = hotStuff;
-  const offer = [state.offered, state.stable].find((checkpoint) => checkpoint?.height === height);
+  const offer = [state.offeredCheckpoint, state.stableCheckpoint].find(
+    (checkpoint) => checkpoint?.height === height,
+  );
   if (!offer) return offerCheckpoint(hotStuff, from, height);
-  state.offered ??= offer;
+  state.offeredCheckpoint ??= offer;
   const { snapshot } = offer;
   if (pieces.length === 0 && mayAnswer(hotStuff, from, `pieces ${height}`)) {
     const list: ChunkDigests = { type: 'STATE', height, pieces: snapshot.chunkDigests };
@@ -130,7 +133,12 @@ export function onFetchState(
   const dataMessageOf = (chunkIndex: number, data: string): StateData => {
     return { type: 'DATA', height, piece: chunkIndex, data };
   };
-  serveChunks(hotStuff, { by: from, checkpoint: height, wanted: pieces }, snapshot, dataMessageOf);
+  serveChunks(
+    hotStuff,
+    { requester: from, checkpoint: height, chunkIndices: pieces },
+    snapshot,
+    dataMessageOf,
+  );
 }
 
 /**
@@ -143,19 +151,22 @@ export function onChunkDigests(
   { height, pieces: chunkDigests }: ChunkDigests,
 ): void {
   const { state, rules } = hotStuff;
-  const { fetching, committed, stable } = state;
-  const proof = fetching?.offers.get(from);
-  if (!fetching || proof?.height !== height) return;
-  fetching.offers.delete(from);
-  if (height <= committed.height) return;
+  const { blockFetch, lastCommitted, stableCheckpoint } = state;
+  const proof = blockFetch?.offers.get(from);
+  if (!blockFetch || proof?.height !== height) return;
+  blockFetch.offers.delete(from);
+  if (height <= lastCommitted.height) return;
   if (!rules.matchesCheckpoint(chunkDigests, proof)) {
     return note(hotStuff, { note: 'stateRefused', height, from });
   }
-  const { downloads } = fetching;
+  const { downloads } = blockFetch;
   if (!isFetching(downloads, height)) note(hotStuff, { note: 'stateFetched', height, from });
   const offer = { checkpoint: height, proof, chunkDigests };
-  const own = stable?.snapshot ?? null;
-  requestChunks(hotStuff, acceptOffer(downloads, { from, offer, others: othersThan(state), own }));
+  const ownState = stableCheckpoint?.snapshot ?? null;
+  requestChunks(
+    hotStuff,
+    acceptOffer(downloads, { from, offer, otherVoters: otherVoters(state), ownState }),
+  );
 }
 
 /**
@@ -168,9 +179,9 @@ export function onStateData(
   { height, piece: chunkIndex, data }: StateData,
 ): void {
   const { state, rules } = hotStuff;
-  const { fetching } = state;
-  if (!fetching) return;
-  const { downloads } = fetching;
+  const { blockFetch } = state;
+  if (!blockFetch) return;
+  const { downloads } = blockFetch;
   const outcome = acceptChunk(
     downloads,
     { from, checkpoint: height, chunk: chunkIndex, data },
@@ -185,10 +196,10 @@ export function onStateData(
       state.fetchPeer = fastestSource(downloads, state.setting.voters) ?? state.fetchPeer;
       dropDownloadsUpTo(downloads, height);
       installState(hotStuff, outcome.proof, outcome.state, from);
-      fetching.failures = 0;
-      fetching.takesState = false;
-      switchPeer(hotStuff, fetching, pickFetchPeer(state));
-      return askForBlocks(hotStuff, fetching, state.committed.height);
+      blockFetch.failureCount = 0;
+      blockFetch.acceptsSnapshot = false;
+      switchPeer(hotStuff, blockFetch, pickFetchPeer(state));
+      return askForBlocks(hotStuff, blockFetch, state.lastCommitted.height);
   }
 }
 
@@ -218,20 +229,20 @@ export function restoreState(hotStuff: HotStuff, snapshot: Snapshot): boolean {
   if (!parsed) return false;
   const { block: digest, height, view, justifyView, commandHeight, index } = parsed;
   const { service } = context;
-  const wasStopped = service.stopped;
-  service.resume(parsed.service);
+  const wasStopped = service.isStopped;
+  service.restoreCheckpoint(parsed.service);
   const root = { digest, view, height, justifyView, commandHeight };
-  state.offered = null;
+  state.offeredCheckpoint = null;
   state.root = { ...root, block: null, parent: null, committedHeight: height };
-  state.committed = state.root;
+  state.lastCommitted = state.root;
   state.nodes.clear();
   state.nodes.set(digest, state.root);
   updateHead(state);
-  state.index = index;
+  state.executedCount = index;
   state.failedViewCount = rules.failuresAfterCommit(state);
   keepCheckpointDigest(state, snapshot);
   effects.push({ type: 'restore', index });
-  if (state.head) onCertified(hotStuff, state.head, state.highQC);
+  if (state.highQCBlock) onCertified(hotStuff, state.highQCBlock, state.highQC);
   state.requests.deleteAnswered(service);
   if (parsed.service.stoppedAt !== null && !wasStopped) {
     const stopIndex = parsed.service.stoppedAt;
@@ -248,33 +259,33 @@ export function restoreState(hotStuff: HotStuff, snapshot: Snapshot): boolean {
  */
 export function updateFetch(hotStuff: HotStuff): void {
   const { state } = hotStuff;
-  const { fetching, committed } = state;
+  const { blockFetch, lastCommitted } = state;
   const missingQC = state.stopped === null ? missingBlockQC(state) : null;
   if (!missingQC) {
-    if (fetching) endRotation(hotStuff, state.rotation);
-    state.fetching = null;
+    if (blockFetch) endRotation(hotStuff, state.peerRotation);
+    state.blockFetch = null;
     return;
   }
-  if (fetching) return dropDownloadsUpTo(fetching.downloads, committed.height);
-  state.fetching = {
-    block: missingQC.block,
-    above: committed.height,
-    failures: 0,
+  if (blockFetch) return dropDownloadsUpTo(blockFetch.downloads, lastCommitted.height);
+  state.blockFetch = {
+    blockDigest: missingQC.block,
+    aboveHeight: lastCommitted.height,
+    failureCount: 0,
     reachedHeight: null,
-    takesState: true,
+    acceptsSnapshot: true,
     chunksAtTurnStart: 0,
     offers: new Map(),
-    downloads: noDownloads(),
+    downloads: emptyDownloads(),
   };
-  switchPeer(hotStuff, state.fetching, pickFetchPeer(state));
-  askForBlocks(hotStuff, state.fetching, committed.height);
+  switchPeer(hotStuff, state.blockFetch, pickFetchPeer(state));
+  askForBlocks(hotStuff, state.blockFetch, lastCommitted.height);
 }
 
 function switchPeer(hotStuff: HotStuff, fetching: BlockFetch, peer: ReplicaId): void {
   const { state } = hotStuff;
   state.fetchPeer = peer;
   fetching.chunksAtTurnStart = downloadProgress(fetching.downloads, state.setting.voters);
-  startTurn(hotStuff, state.rotation);
+  startTurn(hotStuff, state.peerRotation);
 }
 
 /** Requests the missing blocks, even during a state transfer: perhaps only a Byzantine replica offers that state. */
@@ -283,50 +294,51 @@ function askForBlocks(hotStuff: HotStuff, fetching: BlockFetch, above: number): 
   const missingQC = missingBlockQC(state);
   if (!missingQC) return;
   const { block } = missingQC;
-  fetching.block = block;
-  fetching.above = above;
+  fetching.blockDigest = block;
+  fetching.aboveHeight = above;
   fetching.reachedHeight = null;
   state.fetchPeer = pickFetchPeer(state);
   if (hasDelivered(fetching.downloads, state.fetchPeer)) return;
   note(hotStuff, { note: 'blocksFetched', from: state.fetchPeer, height: above });
-  const { takesState } = fetching;
+  const { acceptsSnapshot: takesState } = fetching;
   send(hotStuff, [state.fetchPeer], {
     type: 'FETCH',
     block,
     above,
-    size: state.rotation.size,
+    size: state.peerRotation.requestedSize,
     takesState,
   });
-  startProbing(hotStuff, state.rotation, state.fetchPeer);
+  startProbing(hotStuff, state.peerRotation, state.fetchPeer);
 }
 
 /** Moves on to the next peer, and requests outstanding chunks again. Our addition (C13, K23). */
 export function onFetchTimeout(hotStuff: HotStuff): void {
-  const { fetching, rotation } = hotStuff.state;
-  if (!fetching) return;
-  requestChunks(hotStuff, retryChunks(fetching.downloads));
-  if (extendTurn(hotStuff, rotation)) return;
-  if (!hasNewChunks(hotStuff, fetching)) backOff(hotStuff, rotation);
-  askNextPeer(hotStuff, fetching);
+  const { blockFetch, peerRotation } = hotStuff.state;
+  if (!blockFetch) return;
+  requestChunks(hotStuff, retryChunks(blockFetch.downloads));
+  if (extendTurn(hotStuff, peerRotation)) return;
+  if (!hasNewChunks(hotStuff, blockFetch)) backOff(hotStuff, peerRotation);
+  askNextPeer(hotStuff, blockFetch);
 }
 
 /** Asks the next peer at once if a probe shows a lost response, except during a state transfer. Our addition (K24). */
 export function onProbe(hotStuff: HotStuff, from: ReplicaId, probe: Probe): void {
-  const { fetching, rotation } = hotStuff.state;
-  const isLost = handleProbe(hotStuff, rotation, from, probe);
-  if (isLost && fetching && isIdle(fetching.downloads)) askNextPeer(hotStuff, fetching);
+  const { blockFetch, peerRotation } = hotStuff.state;
+  const isLost = handleProbe(hotStuff, peerRotation, from, probe);
+  if (isLost && blockFetch && areDownloadsIdle(blockFetch.downloads))
+    askNextPeer(hotStuff, blockFetch);
 }
 
 /** Asks the next peer for blocks, from a lower height after each failure: they may be on another branch (C13). */
 function askNextPeer(hotStuff: HotStuff, fetching: BlockFetch): void {
   const { state } = hotStuff;
-  const lowerHeight = fetching.above - Math.floor(2 ** (fetching.failures - 1));
-  if (!hasNewChunks(hotStuff, fetching)) fetching.failures++;
+  const lowerHeight = fetching.aboveHeight - Math.floor(2 ** (fetching.failureCount - 1));
+  if (!hasNewChunks(hotStuff, fetching)) fetching.failureCount++;
   switchPeer(hotStuff, fetching, nextFetchPeer(state));
   askForBlocks(
     hotStuff,
     fetching,
-    Math.max(state.committed.height, fetching.reachedHeight ?? lowerHeight),
+    Math.max(state.lastCommitted.height, fetching.reachedHeight ?? lowerHeight),
   );
 }
 
@@ -348,7 +360,7 @@ export function onFetch(
   if (branch[0]?.block.height !== above + 1) return offerCheckpoint(hotStuff, from, above);
   const history = branch.map(({ block }) => block);
   const offer = takesState ? checkpointAbove(hotStuff, above) : null;
-  if (offer && isCheaperThan(offer.snapshot, history.slice(0, offer.height - above))) {
+  if (offer && isStateTransferCheaper(offer.snapshot, history.slice(0, offer.height - above))) {
     return offerCheckpoint(hotStuff, from, above);
   }
 
@@ -395,8 +407,8 @@ export function onBlocks(
   { blocks, lastQC }: Extract<HotStuffMessage, { type: 'BLOCKS' }>,
 ): void {
   const { state, rules } = hotStuff;
-  const { fetching } = state;
-  if (!fetching) return;
+  const { blockFetch } = state;
+  if (!blockFetch) return;
   const certifies = (qc: Certificate | null, digest: string): boolean =>
     qc?.block === digest && isValidQC(hotStuff, qc, rules.phases[0]);
   let last: Node | null = null;
@@ -407,19 +419,19 @@ export function onBlocks(
     if (!parent || !certifies(block.justify, parent.digest)) break;
     if (block.height !== parent.height + 1 || block.view <= parent.view) break;
     const certificate = blocks[i + 1]?.justify ?? lastQC;
-    if (digest !== fetching.block && !certifies(certificate, digest)) break;
+    if (digest !== blockFetch.blockDigest && !certifies(certificate, digest)) break;
     if (!state.nodes.has(digest)) newBlocks.push(block);
     last = addBlock(hotStuff, block, { parent, digest });
   }
   if (!last) return note(hotStuff, { note: 'blocksRefused', from });
   if (newBlocks.length > 0) {
-    fetching.failures = 0;
-    fetching.reachedHeight = last.height;
+    blockFetch.failureCount = 0;
+    blockFetch.reachedHeight = last.height;
   }
   // A response to an older request triggers no new one: two requests in flight would fetch each block twice (K24).
-  const isAwaited = blocks[0]?.height === fetching.above + 1;
+  const isAwaited = blocks[0]?.height === blockFetch.aboveHeight + 1;
   if (!isAwaited || !missingBlockQC(state)) return;
-  recordAnswerSize(state.rotation, sizeOf(newBlocks));
-  if (state.rotation.isTurnEnding) switchPeer(hotStuff, fetching, nextFetchPeer(state));
-  askForBlocks(hotStuff, fetching, Math.max(last.height, fetching.reachedHeight ?? 0));
+  recordAnswerSize(state.peerRotation, jsonSizeOf(newBlocks));
+  if (state.peerRotation.isTurnEnding) switchPeer(hotStuff, blockFetch, nextFetchPeer(state));
+  askForBlocks(hotStuff, blockFetch, Math.max(last.height, blockFetch.reachedHeight ?? 0));
 }

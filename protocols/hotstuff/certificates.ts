@@ -123,28 +123,28 @@ export interface CommitRule {
   /**
    * How many certificates of consecutive views are needed to commit. 1 if views have phases: the last phase commits.
    */
-  readonly length: 1 | 2 | 3;
+  readonly chainLength: 1 | 2 | 3;
   /** The view of the block that a quorum of such votes would commit; `null` if they commit nothing. */
   committedView(vote: Vote): number | null;
 }
 
 /** Three certified blocks of consecutive views commit the lowest (C6). */
 export const threeChainRule: CommitRule = {
-  length: 3,
+  chainLength: 3,
   committedView: ({ view, justifyView, lockView }) =>
     lockView > 0 && justifyView === view - 1 && lockView === view - 2 ? lockView : null,
 };
 
 /** Two certified blocks of consecutive views commit the lower one (C10). */
 export const twoChainRule: CommitRule = {
-  length: 2,
+  chainLength: 2,
   committedView: ({ view, justifyView }) =>
     justifyView > 0 && justifyView === view - 1 ? justifyView : null,
 };
 
 /** The commit certificate commits its own block (Algorithm 2, decide phase). */
 export const threePhaseRule: CommitRule = {
-  length: 1,
+  chainLength: 1,
   committedView: ({ phase, view }) => (phase === 'commit' ? view : null),
 };
 
@@ -286,7 +286,7 @@ export interface Node {
   /** Height of the last block up to here that has commands; 0 for none. */
   readonly commandHeight: number;
   /** Set if the block arrived in a signed proposal, and was not fetched. It is kept for the screens. */
-  heard?: true;
+  isFromProposal?: true;
 }
 
 export const genesisNode: Node = {

@@ -4,12 +4,12 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import { firstBatch, type Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { leaderOf } from './rules.ts';
-import { viewEntryBlock, type HotStuff, note, othersThan } from './state.ts';
+import { viewEntryBlock, type HotStuff, note, otherVoters } from './state.ts';
 import type { Node } from './certificates.ts';
 import {
   hasClientSignature,
-  forwardTo,
-  resendWaiting,
+  forwardRequests,
+  resendWaitingRequests,
 } from '#protocols/shared/kit/requests/signed-requests.ts';
 
 /**
@@ -23,7 +23,7 @@ export function onRequest(hotStuff: HotStuff, messages: readonly ClientMessage[]
     note(hotStuff, { note: 'requestsRefused', reason: 'unsigned', count });
   }
   if (hotStuff.state.stopped !== null) return refuseRequests(hotStuff, requests, 'stopped-voting');
-  forwardTo(hotStuff, othersThan(hotStuff.state), enqueueRequests(hotStuff, requests));
+  forwardRequests(hotStuff, otherVoters(hotStuff.state), enqueueRequests(hotStuff, requests));
 }
 
 /** Answers executed requests again, and queues the rest. Returns those that were not queued before. */
@@ -64,7 +64,7 @@ export function addPendingRequests({ state, context }: HotStuff, batch: Batch): 
 /** Sends the next waiting requests to everybody again. */
 export function resendRequests(hotStuff: HotStuff): void {
   const { state } = hotStuff;
-  resendWaiting(hotStuff, othersThan(state), state.requests.roundRobin());
+  resendWaitingRequests(hotStuff, otherVoters(state), state.requests.roundRobin());
 }
 
 /** Whether any request waits. Drops those that have executed, or that their client gave up. */
@@ -76,7 +76,7 @@ export function hasPendingRequests({ state, context }: HotStuff): boolean {
 export function nextBatchOn(parent: Node, { state, context }: HotStuff): Batch {
   const proposedBatches: Batch[] = [];
   for (let node: Node | null = parent; node?.block; node = node.parent) {
-    if (node.height <= state.committed.height) break;
+    if (node.height <= state.lastCommitted.height) break;
     proposedBatches.push(node.block.batch);
   }
   return firstBatch(

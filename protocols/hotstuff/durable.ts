@@ -43,7 +43,15 @@ const putWrite = (key: string, value: unknown): Write => ({
 
 /** Writes the vote, the lock and the highest certificates as one record, so that they change atomically (C3). */
 export function safetyWrite(state: HotStuffState): Write {
-  const { lastVoted, vote, lock, timeout, highQC, decided, highTC } = state;
+  const {
+    lastVotedView: lastVoted,
+    lastVote: vote,
+    lock,
+    lastTimeout: timeout,
+    highQC,
+    decided,
+    highTC,
+  } = state;
   return putWrite('safety', { lastVoted, vote, lock, timeout, highQC, decided, highTC });
 }
 
@@ -107,14 +115,14 @@ const checkpointHeaderSchema = v.strictObject({
 
 export interface RecoveredState {
   readonly ok: true;
-  readonly stable: StableCheckpoint | null;
+  readonly stableCheckpoint: StableCheckpoint | null;
   /** The stored vote, lock and highest certificates; `null` if the replica has never voted or timed out. */
-  readonly safety: SafetyRecord | null;
+  readonly safetyRecord: SafetyRecord | null;
   readonly proposal: Proposal | null;
   /** The stored blocks with their digests, by ascending height. */
   readonly blocks: readonly { readonly block: Block; readonly digest: string }[];
   /** The reason why the replica stopped signing before its crash; `null` if it did not stop. */
-  readonly stopped: string | null;
+  readonly stopReason: string | null;
 }
 
 /** Reads the replica's records from its disk after a restart. Returns an error if they are corrupt. */
@@ -126,14 +134,14 @@ function readDurableState(durable: DurableState): RecoveredState {
   const keys = [...durable.keys()].filter((key) => key.startsWith(blockPrefix)).sort();
   return {
     ok: true,
-    stable: readCheckpoint(durable),
-    safety: readDurable(durable, safetyRecordSchema, 'safety'),
+    stableCheckpoint: readCheckpoint(durable),
+    safetyRecord: readDurable(durable, safetyRecordSchema, 'safety'),
     proposal: readDurable(durable, proposalSchema, 'proposal'),
     blocks: keys.map((key) => ({
       block: parseDurable(blockSchema, key, durable.get(key)),
       digest: key.slice(key.lastIndexOf('/') + 1),
     })),
-    stopped: readDurable(durable, v.string(), 'stopped'),
+    stopReason: readDurable(durable, v.string(), 'stopped'),
   };
 }
 

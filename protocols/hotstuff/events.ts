@@ -29,7 +29,7 @@ const eventSpecs = {
       ),
     },
     'In view {view}, {who} proposes {commands}',
-    { decision: ['view'], rule: 'H1' },
+    { decisionFields: ['view'], rule: 'H1' },
   ),
   proposalRefused: event(
     'warning',
@@ -84,7 +84,7 @@ const eventSpecs = {
       block: digestField,
     },
     '{who} counts the votes: a quorum {phase} the block of view {view}',
-    { once: ['phase', 'view'], decision: ['view'], rule: 'H2' },
+    { dedupeFields: ['phase', 'view'], decisionFields: ['view'], rule: 'H2' },
   ),
   /** `leader` is `null` if it depends on a missing block. Most views begin with a certificate, and get no sentence. */
   viewEntered: event(
@@ -95,7 +95,7 @@ const eventSpecs = {
       by: oneOfField({ certificate: null, timeouts: 'a quorum gave up the previous view' }),
     },
     'View {view} begins[ with {leader} as its leader]: {by}',
-    { once: ['view'], rule: 'C20' },
+    { dedupeFields: ['view'], rule: 'C20' },
   ),
   timedOut: event(
     'election',
@@ -108,7 +108,7 @@ const eventSpecs = {
       }),
     },
     '{who} gives up view {view}[, which {leader} leads]: {reason}',
-    { once: ['view'], rule: { late: 'C21', others: 'C22' } },
+    { dedupeFields: ['view'], rule: { late: 'C21', others: 'C22' } },
   ),
   /** Screens show no text for this: the block's commands are reported when they execute. */
   committed: event('commit', { view: number, height: number }, null),

@@ -7,7 +7,7 @@ import {
 import { StatementWatch, type WatchRules } from '#protocols/shared/kit/evidence/evidence-watch.ts';
 import {
   buildEvidence,
-  twoByOneSigner,
+  bodyPairOfOneSigner,
   type Accountability,
   type Evidence,
   type EvidenceKind,
@@ -51,7 +51,7 @@ type BodyOfKind<K extends HotStuffStatement['kind']> = Extract<HotStuffStatement
 
 /** The bodies of two statements of one signer, in the order of their views. */
 function pairByView(parts: readonly Statement[]): [HotStuffStatement, HotStuffStatement] | null {
-  const [a, b] = twoByOneSigner(parts) ?? [];
+  const [a, b] = bodyPairOfOneSigner(parts) ?? [];
   if (!a || !b) return null;
   return a.view <= b.view ? [a, b] : [b, a];
 }
@@ -71,7 +71,7 @@ function pairInOneView<K extends HotStuffStatement['kind']>(
 const doubleProposal: Offence = {
   id: 'E1',
   title: 'two proposals in one view',
-  convicts(parts) {
+  provenClaim(parts) {
     const [first, second] = pairInOneView(parts, 'PROPOSAL') ?? [];
     if (!first || !second) return null;
     return `proposed ${short(first.block)} and ${short(second.block)} in view ${first.view}`;
@@ -85,7 +85,7 @@ const doubleProposal: Offence = {
 const doubleVote: Offence = {
   id: 'E2',
   title: 'two votes in one view',
-  convicts(parts) {
+  provenClaim(parts) {
     const [first, second] = pairInOneView(parts, 'VOTE') ?? [];
     if (!first || !second || first.phase !== second.phase) return null;
     const { view, block } = first;
@@ -103,11 +103,11 @@ const doubleVote: Offence = {
  * In basic HotStuff, the vote to commit locks (HI8), and only the vote to prepare checks safeNode: an honest replica
  * follows a quorum that prepared against its lock.
  */
-function lockViolation({ length }: CommitRule): Offence {
+function lockViolation({ chainLength }: CommitRule): Offence {
   return {
-    id: length === 1 ? 'E9' : 'E10',
+    id: chainLength === 1 ? 'E9' : 'E10',
     title: 'a vote against its own lock',
-    convicts(parts) {
+    provenClaim(parts) {
       const [first, second] = pairByView(parts) ?? [];
       if (first?.kind !== 'VOTE' || second?.kind !== 'VOTE') return null;
       if (!isAgainstLock(first, second)) return null;
@@ -128,15 +128,15 @@ function isAgainstLock(first: Vote, second: Vote): boolean {
  * of every block it voted for, and every certificate it named. It signs one timeout per view, and none for a view that
  * it knows has ended. In basic HotStuff, a prepare certificate ends no view.
  */
-function timeoutHidingQC({ length }: CommitRule): Offence {
+function timeoutHidingQC({ chainLength }: CommitRule): Offence {
   return {
     id: 'E11',
     title: 'a timeout that hides what its signer knew',
-    convicts(parts) {
+    provenClaim(parts) {
       const [statement] = parts;
       if (parts.length === 1 && statement?.body.kind === 'TIMEOUT') {
         const { view, highView } = statement.body;
-        if (length === 1 || highView < view) return null;
+        if (chainLength === 1 || highView < view) return null;
         return `gave up view ${view}, and knew that view ${highView} ended`;
       }
       const [first, second] = pairByView(parts) ?? [];
@@ -173,7 +173,7 @@ function highViewKnownTo({ phase, view, justifyView }: Vote): number {
 const unjustifiedProposal: Offence = {
   id: 'E12',
   title: 'a proposal on less than its timeouts name',
-  convicts(parts) {
+  provenClaim(parts) {
     const [part] = parts;
     if (parts.length !== 1 || part?.body.kind !== 'PROPOSAL') return null;
     const { view, block, justifyView, highView } = part.body;
@@ -186,7 +186,7 @@ const unjustifiedProposal: Offence = {
 const proposalByNonLeader: Offence = {
   id: 'E13',
   title: 'a proposal in a view of another leader',
-  convicts(parts, { voters, switches }) {
+  provenClaim(parts, { voters, switches }) {
     const [part] = parts;
     const rotation = leaderRotationOf(switches);
     if (parts.length !== 1 || part?.body.kind !== 'PROPOSAL') return null;
@@ -205,10 +205,10 @@ const proposalByNonLeader: Offence = {
 const invalidShare: Offence = {
   id: 'E17',
   title: 'a vote with a false share',
-  convicts(parts, { switches, falseShares }) {
+  provenClaim(parts, { switches, findFalseShares }) {
     const [part] = parts;
     if (parts.length !== 1 || part?.body.kind !== 'VOTE' || part.share === undefined) return null;
-    if (certificateFormOf(switches) !== 'aggregate' || falseShares([part]).length === 0)
+    if (certificateFormOf(switches) !== 'aggregate' || findFalseShares([part]).length === 0)
       return null;
     const { view, block } = part.body;
     return `voted for ${short(block)} in view ${view} with a share that is none of its key`;
@@ -229,7 +229,7 @@ export function accountabilityOf(chain: CommitRule): Accountability<HotStuffStat
   const kinds = [
     doubleProposal,
     doubleVote,
-    ...(chain.length === 2 ? [] : [lockViolation(chain)]),
+    ...(chain.chainLength === 2 ? [] : [lockViolation(chain)]),
     timeoutHidingQC(chain),
     unjustifiedProposal,
     proposalByNonLeader,
@@ -249,23 +249,23 @@ export function accountabilityOf(chain: CommitRule): Accountability<HotStuffStat
         return { place: `view ${view}`, digest, batch, isReceived: heard };
       }),
     createWatch: (verification) => new StatementWatch(watchRulesOf(kinds), verification),
-    decidedBy: (body) => (body.kind === 'VOTE' ? tallyKey(body) : null),
-    decisionOf: (certificates, slot) => commitProofOf(chain, certificates, slot),
+    decisionKeyOf: (body) => (body.kind === 'VOTE' ? tallyKey(body) : null),
+    certificatesFor: (certificates, slot) => commitProofOf(chain, certificates, slot),
     certificateProblem,
-    conflictOf: (first, second) => conflictOf(chain, first, second),
+    conflictingSlotOf: (first, second) => conflictOf(chain, first, second),
     findCulprits: culpritFinder(chain, kinds),
   };
 }
 
 function watchRulesOf(
-  kinds: readonly EvidenceKind<HotStuffStatement>[],
+  evidenceKinds: readonly EvidenceKind<HotStuffStatement>[],
 ): WatchRules<HotStuffStatement> {
   return {
-    kinds,
+    evidenceKinds,
     statementsIn: (statement) => [statement],
     topicOf: (body) => `${body.kind} ${body.view}${body.kind === 'VOTE' ? ` ${body.phase}` : ''}`,
     isLarge: () => false,
-    conflictsAmong: ({ kind }) => (kind === 'PROPOSAL' ? 'none' : 'small'),
+    conflictScopeOf: ({ kind }) => (kind === 'PROPOSAL' ? 'none' : 'small'),
     mayConflict: (earlier, later) =>
       hiddenQCView(earlier, later) !== null || areVotesAgainstLock(earlier, later),
   };
@@ -299,9 +299,9 @@ function culpritFinder(
       findings.crossCheck([...first, ...second], statements.filter(isTimeout));
       const conflict = conflictOf(chain, first, second) ?? '';
       if (findings.hasEnoughCulprits)
-        return findings.verdict(`two certificates part at ${conflict}`);
+        return findings.guiltyVerdict(`two certificates part at ${conflict}`);
     }
-    return findings.inconclusive();
+    return findings.inconclusiveVerdict();
   };
 }
 
@@ -344,7 +344,7 @@ function isTimeout({ body }: Signed<HotStuffStatement>): boolean {
 class FoundEvidence {
   readonly #evidenceKinds: readonly EvidenceKind<HotStuffStatement>[];
   readonly #verification: VerificationContext;
-  readonly #byAccused = new Map<string, Evidence<HotStuffStatement>>();
+  readonly #evidenceByAccused = new Map<string, Evidence<HotStuffStatement>>();
 
   constructor(
     kinds: readonly EvidenceKind<HotStuffStatement>[],
@@ -356,13 +356,13 @@ class FoundEvidence {
 
   get hasEnoughCulprits(): boolean {
     const threshold = faultsTolerated(this.#verification.voters.length) + 1;
-    return this.#byAccused.size >= threshold;
+    return this.#evidenceByAccused.size >= threshold;
   }
 
   /** Compares each statement of `first` with each statement of `second` by the same signer. */
   crossCheck(first: Statements, second: Statements): void {
     for (const a of first) {
-      if (this.#byAccused.has(a.signer)) continue;
+      if (this.#evidenceByAccused.has(a.signer)) continue;
       for (const b of second) if (a.signer === b.signer) this.#addIfConvicting([a, b]);
     }
   }
@@ -370,18 +370,18 @@ class FoundEvidence {
   #addIfConvicting(parts: Statements): void {
     for (const kind of this.#evidenceKinds) {
       const evidence = buildEvidence(kind, parts, this.#verification);
-      if (evidence && !this.#byAccused.has(evidence.accused)) {
-        this.#byAccused.set(evidence.accused, evidence);
+      if (evidence && !this.#evidenceByAccused.has(evidence.accused)) {
+        this.#evidenceByAccused.set(evidence.accused, evidence);
       }
     }
   }
 
-  verdict(because: string): ForkVerdict<HotStuffStatement> {
-    return { verdict: 'liars', evidence: [...this.#byAccused.values()], because };
+  guiltyVerdict(explanation: string): ForkVerdict<HotStuffStatement> {
+    return { verdict: 'liars', evidence: [...this.#evidenceByAccused.values()], explanation };
   }
 
-  inconclusive(): ForkVerdict<HotStuffStatement> {
-    const because = 'no two certificates at hand show who lied';
-    return { verdict: 'cannot tell', evidence: [...this.#byAccused.values()], because };
+  inconclusiveVerdict(): ForkVerdict<HotStuffStatement> {
+    const explanation = 'no two certificates at hand show who lied';
+    return { verdict: 'cannot tell', evidence: [...this.#evidenceByAccused.values()], explanation };
   }
 }

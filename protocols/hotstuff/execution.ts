@@ -23,9 +23,12 @@ import { applyRequest } from '#protocols/shared/kit/requests/signed-requests.ts'
 const blocksReportedMax = 1_024;
 
 /** Executed blocks above height `n`, ascending. */
-export function executedAbove({ committed }: Readonly<HotStuffState>, n: number): ExecutedSlot[] {
+export function executedAbove(
+  { lastCommitted }: Readonly<HotStuffState>,
+  n: number,
+): ExecutedSlot[] {
   const slots: ExecutedSlot[] = [];
-  for (let node: Node | null = committed; node && node.height > n; node = node.parent) {
+  for (let node: Node | null = lastCommitted; node && node.height > n; node = node.parent) {
     if (slots.length >= blocksReportedMax) break;
     const { height, digest, block } = node;
     slots.push({ n: height, digest: block && digest, history: digest });
@@ -43,7 +46,7 @@ const checkpointDigestsMax = 8;
 /** Takes a snapshot of the state after every K-th block. Called after `node` is executed. */
 function takeCheckpoint({ state, context }: HotStuff, node: Node): void {
   if (node.height % state.setting.checkpointEvery !== 0) return;
-  const snapshot = snapshotOf(node, state.index, context.service);
+  const snapshot = snapshotOf(node, state.executedCount, context.service);
   evictOldest(state.snapshots, snapshotsMax - 1);
   state.snapshots.set(node.height, snapshot);
   keepCheckpointDigest(state, snapshot);
@@ -51,18 +54,18 @@ function takeCheckpoint({ state, context }: HotStuff, node: Node): void {
 
 /** Keeps the digest of its own checkpoint, to check the blocks that name it (C15). */
 export function keepCheckpointDigest(
-  { checkpoints }: HotStuffState,
+  { checkpointDigests }: HotStuffState,
   { height, digest }: Checkpoint,
 ): void {
-  evictOldest(checkpoints, checkpointDigestsMax - 1);
-  checkpoints.set(height, digest);
+  evictOldest(checkpointDigests, checkpointDigestsMax - 1);
+  checkpointDigests.set(height, digest);
 }
 
 /** The checkpoint that a block on `parent` names. Every replica that may vote for the block has executed up to it. */
 export function checkpointFor(parent: Node, { state, rules }: HotStuff): Checkpoint | null {
   const interval = state.setting.checkpointEvery;
   const height = Math.floor(rules.provenCommittedHeight(parent, state) / interval) * interval;
-  const digest = state.checkpoints.get(height);
+  const digest = state.checkpointDigests.get(height);
   return digest === undefined ? null : { height, digest };
 }
 
@@ -75,7 +78,7 @@ export function stabilizeCheckpoint(
   const { state } = hotStuff;
   const { block } = certified;
   const claimed = block?.checkpoint;
-  if (!claimed || claimed.height <= (state.stable?.height ?? 0)) return;
+  if (!claimed || claimed.height <= (state.stableCheckpoint?.height ?? 0)) return;
   const ownSnapshot = state.snapshots.get(claimed.height);
   if (!ownSnapshot) return;
   const { height, digest } = ownSnapshot;
@@ -93,9 +96,10 @@ export function stabilizeCheckpoint(
  * Makes a checkpoint the stable one, and drops the snapshots that it covers (C14). The caller writes it to the disk.
  */
 export function makeStable({ state }: HotStuff, stable: StableCheckpoint): void {
-  state.stable = stable;
-  const { offered } = state;
-  if (offered && stable.height > offered.height + limits.blocksPerCheckpoint) state.offered = null;
+  state.stableCheckpoint = stable;
+  const { offeredCheckpoint } = state;
+  if (offeredCheckpoint && stable.height > offeredCheckpoint.height + limits.blocksPerCheckpoint)
+    state.offeredCheckpoint = null;
   for (const height of state.snapshots.keys()) {
     if (height <= stable.height) state.snapshots.delete(height);
   }
@@ -103,7 +107,7 @@ export function makeStable({ state }: HotStuff, stable: StableCheckpoint): void 
 
 /** Deletes all blocks except the lowest kept one and its descendants (C14). */
 function pruneBlocks({ state, rules }: HotStuff): void {
-  const root = ancestorAt(state.committed, rules.lowestKeptHeight(state));
+  const root = ancestorAt(state.lastCommitted, rules.lowestKeptHeight(state));
   if (!root || root === state.root) return;
   root.parent = null;
   state.root = root;
@@ -121,14 +125,14 @@ function pruneBlocks({ state, rules }: HotStuff): void {
 export function commitBlock(hotStuff: HotStuff, node: Node): void {
   const { state, rules } = hotStuff;
   if (state.stopped !== null) return;
-  if (node.height <= state.committed.height) {
-    const ancestor = ancestorAt(state.committed, node.height);
+  if (node.height <= state.lastCommitted.height) {
+    const ancestor = ancestorAt(state.lastCommitted, node.height);
     if (ancestor && ancestor !== node) return stopForConflict(hotStuff, node);
     return;
   }
-  const path = pathFrom(state.committed, node);
+  const path = pathFrom(state.lastCommitted, node);
   if (!path) return stopForConflict(hotStuff, node);
-  state.committed = node;
+  state.lastCommitted = node;
   state.failedViewCount = rules.failuresAfterCommit(state);
   for (const next of path) {
     executeBatch(hotStuff, next.block?.batch ?? []);
@@ -136,7 +140,7 @@ export function commitBlock(hotStuff: HotStuff, node: Node): void {
   }
   note(hotStuff, { note: 'committed', view: node.view, height: node.height });
   // A block may be certified before this replica has executed the checkpoint that it names.
-  if (state.head) stabilizeCheckpoint(hotStuff, state.head, state.highQC);
+  if (state.highQCBlock) stabilizeCheckpoint(hotStuff, state.highQCBlock, state.highQC);
 }
 
 /** Stops the replica, because two conflicting commits prove that more than f replicas are Byzantine (H7). */

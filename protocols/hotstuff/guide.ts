@@ -14,10 +14,15 @@ const diemV4Paper: UsageCitation = {
 };
 
 export const hotStuffGuide: Guide = {
-  idea: 'The replicas lead in turn, and each leader proposes one block. Votes go only to the next leader, which puts a quorum of them into its own block as a certificate. So messages grow with n, not with its square. A vote for a block also counts for the blocks below it. Two certificates in a row lock a block, and three of consecutive views commit it. The third lets a new leader go on as soon as it has heard a quorum, without waiting for a timeout.',
+  overview:
+    'The replicas lead in turn, and each leader proposes one block. Votes go only to the next leader, which puts a quorum of them into its own block as a certificate. So messages grow with n, not with its square. A vote for a block also counts for the blocks below it. Two certificates in a row lock a block, and three of consecutive views commit it. The third lets a new leader go on as soon as it has heard a quorum, without waiting for a timeout.',
   paper,
-  rules: { folder: 'hotstuff', ids: /^(?!H5$|C10$)[HC]\d+$/, first: ['H2', 'C3', 'C5', 'C6'] },
-  uses: [
+  rules: {
+    folder: 'hotstuff',
+    idPattern: /^(?!H5$|C10$)[HC]\d+$/,
+    keyRuleIds: ['H2', 'C3', 'C5', 'C6'],
+  },
+  realWorldUses: [
     {
       system: 'Diem (formerly Libra)',
       usage:
@@ -36,15 +41,20 @@ export const hotStuffGuide: Guide = {
 };
 
 export const jolteonGuide: Guide = {
-  idea: 'Jolteon is chained HotStuff with one round of votes less: two certificates of consecutive views commit a block. The price is paid when a leader fails. Each replica then signs a timeout that names its highest certificate. The next leader must show a quorum of these timeouts, and build on a certificate that is at least as high as all that they name. So the usual case is faster, and the cost of a view change grows with the square of n.',
+  overview:
+    'Jolteon is chained HotStuff with one round of votes less: two certificates of consecutive views commit a block. The price is paid when a leader fails. Each replica then signs a timeout that names its highest certificate. The next leader must show a quorum of these timeouts, and build on a certificate that is at least as high as all that they name. So the usual case is faster, and the cost of a view change grows with the square of n.',
   paper: {
     title: 'Jolteon and Ditto: Network-Adaptive Efficient Consensus with Asynchronous Fallback',
     authors: 'Gelashvili, Kokoris-Kogias, Sonnino, Spiegelman and Xiang',
     year: 2022,
     url: 'https://arxiv.org/abs/2106.10362',
   },
-  rules: { folder: 'hotstuff', ids: /^(?!H5$|C[2356]$)[HC]\d+$/, first: ['H2', 'C8', 'C9', 'C10'] },
-  uses: [
+  rules: {
+    folder: 'hotstuff',
+    idPattern: /^(?!H5$|C[2356]$)[HC]\d+$/,
+    keyRuleIds: ['H2', 'C8', 'C9', 'C10'],
+  },
+  realWorldUses: [
     {
       system: 'Diem',
       usage: 'Version 4 of DiemBFT has this rule of two certificates. The project ended in 2022.',
@@ -60,10 +70,11 @@ export const jolteonGuide: Guide = {
 };
 
 export const basicHotStuffGuide: Guide = {
-  idea: 'Each view has one leader, and decides one block in three rounds of votes. Replicas send their votes only to the leader, which shows a quorum of them to all as a certificate. The first certificate rules out any other block in this view. The second locks the block, and the third decides it. A new leader hears from a quorum, and builds on the highest first certificate that they report. That is enough for every honest replica to vote, so the leader need not wait for a timeout.',
+  overview:
+    'Each view has one leader, and decides one block in three rounds of votes. Replicas send their votes only to the leader, which shows a quorum of them to all as a certificate. The first certificate rules out any other block in this view. The second locks the block, and the third decides it. A new leader hears from a quorum, and builds on the highest first certificate that they report. That is enough for every honest replica to vote, so the leader need not wait for a timeout.',
   paper,
-  rules: { folder: 'hotstuff', ids: /^H\d+$/, first: ['H1', 'H2', 'H3', 'H5'] },
-  uses: [],
+  rules: { folder: 'hotstuff', idPattern: /^H\d+$/, keyRuleIds: ['H1', 'H2', 'H3', 'H5'] },
+  realWorldUses: [],
   usesRemark:
     'We know no system in production that runs this form unchanged. The paper uses it to explain the chained form, on which Diem built.',
 };

@@ -42,7 +42,7 @@ import {
   type HotStuffState,
   missingBlockQC,
   note,
-  othersThan,
+  otherVoters,
   send,
   syncInfoOf,
 } from './state.ts';
@@ -59,9 +59,9 @@ type ProposalMessage = Extract<HotStuffMessage, { type: 'PROPOSAL' }>;
  */
 export function proposeIfDue(hotStuff: HotStuff): void {
   const { state, rules } = hotStuff;
-  const { view, self, setting, head: parent } = state;
+  const { view, self, setting, highQCBlock: parent } = state;
   if (state.stopped !== null) return;
-  if (state.proposedView >= view || state.lastVoted >= view) return;
+  if (state.proposedView >= view || state.lastVotedView >= view) return;
   if (!parent || missingBlockQC(state)) return;
   if (leaderOf(view, viewEntryBlock(state), setting) !== self) return;
   if (!rules.mayPropose(state)) return;
@@ -130,7 +130,7 @@ function processProposal(hotStuff: HotStuff, message: ProposalMessage): void {
   // Reuses the leader's string instead of an equal copy, because identical strings compare fastest.
   const digest = statement.body.block;
   const { justify } = block;
-  const parent = justify === state.highQC ? state.head : state.nodes.get(justify.block);
+  const parent = justify === state.highQC ? state.highQCBlock : state.nodes.get(justify.block);
   if (!parent) return suspendProposal(hotStuff, message);
   if (!rules.mayExtend(parent, block, state.setting)) {
     return refuseProposal(hotStuff, statement, 'not-leader');
@@ -142,27 +142,27 @@ function processProposal(hotStuff: HotStuff, message: ProposalMessage): void {
   }
   if (isCurrent) state.firstProposal = { view: block.view, digest, statement, isRelayed: false };
   const node = addBlock(hotStuff, block, { parent, digest });
-  node.heard = true;
+  node.isFromProposal = true;
   if (isCurrent) voteFor(hotStuff, node, tc);
 }
 
 /** Keeps the first proposal that may be from the view's leader, until its parent is here (C12). */
 function suspendProposal({ state }: HotStuff, message: ProposalMessage): void {
   const { statement, block, tc, decided } = message;
-  const { setting, view, suspended } = state;
+  const { setting, view, suspendedProposal } = state;
   const mayLead =
     setting.rotation.type === 'reputation' || leaderOf(view, null, setting) === statement.signer;
   if (block.view !== view || !mayLead) return;
-  if (suspended) return;
-  state.suspended = { statement, block, tc, decided };
+  if (suspendedProposal) return;
+  state.suspendedProposal = { statement, block, tc, decided };
 }
 
 /** Takes up the suspended proposal if its parent has arrived (C12). Called after every step. */
 export function resumeProposal(hotStuff: HotStuff): void {
-  const { suspended, nodes } = hotStuff.state;
-  if (!suspended || !nodes.has(suspended.block.justify.block)) return;
-  hotStuff.state.suspended = null;
-  onProposal(hotStuff, { type: 'PROPOSAL', ...suspended });
+  const { suspendedProposal, nodes } = hotStuff.state;
+  if (!suspendedProposal || !nodes.has(suspendedProposal.block.justify.block)) return;
+  hotStuff.state.suspendedProposal = null;
+  onProposal(hotStuff, { type: 'PROPOSAL', ...suspendedProposal });
 }
 
 function refuseProposal(
@@ -261,8 +261,8 @@ function castVote(hotStuff: HotStuff, node: Node, phase: Phase): void {
   if (!block || !parent || state.stopped !== null) return;
   const lockView = lockViewOf(hotStuff, node, phase);
   const vote: Vote = { kind: 'VOTE', phase, view, block: digest, justifyView, lockView };
-  state.lastVoted = view;
-  state.vote = vote;
+  state.lastVotedView = view;
+  state.lastVote = vote;
   effects.push({ type: 'persist', writes: [safetyWrite(state)] });
   sendVote(hotStuff, vote, node);
 }
@@ -318,8 +318,8 @@ function certifyIfQuorum(hotStuff: HotStuff, vote: Signed<Vote>): void {
   // A leader that lost its prepare certificate in a crash must not lock above its `highQC` (HI4).
   if (vote.body.phase === 'pre-commit' && state.highQC.view < vote.body.view) return;
   if (state.setting.certificates === 'list') return onQuorum(hotStuff, vote.body, votes);
-  if (state.aggregating && isSameStatement(state.aggregating, vote.body)) return;
-  state.aggregating = vote.body;
+  if (state.voteBeingAggregated && isSameStatement(state.voteBeingAggregated, vote.body)) return;
+  state.voteBeingAggregated = vote.body;
   effects.push({ type: 'ask', job: { type: 'aggregate', shares: votes } });
 }
 
@@ -330,7 +330,8 @@ export function onAggregateResult(hotStuff: HotStuff, answer: JobResult): void {
   if (state.stopped !== null) return;
   // The cast is safe: this core asks its host to aggregate only votes.
   const vote = (answer.type === 'aggregate' ? answer.aggregate.body : answer.body) as Vote;
-  if (state.aggregating && isSameStatement(state.aggregating, vote)) state.aggregating = null;
+  if (state.voteBeingAggregated && isSameStatement(state.voteBeingAggregated, vote))
+    state.voteBeingAggregated = null;
   if (answer.type === 'falseShares') return onFalseShares(hotStuff, vote, answer.signers);
   if (!isCertified(vote, state)) onQuorum(hotStuff, vote, answer.aggregate as Aggregate<Vote>);
 }
@@ -382,7 +383,7 @@ function relayIfConflicting(
   if (firstProposal.view !== voted.view || firstProposal.digest === voted.block) return;
   state.firstProposal = { ...firstProposal, isRelayed: true };
   const message: HotStuffMessage = { type: 'HEARD', statement: firstProposal.statement };
-  send(hotStuff, othersThan(state), message);
+  send(hotStuff, otherVoters(state), message);
 }
 
 /**
@@ -403,7 +404,7 @@ function relevanceOfVote(state: Readonly<HotStuffState>, vote: Signed<Vote>): Me
   const { setting, view } = state;
   if (!setting.voters.includes(signer)) return 'needed';
   if (state.badShareSigners.has(signer)) return 'settled';
-  const known = highestCertified(state, body);
+  const known = highestCertifiedBlock(state, body);
   if (known?.view === body.view) return known.block === body.block ? 'settled' : 'needed';
   const isStale = body.phase === 'generic' ? body.view < (known?.view ?? 0) : body.view < view;
   if (isStale) return 'settled';
@@ -411,15 +412,15 @@ function relevanceOfVote(state: Readonly<HotStuffState>, vote: Signed<Vote>): Me
   if (!replacesVote(vote, existing)) {
     return existing && votesMatch(existing.body, body) ? 'settled' : 'needed';
   }
-  let wanted = quorumOf(setting);
+  let votesNeeded = quorumOf(setting);
   for (const other of state.votes.values()) {
-    if (votesMatch(other.body, body)) wanted--;
+    if (votesMatch(other.body, body)) votesNeeded--;
   }
-  return { countsFor: tallyKey(body), wanted };
+  return { tallyKey: tallyKey(body), votesNeeded };
 }
 
 /** The highest block known to be certified in the vote's phase, by its certificate or by the lock. */
-function highestCertified(
+function highestCertifiedBlock(
   { highQC, lock, decided }: Readonly<HotStuffState>,
   { phase }: Vote,
 ): { readonly view: number; readonly block: string } | null {
@@ -451,7 +452,7 @@ export function learnCertificate(hotStuff: HotStuff, qc: Certificate): void {
   }
   // Lower certificates can be skipped: the branch of the highest one locks and commits all that they would.
   const isHighest = qc === state.highQC || qc === state.decided || phase === 'pre-commit';
-  const certified = qc === state.highQC ? state.head : state.nodes.get(qc.block);
+  const certified = qc === state.highQC ? state.highQCBlock : state.nodes.get(qc.block);
   if (isHighest && certified) onCertified(hotStuff, certified, qc);
 }
 
@@ -493,7 +494,7 @@ function enterView(hotStuff: HotStuff, view: number, by: 'certificate' | 'timeou
   const { state } = hotStuff;
   state.view = view;
   state.firstProposal = null;
-  state.suspended = null;
+  state.suspendedProposal = null;
   note(hotStuff, { note: 'viewEntered', view, leader: knownLeader(state), by });
 }
 
@@ -549,7 +550,7 @@ export function addBlock(
   effects.push({ type: 'persist', writes: [blockWrite(block, digest)] });
   addPendingRequests(hotStuff, block.batch);
   const { highQC, decided } = state;
-  if (highQC.block === digest) state.head = node;
+  if (highQC.block === digest) state.highQCBlock = node;
   if (block.justify !== highQC) onCertified(hotStuff, parent, block.justify);
   if (highQC.block === digest) onCertified(hotStuff, node, highQC);
   if (decided?.block === digest) onCertified(hotStuff, node, decided);

@@ -17,7 +17,7 @@ import {
   type HotStuff,
   type HotStuffState,
   note,
-  othersThan,
+  otherVoters,
   send,
   syncInfoOf,
 } from './state.ts';
@@ -64,19 +64,22 @@ export function updateViewTimer(hotStuff: HotStuff): void {
  * meanwhile (C25). With leaders by reputation, this holds until the absent ones are skipped.
  */
 export function outageWaitTicks(
-  { voters, absent, timing, switches }: Outage,
+  { voters, failedVoters, timing, switches }: Outage,
   chain: CommitRule,
 ): Ticks {
   const rotation = leaderRotationOf(switches);
   const viewsLed = rotation.type === 'round-robin' ? rotation.views : 1;
-  const isLeaderAbsent = voters.flatMap((id) => Array<boolean>(viewsLed).fill(absent.has(id)));
+  const isLeaderAbsent = voters.flatMap((id) =>
+    Array<boolean>(viewsLed).fill(failedVoters.has(id)),
+  );
   const countTimeoutsFrom = (first: number): number => {
     let timeouts = 0;
     let certifiedInARow = 0;
     const end = first + 2 * isLeaderAbsent.length;
-    for (let view = first; view < end && certifiedInARow < chain.length; view++) {
+    for (let view = first; view < end && certifiedInARow < chain.chainLength; view++) {
       const isAbsent = isLeaderAbsent[view % isLeaderAbsent.length];
-      const isUncounted = chain.length > 1 && isLeaderAbsent[(view + 1) % isLeaderAbsent.length];
+      const isUncounted =
+        chain.chainLength > 1 && isLeaderAbsent[(view + 1) % isLeaderAbsent.length];
       if (isAbsent || isUncounted) timeouts++;
       certifiedInARow = isAbsent ? 0 : certifiedInARow + 1;
     }
@@ -89,7 +92,9 @@ export function outageWaitTicks(
 
 function hasPendingWork(hotStuff: HotStuff): boolean {
   return (
-    hotStuff.state.fetching !== null || hasPendingRequests(hotStuff) || hasUnprovenCommit(hotStuff)
+    hotStuff.state.blockFetch !== null ||
+    hasPendingRequests(hotStuff) ||
+    hasUnprovenCommit(hotStuff)
   );
 }
 
@@ -99,11 +104,11 @@ function hasPendingWork(hotStuff: HotStuff): boolean {
  * blocks are ignored, since some replicas may not have seen them.
  */
 function hasUnprovenCommit({ state, rules }: HotStuff): boolean {
-  const { head } = state;
-  if (!head) return false;
-  const { commandHeight } = head;
-  const byCertificate = rules.committedBy(head, rules.phases[0]);
-  const committedHeight = Math.max(head.committedHeight, byCertificate?.height ?? 0);
+  const { highQCBlock } = state;
+  if (!highQCBlock) return false;
+  const { commandHeight } = highQCBlock;
+  const byCertificate = rules.committedBy(highQCBlock, rules.phases[0]);
+  const committedHeight = Math.max(highQCBlock.committedHeight, byCertificate?.height ?? 0);
   return rules.needsEmptyBlock({ commandHeight, committedHeight }, state);
 }
 
@@ -130,9 +135,9 @@ function laggingPeers({ self, setting, peerViews }: HotStuffState): ReplicaId[] 
  * Not in the paper, which leaves the pacemaker open: this is DiemBFT's (C21).
  */
 export function onViewTimeout(hotStuff: HotStuff): void {
-  const { timeout, view } = hotStuff.state;
-  if (timeout?.view !== view) return timeOutView(hotStuff, 'late');
-  sendTimeout(hotStuff, timeout);
+  const { lastTimeout, view } = hotStuff.state;
+  if (lastTimeout?.view !== view) return timeOutView(hotStuff, 'late');
+  sendTimeout(hotStuff, lastTimeout);
   resendRequests(hotStuff);
 }
 
@@ -141,8 +146,8 @@ function timeOutView(hotStuff: HotStuff, reason: 'late' | 'others'): void {
   const { state, effects } = hotStuff;
   const { view, highQC } = state;
   const timeout: Timeout = { kind: 'TIMEOUT', view, highView: highQC.view };
-  state.timeout = timeout;
-  state.lastVoted = Math.max(state.lastVoted, view);
+  state.lastTimeout = timeout;
+  state.lastVotedView = Math.max(state.lastVotedView, view);
   state.failedViewCount++;
   effects.push({ type: 'persist', writes: [safetyWrite(state)] });
   note(hotStuff, { note: 'timedOut', view, leader: knownLeader(state), reason });
@@ -155,13 +160,13 @@ function timeOutView(hotStuff: HotStuff, reason: 'late' | 'others'): void {
  */
 export function sendTimeout(hotStuff: HotStuff, timeout: Timeout): void {
   const { state } = hotStuff;
-  const { self, vote, highQC, setting } = state;
-  const shouldSend = vote?.phase === 'generic' && vote.view > highQC.view;
+  const { self, lastVote, highQC, setting } = state;
+  const shouldSend = lastVote?.phase === 'generic' && lastVote.view > highQC.view;
   send(hotStuff, setting.voters, {
     type: 'TIMEOUT',
     statement: toBeSigned(self, timeout),
     sync: syncInfoOf(state),
-    vote: shouldSend ? voteToBeSigned(self, vote, setting) : null,
+    vote: shouldSend ? voteToBeSigned(self, lastVote, setting) : null,
   });
 }
 
@@ -197,7 +202,7 @@ export function processTimeouts(hotStuff: HotStuff): void {
     if (!tc) break;
     learnTimeouts(hotStuff, tc, state.view);
   }
-  if (state.timeout?.view !== state.view && rules.mustJoinTimeout(state)) {
+  if (state.lastTimeout?.view !== state.view && rules.mustJoinTimeout(state)) {
     timeOutView(hotStuff, 'others');
   }
 }
@@ -256,7 +261,7 @@ export function onLaggardsTimeout(hotStuff: HotStuff): void {
 
 /** Sends sync info to all after a restart or a sleep. Peers that are ahead respond with theirs. */
 export function broadcastSync(hotStuff: HotStuff): void {
-  sendSync(hotStuff, othersThan(hotStuff.state));
+  sendSync(hotStuff, otherVoters(hotStuff.state));
 }
 
 function refuseCertificate(hotStuff: HotStuff, from: ReplicaId): void {

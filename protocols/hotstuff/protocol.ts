@@ -33,25 +33,25 @@ import {
 import { certificateFormOf, switches } from './setting.ts';
 
 const proposalAbbreviation = {
-  message: 'PROPOSAL',
+  messageType: 'PROPOSAL',
   letters: 'B',
   name: 'block',
   meaning: 'the leader of a view proposes it',
 } as const;
 const timeoutAbbreviation = {
-  message: 'TIMEOUT',
+  messageType: 'TIMEOUT',
   letters: 'T',
   name: 'timeout',
   meaning: 'its sender gives up on a view',
 } as const;
 const syncAbbreviation = {
-  message: 'SYNC',
+  messageType: 'SYNC',
   letters: 'S',
   name: 'sync info',
   meaning: 'the highest certificates, for a replica that is behind',
 } as const;
 const heardAbbreviation = {
-  message: 'HEARD',
+  messageType: 'HEARD',
   letters: 'H',
   name: 'heard',
   meaning: 'its sender got a different block than others voted for',
@@ -61,7 +61,7 @@ const heardAbbreviation = {
 const chainedAbbreviations: readonly LetterMeaning[] = [
   proposalAbbreviation,
   {
-    message: 'VOTE',
+    messageType: 'VOTE',
     letters: 'V',
     name: 'vote',
     meaning: 'for a block, to the leader of the next view',
@@ -75,31 +75,31 @@ const chainedAbbreviations: readonly LetterMeaning[] = [
 const basicAbbreviations: readonly LetterMeaning[] = [
   proposalAbbreviation,
   {
-    message: 'VOTE',
+    messageType: 'VOTE',
     letters: 'V',
     name: 'vote',
     meaning: 'of one phase, to the leader of the view',
   },
   {
-    message: 'PRE-COMMIT',
+    messageType: 'PRE-COMMIT',
     letters: 'PC',
     name: 'pre-commit',
     meaning: 'the leader shows that a quorum prepared the block',
   },
   {
-    message: 'COMMIT',
+    messageType: 'COMMIT',
     letters: 'C',
     name: 'commit',
     meaning: 'the leader shows that a quorum pre-committed it',
   },
   {
-    message: 'DECIDE',
+    messageType: 'DECIDE',
     letters: 'D',
     name: 'decide',
     meaning: 'the leader shows that a quorum committed it',
   },
   {
-    message: 'NEW-VIEW',
+    messageType: 'NEW-VIEW',
     letters: 'NV',
     name: 'new-view',
     meaning: 'to the next leader: the certificates of its sender',
@@ -120,37 +120,37 @@ const sharedUiTerms: Omit<Terms, 'letters'> = {
   era: 'view',
   eras: 'views',
   firstEra: 1,
-  eraMark: (view) => `v${view}`,
-  leads: (name, view) => `${name} leads view ${view}`,
+  eraLabel: (view) => `v${view}`,
+  leaderText: (name, view) => `${name} leads view ${view}`,
   staleLeaderText: null,
-  votes: (votes, quorum) => `${votes} of ${quorum} gave up this view`,
-  leaderKnown: 'Leader of its view',
-  votedFor: null,
-  votesFor: 'Who gave up this view',
+  voteCountText: (votes, quorum) => `${votes} of ${quorum} gave up this view`,
+  knownLeaderLabel: 'Leader of its view',
+  votedForLabel: null,
+  votesReceivedLabel: 'Who gave up this view',
   logs: 'Chains',
   log: 'chain',
   entry: 'block',
   anEntry: 'a block',
   entries: 'blocks',
-  done: 'committed',
+  committedWord: 'committed',
   noop: 'empty block',
-  emptyLog: 'No block yet. Write something, and watch it being agreed on.',
-  position: (index) => `command ${index}`,
-  executed: (index, command) => `Committed and executed: ${command} (command ${index})`,
+  emptyLogText: 'No block yet. Write something, and watch it being agreed on.',
+  positionText: (index) => `command ${index}`,
+  executedOneText: (index, command) => `Committed and executed: ${command} (command ${index})`,
   executedText: (count, upTo) =>
     `${count === 1 ? '1 command is' : `${count} commands are`} committed and executed, up to ${upTo}`,
-  changes: 'Views',
-  change: 'view',
-  onDisk: 'its view, its last vote, its lock and its blocks',
-  withoutLeader: (withinMs) => `At your turns, commands wait up to about ${seconds(withinMs)}.`,
-  pace: ({ electionTicksMin, electionTicksMax }) =>
+  leaderChangesLabel: 'Views',
+  leaderChangeLabel: 'view',
+  durableStateText: 'its view, its last vote, its lock and its blocks',
+  leaderFailureText: (withinMs) => `At your turns, commands wait up to about ${seconds(withinMs)}.`,
+  timeoutsText: ({ electionTicksMin, electionTicksMax }) =>
     `A view is given up after ${seconds(electionTicksMin)} to ${seconds(electionTicksMax)} without a commit.`,
-  legend: {
+  roleLegend: {
     leader: 'Leads the view, v3: proposes its block',
     candidate: 'Gave up the view: 2 of 5 have, the tick is the quorum',
     follower: 'Votes; the arc is the time left for the view',
   },
-  says: ({ name }) =>
+  describeMessage: ({ name }) =>
     ({
       REQUEST: 'forwards a command',
       PROPOSAL: 'proposes a block',
@@ -180,54 +180,55 @@ export type HotStuffProtocol = Protocol<HotStuffMessage, HotStuffState, HotStuff
 interface VariantOptions {
   readonly rules: Rules;
   /** The variant's commit rule, which the search for culprits after a fork needs. */
-  readonly chain: CommitRule;
+  readonly commitRule: CommitRule;
   /** Defaults to the message counts of the chained variants. */
-  readonly counts?: MessageCountSpec<HotStuffMessage>;
-  readonly terms?: Terms;
+  readonly messageCounts?: MessageCountSpec<HotStuffMessage>;
+  readonly uiTerms?: Terms;
   /** The variant's title and description in the protocol chooser. */
-  readonly form: readonly [title: string, why: string];
-  readonly guide: 'hotStuffGuide' | 'basicHotStuffGuide' | 'jolteonGuide';
-  readonly harness: 'hotStuffHarness' | 'basicHotStuffHarness' | 'jolteonHarness';
+  readonly chooserText: readonly [title: string, why: string];
+  readonly guideName: 'hotStuffGuide' | 'basicHotStuffGuide' | 'jolteonGuide';
+  readonly harnessName: 'hotStuffHarness' | 'basicHotStuffHarness' | 'jolteonHarness';
 }
 
 function variantProtocol(name: string, title: string, options: VariantOptions): HotStuffProtocol {
   const {
     rules,
-    chain,
-    counts = chainedMessageCounts,
-    terms = chainedUiTerms,
-    guide,
-    harness,
+    commitRule,
+    messageCounts: counts = chainedMessageCounts,
+    uiTerms: terms = chainedUiTerms,
+    guideName,
+    harnessName,
   } = options;
-  const [formTitle, why] = options.form;
+  const [formTitle, description] = options.chooserText;
   return {
     name,
     title,
     tagline: 'All votes go through the leader',
-    promise: 'Some may lie too. Leaders take turns, and messages grow with n, not with its square.',
-    form: { of: 'HotStuff', title: formTitle, why },
+    whenToChoose:
+      'Some may lie too. Leaders take turns, and messages grow with n, not with its square.',
+    variant: { familyTitle: 'HotStuff', title: formTitle, description },
     terms,
     version: 8,
     message: messageSchema,
-    counts,
+    messageCounts: counts,
     clientMessage: signedRequestSchema,
     events: hotStuffEvents,
     signed: true,
-    accountability: accountabilityOf(chain),
+    accountability: accountabilityOf(commitRule),
     // n = 3f + 1, so it takes four replicas to tolerate one Byzantine fault.
     votersMin: 4,
     votersMax: limits.votersMax,
     quorum: byzantineQuorum,
-    waitTicks: (outage) => outageWaitTicks(outage, chain),
+    outageDelayTicks: (outage) => outageWaitTicks(outage, commitRule),
     switches,
     usesAggregates: (enabled) => certificateFormOf(enabled) === 'aggregate',
     // Among f + 1 equal replies, at least one is from an honest replica (H8).
     repliesNeeded: (n) => faultsTolerated(n) + 1,
-    reads: () => [],
+    readModes: () => [],
     operations: [],
     create: (context) => createReplica(context, rules),
-    guide: async () => (await import('./guide.ts'))[guide],
-    harness: async () => (await import('./faults/index.ts'))[harness],
+    guide: async () => (await import('./guide.ts'))[guideName],
+    harness: async () => (await import('./faults/index.ts'))[harnessName],
     relevanceOf,
     detail: detailSchema,
     summarize,
@@ -237,30 +238,33 @@ function variantProtocol(name: string, title: string, options: VariantOptions): 
 }
 
 export const hotStuff = variantProtocol('hotstuff', 'HotStuff', {
-  form: [
+  chooserText: [
     'Chained',
     'A vote for a block counts for those below it too: three certificates in a row commit.',
   ],
   rules: chainedRules,
-  chain: threeChainRule,
-  guide: 'hotStuffGuide',
-  harness: 'hotStuffHarness',
+  commitRule: threeChainRule,
+  guideName: 'hotStuffGuide',
+  harnessName: 'hotStuffHarness',
 });
 
 export const basicHotStuff = variantProtocol('basichotstuff', 'Basic HotStuff', {
-  form: ['Basic', 'Each view decides one block, in three phases of votes that its leader counts.'],
+  chooserText: [
+    'Basic',
+    'Each view decides one block, in three phases of votes that its leader counts.',
+  ],
   rules: basicRules,
-  chain: threePhaseRule,
-  counts: basicMessageCounts,
-  terms: basicUiTerms,
-  guide: 'basicHotStuffGuide',
-  harness: 'basicHotStuffHarness',
+  commitRule: threePhaseRule,
+  messageCounts: basicMessageCounts,
+  uiTerms: basicUiTerms,
+  guideName: 'basicHotStuffGuide',
+  harnessName: 'basicHotStuffHarness',
 });
 
 export const jolteon = variantProtocol('jolteon', 'Jolteon', {
-  form: ['Jolteon', 'Two certificates in a row commit. Timeouts replace the third.'],
+  chooserText: ['Jolteon', 'Two certificates in a row commit. Timeouts replace the third.'],
   rules: jolteonRules,
-  chain: twoChainRule,
-  guide: 'jolteonGuide',
-  harness: 'jolteonHarness',
+  commitRule: twoChainRule,
+  guideName: 'jolteonGuide',
+  harnessName: 'jolteonHarness',
 });

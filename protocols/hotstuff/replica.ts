@@ -1,5 +1,5 @@
 /** One HotStuff replica: hands each event to its handler and returns the effects. */
-import { answerFromHistory } from '#protocols/shared/kit/answers.ts';
+import { runLookupWithinQuota } from '#protocols/shared/kit/answers.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { DurableState, Event, Replica } from '#protocols/shared/contract/replica.ts';
 import { onProbeTimeout } from '#protocols/shared/kit/probes.ts';
@@ -125,7 +125,7 @@ function onTimeout(hotStuff: HotStuff, timer: string): void {
       state.viewTimerFor = null;
       return onViewTimeout(hotStuff);
     case timers.probe:
-      return onProbeTimeout(hotStuff, hotStuff.state.rotation);
+      return onProbeTimeout(hotStuff, hotStuff.state.peerRotation);
     case timers.fetch:
       return onFetchTimeout(hotStuff);
     case timers.laggards:
@@ -163,7 +163,7 @@ function onReceive(hotStuff: HotStuff, { from, message }: ReceiveEvent): void {
     case 'REQUEST':
       return addPendingRequests(hotStuff, message.requests);
     case 'FETCH':
-      return answerFromHistory(hotStuff, from, () => onFetch(hotStuff, from, message));
+      return runLookupWithinQuota(hotStuff, from, () => onFetch(hotStuff, from, message));
     case 'PROBE':
       return onProbe(hotStuff, from, message);
     case 'BLOCKS':
@@ -193,52 +193,53 @@ function onStart(hotStuff: HotStuff, durable: DurableState): void {
   }
   restoreTree(hotStuff, recovered);
   note(hotStuff, { note: 'recovered', view: state.view, blocks: recovered.blocks.length });
-  if (recovered.stopped !== null) {
-    state.stopped = recovered.stopped;
-    return note(hotStuff, { note: 'assumptionBroken', text: recovered.stopped });
+  if (recovered.stopReason !== null) {
+    state.stopped = recovered.stopReason;
+    return note(hotStuff, { note: 'assumptionBroken', text: recovered.stopReason });
   }
   resendStatements(hotStuff, recovered);
   broadcastSync(hotStuff);
 }
 
 /** Restores the stable checkpoint. Returns `false` if the state on disk does not match its certified digest. */
-function restoreCheckpoint(hotStuff: HotStuff, { stable }: RecoveredState): boolean {
-  if (!stable) return true;
-  if (!hotStuff.rules.matchesCheckpoint(stable.snapshot.chunkDigests, stable)) return false;
-  makeStable(hotStuff, stable);
-  return restoreState(hotStuff, stable.snapshot);
+function restoreCheckpoint(hotStuff: HotStuff, { stableCheckpoint }: RecoveredState): boolean {
+  if (!stableCheckpoint) return true;
+  if (!hotStuff.rules.matchesCheckpoint(stableCheckpoint.snapshot.chunkDigests, stableCheckpoint))
+    return false;
+  makeStable(hotStuff, stableCheckpoint);
+  return restoreState(hotStuff, stableCheckpoint.snapshot);
 }
 
 /** Restores the vote, the lock and the view, and rebuilds the tree. That executes the committed blocks again. */
-function restoreTree(hotStuff: HotStuff, { safety, proposal, blocks }: RecoveredState): void {
+function restoreTree(hotStuff: HotStuff, { safetyRecord, proposal, blocks }: RecoveredState): void {
   const { state } = hotStuff;
-  if (safety) {
-    state.lastVoted = safety.lastVoted;
-    state.vote = safety.vote;
-    state.lock = safety.lock;
-    state.timeout = safety.timeout;
-    state.highTC = safety.highTC;
-    state.view = lastEndedView(safety) + 1;
+  if (safetyRecord) {
+    state.lastVotedView = safetyRecord.lastVoted;
+    state.lastVote = safetyRecord.vote;
+    state.lock = safetyRecord.lock;
+    state.lastTimeout = safetyRecord.timeout;
+    state.highTC = safetyRecord.highTC;
+    state.view = lastEndedView(safetyRecord) + 1;
   }
   for (const { block, digest } of blocks) {
     const parent = state.nodes.get(block.justify.block);
     if (parent) addBlock(hotStuff, block, { parent, digest });
     learnCertificate(hotStuff, block.justify);
   }
-  if (safety?.decided) learnCertificate(hotStuff, safety.decided);
-  if (safety) learnCertificate(hotStuff, safety.highQC);
+  if (safetyRecord?.decided) learnCertificate(hotStuff, safetyRecord.decided);
+  if (safetyRecord) learnCertificate(hotStuff, safetyRecord.highQC);
   state.proposedView = proposal?.view ?? 0;
 }
 
 /** After a restart, resends this replica's last proposal, vote and timeout, if they are still current. */
 function resendStatements(hotStuff: HotStuff, { proposal }: RecoveredState): void {
   const { state } = hotStuff;
-  const { view, vote, timeout, nodes } = state;
+  const { view, lastVote, lastTimeout, nodes } = state;
   const block = proposal && nodes.get(proposal.block)?.block;
   if (block && proposal.view === view) sendProposal(hotStuff, proposal, block);
-  const votedBlock = vote && nodes.get(vote.block);
-  if (votedBlock && vote.view >= view - 1) sendVote(hotStuff, vote, votedBlock);
-  if (timeout?.view === view) sendTimeout(hotStuff, timeout);
+  const votedBlock = lastVote && nodes.get(lastVote.block);
+  if (votedBlock && lastVote.view >= view - 1) sendVote(hotStuff, lastVote, votedBlock);
+  if (lastTimeout?.view === view) sendTimeout(hotStuff, lastTimeout);
 }
 
 /** After the tab has slept, restarts the timers and asks the peers for missed certificates. Our addition (K13). */

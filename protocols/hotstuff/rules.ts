@@ -165,9 +165,9 @@ export function isLaterPhase(phase: Phase, other: Phase): boolean {
 }
 
 /** In a view, a replica votes once in each phase, in order, and never after its timeout (H1, C9). */
-export function mayVoteNext(phase: Phase, { view, vote, timeout }: HotStuffState): boolean {
-  if (timeout?.view === view) return false;
-  return vote === null || vote.view < view || isLaterPhase(phase, vote.phase);
+export function mayVoteNext(phase: Phase, { view, lastVote, lastTimeout }: HotStuffState): boolean {
+  if (lastTimeout?.view === view) return false;
+  return lastVote === null || lastVote.view < view || isLaterPhase(phase, lastVote.phase);
 }
 
 /** A view ends with its only certificate or, in basic HotStuff, with its commit certificate (C20, H6). */
@@ -223,8 +223,11 @@ export function mayExtend(parent: Node, block: Block, setting: Setting): boolean
 }
 
 /** A replica votes only in its current view, once, and never after its timeout (C3, C9). */
-export function isVotingOpen(view: number, { view: current, lastVoted }: HotStuffState): boolean {
-  return view === current && view > lastVoted;
+export function isVotingOpen(
+  view: number,
+  { view: current, lastVotedView }: HotStuffState,
+): boolean {
+  return view === current && view > lastVotedView;
 }
 
 /**
@@ -342,9 +345,9 @@ function lastProposers(tip: Node, count: number): ReplicaId[] {
 // The rules of checkpoints, state transfer and pruning (C14, C15).
 
 /** A vote vouches for the checkpoint that the block names, so the voter must have the same one (C15). */
-export function mayVouchFor({ block }: Node, { checkpoints }: HotStuffState): boolean {
+export function mayVouchFor({ block }: Node, { checkpointDigests }: HotStuffState): boolean {
   const claimed = block?.checkpoint;
-  return !claimed || checkpoints.get(claimed.height) === claimed.digest;
+  return !claimed || checkpointDigests.get(claimed.height) === claimed.digest;
 }
 
 /** Whether the checkpoint's digest is that of these chunks (C15). */
@@ -361,7 +364,11 @@ export { isValidChunk } from '#protocols/shared/kit/certified-state.ts';
  * The lowest height that is not pruned (C14). It is one checkpoint interval below the stable checkpoint, so that a
  * replica that lags a little needs no state transfer. Blocks above a state that peers are fetching stay too.
  */
-export function lowestKeptHeight({ stable, offered, setting }: HotStuffState): number {
-  const height = (stable?.height ?? 0) - setting.checkpointEvery;
-  return Math.max(0, Math.min(height, offered?.height ?? height));
+export function lowestKeptHeight({
+  stableCheckpoint,
+  offeredCheckpoint,
+  setting,
+}: HotStuffState): number {
+  const height = (stableCheckpoint?.height ?? 0) - setting.checkpointEvery;
+  return Math.max(0, Math.min(height, offeredCheckpoint?.height ?? height));
 }

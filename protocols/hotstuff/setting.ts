@@ -10,7 +10,7 @@ import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import {
   cutIntoChunks,
   type ChunkedState,
-  withDigests,
+  chunkedStateOf,
 } from '#protocols/shared/kit/certified-state.ts';
 import { digestSchema, sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import {
@@ -159,7 +159,7 @@ export function snapshotOf(node: Node, index: number, service: Service): Snapsho
 
 /** The snapshot at `height` that consists of these chunks, with its digests. */
 export function snapshotFromChunks(height: number, chunks: readonly string[]): Snapshot {
-  const chunked = withDigests(chunks);
+  const chunked = chunkedStateOf(chunks);
   return { height, digest: stateDigest(chunked.chunkDigests), ...chunked };
 }
 

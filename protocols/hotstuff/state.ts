@@ -47,18 +47,18 @@ export type OfferedCheckpoint = Omit<StableCheckpoint, 'snapshot'>;
 
 export interface BlockFetch {
   /** The digest of the requested block, which is certified but missing here. */
-  block: string;
+  blockDigest: string;
   /** The blocks above this height are requested. */
-  above: number;
+  aboveHeight: number;
   /** Fetch attempts that have brought nothing, since the last new block or state. */
-  failures: number;
+  failureCount: number;
   /** The height of the last new block received since the current request; `null` if there is none. */
   reachedHeight: number | null;
   /**
    * Whether this fetch still accepts a snapshot instead of blocks. It takes only one, or it might never finish under
    * load.
    */
-  takesState: boolean;
+  acceptsSnapshot: boolean;
   /** The progress of the state transfer when the current peer was first asked. */
   chunksAtTurnStart: number;
   /** Each peer's last offered checkpoint, until its list of chunk digests arrives. */
@@ -78,19 +78,19 @@ export interface HotStuffState {
   /** Durable with the vote (C3). The highest certificate known (C4). */
   highQC: Certificate;
   /** The block that `highQC` certifies; `null` while that block is missing. */
-  head: Node | null;
+  highQCBlock: Node | null;
   /** Durable. The highest commit certificate. Only basic HotStuff has these. */
   decided: Certificate | null;
   /** Durable. The timeout certificate of the previous view; `null` if a certificate ended that view or a later one. */
   highTC: TimeoutCertificate | null;
   /** Durable. The replica votes for no further block in this view or an earlier one (C3, C9). */
-  lastVoted: number;
+  lastVotedView: number;
   /** Durable. The replica's last vote, stored in full so that it can be resent unchanged (C11). */
-  vote: Vote | null;
+  lastVote: Vote | null;
   /** Durable, in one write with the vote. The block that this replica is locked on (C5). */
   lock: LockedBlock;
   /** Durable. The last timeout that this replica signed. */
-  timeout: Timeout | null;
+  lastTimeout: Timeout | null;
   /** Durable. The view of this replica's last proposal; 0 if it has made none. */
   proposedView: number;
 
@@ -103,20 +103,20 @@ export interface HotStuffState {
   /** The root of the block tree: the lowest block that is not pruned. It is always committed. */
   root: Node;
   /** The last committed block. */
-  committed: Node;
+  lastCommitted: Node;
   /** Durable. The highest checkpoint that a certified block named and this replica has; `null` before the first. */
-  stable: StableCheckpoint | null;
+  stableCheckpoint: StableCheckpoint | null;
   /**
    * The checkpoint that was offered to peers; `null` if none asked recently. It and the blocks above it are kept
    * while later ones become stable. It is at most {@link limits.blocksPerCheckpoint} below `stableCheckpoint`.
    */
-  offered: StableCheckpoint | null;
+  offeredCheckpoint: StableCheckpoint | null;
   /** This replica's snapshots above `stableCheckpoint`, by ascending height. */
   readonly snapshots: Map<number, Snapshot>;
   /** Digests of the last own checkpoints, ascending: the blocks of others are checked against them. */
-  readonly checkpoints: Map<number, string>;
+  readonly checkpointDigests: Map<number, string>;
   /** Commands executed so far. */
-  index: number;
+  executedCount: number;
   /** The first proposal received in `view`, and whether it was relayed to expose an equivocating leader. */
   firstProposal: {
     readonly view: number;
@@ -125,7 +125,7 @@ export interface HotStuffState {
     readonly isRelayed: boolean;
   } | null;
   /** At most one proposal, of `view`, that waits for its parent (C12). */
-  suspended: SuspendedProposal | null;
+  suspendedProposal: SuspendedProposal | null;
 
   /** In basic HotStuff: the last view whose leader got a NEW-VIEW from this replica. */
   newViewSentFor: number;
@@ -134,7 +134,7 @@ export interface HotStuffState {
   /** Each voter's vote of its highest view. Keeping only one bounds the memory (K11). */
   readonly votes: Map<ReplicaId, Signed<Vote>>;
   /** The vote whose shares the host is combining; `null` if there is none. */
-  aggregating: Vote | null;
+  voteBeingAggregated: Vote | null;
   /** Voters that signed a false share. No honest voter does, so their votes no longer count here. */
   readonly badShareSigners: Set<ReplicaId>;
   /** Each voter's first timeout of its highest view (K11). */
@@ -151,10 +151,10 @@ export interface HotStuffState {
   /** Views that ended in timeouts since the last commit (C25). */
   failedViewCount: number;
   /** The block fetch in progress; `null` unless a certified block is missing (C13). */
-  fetching: BlockFetch | null;
+  blockFetch: BlockFetch | null;
   /** The replica that is asked for missing blocks, or was asked last (K23). */
   fetchPeer: ReplicaId;
-  readonly rotation: PeerRotation;
+  readonly peerRotation: PeerRotation;
   /** Recent responses to each peer, for the rate limit (K11). */
   readonly answered: AnswerCounts;
 }
@@ -178,30 +178,30 @@ export function initialState({ self }: ReplicaContext, setting: Setting): HotStu
     stopped: null,
     view: 1,
     highQC: genesisCertificate,
-    head: genesis,
+    highQCBlock: genesis,
     decided: null,
     highTC: null,
-    lastVoted: 0,
-    vote: null,
+    lastVotedView: 0,
+    lastVote: null,
     lock: { view: 0, block: genesis.digest },
-    timeout: null,
+    lastTimeout: null,
     proposedView: 0,
     nodes: new Map([[genesis.digest, genesis]]),
     newestBlocks: [],
     newestTCs: [],
     root: genesis,
-    committed: genesis,
-    stable: null,
-    offered: null,
+    lastCommitted: genesis,
+    stableCheckpoint: null,
+    offeredCheckpoint: null,
     snapshots: new Map(),
-    checkpoints: new Map(),
-    index: 0,
+    checkpointDigests: new Map(),
+    executedCount: 0,
     firstProposal: null,
-    suspended: null,
+    suspendedProposal: null,
     newViewSentFor: 1,
     newViews: new Map(),
     votes: new Map(),
-    aggregating: null,
+    voteBeingAggregated: null,
     badShareSigners: new Set(),
     timeouts: new Map(),
     requests: new RequestPool(),
@@ -209,27 +209,27 @@ export function initialState({ self }: ReplicaContext, setting: Setting): HotStu
     isLaggardTimerSet: false,
     viewTimerFor: null,
     failedViewCount: 0,
-    fetching: null,
+    blockFetch: null,
     fetchPeer: self,
-    rotation: initialRotation(),
+    peerRotation: initialRotation(),
     answered: new Map(),
   };
 }
 
-export function othersThan({ self, setting }: Readonly<HotStuffState>): ReplicaId[] {
+export function otherVoters({ self, setting }: Readonly<HotStuffState>): ReplicaId[] {
   return setting.voters.filter((id) => id !== self);
 }
 
 /** Looks up the block of `highQC`. Must be called whenever that certificate changes or blocks are pruned. */
 export function updateHead(state: HotStuffState): void {
-  state.head = state.nodes.get(state.highQC.block) ?? null;
+  state.highQCBlock = state.nodes.get(state.highQC.block) ?? null;
 }
 
 /** The certificate whose missing block is needed next; `null` if none is missing. */
 export function missingBlockQC(state: Readonly<HotStuffState>): Certificate | null {
-  const { nodes, highQC, head, decided } = state;
+  const { nodes, highQC, highQCBlock, decided } = state;
   if (decided && !nodes.has(decided.block)) return decided;
-  return head ? null : highQC;
+  return highQCBlock ? null : highQC;
 }
 
 /** The other replicas that voted for the missing block: the honest ones have it. */
@@ -257,7 +257,7 @@ export function viewEndingQC({ highQC, decided }: Pick<SyncInfo, 'highQC' | 'dec
 export function viewEntryBlock(state: Readonly<HotStuffState>): Node | null {
   const endingQC = viewEndingQC(state);
   if (endingQC?.view !== state.view - 1) return null;
-  return endingQC === state.highQC ? state.head : (state.nodes.get(endingQC.block) ?? null);
+  return endingQC === state.highQC ? state.highQCBlock : (state.nodes.get(endingQC.block) ?? null);
 }
 
 /** The highest view that these certificates prove to have ended. */

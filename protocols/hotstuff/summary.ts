@@ -123,10 +123,10 @@ export function treeOf({ detail }: ReplicaSummary): TreeSummary | null {
  * height.
  */
 export function summarize(state: Readonly<HotStuffState>): ReplicaSummary {
-  const { setting, stopped, committed, timeouts, self } = state;
+  const { setting, stopped, lastCommitted, timeouts, self } = state;
   const { view, leader } = shownViewAndLeader(state);
-  const tip = state.head ?? committed;
-  const hasTimedOut = view === state.view && state.timeout?.view === view;
+  const tip = state.highQCBlock ?? lastCommitted;
+  const hasTimedOut = view === state.view && state.lastTimeout?.view === view;
   let role: ReplicaSummary['role'] = leader === self ? 'leader' : 'follower';
   if (hasTimedOut) role = 'candidate';
   if (stopped !== null) role = 'stopped';
@@ -138,14 +138,14 @@ export function summarize(state: Readonly<HotStuffState>): ReplicaSummary {
     votes: [...timeouts.values()].flatMap(({ body, signer }) =>
       hasTimedOut && body.view === view ? [signer] : [],
     ),
-    commitIndex: committed.commandHeight,
-    lastIndex: Math.max(committed.commandHeight, tip.commandHeight),
+    commitIndex: lastCommitted.commandHeight,
+    lastIndex: Math.max(lastCommitted.commandHeight, tip.commandHeight),
     log: entriesUpTo(tip),
     match: {},
-    snapshotIndex: state.stable?.height ?? 0,
+    snapshotIndex: state.stableCheckpoint?.height ?? 0,
     configuration: { voters: setting.voters, votersOld: [], learners: [] },
     assumptionBroken: stopped,
-    executed: { n: committed.height, history: committed.digest },
+    executed: { n: lastCommitted.height, history: lastCommitted.digest },
     detail: summarizeTree(state),
   };
 }
@@ -217,7 +217,7 @@ export function summarizeMessage(message: HotStuffMessage): MessageSummary {
 type ReplicaState = Readonly<HotStuffState>;
 
 function summarizeTree(state: ReplicaState): TreeSummary {
-  const { setting, view, highQC, lock, committed, vote, newestTCs, viewTimerFor } = state;
+  const { setting, view, highQC, lock, lastCommitted, lastVote, newestTCs, viewTimerFor } = state;
   return {
     quorum: quorumOf(setting),
     view,
@@ -225,8 +225,8 @@ function summarizeTree(state: ReplicaState): TreeSummary {
     blocks: summarizeBlocks(state),
     highQC: summarizeVotes(highQC, signersOf(highQC, setting), state),
     lock: blockRefOf(lock),
-    committed: blockRefOf({ view: committed.view, block: committed.digest }),
-    vote: vote && { ...blockRefOf(vote), phase: vote.phase },
+    committed: blockRefOf({ view: lastCommitted.view, block: lastCommitted.digest }),
+    vote: lastVote && { ...blockRefOf(lastVote), phase: lastVote.phase },
     collected: pendingVotes(state),
     timeouts: latestTimeouts(state),
     tcs: newestTCs.map((tc) => summarizeTimeouts(tc, state)),
@@ -264,16 +264,16 @@ function upcomingLeaders(state: ReplicaState): number[] {
 // ── Blocks ──────────────────────────────────────────────────────────────────────────────────────────────────────────
 
 function summarizeBlocks(state: ReplicaState): BlockSummary[] {
-  const { committed, newestBlocks, highQC, decided } = state;
+  const { lastCommitted, newestBlocks, highQC, decided: highestBlockHeight } = state;
   const certificates = new Map<string, Certificate>();
   for (const { block } of newestBlocks)
     if (block) certificates.set(block.justify.block, block.justify);
-  for (const qc of [highQC, decided]) if (qc) certificates.set(qc.block, qc);
+  for (const qc of [highQC, highestBlockHeight]) if (qc) certificates.set(qc.block, qc);
   // Collects the newest committed blocks. The summary leaves out all that lies below them.
   const committedNodes = new Set<Node>();
-  let lowest: Node = committed;
+  let lowest: Node = lastCommitted;
   for (
-    let node: Node | null = committed;
+    let node: Node | null = lastCommitted;
     node && committedNodes.size < 2 * blocksShownMax;
     node = node.parent
   ) {
@@ -288,7 +288,7 @@ function summarizeBlocks(state: ReplicaState): BlockSummary[] {
 }
 
 function summarizeBlock(
-  { block, digest, view, height, heard }: Node,
+  { block, digest, view, height, isFromProposal: heard }: Node,
   committed: boolean,
   certificate: Certificate | undefined,
   state: ReplicaState,
@@ -328,8 +328,11 @@ function pendingVotes(state: ReplicaState): VotesSummary | null {
 }
 
 /** Whether the replica knows a certificate of the vote's phase, for the vote's view or a later one. */
-function isCertified({ phase, view }: Vote, { highQC, lock, decided }: ReplicaState): boolean {
-  if (phase === 'commit') return decided !== null && decided.view >= view;
+function isCertified(
+  { phase, view }: Vote,
+  { highQC, lock, decided: highestBlockHeight }: ReplicaState,
+): boolean {
+  if (phase === 'commit') return highestBlockHeight !== null && highestBlockHeight.view >= view;
   return (phase === 'pre-commit' ? lock : highQC).view >= view;
 }
 
@@ -397,11 +400,11 @@ const viewsRememberedMax = 256;
 class HotStuffClassifier implements MessageClassifier<HotStuffMessage> {
   readonly #deduplicators = new Map<string, Deduplicator>();
 
-  begin(): void {
+  beginStep(): void {
     // HotStuff's messages can be classified without knowing what caused them.
   }
 
-  sort(to: ReplicaId, message: HotStuffMessage): string {
+  classify(to: ReplicaId, message: HotStuffMessage): string {
     const { type } = message;
     switch (type) {
       case 'PROPOSAL':
@@ -436,7 +439,7 @@ class HotStuffClassifier implements MessageClassifier<HotStuffMessage> {
   #classify(kind: string, view: number, stream: string): string {
     const deduplicator = this.#deduplicators.get(stream) ?? new Deduplicator(viewsRememberedMax);
     this.#deduplicators.set(stream, deduplicator);
-    return deduplicator.admit(view) ? kind : 'again';
+    return deduplicator.addIfNew(view) ? kind : 'again';
   }
 }
 
@@ -457,23 +460,23 @@ const countFormula = (text: string, event: CountedEvent): CountFormula => ({
 });
 
 /** Counts decisions by height, so the messages of failed views add to the cost of the blocks in the chain. */
-const decided: MessageCountSpec<HotStuffMessage>['decided'] = (summary) =>
+const highestBlockHeight: MessageCountSpec<HotStuffMessage>['decisionCount'] = (summary) =>
   Math.max(0, ...(treeOf(summary)?.blocks ?? []).map(({ height }) => height));
 
 /** The message counts of chained HotStuff and Jolteon: one round of votes for each block. */
 export const chainedMessageCounts: MessageCountSpec<HotStuffMessage> = {
   kinds: countedKindsOf('PROPOSAL', 'VOTE'),
-  apart: overheadKinds,
+  overheadKinds,
   formulas: [countFormula('2(n − 1)', 'block')],
-  decided,
-  sorter: () => new HotStuffClassifier(),
+  decisionCount: highestBlockHeight,
+  createClassifier: () => new HotStuffClassifier(),
 };
 
 /** The message counts of basic HotStuff: three rounds of votes, each followed by its certificate. */
 export const basicMessageCounts: MessageCountSpec<HotStuffMessage> = {
   kinds: countedKindsOf('PROPOSAL', 'VOTE', 'PRE-COMMIT', 'COMMIT', 'DECIDE', 'NEW-VIEW'),
-  apart: overheadKinds,
+  overheadKinds,
   formulas: [countFormula('8(n − 1)', 'decision')],
-  decided,
-  sorter: () => new HotStuffClassifier(),
+  decisionCount: highestBlockHeight,
+  createClassifier: () => new HotStuffClassifier(),
 };

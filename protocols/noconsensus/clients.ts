@@ -1,6 +1,6 @@
 /** Handles client requests. The replica that receives one coordinates its reads and writes, as in Dynamo. */
 import type { Result, StampedRequest } from '#protocols/shared/contract/service/client.ts';
-import { executionOf } from '#protocols/shared/contract/service/commands.ts';
+import { evaluateCommand } from '#protocols/shared/contract/service/commands.ts';
 import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
@@ -13,11 +13,16 @@ import { requestIdOf, send, type QuorumOperation, type StoreStep } from './state
 export function onRequest(step: StoreStep, request: StampedRequest): void {
   const { state } = step;
   const { client, seq, command } = request;
-  const pending = state.operations.get(requestIdOf(request));
-  if (pending) return resendToSilent(step, pending);
-  const highest = state.versions.byKey.get(command.key);
-  if (command.op === 'put' || state.quorum === 1) return execute(step, request, highest);
-  addPending(step, { request, waitsFor: 'Found', responders: new Set([state.self]), highest });
+  const pending = state.pendingOperations.get(requestIdOf(request));
+  if (pending) return resendToSilentPeers(step, pending);
+  const highestVersion = state.versions.byKey.get(command.key);
+  if (command.op === 'put' || state.quorum === 1) return execute(step, request, highestVersion);
+  addPendingOperation(step, {
+    request,
+    awaitedReply: 'Found',
+    responders: new Set([state.self]),
+    highestVersion,
+  });
   send(step, state.others, { type: 'Read', client, seq, key: command.key });
 }
 
@@ -31,14 +36,15 @@ export function onRead(step: StoreStep, from: ReplicaId, read: MessageOf<'Read'>
 /** Executes the command on the highest version among R answers, without read repair (Dynamo §4.5; NC4, NC5). */
 export function onFound(step: StoreStep, from: ReplicaId, found: MessageOf<'Found'>): void {
   const { state, rules } = step;
-  const operation = state.operations.get(requestIdOf(found));
-  if (operation?.waitsFor !== 'Found') return;
+  const operation = state.pendingOperations.get(requestIdOf(found));
+  if (operation?.awaitedReply !== 'Found') return;
   const { version } = found;
   if (version && version.key !== operation.request.command.key) return;
-  if (version && rules.replaces(version, operation.highest)) operation.highest = version;
+  if (version && rules.replaces(version, operation.highestVersion))
+    operation.highestVersion = version;
   if (operation.responders.add(from).size < state.quorum) return;
-  state.operations.delete(requestIdOf(found));
-  execute(step, operation.request, operation.highest);
+  state.pendingOperations.delete(requestIdOf(found));
+  execute(step, operation.request, operation.highestVersion);
 }
 
 /** Stores the version if it is newer, and acknowledges either way once the disk has written (Dynamo §4.5; NC3). */
@@ -50,10 +56,10 @@ export function onWrite(step: StoreStep, from: ReplicaId, { version }: MessageOf
 /** Answers the client after W acknowledgements, its own included (Dynamo §4.5; NC4). */
 export function onWritten(step: StoreStep, from: ReplicaId, written: MessageOf<'Written'>): void {
   const { state } = step;
-  const operation = state.operations.get(requestIdOf(written));
-  if (operation?.waitsFor !== 'Written') return;
+  const operation = state.pendingOperations.get(requestIdOf(written));
+  if (operation?.awaitedReply !== 'Written') return;
   if (operation.responders.add(from).size < state.quorum) return;
-  state.operations.delete(requestIdOf(written));
+  state.pendingOperations.delete(requestIdOf(written));
   replyToClient(step, operation.request, operation.result);
 }
 
@@ -64,11 +70,11 @@ function execute(step: StoreStep, request: StampedRequest, found: Version | unde
   if (found && compareStamps(found, request) === 0) {
     return startWrite(step, request, found, { ok: true, value: found.value });
   }
-  const { result, writes } = executionOf(command, () => found?.value ?? null);
+  const { result, writes } = evaluateCommand(command, () => found?.value ?? null);
   if (!writes[0]) return replyToClient(step, request, result);
   const version = { ...writes[0], time, client, seq, ancestors: ancestorsAfter(found) };
-  const { bytes, bytesByWriter, byKey } = step.state.versions;
-  const used = { all: bytes, ofWriter: bytesByWriter.get(ownerOf(client)) ?? 0 };
+  const { totalBytes, bytesByWriter, byKey } = step.state.versions;
+  const used = { total: totalBytes, ofWriter: bytesByWriter.get(ownerOf(client)) ?? 0 };
   if (!hasRoomForClient(used, version, byKey.get(version.key))) {
     return replyToClient(step, request, {
       ok: false,
@@ -87,27 +93,33 @@ function startWrite(
   result: Result,
 ): void {
   const message = { type: 'Write', version } as const;
-  addPending(step, { request, waitsFor: 'Written', responders: new Set(), version, result });
+  addPendingOperation(step, {
+    request,
+    awaitedReply: 'Written',
+    responders: new Set(),
+    version,
+    result,
+  });
   send(step, step.state.others, message);
   onWrite(step, step.state.self, message);
 }
 
 /** On a client's retry, resends the operation to the replicas that have not responded. */
-function resendToSilent(step: StoreStep, operation: QuorumOperation): void {
+function resendToSilentPeers(step: StoreStep, operation: QuorumOperation): void {
   const { client, seq, command } = operation.request;
   const silent = step.state.others.filter((id) => !operation.responders.has(id));
-  if (operation.waitsFor === 'Found') {
+  if (operation.awaitedReply === 'Found') {
     send(step, silent, { type: 'Read', client, seq, key: command.key });
   } else send(step, silent, { type: 'Write', version: operation.version });
 }
 
 /** Records a pending operation. Above the limit, the oldest one is dropped, and its client retries (K11). */
-function addPending(
-  { state: { operations }, effects }: StoreStep,
+function addPendingOperation(
+  { state: { pendingOperations }, effects }: StoreStep,
   operation: QuorumOperation,
 ): void {
-  operations.set(requestIdOf(operation.request), operation);
-  for (const [, oldest] of evictOldest(operations, limits.queriesWaitingMax)) {
+  pendingOperations.set(requestIdOf(operation.request), operation);
+  for (const [, oldest] of evictOldest(pendingOperations, limits.queriesWaitingMax)) {
     const { client, seq } = oldest.request;
     const reply = { type: 'refused', seq, reason: 'overloaded', leader: null } as const;
     effects.push({ type: 'reply', to: client, reply });

@@ -38,19 +38,19 @@ const events = {
     'commit',
     { write: writeField, writer: { ...replica, schema: writerSchema }, time: number, seq: number },
     '{who} stored “{write}”',
-    { once: writeKeyFields, decision: writeKeyFields, rule: 'NC3' },
+    { dedupeFields: writeKeyFields, decisionFields: writeKeyFields, rule: 'NC3' },
   ),
   overwritten: event(
     'plain',
     conflictFields,
     '{who} replaced “{losingWrite}” of {loser} by “{winningWrite}” of {winner}, whose stamp {lead}',
-    { once: loserKeyFields, decision: loserKeyFields, rule: 'NC9' },
+    { dedupeFields: loserKeyFields, decisionFields: loserKeyFields, rule: 'NC9' },
   ),
   lost: event(
     'warning',
     conflictFields,
     '{who} dropped “{losingWrite}” of {loser}: it lost to “{winningWrite}” of {winner}, whose stamp {lead}',
-    { once: loserKeyFields, rule: 'NC9' },
+    { dedupeFields: loserKeyFields, rule: 'NC9' },
   ),
   repaired: event(
     'plain',

@@ -2,7 +2,8 @@
 import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 
 export const noConsensusGuide: Guide = {
-  idea: 'There is no leader and no log. A client stamps each write with its own clock, and gives it to any replica. That replica stores it, answers at once, and sends it to the others. For each key, the highest stamp wins. Replicas keep comparing their copies, so these become equal after a partition. Until then both sides answer: reads can be old, two buyers can get the same car, and a write can vanish after it was acknowledged.',
+  overview:
+    'There is no leader and no log. A client stamps each write with its own clock, and gives it to any replica. That replica stores it, answers at once, and sends it to the others. For each key, the highest stamp wins. Replicas keep comparing their copies, so these become equal after a partition. Until then both sides answer: reads can be old, two buyers can get the same car, and a write can vanish after it was acknowledged.',
   paper: {
     title: 'Dynamo: Amazon’s Highly Available Key-value Store',
     authors: 'DeCandia and others',
@@ -16,8 +17,8 @@ export const noConsensusGuide: Guide = {
     RepairReply: 'brings the versions that the other one lacks',
   },
   quorum: { value: 'None', remark: 'one replica answers, or a majority with the switch' },
-  rules: { folder: 'noconsensus', ids: /^NC\d+$/, first: ['NC2', 'NC3', 'NC4', 'NC7'] },
-  uses: [
+  rules: { folder: 'noconsensus', idPattern: /^NC\d+$/, keyRuleIds: ['NC2', 'NC3', 'NC4', 'NC7'] },
+  realWorldUses: [
     {
       system: 'Apache Cassandra',
       usage:

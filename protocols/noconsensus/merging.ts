@@ -36,7 +36,7 @@ export function mergeVersion(step: StoreStep, version: Version): boolean {
   }
   const growth = bytesOf(version) - bytesOf(stored);
   // Clamp at 0: the epoch's initial keys may already exceed the limit.
-  const freeBytes = Math.max(0, mergedBytesMax(state.voters.length) - state.versions.bytes);
+  const freeBytes = Math.max(0, mergedBytesMax(state.voters.length) - state.versions.totalBytes);
   if (growth > freeBytes) return false;
 
   setVersion(state.versions, version);

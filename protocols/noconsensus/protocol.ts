@@ -4,7 +4,7 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
 import {
   crashTerms,
-  type ToleranceView,
+  type FaultToleranceInfo,
   type Terms,
 } from '#protocols/shared/contract/display/terms.ts';
 import { storeEvents, type StoreNote } from './events.ts';
@@ -14,7 +14,7 @@ import { majoritiesSwitch, quorumOf } from './rules.ts';
 import { heartbeatTimer, type StoreState } from './state.ts';
 import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
 
-function describeSize(n: number, switches?: readonly string[]): ToleranceView {
+function describeSize(n: number, switches?: readonly string[]): FaultToleranceInfo {
   const quorum = quorumOf(n, switches);
   const quorumText = quorum === 1 ? 'Any one replica answers' : `Any ${quorum} replicas answer`;
   return {
@@ -30,26 +30,27 @@ function describeSize(n: number, switches?: readonly string[]): ToleranceView {
 const terms: Terms = {
   ...crashTerms,
   roles: { ...crashTerms.roles, follower: 'replica' },
-  eraMark: () => '',
+  eraLabel: () => '',
   staleLeaderText: null,
-  votedFor: null,
+  votedForLabel: null,
   logs: 'Copies',
   entry: 'write',
   anEntry: 'a write',
   entries: 'writes',
-  done: 'stored',
+  committedWord: 'stored',
   decision: 'write',
-  emptyLog: 'Nothing is written yet.',
-  onDisk: 'its values and their stamps',
-  pace: ({ heartbeatTicks }) => `Each replica compares with another every ${heartbeatTicks} ms.`,
-  size: describeSize,
+  emptyLogText: 'Nothing is written yet.',
+  durableStateText: 'its values and their stamps',
+  timeoutsText: ({ heartbeatTicks }) =>
+    `Each replica compares with another every ${heartbeatTicks} ms.`,
+  faultTolerance: describeSize,
   faultsLeft: (alive, n, switches) => Math.max(0, alive - quorumOf(n, switches)),
-  dots: [
+  dotLegend: [
     { shape: 'request', heavy: false, meaning: 'Digests: do our copies differ?' },
     { shape: 'request', heavy: true, meaning: 'Brings a write or a repair, or asks for a value' },
     { shape: 'granted', heavy: false, meaning: 'Answer' },
   ],
-  legend: { leader: null, candidate: null, follower: 'Replica: it takes writes by itself' },
+  roleLegend: { leader: null, candidate: null, follower: 'Replica: it takes writes by itself' },
   leaderTimers: [],
   timers: { [heartbeatTimer]: { actionText: 'Compare with the next replica' } },
   countsCommands: false,
@@ -59,14 +60,14 @@ export const noConsensus: Protocol<StoreMessage, StoreState, StoreNote> = {
   name: 'noconsensus',
   title: 'No consensus',
   tagline: 'The last write wins',
-  promise:
+  whenToChoose:
     'For data that needs no single order. Both sides of a partition answer, and a write can be lost.',
   terms,
   isUnordered: true,
   timing: 'asynchronous',
   version: 1,
   message: messageSchema,
-  counts,
+  messageCounts: counts,
   clientMessage: stampedRequestSchema,
   events: storeEvents,
   signed: false,
@@ -76,7 +77,7 @@ export const noConsensus: Protocol<StoreMessage, StoreState, StoreNote> = {
   quorum: quorumOf,
   switches: [majoritiesSwitch],
   repliesNeeded: () => 1,
-  reads: () => [],
+  readModes: () => [],
   operations: [],
   create: (context) => createReplica(context),
   guide: async () => (await import('./guide.ts')).noConsensusGuide,

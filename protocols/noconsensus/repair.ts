@@ -5,7 +5,7 @@ import { bytesOfText, cutIntoBatches } from '#protocols/shared/kit/requests/batc
 import { mergeVersion } from './merging.ts';
 import { bucketCount, type MessageOf, type Version } from './messages.ts';
 import { heartbeatTimer, send, type StoreStep } from './state.ts';
-import { versionsIn } from './versions.ts';
+import { versionsInBucket } from './versions.ts';
 
 /** Bytes of a version as JSON without its texts, with a share of the keys that a `Repair` names. */
 const versionOverheadBytes = 1_536;
@@ -28,27 +28,29 @@ export function onHeartbeat(step: StoreStep): void {
   setRepairTimer(step);
   state.sentRepairs.clear();
   // Each replica begins with the seat after its own, so that they do not all ask the same one.
-  const next = others[(voters.indexOf(self) + state.heartbeats++) % others.length];
+  const next = others[(voters.indexOf(self) + state.heartbeatCount++) % others.length];
   if (!next) return;
   state.awaitedRepairs.add(next);
-  send(step, [next], { type: 'Digests', digests: [...state.versions.digests] });
+  send(step, [next], { type: 'Digests', digests: [...state.versions.bucketDigests] });
 }
 
 /** Sends a part of the next bucket that differs, at most once in a heartbeat to each replica (Dynamo §4.7; NC7, K11). */
 export function onDigests(step: StoreStep, from: ReplicaId, message: MessageOf<'Digests'>): void {
-  const { versions, cursors, sentRepairs } = step.state;
+  const { versions, repairCursors, sentRepairs } = step.state;
   if (sentRepairs.has(from)) return;
   // The search continues where the last one ended, so a bucket that always differs holds up no other.
-  const cursor = cursors.get(from) ?? { bucket: 0, after: '' };
+  const cursor = repairCursors.get(from) ?? { bucket: 0, lastSentKey: '' };
   const bucketOrder = message.digests.map((_, i) => (cursor.bucket + i) % bucketCount);
-  const bucket = bucketOrder.find((index) => message.digests[index] !== versions.digests[index]);
+  const bucket = bucketOrder.find(
+    (index) => message.digests[index] !== versions.bucketDigests[index],
+  );
   if (bucket === undefined) return;
-  const after = bucket === cursor.bucket ? cursor.after : '';
-  const remaining = versionsIn(versions, bucket, after);
+  const after = bucket === cursor.bucket ? cursor.lastSentKey : '';
+  const remaining = versionsInBucket(versions, bucket, after);
   const part = firstBatch(remaining);
   const upTo = part.length < remaining.length ? (part.at(-1)?.key ?? null) : null;
-  const next = { bucket: (bucket + 1) % bucketCount, after: '' };
-  cursors.set(from, upTo === null ? next : { bucket, after: upTo });
+  const next = { bucket: (bucket + 1) % bucketCount, lastSentKey: '' };
+  repairCursors.set(from, upTo === null ? next : { bucket, lastSentKey: upTo });
   sentRepairs.add(from);
   send(step, [from], { type: 'Repair', bucket, after, upTo, versions: part });
 }
@@ -60,7 +62,7 @@ export function onRepair(step: StoreStep, from: ReplicaId, repair: MessageOf<'Re
   // Reply only to a Repair that this replica's digests asked for, so that a peer cannot amplify traffic (K11).
   if (state.awaitedRepairs.delete(from)) {
     const peerVersions = new Map(versions.map((version) => [version.key, version]));
-    const missing = versionsIn(state.versions, bucket, after).filter(
+    const missing = versionsInBucket(state.versions, bucket, after).filter(
       (own) => (upTo === null || own.key <= upTo) && rules.replaces(own, peerVersions.get(own.key)),
     );
     if (missing[0]) send(step, [from], { type: 'RepairReply', versions: firstBatch(missing) });

@@ -43,7 +43,7 @@ export const bytesOf = (version: Version | undefined): number =>
 
 /** The bytes used in a replica's store: in total, and by one writer. */
 interface UsedBytes {
-  readonly all: number;
+  readonly total: number;
   readonly ofWriter: number;
 }
 
@@ -54,10 +54,10 @@ interface UsedBytes {
  */
 export function hasRoomForClient(used: UsedBytes, version: Version, stored?: Version): boolean {
   if (version.value === null && stored) return true;
-  if (used.all + bytesOf(version) - bytesOf(stored) > limits.stateBytesMax) return false;
+  if (used.total + bytesOf(version) - bytesOf(stored) > limits.stateBytesMax) return false;
   const isOwn = stored && ownerOf(stored.client) === ownerOf(version.client);
   const growth = bytesOf(version) - (isOwn ? bytesOf(stored) : 0);
-  return growth <= 0 || used.ofWriter + growth <= memberBytesMax(used.all - used.ofWriter);
+  return growth <= 0 || used.ofWriter + growth <= memberBytesMax(used.total - used.ofWriter);
 }
 
 /** The hard limit of a store: twice what `n` correct replicas can accept from clients (NC8, K11). */

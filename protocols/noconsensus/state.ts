@@ -6,7 +6,7 @@ import type { Effect } from '#protocols/shared/contract/replica.ts';
 import type { StoreNote } from './events.ts';
 import type { StoreMessage, Version } from './messages.ts';
 import { quorumOf, type Rules } from './rules.ts';
-import { emptyVersions, type VersionStore } from './versions.ts';
+import { emptyVersionStore, type VersionStore } from './versions.ts';
 
 export const heartbeatTimer = 'heartbeat';
 
@@ -16,15 +16,15 @@ export type QuorumOperation = {
   /** The replicas that have answered. */
   readonly responders: Set<ReplicaId>;
 } & (
-  | { readonly waitsFor: 'Found'; highest: Version | undefined }
-  | { readonly waitsFor: 'Written'; readonly version: Version; readonly result: Result }
+  | { readonly awaitedReply: 'Found'; highestVersion: Version | undefined }
+  | { readonly awaitedReply: 'Written'; readonly version: Version; readonly result: Result }
 );
 
 /** Where the next repair with one replica begins. */
 export interface RepairCursor {
   readonly bucket: number;
   /** The last key that was sent; empty at the start of the bucket. */
-  readonly after: string;
+  readonly lastSentKey: string;
 }
 
 /** A write that a concurrent write has overwritten (NC9). */
@@ -42,10 +42,10 @@ export interface StoreState {
   /** The current version of each key. This is the only durable part of the state. */
   readonly versions: VersionStore;
   /** The client requests that wait for a quorum, keyed by {@link requestIdOf}, oldest first. */
-  readonly operations: Map<string, QuorumOperation>;
+  readonly pendingOperations: Map<string, QuorumOperation>;
   /** Heartbeats since the start. The count selects the next peer for repair. */
-  heartbeats: number;
-  readonly cursors: Map<ReplicaId, RepairCursor>;
+  heartbeatCount: number;
+  readonly repairCursors: Map<ReplicaId, RepairCursor>;
   /**
    * `awaitedRepairs`: peers that got our digests and have sent no `Repair` since.
    * `sentRepairs`: peers that got a `Repair` from us since the last heartbeat.
@@ -67,10 +67,10 @@ export function initialState({ self, voters, switches }: ReplicaContext): StoreS
     voters,
     others: voters.filter((id) => id !== self),
     quorum: quorumOf(voters.length, switches),
-    versions: emptyVersions(),
-    operations: new Map(),
-    heartbeats: 0,
-    cursors: new Map(),
+    versions: emptyVersionStore(),
+    pendingOperations: new Map(),
+    heartbeatCount: 0,
+    repairCursors: new Map(),
     awaitedRepairs: new Set(),
     sentRepairs: new Set(),
     mergedCount: 0,

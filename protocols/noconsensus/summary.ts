@@ -73,13 +73,13 @@ export function summarize({
   mergedCount,
 }: StoreState): ReplicaSummary {
   const detail: StoreDetail = {
-    newest: versions.newest.map(summarizeVersion),
+    newest: versions.newestVersions.map(summarizeVersion),
     losses: lostWrites.map(({ loser, winner }) => ({
       loser: summarizeVersion(loser),
       winner: summarizeVersion(winner),
       isWinnerOlder: loser.time < winner.time && isAncestor(winner, loser),
     })),
-    digest: versions.digests.reduce((sum, digest) => sum + digest),
+    digest: versions.bucketDigests.reduce((sum, digest) => sum + digest),
     taken: mergedCount,
   };
   return {
@@ -121,7 +121,7 @@ export const counts: MessageCountSpec<StoreMessage> = {
     { id: 'write', title: 'Write' },
     { id: 'written', title: 'Written' },
   ],
-  apart: [
+  overheadKinds: [
     { id: 'read', title: 'reads from a majority, with answers' },
     { id: 'repair', title: 'digests and repairs' },
   ],
@@ -132,6 +132,9 @@ export const counts: MessageCountSpec<StoreMessage> = {
       perDecision: (n) => ({ write: n - 1, written: n - 1 }),
     },
   ],
-  decided: (summary) => detailOf(summary)?.taken ?? 0,
-  sorter: () => ({ begin: () => undefined, sort: (_, { type }) => kindByType[type] }),
+  decisionCount: (summary) => detailOf(summary)?.taken ?? 0,
+  createClassifier: () => ({
+    beginStep: () => undefined,
+    classify: (_, { type }) => kindByType[type],
+  }),
 };

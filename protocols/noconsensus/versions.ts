@@ -14,23 +14,23 @@ const digestModulus = 16 ** digestDigits;
 export interface VersionStore {
   readonly byKey: Map<string, Version>;
   /** By bucket: its keys, and the sum of the hashes of their versions. */
-  readonly keys: readonly Set<string>[];
-  readonly digests: number[];
+  readonly bucketKeys: readonly Set<string>[];
+  readonly bucketDigests: number[];
   /** The total size of all versions, by `bytesOf`. */
-  bytes: number;
+  totalBytes: number;
   /** The total size of the stored versions that each member wrote. */
   readonly bytesByWriter: Map<MemberId, number>;
   /** The versions with the highest timestamps, the highest first. */
-  newest: readonly Version[];
+  newestVersions: readonly Version[];
 }
 
-export const emptyVersions = (): VersionStore => ({
+export const emptyVersionStore = (): VersionStore => ({
   byKey: new Map(),
-  keys: Array.from({ length: bucketCount }, () => new Set()),
-  digests: Array.from({ length: bucketCount }, () => 0),
-  bytes: 0,
+  bucketKeys: Array.from({ length: bucketCount }, () => new Set()),
+  bucketDigests: Array.from({ length: bucketCount }, () => 0),
+  totalBytes: 0,
   bytesByWriter: new Map(),
-  newest: [],
+  newestVersions: [],
 });
 
 const bucketOf = (key: string): number => parseInt(sha256Hex(key).slice(0, 2), 16) % bucketCount;
@@ -48,11 +48,15 @@ export function setVersion(versions: VersionStore, version: Version): void {
   const bucket = bucketOf(key);
   const hashDelta = hashOf(version) + (stored ? digestModulus - hashOf(stored) : 0);
   versions.byKey.set(key, version);
-  versions.keys[bucket]?.add(key);
-  versions.digests[bucket] = ((versions.digests[bucket] ?? 0) + hashDelta) % digestModulus;
+  versions.bucketKeys[bucket]?.add(key);
+  versions.bucketDigests[bucket] =
+    ((versions.bucketDigests[bucket] ?? 0) + hashDelta) % digestModulus;
   if (stored) addBytes(versions, stored, -bytesOf(stored));
   addBytes(versions, version, bytesOf(version));
-  versions.newest = [version, ...versions.newest.filter((other) => other !== stored)]
+  versions.newestVersions = [
+    version,
+    ...versions.newestVersions.filter((other) => other !== stored),
+  ]
     .sort((a, b) => compareStamps(b, a))
     .slice(0, versionsShownMax);
 }
@@ -62,15 +66,15 @@ function addBytes(versions: VersionStore, { client }: Version, bytes: number): v
   const writerBytes = (versions.bytesByWriter.get(writer) ?? 0) + bytes;
   if (writerBytes > 0) versions.bytesByWriter.set(writer, writerBytes);
   else versions.bytesByWriter.delete(writer);
-  versions.bytes += bytes;
+  versions.totalBytes += bytes;
 }
 
 /** The versions of `bucket` whose keys are above `after`, by key. */
-export function versionsIn(
-  { keys, byKey }: VersionStore,
+export function versionsInBucket(
+  { bucketKeys, byKey }: VersionStore,
   bucket: number,
   after: string,
 ): Version[] {
-  const laterKeys = [...(keys[bucket] ?? [])].filter((key) => key > after);
+  const laterKeys = [...(bucketKeys[bucket] ?? [])].filter((key) => key > after);
   return laterKeys.sort().flatMap((key) => byKey.get(key) ?? []);
 }

@@ -8,15 +8,15 @@ import type { RequestOutcome } from '#protocols/shared/contract/service/sessions
 import type { FileAction, FileCall, FileStatus, FileStep, OpenFile, RunningFile } from './calls.ts';
 import type { OwnMessage } from './messages.ts';
 import type { OwnNote } from './protocol.ts';
-import { logLengthIn } from './records.ts';
-import { commandOf, type OwnState, requestIn } from './state.ts';
+import { storedLogLength } from './records.ts';
+import { commandOf, type OwnState, decodeRequest } from './state.ts';
 
 type OwnEffect = Effect<OwnMessage, OwnNote>;
 
 const requestKey = ({ client, seq }: ClientRequest): string => `${client} ${seq}`;
 
 export interface FileOptions {
-  readonly open: OpenFile;
+  readonly openFile: OpenFile;
   /** Called after every call into the file, even a failed one. Console output goes only here. */
   onStep?(call: FileCall, step: FileStep): void;
 }
@@ -45,8 +45,8 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
       leader: null,
       votedFor: null,
       votes: [],
-      committed: [],
-      records: new Map(),
+      committedCommands: [],
+      diskRecords: new Map(),
     };
   }
 
@@ -54,7 +54,7 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
     this.#effects = [];
     switch (event.type) {
       case 'start':
-        this.state.records = new Map(event.durable);
+        this.state.diskRecords = new Map(event.durable);
         // Ask the host for the seed of `Math.random`. It arrives as an event, so a replay gets the same seed.
         return [{ type: 'ask', job: { type: 'flip', below: 2 ** 32 } }];
       case 'answer':
@@ -99,7 +99,7 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
   #startFile(seed: number): void {
     const { self, voters, timing } = this.#context;
     const me = this.#replicaNumberOf(self);
-    this.#file = this.#options.open({
+    this.#file = this.#options.openFile({
       me,
       others: voters.map((_, i) => i + 1).filter((number) => number !== me),
       timing: {
@@ -108,7 +108,7 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
         electionMax: timing.electionTicksMax,
       },
       seed,
-      records: this.state.records,
+      diskRecords: this.state.diskRecords,
       isTraced: false,
     });
     this.#callFile({ type: 'start' });
@@ -148,9 +148,9 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
     const key = requestKey(request);
     if (this.#appendedRequests.has(key)) return;
     this.#appendedRequests.add(key);
-    const length = logLengthIn(this.state.records);
+    const length = storedLogLength(this.state.diskRecords);
     this.#callFile({ type: 'request', command: commandOf(request) });
-    if (logLengthIn(this.state.records) <= length) this.#appendedRequests.delete(key);
+    if (storedLogLength(this.state.diskRecords) <= length) this.#appendedRequests.delete(key);
   }
 
   #replyToClient({ client, seq }: ClientRequest, { index, result }: RequestOutcome): void {
@@ -179,7 +179,7 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
   #persist(writes: readonly Write[]): void {
     if (writes.length === 0) return;
     for (const write of writes)
-      if (write.type === 'put') this.state.records.set(write.key, write.value);
+      if (write.type === 'put') this.state.diskRecords.set(write.key, write.value);
     this.#effects.push({ type: 'persist', writes });
   }
 
@@ -231,8 +231,8 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
 
   #execute(index: number, command: string | null): void {
     const { service } = this.#context;
-    this.state.committed.push(command);
-    const request = requestIn(command);
+    this.state.committedCommands.push(command);
+    const request = decodeRequest(command);
     if (!request) {
       this.#effects.push({
         type: 'apply',
@@ -243,7 +243,7 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
       return;
     }
     this.#appendedRequests.delete(requestKey(request));
-    const wasStopped = service.stopped;
+    const wasStopped = service.isStopped;
     const outcome = service.execute(request, index);
     const writer = ownerOf(request.client);
     this.#effects.push({
@@ -253,7 +253,7 @@ export class OwnReplica implements Replica<OwnMessage, OwnState, OwnNote> {
       writer,
       result: outcome.result,
     });
-    if (service.stopped && !wasStopped) {
+    if (service.isStopped && !wasStopped) {
       this.#effects.push({
         type: 'note',
         note: { note: 'epochEnded', index, digest: service.digest() },

@@ -10,7 +10,7 @@ import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import type { DurableState, Effect, Event, Write } from '#protocols/shared/contract/replica.ts';
 import type { OwnMessage } from './messages.ts';
-import { logLengthIn, termIn } from './records.ts';
+import { storedLogLength, storedTermAt } from './records.ts';
 import type { RuleBreach } from './room-outline.ts';
 import type { OwnState } from './state.ts';
 
@@ -44,9 +44,9 @@ interface ReceivedMessage {
 
 export class SafetyAudit {
   readonly #state: Readonly<OwnState>;
-  #record: AuditRecord = { term: 0, vote: null, supporters: [], committable: 0 };
+  #auditRecord: AuditRecord = { term: 0, vote: null, supporters: [], committable: 0 };
   /** The audit record as last written to the disk. */
-  #storedRecord = this.#record;
+  #storedRecord = this.#auditRecord;
   /** By roster index: the highest log index that each follower has acknowledged in the record's term. */
   readonly #matchIndex = new Map<number, number>();
   /** The latest term of an `Append`, and how far the log is known to equal that leader's. */
@@ -59,7 +59,7 @@ export class SafetyAudit {
   }
 
   /** Records `event` for the audit. It must be called before the replica handles the event. */
-  before(event: Event<OwnMessage>): void {
+  recordEvent(event: Event<OwnMessage>): void {
     this.#incomingMessage = null;
     if (event.type === 'start') this.#loadRecord(event.durable);
     if (event.type !== 'receive') return;
@@ -71,12 +71,12 @@ export class SafetyAudit {
       from,
       message,
       logMatches,
-      commitIndex: this.#state.committed.length,
+      commitIndex: this.#state.committedCommands.length,
     };
     if (message.type === 'Append') this.#onAppend(message, logMatches);
-    if (message.term !== this.#record.term) return;
+    if (message.term !== this.#auditRecord.term) return;
     if (message.type === 'Vote' && message.granted) {
-      this.#updateRecord({ supporters: [...new Set([...this.#record.supporters, from])] });
+      this.#updateRecord({ supporters: [...new Set([...this.#auditRecord.supporters, from])] });
     }
     if (message.type === 'Appended' && message.success) {
       this.#matchIndex.set(from, Math.max(message.matchIndex, this.#matchIndex.get(from) ?? 0));
@@ -84,7 +84,7 @@ export class SafetyAudit {
   }
 
   /** Checks the effects of the event passed to `recordEvent`. Returns the first rule that they break. */
-  after(effects: readonly Effect<OwnMessage, unknown>[]): RuleBreach | null {
+  checkEffects(effects: readonly Effect<OwnMessage, unknown>[]): RuleBreach | null {
     const { role, term, voters } = this.#state;
     this.#raiseCommittable();
     const commits = effects.map((effect) =>
@@ -104,8 +104,8 @@ export class SafetyAudit {
    * The audit's writes that must be durable before `effects` leave. A new vote or term is written at once. Other
    * changes wait for the file's next write, since after a crash the file can act only on state that it stored.
    */
-  writesBefore(effects: readonly Effect<OwnMessage, unknown>[]): readonly Write[] {
-    const record = this.#record;
+  takeDueWrites(effects: readonly Effect<OwnMessage, unknown>[]): readonly Write[] {
+    const record = this.#auditRecord;
     const isPromise =
       record.term !== this.#storedRecord.term || record.vote !== this.#storedRecord.vote;
     const isDue = isPromise || effects.some(({ type }) => type === 'persist');
@@ -116,18 +116,18 @@ export class SafetyAudit {
 
   #loadRecord(durable: DurableState): void {
     const stored = v.safeParse(auditRecordSchema, durable.get(auditRecordKey));
-    if (stored.success) this.#record = stored.output;
-    this.#storedRecord = this.#record;
+    if (stored.success) this.#auditRecord = stored.output;
+    this.#storedRecord = this.#auditRecord;
   }
 
   #updateRecord(change: Partial<AuditRecord>): void {
-    this.#record = { ...this.#record, ...change };
+    this.#auditRecord = { ...this.#auditRecord, ...change };
   }
 
   // Checks of the entries that the student's file commits
 
   #termAt(index: number): number | undefined {
-    return termIn(this.#state.records, index);
+    return storedTermAt(this.#state.diskRecords, index);
   }
 
   #logMatches({ prevLogIndex, prevLogTerm }: MessageOf<'Append'>): boolean {
@@ -135,7 +135,7 @@ export class SafetyAudit {
   }
 
   #allowCommitOf(index: number): void {
-    if (index > this.#record.committable) this.#updateRecord({ committable: index });
+    if (index > this.#auditRecord.committable) this.#updateRecord({ committable: index });
   }
 
   /** Raft §5.3: a follower commits what the leader has committed, as far as their logs are known to be equal. */
@@ -145,7 +145,7 @@ export class SafetyAudit {
   ): void {
     if (term > this.#leaderMatch.term) this.#leaderMatch = { term, index: 0 };
     const matchedIndex = logMatches ? prevLogIndex + entries.length : 0;
-    const last = logLengthIn(this.#state.records);
+    const last = storedLogLength(this.#state.diskRecords);
     // Only this leader makes entries of its term, so such an entry also shows that the logs are equal.
     const leaderIndex = this.#termAt(last) === term ? last : 0;
     this.#leaderMatch.index = Math.max(this.#leaderMatch.index, matchedIndex, leaderIndex);
@@ -156,13 +156,13 @@ export class SafetyAudit {
   /** The highest index that at least `replicas` replicas hold, this one included. */
   #indexHeldBy(replicas: number): number {
     const indices = [...this.#matchIndex.values()].sort((a, b) => b - a);
-    return Math.min(indices[replicas - 2] ?? 0, logLengthIn(this.#state.records));
+    return Math.min(indices[replicas - 2] ?? 0, storedLogLength(this.#state.diskRecords));
   }
 
   /** Raft §5.4.2: a leader commits an entry of its own term that a majority has. An entry that all have is safe too. */
   #raiseCommittable(): void {
     const { length } = this.#state.voters;
-    const { term, committable } = this.#record;
+    const { term, committable } = this.#auditRecord;
     let index = this.#indexHeldBy(majority(length));
     while (index > committable && this.#termAt(index) !== term) index--;
     this.#allowCommitOf(Math.max(index, this.#indexHeldBy(length)));
@@ -170,10 +170,10 @@ export class SafetyAudit {
 
   #checkCommit(index: number): RuleBreach | null {
     const { role, term, voters } = this.#state;
-    if (index <= this.#record.committable) return null;
-    if (role !== 'leader') return breach('unconfirmed', { term, index });
+    if (index <= this.#auditRecord.committable) return null;
+    if (role !== 'leader') return createBreach('unconfirmed', { term, index });
     const isOnMajority = index <= this.#indexHeldBy(majority(voters.length));
-    return breach(isOnMajority ? 'earlier term' : 'no majority', { term, index });
+    return createBreach(isOnMajority ? 'earlier term' : 'no majority', { term, index });
   }
 
   // Checks of the messages that the student's file sends
@@ -184,8 +184,8 @@ export class SafetyAudit {
     if (message.type === 'Appended' && !message.success) return null;
     const { term } = message;
     // Raft §5.1: a replica's term never goes back.
-    if (term < this.#record.term) return breach('old term', { term });
-    if (term > this.#record.term) {
+    if (term < this.#auditRecord.term) return createBreach('old term', { term });
+    if (term > this.#auditRecord.term) {
       this.#updateRecord({ term, vote: null, supporters: [] });
       this.#matchIndex.clear();
     }
@@ -203,25 +203,27 @@ export class SafetyAudit {
 
   /** Raft §5.2 and §5.4.1: one vote in a term, and none for a candidate whose log is less up to date. */
   #checkVote(candidate: number): RuleBreach | null {
-    const { term, vote } = this.#record;
+    const { term, vote } = this.#auditRecord;
     if (vote === candidate) return null;
-    if (vote !== null) return breach('two votes', { term, candidates: [vote, candidate] });
+    if (vote !== null) return createBreach('two votes', { term, candidates: [vote, candidate] });
     this.#updateRecord({ vote: candidate });
     const request =
       this.#incomingMessage?.from === candidate ? this.#incomingMessage.message : null;
     if (request?.type !== 'RequestVote') return null;
-    const last = logLengthIn(this.#state.records);
+    const last = storedLogLength(this.#state.diskRecords);
     const comparison =
       (this.#termAt(last) ?? 0) - request.lastLogTerm || last - request.lastLogIndex;
-    return comparison > 0 ? breach('outdated candidate', { term, candidates: [candidate] }) : null;
+    return comparison > 0
+      ? createBreach('outdated candidate', { term, candidates: [candidate] })
+      : null;
   }
 
   /** Raft §5.2: a leader has the votes of a majority, its own included. */
   #checkElected(term: number): RuleBreach | null {
-    const record = this.#record;
-    if (term < record.term) return breach('old term', { term });
+    const record = this.#auditRecord;
+    if (term < record.term) return createBreach('old term', { term });
     const votes = 1 + (term === record.term ? record.supporters.length : 0);
-    return votes < majority(this.#state.voters.length) ? breach('no votes', { term }) : null;
+    return votes < majority(this.#state.voters.length) ? createBreach('no votes', { term }) : null;
   }
 
   /** Raft §5.3: a follower acknowledges entries only if they follow its log, and once they are on its disk. */
@@ -232,16 +234,16 @@ export class SafetyAudit {
     if (append.type !== 'Append' || index <= commitIndex) return null;
     const { prevLogIndex, entries } = append;
     if (!logMatches && index >= prevLogIndex && prevLogIndex > commitIndex) {
-      return breach('mismatch', { term, index: prevLogIndex });
+      return createBreach('mismatch', { term, index: prevLogIndex });
     }
     const entry = logMatches ? entries[index - prevLogIndex - 1] : undefined;
     return entry && this.#termAt(index) !== entry.term
-      ? breach('not stored', { term, index })
+      ? createBreach('not stored', { term, index })
       : null;
   }
 }
 
-const breach = (
+const createBreach = (
   rule: RuleBreach['rule'],
   details: Partial<RuleBreach> & { term: number },
 ): RuleBreach => ({

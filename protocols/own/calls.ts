@@ -16,7 +16,7 @@ export interface FileSetting {
   /** The seed of `Math.random`, below 2^32. */
   readonly seed: number;
   /** The `writes` of earlier incarnations; empty at the first start. `records.ts` reads and makes such records. */
-  readonly records: DurableState;
+  readonly diskRecords: DurableState;
   /** Whether steps list the lines that ran. The file cannot tell, so this never changes what it does. */
   readonly isTraced: boolean;
 }
@@ -46,8 +46,8 @@ export type FileAction = { readonly line: number | null } & (
 
 /** The first `keptCount` entries of the disk's log stay, and `addedEntries` replace the rest. */
 export interface LogChange {
-  readonly kept: number;
-  readonly added: readonly OwnEntry[];
+  readonly keptCount: number;
+  readonly addedEntries: readonly OwnEntry[];
 }
 
 /** The result of one call into the student's file. */
@@ -60,11 +60,11 @@ export interface FileStep {
   /** All changes of the disk. They must be durable before a message of `actions` leaves. */
   readonly writes: readonly Write[];
   /** The lines that ran, ascending, without those of `status()`. Empty unless the incarnation is traced. */
-  readonly lines: readonly number[];
+  readonly linesRun: readonly number[];
   /** The coverage probes that ran in the call, followed by those that ran in `status()`. A probe may be in both. */
-  readonly probes: readonly CoverageProbe[];
+  readonly probesHit: readonly CoverageProbe[];
   /** The length of all texts that went into the sandbox and came out of it. */
-  readonly characters: number;
+  readonly ioCharacterCount: number;
   /** The error that ended the incarnation, or `null`. A failed step has only its console output and executed lines. */
   readonly failure: FileFailure | null;
 }

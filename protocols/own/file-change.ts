@@ -8,7 +8,7 @@ import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { DurableState, Effect, Write } from '#protocols/shared/contract/replica.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import type { OwnMessage } from './messages.ts';
-import { fieldsDeletion, logLengthIn, termIn, withoutFields } from './records.ts';
+import { fieldsDeletion, storedLogLength, storedTermAt, withoutFields } from './records.ts';
 
 /** The key of a disk record that a student's file can neither read nor write. */
 const fileRecordKey = '#file';
@@ -23,35 +23,38 @@ type FileRecord = v.InferOutput<typeof fileRecordSchema>;
 
 export class FileChangeTracker {
   /** The term to inject at the start after the file was replaced; `null` if the file keeps its own term. */
-  firstTerm: number | null = null;
+  termToInject: number | null = null;
   readonly #sourceDigest: string;
   /** The stored record; `null` on a new disk. */
-  #record: FileRecord | null = null;
+  #fileRecord: FileRecord | null = null;
 
   constructor(source: string) {
     this.#sourceDigest = sha256Hex(source);
   }
 
   /** Returns the records that the file starts with. */
-  load(durable: DurableState): DurableState {
+  loadRecords(durable: DurableState): DurableState {
     const stored = v.safeParse(fileRecordSchema, durable.get(fileRecordKey));
-    this.#record = stored.success ? stored.output : null;
-    if (!this.#record || this.#record.digest === this.#sourceDigest) return durable;
-    const term = Math.max(this.#record.term, termIn(durable, logLengthIn(durable)) ?? 0);
-    if (term > 0) this.firstTerm = term + 1;
+    this.#fileRecord = stored.success ? stored.output : null;
+    if (!this.#fileRecord || this.#fileRecord.digest === this.#sourceDigest) return durable;
+    const term = Math.max(
+      this.#fileRecord.term,
+      storedTermAt(durable, storedLogLength(durable)) ?? 0,
+    );
+    if (term > 0) this.termToInject = term + 1;
     return withoutFields(durable);
   }
 
   /** The writes that must precede `effects`. Call it only once the file runs, so that a failed start changes nothing. */
-  writesBefore(effects: readonly Effect<OwnMessage, unknown>[], term: number): readonly Write[] {
-    const stored = this.#record;
+  takeDueWrites(effects: readonly Effect<OwnMessage, unknown>[], term: number): readonly Write[] {
+    const stored = this.#fileRecord;
     const sentTerms = effects.map((effect) => (effect.type === 'send' ? effect.message.term : 0));
     const record = {
       digest: this.#sourceDigest,
       term: Math.max(stored?.term ?? 0, term, ...sentTerms),
     };
     if (stored?.digest === record.digest && stored.term === record.term) return [];
-    this.#record = record;
+    this.#fileRecord = record;
     const put: Write = { type: 'put', key: fileRecordKey, value: record };
     return stored && stored.digest !== record.digest ? [fieldsDeletion, put] : [put];
   }

@@ -20,13 +20,13 @@ import type {
   RunningFile,
 } from './calls.ts';
 import type { OwnEntry, OwnMessage } from './messages.ts';
-import { fieldsIn, fieldWrite, logIn, logWrites } from './records.ts';
+import { readStoredFields, fieldWrite, readStoredLog, logWrites } from './records.ts';
 import {
   describeIssue,
   reportSchema,
   type RuntimeReport,
   statusSchema,
-  tamperedText,
+  tamperingErrorText,
 } from './reports.ts';
 import { raftRuntime } from './runtime.ts';
 
@@ -67,37 +67,37 @@ function firstBatchOf(entries: OwnEntry[]): OwnEntry[] {
 
 /** What the host knows of one incarnation between two calls. */
 interface FileState {
-  readonly fields: Map<string, Json | undefined>;
+  readonly diskFields: Map<string, Json | undefined>;
   readonly log: OwnEntry[];
   logCharacters: number;
-  readonly timers: Set<string>;
-  readonly committed: (string | null)[];
+  readonly runningTimers: Set<string>;
+  readonly committedCommands: (string | null)[];
   committedCharacters: number;
   status: FileStatus;
   /** The source line where the student's file called `disk()`; `undefined` until it has. */
-  diskLine: number | null | undefined;
+  diskCallLine: number | null | undefined;
 }
 
-function stateAtStart({ records }: FileSetting): FileState {
-  const log = logIn(records);
+function stateAtStart({ diskRecords }: FileSetting): FileState {
+  const log = readStoredLog(diskRecords);
   return {
-    fields: fieldsIn(records),
+    diskFields: readStoredFields(diskRecords),
     log,
     logCharacters: sizeOfEntries(log),
-    timers: new Set(),
-    committed: [],
+    runningTimers: new Set(),
+    committedCommands: [],
     committedCharacters: 0,
     status: { role: 'follower', term: 0, leader: null },
-    diskLine: undefined,
+    diskCallLine: undefined,
   };
 }
 
 const copyState = (known: FileState): FileState => ({
   ...known,
-  fields: new Map(known.fields),
+  diskFields: new Map(known.diskFields),
   log: [...known.log],
-  timers: new Set(known.timers),
-  committed: [...known.committed],
+  runningTimers: new Set(known.runningTimers),
+  committedCommands: [...known.committedCommands],
 });
 
 /**
@@ -107,14 +107,19 @@ const copyState = (known: FileState): FileState => ({
 export function compileRaft(sandbox: Sandbox, source: string): CompiledRaft {
   const compiled = sandbox.compile(source, raftRuntime);
   const open = (setting: FileSetting): RunningFile =>
-    new SandboxedFile(compiled, setting, compiled.open(setting.seed), stateAtStart(setting));
+    new SandboxedFile(
+      compiled,
+      setting,
+      compiled.startIncarnation(setting.seed),
+      stateAtStart(setting),
+    );
   return Object.assign(open, { probes: compiled.probes });
 }
 
 class SandboxedFile implements RunningFile {
   readonly #compiledFile: CompiledFile;
   readonly #setting: FileSetting;
-  readonly #instance: FileIncarnation;
+  readonly #incarnation: FileIncarnation;
   readonly #state: FileState;
 
   // The outputs and counters of the current call into the student's file.
@@ -136,7 +141,7 @@ class SandboxedFile implements RunningFile {
   ) {
     this.#compiledFile = compiled;
     this.#setting = setting;
-    this.#instance = instance;
+    this.#incarnation = instance;
     this.#state = known;
   }
 
@@ -148,15 +153,15 @@ class SandboxedFile implements RunningFile {
     this.#linesRun = null;
     this.#probesHit = [];
     this.#sendCount = this.#sentCharacters = this.#printCount = 0;
-    if (call.type === 'timer') this.#state.timers.delete(call.name);
+    if (call.type === 'timer') this.#state.runningTimers.delete(call.name);
     try {
       const input = call.type === 'start' ? { ...call, me, others, timing } : call;
       const text = JSON.stringify(input);
       this.#ioCharacterCount = text.length;
-      this.#instance.call(text, this.#receiveReport);
-      this.#linesRun = this.#instance.lines();
-      this.#probesHit = this.#instance.probes();
-      this.#readStatus(this.#instance.call('', this.#receiveReport));
+      this.#incarnation.call(text, this.#receiveReport);
+      this.#linesRun = this.#incarnation.executedLines();
+      this.#probesHit = this.#incarnation.executedProbes();
+      this.#readStatus(this.#incarnation.call('', this.#receiveReport));
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
       return this.#failedStep(error);
@@ -166,22 +171,22 @@ class SandboxedFile implements RunningFile {
       actions: this.#actions,
       logChanges: this.#logChanges,
       writes: this.#writes,
-      lines: isTraced ? this.#linesRun : [],
-      probes: [...this.#probesHit, ...this.#instance.probes()],
-      characters: this.#ioCharacterCount,
+      linesRun: isTraced ? this.#linesRun : [],
+      probesHit: [...this.#probesHit, ...this.#incarnation.executedProbes()],
+      ioCharacterCount: this.#ioCharacterCount,
       failure: null,
     };
   }
 
   save(): (() => RunningFile) | null {
-    const openCopy = this.#instance.save();
+    const openCopy = this.#incarnation.save();
     if (!openCopy) return null;
     const known = copyState(this.#state);
     return () => new SandboxedFile(this.#compiledFile, this.#setting, openCopy(), copyState(known));
   }
 
   close(): void {
-    this.#instance.close();
+    this.#incarnation.close();
   }
 
   #failedStep({ failure: { text, line } }: FileError): FileStep {
@@ -191,45 +196,48 @@ class SandboxedFile implements RunningFile {
       actions: this.#actions.filter(({ type }) => type === 'print'),
       logChanges: [],
       writes: [],
-      lines: this.#setting.isTraced ? (this.#linesRun ?? this.#instance.lines()) : [],
-      probes: [...this.#probesHit, ...this.#instance.probes()],
-      characters: this.#ioCharacterCount,
+      linesRun: this.#setting.isTraced ? (this.#linesRun ?? this.#incarnation.executedLines()) : [],
+      probesHit: [...this.#probesHit, ...this.#incarnation.executedProbes()],
+      ioCharacterCount: this.#ioCharacterCount,
       // A failure without a line arose while the runtime read the disk or looked for a missing function.
-      failure: { text, line: line ?? this.#state.diskLine ?? 1 },
+      failure: { text, line: line ?? this.#state.diskCallLine ?? 1 },
     };
   }
 
-  #refuse(text: string, line = this.#instance.line()): never {
+  #throwFileError(text: string, line = this.#incarnation.currentLine()): never {
     throw new FileError(text, line);
   }
 
   /** Throws an error about a stored field, at the last source line of this call that writes to that field. */
-  #refuseField(name: string, text: string): never {
+  #throwFieldError(name: string, text: string): never {
     const writingLines = this.#compiledFile.linesWriting(name);
-    this.#refuse(text, writingLines.findLast((line) => this.#linesRun?.includes(line)) ?? null);
+    this.#throwFileError(
+      text,
+      writingLines.findLast((line) => this.#linesRun?.includes(line)) ?? null,
+    );
   }
 
-  #parseOrRefuse<T>(schema: v.GenericSchema<unknown, T>, text: string): T {
+  #parseOrThrow<T>(schema: v.GenericSchema<unknown, T>, text: string): T {
     let value: unknown;
     try {
       value = JSON.parse(text);
     } catch {
-      this.#refuse(tamperedText);
+      this.#throwFileError(tamperingErrorText);
     }
     const result = v.safeParse(schema, value, { abortEarly: true });
     if (result.success) return result.output;
     const problem = describeIssue(value, result.issues[0]);
     const isAboutLog = (value as Partial<RuntimeReport> | null)?.type === 'log';
-    return isAboutLog ? this.#refuseField('log', problem) : this.#refuse(problem);
+    return isAboutLog ? this.#throwFieldError('log', problem) : this.#throwFileError(problem);
   }
 
   #readStatus(text: string): void {
     if (text === '') return;
-    const status = this.#parseOrRefuse(statusSchema, text);
+    const status = this.#parseOrThrow(statusSchema, text);
     const { me, others } = this.#setting;
     const { leader } = status;
     if (leader !== null && leader !== me && !others.includes(leader)) {
-      this.#refuse(
+      this.#throwFileError(
         `In status(), leader is ${leader}, but no replica has this number. Use null for none.`,
       );
     }
@@ -238,7 +246,7 @@ class SandboxedFile implements RunningFile {
 
   readonly #receiveReport = (text: string): string | undefined => {
     this.#ioCharacterCount += text.length;
-    const report = this.#parseOrRefuse(reportSchema, text);
+    const report = this.#parseOrThrow(reportSchema, text);
     if (report.type === 'disk') {
       const content = this.#openDisk(report);
       this.#ioCharacterCount += content.length;
@@ -255,8 +263,8 @@ class SandboxedFile implements RunningFile {
       case 'setTimer':
         return this.#setTimer(report);
       case 'cancelTimer':
-        if (this.#state.timers.delete(report.name))
-          this.#actions.push({ ...report, line: this.#instance.line() });
+        if (this.#state.runningTimers.delete(report.name))
+          this.#actions.push({ ...report, line: this.#incarnation.currentLine() });
         return;
       case 'commit':
         return this.#commit(report);
@@ -267,72 +275,75 @@ class SandboxedFile implements RunningFile {
       case 'log':
         return this.#storeLog(report);
       case 'unstorable':
-        return this.#refuseField(
+        return this.#throwFieldError(
           report.name,
           `The disk cannot store ${report.kind} in ${report.name}. Use numbers, strings, booleans, null, lists and plain objects.`,
         );
       case 'no log':
-        return this.#refuseField('log', 'On the disk, log must be a list of entries.');
+        return this.#throwFieldError('log', 'On the disk, log must be a list of entries.');
       case 'missing':
-        return this.#refuse(`The file must declare a function ${report.name}.`, 1);
+        return this.#throwFileError(`The file must declare a function ${report.name}.`, 1);
     }
   }
 
   #send({ to, message: listed, stored }: ReportOf<'send'>, characters: number): void {
     const { me, others } = this.#setting;
     // A replica that sends to itself could block the host's event loop for ever.
-    if (to === me) this.#refuse('A replica cannot send to itself. Send only to the others.');
+    if (to === me)
+      this.#throwFileError('A replica cannot send to itself. Send only to the others.');
     if (!others.includes(to))
-      this.#refuse(`There is no replica ${to}. The others are ${others.join(', ')}.`);
+      this.#throwFileError(`There is no replica ${to}. The others are ${others.join(', ')}.`);
     if (++this.#sendCount > fileLimits.sendsPerCallMax) {
-      this.#refuse(`This call sends more than ${fileLimits.sendsPerCallMax} messages.`);
+      this.#throwFileError(`This call sends more than ${fileLimits.sendsPerCallMax} messages.`);
     }
     if (characters > limits.messageBytesMax)
-      this.#refuse('This message is too large. Send fewer entries at once.');
-    const message = listed.type === 'Append' ? this.#completeAppend(listed, stored) : listed;
-    this.#actions.push({ type: 'send', to, message, line: this.#instance.line() });
+      this.#throwFileError('This message is too large. Send fewer entries at once.');
+    const message = listed.type === 'Append' ? this.#restoreAppendEntries(listed, stored) : listed;
+    this.#actions.push({ type: 'send', to, message, line: this.#incarnation.currentLine() });
   }
 
   /**
    * Restores an Append's `stored` entries from the log, and cuts the batch to fit a message, as Figure 2 allows.
    * The file cannot do that itself, because commands are opaque to it.
    */
-  #completeAppend(append: Append, stored: number): Append {
+  #restoreAppendEntries(append: Append, stored: number): Append {
     const { prevLogIndex, entries: listed } = append;
-    if (stored + listed.length > limits.entriesPerAppendMax) this.#refuse(tamperedText);
+    if (stored + listed.length > limits.entriesPerAppendMax)
+      this.#throwFileError(tamperingErrorText);
     const known = this.#state.log.slice(prevLogIndex, prevLogIndex + stored);
     const entries = firstBatchOf(known.concat(listed));
     this.#sentCharacters += sizeOfEntries(entries);
     if (this.#sentCharacters > fileLimits.sentCharactersMax)
-      this.#refuse('This call sends far too many entries.');
+      this.#throwFileError('This call sends far too many entries.');
     return { ...append, entries };
   }
 
   #setTimer({ name, min, max }: ReportOf<'setTimer'>): void {
-    if (max < min) this.#refuse(`In setTimer(), max is ${max}, which is less than min, ${min}.`);
-    if (this.#state.timers.add(name).size > fileLimits.timersMax) {
-      this.#refuse(`More than ${fileLimits.timersMax} timers run at once.`);
+    if (max < min)
+      this.#throwFileError(`In setTimer(), max is ${max}, which is less than min, ${min}.`);
+    if (this.#state.runningTimers.add(name).size > fileLimits.timersMax) {
+      this.#throwFileError(`More than ${fileLimits.timersMax} timers run at once.`);
     }
-    this.#actions.push({ type: 'setTimer', name, min, max, line: this.#instance.line() });
+    this.#actions.push({ type: 'setTimer', name, min, max, line: this.#incarnation.currentLine() });
   }
 
   #commit({ index, command }: ReportOf<'commit'>): void {
-    const next = this.#state.committed.length + 1;
+    const next = this.#state.committedCommands.length + 1;
     if (index >= 1 && index < next) {
-      if (this.#state.committed[index - 1] === command) return;
-      this.#refuse(`This commits index ${index} again, with another command.`);
+      if (this.#state.committedCommands[index - 1] === command) return;
+      this.#throwFileError(`This commits index ${index} again, with another command.`);
     }
     if (index !== next) {
-      this.#refuse(
+      this.#throwFileError(
         `This commits index ${index}, but ${next} is next. Commit in order, from 1 after every start.`,
       );
     }
     this.#state.committedCharacters += sizeOfEntry({ command });
     if (this.#state.committedCharacters > fileLimits.logCharactersMax) {
-      this.#refuse('The file has committed more than a log can hold.');
+      this.#throwFileError('The file has committed more than a log can hold.');
     }
-    this.#state.committed.push(command);
-    this.#actions.push({ type: 'commit', index, command, line: this.#instance.line() });
+    this.#state.committedCommands.push(command);
+    this.#actions.push({ type: 'commit', index, command, line: this.#incarnation.currentLine() });
   }
 
   #print({ text }: ReportOf<'print'>): void {
@@ -344,15 +355,15 @@ class SandboxedFile implements RunningFile {
       fullText.length > printCharactersMax
         ? `${fullText.slice(0, printCharactersMax - 1)}…`
         : fullText;
-    this.#actions.push({ type: 'print', text: shortText, line: this.#instance.line() });
+    this.#actions.push({ type: 'print', text: shortText, line: this.#incarnation.currentLine() });
   }
 
   #openDisk({ isObject }: ReportOf<'disk'>): string {
-    if (this.#state.diskLine !== undefined)
-      this.#refuse('Call disk() only once. One object holds all that survives a crash.');
-    if (!isObject) this.#refuse('Give disk() an object, such as { term: 0, log: [] }.');
-    this.#state.diskLine = this.#instance.line();
-    const fields = [...this.#state.fields].map(([name, value]) => [
+    if (this.#state.diskCallLine !== undefined)
+      this.#throwFileError('Call disk() only once. One object holds all that survives a crash.');
+    if (!isObject) this.#throwFileError('Give disk() an object, such as { term: 0, log: [] }.');
+    this.#state.diskCallLine = this.#incarnation.currentLine();
+    const fields = [...this.#state.diskFields].map(([name, value]) => [
       name,
       value === undefined ? [] : [value],
     ]);
@@ -361,22 +372,22 @@ class SandboxedFile implements RunningFile {
 
   #storeField({ name, value }: ReportOf<'field'>, characters: number): void {
     if (characters > fileLimits.fieldCharactersMax) {
-      this.#refuseField(name, `On the disk, ${name} is too large. Only the list log may grow.`);
+      this.#throwFieldError(name, `On the disk, ${name} is too large. Only the list log may grow.`);
     }
-    if (this.#state.fields.set(name, value).size > fileLimits.fieldsMax) {
-      this.#refuseField(name, `The disk has more than ${fileLimits.fieldsMax} fields.`);
+    if (this.#state.diskFields.set(name, value).size > fileLimits.fieldsMax) {
+      this.#throwFieldError(name, `The disk has more than ${fileLimits.fieldsMax} fields.`);
     }
     this.#writes.push(fieldWrite(name, value));
   }
 
   #storeLog({ kept, added }: ReportOf<'log'>): void {
-    if (kept > this.#state.log.length) this.#refuse(tamperedText);
+    if (kept > this.#state.log.length) this.#throwFileError(tamperingErrorText);
     const removed = this.#state.log.splice(kept);
     for (const entry of added) this.#state.log.push(entry);
     this.#state.logCharacters += sizeOfEntries(added) - sizeOfEntries(removed);
     if (this.#state.logCharacters > fileLimits.logCharactersMax)
-      this.#refuseField('log', 'The log has filled the disk.');
+      this.#throwFieldError('log', 'The log has filled the disk.');
     for (const write of logWrites(kept, added)) this.#writes.push(write);
-    this.#logChanges.push({ kept, added });
+    this.#logChanges.push({ keptCount: kept, addedEntries: added });
   }
 }

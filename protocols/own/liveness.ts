@@ -10,9 +10,9 @@ import type { Timing } from '#protocols/shared/contract/timing.ts';
 import type { FileCall, FileStatus, FileStep } from './calls.ts';
 import type { OwnMessage } from './messages.ts';
 import { OpenDuties } from './open-duties.ts';
-import { entryIn, logLengthIn, logIn, termIn } from './records.ts';
+import { storedEntryAt, storedLogLength, readStoredLog, storedTermAt } from './records.ts';
 import type { Duty } from './room-outline.ts';
-import { type OwnState, requestIn } from './state.ts';
+import { type OwnState, decodeRequest } from './state.ts';
 
 type MessageOf<T> = Extract<OwnMessage, { type: T }>;
 
@@ -31,7 +31,7 @@ const sentMessages = <T extends OwnMessage['type']>({ actions }: FileStep, type:
 interface FollowerProgress {
   /** The last `Append` sent to this follower. */
   lastAppend: MessageOf<'Append'> | null;
-  isAnswered: boolean;
+  hasResponded: boolean;
   /** The highest index that the follower has acknowledged, and the index in its latest successful response. */
   highestAck: number;
   latestAck: number;
@@ -44,10 +44,10 @@ interface ElectionWait {
   /** The number of the call in which the wait began. */
   readonly startCall: number;
   /** Lower and upper bounds on the time waited, summed over the timers set since the wait began. */
-  min: Ticks;
-  max: Ticks;
+  ticksMin: Ticks;
+  ticksMax: Ticks;
   /** Whether another candidate has campaigned in the same term, which may split the vote. */
-  isSplit: boolean;
+  isSplitVote: boolean;
 }
 
 export class LivenessMonitor {
@@ -86,36 +86,36 @@ export class LivenessMonitor {
   }
 
   /** The most important action that Raft needs for progress and that the student's file has not taken in time. */
-  get missed(): Duty | null {
-    return this.#duties.overdue;
+  get missedDuty(): Duty | null {
+    return this.#duties.overdueDuty;
   }
 
   /** Call it after each call into the file, once that call's writes are applied to the state. */
-  observe(call: FileCall, step: FileStep): void {
-    const timer = this.#duties.advance(call, step.actions);
+  observeCall(call: FileCall, step: FileStep): void {
+    const timer = this.#duties.trackCall(call, step.actions);
     if (timer && this.#electionWait && timer.setInCall >= this.#electionWait.startCall) {
-      this.#electionWait.min += timer.min;
-      this.#electionWait.max += timer.max;
+      this.#electionWait.ticksMin += timer.ticksMin;
+      this.#electionWait.ticksMax += timer.ticksMax;
     }
     const { role, term } = step.status;
     if (role !== this.#lastStatus.role || term !== this.#lastStatus.term)
       this.#onNewRole(step.status);
-    if (call.type === 'start') this.#restartWait();
+    if (call.type === 'start') this.#restartElectionWait();
     if (call.type === 'request') this.#onRequest(call.command, step);
     if (call.type === 'message') this.#onMessage(call.from, call.message, step);
     this.#checkCampaign(step);
-    this.#checkAnswers(step);
+    this.#checkSentResponses(step);
     if (role === 'leader') this.#checkLeaderDuties(step);
     this.#checkCommits(step);
     this.#lastStatus = step.status;
   }
 
   get #lastIndex(): number {
-    return logLengthIn(this.#state.records);
+    return storedLogLength(this.#state.diskRecords);
   }
 
   #termAt(index: number): number | undefined {
-    return termIn(this.#state.records, index);
+    return storedTermAt(this.#state.diskRecords, index);
   }
 
   /** A leader's duties end with its term, and a follower's end when it leads (Figure 2). */
@@ -126,7 +126,7 @@ export class LivenessMonitor {
     this.#followers.clear();
     this.#votesGranted.clear();
     if (this.#lastStatus.role === 'leader') this.#dueCommitIndex = Infinity;
-    if (role === 'follower') this.#restartWait();
+    if (role === 'follower') this.#restartElectionWait();
     if (role !== 'leader') return;
     duties.closeAll('answers', 'confirms', 'applies', 'leads', 'votes', 'stands', 'standsAgain');
     this.#dueCommitIndex = Infinity;
@@ -135,7 +135,7 @@ export class LivenessMonitor {
     for (const [index, id] of voters.entries()) {
       if (id === self) continue;
       const progress = { highestAck: 0, latestAck: 0, expected: null };
-      this.#followers.set(index + 1, { lastAppend: null, isAnswered: false, ...progress });
+      this.#followers.set(index + 1, { lastAppend: null, hasResponded: false, ...progress });
       duties.open('heartbeats', index + 1);
     }
   }
@@ -157,7 +157,7 @@ export class LivenessMonitor {
 
   // Elections (§5.2)
 
-  #restartWait(): void {
+  #restartElectionWait(): void {
     this.#duties.closeAll('stands', 'standsAgain');
     this.#duties.open(this.#hasCampaigned ? 'standsAgain' : 'stands');
   }
@@ -176,18 +176,24 @@ export class LivenessMonitor {
     if (this.#electionWait) this.#checkElectionWait(this.#electionWait);
     this.#campaignTerm = term;
     this.#hasCampaigned = this.#isLeaderless = true;
-    this.#electionWait = { startCall: this.#duties.call, min: 0, max: 0, isSplit: false };
+    this.#electionWait = {
+      startCall: this.#duties.callNumber,
+      ticksMin: 0,
+      ticksMax: 0,
+      isSplitVote: false,
+    };
     this.#stableCallCount = 0;
-    if (step.status.role !== 'leader') this.#restartWait();
+    if (step.status.role !== 'leader') this.#restartElectionWait();
   }
 
   /** Checks that the election timeout is long enough, and differs from the previous one after a split vote. */
-  #checkElectionWait({ min, max, isSplit }: ElectionWait): void {
-    if (2 * max < this.#timing.electionTicksMin) this.#duties.open('waits');
+  #checkElectionWait({ ticksMin, ticksMax, isSplitVote }: ElectionWait): void {
+    if (2 * ticksMax < this.#timing.electionTicksMin) this.#duties.open('waits');
     else this.#duties.close('waits');
-    if (isSplit && min === max && max === this.#lastWaitTicks) this.#duties.open('varies');
+    if (isSplitVote && ticksMin === ticksMax && ticksMax === this.#lastWaitTicks)
+      this.#duties.open('varies');
     else this.#duties.close('varies');
-    this.#lastWaitTicks = max;
+    this.#lastWaitTicks = ticksMax;
   }
 
   /** Counts a call under a stable leader. After two election timeouts of stability, short timeouts no longer count as a bug. */
@@ -204,7 +210,7 @@ export class LivenessMonitor {
     const comparison = lastLogTerm - (this.#termAt(last) ?? 0) || lastLogIndex - last;
     if (this.#isLeaderless && term > this.#lastStatus.term && comparison >= 0)
       this.#duties.open('votes');
-    if (this.#electionWait && term === this.#campaignTerm) this.#electionWait.isSplit = true;
+    if (this.#electionWait && term === this.#campaignTerm) this.#electionWait.isSplitVote = true;
   }
 
   /** A candidate with the votes of a majority must lead (§5.2). */
@@ -224,7 +230,7 @@ export class LivenessMonitor {
     // Only a lie makes two leaders in one term, and a correct file may ignore the second.
     const isRival = append.term === term && (role === 'leader' || (leader ?? from) !== from);
     if (!isRival) this.#hasCampaigned = false;
-    if (step.status.role !== 'leader') this.#restartWait();
+    if (step.status.role !== 'leader') this.#restartElectionWait();
     if (isRival) return;
     this.#duties.open('answers');
     const end = endIndexOf(append);
@@ -237,23 +243,28 @@ export class LivenessMonitor {
     if (answer?.term !== append.term) return;
     this.#duties.closeAll('leads', 'votes');
     this.#isLeaderless = false;
-    this.#electionWait = { startCall: this.#duties.call, min: 0, max: 0, isSplit: false };
+    this.#electionWait = {
+      startCall: this.#duties.callNumber,
+      ticksMin: 0,
+      ticksMax: 0,
+      isSplitVote: false,
+    };
     this.#countStableCall();
     const index = Math.min(append.leaderCommit, end, answer.matchIndex);
     if (logMatches && answer.success) this.#expectCommit('applies', index, append.term);
   }
 
-  #checkAnswers(step: FileStep): void {
+  #checkSentResponses(step: FileStep): void {
     for (const { message } of sentMessages(step, 'Appended')) {
       this.#duties.close('answers');
       const { success, matchIndex: index } = message;
-      const isHeld = index <= Math.max(this.#lastIndex, this.#state.committed.length);
+      const isHeld = index <= Math.max(this.#lastIndex, this.#state.committedCommands.length);
       if (success && isHeld && index >= this.#dueAckIndex) this.#duties.close('confirms');
     }
     if (!sentMessages(step, 'Vote').some(({ message }) => message.granted)) return;
     this.#duties.close('votes');
     this.#isLeaderless = false;
-    if (step.status.role !== 'leader') this.#restartWait();
+    if (step.status.role !== 'leader') this.#restartElectionWait();
   }
 
   // A leader's duties (§5.3)
@@ -263,8 +274,8 @@ export class LivenessMonitor {
     const last = this.#lastIndex;
     const isBusy = this.#commitIndex < last && this.#termAt(last) === status.term;
     if (status.role !== 'leader' || (isBusy && logChanges.length === 0)) return;
-    if (entryIn(this.#state.records, last)?.command === command) return;
-    if (!logIn(this.#state.records).some((entry) => entry.command === command)) {
+    if (storedEntryAt(this.#state.diskRecords, last)?.command === command) return;
+    if (!readStoredLog(this.#state.diskRecords).some((entry) => entry.command === command)) {
       this.#duties.open('stores');
     }
   }
@@ -276,8 +287,8 @@ export class LivenessMonitor {
     const expected = this.#nextDutyAfter(follower, answer);
     if (expected?.duty !== follower.expected?.duty) this.#setNextDuty(from, follower, expected);
     // Only the first response to each Append counts, so a flood of responses cannot make the duty overdue.
-    if (expected && !follower.isAnswered) this.#duties.open(expected.duty, from);
-    follower.isAnswered = true;
+    if (expected && !follower.hasResponded) this.#duties.open(expected.duty, from);
+    follower.hasResponded = true;
     if (!answer.success) return;
     const index = answer.matchIndex;
     follower.latestAck = index;
@@ -312,8 +323,8 @@ export class LivenessMonitor {
   }
 
   #checkLeaderDuties(step: FileStep): void {
-    const added = step.logChanges.flatMap((change) => change.added);
-    if (added.some(({ command }) => requestIn(command))) this.#duties.close('stores');
+    const added = step.logChanges.flatMap((change) => change.addedEntries);
+    if (added.some(({ command }) => decodeRequest(command))) this.#duties.close('stores');
     const appends = sentMessages(step, 'Append');
     if (appends.length > 0) this.#countStableCall();
     for (const { to, message } of appends) this.#checkAppend(to, message);
@@ -334,19 +345,19 @@ export class LivenessMonitor {
       this.#setNextDuty(to, follower, null);
     }
     follower.lastAppend = append;
-    follower.isAnswered = false;
+    follower.hasResponded = false;
     if (leaderCommit < Math.min(this.#commitIndex, end, latestAck)) duties.open('tells', to);
     else duties.close('tells', to);
     // A Byzantine follower's refusal can make a correct leader send a `prevLogIndex` beyond its log.
     if (prevLogIndex > this.#lastIndex) return;
-    if (!this.#isFromLog(append)) duties.open('describes', to);
+    if (!this.#matchesOwnLog(append)) duties.open('describes', to);
     else if (end > 0) duties.close('describes', to);
   }
 
-  #isFromLog({ prevLogIndex, prevLogTerm, entries }: MessageOf<'Append'>): boolean {
+  #matchesOwnLog({ prevLogIndex, prevLogTerm, entries }: MessageOf<'Append'>): boolean {
     if (this.#termAt(prevLogIndex) !== prevLogTerm) return false;
     return entries.every(({ term, command }, i) => {
-      const stored = entryIn(this.#state.records, prevLogIndex + 1 + i);
+      const stored = storedEntryAt(this.#state.diskRecords, prevLogIndex + 1 + i);
       return stored?.term === term && stored.command === command;
     });
   }
@@ -363,7 +374,7 @@ export class LivenessMonitor {
   #checkCommits({ actions }: FileStep): void {
     for (const action of actions) {
       if (action.type !== 'commit' || action.index !== this.#commitIndex + 1) continue;
-      if (action.command === entryIn(this.#state.records, action.index)?.command)
+      if (action.command === storedEntryAt(this.#state.diskRecords, action.index)?.command)
         this.#commitIndex++;
     }
     if (this.#commitIndex < this.#dueCommitIndex) return;

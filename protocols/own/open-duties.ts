@@ -8,8 +8,8 @@ import type { FileAction, FileCall } from './calls.ts';
 import { type Duty, livenessDuties } from './room-outline.ts';
 
 export interface FileTimer {
-  readonly min: Ticks;
-  readonly max: Ticks;
+  readonly ticksMin: Ticks;
+  readonly ticksMax: Ticks;
   /** The number of the call into the file that set this timer. */
   readonly setInCall: number;
 }
@@ -17,8 +17,8 @@ export interface FileTimer {
 interface OpenDuty {
   readonly duty: Duty;
   /** The number of the call into the file in which the duty became due. */
-  readonly openedIn: number;
-  misses: number;
+  readonly openedInCall: number;
+  missCount: number;
   /** A lower bound on how long each timer has run since the duty became due, by timer name. */
   readonly ticksByTimer: Map<string, Ticks>;
 }
@@ -53,7 +53,7 @@ const overdueLimitsFor = ({
 
 export class OpenDuties {
   /** The number of the current call, from 1. */
-  call = 0;
+  callNumber = 0;
   readonly #overdueLimits: Readonly<Record<Duty, OverdueLimit>>;
   readonly #runningTimers = new Map<string, FileTimer>();
   /** The unfulfilled duties, keyed by duty and peer. */
@@ -64,26 +64,30 @@ export class OpenDuties {
   }
 
   /** The most important overdue duty, by the order of `livenessDuties`; `null` if none is overdue. */
-  get overdue(): Duty | null {
-    const nextTimer = Math.min(...[...this.#runningTimers.values()].map(({ min }) => min));
-    const overdue = [...this.#openDuties.values()].filter(({ duty, misses, ticksByTimer }) => {
+  get overdueDuty(): Duty | null {
+    const nextTimer = Math.min(
+      ...[...this.#runningTimers.values()].map(({ ticksMin }) => ticksMin),
+    );
+    const overdue = [...this.#openDuties.values()].filter(({ duty, missCount, ticksByTimer }) => {
       const [missesMin, graceTicks] = this.#overdueLimits[duty];
-      return misses >= missesMin && Math.max(0, ...ticksByTimer.values()) + nextTimer >= graceTicks;
+      return (
+        missCount >= missesMin && Math.max(0, ...ticksByTimer.values()) + nextTimer >= graceTicks
+      );
     });
     return livenessDuties.find((duty) => overdue.some((open) => open.duty === duty)) ?? null;
   }
 
   /** Tracks the file's timers, and must run first for each call. Returns the timer that caused the call, or `null`. */
-  advance(call: FileCall, actions: readonly FileAction[]): FileTimer | null {
-    this.call++;
+  trackCall(call: FileCall, actions: readonly FileAction[]): FileTimer | null {
+    this.callNumber++;
     const ended = call.type === 'timer' ? this.#endTimer(call.name) : null;
     for (const action of actions) {
       if (action.type === 'cancelTimer') this.#runningTimers.delete(action.name);
       if (action.type === 'setTimer') {
         this.#runningTimers.set(action.name, {
-          min: action.min,
-          max: action.max,
-          setInCall: this.call,
+          ticksMin: action.min,
+          ticksMax: action.max,
+          setInCall: this.callNumber,
         });
       }
     }
@@ -95,11 +99,11 @@ export class OpenDuties {
     const key = `${duty} ${peer}`;
     const open = this.#openDuties.get(key) ?? {
       duty,
-      openedIn: this.call,
-      misses: 0,
+      openedInCall: this.callNumber,
+      missCount: 0,
       ticksByTimer: new Map(),
     };
-    open.misses++;
+    open.missCount++;
     this.#openDuties.set(key, open);
   }
 
@@ -117,9 +121,9 @@ export class OpenDuties {
     const timer = this.#runningTimers.get(name);
     if (!timer) return null;
     this.#runningTimers.delete(name);
-    for (const { openedIn, ticksByTimer } of this.#openDuties.values()) {
-      if (openedIn <= timer.setInCall)
-        ticksByTimer.set(name, (ticksByTimer.get(name) ?? 0) + timer.min);
+    for (const { openedInCall, ticksByTimer } of this.#openDuties.values()) {
+      if (openedInCall <= timer.setInCall)
+        ticksByTimer.set(name, (ticksByTimer.get(name) ?? 0) + timer.ticksMin);
     }
     return timer;
   }

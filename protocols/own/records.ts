@@ -7,28 +7,33 @@ import type { OwnEntry } from './messages.ts';
 
 const fieldPrefix = 'field.';
 
-export const logLengthIn = (records: DurableState): number =>
+export const storedLogLength = (records: DurableState): number =>
   (records.get('log.length') as number | undefined) ?? 0;
 
 /** The log entry at `index`, counted from 1; `undefined` past the end of the log. */
-export const entryIn = (records: DurableState, index: number): OwnEntry | undefined =>
-  index <= logLengthIn(records) ? (records.get(`log.${index}`) as OwnEntry | undefined) : undefined;
+export const storedEntryAt = (records: DurableState, index: number): OwnEntry | undefined =>
+  index <= storedLogLength(records)
+    ? (records.get(`log.${index}`) as OwnEntry | undefined)
+    : undefined;
 
 /** The term of the entry at `index`: 0 for index 0, and `undefined` after the last entry. */
-export const termIn = (records: DurableState, index: number): number | undefined =>
-  index === 0 ? 0 : entryIn(records, index)?.term;
+export const storedTermAt = (records: DurableState, index: number): number | undefined =>
+  index === 0 ? 0 : storedEntryAt(records, index)?.term;
 
-export const logIn = (records: DurableState): OwnEntry[] =>
-  Array.from({ length: logLengthIn(records) }, (_, i) => records.get(`log.${i + 1}`) as OwnEntry);
+export const readStoredLog = (records: DurableState): OwnEntry[] =>
+  Array.from(
+    { length: storedLogLength(records) },
+    (_, i) => records.get(`log.${i + 1}`) as OwnEntry,
+  );
 
-export const fieldIn = (records: DurableState, name: string): Json | undefined =>
+export const readStoredField = (records: DurableState, name: string): Json | undefined =>
   (records.get(fieldPrefix + name) as readonly Json[] | undefined)?.[0];
 
 /** All stored fields, by name. The field `log` holds no entries, only the file's placeholder for index 0, if any. */
-export function fieldsIn(records: DurableState): Map<string, Json | undefined> {
+export function readStoredFields(records: DurableState): Map<string, Json | undefined> {
   const keys = [...records.keys()].filter((key) => key.startsWith(fieldPrefix));
   const names = keys.map((key) => key.slice(fieldPrefix.length)).sort();
-  return new Map(names.map((name) => [name, fieldIn(records, name)]));
+  return new Map(names.map((name) => [name, readStoredField(records, name)]));
 }
 
 export const withoutFields = (records: DurableState): DurableState =>

@@ -14,10 +14,11 @@ const delayMsSchema = v.pipe(
 );
 const nestingDepthMax = 16;
 
-const isShallow = (value: unknown, depth = 0): boolean =>
+const isWithinDepthLimit = (value: unknown, depth = 0): boolean =>
   typeof value !== 'object' ||
   value === null ||
-  (depth < nestingDepthMax && Object.values(value).every((part) => isShallow(part, depth + 1)));
+  (depth < nestingDepthMax &&
+    Object.values(value).every((part) => isWithinDepthLimit(part, depth + 1)));
 
 export const reportSchema = v.variant('type', [
   v.object({
@@ -40,7 +41,7 @@ export const reportSchema = v.variant('type', [
   v.object({
     type: v.literal('field'),
     name: nameSchema,
-    value: v.optional(v.custom<Json>((x) => isShallow(x))),
+    value: v.optional(v.custom<Json>((x) => isWithinDepthLimit(x))),
   }),
   v.object({ type: v.literal('disk'), isObject: v.boolean() }),
   v.object({ type: v.literal('unstorable'), name: v.string(), kind: v.string() }),
@@ -55,12 +56,12 @@ export const statusSchema = v.object({
   leader: v.nullable(integerSchema),
 });
 
-export const tamperedText =
+export const tamperingErrorText =
   'The file has changed built-in objects, so that its calls cannot be read.';
 
 const wholeNumberText = 'a whole number from 0';
 const validTimeText = 'a time above 0 ms, and of at most an hour';
-const entryText = 'an entry, { term, command }';
+const expectedEntryText = 'an entry, { term, command }';
 const expectedTextByField: Readonly<Record<string, string>> = {
   to: 'the number of another replica',
   message: 'an object with a type',
@@ -101,10 +102,11 @@ function describePath(report: unknown, keys: readonly unknown[]): string {
 export function describeIssue(report: unknown, issue: v.BaseIssue<unknown>): string {
   const keys = issue.path?.map(({ key }) => key) ?? [];
   const last = keys.at(-1);
-  if (last === undefined || (keys.length === 1 && last === 'type')) return tamperedText;
+  if (last === undefined || (keys.length === 1 && last === 'type')) return tamperingErrorText;
   const pathText = describePath(report, keys);
   const found = describeValue(issue.path?.at(-1)?.value, typeof last === 'number');
-  if (typeof last === 'number') return `Expected ${entryText}, as ${pathText}, but it is ${found}.`;
+  if (typeof last === 'number')
+    return `Expected ${expectedEntryText}, as ${pathText}, but it is ${found}.`;
   const field = String(last).slice(0, 40);
   if (issue.expected === 'never') {
     const hint = /^(from|sender|\w+Id)$/.test(field)

@@ -14,16 +14,16 @@ import { compileRaft } from './file.ts';
 import { FileChangeTracker } from './file-change.ts';
 import type { OwnMessage } from './messages.ts';
 import type { OwnNote } from './protocol.ts';
-import { logLengthIn } from './records.ts';
+import { storedLogLength } from './records.ts';
 import type { AuditedState } from './room-outline.ts';
 
 type Effects = readonly Effect<OwnMessage, OwnNote>[];
 
 /** Receives console output and failures, which only the file's author may see. */
 export interface FileWatcher {
-  readonly printed?: (line: string) => void;
+  readonly printLine?: (line: string) => void;
   /** Called when the file fails. The replica then halts. */
-  readonly failed?: (failure: FileFailure) => void;
+  readonly reportFailure?: (failure: FileFailure) => void;
 }
 
 /**
@@ -41,15 +41,15 @@ function isImpossibleAck(event: Event<OwnMessage>, state: AuditedState): boolean
   if (event.type !== 'receive' || event.message.type !== 'Appended') return false;
   const { term, success, matchIndex } = event.message;
   const isLeader = state.role === 'leader' && state.term === term;
-  return isLeader && success && matchIndex > logLengthIn(state.records);
+  return isLeader && success && matchIndex > storedLogLength(state.diskRecords);
 }
 
 export class RoomReplica implements Replica<OwnMessage, AuditedState, OwnNote> {
   readonly state: AuditedState;
   readonly #replica: OwnReplica;
   readonly #audit: SafetyAudit;
-  readonly #liveness: LivenessMonitor;
-  readonly #fileChange: FileChangeTracker;
+  readonly #livenessMonitor: LivenessMonitor;
+  readonly #fileChangeTracker: FileChangeTracker;
   readonly #watcher: FileWatcher;
   /** The file's calls in the current step; none if it has failed. */
   #fileCalls: (readonly [FileCall, FileStep])[] = [];
@@ -61,33 +61,33 @@ export class RoomReplica implements Replica<OwnMessage, AuditedState, OwnNote> {
   ) {
     this.#replica = new OwnReplica(context, {
       // Compile inside a step, so that a syntax error is reported like any other failure of the file.
-      open: (setting) => compileRaft(sandbox, source)(setting),
+      openFile: (setting) => compileRaft(sandbox, source)(setting),
       onStep: (call, step) => {
         this.#fileCalls.push([call, step]);
         for (const action of step.actions) {
-          if (action.type === 'print') watcher.printed?.(action.text);
+          if (action.type === 'print') watcher.printLine?.(action.text);
         }
       },
     });
     this.state = Object.assign(this.#replica.state, { breach: null, missedDuty: null });
     this.#audit = new SafetyAudit(this.state);
-    this.#liveness = new LivenessMonitor(this.state, context.timing);
-    this.#fileChange = new FileChangeTracker(source);
+    this.#livenessMonitor = new LivenessMonitor(this.state, context.timing);
+    this.#fileChangeTracker = new FileChangeTracker(source);
     this.#watcher = watcher;
   }
 
   step(event: Event<OwnMessage>): Effects {
     if (isImpossibleAppend(event) || isImpossibleAck(event, this.state)) return [];
     this.#fileCalls = [];
-    this.#audit.before(event);
-    const effects = this.#effectsOf(event);
-    const breach = this.#audit.after(effects);
+    this.#audit.recordEvent(event);
+    const effects = this.#stepReplica(event);
+    const breach = this.#audit.checkEffects(effects);
     this.state.breach ??= breach;
-    const writes = [...this.#audit.writesBefore(effects)];
+    const writes = [...this.#audit.takeDueWrites(effects)];
     if (this.#fileCalls.length > 0) {
-      for (const [call, step] of this.#fileCalls) this.#liveness.observe(call, step);
-      this.state.missedDuty = this.#liveness.missed;
-      writes.push(...this.#fileChange.writesBefore(effects, this.state.term));
+      for (const [call, step] of this.#fileCalls) this.#livenessMonitor.observeCall(call, step);
+      this.state.missedDuty = this.#livenessMonitor.missedDuty;
+      writes.push(...this.#fileChangeTracker.takeDueWrites(effects, this.state.term));
     }
     return writes.length > 0 ? [{ type: 'persist', writes }, ...effects] : effects;
   }
@@ -97,20 +97,23 @@ export class RoomReplica implements Replica<OwnMessage, AuditedState, OwnNote> {
     this.#replica.close();
   }
 
-  #effectsOf(event: Event<OwnMessage>): Effects {
+  #stepReplica(event: Event<OwnMessage>): Effects {
     if (event.type === 'start') {
-      return this.#replica.step({ ...event, durable: this.#fileChange.load(event.durable) });
+      return this.#replica.step({
+        ...event,
+        durable: this.#fileChangeTracker.loadRecords(event.durable),
+      });
     }
     try {
       const effects = this.#replica.step(event);
-      const { firstTerm } = this.#fileChange;
-      if (event.type !== 'answer' || firstTerm === null) return effects;
+      const { termToInject } = this.#fileChangeTracker;
+      if (event.type !== 'answer' || termToInject === null) return effects;
       // The file has just started. Drop its messages so far, which carry an outdated term.
-      return [...effects.filter(({ type }) => type !== 'send'), ...this.#injectTerm(firstTerm)];
+      return [...effects.filter(({ type }) => type !== 'send'), ...this.#injectTerm(termToInject)];
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
       this.#fileCalls = [];
-      this.#watcher.failed?.(error.failure);
+      this.#watcher.reportFailure?.(error.failure);
       return [];
     }
   }

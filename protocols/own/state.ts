@@ -21,16 +21,16 @@ export interface OwnState {
   /** The votes that this replica has received as a candidate, including its own. */
   votes: readonly ReplicaId[];
   /** The commands that the file has committed in this incarnation, from index 1. */
-  readonly committed: (string | null)[];
+  readonly committedCommands: (string | null)[];
   /** The disk as it will be when all writes have ended; `records.ts` reads it. */
-  records: Map<string, Json>;
+  diskRecords: Map<string, Json>;
 }
 
 /** Encodes a client's request as the opaque command string that a student's file receives. */
 export const commandOf = (request: ClientRequest): string => JSON.stringify(request);
 
 /** Parses a command. An invalid one gives `null` and counts as a no-op, so one file cannot crash the others. */
-export function requestIn(command: string | null): ClientRequest | null {
+export function decodeRequest(command: string | null): ClientRequest | null {
   try {
     return command === null ? null : v.parse(clientRequestSchema, JSON.parse(command));
   } catch {

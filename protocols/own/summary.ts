@@ -8,8 +8,8 @@ import {
   writerOf,
 } from '#protocols/shared/contract/display/summary.ts';
 import type { OwnEntry, OwnMessage } from './messages.ts';
-import { entryIn, fieldIn, logLengthIn } from './records.ts';
-import { type OwnState, requestIn } from './state.ts';
+import { storedEntryAt, readStoredField, storedLogLength } from './records.ts';
+import { type OwnState, decodeRequest } from './state.ts';
 
 /** Caches summaries: the simulator asks often, and parsing a command is slow. An entry never changes its index. */
 const summaryCache = new WeakMap<OwnEntry, EntrySummary>();
@@ -17,7 +17,7 @@ const summaryCache = new WeakMap<OwnEntry, EntrySummary>();
 function summarizeEntry(entry: OwnEntry, index: number): EntrySummary {
   const cached = summaryCache.get(entry);
   if (cached) return cached;
-  const request = requestIn(entry.command);
+  const request = decodeRequest(entry.command);
   const requests = request ? [request] : [];
   const summary: EntrySummary = {
     index,
@@ -31,21 +31,21 @@ function summarizeEntry(entry: OwnEntry, index: number): EntrySummary {
 }
 
 export function summarize(state: Readonly<OwnState>): ReplicaSummary {
-  const { voters, role, term, leader, votedFor, votes, committed, records } = state;
-  const lastIndex = logLengthIn(records);
+  const { voters, role, term, leader, votedFor, votes, committedCommands, diskRecords } = state;
+  const lastIndex = storedLogLength(diskRecords);
   const log: EntrySummary[] = [];
   for (let index = Math.max(1, lastIndex - logTailMax + 1); index <= lastIndex; index++) {
-    log.push(summarizeEntry(entryIn(records, index) as OwnEntry, index));
+    log.push(summarizeEntry(storedEntryAt(diskRecords, index) as OwnEntry, index));
   }
   // A vote from before a crash is known only if the file stores it under the paper's name, `votedFor`.
-  const stored = fieldIn(records, 'votedFor');
+  const stored = readStoredField(diskRecords, 'votedFor');
   return {
     role,
     term,
     leader,
     votedFor: votedFor ?? (typeof stored === 'number' ? (voters[stored - 1] ?? null) : null),
     votes,
-    commitIndex: committed.length,
+    commitIndex: committedCommands.length,
     lastIndex,
     log,
     match: {},

@@ -26,7 +26,7 @@ export function onPrepare(paxos: Paxos, from: ReplicaId, prepare: Message<'Prepa
     promiseBallot(paxos, slot, ballot);
     onHigherBallot(paxos, slot, ballot);
   }
-  const lastVote = state.accepted.get(slot);
+  const lastVote = state.acceptedVotes.get(slot);
   const votes = lastVote ? [rules.voteToReport(lastVote, promised)] : [];
   if (!mayReportVotes(paxos, from, votes)) return;
   const { decidedUpTo } = state;
@@ -71,7 +71,7 @@ export function promiseBallot(paxos: Paxos, slot: number, ballot: number): void 
 export function accept(paxos: Paxos, votes: readonly Vote[]): void {
   if (votes.length === 0) return;
   for (const vote of votes) {
-    paxos.state.accepted.set(vote.slot, vote);
+    paxos.state.acceptedVotes.set(vote.slot, vote);
     recordBallotAction(paxos, 'accept', vote);
   }
   persist(paxos, votes.map(voteWrite));
@@ -79,7 +79,7 @@ export function accept(paxos: Paxos, votes: readonly Vote[]): void {
 
 /** Whether this acceptor has already cast `vote`. A repeated request is answered without a second write (K10). */
 export function hasCastVote({ state, rules }: Paxos, vote: Vote): boolean {
-  const lastVote = state.accepted.get(vote.slot);
+  const lastVote = state.acceptedVotes.get(vote.slot);
   return lastVote !== undefined && rules.compareVotes(vote, lastVote) === 0;
 }
 

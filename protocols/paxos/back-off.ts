@@ -7,7 +7,7 @@ export function onRefused(paxos: Paxos, proposer: Proposer, refusal: Message<'Re
   const { state } = paxos;
   if (refusal.ballot !== proposer.ballot || refusal.slot !== proposer.slot) return;
   if (refusal.promised <= proposer.ballot) return;
-  state.highestSeen = Math.max(state.highestSeen, refusal.promised);
+  state.highestSeenBallot = Math.max(state.highestSeenBallot, refusal.promised);
   onHigherBallot(paxos, refusal.slot, refusal.promised);
 }
 

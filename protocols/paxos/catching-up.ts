@@ -7,7 +7,7 @@ import { compactionLimit, mayServeEntries, serveChunk } from '#protocols/shared/
 import { latestConfiguration } from '#protocols/shared/log/log.ts';
 import { appendChunk } from '#protocols/shared/log/chunks.ts';
 import { applySnapshot as restoreService } from '#protocols/shared/log/execution.ts';
-import { sizeOf } from '#protocols/shared/kit/answer-sizes.ts';
+import { jsonSizeOf } from '#protocols/shared/kit/answer-sizes.ts';
 import { initialWindow, resizeWindow, sizeToAsk } from '#protocols/shared/log/fetch-window.ts';
 import { persistSnapshot } from './durable.ts';
 import { endProposals, forgetVotes, learn } from './execution.ts';
@@ -50,8 +50,8 @@ const timeoutsBeforePoll = 3;
 export function pollNextReplica(paxos: Paxos): void {
   const { state } = paxos;
   const others = otherVoters(state);
-  const nextPeer = others[state.polls % others.length];
-  state.polls++;
+  const nextPeer = others[state.pollCount % others.length];
+  state.pollCount++;
   armRandomTimeout(paxos, timers.poll);
   // Do not poll during a transfer: another replica would send duplicates, or a different snapshot.
   // Count a timeout instead, and change the source only if it stays silent (K24).
@@ -72,19 +72,19 @@ export function fetchUpTo(paxos: Paxos, from: ReplicaId, upTo: number): void {
 }
 
 function fetchFrom(paxos: Paxos, from: ReplicaId): void {
-  const { decidedUpTo, incoming, fetchWindow } = paxos.state;
+  const { decidedUpTo, incomingSnapshot, fetchWindow } = paxos.state;
   const size = sizeToAsk(fetchWindow);
-  const snapshotSlot = incoming?.of ?? 0;
-  const offset = incoming?.data.length ?? 0;
+  const snapshotSlot = incomingSnapshot?.of ?? 0;
+  const offset = incomingSnapshot?.data.length ?? 0;
   send(paxos, [from], { type: 'Fetch', slot: decidedUpTo + 1, of: snapshotSlot, offset, size });
 }
 
 /** Sends one message with the decisions from the requested slot onwards, if there are any. Our addition to §2.3. */
 export function onFetch(paxos: Paxos, from: ReplicaId, message: Message<'Fetch'>): void {
-  const { snapshot, decided, decidedUpTo } = paxos.state;
+  const { snapshot, decisions, decidedUpTo } = paxos.state;
   const { slot, of: snapshotSlot, offset, size } = message;
   if (slot > decidedUpTo) return;
-  if (decided.has(slot)) return sendDecisions(paxos, from, message);
+  if (decisions.has(slot)) return sendDecisions(paxos, from, message);
   if (!snapshot) return;
   const request = { after: slot - 1, snapshot: snapshotSlot, offset, size };
   const servedChunk = serveChunk(paxos, from, request, { position: snapshot.slot, snapshot });
@@ -94,15 +94,15 @@ export function onFetch(paxos: Paxos, from: ReplicaId, message: Message<'Fetch'>
 }
 
 function sendDecisions(paxos: Paxos, to: ReplicaId, { slot, size }: Message<'Fetch'>): void {
-  const { decided, decidedUpTo } = paxos.state;
+  const { decisions, decidedUpTo } = paxos.state;
   const votes: Vote[] = [];
   let bytes = 0;
   let sizeLeft = size;
   for (let at = slot; at <= decidedUpTo && votes.length < limits.slotsUndecidedMax; at++) {
-    const vote = decided.get(at);
+    const vote = decisions.get(at);
     if (!vote) break;
     const voteBytes = valueBytes(vote.value);
-    sizeLeft -= sizeOf(vote);
+    sizeLeft -= jsonSizeOf(vote);
     // The first vote is sent whatever its size.
     if (votes.length > 0 && (sizeLeft < 0 || bytes + voteBytes > listBytesMax)) break;
     bytes += voteBytes;
@@ -121,10 +121,12 @@ export function onDecided(paxos: Paxos, from: ReplicaId, message: Message<'Decid
   learn(paxos, message.votes);
   if (state.decidedUpTo > previous) {
     cancelTimer(paxos, timers.fetch);
-    if (state.decidedUpTo < message.decidedUpTo) resizeWindow(state.fetchWindow, sizeOf(message));
+    if (state.decidedUpTo < message.decidedUpTo)
+      resizeWindow(state.fetchWindow, jsonSizeOf(message));
     else state.fetchWindow = initialWindow();
   }
-  if (state.incoming && state.incoming.of <= state.decidedUpTo) state.incoming = null;
+  if (state.incomingSnapshot && state.incomingSnapshot.of <= state.decidedUpTo)
+    state.incomingSnapshot = null;
   // A duplicate response triggers no new Fetch, because requests would otherwise multiply (K24).
   const isRepeated = (message.votes.at(-1)?.slot ?? Infinity) <= previous;
   if (!isRepeated) fetchUpTo(paxos, from, message.decidedUpTo);
@@ -140,16 +142,16 @@ export function onSnapshot(paxos: Paxos, from: ReplicaId, chunk: Message<'Snapsh
   const { state } = paxos;
   const { of: snapshotSlot, index, offset } = chunk;
   if (snapshotSlot <= state.decidedUpTo) return;
-  if (offset === 0 && state.incoming?.of !== snapshotSlot)
-    state.incoming = { of: snapshotSlot, data: '', done: false };
-  const { incoming } = state;
-  if (incoming?.of !== snapshotSlot) return;
-  const isNext = appendChunk(incoming, chunk);
+  if (offset === 0 && state.incomingSnapshot?.of !== snapshotSlot)
+    state.incomingSnapshot = { of: snapshotSlot, data: '', done: false };
+  const { incomingSnapshot } = state;
+  if (incomingSnapshot?.of !== snapshotSlot) return;
+  const isNext = appendChunk(incomingSnapshot, chunk);
   if (!isNext) return;
-  resizeWindow(state.fetchWindow, sizeOf(chunk));
-  if (incoming.done) {
-    state.incoming = null;
-    if (!restoreSnapshot(paxos, snapshotSlot, index, incoming.data)) return;
+  resizeWindow(state.fetchWindow, jsonSizeOf(chunk));
+  if (incomingSnapshot.done) {
+    state.incomingSnapshot = null;
+    if (!restoreSnapshot(paxos, snapshotSlot, index, incomingSnapshot.data)) return;
     persistSnapshot(paxos);
     note(paxos, { note: 'snapshotRestored', lastIncludedIndex: snapshotSlot, from });
     // Slots above the snapshot may be decided already.
@@ -172,20 +174,22 @@ export function restoreSnapshot(paxos: Paxos, slot: number, index: number, data:
   // A leader steps down: it cannot tell whether the snapshot's slots have the values that it proposed (MP8).
   if (asLeader(state)) stepDown(paxos, 'outbid');
   state.decidedUpTo = slot;
-  const slots = [state.accepted, state.promises, state.tallies].flatMap((map) => [...map.keys()]);
+  const slots = [state.acceptedVotes, state.promises, state.fastVoteTallies].flatMap((map) => [
+    ...map.keys(),
+  ]);
   for (const old of slots) if (old <= slot) forgetVotes(state, old);
   endProposals(paxos, slot);
-  for (const old of state.decided.keys()) if (old <= slot) state.decided.delete(old);
+  for (const old of state.decisions.keys()) if (old <= slot) state.decisions.delete(old);
   return true;
 }
 
 /** Replaces the executed slots by a snapshot. It keeps those that other replicas are about to fetch. */
-export function compact(paxos: Paxos): void {
+export function compactDecisions(paxos: Paxos): void {
   const { state, context, rules } = paxos;
-  const { decidedUpTo: slot, lastApplied: index, decided } = state;
+  const { decidedUpTo: slot, lastApplied: index, decisions } = state;
   state.snapshot = snapshotOf(paxos, slot, index, JSON.stringify(context.service.checkpoint()));
   const base = compactionLimit(state.receivers, slot - rules.slotsKept, slot);
-  for (const old of decided.keys()) if (old <= base) decided.delete(old);
+  for (const old of decisions.keys()) if (old <= base) decisions.delete(old);
   persistSnapshot(paxos);
   note(paxos, { note: 'compacted', lastIncludedIndex: slot, baseIndex: slot });
 }
@@ -207,6 +211,6 @@ export function mayReportVotes(
   if (!state.activeTimers.has(timers.answers))
     armTimer(paxos, timers.answers, retryPeriodOf(context.timing));
   return votes.every(({ slot }) =>
-    takeReplyQuota(state.answered, requester, `vote ${slot}`, limits.votesReportedMax),
+    takeReplyQuota(state.answerCounts, requester, `vote ${slot}`, limits.votesReportedMax),
   );
 }

@@ -36,25 +36,29 @@ type Requests = readonly ClientRequest[];
 export function acceptRequests(paxos: Paxos, contact: ReplicaId, requests: Requests): void {
   const { state } = paxos;
   if (requests.length === 0) return;
-  if (state.stopped !== null) return refuseRequests(paxos, contact, requests, 'stopped-voting');
+  if (state.stopReason !== null) return refuseRequests(paxos, contact, requests, 'stopped-voting');
   // Only non-leaders filter out client retries: a leader drains its queues before retries can pile up.
-  const newRequests = asLeader(state) ? requests : notYetQueued(state, contact, requests);
+  const newRequests = asLeader(state) ? requests : unqueuedRequests(state, contact, requests);
   const refused = enqueueRequests(paxos, contact, newRequests);
   refuseRequests(paxos, contact, refused, 'overloaded');
   if (contact === state.self) trackUnanswered(state, requests, refused);
 }
 
 /** Tracks unanswered requests. Above the limit the oldest are dropped, and their clients retry (K11). */
-function trackUnanswered({ unanswered }: PaxosState, requests: Requests, refused: Requests): void {
-  for (const request of requests) unanswered.set(requestKey(request), request);
-  for (const request of refused) unanswered.delete(requestKey(request));
-  if (unanswered.size <= limits.requestsWaitingMax) return;
-  evictOldest(unanswered, limits.requestsWaitingMax / 2);
+function trackUnanswered(
+  { unansweredRequests }: PaxosState,
+  requests: Requests,
+  refused: Requests,
+): void {
+  for (const request of requests) unansweredRequests.set(requestKey(request), request);
+  for (const request of refused) unansweredRequests.delete(requestKey(request));
+  if (unansweredRequests.size <= limits.requestsWaitingMax) return;
+  evictOldest(unansweredRequests, limits.requestsWaitingMax / 2);
 }
 
 /** Whether this replica has requests that it must bring into a slot. */
 export function hasWaitingRequests(state: PaxosState): boolean {
-  return state.queues.size > 0 || state.pendingValues.has(state.self);
+  return state.requestQueues.size > 0 || state.pendingValues.has(state.self);
 }
 
 function queueKey(contact: ReplicaId, quota: QuotaId): string {
@@ -62,7 +66,7 @@ function queueKey(contact: ReplicaId, quota: QuotaId): string {
 }
 
 function queuesOf(state: PaxosState, contact: ReplicaId): [key: string, queue: RequestQueue][] {
-  return [...state.queues].filter(([, queue]) => queue.contact === contact);
+  return [...state.requestQueues].filter(([, queue]) => queue.contact === contact);
 }
 
 /** Adds each request to the queue of its quota. Returns the requests that exceed the queue limits (K11). */
@@ -77,20 +81,24 @@ export function enqueueRequests(
   for (const request of requests) {
     const quota = context.service.quotaOf(request.client);
     const key = queueKey(contact, quota);
-    const queue = state.queues.get(key) ?? { contact, requests: [] };
+    const queue = state.requestQueues.get(key) ?? { contact, requests: [] };
     if (!hasRoomInPool(quota, queue.requests.length, queuedCount)) {
       refused.push(request);
       continue;
     }
     queue.requests.push(request);
-    state.queues.set(key, queue);
+    state.requestQueues.set(key, queue);
     queuedCount++;
   }
   return refused;
 }
 
 /** Returns the `requests` that are neither queued for `contact` nor in this replica's pending value. */
-export function notYetQueued(state: PaxosState, contact: ReplicaId, requests: Requests): Requests {
+export function unqueuedRequests(
+  state: PaxosState,
+  contact: ReplicaId,
+  requests: Requests,
+): Requests {
   const waiting = queuesOf(state, contact).flatMap(([, queue]) => queue.requests);
   const pending = state.pendingValues.get(state.self);
   if (pending && contactOf(state, pending) === contact) waiting.push(...pending.requests);
@@ -101,13 +109,13 @@ export function notYetQueued(state: PaxosState, contact: ReplicaId, requests: Re
 /** Dequeues a request that has executed through another replica, so that it takes no second slot (SP11). */
 export function removeFromQueue({ state, context }: Paxos, request: ClientRequest): void {
   const key = queueKey(state.self, context.service.quotaOf(request.client));
-  const requests = state.queues.get(key)?.requests ?? [];
+  const requests = state.requestQueues.get(key)?.requests ?? [];
   const index = requests.findIndex(
     (other) => other.seq === request.seq && other.client === request.client,
   );
   if (index < 0) return;
   requests.splice(index, 1);
-  if (requests.length === 0) state.queues.delete(key);
+  if (requests.length === 0) state.requestQueues.delete(key);
 }
 
 /** Removes and returns the next value to propose. At least one request must be pending. */
@@ -119,7 +127,7 @@ export function takeNextValue(state: PaxosState): Value {
 
 /** Batches the queued requests of one contact replica into a value. The queues are served round robin (SP11). */
 function takeBatch(state: PaxosState): Value {
-  const [firstQueue] = state.queues.values();
+  const [firstQueue] = state.requestQueues.values();
   if (!firstQueue) throw new Error('no request waits');
   const requests: ClientRequest[] = [];
   let bytes = 0;
@@ -133,8 +141,8 @@ function takeBatch(state: PaxosState): Value {
     }
     if (requests.length === countBefore) continue;
     queue.requests.splice(0, requests.length - countBefore);
-    state.queues.delete(key);
-    if (queue.requests.length > 0) state.queues.set(key, queue);
+    state.requestQueues.delete(key);
+    if (queue.requests.length > 0) state.requestQueues.set(key, queue);
   }
   return { taker: state.voters.indexOf(firstQueue.contact), requests };
 }
@@ -187,10 +195,14 @@ export function onHelp(paxos: Paxos, from: ReplicaId, help: Message<'Help'>): vo
 }
 
 /** Whether `value` was recently decided after `slot`. A miss is harmless, since duplicates execute only once (SP9). */
-function isDecidedAfter({ decided, decidedUpTo }: PaxosState, slot: number, value: Value): boolean {
+function isDecidedAfter(
+  { decisions, decidedUpTo }: PaxosState,
+  slot: number,
+  value: Value,
+): boolean {
   const oldestSlot = Math.max(slot, decidedUpTo - limits.slotsBehindSnapshot);
   for (let later = decidedUpTo; later > oldestSlot; later--) {
-    if (isSame(decided.get(later)?.value, value)) return true;
+    if (isSame(decisions.get(later)?.value, value)) return true;
   }
   return false;
 }

@@ -71,7 +71,7 @@ export interface StoredState {
   readonly promises: Map<number, number>;
   readonly votes: Map<number, Vote>;
   /** The slot and the command index of the snapshot, if there is one. */
-  readonly header: readonly [slot: number, index: number] | null;
+  readonly snapshotHeader: readonly [slot: number, index: number] | null;
   readonly snapshotText: string;
   readonly decidedUpTo: number;
 }
@@ -85,7 +85,11 @@ export function readDisk(durable: DurableState): StoredState {
     ok: true,
     promises: new Map(promises),
     votes: new Map(votes),
-    header: readDurable(durable, v.strictTuple([safeCounterSchema, safeCounterSchema]), 'snapshot'),
+    snapshotHeader: readDurable(
+      durable,
+      v.strictTuple([safeCounterSchema, safeCounterSchema]),
+      'snapshot',
+    ),
     snapshotText: chunks.map(([, chunk]) => chunk).join(''),
     decidedUpTo: readDurable(durable, integerSchema, 'decided') ?? 0,
   };

@@ -17,7 +17,7 @@ import { reasons } from './reasons.ts';
 const ballotFields = { slot: number, ballot: number };
 const valueField = commandsField('a no-op');
 /** Marks events that occur for every slot in single-decree Paxos, so that screens treat them as routine. */
-const routinePerSlot = { decision: ['slot'] } as const;
+const perSlotEventOptions = { decisionFields: ['slot'] } as const;
 
 const logLayerEvents = logEvents('leader');
 
@@ -29,26 +29,26 @@ const eventSpecs = {
     'election',
     { ...ballotFields, wanted: valueField },
     '{who} wants {wanted} in slot {slot}, and asks for promises for ballot {ballot}',
-    { ...routinePerSlot, rule: 'SP1' },
+    { ...perSlotEventOptions, rule: 'SP1' },
   ),
   proposed: event(
     'plain',
     { ...ballotFields, value: valueField },
     '{who} has a majority of promises, and proposes {value} in ballot {ballot}',
-    { ...routinePerSlot, rule: 'SP4' },
+    { ...perSlotEventOptions, rule: 'SP4' },
   ),
   inherited: event(
     'warning',
     { ...ballotFields, wanted: valueField, value: valueField, acceptedIn: number },
     '{who} wanted {wanted}, but must propose {value}: an acceptor accepted it in ballot {acceptedIn}',
-    { ...routinePerSlot, rule: 'SP4' },
+    { ...perSlotEventOptions, rule: 'SP4' },
   ),
   accepted: event(
     'plain',
     ballotFields,
     '{who} accepts the proposal of ballot {ballot} for slot {slot}',
     {
-      ...routinePerSlot,
+      ...perSlotEventOptions,
       rule: 'SP2',
     },
   ),
@@ -56,13 +56,13 @@ const eventSpecs = {
     'commit',
     { ...ballotFields, value: valueField },
     '{who} learns that a majority accepted ballot {ballot}: {value} is chosen for slot {slot}',
-    { ...routinePerSlot, rule: 'SP6' },
+    { ...perSlotEventOptions, rule: 'SP6' },
   ),
   ballotRefused: event(
     'election',
     { from: replica, ballot: number, promised: number },
     '{who} refuses ballot {ballot} of {from}: it has promised ballot {promised}',
-    { decision: ['ballot'], rule: 'SP2' },
+    { decisionFields: ['ballot'], rule: 'SP2' },
   ),
   ballotLost: event(
     'election',
@@ -74,13 +74,13 @@ const eventSpecs = {
       ),
     },
     '{who} gives up ballot {ballot} in slot {slot}: {by}',
-    { ...routinePerSlot, rule: 'SP7' },
+    { ...perSlotEventOptions, rule: 'SP7' },
   ),
   slotLost: event(
     'plain',
     { slot: number, wanted: valueField, value: valueField },
     '{who} learns that slot {slot} has {value}, and tries {wanted} in a later slot',
-    { ...routinePerSlot, rule: 'SP9' },
+    { ...perSlotEventOptions, rule: 'SP9' },
   ),
   preVoteStarted: event(
     'election',
@@ -102,7 +102,7 @@ const eventSpecs = {
       gaps: countField('one gap with a no-op', '# gaps with no-ops', ''),
     },
     '{who} leads ballot {ballot}[, proposes {kept} again][, and fills {gaps}]',
-    { rule: 'MP4', leads: 'ballot' },
+    { rule: 'MP4', ledTermField: 'ballot' },
   ),
   steppedDown: event(
     'election',
@@ -121,7 +121,7 @@ const eventSpecs = {
     'warning',
     { ...ballotFields, needed: number },
     'Values collide in slot {slot}: none can get the {needed} votes of a fast quorum',
-    { once: ['slot', 'ballot'], rule: 'FP5' },
+    { dedupeFields: ['slot', 'ballot'], rule: 'FP5' },
   ),
   fastPathClosed: event(
     'warning',

@@ -1,6 +1,6 @@
 /** The learner ("Paxos Made Simple", §2.3): it keeps decided slots, executes them in order (MP7), and answers clients. */
 import type { ClientRequest } from '#protocols/shared/contract/service/client.ts';
-import { isRepeat } from '#protocols/shared/contract/service/service.ts';
+import { isDuplicateRequest } from '#protocols/shared/contract/service/service.ts';
 import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { requestKey } from '#protocols/shared/kit/requests/signed-batch.ts';
@@ -22,15 +22,15 @@ import { writerOf } from '#protocols/shared/contract/display/summary.ts';
 /** §2.3: records the chosen votes, and executes every decided slot that now follows without a gap. */
 export function learn(paxos: Paxos, chosen: readonly Vote[]): void {
   const { state, rules } = paxos;
-  const { decided, accepted } = state;
+  const { decisions, acceptedVotes } = state;
   for (const vote of chosen) {
-    if (!rules.isInWindow(state.decidedUpTo, vote.slot) || decided.has(vote.slot)) continue;
-    decided.set(vote.slot, vote);
+    if (!rules.isInWindow(state.decidedUpTo, vote.slot) || decisions.has(vote.slot)) continue;
+    decisions.set(vote.slot, vote);
   }
   for (;;) {
-    const vote = rules.nextToExecute(decided, state.decidedUpTo);
+    const vote = rules.nextToExecute(decisions, state.decidedUpTo);
     if (!vote) return;
-    if (!isSame(accepted.get(vote.slot)?.value, vote.value)) state.unsavedDecisions.push(vote);
+    if (!isSame(acceptedVotes.get(vote.slot)?.value, vote.value)) state.unsavedDecisions.push(vote);
     const leader = asLeader(state);
     if (leader) closeProposal(paxos, leader, vote);
     resolveContention(paxos, vote);
@@ -66,8 +66,8 @@ function resolveContention(paxos: Paxos, { slot, value }: Vote): void {
 
 /** Drops the acceptor's state for a decided `slot`. A promise that covers all slots is kept. */
 export function forgetVotes(state: PaxosState, slot: number): void {
-  state.accepted.delete(slot);
-  state.tallies.delete(slot);
+  state.acceptedVotes.delete(slot);
+  state.fastVoteTallies.delete(slot);
   if (!state.setting.hasLeader) state.promises.delete(slot);
 }
 
@@ -78,9 +78,9 @@ export function endProposals(paxos: Paxos, upTo: number): void {
   if (!state.fastProposal) cancelTimer(paxos, timers.retry);
   if (state.setting.hasLeader) return;
   state.proposer = null;
-  state.highestSeen = 0;
+  state.highestSeenBallot = 0;
   state.lostBallotCount = 0;
-  state.idleSincePoll = state.polls;
+  state.idleSincePoll = state.pollCount;
 }
 
 /**
@@ -96,7 +96,8 @@ export function executeSlot(paxos: Paxos, { slot, value }: Vote, mode: 'answer' 
   }
   for (const request of value.requests) {
     const { index, result } = executeRequest(paxos, request);
-    const isAwaited = state.unanswered.size > 0 && state.unanswered.delete(requestKey(request));
+    const isAwaited =
+      state.unansweredRequests.size > 0 && state.unansweredRequests.delete(requestKey(request));
     if (mode === 'silent') {
       if (!isAwaited) continue;
       removeFromQueue(paxos, request);
@@ -124,7 +125,8 @@ function executeRequest(paxos: Paxos, request: ClientRequest): RequestOutcome {
     result: outcome.result,
     ...writerOf([request]),
   });
-  if (isRepeat(outcome, index)) note(paxos, { note: 'repeated', index, first: outcome.index });
+  if (isDuplicateRequest(outcome, index))
+    note(paxos, { note: 'repeated', index, first: outcome.index });
   if (service.stoppedAt === index) {
     note(paxos, { note: 'epochEnded', index, digest: service.digest() });
   }

@@ -28,9 +28,9 @@ import {
 
 /** The lowest slot in which this replica has seen no value of the promised ballot (FP9). */
 export function lowestUnvotedSlot(paxos: Paxos): number {
-  const { decidedUpTo, decided, accepted } = paxos.state;
+  const { decidedUpTo, decisions, acceptedVotes } = paxos.state;
   let slot = decidedUpTo + 1;
-  while (decided.has(slot) || accepted.get(slot)?.ballot === promisedIn(paxos, slot)) slot++;
+  while (decisions.has(slot) || acceptedVotes.get(slot)?.ballot === promisedIn(paxos, slot)) slot++;
   return slot;
 }
 
@@ -39,7 +39,7 @@ export function proposeNextFast(paxos: Paxos, slot: number): void {
   const { state, rules } = paxos;
   const lowerVotes: Vote[] = [];
   for (let lower = state.decidedUpTo + 1; lower < slot; lower++) {
-    const vote = state.decided.get(lower) ?? state.accepted.get(lower);
+    const vote = state.decisions.get(lower) ?? state.acceptedVotes.get(lower);
     if (vote) lowerVotes.push(vote);
   }
   const value = [...state.pendingValues.values()].find(
@@ -60,7 +60,7 @@ function isFastVote(paxos: Paxos, vote: Vote): boolean {
   const { state, rules } = paxos;
   if (!isFastSlot(state, vote.slot)) return false;
   if (!rules.isInWindow(state.decidedUpTo, vote.slot)) return false;
-  return vote.ballot === promisedIn(paxos, vote.slot) && vote.step < state.setting.fastSteps;
+  return vote.ballot === promisedIn(paxos, vote.slot) && vote.step < state.setting.fastStepCount;
 }
 
 /** §3.1: after the *any* message, an acceptor votes for the first value that it gets (FP2). */
@@ -68,7 +68,7 @@ export function onPropose(paxos: Paxos, from: ReplicaId, vote: Vote): void {
   const { state, rules } = paxos;
   if (vote.slot <= state.decidedUpTo) return sendDecidedUpTo(paxos, from);
   if (!isFastVote(paxos, vote)) return;
-  const lastVote = state.accepted.get(vote.slot);
+  const lastVote = state.acceptedVotes.get(vote.slot);
   if (rules.mayVote(lastVote, vote)) return castVote(paxos, vote);
   // The coordinator repeats a Propose when votes were lost, so send it the earlier vote again.
   if (!lastVote || from !== state.leaderId) return;
@@ -85,7 +85,7 @@ function castVote(paxos: Paxos, vote: Vote): void {
 export function onVote(paxos: Paxos, from: ReplicaId, vote: Vote): void {
   const { state, rules } = paxos;
   const { slot, ballot } = vote;
-  if (!isFastVote(paxos, vote) || state.decided.has(slot)) return;
+  if (!isFastVote(paxos, vote) || state.decisions.has(slot)) return;
 
   const coordinator = asLeader(state);
   if (coordinator) coordinator.lastSlot = Math.max(coordinator.lastSlot, slot);
@@ -109,15 +109,15 @@ export function onVote(paxos: Paxos, from: ReplicaId, vote: Vote): void {
 }
 
 function tallyOf(state: PaxosState, slot: number): FastVoteTally {
-  const tally = state.tallies.get(slot) ?? { steps: [], hasCollided: false };
-  state.tallies.set(slot, tally);
+  const tally = state.fastVoteTallies.get(slot) ?? { votesByStep: [], hasCollided: false };
+  state.fastVoteTallies.set(slot, tally);
   return tally;
 }
 
 /** Adds `vote` to the tally, and returns all votes of the same step, one for each acceptor. */
 function addVote(tally: FastVoteTally, from: ReplicaId, vote: Vote): Vote[] {
-  const byAcceptor = tally.steps[vote.step] ?? new Map<ReplicaId, Vote>();
-  tally.steps[vote.step] = byAcceptor;
+  const byAcceptor = tally.votesByStep[vote.step] ?? new Map<ReplicaId, Vote>();
+  tally.votesByStep[vote.step] = byAcceptor;
   byAcceptor.set(from, vote);
   return [...byAcceptor.values()];
 }
@@ -128,9 +128,9 @@ function addVote(tally: FastVoteTally, from: ReplicaId, vote: Vote): Vote[] {
 function recoverFromCollision(paxos: Paxos, votes: readonly Vote[]): void {
   const { state, rules } = paxos;
   const nextVote = voteOfNextStep(paxos, votes);
-  if (nextVote.step < state.setting.fastSteps) {
+  if (nextVote.step < state.setting.fastStepCount) {
     // Uncoordinated recovery: the next step is fast too, so each acceptor votes by itself (FP6).
-    if (rules.mayVote(state.accepted.get(nextVote.slot), nextVote)) castVote(paxos, nextVote);
+    if (rules.mayVote(state.acceptedVotes.get(nextVote.slot), nextVote)) castVote(paxos, nextVote);
     return;
   }
   // Coordinated recovery: the next step is classic, so the coordinator proposes, once (FP5).
@@ -149,7 +149,7 @@ function voteOfNextStep({ state, rules }: Paxos, votes: readonly Vote[]): Vote {
 /** Recovers a stalled fast slot. The coordinator begins the next step if it has a quorum of votes, or asks for votes. */
 export function recoverOverdueSlot(paxos: Paxos, coordinator: MultiProposer, slot: number): void {
   const { state, rules } = paxos;
-  const latestStep = state.tallies.get(slot)?.steps.at(-1);
+  const latestStep = state.fastVoteTallies.get(slot)?.votesByStep.at(-1);
   const votes = latestStep ? [...latestStep.values()] : [];
   if (votes.length < rules.classicQuorum(state.voters.length)) {
     const vote = votes[0] ?? voteFor(slot, coordinator.ballot, noop);
@@ -159,7 +159,7 @@ export function recoverOverdueSlot(paxos: Paxos, coordinator: MultiProposer, slo
   if (recordFastFailure(paxos, coordinator, slot) === 'often')
     return closeFastPath(paxos, 'too-slow');
   const vote = voteOfNextStep(paxos, votes);
-  if (vote.step < state.setting.fastSteps) send(paxos, state.voters, { type: 'Propose', vote });
+  if (vote.step < state.setting.fastStepCount) send(paxos, state.voters, { type: 'Propose', vote });
   else propose(paxos, coordinator, slot, [vote.value]);
 }
 

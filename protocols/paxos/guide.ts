@@ -15,7 +15,7 @@ const partTimeParliament: Paper = {
   url: 'https://lamport.azurewebsites.net/pubs/lamport-paxos.pdf',
 };
 
-const messages = {
+const messageMeanings = {
   Decided: 'the proposer tells the others what is chosen',
   Commit: 'the leader tells the others what is chosen',
   PreVote: 'a replica asks whether the others miss the leader too',
@@ -24,12 +24,13 @@ const messages = {
 };
 
 export const paxosGuide: Guide = {
-  idea: 'Any replica may propose a value, under a numbered ballot. First it asks a majority to promise that they accept no lower ballot, and to report what they have accepted. Then it asks them to accept the reported value with the highest ballot, or its own if none was reported. A value is chosen once a majority has accepted it in one ballot. Any two majorities share a replica, so every later ballot proposes that value again. Lamport called this the Synod protocol. Here each slot of the log is one such decision.',
+  overview:
+    'Any replica may propose a value, under a numbered ballot. First it asks a majority to promise that they accept no lower ballot, and to report what they have accepted. Then it asks them to accept the reported value with the highest ballot, or its own if none was reported. A value is chosen once a majority has accepted it in one ballot. Any two majorities share a replica, so every later ballot proposes that value again. Lamport called this the Synod protocol. Here each slot of the log is one such decision.',
   paper: paxosMadeSimple,
   firstPaper: partTimeParliament,
-  messages,
-  rules: { folder: 'paxos', ids: /^SP\d+$/, first: ['SP1', 'SP2', 'SP4', 'SP6'] },
-  uses: [
+  messages: messageMeanings,
+  rules: { folder: 'paxos', idPattern: /^SP\d+$/, keyRuleIds: ['SP1', 'SP2', 'SP4', 'SP6'] },
+  realWorldUses: [
     {
       system: 'Apache Cassandra',
       usage:
@@ -47,12 +48,17 @@ export const paxosGuide: Guide = {
 };
 
 export const multiPaxosGuide: Guide = {
-  idea: 'The first phase of Paxos does not depend on the value. So one replica runs it once, for all slots of the log, and becomes the leader. After that, a command needs only the second phase: one round trip to a majority. A new leader learns from the promises what may be chosen already, proposes it again, and fills the gaps with no-ops. If two replicas believe that they lead, they can delay each other, but they never choose different values for a slot.',
+  overview:
+    'The first phase of Paxos does not depend on the value. So one replica runs it once, for all slots of the log, and becomes the leader. After that, a command needs only the second phase: one round trip to a majority. A new leader learns from the promises what may be chosen already, proposes it again, and fills the gaps with no-ops. If two replicas believe that they lead, they can delay each other, but they never choose different values for a slot.',
   paper: paxosMadeSimple,
   firstPaper: partTimeParliament,
-  messages,
-  rules: { folder: 'paxos', ids: /^(SP[1-6]|MP\d+)$/, first: ['SP4', 'MP1', 'MP4', 'MP7'] },
-  uses: [
+  messages: messageMeanings,
+  rules: {
+    folder: 'paxos',
+    idPattern: /^(SP[1-6]|MP\d+)$/,
+    keyRuleIds: ['SP4', 'MP1', 'MP4', 'MP7'],
+  },
+  realWorldUses: [
     {
       system: 'Spanner',
       usage:
@@ -79,18 +85,23 @@ export const multiPaxosGuide: Guide = {
 };
 
 export const fastPaxosGuide: Guide = {
-  idea: 'The coordinator allows the acceptors to vote for any value. A command then goes straight to all of them, which saves one message delay. Each votes for the first command that it gets, so two commands can collide. To tell afterwards which of them may be chosen, a fast decision needs three quarters of the votes. After a collision, the coordinator decides the slot with a classic round. Here the replica that takes a command sends it to all; in the paper, the client may do that.',
+  overview:
+    'The coordinator allows the acceptors to vote for any value. A command then goes straight to all of them, which saves one message delay. Each votes for the first command that it gets, so two commands can collide. To tell afterwards which of them may be chosen, a fast decision needs three quarters of the votes. After a collision, the coordinator decides the slot with a classic round. Here the replica that takes a command sends it to all; in the paper, the client may do that.',
   paper: {
     title: 'Fast Paxos',
     authors: 'Lamport',
     year: 2006,
     url: 'https://doi.org/10.1007/s00446-006-0005-x',
   },
-  messages,
+  messages: messageMeanings,
   skipsLeader: true,
   quorum: { value: '⌈3n/4⌉', remark: 'for a fast decision; a majority for a classic one' },
-  rules: { folder: 'paxos', ids: /^(SP[1-6]|FP\d+)$/, first: ['FP2', 'FP3', 'FP4', 'FP5'] },
-  uses: [
+  rules: {
+    folder: 'paxos',
+    idPattern: /^(SP[1-6]|FP\d+)$/,
+    keyRuleIds: ['FP2', 'FP3', 'FP4', 'FP5'],
+  },
+  realWorldUses: [
     {
       system: 'Rapid',
       usage:

@@ -19,7 +19,7 @@ import { proxySchemas, requestCodec } from '#protocols/shared/log/messages.ts';
 import { chunkFieldSchemas } from '#protocols/shared/log/chunks.ts';
 
 /** A bounded list. The length is checked before the items, so that a huge list is rejected cheaply. */
-const boundedList = <T>(item: v.GenericSchema<unknown, T>, countMax: number) =>
+const boundedListSchema = <T>(item: v.GenericSchema<unknown, T>, countMax: number) =>
   v.pipe(
     v.custom<unknown[]>((x) => Array.isArray(x) && x.length <= countMax),
     v.array(item),
@@ -31,7 +31,7 @@ const value = v.strictObject({
    * executed them. Read it with `contactOf`.
    */
   taker: v.pipe(int, v.maxValue(limits.votersMax)),
-  requests: boundedList(clientRequestSchema, limits.requestsPerMessageMax),
+  requests: boundedListSchema(clientRequestSchema, limits.requestsPerMessageMax),
 });
 /** The value of one slot: a batch of client requests, and their contact replica. */
 export type Value = DeepReadonly<v.InferOutput<typeof value>>;
@@ -41,7 +41,7 @@ export const noop: Value = { taker: 0, requests: [] };
 /** An acceptor's vote for a value in one slot and ballot. `step` is 0 unless the ballot has fast steps (FP1). */
 export const voteSchema = v.strictObject({ slot: int, ballot: int, step: int, value });
 export type Vote = DeepReadonly<v.InferOutput<typeof voteSchema>>;
-const votes = boundedList(voteSchema, limits.slotsUndecidedMax);
+const votes = boundedListSchema(voteSchema, limits.slotsUndecidedMax);
 
 /** A vote in the first step of `ballot`. Only Fast Paxos has further steps. */
 export function voteFor(slot: number, ballot: number, value: Value): Vote {
@@ -73,7 +73,7 @@ export const messageSchema = v.variant('type', [
   messageSchemaOf('Accept', {
     ballot: int,
     slot: int,
-    values: boundedList(value, limits.slotsUndecidedMax),
+    values: boundedListSchema(value, limits.slotsUndecidedMax),
     decidedUpTo: int,
     round: int,
     anyFrom: int,

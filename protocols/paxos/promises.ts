@@ -16,11 +16,11 @@ export function addPromise(
 ): void {
   const { decidedUpTo, count } = chunk;
   // A repeated Prepare may get a promise with a higher `decidedUpTo`. Keep only the newest promise's chunks.
-  let report = proposer.reports.get(from);
+  let report = proposer.promiseReports.get(from);
   if (report && report.decidedUpTo > decidedUpTo) return;
   if (!report || report.decidedUpTo < decidedUpTo) {
-    report = { decidedUpTo, count, votes: new Map() };
-    proposer.reports.set(from, report);
+    report = { decidedUpTo, voteCount: count, votes: new Map() };
+    proposer.promiseReports.set(from, report);
   }
   for (const vote of chunk.votes) {
     if (paxos.rules.isInWindow(decidedUpTo, vote.slot)) report.votes.set(vote.slot, vote);
@@ -30,8 +30,8 @@ export function addPromise(
 
 /** The promises that are whole (MP2), and leave out no decision that the proposer lacks (MP3). */
 export function validPromises({ state, rules }: Paxos, proposer: OwnBallot): PromiseReport[] {
-  return [...proposer.reports.values()].filter((report) => {
-    const isComplete = report.votes.size >= report.count;
+  return [...proposer.promiseReports.values()].filter((report) => {
+    const isComplete = report.votes.size >= report.voteCount;
     return isComplete && rules.isCaughtUp(state.decidedUpTo, report.decidedUpTo);
   });
 }

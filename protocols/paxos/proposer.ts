@@ -46,12 +46,12 @@ function startBallot(paxos: Paxos): void {
   state.proposer = null;
   if (ballot === null) return;
 
-  state.proposer = { phase: 'preparing', ballot, slot, reports: new Map(), proposal: null };
+  state.proposer = { phase: 'preparing', ballot, slot, promiseReports: new Map(), proposal: null };
   // §2.5: the proposer persists its own promise first, so it never reuses this ballot, even after a crash.
   if (ballot > promisedIn(paxos, slot)) promiseBallot(paxos, slot, ballot);
   send(paxos, state.voters, { type: 'Prepare', ballot, slot });
   const ownValue = oldestPendingValue(state) ?? noop;
-  state.idleSincePoll = state.polls;
+  state.idleSincePoll = state.pollCount;
   recordBallotAction(paxos, 'want', voteFor(slot, ballot, ownValue));
   note(paxos, { note: 'prepared', slot, ballot, wanted: summarizeValue(ownValue) });
   armPhaseTimeout(paxos);
@@ -60,7 +60,7 @@ function startBallot(paxos: Paxos): void {
 /** §2.5: this replica's lowest ballot above all that it has seen for `slot`; `null` on overflow (K7). */
 export function nextOwnBallot(paxos: Paxos, slot: number): number | null {
   const { state, rules } = paxos;
-  const above = rules.ballotToOutbid(promisedIn(paxos, slot), state.highestSeen);
+  const above = rules.ballotToOutbid(promisedIn(paxos, slot), state.highestSeenBallot);
   const ballot = rules.nextBallot(above, state.voters.indexOf(state.self), state.voters.length);
   return ballot <= limits.integerMax ? ballot : null;
 }
@@ -105,7 +105,7 @@ export function proposeIfPromised(paxos: Paxos, proposer: Proposer): void {
   }
   const vote = voteFor(slot, ballot, value);
   proposer.phase = 'proposing';
-  proposer.reports.clear();
+  proposer.promiseReports.clear();
   proposer.proposal = { vote, acceptors: [] };
   send(paxos, state.voters, acceptFor(vote, state.decidedUpTo));
   armPhaseTimeout(paxos);
@@ -144,7 +144,7 @@ const pollsBeforeBallot = 8;
 export function onPollTimeout(paxos: Paxos): void {
   const { state } = paxos;
   pollNextReplica(paxos);
-  if (!state.accepted.has(state.decidedUpTo + 1)) state.idleSincePoll = state.polls;
-  const isDue = state.polls - state.idleSincePoll >= pollsBeforeBallot;
+  if (!state.acceptedVotes.has(state.decidedUpTo + 1)) state.idleSincePoll = state.pollCount;
+  const isDue = state.pollCount - state.idleSincePoll >= pollsBeforeBallot;
   if (isDue && !state.activeTimers.has(timers.retry)) startBallot(paxos);
 }

@@ -50,10 +50,10 @@ const messageCaptions: Readonly<Record<string, string>> = {
   Vote: 'tells you its vote',
 };
 
-const legendEntry = (message: string, letters: string, meaning: string): LetterMeaning => ({
-  message,
+const legendEntry = (messageType: string, letters: string, meaning: string): LetterMeaning => ({
+  messageType,
   letters,
-  name: message,
+  name: messageType,
   meaning,
 });
 
@@ -67,37 +67,40 @@ const multiPaxosTerms: Terms = {
   anEntry: 'a slot',
   entries: 'slots',
   countsCommands: false,
-  leads: (name, ballot) => `${name} leads ballot ${ballot}`,
+  leaderText: (name, ballot) => `${name} leads ballot ${ballot}`,
   staleLeaderText: (name, ballot) => `${name} still believes it leads ballot ${ballot}`,
-  votes: (votes, quorum) => `${votes} of ${quorum} have answered`,
-  votedFor: 'Promised to',
-  votesFor: 'Answered it',
-  changes: 'Ballots',
-  change: 'ballot',
-  emptyLog: 'No slot is used yet.',
-  position: (index) => `command ${index}`,
-  executed: (index, command) => `Decided and executed: ${command} (command ${index})`,
+  voteCountText: (votes, quorum) => `${votes} of ${quorum} have answered`,
+  votedForLabel: 'Promised to',
+  votesReceivedLabel: 'Answered it',
+  leaderChangesLabel: 'Ballots',
+  leaderChangeLabel: 'ballot',
+  emptyLogText: 'No slot is used yet.',
+  positionText: (index) => `command ${index}`,
+  executedOneText: (index, command) => `Decided and executed: ${command} (command ${index})`,
   executedText: (count, upTo) =>
     `${count === 1 ? '1 command is' : `${count} commands are`} decided and executed, up to ${upTo}`,
-  onDisk: 'its promises and its votes',
+  durableStateText: 'its promises and its votes',
   letters: [
     legendEntry('Prepare', '1a', 'a proposer asks for promises for its ballot'),
     legendEntry('Promise', '1b', 'an acceptor promises, and reports what it has accepted'),
     legendEntry('Accept', '2a', 'the proposer asks to accept a value'),
     legendEntry('Accepted', '2b', 'an acceptor has accepted it'),
   ],
-  dots: [
+  dotLegend: [
     { shape: 'request', heavy: false, meaning: 'Heartbeat, or a question for decisions' },
     { shape: 'request', heavy: true, meaning: 'Brings a decision, a snapshot or a command' },
     { shape: 'granted', heavy: false, meaning: 'Answer: yes' },
     { shape: 'refused', heavy: true, meaning: 'Answer: it has promised a higher ballot' },
   ],
-  legend: { ...crashTerms.legend, leader: 'Leader, with its ballot' },
-  says: ({ name }) => messageCaptions[name],
+  roleLegend: { ...crashTerms.roleLegend, leader: 'Leader, with its ballot' },
+  describeMessage: ({ name }) => messageCaptions[name],
   timers: {
-    [timers.election]: { actionText: 'Begin a ballot', after: [timers.lease, timers.leaderHeard] },
+    [timers.election]: {
+      actionText: 'Begin a ballot',
+      precedingTimers: [timers.lease, timers.leaderHeard],
+    },
     [timers.lease]: { actionText: 'End the lease' },
-    [timers.leaderHeard]: { actionText: 'Allow an election', after: [timers.lease] },
+    [timers.leaderHeard]: { actionText: 'Allow an election', precedingTimers: [timers.lease] },
     [timers.heartbeat]: { actionText: 'Send a heartbeat' },
     [timers.commitNews]: { actionText: 'Announce the decision' },
     [timers.checkQuorum]: { actionText: 'Check the majority' },
@@ -114,10 +117,10 @@ const multiPaxosTerms: Terms = {
 const singleDecreeTerms: Terms = {
   ...multiPaxosTerms,
   roles: { ...crashTerms.roles, follower: 'acceptor', candidate: 'proposer' },
-  withoutLeader: () => 'The others go on.',
-  pace: ({ electionTicksMin: ticks }) =>
+  leaderFailureText: () => 'The others go on.',
+  timeoutsText: ({ electionTicksMin: ticks }) =>
     `After a lost ballot, a proposer waits ${seconds(ticks)} to ${seconds(2 * ticks)}, and longer each time.`,
-  legend: {
+  roleLegend: {
     leader: null,
     candidate: 'Proposer: 2 answers of 5, the tick is the majority',
     follower: 'Acceptor, with its promise; the arc is its wait before the next ballot',
@@ -133,8 +136,8 @@ const fastPaxosTerms: Terms = {
     legendEntry('Propose', 'P', 'a replica sends its command straight to all acceptors'),
     legendEntry('Vote', 'V', 'an acceptor votes for the first value that it got'),
   ],
-  size(n) {
-    const { figures, text } = crashTerms.size(n);
+  faultTolerance(n) {
+    const { figures, text } = crashTerms.faultTolerance(n);
     const fast = {
       symbol: 'fast quorum',
       value: fastQuorum(n),
@@ -151,9 +154,12 @@ const uncoordinatedSwitch = 'uncoordinated';
 
 /** The setting of the variant with this name, under the switches of `context`. */
 export function settingOf(name: string, context: ReplicaContext): Setting {
-  if (name === 'paxos') return { hasLeader: false, fastSteps: 0 };
-  if (name !== 'fastpaxos') return { hasLeader: true, fastSteps: 0 };
-  return { hasLeader: true, fastSteps: context.switches?.includes(uncoordinatedSwitch) ? 2 : 1 };
+  if (name === 'paxos') return { hasLeader: false, fastStepCount: 0 };
+  if (name !== 'fastpaxos') return { hasLeader: true, fastStepCount: 0 };
+  return {
+    hasLeader: true,
+    fastStepCount: context.switches?.includes(uncoordinatedSwitch) ? 2 : 1,
+  };
 }
 
 function defineVariant(
@@ -162,8 +168,9 @@ function defineVariant(
 ): PaxosProtocol {
   const protocol: PaxosProtocol = {
     tagline: 'The higher ballot wins',
-    promise: 'For replicas that crash: the original, in which any replica may propose at any time.',
-    form: { of: 'Paxos', title, why },
+    whenToChoose:
+      'For replicas that crash: the original, in which any replica may propose at any time.',
+    variant: { familyTitle: 'Paxos', title, description: why },
     version: 4,
     message: messageSchema,
     codec,
@@ -180,7 +187,7 @@ function defineVariant(
     summarize,
     summarizeMessage,
     repliesNeeded: () => 1,
-    reads: () => [],
+    readModes: () => [],
     create: (context) => createReplica(context, settingOf(overrides.name, context)),
     harness: async () => (await import('./faults/index.ts')).paxosHarness(protocol),
     ...overrides,
@@ -193,7 +200,7 @@ export const paxos = defineVariant(
     name: 'paxos',
     title: 'Paxos',
     terms: singleDecreeTerms,
-    counts: singleDecreeMessageCounts,
+    messageCounts: singleDecreeMessageCounts,
     // A proposer may lose duels until its back-off has stopped growing (SP7).
     tailLatencyTicks: ({ electionTicksMin }) => backOff(Infinity, electionTicksMin)[1],
     guide: async () => (await import('./guide.ts')).paxosGuide,
@@ -209,10 +216,10 @@ export const multiPaxos = defineVariant(
     name: 'multipaxos',
     title: 'Multi-Paxos',
     terms: multiPaxosTerms,
-    counts: multiPaxosMessageCounts,
+    messageCounts: multiPaxosMessageCounts,
     guide: async () => (await import('./guide.ts')).multiPaxosGuide,
     clientMessage: v.union([clientRequestSchema, clientQuerySchema(logReadModes)]),
-    reads: () => logReadModes,
+    readModes: () => logReadModes,
   },
   { title: 'Multi-Paxos', why: 'A leader runs the first phase once, for all slots.' },
 );
@@ -222,7 +229,7 @@ export const fastPaxos = defineVariant(
     name: 'fastpaxos',
     title: 'Fast Paxos',
     terms: fastPaxosTerms,
-    counts: fastPaxosMessageCounts,
+    messageCounts: fastPaxosMessageCounts,
     guide: async () => (await import('./guide.ts')).fastPaxosGuide,
     switches: [
       {

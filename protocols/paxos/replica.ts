@@ -7,10 +7,10 @@ import {
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { DurableState, Event, Replica, Ticks } from '#protocols/shared/contract/replica.ts';
-import { updateClients } from '#protocols/shared/log/clients.ts';
+import { advanceClientRequests } from '#protocols/shared/log/clients.ts';
 import { onQueries } from '#protocols/shared/log/reads.ts';
 import { endQuotaPeriod, quotaPeriodTimer } from '#protocols/shared/log/transfers.ts';
-import { compact, onDecided, onFetch, onSnapshot } from './catching-up.ts';
+import { compactDecisions, onDecided, onFetch, onSnapshot } from './catching-up.ts';
 import { acceptRequests, onHelp } from './clients.ts';
 import type { PaxosNote } from './events.ts';
 import { singleDecreeVariant, type PaxosVariant } from './variant.ts';
@@ -48,12 +48,12 @@ export function createReplica(
     step(event) {
       paxos.effects = [];
       // A stopped replica only refuses clients.
-      if (state.stopped === null || event.type === 'request') handleEvent(paxos, variant, event);
-      if (state.stopped !== null) return paxos.effects;
+      if (state.stopReason === null || event.type === 'request') handleEvent(paxos, variant, event);
+      if (state.stopReason !== null) return paxos.effects;
       variant.afterStep(paxos);
-      if (rules.isSnapshotDue(state)) compact(paxos);
+      if (rules.isSnapshotDue(state)) compactDecisions(paxos);
       updateLogState(state);
-      updateClients(paxos);
+      advanceClientRequests(paxos);
       return paxos.effects;
     },
   };
@@ -90,10 +90,10 @@ function handleEvent(paxos: Paxos, variant: PaxosVariant, event: Event<PaxosMess
  */
 function onStart(paxos: Paxos, variant: PaxosVariant, durable: DurableState): void {
   const { state, context } = paxos;
-  state.stopped = recover(paxos, durable);
-  if (state.stopped !== null) {
+  state.stopReason = recover(paxos, durable);
+  if (state.stopReason !== null) {
     state.role = { name: 'stopped' };
-    return note(paxos, { note: 'assumptionBroken', text: state.stopped });
+    return note(paxos, { note: 'assumptionBroken', text: state.stopReason });
   }
   // Refuse new ballots for a while: a leader's lease may rest on a response sent before the crash (MP14).
   if (state.promises.has(honestRules.allSlots)) {
@@ -120,7 +120,7 @@ function onReceive(
     case 'Help':
       return onHelp(paxos, from, message);
     default:
-      return variant.receive(paxos, from, message);
+      return variant.handleMessage(paxos, from, message);
   }
 }
 
@@ -130,9 +130,9 @@ function onTimeout(paxos: Paxos, variant: PaxosVariant, timer: string): void {
   if (timer === quotaPeriodTimer) return endQuotaPeriod(paxos);
   const wasRunning = state.activeTimers.delete(timer);
   if (!wasRunning) return;
-  if (timer === timers.answers) state.answered.clear();
+  if (timer === timers.answers) state.answerCounts.clear();
   else if (timer === timers.fetch) state.fetchWindow.timeouts++;
-  else variant.timeout(paxos, timer);
+  else variant.handleTimeout(paxos, timer);
 }
 
 /** Sets all timers again after a sleep. A leader that may have been replaced steps down. Our addition (K13). */
@@ -143,12 +143,12 @@ function onWake(paxos: Paxos, variant: PaxosVariant, elapsedTicks: Ticks): void 
   endQuotaPeriod(paxos);
   const activeTimers = new Set(state.activeTimers);
   state.activeTimers.clear();
-  state.answered.clear();
+  state.answerCounts.clear();
   for (const timer of [timers.retry, timers.poll, timers.election, timers.checkQuorum]) {
     if (activeTimers.has(timer)) armRandomTimeout(paxos, timer);
   }
   if (activeTimers.has(timers.leaderHeard)) armTimer(paxos, timers.leaderHeard, electionTicksMin);
-  variant.timeout(paxos, timers.heartbeat);
+  variant.handleTimeout(paxos, timers.heartbeat);
 }
 
 /** §3: the commands of clients wait for a slot. Their queries go to the log layer (MP13). */

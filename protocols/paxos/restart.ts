@@ -16,7 +16,7 @@ export function recover(paxos: Paxos, durable: DurableState): string | null {
   const error = recoverLearner(paxos, disk) ?? recoverAcceptor(paxos, disk);
   if (error !== null) return error;
   if (durable.size > 0) {
-    note(paxos, { note: 'recovered', slot: disk.decidedUpTo, votes: state.accepted.size });
+    note(paxos, { note: 'recovered', slot: disk.decidedUpTo, votes: state.acceptedVotes.size });
   }
   return null;
 }
@@ -24,15 +24,15 @@ export function recover(paxos: Paxos, durable: DurableState): string | null {
 /** Loads the snapshot, and executes the decided slots after it. Returns a description of any corruption, or `null`. */
 function recoverLearner(paxos: Paxos, disk: StoredState): string | null {
   const { state } = paxos;
-  if (disk.header) {
-    const [slot, index] = disk.header;
+  if (disk.snapshotHeader) {
+    const [slot, index] = disk.snapshotHeader;
     if (!restoreSnapshot(paxos, slot, index, disk.snapshotText)) return corruptionError('snapshot');
   }
   while (state.decidedUpTo < disk.decidedUpTo) {
     const slot = state.decidedUpTo + 1;
     const vote = disk.votes.get(slot);
     if (vote?.slot !== slot) return corruptionError(`slot ${slot}`);
-    state.decided.set(slot, vote);
+    state.decisions.set(slot, vote);
     executeSlot(paxos, vote, 'silent');
   }
   state.storedUpTo = disk.decidedUpTo;
@@ -49,7 +49,7 @@ function recoverAcceptor(paxos: Paxos, disk: StoredState): string | null {
   for (const [slot, vote] of disk.votes) {
     if (slot < nextSlot) continue;
     if (vote.slot !== slot) return corruptionError(`slot ${slot}`);
-    state.accepted.set(slot, vote);
+    state.acceptedVotes.set(slot, vote);
     recordBallotAction(paxos, 'accept', vote);
   }
   const promised = promisedIn(paxos, nextSlot);

@@ -15,7 +15,7 @@ export interface Setting {
   /** Whether one ballot serves all slots. Otherwise each slot has its own ballots, and nobody leads. */
   readonly hasLeader: boolean;
   /** In each slot, a ballot has this many fast steps, counted from 0, and then one classic step (FP1). */
-  readonly fastSteps: number;
+  readonly fastStepCount: number;
 }
 
 // ── One decree ("Paxos Made Simple", §2) ─────────────────────────────────────────────────────────────────────────────
@@ -137,8 +137,8 @@ export function mayElect(hearsLeader: boolean): boolean {
 }
 
 /** Whether `vote` is for the proposal of the leader of `ballot`. Its commit notice confirms only such votes (MP8). */
-export function isLeadersValue(vote: Vote, ballot: number, { fastSteps }: Setting): boolean {
-  return vote.ballot === ballot && vote.step === fastSteps;
+export function isLeadersValue(vote: Vote, ballot: number, { fastStepCount }: Setting): boolean {
+  return vote.ballot === ballot && vote.step === fastStepCount;
 }
 
 /** Slots execute in order (MP7). A decided slot above a gap waits. */

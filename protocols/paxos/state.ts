@@ -25,7 +25,7 @@ export interface PromiseReport {
   /** The acceptor knows the decisions of all slots up to this one, and reports no votes for them. */
   readonly decidedUpTo: number;
   /** How many votes the whole promise has. */
-  readonly count: number;
+  readonly voteCount: number;
   /** The reported votes received so far, by slot. */
   readonly votes: Map<number, Vote>;
 }
@@ -51,7 +51,7 @@ export interface OwnBallot {
   /** The slot named in the Prepare: the first slot that the proposer did not know to be decided. */
   readonly slot: number;
   /** The promises, by acceptor. Empty outside phase 1. */
-  readonly reports: Map<ReplicaId, PromiseReport>;
+  readonly promiseReports: Map<ReplicaId, PromiseReport>;
 }
 
 /** A ballot of single-decree Paxos. It ends when its slot is decided, so `slot === decidedUpTo + 1`. */
@@ -74,7 +74,7 @@ export interface MultiProposer extends OwnBallot, LeaderRole {
   /** The highest slot in use at the last retransmission check. Undecided slots up to here are overdue at the next. */
   overdueUpTo: number;
   /** How many times the leader's heartbeat timer has expired. */
-  heartbeats: number;
+  heartbeatCount: number;
   /** The newest round of heartbeats that each replica has answered; at most `round`. */
   readonly ackedRounds: Map<ReplicaId, number>;
   /** The `decidedUpTo` that the leader last broadcast. */
@@ -90,7 +90,7 @@ export interface MultiProposer extends OwnBallot, LeaderRole {
 /** The fast votes of one slot in the promised ballot. */
 export interface FastVoteTally {
   /** The votes received, indexed by step and then by acceptor. */
-  readonly steps: Map<ReplicaId, Vote>[];
+  readonly votesByStep: Map<ReplicaId, Vote>[];
   hasCollided: boolean;
 }
 
@@ -108,7 +108,7 @@ export interface Snapshot extends LogSnapshot {
 /** A promise, vote or proposal of this replica, kept only for the ballot diagram. */
 export interface BallotAction {
   /** The kind of action; `want` is a proposal. */
-  readonly did: 'promise' | 'accept' | 'want';
+  readonly kind: 'promise' | 'accept' | 'want';
   /** The action's slot, ballot and value. For a promise, the value is unused. */
   readonly vote: Vote;
 }
@@ -121,21 +121,21 @@ export interface PaxosState extends LogState {
   readonly voters: readonly ReplicaId[];
   readonly setting: Setting;
   /** Why the replica has stopped, or `null`. */
-  stopped: string | null;
+  stopReason: string | null;
 
   // The acceptor.
 
   /** The highest ballot that this acceptor has promised, by `promiseKey`. Durable, and never decreases. */
   readonly promises: Map<number, number>;
   /** This acceptor's last vote in each slot above `decidedUpTo`. Durable. No vote's ballot exceeds the promise. */
-  readonly accepted: NumberTable<Vote>;
+  readonly acceptedVotes: NumberTable<Vote>;
 
   // The proposer.
 
   /** The running ballot in single-decree Paxos; `null` between ballots, and in the other variants. */
   proposer: Proposer | null;
   /** The highest ballot that other replicas have reported; in single-decree Paxos, for the next slot. */
-  highestSeen: number;
+  highestSeenBallot: number;
   /** How many ballots this proposer has lost in the first undecided slot. They lengthen its back-off (SP7). */
   lostBallotCount: number;
   /** The rival proposers that have already restarted the current back-off; each may do so once (SP7). */
@@ -144,7 +144,7 @@ export interface PaxosState extends LogState {
   // The learner.
 
   /** The vote that was chosen, by slot. It has gaps above `decidedUpTo`, and lacks slots far behind the snapshot. */
-  readonly decided: NumberTable<Vote>;
+  readonly decisions: NumberTable<Vote>;
   /** All slots up to here are decided and executed. Never decreases while the replica runs. */
   decidedUpTo: number;
   /** The `decidedUpTo` last written to the disk. The next write updates it; `storedUpTo <= decidedUpTo`. */
@@ -154,23 +154,23 @@ export interface PaxosState extends LogState {
   /** The latest snapshot, if any; `snapshot.slot <= decidedUpTo`. */
   snapshot: Snapshot | null;
   /** The partly received snapshot of slot `of`. */
-  incoming: (ChunkBuffer & { readonly of: number }) | null;
+  incomingSnapshot: (ChunkBuffer & { readonly of: number }) | null;
   /** Flow control for fetching decisions. It is reset once the replica has caught up with its source (K24). */
   fetchWindow: FetchWindow;
   readonly receivers: Receivers;
   /** How many times this replica has polled its peers for decisions (SP8). */
-  polls: number;
+  pollCount: number;
   /** The `pollCount` when the replica last began a ballot or had no vote in the next slot. It detects a stuck vote. */
   idleSincePoll: number;
 
   // Requests of clients.
 
   /** Requests not yet batched into a value: one queue per contact replica and member, in round-robin order (SP11). */
-  readonly queues: Map<string, RequestQueue>;
+  readonly requestQueues: Map<string, RequestQueue>;
   /** The values waiting for a slot, oldest first: this replica's own, and one per peer that asked for help (SP10). */
   readonly pendingValues: Map<ReplicaId, Value>;
   /** The unexecuted requests of this replica's clients, oldest first; at most `limits.requestsWaitingMax`. */
-  readonly unanswered: Map<string, ClientRequest>;
+  readonly unansweredRequests: Map<string, ClientRequest>;
 
   // Only in Multi-Paxos and Fast Paxos.
 
@@ -184,20 +184,20 @@ export interface PaxosState extends LogState {
   // Only in Fast Paxos.
 
   /** The first fast slot of the promised ballot; `null`: none is known (FP1). */
-  anyFrom: number | null;
+  firstFastSlot: number | null;
   /** This replica's fast proposal in flight. It is cleared once its slot or its value is decided. */
   fastProposal: Vote | null;
   /** The fast votes received for each slot above `decidedUpTo`. */
-  readonly tallies: Map<number, FastVoteTally>;
+  readonly fastVoteTallies: Map<number, FastVoteTally>;
 
   // Timers, quotas and the ballot diagram.
 
   /** The timers that are set and have not expired. */
   readonly activeTimers: Set<string>;
   /** Counts the large responses sent to each replica in the current rate-limit period (K11). */
-  readonly answered: AnswerCounts;
+  readonly answerCounts: AnswerCounts;
   /** Recent actions for the ballot diagram, oldest first; at most twice `ballotActionsMax`. */
-  readonly actions: BallotAction[];
+  readonly ballotActions: BallotAction[];
 }
 
 export type PaxosEffect = Effect<PaxosMessage, PaxosNote>;
@@ -214,34 +214,34 @@ export function initialState(context: ReplicaContext, setting: Setting): PaxosSt
     role: { name: 'follower' },
     voters: context.voters,
     setting,
-    stopped: null,
+    stopReason: null,
     promises: new Map(),
-    accepted: new NumberTable(),
-    decided: new NumberTable(),
+    acceptedVotes: new NumberTable(),
+    decisions: new NumberTable(),
     decidedUpTo: 0,
     storedUpTo: 0,
     unsavedDecisions: [],
     receivers: new Map(),
-    incoming: null,
+    incomingSnapshot: null,
     fetchWindow: initialWindow(),
     proposer: null,
     multiProposer: null,
-    highestSeen: 0,
-    queues: new Map(),
+    highestSeenBallot: 0,
+    requestQueues: new Map(),
     pendingValues: new Map(),
-    unanswered: new Map(),
+    unansweredRequests: new Map(),
     forwardedBallot: 0,
     forwardedBytes: 0,
-    answered: new Map(),
+    answerCounts: new Map(),
     activeTimers: new Set(),
     lostBallotCount: 0,
     rivalsYieldedTo: [],
-    polls: 0,
+    pollCount: 0,
     idleSincePoll: 0,
-    anyFrom: null,
+    firstFastSlot: null,
     fastProposal: null,
-    tallies: new Map(),
-    actions: [],
+    fastVoteTallies: new Map(),
+    ballotActions: [],
     ...initialLogState(context),
     snapshot: null,
   };
@@ -295,9 +295,10 @@ export function note({ effects }: Paxos, event: PaxosNote): void {
 /** How many actions a summary holds: enough to fill the diagram with duelling proposers. */
 export const ballotActionsMax = 24;
 
-export function recordBallotAction({ state }: Paxos, did: BallotAction['did'], vote: Vote): void {
-  state.actions.push({ did, vote });
-  if (state.actions.length > 2 * ballotActionsMax) state.actions.splice(0, ballotActionsMax);
+export function recordBallotAction({ state }: Paxos, kind: BallotAction['kind'], vote: Vote): void {
+  state.ballotActions.push({ kind, vote });
+  if (state.ballotActions.length > 2 * ballotActionsMax)
+    state.ballotActions.splice(0, ballotActionsMax);
 }
 
 export function otherVoters({ voters, self }: PaxosState): ReplicaId[] {
@@ -326,7 +327,7 @@ export function asLeader(state: PaxosState): MultiProposer | null {
 
 /** Acceptors vote for any value from this slot on; `Infinity` while the fast path is closed (FP1). */
 export function firstFastSlot(state: PaxosState): number {
-  return state.anyFrom ?? Infinity;
+  return state.firstFastSlot ?? Infinity;
 }
 
 export function isFastSlot(state: PaxosState, slot: number): boolean {

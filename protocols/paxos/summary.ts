@@ -69,8 +69,8 @@ function summarizeAction(action: BallotAction): BallotSummary['deeds'][number] {
   const cached = actionSummaryCache.get(action);
   if (cached) return cached;
   const { slot, ballot, step, value } = action.vote;
-  const summary = { did: action.did, slot, ballot, step, key: '', batch: {} };
-  if (action.did !== 'promise') {
+  const summary = { did: action.kind, slot, ballot, step, key: '', batch: {} };
+  if (action.kind !== 'promise') {
     summary.key = valueFingerprint(value);
     summary.batch = summarizeBatch(value.requests);
   }
@@ -82,14 +82,16 @@ function summarizeBallots(
   state: Readonly<PaxosState>,
   log: readonly EntrySummary[],
 ): BallotSummary {
-  const { self, setting, voters, decided, decidedUpTo } = state;
+  const { self, setting, voters, decisions, decidedUpTo } = state;
   return {
-    steps: setting.hasLeader ? setting.fastSteps + 1 : 0,
+    steps: setting.hasLeader ? setting.fastStepCount + 1 : 0,
     quorum: rules.classicQuorum(voters.length),
     fastQuorum: rules.fastQuorum(voters.length),
-    deeds: state.actions.slice(-ballotActionsMax).map(summarizeAction),
+    deeds: state.ballotActions.slice(-ballotActionsMax).map(summarizeAction),
     promised: state.promises.get(rules.allSlots) ?? 0,
-    known: log.map(({ index }) => index).filter((slot) => slot > decidedUpTo && decided.has(slot)),
+    known: log
+      .map(({ index }) => index)
+      .filter((slot) => slot > decidedUpTo && decisions.has(slot)),
     backsOff: state.lostBallotCount > 0 && !state.proposer && state.pendingValues.has(self),
   };
 }
@@ -98,7 +100,7 @@ function summarizeBallots(
 function summarizeSlots(state: Readonly<PaxosState>, lastIndex: number): EntrySummary[] {
   const log: EntrySummary[] = [];
   for (let index = Math.max(1, lastIndex - logTailMax + 1); index <= lastIndex; index++) {
-    const vote = state.decided.get(index) ?? state.accepted.get(index);
+    const vote = state.decisions.get(index) ?? state.acceptedVotes.get(index);
     if (!vote) continue;
     const isNoop = vote.value.requests.length === 0;
     const batch = summarizeBatch(vote.value.requests);
@@ -115,24 +117,24 @@ function roleOf(state: Readonly<PaxosState>): 'leader' | 'candidate' | 'follower
 
 /** The replicas that support this replica's ballot in its current phase: by pre-vote, promise or acceptance. */
 function supportersOf({ proposer, multiProposer }: Readonly<PaxosState>): ReplicaId[] {
-  if (proposer) return [...(proposer.proposal?.acceptors ?? proposer.reports.keys())];
+  if (proposer) return [...(proposer.proposal?.acceptors ?? proposer.promiseReports.keys())];
   if (!multiProposer) return [];
-  if (multiProposer.phase === 'preparing') return [...multiProposer.reports.keys()];
+  if (multiProposer.phase === 'preparing') return [...multiProposer.promiseReports.keys()];
   return [
     ...(multiProposer.proposals.get(multiProposer.slot)?.acceptors ?? multiProposer.responders),
   ];
 }
 
 export function summarize(state: Readonly<PaxosState>): ReplicaSummary {
-  const { voters, leaderId: leader, decidedUpTo, stopped } = state;
+  const { voters, leaderId: leader, decidedUpTo, stopReason } = state;
   const term = state.promises.get(rules.promiseKey(state.setting, decidedUpTo + 1)) ?? 0;
   // Hide votes of older ballots: the current leader will overwrite any that it has not proposed again.
-  const undecided = state.accepted.values().filter(({ ballot }) => !leader || ballot === term);
+  const undecided = state.acceptedVotes.values().filter(({ ballot }) => !leader || ballot === term);
   const lastIndex = Math.max(decidedUpTo, ...undecided.map(({ slot }) => slot));
   const log = summarizeSlots(state, lastIndex);
   const role = roleOf(state);
   return {
-    role: stopped === null ? role : 'stopped',
+    role: stopReason === null ? role : 'stopped',
     term,
     leader,
     votedFor: term === 0 ? null : ballotOwner(state, term),
@@ -143,7 +145,7 @@ export function summarize(state: Readonly<PaxosState>): ReplicaSummary {
     match: {},
     snapshotIndex: state.snapshot?.slot ?? 0,
     configuration: { voters, votersOld: [], learners: [] },
-    assumptionBroken: stopped,
+    assumptionBroken: stopReason,
     detail: summarizeBallots(state, log),
   };
 }
@@ -216,13 +218,13 @@ function messageCountsOf(
     Accepted: 'classic',
     Commit: 'classic',
   };
-  const sorter = (): MessageClassifier<PaxosMessage> => {
+  const createClassifier = (): MessageClassifier<PaxosMessage> => {
     let cause: string | undefined;
     return {
-      begin(received) {
+      beginStep(received) {
         cause = received?.message.type;
       },
-      sort(_, message) {
+      classify(_, message) {
         const { name } = summarizeMessage(message);
         if (name === 'Decided' && cause !== 'Accepted') return 'fetch';
         return name in titles ? name : (overheadKinds[name] ?? 'client');
@@ -231,7 +233,7 @@ function messageCountsOf(
   };
   return {
     kinds: Object.entries(titles).map(([id, title]) => ({ id, title })),
-    apart: [
+    overheadKinds: [
       { id: 'ballot', title: 'elections and refusals' },
       { id: 'heartbeat', title: 'heartbeats and rounds for reads, with answers' },
       ...('Vote' in titles ? [{ id: 'classic', title: 'classic steps and recoveries' }] : []),
@@ -244,8 +246,8 @@ function messageCountsOf(
       perDecision: (n) =>
         Object.fromEntries(Object.entries(messagesPerPeer(n)).map(([id, k]) => [id, k * (n - 1)])),
     })),
-    decided: ({ commitIndex }) => commitIndex,
-    sorter,
+    decisionCount: ({ commitIndex }) => commitIndex,
+    createClassifier,
   };
 }
 

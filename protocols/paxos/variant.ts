@@ -19,9 +19,9 @@ export interface PaxosVariant {
   /** The timer that a replica sets when it starts. */
   readonly firstTimer: string;
   /** Passes a message of another voter, or of the replica itself, to its handler. */
-  receive(paxos: Paxos, from: ReplicaId, message: Exclude<PaxosMessage, CommonMessage>): void;
+  handleMessage(paxos: Paxos, from: ReplicaId, message: Exclude<PaxosMessage, CommonMessage>): void;
   /** Passes a timer that has expired to its handler, if it has one. */
-  timeout(paxos: Paxos, timer: string): void;
+  handleTimeout(paxos: Paxos, timer: string): void;
   /** Runs after every event, and starts any phase or proposal that has become possible. */
   afterStep(paxos: Paxos): void;
 }
@@ -29,7 +29,7 @@ export interface PaxosVariant {
 export const singleDecreeVariant: PaxosVariant = {
   firstTimer: timers.poll,
 
-  receive(paxos, from, message) {
+  handleMessage(paxos, from, message) {
     const { proposer } = paxos.state;
     switch (message.type) {
       case 'Prepare':
@@ -47,7 +47,7 @@ export const singleDecreeVariant: PaxosVariant = {
     }
   },
 
-  timeout(paxos, timer) {
+  handleTimeout(paxos, timer) {
     if (timer === timers.retry) onRetryTimeout(paxos);
     if (timer === timers.poll) onPollTimeout(paxos);
   },

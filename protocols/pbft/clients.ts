@@ -7,8 +7,8 @@ import {
 } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
-import { forwardTo } from '#protocols/shared/kit/requests/signed-requests.ts';
-import { takeRequests } from '#protocols/shared/slots/clients.ts';
+import { forwardRequests } from '#protocols/shared/kit/requests/signed-requests.ts';
+import { acceptClientRequests } from '#protocols/shared/slots/clients.ts';
 import { committedOutcome } from '#protocols/shared/slots/state.ts';
 import { executedWrite } from './durable.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
@@ -18,19 +18,19 @@ import { primaryOf } from './setting.ts';
 /** Keeps the requests of this replica's own clients. A backup also forwards them to the primary (§4.1; P2, P3). */
 export function onRequest(pbft: Pbft, messages: readonly ClientMessage[]): void {
   onQueries(pbft, messages.filter(isQuery));
-  const newRequests = takeRequests(pbft, messages);
+  const newRequests = acceptClientRequests(pbft, messages);
   if (!isActivePrimary(pbft.state)) forwardToPrimary(pbft, newRequests);
 }
 
 /** Adds the requests of a proposed batch to the pending ones, so that the request timer covers them too (P14). */
 export function markRequestsPending(pbft: Pbft, n: number, batch: Batch): void {
-  const { requests, queue, executed } = pbft.state;
+  const { requests, proposalQueue, executed } = pbft.state;
   // Skips executed slots that a new view proposes again. A request that the client table refused there has no outcome,
   // and would look pending (T10).
   if (n <= executed) return;
   const { service } = pbft.context;
   for (const request of batch) {
-    queue.delete(request);
+    proposalQueue.delete(request);
     const isPending = committedOutcome(pbft, request) === null;
     if (isPending && requests.hasRoomFor(request, service)) requests.add(request, service);
   }
@@ -40,7 +40,7 @@ export function markRequestsPending(pbft: Pbft, n: number, batch: Batch): void {
 export function forwardToPrimary(pbft: Pbft, requests: readonly SignedRequest[]): void {
   const { state } = pbft;
   const primary = primaryOf(state.view, state.setting);
-  if (primary !== state.self && state.active) forwardTo(pbft, [primary], requests);
+  if (primary !== state.self && state.isViewActive) forwardRequests(pbft, [primary], requests);
 }
 
 // Read-only requests (§5.1): they are not ordered; every replica answers from its committed state.
@@ -51,31 +51,31 @@ export function forwardToPrimary(pbft: Pbft, requests: readonly SignedRequest[])
  */
 function onQueries(pbft: Pbft, queries: readonly ClientQuery[]): void {
   const { state, rules } = pbft;
-  if (queries.length === 0 || state.stopped !== null) return;
+  if (queries.length === 0 || state.stopReason !== null) return;
   if (!state.setting.readOnly) return;
-  const { reads } = state;
+  const { waitingReads } = state;
   const minSlot = rules.minReadSlot(state);
   for (const query of queries) {
     const key = `${query.client} ${query.query}`;
-    reads.delete(key);
-    reads.set(key, { query, minSlot });
+    waitingReads.delete(key);
+    waitingReads.set(key, { query, minSlot });
   }
-  evictOldest(reads, limits.queriesWaitingMax);
+  evictOldest(waitingReads, limits.queriesWaitingMax);
   answerReads(pbft);
 }
 
 /** Answers the reads that may be answered now. Called after each slot, before the next one is executed tentatively. */
 export function answerReads(pbft: Pbft): void {
   const { state, rules } = pbft;
-  for (const [key, read] of state.reads) {
+  for (const [key, read] of state.waitingReads) {
     if (!rules.mayAnswerRead(read, state)) continue;
-    state.reads.delete(key);
+    state.waitingReads.delete(key);
     answerRead(pbft, read);
   }
 }
 
 function answerRead({ state, context, effects }: Pbft, { query }: WaitingRead): void {
-  const { index, view, setting } = state;
+  const { executedCount: index, view, setting } = state;
   const result = context.service.query(query.key);
   const leader = primaryOf(view, setting);
   const reply = { query: query.query, served: 'quorum', index, result, leader } as const;

@@ -27,20 +27,24 @@ import type {
   ViewChangeMessage,
 } from './messages.ts';
 
-const digest = hexCodec(32);
-const slotCodecs = { view: varintCodec, n: varintCodec, digest };
+const digestCodec = hexCodec(32);
+const slotFieldCodecs = { view: varintCodec, n: varintCodec, digest: digestCodec };
 
 const prePrepareCodec = signedCodec(
-  strictRecordCodec<PrePrepare>({ kind: constantCodec('PRE-PREPARE'), ...slotCodecs }),
+  strictRecordCodec<PrePrepare>({ kind: constantCodec('PRE-PREPARE'), ...slotFieldCodecs }),
 );
 const prepareCodec = signedCodec(
-  strictRecordCodec<Prepare>({ kind: constantCodec('PREPARE'), ...slotCodecs }),
+  strictRecordCodec<Prepare>({ kind: constantCodec('PREPARE'), ...slotFieldCodecs }),
 );
 const commitCodec = signedCodec(
-  strictRecordCodec<Commit>({ kind: constantCodec('COMMIT'), ...slotCodecs }),
+  strictRecordCodec<Commit>({ kind: constantCodec('COMMIT'), ...slotFieldCodecs }),
 );
 const checkpointCodec = signedCodec(
-  strictRecordCodec<Checkpoint>({ kind: constantCodec('CHECKPOINT'), n: varintCodec, digest }),
+  strictRecordCodec<Checkpoint>({
+    kind: constantCodec('CHECKPOINT'),
+    n: varintCodec,
+    digest: digestCodec,
+  }),
 );
 const complaintCodec = signedCodec(
   strictRecordCodec<Complaint>({ kind: constantCodec('COMPLAINT'), view: varintCodec }),

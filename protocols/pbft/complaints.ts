@@ -33,7 +33,7 @@ export function sendComplaint(pbft: Pbft): void {
 
 /** Withdraws this replica's complaint once its wait is over (P26). If it returns `true`, the caller tells the others. */
 export function withdrawComplaintIfServed({ state, rules, effects }: Pbft): boolean {
-  if (state.overdueWait === null || state.stopped !== null || rules.isStillOverdue(state))
+  if (state.overdueWait === null || state.stopReason !== null || rules.isStillOverdue(state))
     return false;
   state.overdueWait = null;
   state.complaints.delete(state.self);

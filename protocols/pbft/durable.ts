@@ -89,7 +89,7 @@ const ownNewViewSchema = v.strictObject({
 export interface RecoveredSlot {
   readonly n: number;
   prePrepare: Signed<PrePrepare> | null;
-  prepared: PreparedCertificate | null;
+  preparedCertificate: PreparedCertificate | null;
   readonly batches: Map<string, Batch>;
 }
 
@@ -97,12 +97,12 @@ export interface RecoveredState extends StoredSlotState {
   readonly ok: true;
   readonly view: number;
   readonly viewChange: ViewChange | null;
-  readonly complaints: readonly Signed<Complaint>[] | null;
+  readonly complaintCertificate: readonly Signed<Complaint>[] | null;
   readonly newView: Signed<NewView> | null;
   readonly ownNewView: Pick<NewView, 'view' | 'viewChanges'> | null;
   readonly slots: ReadonlyMap<number, RecoveredSlot>;
   /** The last executed slot that was written; 0 if none was. */
-  readonly executed: number;
+  readonly lastExecuted: number;
 }
 
 /** Reads the replica's records from its disk after a restart. Returns an error if they are corrupt. */
@@ -118,11 +118,11 @@ function readDurableState(durable: DurableState): RecoveredState {
     ...readStoredSlots(durable),
     view: readDurable(durable, integerSchema, 'view') ?? 0,
     viewChange: readDurable(durable, viewChangeSchema, 'viewChange'),
-    complaints: readDurable(durable, complaintsSchema, 'complaints'),
+    complaintCertificate: readDurable(durable, complaintsSchema, 'complaints'),
     newView: readDurable(durable, signedSchema(newViewSchema), 'newView'),
     ownNewView: readDurable(durable, ownNewViewSchema, 'newViewSaid'),
     slots,
-    executed: readDurable(durable, integerSchema, 'executed') ?? 0,
+    lastExecuted: readDurable(durable, integerSchema, 'executed') ?? 0,
   };
 }
 
@@ -130,9 +130,15 @@ function readSlotRecord(key: string, value: Json, slots: Map<number, RecoveredSl
   const [kind = '', number = '', digest = ''] = key.split('/');
   if (!slotKeyPrefixes.some((prefix) => prefix === `${kind}/`)) return;
   const n = Number(number);
-  const slot = slots.get(n) ?? { n, prePrepare: null, prepared: null, batches: new Map() };
+  const slot = slots.get(n) ?? {
+    n,
+    prePrepare: null,
+    preparedCertificate: null,
+    batches: new Map(),
+  };
   slots.set(n, slot);
   if (kind === 'pre') slot.prePrepare = parseDurable(storedPrePrepareSchema, key, value);
-  else if (kind === 'prepared') slot.prepared = parseDurable(preparedCertificateSchema, key, value);
+  else if (kind === 'prepared')
+    slot.preparedCertificate = parseDurable(preparedCertificateSchema, key, value);
   else slot.batches.set(digest, parseDurable(batchSchema, key, value));
 }

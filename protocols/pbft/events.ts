@@ -34,14 +34,14 @@ const eventSpecs = {
       batch: commandsField(),
     },
     '[In {view}, ]{who} {content}',
-    { decision: ['view', 'n'], rule: 'P4' },
+    { decisionFields: ['view', 'n'], rule: 'P4' },
   ),
   /** `agreeing`: how many replicas agree, the primary included. */
   prepared: event(
     'plain',
     { view: number, n: number, agreeing: number },
     '{agreeing} replicas agree on slot {n}: it is prepared, and they send COMMIT',
-    { once: ['view', 'n'], decision: ['view', 'n'], rule: 'P7' },
+    { dedupeFields: ['view', 'n'], decisionFields: ['view', 'n'], rule: 'P7' },
   ),
   prePrepareRefused: event(
     'warning',
@@ -150,7 +150,7 @@ const eventSpecs = {
     'election',
     { view: number, slots: countField('one slot', '# slots', '') },
     '{who} begins view {view} as its primary: a quorum asks for it[. It re-proposes {slots} that may be committed]',
-    { rule: 'P17', leads: 'view' },
+    { rule: 'P17', ledTermField: 'view' },
   ),
   /** `leads` is set on the new primary. Screens then show no text, because `newViewSaid` has reported the view. */
   viewEntered: event(
@@ -174,7 +174,7 @@ const eventSpecs = {
     '{who} is back in view {view}, with {stable} and {slots} on its disk',
     { rule: 'P22' },
   ),
-  ...slotEvents({ title: 'PBFT', slot: 'slot', checkpoints: 'P11', transfer: 'P12' }),
+  ...slotEvents({ title: 'PBFT', slotNoun: 'slot', checkpointRule: 'P11', transferRule: 'P12' }),
 };
 
 export const pbftEvents = eventTable(eventSpecs, reasons);

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { StatementWatch, type WatchRules } from '#protocols/shared/kit/evidence/evidence-watch.ts';
 import {
   buildEvidence,
-  twoByOneSigner,
+  bodyPairOfOneSigner,
   type Accountability,
   type DecisionCertificate,
   type Evidence,
@@ -70,7 +70,7 @@ function* statementsInNewView({
 const badViewChange: EvidenceKind<PbftStatement> = {
   id: 'E5',
   title: 'a view change with an invalid certificate',
-  convicts(parts, verification) {
+  provenClaim(parts, verification) {
     const [part] = parts;
     if (!part || parts.length !== 1 || !hasKind(part, 'VIEW-CHANGE')) return null;
     const problem = viewChangeProblem(part, verification);
@@ -82,7 +82,7 @@ const badViewChange: EvidenceKind<PbftStatement> = {
 const badNewView: EvidenceKind<PbftStatement> = {
   id: 'E4',
   title: 'a new view that does not follow from its view changes',
-  convicts(parts, verification) {
+  provenClaim(parts, verification) {
     const [part] = parts;
     if (!part || parts.length !== 1 || !hasKind(part, 'NEW-VIEW')) return null;
     if (part.signer !== primaryOf(part.body.view, verification)) return null;
@@ -125,10 +125,10 @@ function newViewProblem(part: Signed<NewView>, verification: VerificationContext
 
 function signaturesProblem(
   part: Signed<NewView | ViewChange>,
-  { isSigned }: VerificationContext,
+  { hasValidSignature }: VerificationContext,
 ): string | null {
   for (const inner of statementsIn(part)) {
-    if (inner !== part && !isSigned(inner)) return 'a false signature in it';
+    if (inner !== part && !hasValidSignature(inner)) return 'a false signature in it';
   }
   return null;
 }
@@ -144,7 +144,7 @@ function hasKind<K extends PbftStatement['kind']>(
 // are those of `../shared/byzantine/README.md`. Silence, slowness, reordering and unsigned messages convict nobody.
 
 type Statement = Signed<PbftStatement>;
-type Offence = EvidenceKind<PbftStatement>;
+type PbftEvidenceKind = EvidenceKind<PbftStatement>;
 type StatementKind = PbftStatement['kind'];
 type DigestStatement = Extract<PbftStatement, { digest: string }>;
 
@@ -153,7 +153,7 @@ function pairOfKind<K extends StatementKind>(
   parts: readonly Statement[],
   kind: K,
 ): [Extract<PbftStatement, { kind: K }>, Extract<PbftStatement, { kind: K }>] | null {
-  const [first, second] = twoByOneSigner(parts) ?? [];
+  const [first, second] = bodyPairOfOneSigner(parts) ?? [];
   if (first?.kind !== kind || second?.kind !== kind) return null;
   type Body = Extract<PbftStatement, { kind: K }>;
   return [first as Body, second as Body];
@@ -163,10 +163,10 @@ const digestsText = (first: DigestStatement, second: DigestStatement): string =>
   `${short(first.digest)} and ${short(second.digest)}`;
 
 /** The primary assigns a sequence number once, and stores its pre-prepare before sending it (P4, PI7). */
-const doubleProposal: Offence = {
+const doubleProposal: PbftEvidenceKind = {
   id: 'E1',
   title: 'two proposals for one slot',
-  convicts(parts, verification) {
+  provenClaim(parts, verification) {
     const [first, second] = pairOfKind(parts, 'PRE-PREPARE') ?? [];
     if (!first || !second || !areConflicting(first, second)) return null;
     if (parts[0]?.signer !== primaryOf(first.view, verification)) return null;
@@ -178,11 +178,11 @@ const doubleProposal: Offence = {
  * In each (v, n) a replica votes for one digest (PI7). It sends PREPARE (as primary: PRE-PREPARE) for one digest only,
  * and COMMIT only for what it prepared. So two votes of different kinds convict as well.
  */
-export const doubleVote: Offence = {
+export const doubleVote: PbftEvidenceKind = {
   id: 'E2',
   title: 'two votes for one slot',
-  convicts(parts, verification) {
-    const [a, b] = twoByOneSigner(parts) ?? [];
+  provenClaim(parts, verification) {
+    const [a, b] = bodyPairOfOneSigner(parts) ?? [];
     if (!a || !b) return null;
     if (!isSlotStatement(a) || !isSlotStatement(b) || !areConflicting(a, b)) return null;
     const proposalCount = [a, b].filter(({ kind }) => kind === 'PRE-PREPARE').length;
@@ -198,10 +198,10 @@ export const doubleVote: Offence = {
 };
 
 /** A NEW-VIEW is stored before it is first sent, and repeated unchanged (P17, P22). */
-const doubleNewView: Offence = {
+const doubleNewView: PbftEvidenceKind = {
   id: 'E6',
   title: 'two new views of one view',
-  convicts(parts, verification) {
+  provenClaim(parts, verification) {
     const [first, second] = pairOfKind(parts, 'NEW-VIEW') ?? [];
     if (!first || !second) return null;
     if (first.view !== second.view || isSameStatement(first, second)) return null;
@@ -214,10 +214,10 @@ const doubleNewView: Offence = {
  * A replica that signs COMMIT(v, n, d) has prepared it (P8, P15). Every later view change of it must show that, until a
  * checkpoint covers n or a certificate of a higher view, with any digest, replaces it.
  */
-const omittedCertificate: Offence = {
+const omittedCertificate: PbftEvidenceKind = {
   id: 'E7',
   title: 'a view change that hides what was prepared',
-  convicts(parts) {
+  provenClaim(parts) {
     const commit = bodyOfKind(parts, 'COMMIT');
     const viewChange = bodyOfKind(parts, 'VIEW-CHANGE');
     if (parts.length !== 2 || !commit || !viewChange) return null;
@@ -229,10 +229,10 @@ const omittedCertificate: Offence = {
 };
 
 /** A replica sends one VIEW-CHANGE for each view, unchanged even after a restart (P22). */
-const doubleViewChange: Offence = {
+const doubleViewChange: PbftEvidenceKind = {
   id: 'E8',
   title: 'two view changes to one view',
-  convicts(parts) {
+  provenClaim(parts) {
     const [first, second] = pairOfKind(parts, 'VIEW-CHANGE') ?? [];
     if (!first || !second) return null;
     if (first.view !== second.view || isSameStatement(first, second)) return null;
@@ -279,7 +279,7 @@ const statementSchema = signedSchema<PbftStatement>(
   ]),
 );
 
-const kinds = [
+const evidenceKinds = [
   doubleProposal,
   doubleVote,
   doubleCheckpoint,
@@ -291,11 +291,11 @@ const kinds = [
 ];
 
 const watchRules: WatchRules<PbftStatement> = {
-  kinds,
+  evidenceKinds,
   statementsIn,
   topicOf: equivocationKey,
   isLarge: ({ kind }) => kind === 'VIEW-CHANGE' || kind === 'NEW-VIEW',
-  conflictsAmong({ kind }) {
+  conflictScopeOf({ kind }) {
     if (kind === 'COMMIT') return 'large';
     return kind === 'VIEW-CHANGE' ? 'small' : 'none';
   },
@@ -308,7 +308,7 @@ export const slotLabel = ({ n, view }: Pick<SlotStatement, 'n' | 'view'>): strin
 
 export const pbftAccountability: Accountability<PbftStatement> = {
   statement: statementSchema,
-  kinds,
+  kinds: evidenceKinds,
   statementsIn,
   subjectOf(body) {
     if (!isSlotStatement(body)) return null;
@@ -321,11 +321,12 @@ export const pbftAccountability: Accountability<PbftStatement> = {
       return digest === '' || missing ? [] : { place: slotLabel(slot), digest, batch, isReceived };
     }),
   createWatch: (verification) => new StatementWatch(watchRules, verification),
-  decidedBy: (body) => (body.kind === 'COMMIT' ? `${body.view} ${body.n} ${body.digest}` : null),
-  decisionOf: (certificates, { n }) =>
+  decisionKeyOf: (body) =>
+    body.kind === 'COMMIT' ? `${body.view} ${body.n} ${body.digest}` : null,
+  certificatesFor: (certificates, { n }) =>
     certificates.filter(([first]) => first?.body.kind === 'COMMIT' && first.body.n === n),
   certificateProblem,
-  conflictOf,
+  conflictingSlotOf: conflictingSlotLabel,
   findCulprits,
 };
 
@@ -367,7 +368,7 @@ function certificateProblem(
 }
 
 /** Only one digest can be decided in a slot, in any view (PI1). */
-function conflictOf(
+function conflictingSlotLabel(
   [first]: DecisionCertificate<PbftStatement>,
   [second]: DecisionCertificate<PbftStatement>,
 ): string | null {
@@ -385,32 +386,36 @@ function findCulprits(
   verification: VerificationContext,
 ): ForkVerdict<PbftStatement> {
   const [left, right] = certificates;
-  const [earlier, later] = viewOf(left) <= viewOf(right) ? [left, right] : [right, left];
-  const decided = earlier[0]?.body;
+  const [earlierCertificate, later] =
+    certificateView(left) <= certificateView(right) ? [left, right] : [right, left];
+  const earlierCommit = earlierCertificate[0]?.body;
   const other = later[0]?.body;
-  if (decided?.kind !== 'COMMIT' || other?.kind !== 'COMMIT') {
+  if (earlierCommit?.kind !== 'COMMIT' || other?.kind !== 'COMMIT') {
     return inconclusiveVerdict(new FoundEvidence(verification), 'these are no commit certificates');
   }
-  if (decided.n !== other.n || decided.digest === other.digest) {
+  if (earlierCommit.n !== other.n || earlierCommit.digest === other.digest) {
     return inconclusiveVerdict(
       new FoundEvidence(verification),
       'the two certificates do not contradict each other',
     );
   }
   const findings = new FoundEvidence(verification);
-  if (decided.view === other.view) {
-    for (const [a, b] of pairsBySigner(earlier, later)) findings.add([a, b]);
-    return findings.verdict(`both certificates are of view ${decided.view}`, 'too few signed both');
+  if (earlierCommit.view === other.view) {
+    for (const [a, b] of pairsBySigner(earlierCertificate, later)) findings.addIfConvicting([a, b]);
+    return findings.verdict(
+      `both certificates are of view ${earlierCommit.view}`,
+      'too few signed both',
+    );
   }
   return culpritsAcrossViews(
-    { earlier, decided, laterView: other.view, transcript: [...transcript] },
+    { earlierCertificate, earlierCommit, laterView: other.view, transcript: [...transcript] },
     findings,
   );
 }
 
 interface CrossViewFork {
-  readonly earlier: DecisionCertificate<PbftStatement>;
-  readonly decided: Commit;
+  readonly earlierCertificate: DecisionCertificate<PbftStatement>;
+  readonly earlierCommit: Commit;
   /** The view of the later certificate. */
   readonly laterView: number;
   readonly transcript: Statements;
@@ -418,27 +423,29 @@ interface CrossViewFork {
 
 /** Searches the NEW-VIEWs after the earlier decision for those that drop it, and convicts the signers behind them. */
 function culpritsAcrossViews(
-  { earlier, decided, laterView, transcript }: CrossViewFork,
+  { earlierCertificate, earlierCommit, laterView, transcript }: CrossViewFork,
   findings: FoundEvidence,
 ) {
-  const { view, n } = decided;
+  const { view, n } = earlierCommit;
   const droppingViews = transcript
     .filter(isNewView)
     .filter(
-      ({ body }) => body.view > view && body.view <= laterView && dropsDecision(body, decided),
+      ({ body }) =>
+        body.view > view && body.view <= laterView && dropsDecision(body, earlierCommit),
     )
     .sort((a, b) => a.body.view - b.body.view);
   for (const newView of droppingViews) {
-    findings.add([newView]);
+    findings.addIfConvicting([newView]);
     const { viewChanges } = newView.body;
-    for (const [commit, viewChange] of pairsBySigner(earlier, viewChanges)) {
-      findings.add([commit, viewChange]);
+    for (const [commit, viewChange] of pairsBySigner(earlierCertificate, viewChanges)) {
+      findings.addIfConvicting([commit, viewChange]);
     }
-    for (const certificate of conflictingCertificates(viewChanges, decided)) {
-      findings.crossCheck(certificate, [...earlier, ...transcript]);
+    for (const certificate of conflictingCertificates(viewChanges, earlierCommit)) {
+      findings.crossCheck(certificate, [...earlierCertificate, ...transcript]);
     }
   }
-  const first = droppingViews.find((newView) => !findings.isInvalid(newView)) ?? droppingViews[0];
+  const first =
+    droppingViews.find((newView) => !findings.isInvalidNewView(newView)) ?? droppingViews[0];
   if (!first) {
     return inconclusiveVerdict(
       findings,
@@ -475,48 +482,48 @@ function dropsDecision({ viewChanges, prePrepares }: NewView, { n, digest }: Com
 /** The evidence found so far, at most one proof for each accused member. */
 class FoundEvidence {
   readonly #verification: VerificationContext;
-  readonly #byAccused = new Map<string, Evidence<PbftStatement>>();
+  readonly #evidenceByAccused = new Map<string, Evidence<PbftStatement>>();
 
   constructor(verification: VerificationContext) {
     this.#verification = verification;
   }
 
   get evidence(): readonly Evidence<PbftStatement>[] {
-    return [...this.#byAccused.values()];
+    return [...this.#evidenceByAccused.values()];
   }
 
-  add(parts: Statements): void {
+  addIfConvicting(parts: Statements): void {
     for (const kind of [doubleVote, doubleProposal, badNewView, omittedCertificate]) {
       const evidence = buildEvidence(kind, parts, this.#verification);
-      if (evidence && !this.#byAccused.has(evidence.accused)) {
-        this.#byAccused.set(evidence.accused, evidence);
+      if (evidence && !this.#evidenceByAccused.has(evidence.accused)) {
+        this.#evidenceByAccused.set(evidence.accused, evidence);
       }
     }
   }
 
   /** Whether `newView` convicts its signer. */
-  isInvalid(newView: Signed<NewView>): boolean {
-    return badNewView.convicts([newView], this.#verification) !== null;
+  isInvalidNewView(newView: Signed<NewView>): boolean {
+    return badNewView.provenClaim([newView], this.#verification) !== null;
   }
 
   /** Compares each of `statements` with every statement in `transcript` by the same signer. */
   crossCheck(statements: Statements, transcript: Statements): void {
-    for (const [a, b] of pairsBySigner(statements, transcript)) this.add([a, b]);
+    for (const [a, b] of pairsBySigner(statements, transcript)) this.addIfConvicting([a, b]);
   }
 
-  verdict(because: string, ifTooFew: string): ForkVerdict<PbftStatement> {
+  verdict(explanation: string, ifTooFew: string): ForkVerdict<PbftStatement> {
     const threshold = faultsTolerated(this.#verification.voters.length) + 1;
     const { evidence } = this;
     if (evidence.length < threshold) return inconclusiveVerdict(this, ifTooFew);
-    return { verdict: 'liars', evidence, because };
+    return { verdict: 'liars', evidence, explanation };
   }
 }
 
 function inconclusiveVerdict(
   { evidence }: FoundEvidence,
-  because: string,
+  explanation: string,
 ): ForkVerdict<PbftStatement> {
-  return { verdict: 'cannot tell', evidence, because };
+  return { verdict: 'cannot tell', evidence, explanation };
 }
 
 /** Pairs of statements by one signer, one from each list. */
@@ -535,6 +542,6 @@ function isNewView(statement: Signed<PbftStatement>): statement is Signed<NewVie
   return statement.body.kind === 'NEW-VIEW';
 }
 
-function viewOf([first]: DecisionCertificate<PbftStatement>): number {
+function certificateView([first]: DecisionCertificate<PbftStatement>): number {
   return first && 'view' in first.body ? first.body.view : -1;
 }

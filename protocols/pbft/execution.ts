@@ -25,15 +25,15 @@ export function executeReady(pbft: Pbft): void {
     persistExecuted(pbft, slot.n);
     executeSlot(pbft, decision.digest, batch, outcomes);
     // A waiting request was executed in this view, which is progress (P19).
-    if (state.requests.size < pendingBefore && state.active) {
-      state.failedViewChanges = rules.failuresAfterProgress(state);
+    if (state.requests.size < pendingBefore && state.isViewActive) {
+      state.failedViewCount = rules.failuresAfterProgress(state);
     }
     if (rules.endsUngrantedWait(batch, state, pbft.context.service)) {
       state.requests.deleteAllOf(commonQuota);
     }
     answerReads(pbft);
     checkpointIfDue(pbft);
-    if (state.stopped !== null) return;
+    if (state.stopReason !== null) return;
   }
   executeTentatively(pbft);
 }
@@ -76,9 +76,9 @@ export function executeTentatively(pbft: Pbft): void {
   const batch = batchOf(slot, digest);
   if (!batch || !rules.mayExecuteTentatively(slot, batch, state)) return;
 
-  const first = state.index + 1;
+  const first = state.executedCount + 1;
   const outcomes = batch.map((request, i) => rules.execute(context.service, request, first + i));
-  state.tentative = { n, digest, outcomes };
+  state.tentativeSlot = { n, digest, outcomes };
   for (const [i, request] of batch.entries())
     replyToClient(pbft, request, outcomes[i] as RequestOutcome);
 }
@@ -98,13 +98,13 @@ export function rollBack(pbft: Pbft): void {
 
 function confirmOrRollBack(pbft: Pbft, committed: string | null): readonly RequestOutcome[] | null {
   const { state, rules, effects } = pbft;
-  const { tentative } = state;
-  if (!tentative) return null;
-  state.tentative = null;
-  const { n, outcomes } = tentative;
-  if (!rules.mustRollBack(tentative, committed)) return outcomes;
+  const { tentativeSlot } = state;
+  if (!tentativeSlot) return null;
+  state.tentativeSlot = null;
+  const { n, outcomes } = tentativeSlot;
+  if (!rules.mustRollBack(tentativeSlot, committed)) return outcomes;
   restoreCommittedState(pbft);
-  effects.push({ type: 'restore', index: state.index });
+  effects.push({ type: 'restore', index: state.executedCount });
   effects.push({ type: 'note', note: { note: 'rolledBack', n, count: outcomes.length } });
   return null;
 }
@@ -116,7 +116,7 @@ function restoreCommittedState(pbft: Pbft): void {
   const snapshot = lastCheckpoint(state);
   const parsed = parseState(snapshot.chunks);
   if (!parsed) throw new Error('this replica cannot read its own checkpoint');
-  service.resume(parsed.service);
+  service.restoreCheckpoint(parsed.service);
   let { index } = parsed;
   for (let n = snapshot.n + 1; n <= state.executed; n++) {
     const slot = state.slots.get(n);

@@ -2,7 +2,8 @@
 import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 
 export const pbftGuide: Guide = {
-  idea: 'A primary gives every command a number. It may lie, so the replicas vote twice: first to check that they were told the same, then to make sure that a later primary will learn of it. Any two quorums share an honest replica, so two commands never get the same number. The client believes an answer that f + 1 replicas give. If nothing is decided in time, the next replica becomes the primary.',
+  overview:
+    'A primary gives every command a number. It may lie, so the replicas vote twice: first to check that they were told the same, then to make sure that a later primary will learn of it. Any two quorums share an honest replica, so two commands never get the same number. The client believes an answer that f + 1 replicas give. If nothing is decided in time, the next replica becomes the primary.',
   paper: {
     title: 'Practical Byzantine Fault Tolerance',
     authors: 'Castro and Liskov',
@@ -12,8 +13,8 @@ export const pbftGuide: Guide = {
   messages: {
     STATUS: 'a replica that makes no progress says what it has',
   },
-  rules: { folder: 'pbft', ids: /^P\d+$/, first: ['P5', 'P7', 'P9', 'P17'] },
-  uses: [
+  rules: { folder: 'pbft', idPattern: /^P\d+$/, keyRuleIds: ['P5', 'P7', 'P9', 'P17'] },
+  realWorldUses: [
     {
       system: 'Besu',
       usage:

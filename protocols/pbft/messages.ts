@@ -191,7 +191,7 @@ export const complaintSchema = v.strictObject({
 export const complaintsSchema = perVoterListSchema(signedSchema(complaintSchema));
 
 // The simulator picks message types by their place in this list, so another order would change the run of a seed.
-const [checkpointMessageSchema, requestSchema, stableSchema, ...transferSchemas] =
+const [checkpointMessageSchema, requestSchema, stableMessageSchema, ...transferSchemas] =
   slotMessageSchemas;
 
 export const messageSchema: v.GenericSchema<unknown, PbftMessage> = v.variant('type', [
@@ -215,7 +215,7 @@ export const messageSchema: v.GenericSchema<unknown, PbftMessage> = v.variant('t
     batch: batchSchema,
     commits: perVoterListSchema(signedSchema(commitSchema)),
   }),
-  stableSchema,
+  stableMessageSchema,
   v.strictObject({ type: v.literal('BATCH'), n: sequenceSchema, batch: batchSchema }),
   v.strictObject({
     type: v.literal('STATUS'),

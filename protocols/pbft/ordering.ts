@@ -42,14 +42,14 @@ function batchesInFlightMax({ setting: { voters } }: PbftState): number {
  */
 export function proposeQueuedBatches(pbft: Pbft): void {
   const { state, rules, effects } = pbft;
-  if (!isActivePrimary(state) || state.stopped !== null) return;
-  while (state.queue.size > 0) {
-    const n = Math.max(state.lastProposed, state.stable.n) + 1;
+  if (!isActivePrimary(state) || state.stopReason !== null) return;
+  while (state.proposalQueue.size > 0) {
+    const n = Math.max(state.lastProposedSlot, state.stable.n) + 1;
     if (!rules.isInWindow(n, state)) return;
     if (n > state.executed + batchesInFlightMax(state)) return;
     const batch = takeBatch(pbft);
     if (batch.length === 0) return;
-    state.lastProposed = n;
+    state.lastProposedSlot = n;
     const digest = digestOf(batch);
     const body: PrePrepare = { kind: 'PRE-PREPARE', view: state.view, n, digest };
     const statement = toBeSigned(state.self, body);
@@ -79,9 +79,12 @@ function batchKindOf(batch: Batch | null): 'missing' | 'none' | 'commands' {
 
 /** Takes the next batch from the queue, round robin over the members. Drops requests that have executed meanwhile. */
 function takeBatch(pbft: Pbft): Batch {
-  const { queue, setting } = pbft.state;
-  const batch = firstBatch(queue.unanswered(pbft.context.service), setting.voters.length - 1);
-  for (const request of batch) queue.delete(request);
+  const { proposalQueue, setting } = pbft.state;
+  const batch = firstBatch(
+    proposalQueue.unanswered(pbft.context.service),
+    setting.voters.length - 1,
+  );
+  for (const request of batch) proposalQueue.delete(request);
   return batch;
 }
 
@@ -148,7 +151,7 @@ export function replayEarlyPrePrepares(pbft: Pbft): void {
     for (const [key, { statement, batch }] of state.earlyPrePrepares) {
       if (rules.isEarly(statement.body, state)) continue;
       state.earlyPrePrepares.delete(key);
-      const isObsolete = statement.body.n <= state.stable.n || state.stopped !== null;
+      const isObsolete = statement.body.n <= state.stable.n || state.stopReason !== null;
       if (!isObsolete) onPrePrepare(pbft, statement, batch);
     }
   }
@@ -169,7 +172,7 @@ function keepBatch({ effects }: Pbft, slot: Slot, digest: string, batch: Batch):
   const referencedDigests = [
     digest,
     slot.prePrepare?.body.digest,
-    slot.prepared?.prePrepare.body.digest,
+    slot.preparedCertificate?.prePrepare.body.digest,
     slot.decision?.digest,
   ];
   for (const other of slot.batches.keys()) {
@@ -196,7 +199,7 @@ export function onBatch(pbft: Pbft, n: number, batch: Batch): void {
   if (!missing.includes(digest)) return;
   keepBatch(pbft, slot, digest, batch);
   const { prePrepare } = slot;
-  if (prePrepare?.body.digest === digest && state.active) {
+  if (prePrepare?.body.digest === digest && state.isViewActive) {
     markRequestsPending(pbft, n, batch);
     if (prePrepare.signer !== state.self) sendPrepare(pbft, prePrepare.body);
     advanceSlot(pbft, slot);
@@ -312,9 +315,9 @@ function noteSecondVote(
 export function advanceSlot(pbft: Pbft, slot: Slot): void {
   const { state, rules } = pbft;
   const { prePrepare } = slot;
-  if (!state.active || prePrepare?.body.view !== state.view) return;
+  if (!state.isViewActive || prePrepare?.body.view !== state.view) return;
 
-  const wasPrepared = slot.prepared?.prePrepare.body.view === state.view;
+  const wasPrepared = slot.preparedCertificate?.prePrepare.body.view === state.view;
   if (!wasPrepared) {
     if (!rules.isPrepared(slot, state)) return;
     becomePrepared(pbft, slot, prePrepare);
@@ -329,8 +332,8 @@ export function advanceSlot(pbft: Pbft, slot: Slot): void {
 function becomePrepared(pbft: Pbft, slot: Slot, prePrepare: Signed<PrePrepare>): void {
   const { state, rules, effects } = pbft;
   const prepares = rules.matchingPrepares(slot, state).slice(0, quorumOf(state.setting) - 1);
-  slot.prepared = { prePrepare, prepares };
-  effects.push({ type: 'persist', writes: [preparedWrite(slot.prepared)] });
+  slot.preparedCertificate = { prePrepare, prepares };
+  effects.push({ type: 'persist', writes: [preparedWrite(slot.preparedCertificate)] });
   sendCommit(pbft, prePrepare.body);
   const { view, n } = prePrepare.body;
   const voteCount = prepares.length + 1;
@@ -345,7 +348,7 @@ function becomePrepared(pbft: Pbft, slot: Slot, prePrepare: Signed<PrePrepare>):
  * Further matching votes change nothing. Contradicting votes are always verified.
  */
 export function relevanceOf(state: Readonly<PbftState>, message: PbftMessage): MessageRelevance {
-  if (state.stopped !== null) return 'needed';
+  if (state.stopReason !== null) return 'needed';
   switch (message.type) {
     case 'PREPARE':
       return relevanceOfPrepare(state, message.statement);
@@ -365,11 +368,14 @@ function relevanceOfPrepare(state: PbftState, { body, signer }: Signed<Prepare>)
   const relevance = relevanceOfVote(state, body, signer);
   if (relevance !== null) return relevance;
   const slot = state.slots.get(n);
-  const prepared = slot?.prepared?.prePrepare.body;
+  const prepared = slot?.preparedCertificate?.prePrepare.body;
   if (prepared?.view === view) return prepared.digest === digest ? 'settled' : 'needed';
   const ownVotes = sendsSamePrepare(state, slot, body) ? 1 : 0;
   const received = slot ? countMatchingVotes(slot.prepares, body, state.self) : 0;
-  return { countsFor: tallyKey(body), wanted: quorumOf(state.setting) - 1 - ownVotes - received };
+  return {
+    tallyKey: tallyKey(body),
+    votesNeeded: quorumOf(state.setting) - 1 - ownVotes - received,
+  };
 }
 
 /** A slot needs a quorum of COMMITs. This replica's own is one of them, since it always sends that first (P9). */
@@ -380,7 +386,7 @@ function relevanceOfCommit(state: PbftState, { body, signer }: Signed<Commit>): 
   if (relevance !== null) return relevance;
   if (slot?.decision) return slot.decision.digest === body.digest ? 'settled' : 'needed';
   const received = slot ? countMatchingVotes(slot.commits, body, state.self) : 0;
-  return { countsFor: tallyKey(body), wanted: quorumOf(state.setting) - 1 - received };
+  return { tallyKey: tallyKey(body), votesNeeded: quorumOf(state.setting) - 1 - received };
 }
 
 /** The checks that PREPARE and COMMIT share. Returns `null` if the vote may count towards a quorum in this view. */
@@ -391,7 +397,7 @@ function relevanceOfVote(
 ): MessageRelevance | null {
   if (!state.setting.voters.includes(signer)) return 'needed';
   if (view < state.view || n <= state.stable.n) return 'settled';
-  const mayCount = view === state.view && state.active && isNear(n, state);
+  const mayCount = view === state.view && state.isViewActive && isNear(n, state);
   return mayCount ? null : 'needed';
 }
 

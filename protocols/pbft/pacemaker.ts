@@ -6,7 +6,7 @@ import { rateLimitTimer } from '#protocols/shared/kit/answers.ts';
 import { fetchTimer } from '#protocols/shared/kit/peer-rotation.ts';
 import { probeTimer } from '#protocols/shared/kit/probes.ts';
 import { awaitsCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
-import { transferProgress } from '#protocols/shared/slots/transfer.ts';
+import { transferProgressKey } from '#protocols/shared/slots/transfer.ts';
 import { primaryOf } from './setting.ts';
 import { type Pbft, type PbftState, viewChangeSenders, slotsInOrder } from './state.ts';
 import { committedOutcome } from '#protocols/shared/slots/state.ts';
@@ -79,8 +79,8 @@ export function cancelRequestTimer({ state, effects }: Pbft): void {
 export function updateRequestTimer(pbft: Pbft): void {
   const { state, rules } = pbft;
   if (rules.isAwaitedExecuted(state)) cancelRequestTimer(pbft);
-  const isBackup = state.active && primaryOf(state.view, state.setting) !== state.self;
-  if (!isBackup || state.stopped !== null) return cancelRequestTimer(pbft);
+  const isBackup = state.isViewActive && primaryOf(state.view, state.setting) !== state.self;
+  if (!isBackup || state.stopReason !== null) return cancelRequestTimer(pbft);
   if (state.awaitedRequest !== null) return;
   state.awaitedRequest = nextPendingRequest(pbft);
   if (state.awaitedRequest !== null) setViewTimer(pbft, timers.request);
@@ -98,19 +98,19 @@ function nextPendingRequest(pbft: Pbft): SignedRequest | null {
 /** Called after every step: starts the status timer if something is outstanding. */
 export function updateStatusTimer(pbft: Pbft): void {
   const { state, effects, context } = pbft;
-  const isRunning = state.progressAtTimer !== null;
-  if (isRunning || state.stopped !== null) return;
+  const isRunning = state.progressAtTimerStart !== null;
+  if (isRunning || state.stopReason !== null) return;
   if (!hasOutstandingWork(state)) return;
-  state.progressAtTimer = progressFingerprint(state);
-  const ticks = Math.ceil(context.timing.electionTicksMin / 2) * 2 ** state.idleTimeouts;
+  state.progressAtTimerStart = progressFingerprint(state);
+  const ticks = Math.ceil(context.timing.electionTicksMin / 2) * 2 ** state.idleTimeoutCount;
   effects.push({ type: 'setTimer', timer: timers.status, ticksMin: ticks, ticksMax: ticks });
 }
 
 /** The status timer has expired. Returns whether there was no progress since it was set: a message may be lost. */
 export function endStatusPeriod({ state }: Pbft): boolean {
-  const isStalled = state.progressAtTimer === progressFingerprint(state);
-  state.progressAtTimer = null;
-  state.idleTimeouts = isStalled ? Math.min(state.idleTimeouts + 1, statusDoublingsMax) : 0;
+  const isStalled = state.progressAtTimerStart === progressFingerprint(state);
+  state.progressAtTimerStart = null;
+  state.idleTimeoutCount = isStalled ? Math.min(state.idleTimeoutCount + 1, statusDoublingsMax) : 0;
   return isStalled && hasOutstandingWork(state);
 }
 
@@ -120,7 +120,7 @@ function hasOutstandingWork(state: PbftState): boolean {
 
 /** Whether this replica waits for something from the others. */
 export function isWaitingForPeers(state: PbftState): boolean {
-  if (!state.active || state.requests.size > 0 || awaitsCheckpoint(state)) return true;
+  if (!state.isViewActive || state.requests.size > 0 || awaitsCheckpoint(state)) return true;
   if (state.slots.values().some((slot) => slot.n > state.executed)) return true;
   return seesLaterView(state);
 }
@@ -136,28 +136,28 @@ function seesLaterView({ slots, view }: PbftState): boolean {
 
 /** The peers that may lag behind this replica, judging by their reported progress or by a complaint (P26). */
 export function laggingReplicas(state: PbftState): ReplicaId[] {
-  const { self, setting, peerProgress, complaints, view, active, executed } = state;
-  if (!active) return [];
+  const { self, setting, peerProgress, complaints, view, isViewActive, executed } = state;
+  if (!isViewActive) return [];
   return setting.voters.filter((id) => {
     if (id === self) return false;
     if ((complaints.get(id)?.body.view ?? 0) > view) return true;
-    const position = peerProgress.get(id) ?? { view: 0, n: 0 };
-    return position.view < view || (position.view === view && position.n < executed);
+    const position = peerProgress.get(id) ?? { view: 0, slot: 0 };
+    return position.view < view || (position.view === view && position.slot < executed);
   });
 }
 
 /** The highest slot that each peer has reported; `Infinity` for a peer in a later view. */
 export function highestPeerSlots({ peerProgress, view }: PbftState): number[] {
-  return [...peerProgress.values()].map((other) => (other.view > view ? Infinity : other.n));
+  return [...peerProgress.values()].map((other) => (other.view > view ? Infinity : other.slot));
 }
 
 /** A text that changes whenever this replica makes progress. */
 function progressFingerprint(state: PbftState): string {
-  const { view, active, executed, stable } = state;
+  const { view, isViewActive, executed, stable } = state;
   const next = slotsInOrder(state).find(({ n }) => n > executed);
   let phase = 'empty';
   if (next?.prePrepare) phase = 'pre-prepared';
-  if (next?.prepared?.prePrepare.body.view === view) phase = 'prepared';
-  if (!active) phase = `${viewChangeSenders(state).length} view changes`;
-  return `${view} ${active} ${phase} ${stable.n} ${transferProgress(state)}`;
+  if (next?.preparedCertificate?.prePrepare.body.view === view) phase = 'prepared';
+  if (!isViewActive) phase = `${viewChangeSenders(state).length} view changes`;
+  return `${view} ${isViewActive} ${phase} ${stable.n} ${transferProgressKey(state)}`;
 }

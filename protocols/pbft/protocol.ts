@@ -27,45 +27,45 @@ import type { PbftState } from './state.ts';
 import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
 
 /** The abbreviations of messages in diagrams. All but COMPLAINT are in the paper. */
-const letters: readonly LetterMeaning[] = [
+const messageAbbreviations: readonly LetterMeaning[] = [
   {
-    message: 'PRE-PREPARE',
+    messageType: 'PRE-PREPARE',
     letters: 'PP',
     name: 'pre-prepare',
     meaning: 'the primary proposes a batch for a slot',
   },
   {
-    message: 'PREPARE',
+    messageType: 'PREPARE',
     letters: 'P',
     name: 'prepare',
     meaning: 'a backup accepts only that proposal',
   },
   {
-    message: 'COMMIT',
+    messageType: 'COMMIT',
     letters: 'C',
     name: 'commit',
     meaning: 'its sender saw a quorum for the proposal',
   },
   {
-    message: 'VIEW-CHANGE',
+    messageType: 'VIEW-CHANGE',
     letters: 'VC',
     name: 'view-change',
     meaning: 'its sender asks for the next view',
   },
   {
-    message: 'NEW-VIEW',
+    messageType: 'NEW-VIEW',
     letters: 'NV',
     name: 'new-view',
     meaning: 'the new primary begins its view',
   },
   {
-    message: 'CHECKPOINT',
+    messageType: 'CHECKPOINT',
     letters: 'CP',
     name: 'checkpoint',
     meaning: 'the state after a slot; older votes can go',
   },
   {
-    message: 'COMPLAINT',
+    messageType: 'COMPLAINT',
     letters: 'CT',
     name: 'complaint',
     meaning: 'with the option Complaints: its sender has waited too long',
@@ -75,28 +75,29 @@ const letters: readonly LetterMeaning[] = [
 const terms: Terms = {
   ...byzantineTerms,
   ...viewTerms,
-  votes: (votes, quorum) => `${votes} of ${quorum} ask for this view`,
+  voteCountText: (votes, quorum) => `${votes} of ${quorum} ask for this view`,
   logs: 'Slots',
   log: 'slots',
   entry: 'slot',
   anEntry: 'a slot',
   entries: 'slots',
-  done: 'committed',
+  committedWord: 'committed',
   noop: 'null request',
-  emptyLog: 'No slot is used yet. Write something, and watch the replicas agree.',
-  position: (index) => `command ${index}`,
-  executed: (index, command) => `Committed and executed: ${command} (command ${index})`,
+  emptyLogText: 'No slot is used yet. Write something, and watch the replicas agree.',
+  positionText: (index) => `command ${index}`,
+  executedOneText: (index, command) => `Committed and executed: ${command} (command ${index})`,
   executedText: (count, upTo) =>
     `${count === 1 ? '1 command is' : `${count} commands are`} committed and executed, up to ${upTo}`,
-  onDisk: 'its view, its votes and its slots',
-  withoutLeader: (withinMs) => `Commands wait up to about ${seconds(withinMs)} for a new primary.`,
-  letters,
-  legend: {
+  durableStateText: 'its view, its votes and its slots',
+  leaderFailureText: (withinMs) =>
+    `Commands wait up to about ${seconds(withinMs)} for a new primary.`,
+  letters: messageAbbreviations,
+  roleLegend: {
     leader: 'Primary: proposes for its view, v3',
     candidate: 'Asks for the next view: 2 of 5 do, the tick is the quorum',
     follower: 'Backup; the arc is its patience with the primary',
   },
-  says: ({ name }) =>
+  describeMessage: ({ name }) =>
     ({
       REQUEST: 'forwards a command',
       'PRE-PREPARE': 'proposes a batch',
@@ -120,12 +121,12 @@ export const pbft: Protocol<PbftMessage, PbftState, PbftNote> = {
   name: 'pbft',
   title: 'PBFT',
   tagline: 'Everybody checks with everybody',
-  promise: 'Up to f replicas may even lie. All sign what they say, and liars are convicted.',
+  whenToChoose: 'Up to f replicas may even lie. All sign what they say, and liars are convicted.',
   terms,
   version: 8,
   message: messageSchema,
   codec,
-  counts,
+  messageCounts: counts,
   clientMessage: v.union([signedRequestSchema, clientQuerySchema(['quorum'])]),
   events: pbftEvents,
   signed: true,
@@ -137,9 +138,9 @@ export const pbft: Protocol<PbftMessage, PbftState, PbftNote> = {
   switches,
   backupsWatchRequests: true,
   neverRejoinsView: true,
-  waitTicks: failoverTicks,
+  outageDelayTicks: failoverTicks,
   repliesNeeded,
-  reads: readModesOf,
+  readModes: readModesOf,
   operations: [],
   create: (context) => createReplica(context),
   guide: async () => (await import('./guide.ts')).pbftGuide,

@@ -6,8 +6,8 @@ import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { DurableState, Event, Replica } from '#protocols/shared/contract/replica.ts';
 import { notYetSigned, toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import { recordPeerCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
-import { emptyHistory, snapshotOf } from '#protocols/shared/slots/execution.ts';
-import { sendMissing } from '#protocols/shared/slots/serving.ts';
+import { emptyHistoryDigest, snapshotOf } from '#protocols/shared/slots/execution.ts';
+import { sendMissingHistory } from '#protocols/shared/slots/serving.ts';
 import { resendUnlessInFlight } from '#protocols/shared/slots/resending.ts';
 import {
   loadStableCheckpoint,
@@ -16,7 +16,7 @@ import {
   resumeSigning,
 } from '#protocols/shared/slots/replica.ts';
 import { statementBytesMax } from '#protocols/shared/slots/setting.ts';
-import { type OrderingHooks, othersThan, stopSigning } from '#protocols/shared/slots/state.ts';
+import { type OrderingHooks, otherVoters, stopSigning } from '#protocols/shared/slots/state.ts';
 import {
   catchUp,
   peerIfLagging,
@@ -102,7 +102,7 @@ export function createReplica(
     ...options,
     ...optionsFromSwitches(context.switches),
   });
-  const genesis = { index: 0, history: emptyHistory };
+  const genesis = { index: 0, history: emptyHistoryDigest };
   const initialSnapshot = setting.tentative ? snapshotOf(0, genesis, context.service, rules) : null;
   const state = initialState(context, setting, initialSnapshot);
   // The rules are copied for speed: in a bundle, each access to a module namespace calls a getter.
@@ -139,17 +139,17 @@ function slotLayerHooks(state: PbftState, pbft: () => Pbft): OrderingHooks<Decid
   return {
     slotKeyPrefixes,
     leader: () => primaryOf(state.view, state.setting),
-    decided(n) {
+    decisionAt(n) {
       const slot = slots.get(n);
       return slot ? decisionMessageOf(slot, pbft()) : null;
     },
-    bytesOf: ({ batch, commits }) => bytesOfBatch(batch) + commits.length * statementBytesMax,
-    forget(n) {
+    decisionBytes: ({ batch, commits }) => bytesOfBatch(batch) + commits.length * statementBytesMax,
+    discardUpTo(n) {
       for (const key of slots.keys()) if (key <= n) slots.delete(key);
     },
     onRestored() {
-      state.tentative = null;
-      state.lastProposed = Math.max(state.lastProposed, state.executed);
+      state.tentativeSlot = null;
+      state.lastProposedSlot = Math.max(state.lastProposedSlot, state.executed);
       // A backup stops waiting for clients without a grant: the skipped slots may have served one (see
       // `endsUngrantedWait`).
       if (!isActivePrimary(state)) state.requests.deleteAllOf(commonQuota);
@@ -159,7 +159,7 @@ function slotLayerHooks(state: PbftState, pbft: () => Pbft): OrderingHooks<Decid
       pbft().effects.push({ type: 'send', to: [id], message: statusOf(state, 'ask') });
     },
     onWaiting(request) {
-      if (isActivePrimary(state)) state.queue.add(request, pbft().context.service);
+      if (isActivePrimary(state)) state.proposalQueue.add(request, pbft().context.service);
     },
     onStopped() {
       cancelRequestTimer(pbft());
@@ -192,7 +192,7 @@ function handleEvent(pbft: Pbft, event: Event<PbftMessage>): void {
 
 /** Dispatches a timeout: the view-change timers of the paper (§4.4, §4.5.2), or our timers for retransmission. */
 function onTimeout(pbft: Pbft, timer: string): void {
-  if (pbft.state.stopped !== null) return;
+  if (pbft.state.stopReason !== null) return;
   switch (timer) {
     case timers.request:
       return onRequestTimeout(pbft);
@@ -201,7 +201,7 @@ function onTimeout(pbft: Pbft, timer: string): void {
     case timers.status:
       return onStatusTimeout(pbft);
     case timers.probe:
-      return onProbeTimeout(pbft, pbft.state.rotation);
+      return onProbeTimeout(pbft, pbft.state.peerRotation);
     case timers.fetch:
       return onFetchTimeout(pbft);
     case timers.answers:
@@ -214,7 +214,7 @@ function onTimeout(pbft: Pbft, timer: string): void {
  * checked the signature (K9).
  */
 function onReceive(pbft: Pbft, { from, message }: ReceiveEvent): void {
-  if (pbft.state.stopped !== null) return;
+  if (pbft.state.stopReason !== null) return;
   switch (message.type) {
     case 'REQUEST':
       if (pbft.rules.acceptsForwarded(pbft.state)) onForwardedRequests(pbft, message.requests);
@@ -266,7 +266,7 @@ function onReceive(pbft: Pbft, { from, message }: ReceiveEvent): void {
  * for screens. Our addition, which saves signature checks.
  */
 function onUnverifiedVote(pbft: Pbft, { from, message }: UnverifiedEvent): void {
-  if (pbft.state.stopped !== null) return;
+  if (pbft.state.stopReason !== null) return;
   if (message.type === 'CHECKPOINT')
     recordPeerCheckpoint(pbft.state, from, message.statement.body.n);
   if (message.type !== 'PREPARE' && message.type !== 'COMMIT') return;
@@ -298,7 +298,7 @@ function onStart(pbft: Pbft, durable: DurableState): void {
   } as const;
   effects.push({ type: 'note', note });
   if (!resumeSigning(pbft, recovered)) return;
-  if (state.active) resendVotes(pbft, recovered);
+  if (state.isViewActive) resendVotes(pbft, recovered);
   else resendViewChange(pbft, recovered);
   broadcastStatus(pbft);
 }
@@ -307,41 +307,43 @@ function onStart(pbft: Pbft, durable: DurableState): void {
 function restoreFromDisk(pbft: Pbft, recovered: RecoveredState): boolean {
   const { state } = pbft;
   if (!loadStableCheckpoint(pbft, recovered)) return false;
-  state.executedAtCrash = recovered.executed;
+  state.executedAtCrash = recovered.lastExecuted;
   restoreView(pbft, recovered);
   for (const slot of recovered.slots.values()) {
     if (!pbft.rules.isInWindow(slot.n, state)) return false;
     restoreSlot(state, slot);
   }
-  return state.active || state.viewChange !== null;
+  return state.isViewActive || state.ownViewChange !== null;
 }
 
 function restoreView(pbft: Pbft, recovered: RecoveredState): void {
   const { state, rules } = pbft;
-  const { view, newView, viewChange, complaints, ownNewView } = recovered;
+  const { view, newView, viewChange, complaintCertificate, ownNewView } = recovered;
   state.view = view;
   state.newView = newView;
-  state.active = view === 0 || newView?.body.view === view;
-  state.viewChange = !state.active && viewChange?.view === view ? viewChange : null;
-  if (!state.active && complaints?.[0]?.body.view === view) state.complaintCertificate = complaints;
+  state.isViewActive = view === 0 || newView?.body.view === view;
+  state.ownViewChange = !state.isViewActive && viewChange?.view === view ? viewChange : null;
+  if (!state.isViewActive && complaintCertificate?.[0]?.body.view === view)
+    state.complaintCertificate = complaintCertificate;
   state.newViewSentFor = ownNewView?.view ?? 0;
   if (!newView) return;
 
-  state.minStable = rules.newViewPrePrepares(newView.body.viewChanges).minStable?.n ?? 0;
-  state.lastProposed = state.minStable;
-  if (!state.active) return;
+  state.newViewStableSlot =
+    rules.newViewPrePrepares(newView.body.viewChanges).stableCheckpoint?.n ?? 0;
+  state.lastProposedSlot = state.newViewStableSlot;
+  if (!state.isViewActive) return;
   // The NEW-VIEW may propose slots beyond this replica's window. As primary it must not reuse their numbers.
   const lastReproposed = newView.body.prePrepares.at(-1)?.body.n ?? 0;
-  state.lastProposed = Math.max(state.lastProposed, lastReproposed);
+  state.lastProposedSlot = Math.max(state.lastProposedSlot, lastReproposed);
 }
 
 function restoreSlot(state: PbftState, recovered: RecoveredSlot): void {
-  const { n, prePrepare, prepared, batches } = recovered;
+  const { n, prePrepare, preparedCertificate, batches } = recovered;
   const slot = ensureSlot(state, n);
-  slot.prepared = prepared;
+  slot.preparedCertificate = preparedCertificate;
   for (const [digest, batch] of batches) slot.batches.set(digest, batch);
-  if (!state.active || prePrepare?.body.view !== state.view) return;
-  state.lastProposed = Math.max(state.lastProposed, n);
+  if (!state.isViewActive || prePrepare?.body.view !== state.view) return;
+  state.lastProposedSlot = Math.max(state.lastProposedSlot, n);
   // A primary stores its own pre-prepare unsigned, and counts it only once the host has signed it.
   if (prePrepare.signature !== notYetSigned) slot.prePrepare = prePrepare;
 }
@@ -354,21 +356,22 @@ function resendVotes(pbft: Pbft, { slots }: RecoveredState): void {
     sendToAll(pbft, { type: 'NEW-VIEW', statement: newView });
   }
   for (const slot of slotsInOrder(state)) {
-    const { prePrepare, prepared } = slot;
+    const { prePrepare, preparedCertificate } = slot;
     const unsigned = slots.get(slot.n)?.prePrepare;
     const batch = unsigned && batchOf(slot, unsigned.body.digest);
     if (batch && unsigned.body.view === view && unsigned.signature === notYetSigned) {
       sendToAll(pbft, { type: 'PRE-PREPARE', statement: unsigned, batch });
     }
     if (prePrepare && batchOf(slot, prePrepare.body.digest)) sendPrepare(pbft, prePrepare.body);
-    if (prepared?.prePrepare.body.view === view) sendCommit(pbft, prepared.prePrepare.body);
+    if (preparedCertificate?.prePrepare.body.view === view)
+      sendCommit(pbft, preparedCertificate.prePrepare.body);
   }
 }
 
 function resendViewChange(pbft: Pbft, { ownNewView }: RecoveredState): void {
   const { state } = pbft;
-  if (!state.viewChange) return;
-  sendViewChange(pbft, state.viewChange);
+  if (!state.ownViewChange) return;
+  sendViewChange(pbft, state.ownViewChange);
   if (ownNewView?.view !== state.view) return;
   const body = newViewOf(pbft, ownNewView.view, ownNewView.viewChanges);
   sendToAll(pbft, { type: 'NEW-VIEW', statement: toBeSigned(state.self, body) });
@@ -377,9 +380,9 @@ function resendViewChange(pbft: Pbft, { ownNewView }: RecoveredState): void {
 /** After the tab has slept, restarts the timers and asks the peers for missed messages. Our addition (K13). */
 function onWake(pbft: Pbft): void {
   const { state } = pbft;
-  if (state.stopped !== null) return;
+  if (state.stopReason !== null) return;
   state.awaitedRequest = null;
-  state.progressAtTimer = null;
+  state.progressAtTimerStart = null;
   state.answered.clear();
   if (state.awaitsNewView) {
     state.awaitsNewView = false;
@@ -387,7 +390,7 @@ function onWake(pbft: Pbft): void {
   }
   broadcastStatus(pbft);
   onFetchTimeout(pbft);
-  if (state.active) requeueRequests(pbft);
+  if (state.isViewActive) requeueRequests(pbft);
 }
 
 /**
@@ -409,19 +412,21 @@ function onStatusTimeout(pbft: Pbft): void {
   broadcastStatus(pbft);
   fetchMissingBatches(pbft);
   catchUp(pbft);
-  if (state.active) requeueRequests(pbft);
+  if (state.isViewActive) requeueRequests(pbft);
 }
 
 /** Sends STATUS to the others, since this replica may have missed messages. */
 function broadcastStatus({ state, effects }: Pbft): void {
-  effects.push({ type: 'send', to: othersThan(state), message: statusOf(state, 'ask') });
+  effects.push({ type: 'send', to: otherVoters(state), message: statusOf(state, 'ask') });
 }
 
 function statusOf(state: PbftState, purpose: 'ask' | 'reply'): Status {
-  const { view, active, stable, executed } = state;
+  const { view, isViewActive: active, stable, executed } = state;
   const openSlots = slotsInOrder(state).filter(({ n }) => n > executed);
   const accepted = openSlots.filter(({ prePrepare }) => prePrepare !== null);
-  const prepared = accepted.filter((slot) => slot.prepared?.prePrepare.body.view === view);
+  const prepared = accepted.filter(
+    (slot) => slot.preparedCertificate?.prePrepare.body.view === view,
+  );
   return {
     type: 'STATUS',
     view,
@@ -444,7 +449,7 @@ function onStatus(pbft: Pbft, from: ReplicaId, status: Status): void {
   const { state, effects } = pbft;
   if (!mayAnswer(pbft, from, 'status', limits.statusesAnsweredMax)) return;
   if (!status.reply) effects.push({ type: 'send', to: [from], message: statusOf(state, 'reply') });
-  const isCaughtUp = sendMissing(pbft, from, status);
+  const isCaughtUp = sendMissingHistory(pbft, from, status);
   resendUnlessInFlight(pbft, from, () => {
     sendViewProof(pbft, from, status);
     if (isCaughtUp) resendOpenSlots(pbft, from, status);
@@ -469,9 +474,9 @@ function resendOpenSlots(pbft: Pbft, from: ReplicaId, status: Status): void {
 /** Brings a lagging peer into this view: sends the NEW-VIEW, or this replica's VIEW-CHANGE if the peer lacks it. */
 function sendViewProof(pbft: Pbft, to: ReplicaId, status: Status): void {
   const { state, effects } = pbft;
-  const { view, active, self, setting } = state;
+  const { view, isViewActive, self, setting } = state;
   if (status.view > view || (status.view === view && status.active)) return;
-  if (active) return relayNewView(pbft, to);
+  if (isViewActive) return relayNewView(pbft, to);
   const ownViewChange = state.viewChanges.get(self);
   const peerHasIt =
     status.view === view && status.viewChanges?.includes(setting.voters.indexOf(self));
@@ -485,7 +490,7 @@ function missingMessages(slot: Slot, status: Status, pbft: Pbft): PbftMessage[] 
   const decided = decisionMessageOf(slot, pbft);
   if (decided) return [decided];
   const { prePrepare } = slot;
-  const isInSameView = state.active && status.active && status.view === state.view;
+  const isInSameView = state.isViewActive && status.active && status.view === state.view;
   if (!isInSameView || !prePrepare) return [];
   const messages: PbftMessage[] = [];
   const batch = batchOf(slot, prePrepare.body.digest);
@@ -509,14 +514,15 @@ function onFetchBatch(pbft: Pbft, from: ReplicaId, { n, digest }: FetchBatch): v
 }
 
 /** Records the view and slot that a peer has reached, according to its statements or its STATUS. */
-function recordPeerProgress({ state }: Pbft, id: ReplicaId, view: number, n: number): void {
+function recordPeerProgress({ state }: Pbft, id: ReplicaId, view: number, slot: number): void {
   if (id === state.self || !state.setting.voters.includes(id)) return;
   const existing = state.peerProgress.get(id);
-  const isLater = !existing || view > existing.view || (view === existing.view && n > existing.n);
+  const isLater =
+    !existing || view > existing.view || (view === existing.view && slot > existing.slot);
   if (!isLater) return;
-  state.peerProgress.set(id, { view, n });
-  if (state.idleTimeouts === 0 || n <= (existing?.n ?? 0)) return;
+  state.peerProgress.set(id, { view, slot });
+  if (state.idleTimeoutCount === 0 || slot <= (existing?.slot ?? 0)) return;
   // A peer has made progress, so reset the backoff of the status timer.
-  state.idleTimeouts = 0;
-  state.progressAtTimer = null;
+  state.idleTimeoutCount = 0;
+  state.progressAtTimerStart = null;
 }

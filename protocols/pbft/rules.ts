@@ -53,7 +53,7 @@ export function acceptsForwarded({ view, setting, self }: PbftState): boolean {
 
 /** Whether a refused pre-prepare may become acceptable, once this replica enters its view or moves its window (P5). */
 export function isEarly({ view, n }: PrePrepare, state: PbftState): boolean {
-  const isFutureView = view > state.view || (view === state.view && !state.active);
+  const isFutureView = view > state.view || (view === state.view && !state.isViewActive);
   return isNear(n, state) && (isFutureView || !isInWindow(n, state));
 }
 
@@ -70,8 +70,8 @@ export function reasonToRefusePrePrepare(
   const { view, n, digest } = prePrepare.body;
   if (prePrepare.signer !== primaryOf(view, state.setting)) return 'not-primary';
   if (view !== state.view) return 'other-view';
-  if (!state.active) return 'view-changing';
-  if (!isInWindow(n, state) || n <= state.minStable) return 'outside-window';
+  if (!state.isViewActive) return 'view-changing';
+  if (!isInWindow(n, state) || n <= state.newViewStableSlot) return 'outside-window';
   const accepted = state.slots.get(n)?.prePrepare;
   if (accepted && accepted.body.digest !== digest) return 'second-digest';
   // The primary's own batch is already in the slot, so it need not be hashed again.
@@ -100,7 +100,7 @@ export function mayCountCommit({ body, signer }: Signed<Commit>, state: PbftStat
  * proves (§4.5.1).
  */
 export function isFromLeftView({ view }: PrePrepare | Commit, state: PbftState): boolean {
-  return !state.active && view < state.view;
+  return !state.isViewActive && view < state.view;
 }
 
 /** A replica keeps one vote of each signer: the first one of the signer's highest view (K10, K11). */
@@ -132,8 +132,9 @@ export function matchingPrepares(slot: Slot, { setting }: PbftState): Signed<Pre
  * digest (§4.2; P9). This replica may be one of them.
  */
 export function isCommittedLocal(slot: Slot, state: PbftState): boolean {
-  const { prePrepare, prepared, commits } = slot;
-  if (!prePrepare || prepared?.prePrepare.body.view !== prePrepare.body.view) return false;
+  const { prePrepare, preparedCertificate, commits } = slot;
+  if (!prePrepare || preparedCertificate?.prePrepare.body.view !== prePrepare.body.view)
+    return false;
   const threshold = quorumOf(state.setting);
   return commits.size >= threshold && matchingCommits(slot, state).length >= threshold;
 }
@@ -199,7 +200,9 @@ export function preparedAfterNewView(
 
 /** The set P of a VIEW-CHANGE: for each slot above h, the prepared certificate of the highest view (P15, P16). */
 export function preparedToReport(state: PbftState): readonly PreparedCertificate[] {
-  return slotsInOrder(state).flatMap(({ prepared }) => (prepared ? [prepared] : []));
+  return slotsInOrder(state).flatMap(({ preparedCertificate }) =>
+    preparedCertificate ? [preparedCertificate] : [],
+  );
 }
 
 /** Whether a view change proves everything that it claims (P16). The host checks its signature. */
@@ -302,7 +305,7 @@ export function newViewQuorum(
 /** What a NEW-VIEW proposes again: the slots above the highest stable checkpoint in its view changes (P17). */
 export interface NewViewPlan {
   /** The highest stable checkpoint in the view changes (min-s), with its proof; `null` if there is none. */
-  readonly minStable: CheckpointProof | null;
+  readonly stableCheckpoint: CheckpointProof | null;
   readonly slots: readonly { readonly n: number; readonly digest: string }[];
 }
 
@@ -311,14 +314,14 @@ export interface NewViewPlan {
  * (§4.4; P17). Each slot gets the digest prepared in the highest view, or that of the null request.
  */
 export function newViewPrePrepares(viewChanges: readonly Signed<ViewChange>[]): NewViewPlan {
-  let minStable: CheckpointProof | null = null;
+  let stableCheckpoint: CheckpointProof | null = null;
   const highestPrepared = new Map<number, { readonly view: number; readonly digest: string }>();
   let maxPrepared = 0;
   for (const { body } of viewChanges) {
     const [first] = body.checkpoints;
-    if (first && body.stable > (minStable?.n ?? 0)) {
+    if (first && body.stable > (stableCheckpoint?.n ?? 0)) {
       const { digest } = first.body;
-      minStable = { n: body.stable, digest, checkpoints: body.checkpoints };
+      stableCheckpoint = { n: body.stable, digest, checkpoints: body.checkpoints };
     }
     for (const { prePrepare } of body.prepared) {
       const { n, view, digest } = prePrepare.body;
@@ -327,10 +330,10 @@ export function newViewPrePrepares(viewChanges: readonly Signed<ViewChange>[]): 
     }
   }
   const slots: { n: number; digest: string }[] = [];
-  for (let n = (minStable?.n ?? 0) + 1; n <= maxPrepared; n++) {
+  for (let n = (stableCheckpoint?.n ?? 0) + 1; n <= maxPrepared; n++) {
     slots.push({ n, digest: highestPrepared.get(n)?.digest ?? nullDigest });
   }
-  return { minStable, slots };
+  return { stableCheckpoint, slots };
 }
 
 /** Whether the NEW-VIEW is valid (P18). The host checks its signature. */
@@ -377,8 +380,8 @@ const timerDoublingsMax = 6;
  * The timers double with every f + 1 view changes that bring no progress (P19). f primaries in a row may be down or lie,
  * so only the next failure shows that the timers are too short.
  */
-export function backoffFactor({ failedViewChanges, setting }: PbftState): number {
-  return 2 ** Math.min(timerDoublingsMax, Math.floor(failedViewChanges / weakQuorumOf(setting)));
+export function backoffFactor({ failedViewCount, setting }: PbftState): number {
+  return 2 ** Math.min(timerDoublingsMax, Math.floor(failedViewCount / weakQuorumOf(setting)));
 }
 
 /** The timer runs for one request, and stops only when that request executes (P14). */
@@ -451,7 +454,7 @@ export function isStillOverdue({ overdueWait, awaitedRequest, awaitsNewView }: P
  */
 export function minReadSlot({ setting, slots, executedAtCrash }: PbftState): number {
   if (!setting.tentative) return executedAtCrash;
-  const prepared = [...slots.values()].filter((slot) => slot.prepared !== null);
+  const prepared = [...slots.values()].filter((slot) => slot.preparedCertificate !== null);
   return Math.max(executedAtCrash, ...prepared.map(({ n }) => n));
 }
 
@@ -460,8 +463,8 @@ export function minReadSlot({ setting, slots, executedAtCrash }: PbftState): num
  * client has seen.
  */
 export function mayAnswerRead(read: WaitingRead, state: PbftState): boolean {
-  if (state.tentative !== null) return false;
-  return state.executed >= read.minSlot && state.index >= read.query.minIndex;
+  if (state.tentativeSlot !== null) return false;
+  return state.executed >= read.minSlot && state.executedCount >= read.query.minIndex;
 }
 
 /**
@@ -481,15 +484,18 @@ export function mayRelay(_signer: ReplicaId, _state: Pick<PbftState, 'self'>): b
  * end of an epoch never does: others act on it at once, and cannot take that back.
  */
 export function mayExecuteTentatively(slot: Slot, batch: Batch, state: PbftState): boolean {
-  const { setting, active, view, executed, tentative } = state;
-  if (!setting.tentative || !active || tentative !== null) return false;
+  const { setting, isViewActive, view, executed, tentativeSlot } = state;
+  if (!setting.tentative || !isViewActive || tentativeSlot !== null) return false;
   if (slot.n !== executed + 1 || slot.decision !== null) return false;
-  if (slot.prepared?.prePrepare.body.view !== view) return false;
+  if (slot.preparedCertificate?.prePrepare.body.view !== view) return false;
   return batch.every(({ command }) => command.op !== 'stop');
 }
 
 /** Results of uncommitted slots are answered as tentative, with the view (P1). No client counts them as final. */
-export function isTentative({ index }: RequestOutcome, { index: committed }: PbftState): boolean {
+export function isTentative(
+  { index }: RequestOutcome,
+  { executedCount: committed }: PbftState,
+): boolean {
   return index > committed;
 }
 

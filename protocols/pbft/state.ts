@@ -48,7 +48,7 @@ export interface Slot {
   /** Each signer's COMMIT of its highest view. Votes of an earlier view stay until the next view begins (P13). */
   readonly commits: Map<ReplicaId, Signed<Commit>>;
   /** Durable. The certificate of the highest view in which the slot prepared here; later views keep it (P15). */
-  prepared: PreparedCertificate | null;
+  preparedCertificate: PreparedCertificate | null;
   /** Set once the slot is committed-local, or another replica has sent a commit certificate for it. */
   decision: Decision | null;
   /** Votes that were no longer needed, the newest for each voter and kind. They are not verified and do not count. */
@@ -79,7 +79,7 @@ export interface WaitingRead {
 /** The view and slot that a peer has reported. They only steer retransmission, so a false report harms only its sender. */
 interface PeerProgress {
   readonly view: number;
-  readonly n: number;
+  readonly slot: number;
 }
 
 /** The wait that has timed out: for a request to execute, or for a NEW-VIEW. */
@@ -91,13 +91,13 @@ export interface PbftState extends SlotState<DecidedMessage> {
   /** Durable. The view this replica is in, or moves to; never decreases. */
   view: number;
   /** `false` during a view change: from sending VIEW-CHANGE until accepting the NEW-VIEW (P13). */
-  active: boolean;
+  isViewActive: boolean;
   /** Durable. The NEW-VIEW of the last view that was active here; `null` in view 0. */
   newView: Signed<NewView> | null;
   /** The paper's min-s: the highest stable checkpoint in `newView`. That view proposes only slots above it (P17). */
-  minStable: number;
+  newViewStableSlot: number;
   /** Durable. This replica's own VIEW-CHANGE to `view`, never changed (P22); `null` while active. */
-  viewChange: ViewChange | null;
+  ownViewChange: ViewChange | null;
   /** The last view for which this replica made a NEW-VIEW. It makes only one for each view (P22). */
   newViewSentFor: number;
   /** How often each other voter has shown that it lacks a NEW-VIEW. */
@@ -117,31 +117,31 @@ export interface PbftState extends SlotState<DecidedMessage> {
   /** Pre-prepares that wait for a later view or window, by signer and sequence number. */
   readonly earlyPrePrepares: Map<string, EarlyPrePrepare>;
   /** The highest sequence number that this replica assigned as primary of `view`. */
-  lastProposed: number;
+  lastProposedSlot: number;
   /** The slot after `executed`, if it was executed tentatively. */
-  tentative: TentativeSlot | null;
+  tentativeSlot: TentativeSlot | null;
   /** The state at the start of the epoch, if a rollback may need it. */
   readonly initialSnapshot: Snapshot | null;
   /** For read-only requests: the last slot that was executed before a restart. */
   executedAtCrash: number;
   /** Reads that wait, by client and number. */
-  readonly reads: Map<string, WaitingRead>;
+  readonly waitingReads: Map<string, WaitingRead>;
 
   /** On the primary: requests that are in no pre-prepare of `view` yet. */
-  queue: RequestPool;
+  proposalQueue: RequestPool;
   /** The request for which the timer runs (P14), `null` if none does. */
   awaitedRequest: SignedRequest | null;
   /** Whether the timer that waits for the NEW-VIEW is running (P19). */
   awaitsNewView: boolean;
   /** View changes since the last progress: every f + 1 of them double the timers (P19). */
-  failedViewChanges: number;
+  failedViewCount: number;
 
   /** The highest view and slot that each peer has reported. */
   readonly peerProgress: Map<ReplicaId, PeerProgress>;
   /** The replica's progress when the status timer was set, to detect a stall; `null` if the timer is stopped. */
-  progressAtTimer: string | null;
+  progressAtTimerStart: string | null;
   /** How often in a row the status timer expired without progress. */
-  idleTimeouts: number;
+  idleTimeoutCount: number;
 }
 
 export type PbftEffect = Effect<PbftMessage, PbftNote>;
@@ -164,10 +164,10 @@ export function initialState(
 ): PbftState {
   return {
     view: 0,
-    active: true,
+    isViewActive: true,
     newView: null,
-    minStable: 0,
-    viewChange: null,
+    newViewStableSlot: 0,
+    ownViewChange: null,
     newViewSentFor: 0,
     newViewRequestCounts: new Map(),
     viewChanges: new Map(),
@@ -176,26 +176,31 @@ export function initialState(
     complaintCertificate: null,
     slots: new NumberTable(),
     earlyPrePrepares: new Map(),
-    lastProposed: 0,
-    tentative: null,
+    lastProposedSlot: 0,
+    tentativeSlot: null,
     initialSnapshot,
     executedAtCrash: 0,
-    reads: new Map(),
-    queue: new RequestPool(),
+    waitingReads: new Map(),
+    proposalQueue: new RequestPool(),
     awaitedRequest: null,
     awaitsNewView: false,
-    failedViewChanges: 0,
+    failedViewCount: 0,
     peerProgress: new Map(),
-    progressAtTimer: null,
-    idleTimeouts: 0,
+    progressAtTimerStart: null,
+    idleTimeoutCount: 0,
     ...initialSlotState<DecidedMessage>(self, setting),
     setting,
   };
 }
 
 /** Whether this replica is the primary of an active view. */
-export function isActivePrimary({ self, view, active, setting }: Readonly<PbftState>): boolean {
-  return active && primaryOf(view, setting) === self;
+export function isActivePrimary({
+  self,
+  view,
+  isViewActive,
+  setting,
+}: Readonly<PbftState>): boolean {
+  return isViewActive && primaryOf(view, setting) === self;
 }
 
 /** Returns slot `n`, and creates it if it is missing. `n` must be in the window or just above it. */
@@ -208,7 +213,7 @@ export function ensureSlot({ slots }: PbftState, n: number): Slot {
       batches: new Map(),
       prepares: new Map(),
       commits: new Map(),
-      prepared: null,
+      preparedCertificate: null,
       decision: null,
       lateVotes: [],
     };

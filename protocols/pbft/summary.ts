@@ -81,7 +81,7 @@ export function detailOf({ detail }: ReplicaSummary): PbftDetail | null {
 }
 
 export function summarize(state: Readonly<PbftState>): ReplicaSummary {
-  const { self, view, active, setting, stopped, executed, stable } = state;
+  const { self, view, isViewActive, setting, stopReason, executed, stable } = state;
   const primary = primaryOf(view, setting);
   const slots = slotsInOrder(state);
   const accepted = slots.filter((slot) => slot.prePrepare ?? slot.decision);
@@ -89,16 +89,16 @@ export function summarize(state: Readonly<PbftState>): ReplicaSummary {
   return {
     role: roleOf(state),
     term: view,
-    leader: active ? primary : null,
+    leader: isViewActive ? primary : null,
     votedFor: null,
-    votes: active ? [] : viewChanges.map(({ signer }) => signer),
+    votes: isViewActive ? [] : viewChanges.map(({ signer }) => signer),
     commitIndex: executed,
     lastIndex: Math.max(executed, accepted.at(-1)?.n ?? 0),
     log: accepted.slice(-logTailMax).map((slot) => entrySummaryOf(slot, view)),
-    match: primary === self && active ? matchIndices(state) : {},
+    match: primary === self && isViewActive ? matchIndices(state) : {},
     snapshotIndex: stable.n,
     configuration: { voters: setting.voters, votersOld: [], learners: [] },
-    assumptionBroken: stopped,
+    assumptionBroken: stopReason,
     executed: { n: executed, history: historyDigestOf(state) },
     detail: {
       quorum: quorumOf(setting),
@@ -108,15 +108,15 @@ export function summarize(state: Readonly<PbftState>): ReplicaSummary {
 }
 
 function roleOf(state: PbftState): ReplicaSummary['role'] {
-  if (state.stopped !== null) return 'stopped';
-  if (!state.active) return 'candidate';
+  if (state.stopReason !== null) return 'stopped';
+  if (!state.isViewActive) return 'candidate';
   return primaryOf(state.view, state.setting) === state.self ? 'leader' : 'follower';
 }
 
 /** The highest slot known of each other replica. */
 function matchIndices({ self, setting, peerProgress }: PbftState): ReplicaSummary['match'] {
   const others = setting.voters.filter((id) => id !== self);
-  return Object.fromEntries(others.map((id) => [id, peerProgress.get(id)?.n ?? 0]));
+  return Object.fromEntries(others.map((id) => [id, peerProgress.get(id)?.slot ?? 0]));
 }
 
 function entrySummaryOf(slot: Slot, view: number): EntrySummary {
@@ -139,13 +139,14 @@ function batchSummaryOf(slot: Slot, digest: string): BatchSummary {
 }
 
 function summarizeSlot(slot: Slot, state: PbftState): SlotSummary {
-  const { n, prePrepare, prepared, decision } = slot;
-  const digest = prePrepare?.body.digest ?? decision?.digest ?? prepared?.prePrepare.body.digest;
+  const { n, prePrepare, preparedCertificate, decision } = slot;
+  const digest =
+    prePrepare?.body.digest ?? decision?.digest ?? preparedCertificate?.prePrepare.body.digest;
   // The commits of a decision may be of an earlier view.
   const commits = [...(decision?.commits ?? []), ...matchingCommits(slot, state)];
   return {
     n,
-    view: prePrepare?.body.view ?? prepared?.prePrepare.body.view ?? state.view,
+    view: prePrepare?.body.view ?? preparedCertificate?.prePrepare.body.view ?? state.view,
     digest: digest === undefined ? '' : shortDigest(digest),
     batch: batchSummaryOf(slot, digest ?? ''),
     ...(digest !== undefined && batchOf(slot, digest) === null && { missing: true }),
@@ -153,7 +154,7 @@ function summarizeSlot(slot: Slot, state: PbftState): SlotSummary {
     prepares: summarizeVotes('PREPARE', matchingPrepares(slot, state), slot, state),
     commits: summarizeVotes('COMMIT', commits, slot, state),
     executed: n <= state.executed,
-    ...(state.tentative?.n === n && { tentative: true }),
+    ...(state.tentativeSlot?.n === n && { tentative: true }),
   };
 }
 
@@ -246,11 +247,11 @@ class PbftClassifier implements MessageClassifier<PbftMessage> {
   readonly #deduplicators = new Map<string, Deduplicator>();
   #isAnsweringStatus = false;
 
-  begin(cause: CausingMessage<PbftMessage> | null): void {
+  beginStep(cause: CausingMessage<PbftMessage> | null): void {
     this.#isAnsweringStatus = cause?.message.type === 'STATUS';
   }
 
-  sort(to: ReplicaId, message: PbftMessage): string {
+  classify(to: ReplicaId, message: PbftMessage): string {
     const { type } = message;
     // A pre-prepare that answers a STATUS is a retransmission, even if this sender has not sent it before.
     if (type === 'PRE-PREPARE' && this.#isAnsweringStatus) return 'again';
@@ -261,7 +262,7 @@ class PbftClassifier implements MessageClassifier<PbftMessage> {
         const key = `${type} ${to}`;
         const deduplicator = this.#deduplicators.get(key) ?? new Deduplicator(slotsRememberedMax);
         this.#deduplicators.set(key, deduplicator);
-        return deduplicator.admit(message.statement.body.n) ? type : 'again';
+        return deduplicator.addIfNew(message.statement.body.n) ? type : 'again';
       }
       case 'CHECKPOINT':
         return 'checkpoint';
@@ -293,7 +294,7 @@ export const counts: MessageCountSpec<PbftMessage> = {
     { id: 'PREPARE', title: 'PREPARE' },
     { id: 'COMMIT', title: 'COMMIT' },
   ],
-  apart: [
+  overheadKinds: [
     { id: 'again', title: 'votes sent again, or in a later view' },
     { id: 'checkpoint', title: 'checkpoints' },
     { id: 'view change', title: 'view changes' },
@@ -307,6 +308,6 @@ export const counts: MessageCountSpec<PbftMessage> = {
       perDecision: (n) => messagesPer('decision', n),
     },
   ],
-  decided: ({ commitIndex }) => commitIndex,
-  sorter: () => new PbftClassifier(),
+  decisionCount: ({ commitIndex }) => commitIndex,
+  createClassifier: () => new PbftClassifier(),
 };

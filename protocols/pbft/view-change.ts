@@ -4,7 +4,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { stopIfForked, rollBack } from './execution.ts';
-import { learnProof } from '#protocols/shared/slots/checkpoints.ts';
+import { acceptCheckpointProof } from '#protocols/shared/slots/checkpoints.ts';
 import { forwardToPrimary, markRequestsPending } from './clients.ts';
 import { collectComplaint, complain } from './complaints.ts';
 import {
@@ -29,7 +29,7 @@ import {
   type PbftState,
   type Slot,
 } from './state.ts';
-import { committedOutcome, othersThan } from '#protocols/shared/slots/state.ts';
+import { committedOutcome, otherVoters } from '#protocols/shared/slots/state.ts';
 import { startNewViewTimer, cancelNewViewTimer, cancelRequestTimer } from './pacemaker.ts';
 import { primaryOf } from './setting.ts';
 
@@ -39,7 +39,7 @@ export function onRequestTimeout(pbft: Pbft): void {
   const { awaitedRequest } = state;
   if (awaitedRequest === null) return;
   // A request that its client abandoned never executes, so it must not cause a view change.
-  const isLate = state.active && committedOutcome(pbft, awaitedRequest) === null;
+  const isLate = state.isViewActive && committedOutcome(pbft, awaitedRequest) === null;
   if (isLate && state.setting.complaints) return complain(pbft, awaitedRequest);
   state.awaitedRequest = null;
   if (isLate) startViewChange(pbft, state.view + 1, 'request-late');
@@ -51,7 +51,7 @@ export function onNewViewTimeout(pbft: Pbft): void {
   if (!state.awaitsNewView) return;
   if (state.setting.complaints) return complain(pbft, 'new view');
   state.awaitsNewView = false;
-  if (!state.active) startViewChange(pbft, state.view + 1, 'new-view-late');
+  if (!state.isViewActive) startViewChange(pbft, state.view + 1, 'new-view-late');
 }
 
 /** Leaves the view once f + 1 replicas complain. Our addition (P24). */
@@ -83,22 +83,22 @@ function startViewChange(
   cancelNewViewTimer(pbft);
   rollBack(pbft);
   state.view = view;
-  state.active = false;
-  state.failedViewChanges++;
-  state.viewChange = viewChangeTo(view, pbft);
+  state.isViewActive = false;
+  state.failedViewCount++;
+  state.ownViewChange = buildViewChange(view, pbft);
   state.overdueWait = null;
   state.complaintCertificate = certificate;
   const late = primaryOf(view - 1, setting);
   const primary = primaryOf(view, setting);
   effects.push({ type: 'note', note: { note: 'viewChangeStarted', view, primary, late, reason } });
-  const writes = [viewWrite(view), viewChangeWrite(state.viewChange)];
+  const writes = [viewWrite(view), viewChangeWrite(state.ownViewChange)];
   if (certificate) writes.push(complaintsWrite(certificate));
   effects.push({ type: 'persist', writes });
-  sendViewChange(pbft, state.viewChange);
+  sendViewChange(pbft, state.ownViewChange);
   processViewChanges(pbft);
 }
 
-function viewChangeTo(view: number, { state, rules }: Pbft): ViewChange {
+function buildViewChange(view: number, { state, rules }: Pbft): ViewChange {
   const { n: stable, checkpoints } = state.stable;
   const prepared = rules.preparedToReport(state);
   return { kind: 'VIEW-CHANGE', view, stable, checkpoints, prepared };
@@ -139,13 +139,13 @@ export function onViewChange(pbft: Pbft, viewChange: Signed<ViewChange>): void {
   }
   state.viewChanges.set(signer, viewChange);
   const proof = rules.stableProof(body.checkpoints, state.setting);
-  if (proof) learnProof(pbft, proof);
+  if (proof) acceptCheckpointProof(pbft, proof);
   processViewChanges(pbft);
 }
 
 /** Whether this replica has entered `view`, or is beyond it. */
 function hasReachedView(state: PbftState, view: number): boolean {
-  return view < state.view || (view === state.view && state.active);
+  return view < state.view || (view === state.view && state.isViewActive);
 }
 
 /** About this many replicas respond when a peer lacks the NEW-VIEW. */
@@ -157,8 +157,8 @@ const newViewSenderCount = 3;
  */
 export function relayNewView(pbft: Pbft, to: ReplicaId): void {
   const { state, effects } = pbft;
-  const { newView, active, self, setting, newViewRequestCounts } = state;
-  if (!active || !newView) return;
+  const { newView, isViewActive, self, setting, newViewRequestCounts } = state;
+  if (!isViewActive || !newView) return;
   if (!mayAnswer(pbft, to, 'new view', limits.newViewsAnsweredMax)) return;
   const { voters } = setting;
   const requestCount = newViewRequestCounts.get(to) ?? 0;
@@ -171,10 +171,10 @@ export function relayNewView(pbft: Pbft, to: ReplicaId): void {
 /** Acts on the view changes collected so far. */
 function processViewChanges(pbft: Pbft): void {
   const { state, rules } = pbft;
-  if (state.stopped !== null) return;
+  if (state.stopReason !== null) return;
   const laterView = rules.viewToJoin(state.viewChanges.values(), state);
   if (laterView !== null) return startViewChange(pbft, laterView, 'others-move');
-  if (state.active) return;
+  if (state.isViewActive) return;
   if (rules.mustAwaitNewView(state.viewChanges.values(), state)) startNewViewTimer(pbft);
   sendNewViewIfReady(pbft);
 }
@@ -236,9 +236,9 @@ function enterView(pbft: Pbft, newView: Signed<NewView>): void {
   cancelNewViewTimer(pbft);
   rollBack(pbft);
   state.view = view;
-  state.active = true;
+  state.isViewActive = true;
   state.newView = newView;
-  state.viewChange = null;
+  state.ownViewChange = null;
   state.complaintCertificate = null;
   for (const [signer, { body }] of state.viewChanges) {
     if (body.view <= view) state.viewChanges.delete(signer);
@@ -257,12 +257,12 @@ function enterView(pbft: Pbft, newView: Signed<NewView>): void {
     type: 'note',
     note: { note: 'viewEntered', view, primary, leads: isActivePrimary(state) },
   });
-  const { minStable } = rules.newViewPrePrepares(viewChanges);
-  state.minStable = minStable?.n ?? 0;
+  const { stableCheckpoint } = rules.newViewPrePrepares(viewChanges);
+  state.newViewStableSlot = stableCheckpoint?.n ?? 0;
   // The checkpoint that the NEW-VIEW proves counts here too, and may move the window (P17).
-  if (minStable) learnProof(pbft, minStable);
-  for (const prePrepare of prePrepares) prepareAgain(pbft, prePrepare);
-  state.lastProposed = Math.max(state.minStable, prePrepares.at(-1)?.body.n ?? 0);
+  if (stableCheckpoint) acceptCheckpointProof(pbft, stableCheckpoint);
+  for (const prePrepare of prePrepares) prepareInNewView(pbft, prePrepare);
+  state.lastProposedSlot = Math.max(state.newViewStableSlot, prePrepares.at(-1)?.body.n ?? 0);
   requeueRequests(pbft);
 }
 
@@ -276,15 +276,15 @@ function dropEarlierViews({ state, rules }: Pbft): void {
         if (body.view < view) votes.delete(signer);
       }
     }
-    slot.prepared = rules.preparedAfterNewView(slot.prepared);
+    slot.preparedCertificate = rules.preparedAfterNewView(slot.preparedCertificate);
   }
 }
 
 /** Handles one pre-prepare of a NEW-VIEW. The others may need votes even for slots that have executed here. */
-function prepareAgain(pbft: Pbft, prePrepare: Signed<PrePrepare>): void {
+function prepareInNewView(pbft: Pbft, prePrepare: Signed<PrePrepare>): void {
   const { state, rules, effects } = pbft;
   const { n, digest } = prePrepare.body;
-  if (state.stopped !== null || !rules.isInWindow(n, state)) return;
+  if (state.stopReason !== null || !rules.isInWindow(n, state)) return;
   const slot = ensureSlot(state, n);
   if (stopIfForked(pbft, slot, digest)) return;
   slot.prePrepare = prePrepare;
@@ -292,7 +292,7 @@ function prepareAgain(pbft: Pbft, prePrepare: Signed<PrePrepare>): void {
   if (prePrepare.signer === state.self) noteProposed(pbft, prePrepare.body, batch);
   if (!batch) {
     const message = { type: 'FETCH-BATCH', n, digest } as const;
-    effects.push({ type: 'send', to: othersThan(state), message });
+    effects.push({ type: 'send', to: otherVoters(state), message });
     return;
   }
   markRequestsPending(pbft, n, batch);
@@ -305,7 +305,7 @@ export function fetchMissingBatches({ state, effects }: Pbft): void {
   for (const slot of slotsInOrder(state)) {
     for (const digest of missingBatches(slot)) {
       const message = { type: 'FETCH-BATCH', n: slot.n, digest } as const;
-      effects.push({ type: 'send', to: othersThan(state), message });
+      effects.push({ type: 'send', to: otherVoters(state), message });
     }
   }
 }
@@ -315,9 +315,9 @@ export function requeueRequests(pbft: Pbft): void {
   const { state } = pbft;
   const openSlots = state.slots.values().filter(({ n }) => n > state.executed);
   const unproposed = [...state.requests.roundRobin(openSlots.map(proposedBatchOf))];
-  state.queue = new RequestPool();
+  state.proposalQueue = new RequestPool();
   if (!isActivePrimary(state)) return forwardToPrimary(pbft, unproposed);
-  for (const request of unproposed) state.queue.add(request, pbft.context.service);
+  for (const request of unproposed) state.proposalQueue.add(request, pbft.context.service);
 }
 
 /** The batch that the slot's pre-prepare names; empty if it is not known. */

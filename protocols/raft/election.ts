@@ -51,8 +51,8 @@ function campaign(raft: Raft, kind: CampaignKind): void {
   const preVote = kind === 'preVote';
   const candidate: Candidate = {
     name: preVote ? 'preCandidate' : 'candidate',
-    granted: new Set(isVoter(state.self, rules.electionConfig(state)) ? [state.self] : []),
-    refused: new Set(),
+    grantedBy: new Set(isVoter(state.self, rules.electionConfig(state)) ? [state.self] : []),
+    refusedBy: new Set(),
   };
   const term = state.currentTerm + 1;
   state.role = candidate;
@@ -164,21 +164,21 @@ export function onRequestVoteResponse(
   }
   const candidate = state.role;
   if (candidate.name !== 'candidate' && candidate.name !== 'preCandidate') return;
-  rules.addVote(response.voteGranted ? candidate.granted : candidate.refused, from);
+  rules.addVote(response.voteGranted ? candidate.grantedBy : candidate.refusedBy, from);
   countVotes(raft, candidate);
 }
 
 /** Ends the election if a majority has granted or refused its vote (R8). A loss does not reset the election timer (R6). */
-function countVotes(raft: Raft, { name, granted, refused }: Candidate): void {
+function countVotes(raft: Raft, { name, grantedBy, refusedBy }: Candidate): void {
   const { state, rules, effects } = raft;
   const configuration = rules.electionConfig(state);
-  if (rules.hasWon(granted, configuration)) {
-    if (name === 'candidate') becomeLeader(raft, [...granted]);
+  if (rules.hasWon(grantedBy, configuration)) {
+    if (name === 'candidate') becomeLeader(raft, [...grantedBy]);
     else campaign(raft, 'vote');
-  } else if (rules.hasLost(refused, configuration)) {
+  } else if (rules.hasLost(refusedBy, configuration)) {
     state.role = { name: 'follower' };
     const note = name === 'candidate' ? 'electionLost' : 'preVoteLost';
     const term = name === 'candidate' ? state.currentTerm : state.currentTerm + 1;
-    effects.push({ type: 'note', note: { note, term, refusedBy: [...refused] } });
+    effects.push({ type: 'note', note: { note, term, refusedBy: [...refusedBy] } });
   }
 }

@@ -49,25 +49,25 @@ const eventSpecs = {
     'election',
     { term: number, refusedBy: replicasField() },
     '{who} does not stand for election in term {term}: {refusedBy} would refuse',
-    { rule: 'R23', stepOf: electionLabel },
+    { rule: 'R23', activity: electionLabel },
   ),
   electionStarted: event(
     'election',
     { term: number },
     '{who}[ heard nothing for {waited} and] stands for election in term {term}',
-    { rule: 'R7', stepOf: electionLabel },
+    { rule: 'R7', activity: electionLabel },
   ),
   electionLost: event(
     'election',
     { term: number, refusedBy: replicasField() },
     '{who} loses the election of term {term}: {refusedBy} refused',
-    { rule: 'R8', stepOf: electionLabel },
+    { rule: 'R8', activity: electionLabel },
   ),
   becameLeader: event(
     'election',
     { term: number, votes: replicasField() },
     '{who} leads term {term}, elected by {votes}',
-    { rule: 'R8', groupLabel: electionLabel, leads: 'term' },
+    { rule: 'R8', groupLabel: electionLabel, ledTermField: 'term' },
   ),
   /** `term` is the term in which the replica is now a follower. */
   steppedDown: event(
@@ -90,7 +90,7 @@ const eventSpecs = {
     '{who} {from}: {reason}',
     {
       rule: { 'higher-term': 'R1', 'leader-heard': 'R1', removed: 'R33', 'quorum-lost': 'R25' },
-      stepOf: { preCandidate: electionLabel, candidate: electionLabel },
+      activity: { preCandidate: electionLabel, candidate: electionLabel },
     },
   ),
   leaderLearned: event(
@@ -103,7 +103,7 @@ const eventSpecs = {
     'election',
     { to: replica, term: number, preVote: booleanField(null, '') },
     '{who} votes for {to} in term {term}',
-    { rule: 'R4', stepOf: electionLabel },
+    { rule: 'R4', activity: electionLabel },
   ),
   /** `term` is the voter's current term. */
   voteRefused: event(
@@ -130,7 +130,7 @@ const eventSpecs = {
         'leader-heard': 'R24',
         'log-behind': 'R4',
       },
-      stepOf: { 'already-voted': electionLabel, 'leader-known': electionLabel },
+      activity: { 'already-voted': electionLabel, 'leader-known': electionLabel },
     },
   ),
   /** `term` is the follower's term. `hint` is the last position at which the logs may match. */
@@ -227,7 +227,7 @@ const eventSpecs = {
       learners: replicasField(''),
     },
     'From entry {index} on, decisions need a majority of {voters}[, and also a majority of {votersOld}][. Without a vote: {learners}]',
-    { once: ['index'], rule: 'R27' },
+    { dedupeFields: ['index'], rule: 'R27' },
   ),
   learnersAdded: event(
     'room',
@@ -303,12 +303,12 @@ export type OperationRefusal = ReasonOf<RaftNote, 'operationRefused'>;
 
 // For each operator request, the notes that report its progress or its end.
 
-type StatusByNote = Readonly<
+type ProgressByNote = Readonly<
   Partial<Record<OperatorRequest['type'], Partial<Record<RaftNote['note'], RequestProgress>>>>
 >;
 
 /** How a note of any leader changes the status of an operator's request. */
-const statusByLeaderNote: StatusByNote = {
+const progressByLeaderNote: ProgressByNote = {
   changeMembership: {
     becameLeader: 'goes on',
     learnersAdded: 'goes on',
@@ -320,7 +320,7 @@ const statusByLeaderNote: StatusByNote = {
 };
 
 /** How a note of the replica that got the request changes its status. Others' notes concern earlier requests. */
-const statusByTargetNote: StatusByNote = {
+const progressByTargetNote: ProgressByNote = {
   changeMembership: {
     // A refusal usually means that another change is in progress, and the user wants to know when that one ends.
     operationRefused: 'goes on',
@@ -338,12 +338,12 @@ const statusByTargetNote: StatusByNote = {
 export function requestProgressOf(
   note: RaftNote,
   from: ReplicaId,
-  { of, operation }: LeaderRequest,
+  { requester, operation }: LeaderRequest,
 ): RequestProgress | null {
-  const status = statusByLeaderNote[operation.type]?.[note.note];
+  const status = progressByLeaderNote[operation.type]?.[note.note];
   // The entry that makes newcomers learners is committed before the change itself.
   const onlyAddsLearners =
     note.note === 'membershipChanged' && note.promoted.length + note.removed.length === 0;
   if (status) return onlyAddsLearners ? 'goes on' : status;
-  return (from === of && statusByTargetNote[operation.type]?.[note.note]) || null;
+  return (from === requester && progressByTargetNote[operation.type]?.[note.note]) || null;
 }

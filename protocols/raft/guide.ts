@@ -2,7 +2,8 @@
 import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 
 export const raftGuide: Guide = {
-  idea: 'A majority elects one leader for a term. The leader appends each command to its log, and copies it to the followers. An entry of its own term is committed once a majority has stored it, and so are all entries before it. If the leader falls silent, a follower stands for the next term. Nobody votes for a candidate whose log is behind their own, so every new leader has all committed entries.',
+  overview:
+    'A majority elects one leader for a term. The leader appends each command to its log, and copies it to the followers. An entry of its own term is committed once a majority has stored it, and so are all entries before it. If the leader falls silent, a follower stands for the next term. Nobody votes for a candidate whose log is behind their own, so every new leader has all committed entries.',
   paper: {
     title: 'In Search of an Understandable Consensus Algorithm',
     authors: 'Ongaro and Ousterhout',
@@ -18,8 +19,8 @@ export const raftGuide: Guide = {
     RequestVote: 'a candidate asks for votes in a new term',
     RequestVoteResponse: 'a replica gives or refuses its one vote',
   },
-  rules: { folder: 'raft', ids: /^R\d+$/, first: ['R4', 'R12', 'R13', 'R17'] },
-  uses: [
+  rules: { folder: 'raft', idPattern: /^R\d+$/, keyRuleIds: ['R4', 'R12', 'R13', 'R17'] },
+  realWorldUses: [
     {
       system: 'etcd',
       usage: 'Keeps its keys and values in a Raft log. Kubernetes stores its state in etcd.',

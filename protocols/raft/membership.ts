@@ -40,7 +40,7 @@ function changeMembership(raft: Raft, target: Membership): OperationRefusal | nu
   const { state, rules } = raft;
   const leader = state.role;
   if (leader.name !== 'leader') return 'not-leader';
-  if (leader.change) return 'change-under-way';
+  if (leader.membershipChange) return 'change-under-way';
   const current = configurationOf(state);
   if (rules.isChangeUnderWay(state)) return 'change-under-way';
   if (!rules.hasCommittedInTerm(state)) return 'nothing-committed';
@@ -60,7 +60,7 @@ function changeMembership(raft: Raft, target: Membership): OperationRefusal | nu
       next,
     });
   } else {
-    leader.change = beginChange(next, current, raft, leader);
+    leader.membershipChange = beginChange(next, current, raft, leader);
   }
   return null;
 }
@@ -76,8 +76,8 @@ function beginChange(
   const round = (): CatchUpRound => ({
     round: 1,
     targetIndex,
-    startRound: leader.round,
-    done: false,
+    startHeartbeatRound: leader.round,
+    isCaughtUp: false,
   });
   const newcomers = next.voters.filter((id) => !current.voters.includes(id));
   return { ...next, newcomers: new Map(newcomers.map((id) => [id, round()])) };
@@ -105,12 +105,12 @@ export function updateMembership(raft: Raft, leader: Leader): void {
   const { index, configuration } = latestConfiguration(state.log);
   const { next } = configuration;
   // Resume a change that an earlier leader began.
-  if (next && !leader.change) {
-    leader.change = beginChange(next, configuration, raft, leader);
-    const learners = [...leader.change.newcomers.keys()];
+  if (next && !leader.membershipChange) {
+    leader.membershipChange = beginChange(next, configuration, raft, leader);
+    const learners = [...leader.membershipChange.newcomers.keys()];
     raft.effects.push({ type: 'note', note: { note: 'learnersAdded', learners } });
   }
-  if (leader.change) advanceCatchUp(raft, leader, leader.change);
+  if (leader.membershipChange) advanceCatchUp(raft, leader, leader.membershipChange);
   if (index > state.commitIndex) return;
   onConfigurationCommitted(raft, leader, index, configuration);
   if (!rules.hasCommittedInTerm(state)) return;
@@ -120,8 +120,11 @@ export function updateMembership(raft: Raft, leader: Leader): void {
     // The followers must learn of the commit before their leader steps down (R33).
     broadcastCommit(raft, leader);
     becomeFollower(raft, state.currentTerm, 'removed');
-  } else if (leader.change && [...leader.change.newcomers.values()].every(({ done }) => done)) {
-    completeChange(raft, leader, leader.change, configuration);
+  } else if (
+    leader.membershipChange &&
+    [...leader.membershipChange.newcomers.values()].every(({ isCaughtUp }) => isCaughtUp)
+  ) {
+    completeChange(raft, leader, leader.membershipChange, configuration);
   }
 }
 
@@ -133,7 +136,7 @@ function completeChange(
   current: Configuration,
 ): void {
   const { voters, learners } = change;
-  leader.change = null;
+  leader.membershipChange = null;
   const votersOld = raft.rules.mustBeJoint(current.voters, voters) ? current.voters : [];
   appendConfiguration(raft, leader, { voters, votersOld, learners });
 }
@@ -161,10 +164,10 @@ function advanceCatchUp(raft: Raft, leader: Leader, change: MembershipChange): v
     if (silentTicks > silentTimeoutsMax * electionTicksMax) {
       return abandonChange(raft, leader, change, { newcomer, reason: 'no-answer' });
     }
-    if (round.done || progress.matchIndex < round.targetIndex) continue;
-    const roundTicks = (leader.round - round.startRound) * heartbeatTicks;
+    if (round.isCaughtUp || progress.matchIndex < round.targetIndex) continue;
+    const roundTicks = (leader.round - round.startHeartbeatRound) * heartbeatTicks;
     if (rules.isCaughtUp(roundTicks, electionTicksMin)) {
-      round.done = true;
+      round.isCaughtUp = true;
       const note = { note: 'learnerCaughtUp', learner: newcomer, rounds: round.round } as const;
       effects.push({ type: 'note', note });
     } else if (round.round >= catchUpRoundsMax) {
@@ -172,7 +175,7 @@ function advanceCatchUp(raft: Raft, leader: Leader, change: MembershipChange): v
     } else {
       round.round++;
       round.targetIndex = lastIndex;
-      round.startRound = leader.round;
+      round.startHeartbeatRound = leader.round;
     }
   }
 }
@@ -187,7 +190,7 @@ function abandonChange(
   raft.effects.push({ type: 'note', note: { note: 'changeAbandoned', ...cause } });
   const { voters, learners } = configurationOf(raft.state);
   const remaining = learners.filter((id) => !change.added.includes(id));
-  leader.change = { voters, learners: remaining, newcomers: new Map(), added: [] };
+  leader.membershipChange = { voters, learners: remaining, newcomers: new Map(), added: [] };
 }
 
 /**

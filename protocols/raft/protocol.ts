@@ -19,10 +19,11 @@ export const raft: Protocol<RaftMessage, RaftState, RaftNote> = {
   name: 'raft',
   title: 'Raft',
   tagline: 'One leader, elected by a majority',
-  promise: 'For replicas that crash, sleep or are cut off. All are trusted: one liar can break it.',
+  whenToChoose:
+    'For replicas that crash, sleep or are cut off. All are trusted: one liar can break it.',
   terms: {
     ...crashTerms,
-    says: ({ name, shape, heavy }) =>
+    describeMessage: ({ name, shape, heavy }) =>
       ({
         PreVote: 'asks if you would vote',
         PreVoteResponse: shape === 'granted' ? 'would vote for you' : 'would not vote for you',
@@ -38,11 +39,11 @@ export const raft: Protocol<RaftMessage, RaftState, RaftNote> = {
     timers: {
       [timers.election]: {
         actionText: 'Stand for election',
-        after: [timers.lease, timers.leaderHeard],
+        precedingTimers: [timers.lease, timers.leaderHeard],
       },
       [timers.heartbeat]: { actionText: 'Send a heartbeat' },
       [timers.commitNews]: { actionText: 'Announce the commit' },
-      [timers.leaderHeard]: { actionText: 'Allow an election', after: [timers.lease] },
+      [timers.leaderHeard]: { actionText: 'Allow an election', precedingTimers: [timers.lease] },
       [timers.checkQuorum]: { actionText: 'Check the majority' },
       [timers.transfer]: { actionText: 'Give up the transfer' },
       [timers.lease]: { actionText: 'End the lease' },
@@ -51,7 +52,7 @@ export const raft: Protocol<RaftMessage, RaftState, RaftNote> = {
   version: 4,
   message: messageSchema,
   codec,
-  counts,
+  messageCounts: counts,
   clientMessage: v.union([clientRequestSchema, clientQuerySchema(logReadModes)]),
   events: raftEvents,
   requestProgressOf,
@@ -64,7 +65,7 @@ export const raft: Protocol<RaftMessage, RaftState, RaftNote> = {
   switches: [],
   // Replicas crash but do not lie: one answer is enough.
   repliesNeeded: () => 1,
-  reads: () => logReadModes,
+  readModes: () => logReadModes,
   operations: ['transferLeadership', 'changeMembership'],
   create: (context) => createReplica(context),
   guide: async () => (await import('./guide.ts')).raftGuide,

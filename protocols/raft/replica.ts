@@ -2,7 +2,7 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { DurableState, Event, Replica, Ticks } from '#protocols/shared/contract/replica.ts';
-import { onProxyMessage, onRequest, updateClients } from '#protocols/shared/log/clients.ts';
+import { onProxyMessage, onRequest, advanceClientRequests } from '#protocols/shared/log/clients.ts';
 import { stopReasonIn } from '#protocols/shared/log/durable.ts';
 import {
   lastIndexOf,
@@ -32,7 +32,7 @@ import {
 } from './replication.ts';
 import { compactionIndex, onInstallSnapshot } from './snapshots.ts';
 import {
-  armCheckQuorum,
+  armCheckQuorumTimer,
   armElectionTimer,
   armLeaderHeardTimer,
   becomeFollower,
@@ -69,7 +69,7 @@ export function createReplica(
       if (state.role.name === 'leader') updateMembership(raft, state.role);
       // The leader may just have removed itself.
       if (state.role.name === 'leader') updateTransfer(raft, state.role);
-      updateClients(raft);
+      advanceClientRequests(raft);
       if (state.role.name !== 'stopped' && raft.rules.isSnapshotDue(state)) {
         compact(raft, compactionIndex(raft));
       }
@@ -134,7 +134,7 @@ function onTimeout(raft: Raft, timer: string): void {
     case timers.lease:
       return endLease(raft);
     case timers.leaderHeard:
-      raft.state.heardLeader = false;
+      raft.state.hasHeardLeader = false;
   }
 }
 
@@ -201,19 +201,19 @@ function onWake(raft: Raft, elapsedTicks: Ticks): void {
   const isShortSleep = rules.mayLeadAfterSleep(elapsedTicks, context.timing.electionTicksMin);
   if (state.role.name !== 'leader') {
     armElectionTimer(raft);
-    if (state.heardLeader && isShortSleep) return armLeaderHeardTimer(raft);
-    state.heardLeader = false;
+    if (state.hasHeardLeader && isShortSleep) return armLeaderHeardTimer(raft);
+    state.hasHeardLeader = false;
     return;
   }
   if (!isShortSleep) return becomeFollower(raft, state.currentTerm, 'slept');
   onHeartbeatTimeout(raft);
-  armCheckQuorum(raft);
+  armCheckQuorumTimer(raft);
   // After a sleep, the remaining time of a transfer or a lease is unknown, so both end.
   abortTransfer(raft, 'slept');
   endLease(raft);
 }
 
 function markLeaderHeard(raft: Raft): void {
-  raft.state.heardLeader = true;
+  raft.state.hasHeardLeader = true;
   armLeaderHeardTimer(raft);
 }

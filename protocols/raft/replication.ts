@@ -25,8 +25,8 @@ import {
   sendChunks,
 } from './snapshots.ts';
 import {
-  armCheckQuorum,
-  armCommitNotice,
+  armCheckQuorumTimer,
+  armCommitNoticeTimer,
   armHeartbeatTimer,
   armLeaseTimer,
   becomeFollower,
@@ -67,7 +67,7 @@ export function becomeLeader(raft: Raft, votes: readonly ReplicaId[]): void {
   progress.set(state.self, initialProgress(lastIndex));
   const leader: Leader = {
     progress,
-    change: null,
+    membershipChange: null,
     committedConfigIndex,
     recentActive: new Set(),
     leaseRound: null,
@@ -80,7 +80,7 @@ export function becomeLeader(raft: Raft, votes: readonly ReplicaId[]): void {
   effects.push({ type: 'note', note: { note: 'becameLeader', term, votes: [...votes] } });
   cancelTimer(raft, 'election');
   armHeartbeatTimer(raft);
-  armCheckQuorum(raft);
+  armCheckQuorumTimer(raft);
   appendAsLeader(raft, leader, rules.leaderNoop(term));
 }
 
@@ -111,8 +111,8 @@ export function onHeartbeatTimeout(raft: Raft): void {
   if (leader.name !== 'leader') return;
   const { timing } = raft.context;
   const refillBytes = (limits.resentBytesMax * timing.heartbeatTicks) / retryPeriodOf(timing);
-  for (const { quota } of leader.progress.values()) {
-    quota.resentBytes = Math.max(0, quota.resentBytes - Math.ceil(refillBytes));
+  for (const { sendQuota } of leader.progress.values()) {
+    sendQuota.resentBytes = Math.max(0, sendQuota.resentBytes - Math.ceil(refillBytes));
   }
   beginHeartbeatRound(raft, leader);
   armHeartbeatTimer(raft);
@@ -136,7 +136,7 @@ export function onCheckQuorumTimeout(raft: Raft): void {
     return becomeFollower(raft, state.currentTerm, 'quorum-lost');
   }
   leader.recentActive.clear();
-  armCheckQuorum(raft);
+  armCheckQuorumTimer(raft);
 }
 
 /** §5.3: updates `matchIndex` and `nextIndex`, commits what a majority holds (R17), and sends the next entries. */
@@ -159,7 +159,7 @@ export function onAppendEntriesResponse(
     return;
   }
   leader.recentActive.add(from);
-  progress.round = rules.ackedRoundAfter(progress.round, response, leader.round);
+  progress.ackedRound = rules.ackedRoundAfter(progress.ackedRound, response, leader.round);
   if (!response.success) return onAppendRefused(raft, leader, from, response);
   const { transfer } = progress;
   const { matchIndex } = response;
@@ -174,7 +174,7 @@ export function onAppendEntriesResponse(
   sendEntries(raft, leader, responder);
   if (state.commitIndex < lastIndexOf(state.log)) return;
   const toNotify = hasCommitted ? followersOf(leader, state.self) : responder;
-  if (toNotify.some((id) => needsCommitNotice(raft, leader, id))) armCommitNotice(raft);
+  if (toNotify.some((id) => needsCommitNotice(raft, leader, id))) armCommitNoticeTimer(raft);
 }
 
 /**
@@ -270,12 +270,14 @@ function sendEntries(raft: Raft, leader: Leader, targets: readonly ReplicaId[]):
         queuedAppendAt(outbox, nextIndex)?.message.entries ?? entriesFrom(state.log, nextIndex);
       const after = nextIndex - 1;
       const last = after + entries.length;
-      if (!maySendEntries(progress.quota, { after, last, bytes: () => bytesOfEntries(entries) }))
+      if (
+        !maySendEntries(progress.sendQuota, { after, last, bytes: () => bytesOfEntries(entries) })
+      )
         break;
       queueAppend(raft, outbox, target, { nextIndex, entries, leaderCommit: state.commitIndex });
       nextIndex = last + 1;
       recordAppendSent(progress, last);
-      progress.commitSent = state.commitIndex;
+      progress.sentCommitIndex = state.commitIndex;
     }
   }
 }
@@ -291,7 +293,7 @@ export function broadcastCommit(raft: Raft, leader: Leader): void {
   for (const target of followersOf(leader, raft.state.self)) {
     if (!needsCommitNotice(raft, leader, target)) continue;
     const progress = leader.progress.get(target);
-    if (progress) progress.commitSent = commitIndex;
+    if (progress) progress.sentCommitIndex = commitIndex;
     queueAppend(raft, outbox, target, { nextIndex, entries: [], leaderCommit: commitIndex });
   }
 }
@@ -313,7 +315,7 @@ function needsCommitNotice({ state }: Raft, { progress }: Leader, target: Replic
   const lastIndex = lastIndexOf(state.log);
   if (!follower || state.commitIndex < lastIndex) return false;
   if (follower.mode !== 'replicate' || follower.nextIndex <= lastIndex) return false;
-  return follower.commitSent < state.commitIndex;
+  return follower.sentCommitIndex < state.commitIndex;
 }
 
 /** Sends all heartbeats. A follower that needs a snapshot gets its first chunk only after it has responded to one. */
@@ -485,7 +487,7 @@ function noteInvalidAppend(
 export const leaderHooks: LeaderHooks<Raft, Leader> = {
   // Dissertation §3.10: requests wait during a transfer, or the successor could never catch up with the log.
   reasonToWait: ({ transfer }) => (transfer ? 'transferring' : null),
-  order: appendAsLeader,
+  appendAndReplicate: appendAsLeader,
   mayGiveReadIndex: ({ state, rules }) => rules.mayGiveReadIndex(state),
   beginRound(raft, leader) {
     beginHeartbeatRound(raft, leader);

@@ -14,7 +14,7 @@ import {
   entryAt,
   lastIndexOf,
   lastPositionOf,
-  lastPositionWithin,
+  lastPositionAtMost,
   latestConfiguration,
   type Log,
   type LogEntry,
@@ -102,10 +102,10 @@ export function reasonToRefuseVote(
  */
 export function mustKeepLeader(
   { term, preVote, transfer }: RequestVote,
-  { role, heardLeader, currentTerm }: RaftState,
+  { role, hasHeardLeader, currentTerm }: RaftState,
 ): boolean {
   if (transfer || (!preVote && term <= currentTerm)) return false;
-  return role.name === 'leader' || heardLeader;
+  return role.name === 'leader' || hasHeardLeader;
 }
 
 /**
@@ -209,7 +209,7 @@ export function indexToAcknowledge({ prevLogIndex, entries }: AppendEntries, _lo
  * `prevLogTerm` are skipped, since the leader's log has no such term up to `prevLogIndex`.
  */
 export function rejectHint(log: Log, prevLogIndex: number, prevLogTerm: number): LogPosition {
-  return lastPositionWithin(log, prevLogIndex, prevLogTerm);
+  return lastPositionAtMost(log, prevLogIndex, prevLogTerm);
 }
 
 // ── Log replication, leader (§5.3, §5.4.2) ──────────────────────────────────────────────────────────────────────────
@@ -266,7 +266,7 @@ export function nextIndexAfterReject(
   if (mode === 'replicate') return matchIndex + 1;
   if (prevLogIndex !== nextIndex - 1) return null;
   const isBelowBase = Math.min(hint.index, prevLogIndex - 1) < log.baseIndex;
-  const { index } = lastPositionWithin(log, Math.min(hint.index, prevLogIndex - 1), hint.term);
+  const { index } = lastPositionAtMost(log, Math.min(hint.index, prevLogIndex - 1), hint.term);
   return Math.max(isBelowBase ? log.baseIndex - 1 : index, matchIndex) + 1;
 }
 
@@ -394,7 +394,8 @@ export function confirmedRound(
   configuration: Configuration,
 ): number {
   // The leader counts as having answered its own round.
-  const roundOf = (id: ReplicaId): number => (id === self ? round : (progress.get(id)?.round ?? 0));
+  const roundOf = (id: ReplicaId): number =>
+    id === self ? round : (progress.get(id)?.ackedRound ?? 0);
   return quorumIndex(roundOf, configuration);
 }
 

@@ -70,14 +70,14 @@ export function switchToSnapshot(
 
 /** Sends as many chunks as the in-flight window (R21) and the rate limit (K11) allow. */
 export function sendChunks({ state, effects }: Raft, to: ReplicaId, progress: Progress): void {
-  const { transfer, quota } = progress;
+  const { transfer, sendQuota } = progress;
   if (!transfer) return;
   const { snapshot } = transfer;
   const { lastIncludedIndex, lastIncludedTerm, configuration, data } = snapshot;
   const windowEnd = transfer.ackedOffset + limits.chunksInFlightMax * limits.chunkCharactersMax;
   while (transfer.sentOffset < data.length && transfer.sentOffset < windowEnd) {
     const chunk = chunkOf(data, transfer.sentOffset, limits.chunkCharactersMax);
-    if (!maySendChunk(quota, lastIncludedIndex, chunk)) return;
+    if (!maySendChunk(sendQuota, lastIncludedIndex, chunk)) return;
     transfer.sentOffset += chunk.data.length;
     if (state.role.name === 'leader') transfer.sentRound = state.role.round;
     const message: InstallSnapshot = {
@@ -143,7 +143,7 @@ export function recordChunkAck(
 
 // The follower's half of InstallSnapshot (§7, dissertation §5.1).
 
-type RefusalReason = Extract<RaftNote, { note: 'snapshotRefused' }>['reason'];
+type SnapshotRefusal = Extract<RaftNote, { note: 'snapshotRefused' }>['reason'];
 
 /**
  * §7: a follower collects the chunks of a snapshot and installs it, by the receiver's steps in Figure 13. Chunks are
@@ -175,7 +175,8 @@ export function onInstallSnapshot(raft: Raft, from: ReplicaId, message: InstallS
   }
   if (rules.coversSnapshot(state, lastIncludedIndex)) {
     // The snapshot is not needed, for example an old one that arrives late. Drop any obsolete partial snapshot too.
-    if ((state.incoming?.position.index ?? 0) <= state.commitIndex) state.incoming = null;
+    if ((state.incomingSnapshot?.position.index ?? 0) <= state.commitIndex)
+      state.incomingSnapshot = null;
     return ackChunk(raft, from, message, { installed: true });
   }
   const incoming = addChunk(raft, from, message);
@@ -190,17 +191,17 @@ function addChunk(
   message: InstallSnapshot,
 ): IncomingSnapshot | null {
   const { term, offset, configuration } = message;
-  if (!isChunkOf(state.incoming, from, message)) {
+  if (!isChunkOf(state.incomingSnapshot, from, message)) {
     if (offset !== 0) return null;
     const position = { index: message.lastIncludedIndex, term: message.lastIncludedTerm };
     // Of two snapshots of one leader, the newer one is kept. A new leader's snapshot replaces any other.
-    const current = state.incoming;
+    const current = state.incomingSnapshot;
     if (current?.term === term && current.position.index > position.index) return null;
-    state.incoming = { from, term, position, configuration, data: '', done: false };
+    state.incomingSnapshot = { from, term, position, configuration, data: '', done: false };
   }
-  const { incoming } = state;
-  if (incoming) appendChunk(incoming, message);
-  return incoming;
+  const { incomingSnapshot } = state;
+  if (incomingSnapshot) appendChunk(incomingSnapshot, message);
+  return incomingSnapshot;
 }
 
 /** Whether `message` belongs to the snapshot that has arrived in part. Chunks of different leaders never mix. */
@@ -234,7 +235,7 @@ function installSnapshot(
     configuration,
     data,
   };
-  state.incoming = null;
+  state.incomingSnapshot = null;
   const writes = replaceWithSnapshot(raft, snapshot);
   if (!writes) return noteSnapshotRefused(raft, from, 'impossible');
   state.currentTerm = rules.termAfterSnapshot(state.currentTerm, position.term);
@@ -250,12 +251,12 @@ function ackChunk(
   message: InstallSnapshot,
   { installed }: { readonly installed: boolean },
 ): void {
-  const { currentTerm: term, incoming } = state;
+  const { currentTerm: term, incomingSnapshot } = state;
   const response = {
     type: 'InstallSnapshotResponse',
     term,
     lastIncludedIndex: message.lastIncludedIndex,
-    offset: isChunkOf(incoming, from, message) ? (incoming?.data.length ?? 0) : 0,
+    offset: isChunkOf(incomingSnapshot, from, message) ? (incomingSnapshot?.data.length ?? 0) : 0,
     installed,
   } as const;
   effects.push({ type: 'send', to: [from], message: response });
@@ -264,7 +265,7 @@ function ackChunk(
 function noteSnapshotRefused(
   { state, effects }: Raft,
   from: ReplicaId,
-  reason: RefusalReason,
+  reason: SnapshotRefusal,
 ): void {
   const { currentTerm: term } = state;
   effects.push({ type: 'note', note: { note: 'snapshotRefused', from, term, reason } });

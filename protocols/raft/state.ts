@@ -36,8 +36,8 @@ interface Follower {
 export interface Candidate {
   readonly name: 'preCandidate' | 'candidate';
   /** The voters that granted their vote, including the candidate if it votes. Its own vote is durable before it asks. */
-  readonly granted: Set<ReplicaId>;
-  readonly refused: Set<ReplicaId>;
+  readonly grantedBy: Set<ReplicaId>;
+  readonly refusedBy: Set<ReplicaId>;
 }
 
 /** A new voter's catch-up round. It ends once the voter has all entries that the leader had at its start (R32). */
@@ -47,8 +47,8 @@ export interface CatchUpRound {
   /** The round ends when the newcomer's match index reaches this index. */
   targetIndex: number;
   /** `Leader.round` when this round began: heartbeats are the leader's only clock. */
-  startRound: number;
-  done: boolean;
+  startHeartbeatRound: number;
+  isCaughtUp: boolean;
 }
 
 export interface MembershipChange extends NextMembers {
@@ -59,7 +59,7 @@ export interface Leader extends LeaderRole {
   /** Each member's replication progress. Of the leader's own, only `matchIndex` matters: it counts what is on its disk (K4). */
   readonly progress: Map<ReplicaId, Progress>;
   /** The membership change that waits for newcomers to catch up (R32). */
-  change: MembershipChange | null;
+  membershipChange: MembershipChange | null;
   /** Index of the last configuration known to be committed. */
   committedConfigIndex: number;
   /** The followers that answered since the last quorum check (R25). */
@@ -83,9 +83,9 @@ export interface RaftState extends LogState {
   /** Durable. The candidate that got the vote in `currentTerm`; becomes `null` only when the term grows (R3). */
   votedFor: ReplicaId | null;
   /** A snapshot that has arrived in part. */
-  incoming: IncomingSnapshot | null;
+  incomingSnapshot: IncomingSnapshot | null;
   /** Whether a leader's message arrived within the shortest election timeout. Assumed true after a restart (R24). */
-  heardLeader: boolean;
+  hasHeardLeader: boolean;
 }
 
 export type RaftEffect = Effect<RaftMessage, RaftNote>;
@@ -100,7 +100,13 @@ export interface Raft extends LogCore {
 
 export function initialState(context: ReplicaContext): RaftState {
   const role = { name: 'follower' } as const;
-  return { role, votedFor: null, incoming: null, heardLeader: false, ...initialLogState(context) };
+  return {
+    role,
+    votedFor: null,
+    incomingSnapshot: null,
+    hasHeardLeader: false,
+    ...initialLogState(context),
+  };
 }
 
 /** The configuration in effect, from the log (R27). Always use this function to find it. */
@@ -152,16 +158,16 @@ export interface Progress {
   /** The next index to send; `nextIndex > matchIndex`. */
   nextIndex: number;
   /** Last index of each append with entries in flight, oldest first; at most `limits.appendsInFlightMax`. */
-  readonly inFlight: number[];
+  readonly appendsInFlight: number[];
   /** The highest leaderCommit sent. */
-  commitSent: number;
+  sentCommitIndex: number;
   /** `Leader.round` when the follower last answered in this term. It shows how long it has been silent (R32). */
   lastActiveRound: number;
   /** The snapshot being sent, in mode `snapshot`. `nextIndex` points past it, so heartbeats test if it is installed. */
   transfer: SnapshotTransfer | null;
   /** The latest round that the follower answered; never decreases within a term (R36). */
-  round: number;
-  readonly quota: SendQuota;
+  ackedRound: number;
+  readonly sendQuota: SendQuota;
 }
 
 /** A new leader assumes that every log equals its own (Fig. 2). */
@@ -171,24 +177,24 @@ export function initialProgress(lastIndex: number, round = 0): Progress {
     matchIndex: 0,
     matchRound: 0,
     nextIndex: lastIndex + 1,
-    inFlight: [],
-    commitSent: 0,
+    appendsInFlight: [],
+    sentCommitIndex: 0,
     lastActiveRound: round,
     transfer: null,
-    round: 0,
-    quota: initialSendQuota(),
+    ackedRound: 0,
+    sendQuota: initialSendQuota(),
   };
 }
 
 /** Whether another append with entries may be sent now. */
-export function maySendAppend({ mode, inFlight }: Progress): boolean {
+export function maySendAppend({ mode, appendsInFlight }: Progress): boolean {
   if (mode === 'snapshot') return false;
-  return inFlight.length < (mode === 'probe' ? 1 : limits.appendsInFlightMax);
+  return appendsInFlight.length < (mode === 'probe' ? 1 : limits.appendsInFlightMax);
 }
 
 /** Records that entries up to `last` were sent. A probe does not move `nextIndex`, because it tests that very index. */
 export function recordAppendSent(progress: Progress, last: number): void {
-  progress.inFlight.push(last);
+  progress.appendsInFlight.push(last);
   if (progress.mode === 'replicate') progress.nextIndex = last + 1;
 }
 
@@ -203,19 +209,19 @@ export function setNextIndex(progress: Progress, nextIndex: number): void {
   const { matchIndex } = progress;
   if (progress.mode === 'probe' && matchIndex >= progress.nextIndex - 1) {
     progress.mode = 'replicate';
-    progress.inFlight.length = 0;
+    progress.appendsInFlight.length = 0;
   }
   progress.nextIndex = nextIndex;
   let ackedCount = 0;
-  while ((progress.inFlight[ackedCount] ?? Infinity) <= matchIndex) ackedCount++;
-  if (ackedCount > 0) progress.inFlight.splice(0, ackedCount);
+  while ((progress.appendsInFlight[ackedCount] ?? Infinity) <= matchIndex) ackedCount++;
+  if (ackedCount > 0) progress.appendsInFlight.splice(0, ackedCount);
 }
 
 /** Probes from `nextIndex`, one append at a time: the follower refused, or has its snapshot. */
 export function startProbe(progress: Progress, nextIndex: number): void {
   progress.mode = 'probe';
   progress.nextIndex = nextIndex;
-  progress.inFlight.length = 0;
+  progress.appendsInFlight.length = 0;
   progress.transfer = null;
 }
 
@@ -223,7 +229,7 @@ export function startProbe(progress: Progress, nextIndex: number): void {
 export function startSnapshotTransfer(progress: Progress, snapshot: Snapshot): void {
   progress.mode = 'snapshot';
   progress.nextIndex = snapshot.lastIncludedIndex + 1;
-  progress.inFlight.length = 0;
+  progress.appendsInFlight.length = 0;
   progress.transfer = {
     snapshot,
     sentOffset: 0,
@@ -264,7 +270,7 @@ export function armHeartbeatTimer(raft: Raft): void {
 }
 
 /** Starts the delay before the leader sends a commit notification. Each new commit restarts it. */
-export function armCommitNotice(raft: Raft): void {
+export function armCommitNoticeTimer(raft: Raft): void {
   armTimer(raft, timers.commitNews, commitNoticeTicks);
 }
 
@@ -273,7 +279,7 @@ export function armLeaderHeardTimer(raft: Raft): void {
   armForElectionTimeout(raft, 'leaderHeard');
 }
 
-export function armCheckQuorum(raft: Raft): void {
+export function armCheckQuorumTimer(raft: Raft): void {
   armForElectionTimeout(raft, 'checkQuorum');
 }
 
@@ -367,7 +373,7 @@ export function followLeader(raft: Raft, leader: ReplicaId): void {
     const note = { note: 'leaderLearned', leader, term: state.currentTerm } as const;
     effects.push({ type: 'note', note });
   }
-  state.heardLeader = true;
+  state.hasHeardLeader = true;
   armElectionTimer(raft);
   armLeaderHeardTimer(raft);
 }

@@ -21,7 +21,7 @@ export function summarize(state: Readonly<RaftState>): ReplicaSummary {
     ...summarizeLog(state),
     role: role.name === 'preCandidate' ? 'candidate' : role.name,
     votedFor,
-    votes: role.name === 'candidate' || role.name === 'preCandidate' ? [...role.granted] : [],
+    votes: role.name === 'candidate' || role.name === 'preCandidate' ? [...role.grantedBy] : [],
     match,
     assumptionBroken: role.name === 'stopped' ? role.reason : null,
   };
@@ -118,12 +118,12 @@ class RaftMessageClassifier implements MessageClassifier<RaftMessage> {
   /** The kind of the AppendEntries that this step responds to. */
   #requestKind: AppendKind = 'heartbeat';
 
-  begin(cause: CausingMessage<RaftMessage> | null): void {
+  beginStep(cause: CausingMessage<RaftMessage> | null): void {
     if (cause?.message.type !== 'AppendEntries') return;
     this.#requestKind = streamOf(this.#incomingStreams, cause.from).classify(cause.message);
   }
 
-  sort(to: ReplicaId, message: RaftMessage): string {
+  classify(to: ReplicaId, message: RaftMessage): string {
     switch (message.type) {
       case 'AppendEntries':
         return streamOf(this.#outgoingStreams, to).classify(message);
@@ -175,7 +175,7 @@ export const counts: MessageCountSpec<RaftMessage> = {
     { id: 'news', title: 'news of the commit' },
     { id: 'newsAnswer', title: 'their answers' },
   ],
-  apart: [
+  overheadKinds: [
     { id: 'again', title: 'sent again, with answers' },
     { id: 'heartbeat', title: 'heartbeats and rounds for reads, with answers' },
     { id: 'election', title: 'elections' },
@@ -200,6 +200,6 @@ export const counts: MessageCountSpec<RaftMessage> = {
     },
     { title: 'in a stream', text: '2(n − 1)', perDecision: pipelinedMessageCounts },
   ],
-  decided: ({ commitIndex }) => commitIndex,
-  sorter: () => new RaftMessageClassifier(),
+  decisionCount: ({ commitIndex }) => commitIndex,
+  createClassifier: () => new RaftMessageClassifier(),
 };

@@ -6,12 +6,12 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { mayAnswer, sendAnswer } from '#protocols/shared/kit/answers.ts';
 import { awaitsCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
-import { sendMissing } from '#protocols/shared/slots/serving.ts';
+import { sendMissingHistory } from '#protocols/shared/slots/serving.ts';
 import { resendUnlessInFlight } from '#protocols/shared/slots/resending.ts';
-import { resendWaiting } from '#protocols/shared/kit/requests/signed-requests.ts';
+import { resendWaitingRequests } from '#protocols/shared/kit/requests/signed-requests.ts';
 import { weakQuorumOf } from '#protocols/shared/slots/setting.ts';
-import { othersThan } from '#protocols/shared/slots/state.ts';
-import { catchUp, peerIfLagging, transferProgress } from '#protocols/shared/slots/transfer.ts';
+import { otherVoters } from '#protocols/shared/slots/state.ts';
+import { catchUp, peerIfLagging, transferProgressKey } from '#protocols/shared/slots/transfer.ts';
 import type { RoundStatement, Status } from './messages.ts';
 import { hasHeightBegun, roundSteps, waitingRequests } from './rounds.ts';
 import { type Height, send, stepOf, type Tendermint, type TendermintState } from './state.ts';
@@ -24,17 +24,17 @@ export const statusTimer = 'status';
 const timerDoublingsMax = 2;
 
 /** Records a peer's height. A peer that has precommitted a value counts as done: it asks for the decision itself. */
-export function recordProgress(tm: Tendermint, id: ReplicaId, body: RoundStatement): void {
+export function recordPeerProgress(tm: Tendermint, id: ReplicaId, body: RoundStatement): void {
   const { state } = tm;
   const { height } = body;
   const isLocked = body.kind === 'PRECOMMIT' && body.digest !== null;
   const isNew = raisePeerHeight(state, id, isLocked ? height : height - 1);
   if (!isNew) return;
-  if (height <= state.next.n) return;
-  if (state.requestedBelow > state.current.n) return;
+  if (height <= state.nextHeight.n) return;
+  if (state.catchUpHeight > state.currentHeight.n) return;
 
   // The statement is too far ahead to be kept, so this replica asks for the missed decisions at once (TM16).
-  state.requestedBelow = Math.min(height, state.current.n + state.setting.window);
+  state.catchUpHeight = Math.min(height, state.currentHeight.n + state.setting.window);
   sendStatus(tm, [id], 'ask');
 }
 
@@ -49,21 +49,23 @@ function raisePeerHeight(state: TendermintState, id: ReplicaId, n: number): bool
 /** Whether this replica is stalled until peers send something. A wait that a step timer will end does not count. */
 function awaitsPeers(tm: Tendermint): boolean {
   const { state } = tm;
-  const { current, peerHeights, timerRounds, setting } = state;
+  const { currentHeight, peerHeights, timerRounds, setting } = state;
   if (hasHeightBegun(tm) && roundSteps.every((step) => timerRounds[step] === null)) return true;
-  if (awaitsCheckpoint(state) || missingBatches(current).length > 0) return true;
-  return [...peerHeights.values()].filter((n) => n >= current.n).length >= weakQuorumOf(setting);
+  if (awaitsCheckpoint(state) || missingBatches(currentHeight).length > 0) return true;
+  return (
+    [...peerHeights.values()].filter((n) => n >= currentHeight.n).length >= weakQuorumOf(setting)
+  );
 }
 
 /** The replicas that may have missed the last decision, and would not notice it on an idle chain. */
 function laggingPeers(state: TendermintState): ReplicaId[] {
-  return othersThan(state).filter((id) => (state.peerHeights.get(id) ?? 0) < state.executed);
+  return otherVoters(state).filter((id) => (state.peerHeights.get(id) ?? 0) < state.executed);
 }
 
 /** A text that changes whenever this replica makes progress. */
 function progressKey(state: TendermintState): string {
-  const { current, stable } = state;
-  return `${current.n} ${current.round} ${stepOf(current)} ${stable.n} ${transferProgress(state)}`;
+  const { currentHeight, stable } = state;
+  return `${currentHeight.n} ${currentHeight.round} ${stepOf(currentHeight)} ${stable.n} ${transferProgressKey(state)}`;
 }
 
 /** Called after every step: starts the status timer if something is outstanding. */
@@ -90,7 +92,7 @@ export function onStatusTimeout(tm: Tendermint): void {
   const isStuck = awaitsPeers(tm);
   const lagging = laggingPeers(state);
   state.progressAtTimer = null;
-  state.requestedBelow = 0;
+  state.catchUpHeight = 0;
   if (hasProgressed || (!isStuck && lagging.length === 0)) {
     state.idleTimeouts = 0;
     const peer = peerIfLagging(state, [...state.peerHeights.values()]);
@@ -100,11 +102,11 @@ export function onStatusTimeout(tm: Tendermint): void {
 
   state.idleTimeouts = Math.min(state.idleTimeouts + 1, timerDoublingsMax);
   if (!isStuck) return sendStatus(tm, lagging, 'ask');
-  const others = othersThan(state);
+  const others = otherVoters(state);
   sendStatus(tm, others, 'ask');
-  resendWaiting(tm, others, waitingRequests(tm));
-  for (const digest of missingBatches(state.current)) {
-    send(tm, others, { type: 'FETCH-BATCH', height: state.current.n, digest });
+  resendWaitingRequests(tm, others, waitingRequests(tm));
+  for (const digest of missingBatches(state.currentHeight)) {
+    send(tm, others, { type: 'FETCH-BATCH', height: state.currentHeight.n, digest });
   }
   catchUp(tm);
 }
@@ -115,13 +117,13 @@ export function sendStatus(
   to: readonly ReplicaId[],
   purpose: 'ask' | 'reply',
 ): void {
-  const { current, stable } = tm.state;
+  const { currentHeight, stable } = tm.state;
   send(tm, to, {
     type: 'STATUS',
-    height: current.n,
-    round: current.round,
-    hasProposal: Boolean(current.rounds.get(current.round)?.proposal),
-    lacksFrom: current.valid ? current.valid.round + 1 : 0,
+    height: currentHeight.n,
+    round: currentHeight.round,
+    hasProposal: Boolean(currentHeight.rounds.get(currentHeight.round)?.proposal),
+    lacksFrom: currentHeight.valid ? currentHeight.valid.round + 1 : 0,
     stable: stable.n,
     reply: purpose === 'reply',
   });
@@ -133,15 +135,18 @@ export function sendStatus(
  */
 export function onStatus(tm: Tendermint, from: ReplicaId, status: Status): void {
   const { state } = tm;
-  const { current } = state;
+  const { currentHeight } = state;
   raisePeerHeight(state, from, status.height - 1);
-  if (!mayAnswer(tm, from, `status ${current.n}`, limits.statusesAnsweredMax)) return;
+  if (!mayAnswer(tm, from, `status ${currentHeight.n}`, limits.statusesAnsweredMax)) return;
 
-  const isCaughtUp = sendMissing(tm, from, { stable: status.stable, executed: status.height - 1 });
+  const isCaughtUp = sendMissingHistory(tm, from, {
+    stable: status.stable,
+    executed: status.height - 1,
+  });
   resendUnlessInFlight(tm, from, () => {
-    if (status.height === current.n) {
+    if (status.height === currentHeight.n) {
       relayRound(tm, from, status);
-    } else if (status.height < current.n && isCaughtUp) {
+    } else if (status.height < currentHeight.n && isCaughtUp) {
       relayRound(tm, from, { round: 0, hasProposal: false, lacksFrom: 0 });
     }
   });
@@ -154,7 +159,7 @@ function relayRound(
   to: ReplicaId,
   peerStatus: Pick<Status, 'round' | 'hasProposal' | 'lacksFrom'>,
 ): void {
-  const { n, round, entry, valid, rounds, batches } = tm.state.current;
+  const { n, round, entry, valid, rounds, batches } = tm.state.currentHeight;
   const sendRelay = (statements: Height['entry']): void => {
     if (statements.length > 0) send(tm, [to], { type: 'RELAY', statements });
   };
@@ -172,16 +177,18 @@ function relayRound(
 }
 
 /** Asks one signer for each missing batch, unless the proposal is still due (TM7). The status timer asks all. */
-export function fetchMissing(tm: Tendermint): void {
-  const { current, self } = tm.state;
-  if (current.round === 0 && stepOf(current) === 'propose') return;
-  for (const digest of missingBatches(current)) {
-    if (current.requestedDigests.includes(digest)) continue;
-    current.requestedDigests.push(digest);
-    const proofs = [...current.rounds.values()].map(({ proof }) => proof);
-    const votes = current.precommits ?? proofs.find((proof) => proof?.digest === digest)?.prevotes;
+export function fetchMissingBatches(tm: Tendermint): void {
+  const { currentHeight, self } = tm.state;
+  if (currentHeight.round === 0 && stepOf(currentHeight) === 'propose') return;
+  for (const digest of missingBatches(currentHeight)) {
+    if (currentHeight.requestedDigests.includes(digest)) continue;
+    currentHeight.requestedDigests.push(digest);
+    const proofs = [...currentHeight.rounds.values()].map(({ proofOfLock }) => proofOfLock);
+    const votes =
+      currentHeight.decidingPrecommits ??
+      proofs.find((proof) => proof?.digest === digest)?.prevotes;
     const holder = votes?.findLast(({ signer }) => signer !== self)?.signer;
-    if (holder) send(tm, [holder], { type: 'FETCH-BATCH', height: current.n, digest });
+    if (holder) send(tm, [holder], { type: 'FETCH-BATCH', height: currentHeight.n, digest });
   }
 }
 
@@ -195,12 +202,12 @@ export function onFetchBatch(
   height: number,
   digest: string,
 ): void {
-  const { current, decisions } = tm.state;
+  const { currentHeight, decisions } = tm.state;
   const decision = decisions.get(height);
   if (decision) {
     if (mayAnswer(tm, from, `decided ${height}`)) sendAnswer(tm, from, decision);
     return;
   }
-  const batch = height === current.n ? current.batches.get(digest) : undefined;
+  const batch = height === currentHeight.n ? currentHeight.batches.get(digest) : undefined;
   if (batch && mayAnswer(tm, from, `batch ${digest}`)) send(tm, [from], { type: 'BATCH', batch });
 }

@@ -30,8 +30,8 @@ import { heightAt, type Tendermint, type VotingState } from './state.ts';
 export const slotKeyPrefixes = ['batch/', 'decision/'] as const;
 
 /** Persists the round, the lock and the replica's own statements. Must be called before a statement is sent (K2). */
-export function storeVoting({ state, effects }: Tendermint): void {
-  const { n, round, entry, said, locked, valid } = state.current;
+export function storeVotingState({ state, effects }: Tendermint): void {
+  const { n, round, entry, said, locked, valid } = state.currentHeight;
   const voting: VotingState = { n, round, entry, said, locked, valid };
   effects.push({ type: 'persist', writes: [putWrite('voting', voting)] });
 }
@@ -97,7 +97,8 @@ function readAllRecords(durable: DurableState): RecoveredState {
     decisions.set(n, { type: 'DECISION', batch, precommits });
   }
   const storedVoting = readDurable(durable, votingSchema, 'voting');
-  const voting = storedVoting && storedVoting.n > (stored.stable?.n ?? 0) ? storedVoting : null;
+  const voting =
+    storedVoting && storedVoting.n > (stored.stableCheckpoint?.n ?? 0) ? storedVoting : null;
   const batches = new Map<string, Batch>();
   for (const value of [voting?.said.PROPOSAL, voting?.locked, voting?.valid]) {
     if (voting && value) batches.set(value.digest, batchAt(voting.n, value.digest));

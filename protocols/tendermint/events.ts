@@ -25,7 +25,7 @@ const events = {
     'plain',
     { ...laterRoundFields, validRound: optionalField(number), batch },
     '[In {round}, ]{who} proposes “{batch}” for height {height}[, with a proof from round {validRound}]',
-    { decision: ['height', 'round'], rule: 'TM1' },
+    { decisionFields: ['height', 'round'], rule: 'TM1' },
   ),
   proposalRefused: event(
     'warning',
@@ -75,7 +75,7 @@ const events = {
     'plain',
     { ...laterRoundFields, batch },
     '{who} locks on “{batch}” for height {height}[ in {round}], and precommits it: a quorum prevoted it',
-    { decision: ['height', 'round'], rule: 'TM7' },
+    { decisionFields: ['height', 'round'], rule: 'TM7' },
   ),
   precommittedNil: event(
     'plain',
@@ -120,7 +120,12 @@ const events = {
     '{who} is back in round {round} of height {height}[, with its lock of round {lockedRound}]',
     { rule: 'TM18' },
   ),
-  ...slotEvents({ title: 'Tendermint', slot: 'height', checkpoints: 'TM19', transfer: 'TM19' }),
+  ...slotEvents({
+    title: 'Tendermint',
+    slotNoun: 'height',
+    checkpointRule: 'TM19',
+    transferRule: 'TM19',
+  }),
 };
 
 export const tendermintEvents = eventTable(events, reasons);

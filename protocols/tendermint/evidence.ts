@@ -5,7 +5,7 @@ import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
 import { StatementWatch, type WatchRules } from '#protocols/shared/kit/evidence/evidence-watch.ts';
 import {
   buildEvidence,
-  twoByOneSigner,
+  bodyPairOfOneSigner,
   type Accountability,
   type DecisionCertificate,
   type Evidence,
@@ -47,7 +47,7 @@ function valueLabel(body: RoundStatement): string {
 
 /** The bodies of two statements of one signer, kind, height and round that differ in their value or in vr. */
 function equivocationIn(parts: readonly Statement[]): [RoundStatement, RoundStatement] | null {
-  const [a, b] = twoByOneSigner(parts) ?? [];
+  const [a, b] = bodyPairOfOneSigner(parts) ?? [];
   if (!a || !b) return null;
   if (a.kind === 'CHECKPOINT' || b.kind !== a.kind) return null;
   if (roundLabel(a) !== roundLabel(b)) return null;
@@ -59,7 +59,7 @@ function equivocationIn(parts: readonly Statement[]): [RoundStatement, RoundStat
 const doubleProposal: Offence = {
   id: 'E1',
   title: 'two proposals for one round',
-  convicts(parts) {
+  provenClaim(parts) {
     const [a, b] = equivocationIn(parts) ?? [];
     if (a?.kind !== 'PROPOSAL' || !b) return null;
     return `proposed ${valueLabel(a)} and ${valueLabel(b)} for ${roundLabel(a)}`;
@@ -73,7 +73,7 @@ const doubleProposal: Offence = {
 const doubleVote: Offence = {
   id: 'E2',
   title: 'two votes in one round',
-  convicts(parts) {
+  provenClaim(parts) {
     const [a, b] = equivocationIn(parts) ?? [];
     if (!a || !b || a.kind === 'PROPOSAL') return null;
     return `signed ${a.kind} for ${valueLabel(a)} and ${valueLabel(b)} in ${roundLabel(a)}`;
@@ -84,7 +84,7 @@ const doubleVote: Offence = {
 const proposalOutOfTurn: Offence = {
   id: 'E13',
   title: 'a proposal out of turn',
-  convicts([part, second], verification) {
+  provenClaim([part, second], verification) {
     if (second || part?.body.kind !== 'PROPOSAL') return null;
     const { body, signer } = part;
     if (signer === proposerOf(body.height, body.round, verification)) return null;
@@ -96,7 +96,7 @@ const proposalOutOfTurn: Offence = {
 const lockViolation: Offence = {
   id: 'E14',
   title: 'a vote against its own lock',
-  convicts(parts) {
+  provenClaim(parts) {
     const [locked, later] = ['PRECOMMIT', 'PREVOTE'].map((kind) =>
       parts.find(({ body }) => body.kind === kind),
     );
@@ -120,10 +120,11 @@ function breaksLock(prevote: Prevote, { height, round, digest }: Precommit): boo
 const falseProof: Offence = {
   id: 'E15',
   title: 'a proposal with a false proof',
-  convicts([part, second], verification) {
+  provenClaim([part, second], verification) {
     if (second || part?.body.kind !== 'PROPOSAL') return null;
     const { body } = part;
-    if (isProven(body, verification) && body.proof.every(verification.isSigned)) return null;
+    if (isProven(body, verification) && body.proof.every(verification.hasValidSignature))
+      return null;
     return `proposed ${valueLabel(body)} for ${roundLabel(body)}, and its proof is not valid`;
   },
 };
@@ -144,20 +145,20 @@ const statementsIn = (part: Statement): Statement[] =>
  * Only a prevote after round 0 can violate a lock. Such prevotes are rare, so the evidence search indexes them
  * separately.
  */
-const isLaterPrevote = (body: TendermintStatement): body is Prevote =>
+const isLaterRoundPrevote = (body: TendermintStatement): body is Prevote =>
   body.kind === 'PREVOTE' && body.round > 0;
 
 const watchRules: WatchRules<TendermintStatement> = {
-  kinds: evidenceKinds,
+  evidenceKinds,
   statementsIn,
   topicOf: (body) =>
     body.kind === 'CHECKPOINT'
       ? `${body.kind} ${body.n}`
       : `${body.kind} ${body.height} ${body.round}`,
-  isLarge: isLaterPrevote,
-  conflictsAmong(body) {
+  isLarge: isLaterRoundPrevote,
+  conflictScopeOf(body) {
     if (body.kind === 'PRECOMMIT') return 'large';
-    return isLaterPrevote(body) ? 'small' : 'none';
+    return isLaterRoundPrevote(body) ? 'small' : 'none';
   },
   mayConflict(earlier, later) {
     const [prevote, precommit] = later.kind === 'PREVOTE' ? [later, earlier] : [earlier, later];
@@ -207,7 +208,7 @@ function findCulprits(
     return {
       verdict: 'cannot tell',
       evidence: [],
-      because: 'the two certificates do not contradict each other',
+      explanation: 'the two certificates do not contradict each other',
     };
   }
   const { height, round } = decided;
@@ -237,27 +238,27 @@ function findCulprits(
   compare(doubleVote, roundPrevotes, roundPrevotes);
   const evidence = verification.voters.flatMap((id) => bySigner.get(id) ?? []);
   if (evidence.length <= faultsTolerated(verification.voters.length)) {
-    const because = `too few prevotes are known that go against the decision of round ${round}`;
+    const explanation = `too few prevotes are known that go against the decision of round ${round}`;
     return {
       verdict: 'cannot tell',
       evidence,
-      because,
-      grounds: proofAmong(roundPrevotes, verification),
+      explanation,
+      grounds: findProofOfLock(roundPrevotes, verification),
     };
   }
   if (round === roundOf(later))
-    return { verdict: 'liars', evidence, because: `both certificates are of round ${round}` };
-  const because = evidence.some(({ kind }) => kind === lockViolation.id)
+    return { verdict: 'liars', evidence, explanation: `both certificates are of round ${round}` };
+  const explanation = evidence.some(({ kind }) => kind === lockViolation.id)
     ? `replicas that were locked in round ${round} prevoted another value without a newer proof`
     : `quorums prevoted two values in round ${round}`;
   const grounds = evidence.flatMap(({ parts }) =>
     parts.filter(({ body }) => body.kind === 'PREVOTE'),
   );
-  return { verdict: 'liars', evidence, because, grounds };
+  return { verdict: 'liars', evidence, explanation, grounds };
 }
 
 /** A quorum of equal prevotes for a value among these; empty if there is none. */
-function proofAmong(
+function findProofOfLock(
   prevotes: readonly Signed<Prevote>[],
   verification: VerificationContext,
 ): Statement[] {
@@ -301,16 +302,16 @@ export const tendermintAccountability: Accountability<TendermintStatement> = {
       : null,
   proposalsIn: (summary) => (detailOf(summary)?.heights ?? []).flatMap(proposalsOfHeight),
   createWatch: (verification) => new StatementWatch(watchRules, verification),
-  decidedBy: (body) =>
+  decisionKeyOf: (body) =>
     body.kind === 'PRECOMMIT' && body.digest !== null
       ? `${body.height} ${body.round} ${body.digest}`
       : null,
-  decisionOf: (certificates, { n }) =>
+  certificatesFor: (certificates, { n }) =>
     certificates.filter((votes) => precommitOf(votes)?.height === n),
   certificateProblem: (certificate, verification) =>
     precommitOf(certificate) && isCertificate(certificate as Precommits, verification)
       ? null
       : 'it is not a quorum of equal PRECOMMITs for a value',
-  conflictOf,
+  conflictingSlotOf: conflictOf,
   findCulprits,
 };

@@ -8,8 +8,8 @@ import { corruptionError } from '#protocols/shared/kit/corruption.ts';
 import { fetchTimer } from '#protocols/shared/kit/peer-rotation.ts';
 import { bytesOfBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { recordPeerCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
-import { forwardTo } from '#protocols/shared/kit/requests/signed-requests.ts';
-import { takeRequests } from '#protocols/shared/slots/clients.ts';
+import { forwardRequests } from '#protocols/shared/kit/requests/signed-requests.ts';
+import { acceptClientRequests } from '#protocols/shared/slots/clients.ts';
 import {
   loadStableCheckpoint,
   onSlotMessage,
@@ -17,12 +17,12 @@ import {
   resumeSigning,
 } from '#protocols/shared/slots/replica.ts';
 import { statementBytesMax } from '#protocols/shared/slots/setting.ts';
-import { type OrderingHooks, othersThan, stopSigning } from '#protocols/shared/slots/state.ts';
+import { type OrderingHooks, otherVoters, stopSigning } from '#protocols/shared/slots/state.ts';
 import { onFetchTimeout, updateTransfer } from '#protocols/shared/slots/transfer.ts';
 import { onProbeTimeout, probeTimer } from '#protocols/shared/kit/probes.ts';
 import {
-  fetchMissing,
-  recordProgress,
+  fetchMissingBatches,
+  recordPeerProgress,
   onFetchBatch,
   onStatus,
   onStatusTimeout,
@@ -54,17 +54,17 @@ export function createReplica(
   { checkpointEvery }: { readonly checkpointEvery?: number } = {},
 ): Replica<TendermintMessage, TendermintState, TendermintNote> {
   const state = initialState(context.self, settingOf(context.voters, checkpointEvery));
-  const ordering = orderingOf(state, () => tm);
+  const ordering = orderingHooksOf(state, () => tm);
   // Copied for speed: in a bundle, each access to a module namespace calls a getter.
   const tm: Tendermint = { state, context, rules: { ...rules }, ordering, effects: [] };
   return {
     state,
     step(event) {
       tm.effects = [];
-      if (state.stopped === null || event.type === 'request') handleEvent(tm, event);
+      if (state.stopReason === null || event.type === 'request') handleEvent(tm, event);
       applyUponRules(tm);
-      if (state.stopped !== null) return tm.effects;
-      fetchMissing(tm);
+      if (state.stopReason !== null) return tm.effects;
+      fetchMissingBatches(tm);
       updateTransfer(tm);
       updateStatusTimer(tm);
       return tm.effects;
@@ -73,15 +73,16 @@ export function createReplica(
 }
 
 /** What the slot layer needs from Tendermint. A slot is a height. */
-function orderingOf(state: TendermintState, tm: () => Tendermint): OrderingHooks<Decision> {
+function orderingHooksOf(state: TendermintState, tm: () => Tendermint): OrderingHooks<Decision> {
   const { decisions } = state;
   return {
     slotKeyPrefixes,
     // Clients are not redirected: their own replica forwards to all, while the proposer may have crashed.
     leader: () => null,
-    decided: (n) => decisions.get(n) ?? null,
-    bytesOf: ({ batch, precommits }) => bytesOfBatch(batch) + precommits.length * statementBytesMax,
-    forget(n) {
+    decisionAt: (n) => decisions.get(n) ?? null,
+    decisionBytes: ({ batch, precommits }) =>
+      bytesOfBatch(batch) + precommits.length * statementBytesMax,
+    discardUpTo(n) {
       for (const key of decisions.keys()) if (key <= n) decisions.delete(key);
     },
     onRestored: () => beginHeight(tm()),
@@ -117,11 +118,11 @@ function handleEvent(tm: Tendermint, event: Event<TendermintMessage>): void {
 function onReceive(tm: Tendermint, from: ReplicaId, message: TendermintMessage): void {
   switch (message.type) {
     case 'PROPOSAL':
-      recordProgress(tm, message.statement.signer, message.statement.body);
+      recordPeerProgress(tm, message.statement.signer, message.statement.body);
       return onProposal(tm, from, message);
     case 'PREVOTE':
     case 'PRECOMMIT':
-      recordProgress(tm, message.statement.signer, message.statement.body);
+      recordPeerProgress(tm, message.statement.signer, message.statement.body);
       if (message.type === 'PRECOMMIT') onProof(tm, message.proof);
       return onVote(tm, message.statement);
     case 'RELAY':
@@ -144,7 +145,7 @@ function onUnverified(tm: Tendermint, from: ReplicaId, message: TendermintMessag
   if (!('statement' in message)) return;
   const { body } = message.statement;
   if (body.kind === 'CHECKPOINT') recordPeerCheckpoint(tm.state, from, body.n);
-  else recordProgress(tm, from, body);
+  else recordPeerProgress(tm, from, body);
 }
 
 /** Dispatches a timeout: the three step timers (Algorithm 1, lines 57 to 67), or our timers for retransmission. */
@@ -157,7 +158,7 @@ function onTimeout(tm: Tendermint, timer: string): void {
     case statusTimer:
       return onStatusTimeout(tm);
     case probeTimer:
-      return onProbeTimeout(tm, tm.state.rotation);
+      return onProbeTimeout(tm, tm.state.peerRotation);
     case fetchTimer:
       return onFetchTimeout(tm);
     case rateLimitTimer:
@@ -174,8 +175,8 @@ function onRequest(tm: Tendermint, messages: readonly ClientMessage[]): void {
   const known = new Set(
     messages.filter((message) => !isQuery(message) && state.requests.has(message)),
   );
-  const newRequests = takeRequests(tm, messages).filter((request) => !known.has(request));
-  forwardTo(tm, othersThan(state), newRequests);
+  const newRequests = acceptClientRequests(tm, messages).filter((request) => !known.has(request));
+  forwardRequests(tm, otherVoters(state), newRequests);
 }
 
 /**
@@ -189,18 +190,18 @@ function onStart(tm: Tendermint, durable: DurableState): void {
   if (!recovered.ok) return stopSigning(tm, recovered.error);
   if (!loadStableCheckpoint(tm, recovered)) return stopSigning(tm, corruptionError('stable'));
   // Unstable checkpoints are not restored, because replaying the decisions takes them again.
-  if (!resumeSigning(tm, { ...recovered, checkpoints: [] })) return;
+  if (!resumeSigning(tm, { ...recovered, ownCheckpoints: [] })) return;
   const { decisions, voting, batches } = recovered;
   for (const [n, decision] of decisions) state.decisions.set(n, decision);
   executeReady(tm);
-  const { current } = state;
-  if (voting && voting.n > current.n) return stopSigning(tm, corruptionError('decision'));
-  if (voting?.n === current.n) {
-    Object.assign(current, voting);
-    for (const [digest, batch] of batches) current.batches.set(digest, batch);
-    current.storedDigests.push(...batches.keys());
+  const { currentHeight } = state;
+  if (voting && voting.n > currentHeight.n) return stopSigning(tm, corruptionError('decision'));
+  if (voting?.n === currentHeight.n) {
+    Object.assign(currentHeight, voting);
+    for (const [digest, batch] of batches) currentHeight.batches.set(digest, batch);
+    currentHeight.storedDigests.push(...batches.keys());
   }
-  const { n: height, round, locked } = current;
+  const { n: height, round, locked } = currentHeight;
   note(tm, { note: 'recovered', height, round, lockedRound: locked?.round ?? null });
   resendStatements(tm);
 }
@@ -216,9 +217,9 @@ function onWake(tm: Tendermint): void {
 
 /** Repeats its statements of the round, unchanged, and asks for what it has missed (TM18). */
 function resendStatements(tm: Tendermint): void {
-  const { PROPOSAL, PREVOTE, PRECOMMIT } = tm.state.current.said;
+  const { PROPOSAL, PREVOTE, PRECOMMIT } = tm.state.currentHeight.said;
   for (const body of [PROPOSAL, PREVOTE, PRECOMMIT]) {
     if (body) signAndBroadcast(tm, body);
   }
-  sendStatus(tm, othersThan(tm.state), 'ask');
+  sendStatus(tm, otherVoters(tm.state), 'ask');
 }

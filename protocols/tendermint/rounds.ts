@@ -7,7 +7,7 @@ import { checkpointIfDue } from '#protocols/shared/slots/checkpoints.ts';
 import { executeSlot } from '#protocols/shared/slots/execution.ts';
 import { digestOf } from '#protocols/shared/slots/messages.ts';
 import { weakQuorumOf } from '#protocols/shared/slots/setting.ts';
-import { storeBatch, storeDecision, storeVoting } from './durable.ts';
+import { storeBatch, storeDecision, storeVotingState } from './durable.ts';
 import type { NilReason } from './events.ts';
 import type {
   Decision,
@@ -31,7 +31,7 @@ import {
   stepOf,
   type Tendermint,
 } from './state.ts';
-import { onProof, onVote, onePerSigner } from './votes.ts';
+import { onProof, onVote, oneStatementPerSigner } from './votes.ts';
 
 export const roundSteps: readonly Step[] = ['propose', 'prevote', 'precommit'];
 
@@ -43,8 +43,8 @@ export function applyUponRules(tm: Tendermint): void {
   const { state, rules } = tm;
   for (;;) {
     executeReady(tm);
-    const height = state.current;
-    if (state.stopped !== null) return;
+    const height = state.currentHeight;
+    if (state.stopReason !== null) return;
     if (!rules.isInWindow(height.n, state)) return;
     joinLaterRound(tm);
     const round = roundAt(height, height.round);
@@ -57,10 +57,10 @@ export function applyUponRules(tm: Tendermint): void {
     updateValidValue(tm);
 
     // A quorum of precommits decides (lines 49 to 51; TM11).
-    const { precommits } = height;
+    const { decidingPrecommits: precommits } = height;
     if (!precommits || !rules.mayDecide(precommits, height)) return updateTimers(tm, round);
     const batch = height.batches.get(precommits[0]?.body.digest ?? '') ?? [];
-    keepDecision(tm, { type: 'DECISION', batch, precommits });
+    recordDecision(tm, { type: 'DECISION', batch, precommits });
   }
 }
 
@@ -69,11 +69,11 @@ export function applyUponRules(tm: Tendermint): void {
  * because Byzantine replicas could then keep an idle chain busy.
  */
 export function hasHeightBegun(tm: Tendermint): boolean {
-  const { current, setting } = tm.state;
-  const round = current.rounds.get(0);
-  if (current.round > 0 || current.valid || round?.proposal) return true;
+  const { currentHeight, setting } = tm.state;
+  const round = currentHeight.rounds.get(0);
+  if (currentHeight.round > 0 || currentHeight.valid || round?.proposal) return true;
   if (!waitingRequests(tm).next().done) return true;
-  return round !== undefined && onePerSigner(round).length >= weakQuorumOf(setting);
+  return round !== undefined && oneStatementPerSigner(round).length >= weakQuorumOf(setting);
 }
 
 /** The pending requests, round robin over the members (K11). Drops those that their client has abandoned. */
@@ -87,11 +87,11 @@ export function waitingRequests({ state, context }: Tendermint): Generator<Signe
  */
 function propose(tm: Tendermint): void {
   const { state, rules } = tm;
-  const { n, round, said, batches } = state.current;
+  const { n, round, said, batches } = state.currentHeight;
   if (said.PROPOSAL) return;
   if (proposerOf(n, round, state.setting) !== state.self) return;
   if (!hasHeightBegun(tm)) return;
-  const valid = rules.valueToPropose(state.current);
+  const valid = rules.valueToPropose(state.currentHeight);
   const batch =
     (valid && batches.get(valid.digest)) ??
     firstBatch(waitingRequests(tm), state.setting.voters.length - 1);
@@ -109,7 +109,7 @@ function propose(tm: Tendermint): void {
  */
 function prevoteOn(tm: Tendermint, proposal: Proposal): void {
   const { state, rules } = tm;
-  const { locked, batches } = state.current;
+  const { locked, batches } = state.currentHeight;
   const { height, round, digest, validRound } = proposal;
   if (!batches.has(digest)) return prevoteNil(tm, 'wrong-digest');
   if (!rules.isProven(proposal, state.setting)) return prevoteNil(tm, 'unproven');
@@ -124,9 +124,9 @@ function prevoteOn(tm: Tendermint, proposal: Proposal): void {
 }
 
 function prevoteNil(tm: Tendermint, reason: NilReason): void {
-  const { current, setting } = tm.state;
-  const { n: height, round, locked } = current;
-  roundAt(current, round).refusal = reason;
+  const { currentHeight, setting } = tm.state;
+  const { n: height, round, locked } = currentHeight;
+  roundAt(currentHeight, round).nilReason = reason;
   const proposer = proposerOf(height, round, setting);
   note(tm, {
     note: 'prevotedNil',
@@ -145,12 +145,12 @@ function prevoteNil(tm: Tendermint, reason: NilReason): void {
  */
 function precommitIfQuorum(tm: Tendermint, roundState: Round): void {
   const { state, rules } = tm;
-  const { proof, prevotes } = roundState;
-  const height = state.current;
-  if (proof && rules.mayLock(proof, height)) {
-    const { round, digest } = proof;
-    height.locked = rules.lockOn(proof, height.locked);
-    setValidValue(tm, proof);
+  const { proofOfLock, prevotes } = roundState;
+  const height = state.currentHeight;
+  if (proofOfLock && rules.mayLock(proofOfLock, height)) {
+    const { round, digest } = proofOfLock;
+    height.locked = rules.lockOn(proofOfLock, height.locked);
+    setValidValue(tm, proofOfLock);
     const batch = summarizeBatch(height.batches.get(digest) ?? []);
     note(tm, { note: 'locked', height: height.n, round, batch });
     return signAndBroadcast(tm, { kind: 'PRECOMMIT', height: height.n, round, digest });
@@ -160,58 +160,61 @@ function precommitIfQuorum(tm: Tendermint, roundState: Round): void {
 }
 
 function precommitNil(tm: Tendermint, reason: 'quorum-nil' | 'no-quorum'): void {
-  const { current } = tm.state;
-  const { n: height, round } = current;
-  current.locked = tm.rules.lockAfterNil(current.locked);
+  const { currentHeight } = tm.state;
+  const { n: height, round } = currentHeight;
+  currentHeight.locked = tm.rules.lockAfterNil(currentHeight.locked);
   note(tm, { note: 'precommittedNil', height, round, reason });
   signAndBroadcast(tm, { kind: 'PRECOMMIT', height, round, digest: null });
 }
 
 /** Makes the value of the newest proof the valid value (lines 42 and 43; TM7). */
 function updateValidValue(tm: Tendermint): void {
-  const { current } = tm.state;
-  const oldValid = current.valid;
-  for (const { proof } of current.rounds.values()) {
-    if (proof && tm.rules.isNewerValid(proof, current)) setValidValue(tm, proof);
+  const { currentHeight } = tm.state;
+  const oldValid = currentHeight.valid;
+  for (const { proofOfLock } of currentHeight.rounds.values()) {
+    if (proofOfLock && tm.rules.isNewerValid(proofOfLock, currentHeight))
+      setValidValue(tm, proofOfLock);
   }
-  if (current.valid !== oldValid) storeVoting(tm);
+  if (currentHeight.valid !== oldValid) storeVotingState(tm);
 }
 
 function setValidValue(tm: Tendermint, proof: ProofOfLock): void {
-  const { current } = tm.state;
-  current.valid = proof;
-  const batch = current.batches.get(proof.digest);
-  if (batch) storeBatch(tm, current.n, proof.digest, batch);
+  const { currentHeight } = tm.state;
+  currentHeight.valid = proof;
+  const batch = currentHeight.batches.get(proof.digest);
+  if (batch) storeBatch(tm, currentHeight.n, proof.digest, batch);
 }
 
 /** Signs a proposal or a vote, unless that would equivocate. Persists it, and then sends it to all voters (TM18, K2). */
 export function signAndBroadcast(tm: Tendermint, body: RoundStatement): void {
-  const { current, setting } = tm.state;
+  const { currentHeight, setting } = tm.state;
   const { kind, height, round } = body;
-  if (!tm.rules.maySign(body, current.said))
+  if (!tm.rules.maySign(body, currentHeight.said))
     return note(tm, { note: 'signingRefused', kind, height, round });
-  if (!current.said[kind]) {
-    current.said = { ...current.said, [kind]: body };
-    storeVoting(tm);
+  if (!currentHeight.said[kind]) {
+    currentHeight.said = { ...currentHeight.said, [kind]: body };
+    storeVotingState(tm);
   }
   send(tm, setting.voters, messageOf(tm, body));
 }
 
 /** Wraps a statement in a message, with the batch for a proposal, or the proof of lock for a precommit (TM14). */
 function messageOf(tm: Tendermint, body: RoundStatement): TendermintMessage {
-  const { self, current } = tm.state;
+  const { self, currentHeight } = tm.state;
   switch (body.kind) {
     case 'PROPOSAL':
       return {
         type: body.kind,
         statement: toBeSigned(self, body),
-        batch: current.batches.get(body.digest) ?? [],
+        batch: currentHeight.batches.get(body.digest) ?? [],
       };
     case 'PREVOTE':
       return { type: body.kind, statement: toBeSigned(self, body) };
     case 'PRECOMMIT': {
       const proof =
-        body.digest !== null && current.valid ? tm.rules.proofToRelay(current.valid) : [];
+        body.digest !== null && currentHeight.valid
+          ? tm.rules.proofToRelay(currentHeight.valid)
+          : [];
       return { type: body.kind, statement: toBeSigned(self, body), proof };
     }
   }
@@ -222,26 +225,27 @@ function messageOf(tm: Tendermint, body: RoundStatement): TendermintMessage {
 /** Starts the timer of each step that is due, and cancels the others (lines 21, 34 and 47; TM6, TM9, TM10). */
 function updateTimers(tm: Tendermint, round: Round): void {
   const { state, rules } = tm;
-  const { current, timerRounds } = state;
+  const { currentHeight, timerRounds } = state;
   const threshold = rules.quorum(state.setting);
   for (const step of roundSteps) {
     const timerRound = timerRounds[step];
-    if (timerRound !== null && !rules.isTimerCurrent(timerRound, current)) cancelTimer(tm, step);
-    if (rules.isTimerDue(step, current, round, threshold)) startTimer(tm, step);
-    else if (timerRounds[step] === current.round) cancelTimer(tm, step);
+    if (timerRound !== null && !rules.isTimerCurrent(timerRound, currentHeight))
+      cancelTimer(tm, step);
+    if (rules.isTimerDue(step, currentHeight, round, threshold)) startTimer(tm, step);
+    else if (timerRounds[step] === currentHeight.round) cancelTimer(tm, step);
   }
 }
 
 /** Starts a step's timer. The propose timer does not run on the proposer, or while the chain is idle (TM17). */
 function startTimer(tm: Tendermint, step: Step): void {
-  const { current, timerRounds, setting, self } = tm.state;
+  const { currentHeight, timerRounds, setting, self } = tm.state;
   if (timerRounds[step] !== null) return;
   if (step === 'propose') {
-    if (proposerOf(current.n, current.round, setting) === self) return;
+    if (proposerOf(currentHeight.n, currentHeight.round, setting) === self) return;
     if (!hasHeightBegun(tm)) return;
   }
-  timerRounds[step] = current.round;
-  const ticks = tm.rules.timeoutOf(step, current.round, tm.context.timing, setting);
+  timerRounds[step] = currentHeight.round;
+  const ticks = tm.rules.timeoutOf(step, currentHeight.round, tm.context.timing, setting);
   tm.effects.push({ type: 'setTimer', timer: step, ticksMin: ticks, ticksMax: ticks });
 }
 
@@ -259,25 +263,25 @@ export function cancelTimers(tm: Tendermint): void {
 
 /** Gives up on a step: prevotes nil, precommits nil, or begins the next round (lines 57 to 67; TM6, TM9, TM10). */
 export function onStepTimeout(tm: Tendermint, step: Step): void {
-  const { current, timerRounds } = tm.state;
+  const { currentHeight, timerRounds } = tm.state;
   if (timerRounds[step] === null) return;
   timerRounds[step] = null;
   if (step === 'propose') return prevoteNil(tm, 'no-proposal');
   if (step === 'prevote') return precommitNil(tm, 'no-quorum');
-  const { precommits } = roundAt(current, current.round);
-  beginRound(tm, current.round + 1, [...precommits.values()], 'undecided');
+  const { precommits } = roundAt(currentHeight, currentHeight.round);
+  beginRound(tm, currentHeight.round + 1, [...precommits.values()], 'undecided');
 }
 
 /** Begins a later round in which f + 1 replicas have signed something (lines 55 and 56; TM12). */
 function joinLaterRound(tm: Tendermint): void {
-  const { current } = tm.state;
-  for (const [number, round] of current.rounds) {
-    if (number <= current.round) continue;
-    tryRoundSkip(tm, onePerSigner(round));
-    if (round.proof) tryRoundSkip(tm, round.proof.prevotes);
+  const { currentHeight } = tm.state;
+  for (const [number, round] of currentHeight.rounds) {
+    if (number <= currentHeight.round) continue;
+    tryRoundSkip(tm, oneStatementPerSigner(round));
+    if (round.proofOfLock) tryRoundSkip(tm, round.proofOfLock.prevotes);
   }
-  for (const { body } of current.futureVotes.values()) {
-    const sameRound = [...current.futureVotes.values()].filter(
+  for (const { body } of currentHeight.futureVotes.values()) {
+    const sameRound = [...currentHeight.futureVotes.values()].filter(
       (vote) => vote.body.round === body.round,
     );
     tryRoundSkip(tm, sameRound);
@@ -286,11 +290,11 @@ function joinLaterRound(tm: Tendermint): void {
 
 /** Begins the round of `statements` if it is a later one, and enough distinct voters signed them. */
 function tryRoundSkip(tm: Tendermint, statements: readonly Signed<RoundStatement>[]): void {
-  const { current, setting } = tm.state;
+  const { currentHeight, setting } = tm.state;
   const number = statements[0]?.body.round ?? 0;
-  if (number <= current.round) return;
+  if (number <= currentHeight.round) return;
   const sameRound = statements.filter(
-    ({ body }) => body.height === current.n && body.round === number,
+    ({ body }) => body.height === currentHeight.n && body.round === number,
   );
   const entry = setting.voters.flatMap((id) => sameRound.find(({ signer }) => signer === id) ?? []);
   if (entry.length >= tm.rules.roundSkipThreshold(setting))
@@ -308,16 +312,16 @@ function beginRound(
   entry: Height['entry'],
   reason: 'undecided' | 'others-ahead',
 ): void {
-  const { current, setting } = tm.state;
-  current.round = round;
-  current.entry = entry;
-  current.said = noStatements;
-  storeVoting(tm);
-  const proposer = proposerOf(current.n, round, setting);
-  note(tm, { note: 'roundBegan', height: current.n, round, proposer, reason });
-  for (const [signer, vote] of current.futureVotes) {
-    if (!tm.rules.keepsRound(vote.body.round, current)) continue;
-    current.futureVotes.delete(signer);
+  const { currentHeight, setting } = tm.state;
+  currentHeight.round = round;
+  currentHeight.entry = entry;
+  currentHeight.said = noStatements;
+  storeVotingState(tm);
+  const proposer = proposerOf(currentHeight.n, round, setting);
+  note(tm, { note: 'roundBegan', height: currentHeight.n, round, proposer, reason });
+  for (const [signer, vote] of currentHeight.futureVotes) {
+    if (!tm.rules.keepsRound(vote.body.round, currentHeight)) continue;
+    currentHeight.futureVotes.delete(signer);
     onVote(tm, vote);
   }
 }
@@ -347,19 +351,23 @@ export function onDecision(tm: Tendermint, decision: Decision): boolean {
   if (!rules.isNear(first.height, state) || state.decisions.has(first.height)) return true;
   if (!rules.isCertificate(decision.precommits, state.setting)) return false;
   if (digestOf(decision.batch) !== first.digest) return false;
-  keepDecision(tm, decision);
+  recordDecision(tm, decision);
   return true;
 }
 
-function keepDecision(tm: Tendermint, decision: Decision): void {
-  const { height, digest } = decidedIn(decision);
+function recordDecision(tm: Tendermint, decision: Decision): void {
+  const { height, digest } = decidedValueOf(decision);
   tm.state.decisions.set(height, decision);
   storeBatch(tm, height, digest, decision.batch);
   storeDecision(tm, height, decision);
 }
 
 /** The value that a decision is for, and where it was decided. */
-export function decidedIn(decision: Decision): { height: number; round: number; digest: string } {
+export function decidedValueOf(decision: Decision): {
+  height: number;
+  round: number;
+  digest: string;
+} {
   const [first] = decision.precommits;
   if (!first?.body.digest) throw new Error('a decision has precommits for a value');
   const { height, round, digest } = first.body;
@@ -369,12 +377,12 @@ export function decidedIn(decision: Decision): { height: number; round: number; 
 /** Executes the decided heights in order (TM11). */
 export function executeReady(tm: Tendermint): void {
   const { state, rules } = tm;
-  while (state.stopped === null && rules.isInWindow(state.executed + 1, state)) {
+  while (state.stopReason === null && rules.isInWindow(state.executed + 1, state)) {
     const decision = state.decisions.get(state.executed + 1);
     if (!decision) return;
-    const { digest } = decidedIn(decision);
-    state.current.precommits = decision.precommits;
-    state.current.batches.set(digest, decision.batch);
+    const { digest } = decidedValueOf(decision);
+    state.currentHeight.decidingPrecommits = decision.precommits;
+    state.currentHeight.batches.set(digest, decision.batch);
     executeSlot(tm, digest, decision.batch);
     beginHeight(tm);
     checkpointIfDue(tm);
@@ -386,13 +394,13 @@ export function beginHeight(tm: Tendermint): void {
   const { state } = tm;
   const n = state.executed + 1;
   cancelTimers(tm);
-  if (state.next.n === n) {
-    state.previous = state.current.precommits ? state.current : null;
-    state.current = state.next;
+  if (state.nextHeight.n === n) {
+    state.previousHeight = state.currentHeight.decidingPrecommits ? state.currentHeight : null;
+    state.currentHeight = state.nextHeight;
   } else {
     // The replica has jumped to a checkpoint.
-    state.previous = null;
-    state.current = newHeight(n);
+    state.previousHeight = null;
+    state.currentHeight = newHeight(n);
   }
-  state.next = newHeight(n + 1);
+  state.nextHeight = newHeight(n + 1);
 }

@@ -42,9 +42,9 @@ export interface Round {
   readonly prevotes: Map<ReplicaId, Signed<Prevote>>;
   readonly precommits: Map<ReplicaId, Signed<Precommit>>;
   /** The round's proof of lock, collected from `prevotes` or received as a whole (TM13). */
-  proof: ProofOfLock | null;
+  proofOfLock: ProofOfLock | null;
   /** Why this replica prevoted nil, for screens. */
-  refusal: NilReason | null;
+  nilReason: NilReason | null;
 }
 
 /** This replica's statements in its current round (TM18). */
@@ -87,16 +87,16 @@ export interface Height extends VotingState {
   /** Digests of the batches that this replica has asked for. */
   readonly requestedDigests: string[];
   /** A quorum of precommits for one value. It decides the height once the batch is here. */
-  precommits: Precommits | null;
+  decidingPrecommits: Precommits | null;
 }
 
 export interface TendermintState extends SlotState<Decision> {
   /** Height `executed + 1`. */
-  current: Height;
+  currentHeight: Height;
   /** Messages that have arrived early for the next height. */
-  next: Height;
+  nextHeight: Height;
   /** The last decided height, for screens. */
-  previous: Height | null;
+  previousHeight: Height | null;
   /** Durable. The decisions above the stable checkpoint, by height. */
   readonly decisions: NumberTable<Decision>;
   /** For each step, the round for which its timer runs; `null` if it does not run. */
@@ -105,7 +105,7 @@ export interface TendermintState extends SlotState<Decision> {
   /** For each peer, the last height at which it has decided or locked, according to its own statements. */
   readonly peerHeights: Map<ReplicaId, number>;
   /** This replica has asked for the decisions below this height. */
-  requestedBelow: number;
+  catchUpHeight: number;
   /** The progress when the status timer was set; `null` if the timer does not run. */
   progressAtTimer: string | null;
   /** How often in a row the status timer expired without progress. */
@@ -129,13 +129,13 @@ export function settingOf(voters: readonly ReplicaId[], checkpointEvery = Infini
 
 export function initialState(self: ReplicaId, setting: SlotSetting): TendermintState {
   return {
-    current: newHeight(1),
-    next: newHeight(2),
-    previous: null,
+    currentHeight: newHeight(1),
+    nextHeight: newHeight(2),
+    previousHeight: null,
     decisions: new NumberTable(),
     timerRounds: { propose: null, prevote: null, precommit: null },
     peerHeights: new Map(),
-    requestedBelow: 0,
+    catchUpHeight: 0,
     progressAtTimer: null,
     idleTimeouts: 0,
     ...initialSlotState<Decision>(self, setting),
@@ -155,14 +155,17 @@ export function newHeight(n: number): Height {
     batches: new Map(),
     storedDigests: [],
     requestedDigests: [],
-    precommits: null,
+    decidingPrecommits: null,
   };
 }
 
 /** Height `n`, if this replica keeps statements for it (TM16). */
-export function heightAt({ current, next }: Readonly<TendermintState>, n: number): Height | null {
-  if (n === current.n) return current;
-  if (n === next.n) return next;
+export function heightAt(
+  { currentHeight, nextHeight }: Readonly<TendermintState>,
+  n: number,
+): Height | null {
+  if (n === currentHeight.n) return currentHeight;
+  if (n === nextHeight.n) return nextHeight;
   return null;
 }
 
@@ -174,8 +177,8 @@ export function roundAt({ rounds }: Height, number: number): Round {
       proposal: null,
       prevotes: new Map(),
       precommits: new Map(),
-      proof: null,
-      refusal: null,
+      proofOfLock: null,
+      nilReason: null,
     };
     rounds.set(number, round);
   }

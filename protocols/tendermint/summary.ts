@@ -96,14 +96,23 @@ export function detailOf({ detail }: ReplicaSummary): TendermintDetail | null {
 
 /** Summarizes a replica for screens. The summary's `term` is the height. */
 export function summarize(state: Readonly<TendermintState>): ReplicaSummary {
-  const { self, setting, stopped, executed, stable, current, previous, peerHeights } = state;
-  const leader = proposerOf(current.n, current.round, setting);
+  const {
+    self,
+    setting,
+    stopReason,
+    executed,
+    stable,
+    currentHeight,
+    previousHeight,
+    peerHeights,
+  } = state;
+  const leader = proposerOf(currentHeight.n, currentHeight.round, setting);
   const log = summarizeLog(state);
   const others = setting.voters.filter((id) => id !== self);
   const role = leader === self ? 'leader' : 'follower';
   return {
-    role: stopped === null ? role : 'stopped',
-    term: current.n,
+    role: stopReason === null ? role : 'stopped',
+    term: currentHeight.n,
     leader,
     votedFor: null,
     votes: [],
@@ -114,11 +123,11 @@ export function summarize(state: Readonly<TendermintState>): ReplicaSummary {
       leader === self ? Object.fromEntries(others.map((id) => [id, peerHeights.get(id) ?? 0])) : {},
     snapshotIndex: stable.n,
     configuration: { voters: setting.voters, votersOld: [], learners: [] },
-    assumptionBroken: stopped,
+    assumptionBroken: stopReason,
     executed: { n: executed, history: historyDigestOf(state) },
     detail: {
       quorum: quorumOf(setting),
-      heights: (previous ? [previous, current] : [current]).map((height) =>
+      heights: (previousHeight ? [previousHeight, currentHeight] : [currentHeight]).map((height) =>
         summarizeHeight(height, state),
       ),
     } satisfies TendermintDetail,
@@ -126,16 +135,21 @@ export function summarize(state: Readonly<TendermintState>): ReplicaSummary {
 }
 
 /** The decided heights above the stable checkpoint, and the value that the replica is locked on or was offered. */
-function summarizeLog({ decisions, executed, current }: Readonly<TendermintState>): EntrySummary[] {
+function summarizeLog({
+  decisions,
+  executed,
+  currentHeight,
+}: Readonly<TendermintState>): EntrySummary[] {
   const entryOf = (index: number, batch: Batch): EntrySummary => {
     const kind = batch.length === 0 ? 'noop' : 'command';
     return { index, term: index, kind, batch: summarizeBatch(batch), ...writerOf(batch) };
   };
   const decided = decisions.entries().filter(([n]) => n <= executed);
   const log = decided.map(([n, { batch }]) => entryOf(n, batch));
-  const pendingValue = current.locked ?? current.rounds.get(current.round)?.proposal?.body;
-  const batch = pendingValue && current.batches.get(pendingValue.digest);
-  if (batch) log.push(entryOf(current.n, batch));
+  const pendingValue =
+    currentHeight.locked ?? currentHeight.rounds.get(currentHeight.round)?.proposal?.body;
+  const batch = pendingValue && currentHeight.batches.get(pendingValue.digest);
+  if (batch) log.push(entryOf(currentHeight.n, batch));
   return log.slice(-logTailMax);
 }
 
@@ -153,7 +167,7 @@ function summarizeHeight(
     lock ? { round: lock.round, value: letterOf(lock.digest) } : null;
   const locked = lockOf(height.locked);
   const valid = lockOf(height.valid);
-  const decided = lockOf(height.precommits?.[0]?.body);
+  const decided = lockOf(height.decidingPrecommits?.[0]?.body);
   /** The replica's own vote is shown at once, before its host has signed it. */
   const row = (votes: ReadonlyMap<ReplicaId, Signed<Vote>>, ownVote: Vote | null): string =>
     setting.voters
@@ -164,7 +178,7 @@ function summarizeHeight(
   const rounds = shownRounds
     .sort(([a], [b]) => a - b)
     .slice(-roundsShownMax)
-    .map(([round, { proposal, prevotes, precommits, refusal }]) => {
+    .map(([round, { proposal, prevotes, precommits, nilReason: refusal }]) => {
       const signed = round === height.round ? height.said : null;
       const proposed = proposal?.body ?? signed?.PROPOSAL;
       return {
@@ -230,11 +244,11 @@ class TendermintClassifier implements MessageClassifier<TendermintMessage> {
   readonly #lastHeightSent = new Map<string, number>();
   #isStatusReply = false;
 
-  begin(cause: Parameters<MessageClassifier<TendermintMessage>['begin']>[0]): void {
+  beginStep(cause: Parameters<MessageClassifier<TendermintMessage>['beginStep']>[0]): void {
     this.#isStatusReply = cause?.message.type === 'STATUS';
   }
 
-  sort(to: ReplicaId, message: TendermintMessage): string {
+  classify(to: ReplicaId, message: TendermintMessage): string {
     const { type } = message;
     if (type === 'CHECKPOINT') return 'checkpoint';
     if (type === 'REQUEST') return 'client';
@@ -250,7 +264,7 @@ class TendermintClassifier implements MessageClassifier<TendermintMessage> {
 
 export const counts: MessageCountSpec<TendermintMessage> = {
   kinds: ['PROPOSAL', 'PREVOTE', 'PRECOMMIT'].map((id) => ({ id, title: id })),
-  apart: [
+  overheadKinds: [
     { id: 'nil', title: 'votes for nil' },
     { id: 'again', title: 'sent again, or in a later round' },
     { id: 'checkpoint', title: 'checkpoints' },
@@ -264,6 +278,6 @@ export const counts: MessageCountSpec<TendermintMessage> = {
       perDecision: (n) => messagesPer('decision', n),
     },
   ],
-  decided: ({ commitIndex }) => commitIndex,
-  sorter: () => new TendermintClassifier(),
+  decisionCount: ({ commitIndex }) => commitIndex,
+  createClassifier: () => new TendermintClassifier(),
 };

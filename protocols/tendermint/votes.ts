@@ -40,12 +40,12 @@ export function onProposal(tm: Tendermint, from: ReplicaId, message: ProposalMes
   const height = heightAt(state, body.height);
   if (!height || !rules.keepsRound(body.round, height)) return;
   if (signer !== proposerOf(body.height, body.round, state.setting)) {
-    return noteRefused(tm, statement, 'not-proposer');
+    return noteProposalRefused(tm, statement, 'not-proposer');
   }
   const round = roundAt(height, body.round);
   const existing = round.proposal?.body;
   if (existing && existing.digest !== body.digest) {
-    noteRefused(tm, statement, 'second-digest');
+    noteProposalRefused(tm, statement, 'second-digest');
     return onBatch(tm, batch);
   }
   if (!height.batches.has(body.digest)) {
@@ -57,7 +57,7 @@ export function onProposal(tm: Tendermint, from: ReplicaId, message: ProposalMes
   onProof(tm, body.proof);
 }
 
-function noteRefused(
+function noteProposalRefused(
   tm: Tendermint,
   { signer, body }: Signed<Proposal>,
   reason: 'not-proposer' | 'second-digest',
@@ -114,8 +114,13 @@ function certifyIfQuorum(tm: Tendermint, height: Height, vote: Vote): void {
   const matching = [...votes.values()].filter((other) => matches(other.body, vote));
   if (matching.length !== threshold) return;
 
-  if (vote.kind === 'PRECOMMIT') height.precommits ??= matching as Precommits;
-  else round.proof ??= { round: vote.round, digest: vote.digest, prevotes: matching as Prevotes };
+  if (vote.kind === 'PRECOMMIT') height.decidingPrecommits ??= matching as Precommits;
+  else
+    round.proofOfLock ??= {
+      round: vote.round,
+      digest: vote.digest,
+      prevotes: matching as Prevotes,
+    };
 }
 
 /**
@@ -140,28 +145,32 @@ export function onProof(tm: Tendermint, prevotes: Prevotes): void {
   if (!first || first.digest === null) return;
   const height = heightAt(state, first.height);
   if (!height || !rules.keepsRound(first.round, height)) return;
-  if (height.rounds.get(first.round)?.proof) return;
+  if (height.rounds.get(first.round)?.proofOfLock) return;
   if (!rules.isCertificate(prevotes, state.setting)) return;
 
-  roundAt(height, first.round).proof = { round: first.round, digest: first.digest, prevotes };
+  roundAt(height, first.round).proofOfLock = { round: first.round, digest: first.digest, prevotes };
 }
 
 /** One statement of each replica that has signed anything in the round (TM12). */
-export function onePerSigner({ proposal, prevotes, precommits }: Round): Signed<RoundStatement>[] {
+export function oneStatementPerSigner({
+  proposal,
+  prevotes,
+  precommits,
+}: Round): Signed<RoundStatement>[] {
   const bySigner = new Map<ReplicaId, Signed<RoundStatement>>([...precommits, ...prevotes]);
   if (proposal && !bySigner.has(proposal.signer)) bySigner.set(proposal.signer, proposal);
   return [...bySigner.values()];
 }
 
 /** The digests of the batches that the current height lacks: of its decision, and of proofs newer than `valid`. */
-export function missingBatches({ rounds, batches, valid, precommits }: Height): string[] {
-  const decided = precommits?.[0]?.body.digest;
+export function missingBatches({ rounds, batches, valid, decidingPrecommits }: Height): string[] {
+  const decided = decidingPrecommits?.[0]?.body.digest;
   if (decided) return batches.has(decided) ? [] : [decided];
   const missing: string[] = [];
-  for (const { proof } of rounds.values()) {
-    if (!proof || proof.round <= (valid?.round ?? -1)) continue;
-    if (batches.has(proof.digest) || missing.includes(proof.digest)) continue;
-    missing.push(proof.digest);
+  for (const { proofOfLock } of rounds.values()) {
+    if (!proofOfLock || proofOfLock.round <= (valid?.round ?? -1)) continue;
+    if (batches.has(proofOfLock.digest) || missing.includes(proofOfLock.digest)) continue;
+    missing.push(proofOfLock.digest);
   }
   return missing;
 }
@@ -171,11 +180,11 @@ export function missingBatches({ rounds, batches, valid, precommits }: Height): 
  * (TM7).
  */
 export function onBatch(tm: Tendermint, batch: Batch): void {
-  const { current } = tm.state;
-  const missing = missingBatches(current);
+  const { currentHeight } = tm.state;
+  const missing = missingBatches(currentHeight);
   if (missing.length === 0) return;
   const digest = digestOf(batch);
-  if (missing.includes(digest)) current.batches.set(digest, batch);
+  if (missing.includes(digest)) currentHeight.batches.set(digest, batch);
 }
 
 /**
@@ -189,17 +198,17 @@ export function relevanceOf(
   if (message.type === 'CHECKPOINT') return relevanceOfCheckpoint(state, message.statement);
   if (message.type !== 'PREVOTE' && message.type !== 'PRECOMMIT') return 'needed';
   const { body } = message.statement;
-  const { current, self, setting } = state;
-  if (body.round > 0 || body.digest === null || body.height > current.n) return 'needed';
-  if (body.height < current.n) return 'settled';
-  const round = current.rounds.get(0);
-  if (body.kind === 'PREVOTE' && round?.proof?.digest === body.digest) return 'settled';
-  const ownVote = current.said[body.kind];
+  const { currentHeight, self, setting } = state;
+  if (body.round > 0 || body.digest === null || body.height > currentHeight.n) return 'needed';
+  if (body.height < currentHeight.n) return 'settled';
+  const round = currentHeight.rounds.get(0);
+  if (body.kind === 'PREVOTE' && round?.proofOfLock?.digest === body.digest) return 'settled';
+  const ownVote = currentHeight.said[body.kind];
   let count = ownVote && matches(ownVote, body) ? 1 : 0;
   for (const [signer, vote] of round ? votesIn(round, body.kind) : []) {
     if (signer !== self && matches(vote.body, body)) count++;
   }
   const validRound = body.kind === 'PREVOTE' ? body.validRound : null;
-  const countsFor = `${body.kind} ${body.height} ${body.digest} ${validRound}`;
-  return { countsFor, wanted: quorumOf(setting) - count };
+  const tallyKey = `${body.kind} ${body.height} ${body.digest} ${validRound}`;
+  return { tallyKey, votesNeeded: quorumOf(setting) - count };
 }

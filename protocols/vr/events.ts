@@ -27,7 +27,7 @@ const eventSpecs = {
     'election',
     { view: number },
     '{who} heard no primary[ for {waited}] and asks for view {view}',
-    { rule: 'VR12', stepOf: viewChangeLabel },
+    { rule: 'VR12', activity: viewChangeLabel },
   ),
   viewChangeStarted: event(
     'election',
@@ -52,14 +52,14 @@ const eventSpecs = {
         restarted: 'VR20',
         'goes-on': 'VR21',
       },
-      stepOf: { majority: viewChangeLabel, 'others-left': viewChangeLabel },
+      activity: { majority: viewChangeLabel, 'others-left': viewChangeLabel },
     },
   ),
   viewStarted: event(
     'election',
     { view: number, offered: replicasField(), winner: replica, op: opCountField },
     '{who} starts view {view}. It compared the logs of {offered}, and chose that of {winner}, with {op}',
-    { rule: 'VR9', groupLabel: viewChangeLabel, leads: 'view' },
+    { rule: 'VR9', groupLabel: viewChangeLabel, ledTermField: 'view' },
   ),
   viewJoined: event(
     'plain',
@@ -125,8 +125,8 @@ export type VrNote = NoteOf<typeof eventSpecs>;
 export function requestProgressOf(
   { note }: VrNote,
   from: ReplicaId,
-  { of }: LeaderRequest,
+  { requester }: LeaderRequest,
 ): RequestProgress | null {
-  if (note === 'viewStarted' || (note === 'operationRefused' && from === of)) return 'over';
-  return note === 'viewChangeStarted' && from === of ? 'goes on' : null;
+  if (note === 'viewStarted' || (note === 'operationRefused' && from === requester)) return 'over';
+  return note === 'viewChangeStarted' && from === requester ? 'goes on' : null;
 }

@@ -2,7 +2,8 @@
 import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 
 export const vrGuide: Guide = {
-  idea: 'The replicas are the primary in turn: the number of the view says whose turn it is. The primary numbers each command, and sends it to the backups. The command is committed once a majority has it. If the primary falls silent, the others move to the next view. Its primary collects the logs of a majority, and continues the most recent one. The paper needs no disk: a replica that restarts gets its log back from the others. Here that is a switch.',
+  overview:
+    'The replicas are the primary in turn: the number of the view says whose turn it is. The primary numbers each command, and sends it to the backups. The command is committed once a majority has it. If the primary falls silent, the others move to the next view. Its primary collects the logs of a majority, and continues the most recent one. The paper needs no disk: a replica that restarts gets its log back from the others. Here that is a switch.',
   paper: {
     title: 'Viewstamped Replication Revisited',
     authors: 'Liskov and Cowling',
@@ -14,8 +15,8 @@ export const vrGuide: Guide = {
     PrepareOk: 'a backup has it, and all before it',
     Commit: 'the primary says what is committed',
   },
-  rules: { folder: 'vr', ids: /^VR\d+$/, first: ['VR3', 'VR4', 'VR7', 'VR9'] },
-  uses: [
+  rules: { folder: 'vr', idPattern: /^VR\d+$/, keyRuleIds: ['VR3', 'VR4', 'VR7', 'VR9'] },
+  realWorldUses: [
     {
       system: 'TigerBeetle',
       usage:

@@ -26,7 +26,7 @@ export function startView(vr: Vr, rankedOffers: readonly LogOffer[], winner: Rep
   note(vr, { note: 'viewStarted', view, offered, winner, op: lastIndexOf(log) });
   // Every sender of a DoViewChange has the log up to here. Other replicas fetch what they lack.
   const after = Math.max(log.baseIndex, Math.min(state.commitIndex, ...commitNumbers));
-  send(vr, vr.others, { type: 'StartView', view, log: logPartAfter(state, after) });
+  send(vr, vr.peers, { type: 'StartView', view, log: logPartAfter(state, after) });
   sendPrepareOk(vr, state.self);
 }
 
@@ -40,10 +40,10 @@ export function becomePrimary(vr: Vr, rankedOffers: readonly LogOffer[]): void {
   const primary: Primary = {
     ackedOps: voters.map(() => 0),
     ackedRounds: voters.map(() => 0),
-    recentActive: new Set(),
+    activeReplicas: new Set(),
     clientTable: new Map(),
     opAtViewStart: lastIndexOf(log),
-    commitSent: commitIndex,
+    lastCommitSent: commitIndex,
     rankedOffers,
     ...initialLeaderRole(),
   };

@@ -47,9 +47,9 @@ function prepareEntries(vr: Vr, primary: Primary, entries: readonly LogEntry[]):
   while (op < lastIndexOf(log)) {
     const batch = entriesFrom(log, op + 1);
     op += batch.length;
-    send(vr, vr.others, { type: 'Prepare', view, op, entries: batch, commit });
+    send(vr, vr.peers, { type: 'Prepare', view, op, entries: batch, commit });
   }
-  primary.commitSent = commit;
+  primary.lastCommitSent = commit;
   vr.effects.push({ type: 'persist', writes });
   sendPrepareOk(vr, self);
 }
@@ -63,7 +63,7 @@ export function onPrepareOk(vr: Vr, from: ReplicaId, message: Message<'PrepareOk
 
   const { ackedOps, ackedRounds } = primary;
   const index = voters.indexOf(from);
-  primary.recentActive.add(from);
+  primary.activeReplicas.add(from);
   ackedOps[index] = Math.max(ackedOps[index] ?? 0, message.op);
   // Only a Byzantine replica acknowledges a heartbeat round that has not begun.
   if (message.round <= primary.round)
@@ -81,7 +81,7 @@ export function onPrepareOk(vr: Vr, from: ReplicaId, message: Message<'PrepareOk
 
 /** §4.1, step 6: no Prepare came in time to carry the commit number, so a Commit does (VR5). */
 export function onCommitNoticeTimeout(vr: Vr, primary: Primary): void {
-  if (primary.commitSent < vr.state.commitIndex) sendCommit(vr, primary, 0);
+  if (primary.lastCommitSent < vr.state.commitIndex) sendCommit(vr, primary, 0);
 }
 
 /** §4.2: the primary sends a Commit as its heartbeat, so that the backups do not ask for the next view. */
@@ -93,11 +93,11 @@ export function onHeartbeatTimeout(vr: Vr, primary: Primary): void {
 /** A primary that no majority has answered since the last check leaves its view (VR12). Our addition. */
 export function onCheckQuorumTimeout(vr: Vr, primary: Primary): void {
   const { state, rules, context } = vr;
-  primary.recentActive.add(state.self);
+  primary.activeReplicas.add(state.self);
   if (!rules.isQuorumActive(primary, state.voters)) {
     return changeView(vr, state.currentTerm + 1, 'quorum-lost');
   }
-  primary.recentActive.clear();
+  primary.activeReplicas.clear();
   armTimer(vr, timers.checkQuorum, context.timing.electionTicksMax);
 }
 
@@ -111,14 +111,14 @@ function beginHeartbeatRound(vr: Vr, primary: Primary): void {
 
 function sendCommit(vr: Vr, primary: Primary, round: number): void {
   const { log, currentTerm: view, commitIndex: commit } = vr.state;
-  primary.commitSent = commit;
-  send(vr, vr.others, { type: 'Commit', view, op: lastIndexOf(log), commit, round });
+  primary.lastCommitSent = commit;
+  send(vr, vr.peers, { type: 'Commit', view, op: lastIndexOf(log), commit, round });
 }
 
 /** The hooks that the shared log layer calls on the primary: to order requests, and to confirm reads. */
 export const leaderHooks: LeaderHooks<Vr, Primary> = {
-  admit: admitRequests,
-  order: prepareEntries,
+  dropDuplicates: admitRequests,
+  appendAndReplicate: prepareEntries,
   mayGiveReadIndex: ({ state, rules }, primary) => rules.mayGiveReadIndex(state, primary),
   beginRound: beginHeartbeatRound,
   confirmedRound: (_vr, primary) => majorityIndex(primary.ackedRounds),
@@ -181,7 +181,7 @@ function isFromPrimary({ state, rules }: Vr, from: ReplicaId, view: number): boo
 function followPrimary(vr: Vr, primary: ReplicaId, view: number): void {
   const { state } = vr;
   if (view > state.currentTerm) enterView(vr, view);
-  if (state.nextViewVotes.size > 0) state.nextViewVotes.clear();
+  if (state.nextViewVoters.size > 0) state.nextViewVoters.clear();
   if (state.role.name === 'changing') state.role.isPrimaryHeard = true;
   if (state.role.name === 'backup') state.leaderId = primary;
   armViewTimeout(vr);

@@ -24,43 +24,48 @@ const readModes = ['index', 'local'] as const;
 const terms: Terms = {
   ...crashTerms,
   ...viewTerms,
-  votes: (votes, quorum) => `${votes} for the next view, ${quorum} needed`,
+  voteCountText: (votes, quorum) => `${votes} for the next view, ${quorum} needed`,
   entry: 'operation',
   anEntry: 'an operation',
   entries: 'operations',
-  emptyLog: 'No operation yet.',
-  position: (index) => `operation ${index}`,
+  emptyLogText: 'No operation yet.',
+  positionText: (index) => `operation ${index}`,
   executedText: (count, upTo) =>
     `${count === 1 ? '1 operation is' : `${count} operations are`} committed, up to ${upTo}`,
-  onDisk: 'its view and its log, unless the room runs in memory only',
-  withoutLeader: (withinMs) => `A new primary within about ${seconds(withinMs)}.`,
+  durableStateText: 'its view and its log, unless the room runs in memory only',
+  leaderFailureText: (withinMs) => `A new primary within about ${seconds(withinMs)}.`,
   letters: [
     {
-      message: 'StartViewChange',
+      messageType: 'StartViewChange',
       letters: 'VC',
       name: 'start view change',
       meaning: 'its sender asks for the next view',
     },
     {
-      message: 'DoViewChange',
+      messageType: 'DoViewChange',
       letters: 'DV',
       name: 'do view change',
       meaning: 'offers a log to the new primary',
     },
-    { message: 'StartView', letters: 'SV', name: 'start view', meaning: 'brings the chosen log' },
+    {
+      messageType: 'StartView',
+      letters: 'SV',
+      name: 'start view',
+      meaning: 'brings the chosen log',
+    },
   ],
-  dots: [
+  dotLegend: [
     { shape: 'request', heavy: false, meaning: 'Commit: a heartbeat, in the colour of its view' },
     { shape: 'request', heavy: true, meaning: 'Brings operations or a command, or asks for a log' },
     { shape: 'granted', heavy: false, meaning: 'Answer: yes' },
     { shape: 'refused', heavy: false, meaning: 'Answer: no' },
   ],
-  legend: {
+  roleLegend: {
     leader: 'Primary: orders the operations of its view, v3',
     candidate: 'Changes views: 2 of 5 do, the tick is the majority',
     follower: 'Backup; the arc is its patience with the primary',
   },
-  says: ({ name }) =>
+  describeMessage: ({ name }) =>
     ({
       Prepare: 'sends operations',
       PrepareOk: 'accepts your entries',
@@ -97,13 +102,13 @@ export const vr: Protocol<VrMessage, VrState, VrNote> = {
   name: 'vr',
   title: 'Viewstamped Replication',
   tagline: 'The replicas lead in turn',
-  promise:
+  whenToChoose:
     'For replicas that crash. Nobody is elected: they lead in turn, and can even do without disks.',
   terms,
   version: 3,
   message: messageSchema,
   codec,
-  counts,
+  messageCounts: counts,
   clientMessage: v.union([clientRequestSchema, clientQuerySchema(readModes)]),
   events: vrEvents,
   requestProgressOf,
@@ -112,10 +117,10 @@ export const vr: Protocol<VrMessage, VrState, VrNote> = {
   votersMin: 1,
   votersMax: limits.votersMax,
   quorum: majority,
-  waitTicks,
+  outageDelayTicks: waitTicks,
   switches: [memoryOnlySwitch],
   repliesNeeded: () => 1,
-  reads: () => readModes,
+  readModes: () => readModes,
   operations: ['transferLeadership'],
   create: (context) => createReplica(context),
   guide: async () => (await import('./guide.ts')).vrGuide,

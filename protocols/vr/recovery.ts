@@ -8,7 +8,7 @@ import { armResendTimer, changeRole, note, send, type Vr, type VrState } from '.
 /** §4.3, step 1: stops taking part in the protocol, and sends Recovery to all others (VR16). */
 export function startRecovery(vr: Vr): void {
   const { transfer } = vr.state;
-  changeRole(vr, { name: 'recovering', answers: new Map() });
+  changeRole(vr, { name: 'recovering', responses: new Map() });
   vr.state.pausedTransfer = transfer;
   sendRecovery(vr);
 }
@@ -17,7 +17,7 @@ export function startRecovery(vr: Vr): void {
 export function sendRecovery(vr: Vr): void {
   const { incarnation: nonce, incarnations } = vr.state;
   armResendTimer(vr);
-  send(vr, vr.others, { type: 'Recovery', nonce, lives: incarnations });
+  send(vr, vr.peers, { type: 'Recovery', nonce, lives: incarnations });
 }
 
 /** §4.3, step 2: a replica in status normal answers with its view, and the primary also with its log (VR17). */
@@ -46,10 +46,10 @@ export function onRecoveryResponse(
   const hasChosen = state.transfer !== null;
   if (hasChosen) return;
 
-  role.answers.set(from, message);
+  role.responses.set(from, message);
   const primary = rules.recoverySource(role, state.voters);
   if (primary === null) return;
-  const primaryResponse = role.answers.get(primary);
+  const primaryResponse = role.responses.get(primary);
   if (!primaryResponse?.log) return;
   state.currentTerm = primaryResponse.view;
   state.transfer = beginCopy(primary, 0);
@@ -71,7 +71,7 @@ export function mergeIncarnations(vr: Vr, from: ReplicaId, received: readonly nu
 
   for (const [index, id] of voters.entries()) {
     if (!isOutdated(before, index)) continue;
-    const hadAnswered = dropAnswerOf(id, state.role);
+    const hadAnswered = dropResponseFrom(id, state.role);
     if (hadAnswered) note(vr, { note: 'formerLifeIgnored', of: id });
   }
   if (!isOutdated(received, voters.indexOf(from))) return true;
@@ -80,8 +80,8 @@ export function mergeIncarnations(vr: Vr, from: ReplicaId, received: readonly nu
 }
 
 /** Drops the DoViewChange or RecoveryResponse of `id`, and returns whether there was one. A chosen log stays chosen. */
-function dropAnswerOf(id: ReplicaId, role: VrState['role']): boolean {
-  if (role.name === 'changing') return role.offers.delete(id);
-  if (role.name === 'recovering') return role.answers.delete(id);
+function dropResponseFrom(id: ReplicaId, role: VrState['role']): boolean {
+  if (role.name === 'changing') return role.logOffers.delete(id);
+  if (role.name === 'recovering') return role.responses.delete(id);
   return false;
 }

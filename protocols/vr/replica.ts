@@ -12,7 +12,7 @@ import type {
 } from '#protocols/shared/contract/replica.ts';
 import { corruptionError } from '#protocols/shared/kit/corruption.ts';
 import { compactIfDue } from '#protocols/shared/log/catching-up.ts';
-import { onProxyMessage, onRequest, updateClients } from '#protocols/shared/log/clients.ts';
+import { onProxyMessage, onRequest, advanceClientRequests } from '#protocols/shared/log/clients.ts';
 import { loadLog, stopReasonIn } from '#protocols/shared/log/durable.ts';
 import { endQuotaPeriod, quotaPeriodTimer } from '#protocols/shared/log/transfers.ts';
 import { lastIndexOf } from '#protocols/shared/log/log.ts';
@@ -64,16 +64,16 @@ export function createReplica(
   rules: honestRules.Rules = honestRules,
 ): Replica<VrMessage, VrState, VrNote> {
   const state = initialState(context);
-  const others = context.voters.filter((id) => id !== context.self);
+  const peers = context.voters.filter((id) => id !== context.self);
   // The rules are copied, because in a bundle every read from a module's namespace calls a getter.
-  const vr: Vr = { state, context, rules: { ...rules }, leaderHooks, others, effects: [] };
+  const vr: Vr = { state, context, rules: { ...rules }, leaderHooks, peers, effects: [] };
   return {
     state,
     step(event) {
       const effects: VrEffect[] = [];
       vr.effects = effects;
       handleEvent(vr, event);
-      updateClients(vr);
+      advanceClientRequests(vr);
       compactIfDue(vr);
       // In memory-only mode, only the start is written, so that the replica can later detect a restart.
       const mayWrite = !state.isMemoryOnly || event.type === 'start';
@@ -134,7 +134,7 @@ function restartFromDisk(vr: Vr, durable: DurableState): void {
   if (!v.is(storedViewsSchema, views)) return stopVoting(vr, corruptionError('view'));
   const [view, lastNormal] = views;
   state.currentTerm = view;
-  state.lastNormal = lastNormal;
+  state.lastNormalView = lastNormal;
   const error = loadLog(vr, durable, view) ?? stopReasonIn(durable);
   if (error !== null) return stopVoting(vr, error);
 
@@ -243,7 +243,7 @@ function onOperate(vr: Vr, operation: OperatorRequest): void {
     note(vr, { note: 'operationRefused', operation: operation.type, reason });
   if (operation.type !== 'transferLeadership') return refuse('fixed-seats');
   if (role.name !== 'leader') return refuse('not-leader');
-  if (!vr.others.includes(operation.to)) return refuse('not-a-backup');
+  if (!vr.peers.includes(operation.to)) return refuse('not-a-backup');
   const distance = voters.indexOf(operation.to) - voters.indexOf(self);
   changeView(vr, view + ((distance + voters.length) % voters.length), 'hands-over');
 }

@@ -46,13 +46,13 @@ export function mayGiveReadIndex({ commitIndex }: VrState, { opAtViewStart }: Pr
 // The view change (§4.2).
 
 /** A replica leaves its view only if a majority wants that, itself included (VR12). */
-export function mayLeaveView({ self, nextViewVotes, voters }: VrState): boolean {
-  return nextViewVotes.has(self) && isMajority(nextViewVotes, voters);
+export function mayLeaveView({ self, nextViewVoters, voters }: VrState): boolean {
+  return nextViewVoters.has(self) && isMajority(nextViewVoters, voters);
 }
 
 /** A primary that no majority answers leaves its view (VR12). Its heartbeats would keep the backups waiting. */
-export function isQuorumActive({ recentActive }: Primary, voters: readonly ReplicaId[]): boolean {
-  return isMajority(recentActive, voters);
+export function isQuorumActive({ activeReplicas }: Primary, voters: readonly ReplicaId[]): boolean {
+  return isMajority(activeReplicas, voters);
 }
 
 /**
@@ -71,8 +71,8 @@ export function viewTimeoutOf(
 }
 
 /** A log is offered with the last view in which its replica was normal, whatever the views of its operations (VR8). */
-export function lastNormalOf({ lastNormal }: VrState): number {
-  return lastNormal;
+export function lastNormalOf({ lastNormalView }: VrState): number {
+  return lastNormalView;
 }
 
 /** §4.2, step 3: the log with the highest last normal view wins; on a tie, the longest (VR9). */
@@ -83,10 +83,10 @@ export function isMoreRecent(a: LogOffer, b: LogOffer): boolean {
 
 /** The logs to choose from, once a majority has offered them; else none (VR9). The primary's own is the first. */
 export function logsToCompare(
-  { offers }: ViewChangeRole,
+  { logOffers }: ViewChangeRole,
   voters: readonly ReplicaId[],
 ): LogOffer[] {
-  return offers.size >= majority(voters.length) ? [...offers.values()] : [];
+  return logOffers.size >= majority(voters.length) ? [...logOffers.values()] : [];
 }
 
 // State transfer (§5.2).
@@ -97,9 +97,9 @@ export function logsToCompare(
  */
 export function commonPrefixEnd(
   otherLastNormal: number,
-  { lastNormal, log, commitIndex }: VrState,
+  { lastNormalView, log, commitIndex }: VrState,
 ): number {
-  return otherLastNormal === lastNormal ? lastIndexOf(log) : commitIndex;
+  return otherLastNormal === lastNormalView ? lastIndexOf(log) : commitIndex;
 }
 
 /** A replica gives its log only in the view asked for: if it is normal, or to the new primary that chose it (VR15). */
@@ -112,13 +112,13 @@ export function maySendState(from: ReplicaId, view: number, state: VrState): boo
 
 /** The replica to recover from: the primary of the highest view in a majority of responses, or `null` (VR18). */
 export function recoverySource(
-  { answers }: RecoveringRole,
+  { responses }: RecoveringRole,
   voters: readonly ReplicaId[],
 ): ReplicaId | null {
-  if (answers.size < majority(voters.length)) return null;
-  const view = Math.max(...[...answers.values()].map((answer) => answer.view));
+  if (responses.size < majority(voters.length)) return null;
+  const view = Math.max(...[...responses.values()].map((answer) => answer.view));
   const primary = primaryOf(view, voters);
-  return answers.get(primary)?.view === view ? primary : null;
+  return responses.get(primary)?.view === view ? primary : null;
 }
 
 /** A restarted replica may have forgotten its messages, so those of an earlier incarnation no longer count (VR19). */

@@ -10,7 +10,7 @@ import {
   type CatchUpPart,
   type LogCopy,
   lastCopiedIndex,
-  isComplete,
+  isCopyComplete,
   bufferEntries,
   serveLogPart,
   nextPartRequest,
@@ -64,7 +64,7 @@ export function onGetState(vr: Vr, from: ReplicaId, message: Message<'GetState'>
   const { state, rules } = vr;
   const { view, wanted } = message;
   if (!rules.maySendState(from, view, state)) return;
-  if (state.role.name === 'leader') state.role.recentActive.add(from);
+  if (state.role.name === 'leader') state.role.activeReplicas.add(from);
   const log = serveLogPart(vr, from, wanted);
   if (log) send(vr, [from], { type: 'NewState', view, log });
 }
@@ -93,7 +93,7 @@ export function addLaterLogPart(vr: Vr, transfer: LogCopy, part: CatchUpPart): v
 }
 
 function continueTransfer(vr: Vr, transfer: LogCopy): void {
-  if (isComplete(transfer)) return adoptLog(vr, transfer);
+  if (isCopyComplete(transfer)) return adoptLog(vr, transfer);
   if (vr.state.role.name === 'recovering') armViewTimeout(vr);
   sendGetState(vr, transfer);
 }
@@ -103,14 +103,14 @@ function adoptLog(vr: Vr, transfer: LogCopy): void {
   const { state } = vr;
   const { role, currentTerm: view } = state;
   const wasNormal = role.name === 'backup';
-  if (!wasNormal && (transfer.last ?? 0) < state.commitIndex) {
+  if (!wasNormal && (transfer.targetIndex ?? 0) < state.commitIndex) {
     return stopVoting(vr, `the log of view ${view} lacks a committed operation`);
   }
   // Prepares may have filled the gap meanwhile, and the backup has acknowledged them (VR13).
   const isOutdated = wasNormal && lastCopiedIndex(transfer) <= lastIndexOf(state.log);
   const writes = isOutdated ? [] : adoptCopy(vr, transfer);
   if (!writes) return stopVoting(vr, `the snapshot of view ${view} is damaged`);
-  state.lastNormal = view;
+  state.lastNormalView = view;
   persistViews(vr, writes);
 
   const isNewPrimary = role.name === 'changing' && role.rankedOffers.length > 0;
@@ -121,5 +121,5 @@ function adoptLog(vr: Vr, transfer: LogCopy): void {
     note(vr, { note: name, view, primary: transfer.from });
   }
   sendPrepareOk(vr, transfer.from);
-  commitUpTo(vr, transfer.commit);
+  commitUpTo(vr, transfer.commitIndex);
 }

@@ -27,13 +27,13 @@ export interface Primary extends LeaderRole {
   /** In roster order: the last heartbeat round that each replica acknowledged; at most `round`. */
   readonly ackedRounds: number[];
   /** The replicas that responded since the last quorum check. */
-  readonly recentActive: Set<ReplicaId>;
+  readonly activeReplicas: Set<ReplicaId>;
   /** The client table's part for requests that are in the log and not executed: the `seq` of each, by client. */
   readonly clientTable: Map<ClientId, Set<number>>;
   /** The end of the log when the view started. */
   readonly opAtViewStart: number;
   /** The commit number that the primary last sent to the backups; `lastCommitSent <= commitIndex`. */
-  commitSent: number;
+  lastCommitSent: number;
   /** The logs that the primary compared in the view change, the chosen one first. Only screens read them. */
   readonly rankedOffers: readonly LogOffer[];
 }
@@ -47,11 +47,11 @@ export interface LogOffer extends Omit<Message<'DoViewChange'>, 'type' | 'view' 
 export interface ViewChangeRole {
   readonly name: 'changing';
   /** The DoViewChange messages by sender; empty except at the new primary. */
-  readonly offers: Map<ReplicaId, LogOffer>;
+  readonly logOffers: Map<ReplicaId, LogOffer>;
   /** The logs among which the new primary chose, the chosen one first; none before its choice. */
   rankedOffers: readonly LogOffer[];
   /** The replicas whose log the new primary chose, but that did not respond when it fetched the rest (VR9). */
-  readonly unreachable: Set<ReplicaId>;
+  readonly unreachablePeers: Set<ReplicaId>;
   /** Whether a message has shown that the new primary takes part in this view change (VR11). */
   isPrimaryHeard: boolean;
 }
@@ -60,7 +60,7 @@ export interface ViewChangeRole {
 export interface RecoveringRole {
   readonly name: 'recovering';
   /** The recovery responses that carry this incarnation's nonce. */
-  readonly answers: Map<ReplicaId, Message<'RecoveryResponse'>>;
+  readonly responses: Map<ReplicaId, Message<'RecoveryResponse'>>;
 }
 
 /** `currentTerm` is the view, `commitIndex` the commit number, and the end of the log the op number. */
@@ -77,9 +77,9 @@ export interface VrState extends LogState {
    * The last view in which the replica's status was normal; `lastNormalView <= currentTerm`.
    * It never decreases, and is persisted in one write with the log.
    */
-  lastNormal: number;
+  lastNormalView: number;
   /** The replicas that have asked for the next view since this replica's last message from its primary (VR12). */
-  readonly nextViewVotes: Set<ReplicaId>;
+  readonly nextViewVoters: Set<ReplicaId>;
   /** How many view changes failed despite a live primary since the last normal status. It drives backoff (VR11). */
   timedOutViewCount: number;
   /** The state transfer in progress for the current view. The local log stays unchanged until it completes. */
@@ -96,7 +96,7 @@ export type VrEffect = Effect<VrMessage, VrNote>;
 export interface Vr extends LogCore {
   readonly state: VrState;
   readonly rules: Rules;
-  readonly others: readonly ReplicaId[];
+  readonly peers: readonly ReplicaId[];
   effects: VrEffect[];
 }
 
@@ -115,8 +115,8 @@ export function initialState(context: ReplicaContext): VrState {
     voters,
     isMemoryOnly: switches.includes(memoryOnlySwitch.name),
     role: { name: 'backup' },
-    lastNormal: 0,
-    nextViewVotes: new Set(),
+    lastNormalView: 0,
+    nextViewVoters: new Set(),
     timedOutViewCount: 0,
     transfer: null,
     pausedTransfer: null,
@@ -136,7 +136,7 @@ export function note({ effects }: Vr, event: VrNote): void {
 
 /** Writes the view and the last normal view atomically with the log changes in `writes`. */
 export function persistViews({ state, effects }: Vr, writes: readonly Write[] = []): void {
-  const value = [state.currentTerm, state.lastNormal];
+  const value = [state.currentTerm, state.lastNormalView];
   effects.push({ type: 'persist', writes: [...writes, { type: 'put', key: 'view', value }] });
 }
 
@@ -198,7 +198,7 @@ export function changeRole(vr: Vr, role: VrState['role']): void {
   state.leaderId = isNormal ? rules.primaryOf(state.currentTerm, state.voters) : null;
   state.transfer = null;
   state.pausedTransfer = null;
-  state.nextViewVotes.clear();
+  state.nextViewVoters.clear();
   if (isNormal) state.timedOutViewCount = 0;
   for (const timer of Object.values(timers)) effects.push({ type: 'cancelTimer', timer });
   switch (role.name) {

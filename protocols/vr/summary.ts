@@ -45,7 +45,7 @@ export const detailSchema = v.strictObject({
 export type VrDetail = DeepReadonly<v.InferOutput<typeof detailSchema>>;
 
 export function summarize(state: Readonly<VrState>): ReplicaSummary {
-  const { role, lastNormal } = state;
+  const { role, lastNormalView: lastNormal } = state;
   const offers = role.name === 'leader' ? role.rankedOffers : [];
   const compared = offers.map((offer) => summarizeOffer(offer, state.log));
   return {
@@ -61,15 +61,15 @@ export function summarize(state: Readonly<VrState>): ReplicaSummary {
 }
 
 /** Screens show a replica that asks for a view, or changes to one, as a candidate. */
-function roleOf({ role, self, nextViewVotes }: Readonly<VrState>): ReplicaSummary['role'] {
-  if (role.name === 'changing' || nextViewVotes.has(self)) return 'candidate';
+function roleOf({ role, self, nextViewVoters }: Readonly<VrState>): ReplicaSummary['role'] {
+  if (role.name === 'changing' || nextViewVoters.has(self)) return 'candidate';
   return role.name === 'leader' || role.name === 'stopped' ? role.name : 'follower';
 }
 
 /** The replicas that ask for the same next view as this replica, or have offered their logs to it. */
-function supportersOf({ role, self, nextViewVotes }: Readonly<VrState>): ReplicaId[] {
-  if (nextViewVotes.has(self)) return [...nextViewVotes];
-  return role.name === 'changing' ? [...new Set([self, ...role.offers.keys()])] : [];
+function supportersOf({ role, self, nextViewVoters }: Readonly<VrState>): ReplicaId[] {
+  if (nextViewVoters.has(self)) return [...nextViewVoters];
+  return role.name === 'changing' ? [...new Set([self, ...role.logOffers.keys()])] : [];
 }
 
 /** At a primary: the last operation that each backup has acknowledged. */
@@ -120,7 +120,7 @@ export const counts: MessageCountSpec<VrMessage> = {
     { id: 'answer', title: 'PrepareOk' },
     { id: 'news', title: 'Commit' },
   ],
-  apart: [
+  overheadKinds: [
     { id: 'heartbeat', title: 'heartbeats and rounds for reads, with answers' },
     { id: 'viewChange', title: 'view changes' },
     { id: 'transfer', title: 'state transfer and recovery' },
@@ -134,14 +134,14 @@ export const counts: MessageCountSpec<VrMessage> = {
     },
     { title: 'in a stream', text: '2(n − 1)', perDecision: pipelinedMessageCounts },
   ],
-  decided: ({ commitIndex }) => commitIndex,
-  sorter() {
+  decisionCount: ({ commitIndex }) => commitIndex,
+  createClassifier() {
     let cause: VrMessage['type'] | undefined;
     return {
-      begin(received) {
+      beginStep(received) {
         cause = received?.message.type;
       },
-      sort: (_, message) => messageKindOf(message, cause),
+      classify: (_, message) => messageKindOf(message, cause),
     };
   },
 };

@@ -34,7 +34,7 @@ export function onViewTimeout(vr: Vr): void {
   const view = state.currentTerm + 1;
   if (state.role.name === 'leader' || view > limits.integerMax) return;
 
-  if (!state.nextViewVotes.has(state.self)) note(vr, { note: 'viewWanted', view });
+  if (!state.nextViewVoters.has(state.self)) note(vr, { note: 'viewWanted', view });
   state.leaderId = null;
   // Pause the state transfer: the silent primary would count its requests as support in the quorum check.
   if (state.transfer?.from === rules.primaryOf(state.currentTerm, state.voters)) {
@@ -42,7 +42,7 @@ export function onViewTimeout(vr: Vr): void {
     state.transfer = null;
   }
   armViewTimeout(vr);
-  send(vr, vr.others, { type: 'StartViewChange', view, entered: false });
+  send(vr, vr.peers, { type: 'StartViewChange', view, entered: false });
   addVoteForNextView(vr, state.self);
 }
 
@@ -71,7 +71,7 @@ function markIfPrimaryHeard(vr: Vr, from: ReplicaId): void {
 
 function addVoteForNextView(vr: Vr, from: ReplicaId): void {
   const { state, rules } = vr;
-  state.nextViewVotes.add(from);
+  state.nextViewVoters.add(from);
   if (rules.mayLeaveView(state)) changeView(vr, state.currentTerm + 1, 'majority');
 }
 
@@ -79,14 +79,14 @@ function addVoteForNextView(vr: Vr, from: ReplicaId): void {
 export function enterView(vr: Vr, view: number): void {
   const { state, rules } = vr;
   const primary = rules.primaryOf(view, state.voters);
-  const hasPrimaryAsked = view === state.currentTerm + 1 && state.nextViewVotes.has(primary);
+  const hasPrimaryAsked = view === state.currentTerm + 1 && state.nextViewVoters.has(primary);
   if (state.role.name === 'changing' && state.role.isPrimaryHeard) state.timedOutViewCount++;
   state.currentTerm = view;
   changeRole(vr, {
     name: 'changing',
-    offers: new Map(),
+    logOffers: new Map(),
     rankedOffers: [],
-    unreachable: new Set(),
+    unreachablePeers: new Set(),
     isPrimaryHeard: hasPrimaryAsked || primary === state.self,
   });
   persistViews(vr);
@@ -102,11 +102,11 @@ export function changeView(
   if (view > limits.integerMax) {
     return stopVoting(vr, 'only a liar can have counted to such a high view');
   }
-  const hasAsked = view === state.currentTerm + 1 && state.nextViewVotes.has(state.self);
+  const hasAsked = view === state.currentTerm + 1 && state.nextViewVoters.has(state.self);
   enterView(vr, view);
   const primary = rules.primaryOf(view, state.voters);
   note(vr, { note: 'viewChangeStarted', view, primary, reason });
-  if (!hasAsked) send(vr, vr.others, { type: 'StartViewChange', view, entered: true });
+  if (!hasAsked) send(vr, vr.peers, { type: 'StartViewChange', view, entered: true });
   sendDoViewChange(vr);
 }
 
@@ -137,9 +137,9 @@ export function onDoViewChange(vr: Vr, from: ReplicaId, message: Message<'DoView
   if (view > state.currentTerm) changeView(vr, view, 'others-left');
   const { role } = state;
   if (role.name !== 'changing') return;
-  if (role.unreachable.has(from)) return;
+  if (role.unreachablePeers.has(from)) return;
 
-  role.offers.set(from, { from, lastNormal, log });
+  role.logOffers.set(from, { from, lastNormal, log });
   if (!state.transfer) chooseLog(vr, role);
 }
 
@@ -162,10 +162,10 @@ function chooseLog(vr: Vr, role: ViewChangeRole): void {
  * Returns `false` if the remaining offers are not a majority.
  */
 function chooseLogWithout(vr: Vr, role: ViewChangeRole, silent: ReplicaId): boolean {
-  const otherSenders = new Set([...role.offers.keys()].filter((id) => id !== silent));
+  const otherSenders = new Set([...role.logOffers.keys()].filter((id) => id !== silent));
   if (!isMajority(otherSenders, vr.state.voters)) return false;
-  role.offers.delete(silent);
-  role.unreachable.add(silent);
+  role.logOffers.delete(silent);
+  role.unreachablePeers.add(silent);
   chooseLog(vr, role);
   return true;
 }
@@ -179,6 +179,6 @@ export function resendViewChange(vr: Vr, role: ViewChangeRole): void {
     return;
   }
   armResendTimer(vr);
-  send(vr, vr.others, { type: 'StartViewChange', view, entered: true });
+  send(vr, vr.peers, { type: 'StartViewChange', view, entered: true });
   sendDoViewChange(vr);
 }

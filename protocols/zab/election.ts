@@ -62,7 +62,7 @@ function castVote(zab: Zab, looking: LookingRole, { round, candidate, history }:
 
 /** Broadcasts this replica's vote. The retry timer repeats it until the election ends. */
 export function sendVote(zab: Zab): void {
-  send(zab, zab.others, { type: 'Vote', ...zab.state.vote, isAnswer: false });
+  send(zab, zab.peers, { type: 'Vote', ...zab.state.vote, isAnswer: false });
   armTimer(zab, 'retry');
 }
 
@@ -101,7 +101,7 @@ function countVote(
   const isNewRound = round > state.vote.round;
   if (isNewRound) {
     looking.votes.clear();
-    looking.wouldFollow.clear();
+    looking.willingFollowers.clear();
     // This replica's candidate did not win the previous round, so further votes need an invitation (ZB10).
     if (state.vote.candidate !== state.self) looking.needsInvitation = true;
   }
@@ -130,12 +130,12 @@ export function onWouldFollow(zab: Zab, from: ReplicaId, message: Message<'Would
   if (looking.name !== 'looking' || message.round !== vote.round) return;
   if (vote.candidate !== self) return;
 
-  looking.wouldFollow.add(from);
-  const followers = new Set([...looking.wouldFollow, ...supportersOf(zab.state, looking)]);
+  looking.willingFollowers.add(from);
+  const followers = new Set([...looking.willingFollowers, ...supportersOf(zab.state, looking)]);
   if (!isMajority(followers, zab.context.voters)) return;
   const invited = looking.isMajorityConfirmed
     ? [from]
-    : zab.others.filter((id) => followers.has(id));
+    : zab.peers.filter((id) => followers.has(id));
   send(zab, invited, { type: 'Invitation', round: vote.round, history: vote.history });
   confirmMajority(zab, looking);
 }

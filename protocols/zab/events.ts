@@ -12,8 +12,8 @@ import { logEvents } from '#protocols/shared/log/events.ts';
 import { reasons } from './reasons.ts';
 
 const epoch = number;
-const last = countField('1 transaction', '# transactions', 'no transactions');
-const epochGrouping = { stepOf: 'epoch {epoch}' };
+const transactionCountField = countField('1 transaction', '# transactions', 'no transactions');
+const epochGrouping = { activity: 'epoch {epoch}' };
 
 const eventSpecs = {
   looking: event(
@@ -42,7 +42,7 @@ const eventSpecs = {
   ),
   elected: event(
     'election',
-    { label: number, last },
+    { label: number, last: transactionCountField },
     '{who} is elected with the best history: label {label}, {last}',
     { rule: 'ZB0' },
   ),
@@ -63,15 +63,15 @@ const eventSpecs = {
   ),
   synchronised: event(
     'plain',
-    { epoch, last },
+    { epoch, last: transactionCountField },
     '{who} writes the leader’s history of {last}, and labels it {epoch}',
     { rule: 'ZB4', ...epochGrouping },
   ),
   established: event(
     'election',
-    { epoch, last },
+    { epoch, last: transactionCountField },
     '{who} leads epoch {epoch}: a majority holds its history of {last}',
-    { rule: 'ZB5', groupLabel: epochGrouping.stepOf, leads: 'epoch' },
+    { rule: 'ZB5', groupLabel: epochGrouping.activity, ledTermField: 'epoch' },
   ),
   ...logEvents('leader'),
 };

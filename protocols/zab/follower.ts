@@ -4,7 +4,7 @@ import {
   addPart,
   adoptCopy,
   beginCopy,
-  isComplete,
+  isCopyComplete,
   bufferEntries,
   nextPartRequest,
 } from '#protocols/shared/log/catching-up.ts';
@@ -85,7 +85,7 @@ export function onNewLeader(zab: Zab, follower: Follower, message: Message<'NewL
   const isUseful = addPart(transfer, part);
   // A duplicate or out-of-order part triggers no new request, or requests would multiply.
   if (!isUseful && hasAsked) return;
-  if (!isComplete(transfer)) return requestFromLeader(zab, follower);
+  if (!isCopyComplete(transfer)) return requestFromLeader(zab, follower);
 
   follower.transfer = null;
   const writes = adoptCopy(zab, transfer);

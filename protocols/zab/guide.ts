@@ -2,7 +2,8 @@
 import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 
 export const zabGuide: Guide = {
-  idea: 'The replicas elect a leader, which begins a new epoch. Before it serves anybody, it makes the logs of a majority equal to its own, and that commits its whole log. Then it proposes commands in order, and commits each when a majority has stored it. So all commands of one leader come before those of the next. ZooKeeper needs this primary order, because each of its changes is computed from the state before it.',
+  overview:
+    'The replicas elect a leader, which begins a new epoch. Before it serves anybody, it makes the logs of a majority equal to its own, and that commits its whole log. Then it proposes commands in order, and commits each when a majority has stored it. So all commands of one leader come before those of the next. ZooKeeper needs this primary order, because each of its changes is computed from the state before it.',
   paper: {
     title: 'Zab: High-performance broadcast for primary-backup systems',
     authors: 'Junqueira, Reed and Serafini',
@@ -21,8 +22,8 @@ export const zabGuide: Guide = {
     AckNewLeader: 'a follower has stored that log',
     UpToDate: 'the leader begins to serve',
   },
-  rules: { folder: 'zab', ids: /^ZB\d+$/, first: ['ZB2', 'ZB4', 'ZB5', 'ZB7'] },
-  uses: [
+  rules: { folder: 'zab', idPattern: /^ZB\d+$/, keyRuleIds: ['ZB2', 'ZB4', 'ZB5', 'ZB7'] },
+  realWorldUses: [
     {
       system: 'Apache ZooKeeper',
       usage:

@@ -8,7 +8,7 @@ import { firstPartRequest, serveLogPart } from '#protocols/shared/log/catching-u
 import {
   entriesFrom,
   lastIndexOf,
-  lastPositionWithin,
+  lastPositionAtMost,
   termAt,
   type LogEntry,
   type LogPosition,
@@ -42,7 +42,7 @@ export function beginDiscovery(zab: Zab): void {
     lastZxids: new Map(),
     promisers: new Set(),
     acks: new Map(),
-    recentActive: new Set(),
+    activeReplicas: new Set(),
   };
   changeRole(zab, prospective);
   armTimer(zab, 'quorum');
@@ -71,7 +71,7 @@ export function onFollowerInfo(
   const epoch = rules.newEpoch(leader.acceptedEpochs.values());
   acceptEpoch(zab, epoch, state.self);
   note(zab, { note: 'epochProposed', epoch });
-  const followers = zab.others.filter((id) => leader.acceptedEpochs.has(id));
+  const followers = zab.peers.filter((id) => leader.acceptedEpochs.has(id));
   send(zab, followers, { type: 'NewEpoch', epoch });
   send(zab, [state.self], { type: 'AckEpoch', epoch, history: historyOf(state), isPromise: true });
 }
@@ -119,7 +119,7 @@ export function onAckEpoch(
 function syncFollower(zab: Zab, to: ReplicaId, lastZxid: LogPosition): void {
   const { state } = zab;
   if (to === state.self) return;
-  const after = lastPositionWithin(state.log, lastZxid.index, lastZxid.term).index;
+  const after = lastPositionAtMost(state.log, lastZxid.index, lastZxid.term).index;
   sendHistory(zab, to, firstPartRequest(after));
 }
 
@@ -140,7 +140,7 @@ export function onGetHistory(
 ): void {
   const { state } = zab;
   if (request.epoch !== state.currentTerm || state.phase === 'discovery') return;
-  leader.recentActive.add(from);
+  leader.activeReplicas.add(from);
   sendHistory(zab, from, request.wanted);
 }
 
@@ -154,7 +154,7 @@ function becomeLeader(zab: Zab, prospective: ProspectiveLeader): void {
   state.leaderId = state.self;
   note(zab, { note: 'established', epoch, last: commit });
   commitUpTo(zab, commit);
-  const followers = zab.others.filter((id) => prospective.acks.has(id));
+  const followers = zab.peers.filter((id) => prospective.acks.has(id));
   send(zab, followers, { type: 'UpToDate', epoch, commit });
   armTimer(zab, 'heartbeat');
 }
@@ -173,7 +173,7 @@ function proposeEntries(zab: Zab, _leader: Leader, entries: readonly LogEntry[])
   let after = first - 1;
   while (after < lastIndexOf(log)) {
     const batch = entriesFrom(log, after + 1);
-    send(zab, zab.others, { type: 'Propose', epoch, after, entries: batch });
+    send(zab, zab.peers, { type: 'Propose', epoch, after, entries: batch });
     after += batch.length;
   }
   effects.push({ type: 'persist', writes: rules.entryWrites(first, entries) });
@@ -201,7 +201,7 @@ export function onAck(
   progress.index = Math.max(progress.index, ack.index);
   progress.round = Math.max(progress.round, round);
   leader.acks.set(from, progress);
-  leader.recentActive.add(from);
+  leader.activeReplicas.add(from);
   if (leader.name === 'prospect') {
     if (rules.isEstablished(leader.acks.size, context.voters.length)) becomeLeader(zab, leader);
     return;
@@ -219,7 +219,7 @@ function commitAcknowledged(zab: Zab, leader: Leader): void {
   const indices = context.voters.map((id) => leader.acks.get(id)?.index ?? 0);
   commitUpTo(zab, rules.quorumIndex(indices));
   if (state.commitIndex === before) return;
-  send(zab, zab.others, { type: 'Commit', epoch: state.currentTerm, commit: state.commitIndex });
+  send(zab, zab.peers, { type: 'Commit', epoch: state.currentTerm, commit: state.commitIndex });
 }
 
 /**
@@ -229,9 +229,9 @@ function commitAcknowledged(zab: Zab, leader: Leader): void {
 export function onQuorumTimeout(zab: Zab, leader: ProspectiveLeader | Leader): void {
   const { state, context } = zab;
   if (state.phase === 'discovery') return startElection(zab, 'no-majority');
-  leader.recentActive.add(state.self);
-  if (!isMajority(leader.recentActive, context.voters)) return startElection(zab, 'no-majority');
-  leader.recentActive.clear();
+  leader.activeReplicas.add(state.self);
+  if (!isMajority(leader.activeReplicas, context.voters)) return startElection(zab, 'no-majority');
+  leader.activeReplicas.clear();
   armTimer(zab, 'quorum');
 }
 
@@ -239,7 +239,7 @@ export function onQuorumTimeout(zab: Zab, leader: ProspectiveLeader | Leader): v
 export function sendPing(zab: Zab, leader: Leader): void {
   const { currentTerm: epoch, commitIndex: commit, log } = zab.state;
   leader.round++;
-  send(zab, zab.others, {
+  send(zab, zab.peers, {
     type: 'Ping',
     epoch,
     commit,
@@ -251,7 +251,7 @@ export function sendPing(zab: Zab, leader: Leader): void {
 
 /** The hooks that the shared log layer calls on a leader: to order requests, and to confirm reads. */
 export const leaderHooks: LeaderHooks<Zab, Leader> = {
-  order: proposeEntries,
+  appendAndReplicate: proposeEntries,
   // An established leader has committed its whole history.
   mayGiveReadIndex: () => true,
   beginRound: sendPing,

@@ -22,8 +22,8 @@ import {
 } from '#protocols/shared/log/messages.ts';
 
 /** The summary by which histories are compared. `currentEpoch` is the last epoch whose leader supplied the history. */
-const history = v.strictObject({ currentEpoch: count, lastZxid: logPositionSchema });
-export type HistorySummary = DeepReadonly<v.InferOutput<typeof history>>;
+const historySchema = v.strictObject({ currentEpoch: count, lastZxid: logPositionSchema });
+export type HistorySummary = DeepReadonly<v.InferOutput<typeof historySchema>>;
 
 const messageSchemaOf = <const T extends string, F extends v.ObjectEntries>(type: T, fields: F) =>
   v.strictObject({ type: v.literal(type), ...fields });
@@ -33,18 +33,18 @@ export const messageSchema = v.variant('type', [
   messageSchemaOf('Vote', {
     round: count,
     candidate: replicaIdSchema,
-    history,
+    history: historySchema,
     isAnswer: v.boolean(),
   }),
   // A replica sends `WouldFollow` to a better candidate that votes for itself.
   // A candidate that gets it from a majority sends `Invitation` (ZB10).
   messageSchemaOf('WouldFollow', { round: count }),
-  messageSchemaOf('Invitation', { round: count, history }),
+  messageSchemaOf('Invitation', { round: count, history: historySchema }),
 
   messageSchemaOf('FollowerInfo', { acceptedEpoch: count }),
   messageSchemaOf('NewEpoch', { epoch: count }),
   // `isPromise` is false if the sender had promised this epoch to another replica.
-  messageSchemaOf('AckEpoch', { epoch: count, history, isPromise: v.boolean() }),
+  messageSchemaOf('AckEpoch', { epoch: count, history: historySchema, isPromise: v.boolean() }),
 
   // ZooKeeper's DIFF, TRUNC and SNAP are all a `part`. `afterEpoch` is the epoch of the zxid at `part.after`.
   messageSchemaOf('NewLeader', { epoch: count, afterEpoch: count, part: partSchema }),
@@ -64,20 +64,28 @@ export const messageSchema = v.variant('type', [
 export type ZabMessage = DeepReadonly<v.InferOutput<typeof messageSchema>>;
 export type Message<T extends ZabMessage['type']> = Extract<ZabMessage, { readonly type: T }>;
 
-const epoch = varintCodec;
+const epochCodec = varintCodec;
 export const codec = variantCodec<Message<'Propose' | 'Ack' | 'Commit'>, 'type'>('type', [
   [
     'Propose',
     recordCodec({
       type: constantCodec('Propose'),
-      epoch,
+      epoch: epochCodec,
       after: varintCodec,
       entries: listCodec(entryCodec),
     }),
   ],
   [
     'Ack',
-    recordCodec({ type: constantCodec('Ack'), epoch, index: varintCodec, round: varintCodec }),
+    recordCodec({
+      type: constantCodec('Ack'),
+      epoch: epochCodec,
+      index: varintCodec,
+      round: varintCodec,
+    }),
   ],
-  ['Commit', recordCodec({ type: constantCodec('Commit'), epoch, commit: varintCodec })],
+  [
+    'Commit',
+    recordCodec({ type: constantCodec('Commit'), epoch: epochCodec, commit: varintCodec }),
+  ],
 ]) as Codec<ZabMessage>;

@@ -23,17 +23,17 @@ const terms: Terms = {
   era: 'epoch',
   eras: 'epochs',
   // The text says “Zab’s epoch”, because screens show the room's epoch next to it.
-  leads: (name, epoch) => `${name} leads Zab’s epoch ${epoch}`,
+  leaderText: (name, epoch) => `${name} leads Zab’s epoch ${epoch}`,
   staleLeaderText: (name, epoch) => `${name} still believes it leads Zab’s epoch ${epoch}`,
-  onDisk: 'its promise, its log and the label of the log',
-  pace: ({ heartbeatTicks, electionTicksMin }) =>
+  durableStateText: 'its promise, its log and the label of the log',
+  timeoutsText: ({ heartbeatTicks, electionTicksMin }) =>
     `Ping every ${heartbeatTicks} ms, election after ${seconds(electionTicksMin)}.`,
-  dots: [
+  dotLegend: [
     { shape: 'request', heavy: false, meaning: 'Ping or commit, in the colour of its epoch' },
     { shape: 'request', heavy: true, meaning: 'Brings a vote, an epoch, a history or a command' },
     { shape: 'granted', heavy: false, meaning: 'Acknowledgement' },
   ],
-  legend: { ...crashTerms.legend, leader: 'Leader, with its epoch' },
+  roleLegend: { ...crashTerms.roleLegend, leader: 'Leader, with its epoch' },
   timers: {
     election: { actionText: 'Look for a leader' },
     quiet: { actionText: 'End the election' },
@@ -48,13 +48,13 @@ export const zab: Protocol<ZabMessage, ZabState, ZabNote> = {
   name: 'zab',
   title: 'Zab',
   tagline: 'First equal logs, then new commands',
-  promise:
+  whenToChoose:
     'ZooKeeper’s protocol. A new leader first makes the logs of a majority equal to its own, and only then serves.',
   terms,
   version: 3,
   message: messageSchema,
   codec,
-  counts,
+  messageCounts: counts,
   clientMessage: v.union([clientRequestSchema, clientQuerySchema(readModes)]),
   events: zabEvents,
   signed: false,
@@ -64,7 +64,7 @@ export const zab: Protocol<ZabMessage, ZabState, ZabNote> = {
   quorum: majority,
   switches: [],
   repliesNeeded: () => 1,
-  reads: () => readModes,
+  readModes: () => readModes,
   operations: [],
   create: (context) => createReplica(context),
   guide: async () => (await import('./guide.ts')).zabGuide,

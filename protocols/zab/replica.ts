@@ -6,7 +6,7 @@ import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { DurableState, Event, Replica } from '#protocols/shared/contract/replica.ts';
 import { corruptionError } from '#protocols/shared/kit/corruption.ts';
 import { compactIfDue } from '#protocols/shared/log/catching-up.ts';
-import { onProxyMessage, onRequest, updateClients } from '#protocols/shared/log/clients.ts';
+import { onProxyMessage, onRequest, advanceClientRequests } from '#protocols/shared/log/clients.ts';
 import { loadLog } from '#protocols/shared/log/durable.ts';
 import { endQuotaPeriod, quotaPeriodTimer } from '#protocols/shared/log/transfers.ts';
 import {
@@ -53,16 +53,16 @@ export function createReplica(
   rules: honestRules.Rules = honestRules,
 ): Replica<ZabMessage, ZabState, ZabNote> {
   const state = initialState(context);
-  const others = context.voters.filter((id) => id !== context.self);
+  const peers = context.voters.filter((id) => id !== context.self);
   // The rules are copied, because in a bundle every read from a module's namespace calls a getter.
-  const zab: Zab = { state, context, rules: { ...rules }, leaderHooks, others, effects: [] };
+  const zab: Zab = { state, context, rules: { ...rules }, leaderHooks, peers, effects: [] };
   return {
     state,
     step(event) {
       zab.effects = [];
       // A stopped replica only refuses clients.
       if (state.role.name !== 'stopped' || event.type === 'request') handleEvent(zab, event);
-      updateClients(zab);
+      advanceClientRequests(zab);
       compactIfDue(zab);
       return zab.effects;
     },

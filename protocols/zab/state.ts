@@ -30,7 +30,7 @@ export interface LookingRole {
   /** Set after a failed election: the replica then votes for another candidate only on its invitation (ZB10). */
   needsInvitation: boolean;
   /** The replicas that would follow this candidate in this round if it invited them. */
-  readonly wouldFollow: Set<ReplicaId>;
+  readonly willingFollowers: Set<ReplicaId>;
   /** Whether a majority is known to be willing to follow this replica's candidate. Reset when the vote changes. */
   isMajorityConfirmed: boolean;
   /** The follower state saved at a timeout during a state transfer. A late part resumes that transfer (K24). */
@@ -54,7 +54,7 @@ interface FollowerProgress {
   /** For each synchronised replica: its highest acknowledged index and heartbeat round. */
   readonly acks: Map<ReplicaId, { index: number; round: number }>;
   /** The replicas that responded since the last quorum check (ZB8). */
-  readonly recentActive: Set<ReplicaId>;
+  readonly activeReplicas: Set<ReplicaId>;
 }
 
 /** The paper's *prospective leader*: elected, but not yet established. It serves no client. */
@@ -86,7 +86,7 @@ export interface Zab extends LogCore {
   readonly state: ZabState;
   readonly rules: Rules;
   /** All voters but this one. */
-  readonly others: readonly ReplicaId[];
+  readonly peers: readonly ReplicaId[];
   effects: ZabEffect[];
 }
 
@@ -95,7 +95,7 @@ export function initialLookingRole(): LookingRole {
     name: 'looking',
     votes: new Map(),
     needsInvitation: false,
-    wouldFollow: new Set(),
+    willingFollowers: new Set(),
     isMajorityConfirmed: false,
     pausedFollower: null,
   };

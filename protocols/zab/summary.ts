@@ -62,7 +62,7 @@ export const counts: MessageCountSpec<ZabMessage> = {
     { id: 'Ack', title: 'acknowledgements' },
     { id: 'Commit', title: 'commits' },
   ],
-  apart: [
+  overheadKinds: [
     { id: 'heartbeat', title: 'pings and rounds for reads, with answers' },
     { id: 'election', title: 'elections' },
     { id: 'recovery', title: 'discovery and synchronisation' },
@@ -75,6 +75,9 @@ export const counts: MessageCountSpec<ZabMessage> = {
       perDecision: (n) => ({ Propose: n - 1, Ack: n - 1, Commit: n - 1 }),
     },
   ],
-  decided: ({ commitIndex }) => commitIndex,
-  sorter: () => ({ begin: () => undefined, sort: (_, message) => classifyMessage(message) }),
+  decisionCount: ({ commitIndex }) => commitIndex,
+  createClassifier: () => ({
+    beginStep: () => undefined,
+    classify: (_, message) => classifyMessage(message),
+  }),
 };

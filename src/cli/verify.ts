@@ -43,8 +43,8 @@ function* reportOf(findings: TranscriptFindings): Generator<string> {
     yield `FORK: lines ${lines[0]} and ${lines[1]} decide ${what} differently`;
     const liars = verdict.evidence.map(({ accused }) => named(accused)).join(', ');
     yield verdict.verdict === 'liars'
-      ? `  the evidence names ${liars}: ${verdict.because}`
-      : `  the evidence cannot tell: ${verdict.because}`;
+      ? `  the evidence names ${liars}: ${verdict.explanation}`
+      : `  the evidence cannot tell: ${verdict.explanation}`;
   }
   if (convictions.length === 0) yield 'nobody is convicted';
   for (const { kind, accused, claim } of convictions) yield `${kind}: ${named(accused)} ${claim}`;

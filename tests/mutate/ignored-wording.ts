@@ -2,7 +2,7 @@
 
 export const ignoredWordingNote =
   'Left out as wording: reasons.ts; tables of the types Terms and LetterMeaning; texts with two words in a row;\n' +
-  'the texts and the rule, stepOf and groupLabel of an event; lists and objects that hold nothing but such texts.';
+  'the texts and the rule, activity and groupLabel of an event; lists and objects that hold nothing but such texts.';
 
 /** The parts of Babel's syntax tree that we read. */
 interface Syntax {
@@ -29,7 +29,7 @@ export interface SyntaxPath {
 
 /** The functions of `contract/display/events.ts` whose texts are parts of a sentence. */
 const sayers = new Set(['event', 'count', 'flag', 'optional', 'replicas']);
-const eventLabels = new Set(['rule', 'stepOf', 'groupLabel']);
+const eventLabels = new Set(['rule', 'activity', 'groupLabel']);
 
 export function isWordingNode({ node, parent, hub }: SyntaxPath): boolean {
   const file = hub.file.opts.filename;

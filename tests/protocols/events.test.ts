@@ -37,7 +37,7 @@ describe('an event', () => {
       reason: oneOfField({ late: '{key} was late[ by {waited}]', calm: null }),
     },
     '{who} moves[ to {to}][ without {without}]: {reason}',
-    { once: ['to'], decision: ['key'] },
+    { dedupeFields: ['to'], decisionFields: ['key'] },
   );
   const table = eventTable({ moved, idle: event('plain', { n: number }, null) });
   const note = {
@@ -70,7 +70,10 @@ describe('an event', () => {
     expect(table.describe({ note: 'idle', n: 1 }, scene)).toBeNull();
     expect(table.isRoutine({ note: 'idle', n: 1 })).toBe(true);
     expect(table.isRoutine(note)).toBe(true);
-    expect(table.describe(note, scene)).toMatchObject({ topic: `moved ${r(0)}`, decision: 'x' });
+    expect(table.describe(note, scene)).toMatchObject({
+      dedupeKey: `moved ${r(0)}`,
+      decisionKey: 'x',
+    });
   });
 
   test('is accepted only with its own fields and valid values', () => {
@@ -122,7 +125,9 @@ describe('in plain words', () => {
 
 describe('an event with commands', () => {
   const fields = { batch: commandsField('nothing') };
-  const table = eventTable({ wants: event('plain', fields, '{batch}', { once: ['batch'] }) });
+  const table = eventTable({
+    wants: event('plain', fields, '{batch}', { dedupeFields: ['batch'] }),
+  });
   const noteOf = (...commands: Command[]) =>
     ({ note: 'wants', batch: summarizeBatch(commands.map((command) => ({ command }))) }) as const;
   const put: Command = { op: 'put', key: 'k', value: 'v' };
@@ -139,7 +144,7 @@ describe('an event with commands', () => {
 
   test('has one topic for each command', () => {
     const notes = [put, { ...put }, { ...put, value: 'w' }].map((command) => noteOf(command));
-    expect(new Set(notes.map((note) => table.describe(note, scene)?.topic)).size).toBe(2);
+    expect(new Set(notes.map((note) => table.describe(note, scene)?.dedupeKey)).size).toBe(2);
   });
 
   test('has only the start of a long command, and no words of its own', () => {
@@ -208,10 +213,10 @@ test.each(['raft', 'paxos', 'vr', 'zab', 'pbft', 'tendermint', 'hotstuff', 'hone
     const needsReason = /Refused|Withheld|Ignored|Lost|steppedDown|truncated|rolledBack|repeated/;
     const explained = eventsOf(events).flatMap((note) => {
       const told = events.describe(note, scene);
-      return told && (told.why || needsReason.test(String(note['note']))) ? told : [];
+      return told && (told.rationale || needsReason.test(String(note['note']))) ? told : [];
     });
-    for (const { why, text } of nonEmpty(explained)) {
-      expect(lessonNamed(why?.lesson), text).toBeDefined();
+    for (const { rationale, text } of nonEmpty(explained)) {
+      expect(lessonNamed(rationale?.lesson), text).toBeDefined();
     }
   },
 );

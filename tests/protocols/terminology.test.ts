@@ -7,8 +7,8 @@ import { raft } from '#protocols/raft/protocol.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 
 describe('the size of a room, in words', () => {
-  const text = (n: number) => pbft.terms.size(n).text;
-  const figures = (n: number) => pbft.terms.size(n).figures.map(({ value }) => value);
+  const text = (n: number) => pbft.terms.faultTolerance(n).text;
+  const figures = (n: number) => pbft.terms.faultTolerance(n).figures.map(({ value }) => value);
 
   test('n = 4 and n = 7 are 3f + 1, and two quorums share an honest replica', () => {
     expect(figures(4)).toEqual([4, 1, 3]);
@@ -34,11 +34,13 @@ describe('the size of a room, in words', () => {
   });
 
   test('Raft counts crashes, and says that it tolerates no lies', () => {
-    expect(raft.terms.size(5).text).toBe(
+    expect(raft.terms.faultTolerance(5).text).toBe(
       'n = 5 tolerates 2 crashes: a majority of 3 goes on. Lies tolerated: none.',
     );
-    expect(raft.terms.size(4).text).toContain('The last replica adds no fault tolerance.');
-    expect(raft.terms.size(1).text).toContain('no crash is tolerated');
+    expect(raft.terms.faultTolerance(4).text).toContain(
+      'The last replica adds no fault tolerance.',
+    );
+    expect(raft.terms.faultTolerance(1).text).toContain('no crash is tolerated');
   });
 });
 
@@ -46,7 +48,7 @@ test.each(protocolNames)('every letter of %s stands for one of its messages', (n
   const { terms, message } = protocolNamed(name);
   const letters = terms.letters.map((meaning) => meaning.letters);
   expect(new Set(letters).size).toBe(letters.length);
-  const types = terms.letters.map((meaning) => meaning.message);
+  const types = terms.letters.map((meaning) => meaning.messageType);
   expect(messageTypesIn(message)).toEqual(expect.arrayContaining(types));
 });
 
@@ -63,7 +65,7 @@ const question: RequestVote = { type: 'RequestVote', term: 1, ...candidate };
 
 const wordsOf = (message: RaftMessage): string | undefined => {
   const { shape, heavy } = raft.summarizeMessage(message);
-  return raft.terms.dots.find((dot) => dot.shape === shape && dot.heavy === heavy)?.meaning;
+  return raft.terms.dotLegend.find((dot) => dot.shape === shape && dot.heavy === heavy)?.meaning;
 };
 
 test('a square asks for a vote or brings entries', () => {

@@ -1,7 +1,7 @@
 /** Byzantine behaviours (lies) for Ben-Or, and the generic ones that make sense without a leader and without clients. */
 import {
   editSends,
-  secondHalfOf,
+  equivocationVictims,
   send,
   splitReceivers,
   victimsOf,
@@ -32,8 +32,8 @@ function withFields(
   return { ...message, statement: toBeSigned(signer, { ...body, ...fields } as BenOrStatement) };
 }
 
-const forecastOf = (ifTolerated: string, ifTooMany: string) => (room: ClusterCounts) =>
-  room.liars <= room.f
+const forecastByTolerance = (ifTolerated: string, ifTooMany: string) => (room: ClusterCounts) =>
+  room.liarCount <= room.f
     ? ifTolerated
     : `${ifTooMany} These thresholds tolerate ${['no liar', 'one liar', 'two liars'][room.f]}.`;
 
@@ -41,7 +41,7 @@ const forecastOf = (ifTolerated: string, ifTooMany: string) => (room: ClusterCou
 const equivocate =
   (type: SignedMessage['type']): LieKind['begin'] =>
   (behaviour, liar) => {
-    const half = secondHalfOf(behaviour, liar);
+    const half = equivocationVictims(behaviour, liar);
     const others = victimsOf({ ...behaviour, to: null }, liar);
     return editSends<BenOrMessage, BenOrNote>(others, (message, to) => {
       if (message.type !== type) return send(to, message);
@@ -58,7 +58,7 @@ const benOrLies: readonly LieKind[] = [
     id: benOrLie.equivocateReport,
     title: 'Report tea to some, and soup to the others',
     waitsFor: 'command',
-    forecast: forecastOf(
+    forecast: forecastByTolerance(
       'Still only one value can be proposed. The others show each other your two reports.',
       'Both values can be proposed in one phase, and then both can be decided.',
     ),
@@ -69,7 +69,7 @@ const benOrLies: readonly LieKind[] = [
     id: benOrLie.equivocateProposal,
     title: 'Propose tea to some, and soup to the others',
     waitsFor: 'command',
-    forecast: forecastOf(
+    forecast: forecastByTolerance(
       'Nobody adopts a value for liars alone. The others show each other your two proposals.',
       'Each half can adopt what you tell it, even after a decision.',
     ),
@@ -80,7 +80,7 @@ const benOrLies: readonly LieKind[] = [
     id: benOrLie.proposeWithoutQuorum,
     title: 'Propose your own input without a majority',
     waitsFor: 'command',
-    forecast: forecastOf(
+    forecast: forecastByTolerance(
       'Nobody adopts a value for liars alone. Nobody can prove what you heard.',
       'The others can adopt your value, even after a decision for the other one.',
     ),
@@ -108,7 +108,7 @@ const benOrLies: readonly LieKind[] = [
     id: benOrLie.forgeDecision,
     title: 'Announce your own input as the decision',
     waitsFor: 'command',
-    forecast: forecastOf(
+    forecast: forecastByTolerance(
       'Nobody believes it: that takes f + 1 announcements.',
       'The others can believe it, even if another value is decided.',
     ),
@@ -147,30 +147,30 @@ const mutator: Mutator<BenOrMessage> = {
     );
   },
   forge,
-  corrupt: () => null,
+  corruptState: () => null,
   withoutClient: (message) => message,
 };
 
 /** The generic lies that Ben-Or offers, with forecasts adapted to this protocol. */
 const genericForecasts: Readonly<Record<string, LieKind['forecast'] | null>> = {
-  [genericLie.silentToAll]: ({ n, liars }) =>
-    `It counts as crashed: ${n - liars} of ${n} still answer.`,
+  [genericLie.silentToAll]: ({ n, liarCount }) =>
+    `It counts as crashed: ${n - liarCount} of ${n} still answer.`,
   [genericLie.silentToSome]: () => 'The replicas that it ignores count the votes of others.',
   [genericLie.delay]: () =>
     'Nothing false is decided. The others wait for you only if they need your votes.',
   [genericLie.replay]: null,
   [genericLie.impersonate]: null,
   [genericLie.malformed]: null,
-  [genericLie.twin]: forecastOf(
+  [genericLie.twin]: forecastByTolerance(
     'Each half hears other votes, which is safe.',
     'Two halves can decide differently.',
   ),
-  [genericLie.amnesia]: forecastOf(
+  [genericLie.amnesia]: forecastByTolerance(
     'It may vote twice, which is safe.',
     'It may vote twice, and undo a decision.',
   ),
   [genericLie.flood]: null,
-  [genericLie.hugeNumber]: forecastOf(
+  [genericLie.hugeNumber]: forecastByTolerance(
     'Nobody moves for one replica.',
     'The others can skip to its instance.',
   ),

@@ -24,7 +24,7 @@ export const benOrHarness = harnessOf<BenOrMessage, BenOrState, BenOrNote>(benOr
   variants,
   scenarios,
   behaviours,
-  cards: [
+  featuredLies: [
     benOrLie.equivocateReport,
     benOrLie.equivocateProposal,
     benOrLie.proposeWithoutQuorum,

@@ -16,7 +16,7 @@ interface InstanceRecord {
   readonly REPORT: Map<number, Set<Bit | null>>;
   readonly PROPOSAL: Map<number, Set<Bit | null>>;
   /** The earliest decision that a replica reached by counting proposals, with its phase. */
-  decided: { readonly phase: number; readonly value: Bit } | null;
+  firstDecision: { readonly phase: number; readonly value: Bit } | null;
 }
 
 export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrNote> {
@@ -46,7 +46,8 @@ export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrN
       if (effect.type !== 'note' || effect.note.note !== 'instanceDecided') continue;
       if (!isByProposals) continue;
       const instance = this.#recordOf(effect.note.instance);
-      if (effect.note.phase < (instance.decided?.phase ?? Infinity)) instance.decided = effect.note;
+      if (effect.note.phase < (instance.firstDecision?.phase ?? Infinity))
+        instance.firstDecision = effect.note;
       checkAfterDecision(instance, effect.note.instance, violations);
     }
     const buffered = [...state.tallies.values()];
@@ -82,7 +83,7 @@ export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrN
 
   #recordOf(number: number): InstanceRecord {
     const existing = this.#instances.get(number);
-    const instance = existing ?? { REPORT: new Map(), PROPOSAL: new Map(), decided: null };
+    const instance = existing ?? { REPORT: new Map(), PROPOSAL: new Map(), firstDecision: null };
     this.#instances.set(number, instance);
     return instance;
   }
@@ -107,8 +108,8 @@ export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrN
     }
     checkAfterDecision(instance, number, violations);
     // Every replica decides at most one phase after the first decision, and then votes in one more phase (BOI7).
-    if (instance.decided && phase > instance.decided.phase + 2) {
-      const text = `a replica still votes ${position}, after a decision in phase ${instance.decided.phase}`;
+    if (instance.firstDecision && phase > instance.firstDecision.phase + 2) {
+      const text = `a replica still votes ${position}, after a decision in phase ${instance.firstDecision.phase}`;
       violations.push({ id: 'BOI7', text });
     }
     return violations;
@@ -122,12 +123,12 @@ export class BenOrInvariants implements Checker<BenOrMessage, BenOrState, BenOrN
     const position = `in phase ${ownVotes.length} of instance ${open.instance}`;
     const tally =
       tallies.get(open.instance)?.get(ownVotes.length)?.PROPOSAL ?? new Map<never, never>();
-    const others = [...tally].filter(([id]) => id !== self).slice(0, thresholds.wait - 1);
+    const others = [...tally].filter(([id]) => id !== self).slice(0, thresholds.votesToAwait - 1);
     const values = [ownVotes.at(-1)?.[1], ...others.map(([, { body }]) => body.value)];
     const topCount = Math.max(
       ...[0, 1].map((bit) => values.filter((value) => value === bit).length),
     );
-    if (values.length < thresholds.wait || topCount >= thresholds.adopt) {
+    if (values.length < thresholds.votesToAwait || topCount >= thresholds.proposalsToAdopt) {
       const text = `${self} flips after ${values.length} proposals, ${topCount} for a value, ${position}`;
       violations.push({ id: 'BOI6', text });
     }
@@ -144,8 +145,8 @@ function checkAfterDecision(
   number: number,
   violations: Violation[],
 ): void {
-  if (!instance.decided) return;
-  const { phase, value } = instance.decided;
+  if (!instance.firstDecision) return;
+  const { phase, value } = instance.firstDecision;
   for (const kind of ['REPORT', 'PROPOSAL'] as const) {
     if ([...(instance[kind].get(phase + 1) ?? [])].every((voted) => voted === value)) continue;
     const text = `${value} was decided in phase ${phase} of instance ${number}, but a ${kind} of the next phase differs`;

@@ -9,8 +9,8 @@ import { LockstepCluster, splitVoteOrder } from './lockstep.ts';
 export function findLivelock(create: (context: ReplicaContext) => BenOrReplica): Violation | null {
   const run = new LockstepCluster(create, [0, 0, 1], () => 0);
   const lasso = findLasso(() => {
-    run.exchange(splitVoteOrder);
-    run.exchange(splitVoteOrder);
+    run.exchangeVotes(splitVoteOrder);
+    run.exchangeVotes(splitVoteOrder);
     // The replicas' values at the start of a phase determine the rest of the run, so a repeat proves a loop.
     return run.decisions.size > 0 ? null : run.votes.join();
   }, 9);

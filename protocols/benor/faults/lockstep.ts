@@ -49,12 +49,12 @@ export class LockstepCluster {
     return this.#sentMessages.map((sent) => (sent.at(-1) as SignedMessage).statement.body.value);
   }
 
-  get isOver(): boolean {
+  get haveAllDecided(): boolean {
     return this.decisions.size === this.#replicas.length;
   }
 
   /** Delivers one step's votes to all replicas in the given order. A DECIDED arrives like a vote of the next step. */
-  exchange(order: DeliveryOrder): void {
+  exchangeVotes(order: DeliveryOrder): void {
     const steps = this.#sentMessages.map(({ length }) => length - 1);
     const { votes } = this;
     steps.forEach((_, index) => {

@@ -4,7 +4,7 @@ import {
   manualScript,
   presetFlips,
   presetInputs,
-  oneLiarOfSix,
+  oneLiarOfSixScript,
   splitVotePhase,
 } from './schedules.ts';
 
@@ -73,10 +73,10 @@ export const scenarios: readonly Scenario[] = [
   },
   {
     name: 'one-liar-of-six',
-    title: oneLiarOfSix.title,
+    title: oneLiarOfSixScript.title,
     intro:
       'Ben-Or can tolerate liars, but these replicas use the thresholds for crashes. Does one liar break them?',
-    script: { ...oneLiarOfSix, bug: 'crash-thresholds-for-liars' },
+    script: { ...oneLiarOfSixScript, bug: 'crash-thresholds-for-liars' },
     showsPicture: true,
     versions: [
       {

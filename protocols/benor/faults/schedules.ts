@@ -58,7 +58,7 @@ const startLie = (id: string): ScriptAction => ({
 });
 
 /** S6 equivocates: tea to S1, soup to the others. All links from S1 are cut, and so is the link from S5 to S1. */
-export const oneLiarOfSix = manualScript(
+export const oneLiarOfSixScript = manualScript(
   'One liar of six, and the thresholds for crashes',
   { nodes: 6, switches: [byzantineSwitch] },
   [

@@ -10,16 +10,16 @@ import { oppositeBit, type Bit } from '#protocols/shared/contract/instances.ts';
 import { Cluster, type ReplicaFactory, type PacketPick } from './cluster.ts';
 import { coinLie } from './lie-ids.ts';
 
-const a = 0;
-const b = 1;
-const c = 2;
+const replicaA = 0;
+const replicaB = 1;
+const replicaC = 2;
 const liar = 3;
-const honestSeats = [a, b, c];
+const honestReplicas = [replicaA, replicaB, replicaC];
 /** The inputs of A, B, C and the Byzantine replica. */
 export const attackInputs: readonly Bit[] = [0, 0, 1, 0];
-export const attackBehaviour = { what: coinLie.peekAtCoin, to: [c], with: [], when: null };
+export const attackBehaviour = { what: coinLie.peekAtCoin, to: [replicaC], with: [], when: null };
 
-export const moveBuilderFor =
+export const pickBuilderFor =
   (round: number) =>
   (from: number, to: number, kind: string, value?: Bit): PacketPick => ({
     from,
@@ -28,47 +28,52 @@ export const moveBuilderFor =
   });
 
 /** The deliveries until the adversary has f + 1 coin shares. A and B have the estimate `v`. */
-export function movesBeforeCoin(round: number, v: Bit): PacketPick[] {
-  const move = moveBuilderFor(round);
+export function picksBeforeCoin(round: number, v: Bit): PacketPick[] {
+  const move = pickBuilderFor(round);
   const w = oppositeBit(v);
   const exchange = (kind: string) => [
-    move(a, b, kind),
-    move(b, a, kind),
-    move(liar, a, kind),
-    move(liar, b, kind),
+    move(replicaA, replicaB, kind),
+    move(replicaB, replicaA, kind),
+    move(liar, replicaA, kind),
+    move(liar, replicaB, kind),
   ];
   return [
-    move(a, liar, 'BVAL'),
-    move(c, a, 'BVAL', w),
-    move(liar, a, 'BVAL', w),
-    move(a, b, 'BVAL', v),
-    move(liar, b, 'BVAL', v),
-    move(b, a, 'BVAL', v),
-    move(liar, a, 'BVAL', v),
-    move(a, b, 'BVAL', w),
-    move(liar, b, 'BVAL', w),
+    move(replicaA, liar, 'BVAL'),
+    move(replicaC, replicaA, 'BVAL', w),
+    move(liar, replicaA, 'BVAL', w),
+    move(replicaA, replicaB, 'BVAL', v),
+    move(liar, replicaB, 'BVAL', v),
+    move(replicaB, replicaA, 'BVAL', v),
+    move(liar, replicaA, 'BVAL', v),
+    move(replicaA, replicaB, 'BVAL', w),
+    move(liar, replicaB, 'BVAL', w),
     ...exchange('AUX'),
     ...exchange('CONF'),
-    move(a, liar, 'COIN'),
-    move(a, b, 'COIN'),
-    move(b, a, 'COIN'),
+    move(replicaA, liar, 'COIN'),
+    move(replicaA, replicaB, 'COIN'),
+    move(replicaB, replicaA, 'COIN'),
   ];
 }
 
 /** The deliveries after the adversary knows the coin: C receives only votes for the opposite value. */
-export function movesAfterCoin(round: number, coin: Bit): PacketPick[] {
-  const move = moveBuilderFor(round);
+export function picksAfterCoin(round: number, coin: Bit): PacketPick[] {
+  const move = pickBuilderFor(round);
   const from = (kind: string) =>
-    [a, b, liar].map((sender) => move(sender, c, kind, oppositeBit(coin)));
-  return [...from('BVAL'), ...from('AUX'), move(liar, c, 'CONF'), move(a, c, 'COIN')];
+    [replicaA, replicaB, liar].map((sender) => move(sender, replicaC, kind, oppositeBit(coin)));
+  return [
+    ...from('BVAL'),
+    ...from('AUX'),
+    move(liar, replicaC, 'CONF'),
+    move(replicaA, replicaC, 'COIN'),
+  ];
 }
 
 /** The most messages that one replica sends another in a round. */
 const messagesPerLinkMax = 7;
 
 /** Delivers all other messages of the round. Each wave delivers one message on every link. */
-export function remainingMoves(round: number): PacketPick[][] {
-  const all = [...honestSeats, liar];
+export function remainingPicks(round: number): PacketPick[][] {
+  const all = [...honestReplicas, liar];
   const wave = all.flatMap((from) =>
     all.flatMap((to) => (from === to ? [] : { from, to, where: { round } })),
   );
@@ -80,38 +85,38 @@ export class CoinAttack {
   round = 0;
 
   constructor(
-    create: ReplicaFactory,
+    createReplica: ReplicaFactory,
     coinOf: (round: number) => Bit,
     switches: readonly string[] = [],
   ) {
-    this.cluster = new Cluster({ create, switches, coinOf: ({ round }) => coinOf(round) });
+    this.cluster = new Cluster({ createReplica, switches, coinOf: ({ round }) => coinOf(round) });
     this.cluster.makeByzantine(liar, attackBehaviour);
     attackInputs.forEach((value, i) => this.cluster.propose(i, value));
   }
 
   get isDecided(): boolean {
-    return honestSeats.every((i) => this.cluster.summary(i).commitIndex > 0);
+    return honestReplicas.every((i) => this.cluster.summary(i).commitIndex > 0);
   }
 
   /** The current estimates of the honest replicas. */
   get estimates(): (Bit | null)[] {
-    return honestSeats.map((i) => this.cluster.summary(i).instances?.open.value ?? null);
+    return honestReplicas.map((i) => this.cluster.summary(i).instances?.open.value ?? null);
   }
 
   /**
    * Plays one round. Returns the resulting state as text, to detect a loop; `null` once all honest replicas have
    * decided.
    */
-  play(): string | null {
+  playRound(): string | null {
     const { cluster } = this;
     const round = ++this.round;
-    cluster.pick(movesBeforeCoin(round, this.estimates[a] ?? 0));
+    cluster.deliverPicks(picksBeforeCoin(round, this.estimates[replicaA] ?? 0));
     // The adversary knows the coin only if the Byzantine replica has had enough shares to reveal it.
     const coin = cluster.coinsKnownTo(liar).get(round);
-    if (coin !== undefined) cluster.pick(movesAfterCoin(round, coin));
-    cluster.pick(remainingMoves(round).flat());
+    if (coin !== undefined) cluster.deliverPicks(picksAfterCoin(round, coin));
+    cluster.deliverPicks(remainingPicks(round).flat());
     if (this.isDecided) return null;
-    const open = honestSeats.map((i) => cluster.summary(i).instances?.open);
+    const open = honestReplicas.map((i) => cluster.summary(i).instances?.open);
     const states = open.map((instance) => ({ ...instance, phase: (instance?.phase ?? 0) - round }));
     const inFlight = cluster.packets.map(({ from, to, message }) => {
       const body = 'statement' in message ? message.statement.body : { round };
@@ -130,7 +135,7 @@ export const coinSequences: Readonly<Record<string, (round: number) => Bit>> = {
 
 export function findAttackLoop(...setting: ConstructorParameters<typeof CoinAttack>): Lasso | null {
   const attack = new CoinAttack(...setting);
-  return findLasso(() => attack.play(), 16);
+  return findLasso(() => attack.playRound(), 16);
 }
 
 /**

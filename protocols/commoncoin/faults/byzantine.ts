@@ -1,7 +1,7 @@
 /** The lies (Byzantine behaviours) that a replica of the common-coin agreement can be given. */
 import {
   editSends,
-  secondHalfOf,
+  equivocationVictims,
   send as sendAny,
   victimsOf,
 } from '#protocols/shared/byzantine/edits.ts';
@@ -40,14 +40,14 @@ function oppositeVote(body: AgreementStatement): AgreementStatement {
   return body.kind === 'COIN' ? body : { ...body, value: oppositeBit(body.value) };
 }
 
-const forecastOf = (ifTolerated: string, ifTooMany: string) => (room: ClusterCounts) =>
-  room.liars <= room.f ? ifTolerated : ifTooMany;
+const forecastByTolerance = (ifTolerated: string, ifTooMany: string) => (room: ClusterCounts) =>
+  room.liarCount <= room.f ? ifTolerated : ifTooMany;
 
 const voteBothValues: LieKind = {
   id: coinLie.bothValues,
   title: 'Speak for tea and for soup',
   waitsFor: 'command',
-  forecast: forecastOf(
+  forecast: forecastByTolerance(
     'Nobody passes on a value that only liars name. Honest replicas send both too, so it proves nothing.',
     'The liars are f + 1: a value that no honest replica wants can be decided.',
   ),
@@ -66,13 +66,13 @@ const equivocateVotes: LieKind = {
   id: coinLie.splitVotes,
   title: 'Vote tea for some, and soup for the others',
   waitsFor: 'command',
-  forecast: forecastOf(
+  forecast: forecastByTolerance(
     'Only one value can stand alone in a round. A replica that sees both votes convicts it.',
     'Two halves can decide different values.',
   ),
   convictedBy: ['E2'],
   begin: (behaviour, liar) =>
-    editSends(secondHalfOf(behaviour, liar), (message, to) => {
+    editSends(equivocationVictims(behaviour, liar), (message, to) => {
       if (message.type === 'AGAIN' || message.type === 'BVAL') return send(to, message);
       const other = messageOf(liar.self, oppositeVote(message.statement.body));
       // Nobody relays votes, so one victim gets both. The true vote comes too late to count, but proves equivocation.
@@ -116,7 +116,7 @@ const peekAtCoin: LieKind = {
   convictedBy: ['E2'],
   begin(behaviour, liar) {
     const { self, voters } = liar;
-    const victims = secondHalfOf(behaviour, liar);
+    const victims = equivocationVictims(behaviour, liar);
     const others = voters.filter((id) => id !== self && !victims.includes(id));
     /** The coin shares that the liar has received in the newest rounds. */
     const rounds = new BoundedMap<string, Map<ReplicaId, Signed<CoinName>>>(limits.roundsAheadMax);
@@ -169,7 +169,7 @@ const claimFalseDecision: LieKind = {
   id: coinLie.falseDecision,
   title: 'Claim that the other value is decided',
   waitsFor: 'command',
-  forecast: forecastOf(
+  forecast: forecastByTolerance(
     'Nobody believes fewer than f + 1 such claims.',
     'The honest replicas believe the liars.',
   ),
@@ -200,7 +200,7 @@ const mutator: Mutator<CoinMessage> = {
       ? { ...message, instance: limits.integerMax }
       : messageOf(self, { ...message.statement.body, round: limits.integerMax }),
   forge,
-  corrupt: () => null,
+  corruptState: () => null,
   withoutClient: (message) => message,
 };
 

@@ -37,7 +37,7 @@ function isPickedBy(move: PacketPick, packet: Packet): boolean {
 }
 
 export interface CoinClusterOptions {
-  readonly create: ReplicaFactory;
+  readonly createReplica: ReplicaFactory;
   readonly coinOf: (name: CoinName) => Bit;
   readonly switches?: readonly string[];
   readonly n?: number;
@@ -66,7 +66,7 @@ export class Cluster {
 
   /** Starts a replica from its disk. */
   start(i: number): void {
-    this.replicas[i] = this.#options.create(this.#contextOf(i));
+    this.replicas[i] = this.#options.createReplica(this.#contextOf(i));
     const durable = new Map([...(this.disks[i] ?? [])].sort(([x], [y]) => (x < y ? -1 : 1)));
     this.step(i, { type: 'start', durable, incarnation: 1 });
   }
@@ -77,8 +77,8 @@ export class Cluster {
     const baseContext = this.#contextOf(i);
     const context = {
       ...baseContext,
-      createTwin: () => this.#options.create(baseContext),
-      durable: () => new Map(),
+      createTwin: () => this.#options.createReplica(baseContext),
+      readDisk: () => new Map(),
     };
     this.replicas[i] = withLie(this.#replicaAt(i), { kind, behaviour, context, viewOf: () => 0 });
     this.#liars.add(i);
@@ -99,7 +99,7 @@ export class Cluster {
   }
 
   /** Delivers the selected messages in order. A pick that matches no message is skipped. */
-  pick(moves: readonly PacketPick[]): void {
+  deliverPicks(moves: readonly PacketPick[]): void {
     for (const move of moves) this.deliver((packet) => isPickedBy(move, packet));
   }
 

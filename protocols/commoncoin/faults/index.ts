@@ -22,7 +22,7 @@ export const coinHarness = harnessOf<CoinMessage, CoinState, CoinNote>(commonCoi
   bugs,
   scenarios,
   behaviours,
-  cards: [
+  featuredLies: [
     coinLie.bothValues,
     coinLie.splitVotes,
     coinLie.falseShare,
@@ -34,7 +34,7 @@ export const coinHarness = harnessOf<CoinMessage, CoinState, CoinNote>(commonCoi
     genericLie.twin,
     genericLie.amnesia,
   ],
-  firstLies: { leader: coinLie.splitVotes, other: coinLie.splitVotes },
+  defaultLies: { leader: coinLie.splitVotes, other: coinLie.splitVotes },
   lieCombos: [
     [coinLie.bothValues, coinLie.splitVotes],
     [coinLie.peekAtCoin],

@@ -21,7 +21,7 @@ interface RoundRecord {
   /** The value that an honest replica has had as its only one: in its CONF, or in the union of n − f CONFs. */
   soleValue: Bit | null;
   /** `soleValue` at the moment when the first honest coin share was sent; absent before that. */
-  boundValue?: Bit | null;
+  valueBeforeCoin?: Bit | null;
   coin: Bit | null;
 }
 
@@ -54,8 +54,8 @@ export class CoinInvariants implements Checker<CoinMessage, CoinState, CoinNote>
       const { note } = effect;
       if (note.note === 'valuesFixed') {
         this.#checkSoleValue(note, note.values, fail);
-        const { boundValue } = this.#recordOf(note);
-        const isLate = note.values.length === 1 && boundValue === null;
+        const { valueBeforeCoin } = this.#recordOf(note);
+        const isLate = note.values.length === 1 && valueBeforeCoin === null;
         if (isLate && !state.switches.includes(noConfSwitch.name)) {
           fail('CCI5', `was led to one value in ${roundLabel(note)} after its coin could be known`);
         }
@@ -91,7 +91,7 @@ export class CoinInvariants implements Checker<CoinMessage, CoinState, CoinNote>
     this.#sentStatements.set(topic, body);
     if (body.kind === 'COIN') {
       const round = this.#recordOf(body);
-      if (round.boundValue === undefined) round.boundValue = round.soleValue;
+      if (round.valueBeforeCoin === undefined) round.valueBeforeCoin = round.soleValue;
     }
     // A halted or deleted instance needs no record, because the replica never votes there again.
     const disk = this.#diskOf(self);
@@ -139,12 +139,12 @@ function checkBvals({ agreements, voters }: CoinState, id: RoundId, fail: Report
   const f = faultsTolerated(voters.length);
   for (const value of [0, 1] as const) {
     const { size } = round.bvals[value];
-    if (round.bin.includes(value) && size <= 2 * f) {
+    if (round.binValues.includes(value) && size <= 2 * f) {
       fail('CCI3', `accepts ${value} in ${roundLabel(id)}, but the others may never do so`);
     }
     const isOwnBval = (body: AgreementStatement) =>
       body.kind === 'BVAL' && body.round === id.round && body.value === value;
-    if (size > f && id.round <= agreement.round && !agreement.sent.some(isOwnBval)) {
+    if (size > f && id.round <= agreement.round && !agreement.sentStatements.some(isOwnBval)) {
       fail(
         'CCI3',
         `does not pass ${value} on in ${roundLabel(id)}, so the others may never accept it`,

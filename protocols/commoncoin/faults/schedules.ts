@@ -8,12 +8,12 @@ import {
 } from '#protocols/shared/checking/schedule.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import {
-  movesAfterCoin,
-  movesBeforeCoin,
+  picksAfterCoin,
+  picksBeforeCoin,
   attackInputs,
-  moveBuilderFor,
+  pickBuilderFor,
   attackBehaviour,
-  remainingMoves,
+  remainingPicks,
 } from './attack.ts';
 import type { PacketPick } from './cluster.ts';
 import { coinLie } from './lie-ids.ts';
@@ -37,7 +37,8 @@ const ida = 3;
 export const ticksPerPart = 4_000;
 const deliveryOf = (move: PacketPick): ScriptAction => ({ type: 'pick', ...move, fate: 'deliver' });
 const deliverOneByOne = (moves: readonly PacketPick[]) => moves.map((move) => [deliveryOf(move)]);
-const deliverRestOf = (round: number) => remainingMoves(round).map((wave) => wave.map(deliveryOf));
+const deliverRestOfRound = (round: number) =>
+  remainingPicks(round).map((wave) => wave.map(deliveryOf));
 const proposeAll = (values: readonly Bit[]): ScriptAction[] =>
   values.map((value, machine) => ({ type: 'propose', machine, value }));
 
@@ -66,13 +67,13 @@ export const coinAttackScript = scriptOf(
   'The attack on the coin: look first, then push the other value',
   [{ type: 'turn', machine: ida, behaviour: attackBehaviour }, ...proposeAll(attackInputs)],
   seededCoins.flatMap((coin, i) => [
-    deliverOneByOne(movesBeforeCoin(i + 1, seededCoins[i - 1] ?? 0)),
-    deliverOneByOne(movesAfterCoin(i + 1, coin)),
-    deliverRestOf(i + 1),
+    deliverOneByOne(picksBeforeCoin(i + 1, seededCoins[i - 1] ?? 0)),
+    deliverOneByOne(picksAfterCoin(i + 1, coin)),
+    deliverRestOfRound(i + 1),
   ]),
 );
 
-const move = moveBuilderFor(1);
+const move = pickBuilderFor(1);
 const deliverTo = (
   receiver: number,
   kind: string,
@@ -90,7 +91,7 @@ const deliverAmong = (all: readonly number[], kind: string, value?: Bit): Packet
   );
 
 /** Ana and Ben want tea, Eva and Ida soup. Ana ends the round with tea alone, the others with both values. */
-export const soleValueMoves: readonly PacketPick[][] = [
+export const soleValuePicks: readonly PacketPick[][] = [
   [
     ...deliverAmong([eva, ben, ana], 'BVAL', 0),
     ...deliverAmong([ana, ben, eva], 'AUX'),
@@ -111,7 +112,7 @@ export const soleValueScript = scriptOf(
   'Only tea is left: why not decide it?',
   proposeAll([0, 0, 1, 1]),
   [
-    ...soleValueMoves.map(deliverOneByOne),
+    ...soleValuePicks.map(deliverOneByOne),
     [[{ type: 'cut', from: [ana], to: [ben, eva, ida], bothWays: true }, { type: 'unfreeze' }]],
   ],
 );

@@ -12,7 +12,7 @@ import { generalsLie } from './lie-ids.ts';
 type GeneralsBug = Bug<OrderMessage, GeneralsState, GeneralsNote>;
 
 interface BugSpec extends Pick<GeneralsBug, 'name' | 'title' | 'seenIn' | 'switches'> {
-  readonly overrides: Partial<Rules>;
+  readonly ruleOverrides: Partial<Rules>;
   /** The cluster size and the script actions that trigger the bug. Only a liar's links are slow. */
   readonly trigger: readonly [number, ...ScriptAction[]];
 }
@@ -22,7 +22,7 @@ export const bugSpecs: readonly BugSpec[] = [
     name: 'silence-repeats',
     title: 'Silence counts as the order that was heard last',
     seenIn: 'BG3',
-    overrides: {
+    ruleOverrides: {
       orderOn: (path, received) =>
         received.find((entry) => entry.path === path)?.order ??
         received.findLast(({ order }) => order !== null)?.order ??
@@ -39,7 +39,7 @@ export const bugSpecs: readonly BugSpec[] = [
     name: 'own-copy-left-out',
     title: 'A lieutenant counts only the reports of the others',
     seenIn: 'BG4',
-    overrides: {
+    ruleOverrides: {
       majority: (_, [first = retreat, ...rest], general) => majority(first, rest, general),
     },
     trigger: [4, lie(ben, generalsLie.relayOpposite)],
@@ -48,7 +48,7 @@ export const bugSpecs: readonly BugSpec[] = [
     name: 'tie-attacks',
     title: 'One lieutenant attacks on a tie',
     seenIn: 'BG4',
-    overrides: {
+    ruleOverrides: {
       majority: (own, others, general) =>
         majority(
           own,
@@ -62,7 +62,7 @@ export const bugSpecs: readonly BugSpec[] = [
     name: 'no-reports',
     title: 'A lieutenant obeys without asking the others',
     seenIn: 'OM(0), §3',
-    overrides: { relayDepthFor: () => 0 },
+    ruleOverrides: { relayDepthFor: () => 0 },
     trigger: [4, lie(ana, generalsLie.equivocate)],
   },
   {
@@ -70,7 +70,7 @@ export const bugSpecs: readonly BugSpec[] = [
     title: 'The generals expect two liars, but stop after two rounds',
     seenIn: 'BG8',
     switches: ['two-liars'],
-    overrides: { relayDepthFor: () => 1 },
+    ruleOverrides: { relayDepthFor: () => 1 },
     trigger: [
       7,
       lie(ana, generalsLie.collude, { to: [2, 3] }),
@@ -82,7 +82,7 @@ export const bugSpecs: readonly BugSpec[] = [
     title: 'A signed order counts without the signature of the commander',
     seenIn: 'BG5',
     switches: ['signed'],
-    overrides: {
+    ruleOverrides: {
       isPath: (path, sender, general) =>
         rules.isPath(path.startsWith(`${commander}`) ? path : commander + path, sender, general),
     },
@@ -93,7 +93,7 @@ export const bugSpecs: readonly BugSpec[] = [
     title: 'A lieutenant passes on a signed order that it knows already',
     seenIn: 'BG5',
     switches: ['signed', 'two-liars'],
-    overrides: { isNewOrder: () => true },
+    ruleOverrides: { isNewOrder: () => true },
     trigger: [4],
   },
   {
@@ -101,21 +101,21 @@ export const bugSpecs: readonly BugSpec[] = [
     title: 'An order with one signature counts in the last round too',
     seenIn: 'BG5',
     switches: ['signed'],
-    overrides: { isInTime: () => true },
+    ruleOverrides: { isInTime: () => true },
     trigger: [3, lie(ana, generalsLie.equivocate, { to: [ben] }), delayLink(ana, ben, 2_150)],
   },
   {
     name: 'one-witness',
     title: 'The word of one lieutenant starts the clock',
     seenIn: 'BG7',
-    overrides: { witnessesNeeded: () => 1 },
+    ruleOverrides: { witnessesNeeded: () => 1 },
     trigger: [4, lie(ben, generalsLie.sendEarly, { to: [eva, ida] })],
   },
   {
     name: 'clock-starts-alone',
     title: 'A lieutenant times round 2 before the others have begun',
     seenIn: 'BG7',
-    overrides: { sendersNeeded: () => 0 },
+    ruleOverrides: { sendersNeeded: () => 0 },
     trigger: [
       4,
       lie(ana, generalsLie.staySilent, { to: [] }),
@@ -127,17 +127,17 @@ export const bugSpecs: readonly BugSpec[] = [
     name: 'begins-every-order',
     title: 'A lieutenant begins every order of the commander, and forgets the lowest of 16',
     seenIn: 'Synod itself, before BG9',
-    overrides: { quotaOf: () => Infinity, instancesKept: () => 16 },
+    ruleOverrides: { quotaOf: () => Infinity, instancesKept: () => 16 },
     trigger: [4, lie(ana, generalsLie.floodOrders, { to: [ida] })],
   },
 ];
 
-export const bugs = bugSpecs.map(({ overrides, trigger, ...mistake }): GeneralsBug => {
+export const bugs = bugSpecs.map(({ ruleOverrides, trigger, ...mistake }): GeneralsBug => {
   const [nodes, ...lies] = trigger;
   return {
     ...mistake,
     breaks: 'safety',
     scripts: [attackWith(mistake.title, nodes, [...(mistake.switches ?? [])], lies)],
-    create: (context) => createReplica(context, { ...rules, ...overrides }),
+    create: (context) => createReplica(context, { ...rules, ...ruleOverrides }),
   };
 });

@@ -3,7 +3,7 @@ import {
   accomplicesOf,
   splitAudience,
   editSends,
-  secondHalfOf,
+  equivocationVictims,
   send,
   victimsOf,
 } from '#protocols/shared/byzantine/edits.ts';
@@ -47,13 +47,13 @@ function withFields(
 const oppositeOrder = (message: OrderMessage, self: ReplicaId): OrderMessage =>
   withFields(message, self, { order: oppositeBit(message.order) });
 
-const forecastOf = (ifTolerated: string) => (room: ClusterCounts) =>
-  room.liars <= room.f
+const forecastByTolerance = (ifTolerated: string) => (room: ClusterCounts) =>
+  room.liarCount <= room.f
     ? ifTolerated
     : 'These generals are too few for so many liars: honest ones may act differently, disobey, or never decide.';
 
 const sendBothOrders: LieKind['begin'] = (behaviour, liar) => {
-  const victims = secondHalfOf(behaviour, liar);
+  const victims = equivocationVictims(behaviour, liar);
   const accomplices = accomplicesOf(behaviour, liar);
   return editSends(liar.voters, (message, to) => {
     if (message.path.length > 1) return send(to, message);
@@ -65,7 +65,7 @@ const sendBothOrders: LieKind['begin'] = (behaviour, liar) => {
 /** Two traitors collude, so that only their victims get the opposite order (scenarios BGS5 and BGS8). */
 const collude: LieKind['begin'] = (behaviour, liar) => {
   const { self, voters, state } = liar;
-  const victims = secondHalfOf(behaviour, liar);
+  const victims = equivocationVictims(behaviour, liar);
   const accomplices = accomplicesOf(behaviour, liar);
   if (state.general.self === commander) {
     return editSends(voters, (message, to) => {
@@ -104,7 +104,7 @@ const sendLate: LieKind['begin'] = (behaviour, liar) => {
   const delayed = new Map<string, Effects>();
   let count = 0;
   const edit = editSends<OrderMessage, GeneralsNote>(
-    secondHalfOf(behaviour, liar),
+    equivocationVictims(behaviour, liar),
     (message, to) => {
       const timer = `${lateSendTimer} ${count++ % 64}`;
       delayed.set(timer, send(to, message));
@@ -124,7 +124,9 @@ const generalsLies: readonly LieKind[] = [
     title: 'As the commander, order some to attack and others to retreat',
     waitsFor: 'leading',
     targetsHalf: true,
-    forecast: forecastOf('The lieutenants compare what they were told, and all do the same.'),
+    forecast: forecastByTolerance(
+      'The lieutenants compare what they were told, and all do the same.',
+    ),
     convictedBy: ['E1'],
     begin: sendBothOrders,
   },
@@ -132,7 +134,7 @@ const generalsLies: readonly LieKind[] = [
     id: generalsLie.relayOpposite,
     title: 'As a lieutenant, report the opposite of what you were told',
     waitsFor: 'following',
-    forecast: forecastOf(
+    forecast: forecastByTolerance(
       'The honest reports outweigh an oral lie. A signed one is refused as forged.',
     ),
     convictedBy: [],
@@ -146,7 +148,7 @@ const generalsLies: readonly LieKind[] = [
     title: 'Speak only to some',
     waitsFor: 'command',
     forecast: (room) =>
-      forecastOf(
+      forecastByTolerance(
         `Those you mark hear nothing from you. The lieutenants compare what they were told, and all do the same. But as the commander you must reach ${room.f + 1} lieutenants who pass it on, or one with signed orders. Otherwise nobody decides.`,
       )(room),
     convictedBy: [],
@@ -156,7 +158,7 @@ const generalsLies: readonly LieKind[] = [
     id: generalsLie.staySilent,
     title: 'Say nothing',
     waitsFor: 'command',
-    forecast: forecastOf(
+    forecast: forecastByTolerance(
       'A silent lieutenant changes nothing. If the commander is silent to all, nobody begins.',
     ),
     convictedBy: [],
@@ -166,7 +168,9 @@ const generalsLies: readonly LieKind[] = [
     id: generalsLie.collude,
     title: 'With an accomplice, lead some to the other order',
     waitsFor: 'command',
-    forecast: forecastOf('The honest generals have enough rounds to compare. All do the same.'),
+    forecast: forecastByTolerance(
+      'The honest generals have enough rounds to compare. All do the same.',
+    ),
     convictedBy: ['E1'],
     begin: collude,
   },
@@ -174,12 +178,12 @@ const generalsLies: readonly LieKind[] = [
     id: generalsLie.sendEarly,
     title: 'Speak of the next order before it is given',
     waitsFor: 'command',
-    forecast: forecastOf(
+    forecast: forecastByTolerance(
       'One lieutenant cannot start the clocks of the others. The commander can: then all carry out that order early, or none does.',
     ),
     convictedBy: ['E1'],
     begin: (behaviour, liar) =>
-      editSends(secondHalfOf(behaviour, liar), (message, to) => {
+      editSends(equivocationVictims(behaviour, liar), (message, to) => {
         const next = withFields(message, liar.self, { instance: message.instance + 1 });
         return [...send(to, message), ...send(to, next)] as Effects;
       }),
@@ -188,7 +192,9 @@ const generalsLies: readonly LieKind[] = [
     id: generalsLie.sendLate,
     title: 'Tell some only later',
     waitsFor: 'command',
-    forecast: forecastOf('What comes after its round counts as silence. All still do the same.'),
+    forecast: forecastByTolerance(
+      'What comes after its round counts as silence. All still do the same.',
+    ),
     convictedBy: [],
     begin: sendLate,
   },
@@ -211,13 +217,13 @@ const generalsLies: readonly LieKind[] = [
     id: generalsLie.floodOrders,
     title: `As the commander, first give some the next ${floodOrderCount} orders`,
     waitsFor: 'leading',
-    forecast: forecastOf(
+    forecast: forecastByTolerance(
       'A lieutenant begins only a few orders on your word alone. Each order is carried out by all, or by none.',
     ),
     convictedBy: ['E1'],
     begin: (behaviour, liar) =>
       editSends(
-        secondHalfOf(behaviour, liar).slice(0, behaviour.to?.length ?? 1),
+        equivocationVictims(behaviour, liar).slice(0, behaviour.to?.length ?? 1),
         (message, to) => {
           if (message.path.length > 1) return send(to, message);
           const flood = Array.from({ length: floodOrderCount }, (_, i) =>

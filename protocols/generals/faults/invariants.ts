@@ -98,7 +98,7 @@ export class GeneralsInvariants implements Checker<OrderMessage, GeneralsState, 
           id: 'BGI1',
           text: `${describe(self, instance)}, but ${describe(other.decider, other.instance)}`,
         };
-      } else if (isSigned && ordersIn(other.instance) !== ordersIn(instance)) {
+      } else if (isSigned && orderSetKey(other.instance) !== orderSetKey(instance)) {
         yield { id: 'BGI5', text: `${self} and ${other.decider} know different signed orders` };
       } else if (!isSigned) yield* this.#checkInferredOrder(state, instance, other);
     }
@@ -120,5 +120,5 @@ export class GeneralsInvariants implements Checker<OrderMessage, GeneralsState, 
   }
 }
 
-const ordersIn = ({ heard }: Instance): string =>
+const orderSetKey = ({ heard }: Instance): string =>
   [...new Set(heard.map(({ order }) => order))].sort().join();

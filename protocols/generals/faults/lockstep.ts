@@ -27,7 +27,7 @@ export interface LockstepSetup {
   readonly order: Order;
   readonly liars: readonly number[];
   /** The orders that a traitor sends instead of an honest message; empty for silence. */
-  readonly lie: (honest: SentOrder) => readonly Order[];
+  readonly traitorOrders: (honest: SentOrder) => readonly Order[];
   /** Rules that replace the standard ones in all generals. */
   readonly rules?: Partial<Rules>;
 }
@@ -35,16 +35,16 @@ export interface LockstepSetup {
 export interface LockstepResult {
   /** Each general's decision; `null` if it never began the instance. */
   readonly decisions: readonly (Order | null)[];
-  readonly heard: readonly (readonly ReceivedOrder[])[];
+  readonly receivedOrders: readonly (readonly ReceivedOrder[])[];
   readonly messages: readonly SentOrder[];
   /** The messages with an invalid signature. The receiver's host drops them, so the general never sees them. */
-  readonly forged: readonly SentOrder[];
+  readonly forgedOrders: readonly SentOrder[];
   /** The violated condition. IC1: loyal lieutenants disagree. IC2: they disobey a loyal commander. */
-  readonly violated: 'IC1' | 'IC2' | null;
+  readonly violation: 'IC1' | 'IC2' | null;
 }
 
 export function playLockstep(situation: LockstepSetup): LockstepResult {
-  const { n, switches = [], order, liars, lie } = situation;
+  const { n, switches = [], order, liars, traitorOrders } = situation;
   const voters = Array.from({ length: n }, (_, i) => `${i}` as ReplicaId);
   const context = { voters, switches, timing: profiles.fast };
   const activeRules = { ...rules, ...situation.rules };
@@ -54,13 +54,13 @@ export function playLockstep(situation: LockstepSetup): LockstepResult {
   ];
   const timers = new Map<number, { readonly at: number; readonly timer: string }>();
   const messages: SentOrder[] = [];
-  const forged: SentOrder[] = [];
+  const forgedOrders: SentOrder[] = [];
   const signed = new Set<string>();
   let now = 0;
 
   function send(from: number, to: number, honest: OrderMessage): void {
     const sent = { path: honest.path.join(''), to, order: honest.order };
-    for (const value of liars.includes(from) ? lie(sent) : [sent.order]) {
+    for (const value of liars.includes(from) ? traitorOrders(sent) : [sent.order]) {
       const chain = honest.chain.map((item) => ({ ...item, body: { ...item.body, order: value } }));
       const texts = chain.map(({ signer, body }) => signer + canonicalJson(body));
       if (!liars.includes(from)) signed.add(texts.at(-1) ?? '');
@@ -69,7 +69,7 @@ export function playLockstep(situation: LockstepSetup): LockstepResult {
       const isValid = texts.every((text) => liars.includes(Number(text[0])) || signed.has(text));
       const message = { ...honest, order: value, chain };
       if (isValid) inbox.push([to, { type: 'receive', from: `${from}` as ReplicaId, message }]);
-      else forged.push({ ...sent, order: value });
+      else forgedOrders.push({ ...sent, order: value });
     }
   }
 
@@ -92,14 +92,20 @@ export function playLockstep(situation: LockstepSetup): LockstepResult {
 
   const instances = generals.map(({ state }) => state.instances[0]);
   const decisions = instances.map((item) => item?.decision ?? null);
-  const heard = instances.map((item) => item?.heard ?? []);
-  return { decisions, heard, messages, forged, violated: violatedCondition(situation, decisions) };
+  const receivedOrders = instances.map((item) => item?.heard ?? []);
+  return {
+    decisions,
+    receivedOrders,
+    messages,
+    forgedOrders,
+    violation: violatedCondition(situation, decisions),
+  };
 }
 
 function violatedCondition(
   situation: LockstepSetup,
   decisions: LockstepResult['decisions'],
-): LockstepResult['violated'] {
+): LockstepResult['violation'] {
   const { liars, order } = situation;
   const honest = decisions.filter((_, i) => i !== commander && !liars.includes(i));
   if (!liars.includes(commander) && honest.some((item) => item !== order)) return 'IC2';
@@ -112,13 +118,17 @@ export function* lockstepSetups(
   options: readonly (readonly Order[])[],
 ): Generator<LockstepSetup> {
   const keyOf = ({ path, to }: SentOrder): string => `${path} ${to}`;
-  const all = playLockstep({ ...base, order: 0, lie: ({ order }) => [order] }).messages;
+  const all = playLockstep({ ...base, order: 0, traitorOrders: ({ order }) => [order] }).messages;
   const keys = all.filter(({ path }) => base.liars.includes(Number(path.at(-1)))).map(keyOf);
   for (const order of [0, 1] as const) {
     for (let choice = 0; choice < options.length ** keys.length; choice++) {
       const digit = (sent: SentOrder) =>
         Math.floor(choice / options.length ** keys.indexOf(keyOf(sent)));
-      yield { ...base, order, lie: (sent) => options[digit(sent) % options.length] ?? [] };
+      yield {
+        ...base,
+        order,
+        traitorOrders: (sent) => options[digit(sent) % options.length] ?? [],
+      };
     }
   }
 }

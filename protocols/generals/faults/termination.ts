@@ -15,9 +15,9 @@ type Effects = readonly Effect<OrderMessage, GeneralsNote>[];
 
 interface InstanceRecord {
   /** The generals that have decided. */
-  readonly decided: Set<ReplicaId>;
+  readonly deciders: Set<ReplicaId>;
   /** The messages on their way, each with its sender and its receiver. */
-  readonly inFlight: Map<string, readonly ReplicaId[]>;
+  readonly messagesInFlight: Map<string, readonly ReplicaId[]>;
 }
 
 const messageKey = ({ path, order }: OrderMessage, to: ReplicaId): string =>
@@ -52,17 +52,20 @@ export class TerminationChecker {
     this.#timerInstances.set(self, timers);
     if (event.type === 'timeout') timers.delete(event.timer);
     if (event.type === 'receive') {
-      this.#instances.get(event.message.instance)?.inFlight.delete(messageKey(event.message, self));
+      this.#instances
+        .get(event.message.instance)
+        ?.messagesInFlight.delete(messageKey(event.message, self));
     }
     for (const effect of effects) {
       if (effect.type === 'cancelTimer') timers.delete(effect.timer);
       else if (effect.type === 'setTimer') {
         timers.set(effect.timer, instances.find(({ timer }) => timer === effect.timer)?.number);
       } else if (effect.type === 'send') {
-        const { inFlight } = this.#recordOf(effect.message.instance);
-        for (const to of effect.to) inFlight.set(messageKey(effect.message, to), [self, to]);
+        const { messagesInFlight } = this.#recordOf(effect.message.instance);
+        for (const to of effect.to)
+          messagesInFlight.set(messageKey(effect.message, to), [self, to]);
       } else if (effect.type === 'note' && effect.note.note === 'instanceDecided') {
-        this.#recordOf(effect.note.instance).decided.add(self);
+        this.#recordOf(effect.note.instance).deciders.add(self);
         this.#openInstances.add(effect.note.instance);
       }
     }
@@ -70,9 +73,9 @@ export class TerminationChecker {
 
   *#checkInstance(number: number, voters: readonly ReplicaId[]): Iterable<Violation> {
     const isLoyal = (id: ReplicaId): boolean => !this.#faultyIds.has(id);
-    const { decided, inFlight } = this.#recordOf(number);
-    const decider = [...decided].findLast(isLoyal);
-    const undecided = voters.find((id, i) => i !== commander && isLoyal(id) && !decided.has(id));
+    const { deciders, messagesInFlight } = this.#recordOf(number);
+    const decider = [...deciders].findLast(isLoyal);
+    const undecided = voters.find((id, i) => i !== commander && isLoyal(id) && !deciders.has(id));
     if (decider === undefined || undecided === undefined) {
       this.#openInstances.delete(number);
       return;
@@ -80,7 +83,7 @@ export class TerminationChecker {
     const hasTimer = (id: ReplicaId) =>
       [...(this.#timerInstances.get(id)?.values() ?? [])].includes(number);
     if (voters.filter(isLoyal).some(hasTimer)) return;
-    if ([...inFlight.values()].some((endpoints) => endpoints.every(isLoyal))) return;
+    if ([...messagesInFlight.values()].some((endpoints) => endpoints.every(isLoyal))) return;
     yield {
       id: 'BGI6',
       text: `${decider} decided instance ${number}, but ${undecided} never will`,
@@ -88,7 +91,10 @@ export class TerminationChecker {
   }
 
   #recordOf(number: number): InstanceRecord {
-    const record = this.#instances.get(number) ?? { decided: new Set(), inFlight: new Map() };
+    const record = this.#instances.get(number) ?? {
+      deciders: new Set(),
+      messagesInFlight: new Map(),
+    };
     this.#instances.set(number, record);
     return record;
   }

@@ -9,10 +9,10 @@ import { createReplica } from '../replica.ts';
 import * as honest from '../rules.ts';
 import type { BadgerState } from '../state.ts';
 import {
-  partialBroadcast,
-  halvesDeliverDifferently,
-  oneReplicaIsDown,
-  proposerSendsTwoBatches,
+  partialBroadcastScript,
+  splitDeliveryScript,
+  oneCrashScript,
+  twoBatchesScript,
 } from './schedules.ts';
 
 type BadgerBug = Bug<BadgerMessage, BadgerState, BadgerNote>;
@@ -37,7 +37,7 @@ export const bugs: readonly BadgerBug[] = [
       breaks: 'liveness',
     },
     { readyFor: ({ echoes }, n) => honest.digestWithVotes(byzantineQuorum(n), echoes) },
-    partialBroadcast,
+    partialBroadcastScript,
   ),
   plantBug(
     {
@@ -47,7 +47,7 @@ export const bugs: readonly BadgerBug[] = [
       breaks: 'safety',
     },
     { mayEcho: () => true },
-    proposerSendsTwoBatches,
+    twoBatchesScript,
   ),
   plantBug(
     {
@@ -57,9 +57,9 @@ export const bugs: readonly BadgerBug[] = [
       breaks: 'safety',
     },
     {
-      executionOrder: ({ subset, delivered }) =>
-        subset?.every((proposal) => proposal.delivered)
-          ? delivered.filter((proposal) => subset.includes(proposal))
+      executionOrder: ({ subset, deliveredProposals }) =>
+        subset?.every((proposal) => proposal.deliveredBatch)
+          ? deliveredProposals.filter((proposal) => subset.includes(proposal))
           : (subset ?? []),
     },
   ),
@@ -72,7 +72,7 @@ export const bugs: readonly BadgerBug[] = [
     },
     {
       decryptableBatches: ({ proposals }) =>
-        proposals.filter((proposal) => proposal.echoed ?? proposal.delivered),
+        proposals.filter((proposal) => proposal.echoedBatch ?? proposal.deliveredBatch),
     },
   ),
   plantBug(
@@ -83,10 +83,10 @@ export const bugs: readonly BadgerBug[] = [
       breaks: 'safety',
     },
     {
-      mayVoteZero: ({ proposals: { length }, delivered }) =>
-        delivered.length >= length - faultsTolerated(length),
+      mayVoteZero: ({ proposals: { length }, deliveredProposals }) =>
+        deliveredProposals.length >= length - faultsTolerated(length),
     },
-    halvesDeliverDifferently,
+    splitDeliveryScript,
   ),
   plantBug(
     {
@@ -96,6 +96,6 @@ export const bugs: readonly BadgerBug[] = [
       breaks: 'liveness',
     },
     { mayVoteZero: () => false },
-    oneReplicaIsDown,
+    oneCrashScript,
   ),
 ];

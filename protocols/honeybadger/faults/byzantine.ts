@@ -3,7 +3,7 @@ import {
   accomplicesOf,
   splitAudience,
   editSends,
-  secondHalfOf,
+  equivocationVictims,
   send,
   victimsOf,
 } from '#protocols/shared/byzantine/edits.ts';
@@ -72,7 +72,7 @@ const mutator: Mutator<BadgerMessage> = {
     return withBody(message, { [field]: limits.integerMax });
   },
   forge,
-  corrupt(message) {
+  corruptState(message) {
     if (message.type === 'EXECUTED') return { ...message, requests: message.requests.slice(1) };
     if (message.type === 'DATA') return { ...message, data: message.data.replaceAll('1', '2') };
     return message.type === 'STATE' ? { ...message, pieces: message.pieces.toReversed() } : null;
@@ -84,7 +84,7 @@ const mutator: Mutator<BadgerMessage> = {
 function withBatch(message: BadgerMessage, { state }: Liar, other: (payload: Payload) => Payload) {
   if (message.type !== 'VAL' && message.type !== 'ECHO' && message.type !== 'READY') return null;
   const { body } = message.statement;
-  const ownBatch = body.proposer === ownIndex(state) ? proposalAt(state, body)?.echoed : null;
+  const ownBatch = body.proposer === ownIndex(state) ? proposalAt(state, body)?.echoedBatch : null;
   if (!ownBatch || !isOwnStatement(message, state.self)) return null;
   const payload = other(ownBatch.payload);
   const changed = withBody(message, { digest: digestOfPayload(payload) });
@@ -98,7 +98,7 @@ function equivocateWith(
   other: (message: BadgerMessage, liar: Liar) => BadgerMessage | null,
 ): LieKind['begin'] {
   return (behaviour, liar) => {
-    const victims = secondHalfOf(behaviour, liar);
+    const victims = equivocationVictims(behaviour, liar);
     const accomplices = accomplicesOf(behaviour, liar);
     const others = liar.voters.filter((id) => id !== liar.self);
     return editSends<BadgerMessage, BadgerNote>(others, (message, to) => {
@@ -117,8 +117,8 @@ const sendTwoBatches: LieKind = {
   id: badgerLie.equivocate,
   title: 'Send two halves two different batches',
   waitsFor: 'command',
-  forecast: ({ f, liars }) =>
-    liars <= f
+  forecast: ({ f, liarCount }) =>
+    liarCount <= f
       ? 'All deliver the same one, or none. The others compare their copies, and name the liar.'
       : 'With accomplices, the two halves may execute different batches.',
   convictedBy: ['E1', 'E2'],
@@ -139,15 +139,15 @@ const sendBatchToSome: LieKind = {
   forecast: () =>
     'If enough replicas echo it, the others fetch it from them. If not, it is left out.',
   convictedBy: [],
-  begin: (behaviour, liar) => withholdMessages('VAL', secondHalfOf(behaviour, liar)),
+  begin: (behaviour, liar) => withholdMessages('VAL', equivocationVictims(behaviour, liar)),
 };
 
 const withholdEchoes: LieKind = {
   id: badgerLie.noEcho,
   title: 'Echo no batch',
   waitsFor: 'command',
-  forecast: ({ f, liars }) =>
-    liars <= f ? 'The echoes of the others are enough.' : 'No batch is delivered any more.',
+  forecast: ({ f, liarCount }) =>
+    liarCount <= f ? 'The echoes of the others are enough.' : 'No batch is delivered any more.',
   convictedBy: [],
   begin: (behaviour, liar) => withholdMessages('ECHO', victimsOf(behaviour, liar)),
 };
@@ -242,8 +242,8 @@ const equivocateVotes: LieKind = {
   id: badgerLie.splitVotes,
   title: 'Vote for a batch towards some, and against it towards the others',
   waitsFor: 'command',
-  forecast: ({ f, liars }) =>
-    liars <= f
+  forecast: ({ f, liarCount }) =>
+    liarCount <= f
       ? 'A vote counts only if f + 1 replicas give it. The others agree anyway.'
       : 'With accomplices, the two halves may take different batches.',
   convictedBy: ['E2'],
@@ -274,10 +274,10 @@ const forceEmptySlots: LieKind = {
 
 /** Forecasts for the generic lies whose usual text assumes a leader. */
 const leaderlessForecasts: Readonly<Record<string, LieKind['forecast']>> = {
-  [genericLie.silentToAll]: ({ n, f, liars }) =>
-    liars <= f
-      ? `${n - liars} of ${n} answer. They go on at once, without its batch.`
-      : `Only ${n - liars} of ${n} answer: nothing is decided any more, and nothing false either.`,
+  [genericLie.silentToAll]: ({ n, f, liarCount }) =>
+    liarCount <= f
+      ? `${n - liarCount} of ${n} answer. They go on at once, without its batch.`
+      : `Only ${n - liarCount} of ${n} answer: nothing is decided any more, and nothing false either.`,
   [genericLie.censor]: () =>
     'The client asks all replicas, and the others put its command into their batches.',
 };

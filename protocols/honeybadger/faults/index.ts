@@ -17,7 +17,7 @@ import { badgerLie } from './lie-ids.ts';
 
 export const badgerHarness = harnessOf(honeyBadger, {
   create: (context, snapshots) => createReplica(context, rules, checkpointSetting(snapshots)),
-  proposals: ['VAL'],
+  proposalMessages: ['VAL'],
   fetchMessages: ['FETCH', 'FETCH-BATCH', 'FETCH-DECIDED'],
   deepStates,
   replyMatchRules: [chunkReplyRule],
@@ -25,7 +25,7 @@ export const badgerHarness = harnessOf(honeyBadger, {
   scenarios,
   behaviours,
   createChecker,
-  cards: [
+  featuredLies: [
     badgerLie.equivocate,
     badgerLie.batchToSome,
     badgerLie.falseShares,

@@ -20,7 +20,11 @@ export function createChecker(diskOf: DiskLookup): Checker<BadgerMessage, Badger
     bounds: 'K11',
     checkpoints: 'HBI1',
   });
-  const firstSeen: FirstOutcomes = { subsets: new Map(), delivered: new Map(), outputs: new Map() };
+  const firstSeen: FirstOutcomes = {
+    subsets: new Map(),
+    deliveredDigests: new Map(),
+    agreementOutputs: new Map(),
+  };
   /** The first statement that each signer has sent on each topic, to detect equivocation. */
   const sentByTopic = new Map<string, BadgerStatement>();
   return {
@@ -56,8 +60,8 @@ export function createChecker(diskOf: DiskLookup): Checker<BadgerMessage, Badger
 /** The first subset of each slot, and the first delivery and output of each instance, at any honest replica. */
 interface FirstOutcomes {
   readonly subsets: Map<number, string>;
-  readonly delivered: Map<number, string>;
-  readonly outputs: Map<number, number>;
+  readonly deliveredDigests: Map<number, string>;
+  readonly agreementOutputs: Map<number, number>;
 }
 
 function checkSlot(
@@ -66,9 +70,12 @@ function checkSlot(
   fail: ReportViolation,
 ): void {
   for (const proposal of proposals) {
-    const { delivered, agreement, proposer, readyDigest, readies } = proposal;
+    const { deliveredBatch, agreement, proposer, readyDigest, readies } = proposal;
     const instance = instanceOf(proposal);
-    if (delivered && differsFromFirst(firstSeen.delivered, instance, delivered.digest)) {
+    if (
+      deliveredBatch &&
+      differsFromFirst(firstSeen.deliveredDigests, instance, deliveredBatch.digest)
+    ) {
       fail('HBI3', `delivered another batch of place ${proposer} in slot ${n}`);
     }
     if (
@@ -77,11 +84,11 @@ function checkSlot(
     ) {
       fail('HBI3', `does not pass READY on in slot ${n}, so the others may never deliver`);
     }
-    if (!agreement.decided) continue;
-    if (differsFromFirst(firstSeen.outputs, instance, agreement.decided.value)) {
+    if (!agreement.ownDecision) continue;
+    if (differsFromFirst(firstSeen.agreementOutputs, instance, agreement.ownDecision.value)) {
       fail('HBI1', `has another output in agreement ${instance}`);
     }
-    if (agreement.decided.value === 1 && !firstSeen.delivered.has(instance)) {
+    if (agreement.ownDecision.value === 1 && !firstSeen.deliveredDigests.has(instance)) {
       fail('HBI3', `takes the batch of place ${proposer} in slot ${n}, which nobody has delivered`);
     }
   }

@@ -51,14 +51,14 @@ const healingScript = (title: string, ...steps: ScriptStep[]): Script =>
   scriptOf(title, [...steps, { type: 'heal', at: 500, core: [1, 2, 3] }], 500);
 
 /** Scenario HBS3: at most one of a proposer's two batches is delivered. */
-export const proposerSendsTwoBatches = healingScript(
+export const twoBatchesScript = healingScript(
   'a proposer sends two halves two batches',
   lie(0, badgerLie.equivocate),
   write(10, 0, 'soup'),
 );
 
 /** Only one honest replica gets three READYs, so the others cannot learn the slot from f + 1 reports (HBS4, HBR14). */
-export const partialBroadcast = scriptOf(
+export const partialBroadcastScript = scriptOf(
   'a proposer sends its batch to two of the three others, and its READY to one',
   [
     lie(0, genericLie.silentToSome, [3]),
@@ -71,7 +71,7 @@ export const partialBroadcast = scriptOf(
   fixedDelayWorld,
 );
 
-export const oneReplicaIsDown = healingScript(
+export const oneCrashScript = healingScript(
   'one replica is down',
   { type: 'crash', at: 0, machine: 0, write: 'lost' },
   write(10, 1, 'soup'),
@@ -90,7 +90,7 @@ const lostReadies = [0, 1, 2, 3].flatMap((to) =>
 );
 
 /** All four begin at once. Two of them lose the READY messages for one batch, and the other two for another. */
-export const halvesDeliverDifferently = scriptOf(
+export const splitDeliveryScript = scriptOf(
   'two halves deliver different batches first',
   [...[0, 1, 2, 3].map((client) => write(0, client, 'soup')), ...lostReadies],
   5_000,

@@ -291,7 +291,7 @@ const checkpointBugs: readonly HotStuffBug[] = [
       seenIn: 'C14; libhotstuff: "decided blk could possible be incomplete due to pruning"',
       breaks: 'safety',
     },
-    { lowestKeptHeight: ({ committed }) => committed.height },
+    { lowestKeptHeight: ({ lastCommitted }) => lastCommitted.height },
   ),
   ruleBug(
     {
@@ -329,7 +329,8 @@ const votingBugs: readonly HotStuffBug[] = [
       breaks: 'safety',
     },
     {
-      isVotingOpen: (view, { view: current, vote }) => view === current && view > (vote?.view ?? 0),
+      isVotingOpen: (view, { view: current, lastVote }) =>
+        view === current && view > (lastVote?.view ?? 0),
     },
   ),
   ruleBug(

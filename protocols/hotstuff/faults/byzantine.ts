@@ -3,7 +3,7 @@ import {
   accomplicesOf,
   splitAudience,
   editSends,
-  secondHalfOf,
+  equivocationVictims,
   send,
   splitReceivers,
   victimsOf,
@@ -48,12 +48,12 @@ import { hotStuffLie } from './lie-ids.ts';
 
 const messageMutator: Mutator<HotStuffMessage> = {
   mutations(message, received, self) {
-    const body = bodyOf(message);
+    const body = statementBodyOf(message);
     if (!body || !isOwnStatement(message, self)) return [];
     const views = [body.view + 1, Math.max(1, body.view - 1)];
     const withOtherView = views.map((view) => withBody(message, { ...body, view }));
     const withOtherDigest = received.flatMap((other) => {
-      const otherBody = bodyOf(other);
+      const otherBody = statementBodyOf(other);
       if (otherBody?.kind !== body.kind) return [];
       if (!('block' in otherBody) || !('block' in body)) return [];
       return [withBody(message, { ...body, block: otherBody.block })];
@@ -61,12 +61,12 @@ const messageMutator: Mutator<HotStuffMessage> = {
     return [...withOtherView, ...withOtherDigest];
   },
   withHugeView(message, self) {
-    const body = bodyOf(message);
+    const body = statementBodyOf(message);
     if (!body || !isOwnStatement(message, self)) return message;
     return withBody(message, { ...body, view: limits.integerMax });
   },
   forge,
-  corrupt(message) {
+  corruptState(message) {
     if (message.type === 'DATA') return { ...message, data: corruptChunk(message.data) };
     if (message.type !== 'BLOCKS') return null;
     return {
@@ -84,7 +84,7 @@ function corruptChunk(data: string): string {
 }
 
 /** The body of the statement in `message`, if there is one. */
-function bodyOf(message: HotStuffMessage): HotStuffStatement | null {
+function statementBodyOf(message: HotStuffMessage): HotStuffStatement | null {
   return 'statement' in message ? message.statement.body : null;
 }
 
@@ -140,13 +140,13 @@ const equivocate: LieKind = {
   id: hotStuffLie.equivocate,
   title: 'When you lead, tell two halves two different commands',
   waitsFor: 'leading',
-  forecast: ({ f, liars }) =>
-    liars <= f
+  forecast: ({ f, liarCount }) =>
+    liarCount <= f
       ? 'At most one of the two is certified. The two proposals together convict it.'
       : 'With accomplices both can be certified, and the blocks above them committed: a fork.',
   convictedBy: ['E1'],
   begin(behaviour, liar) {
-    const victims = secondHalfOf(behaviour, liar);
+    const victims = equivocationVictims(behaviour, liar);
     const accomplices = accomplicesOf(behaviour, liar);
     const { self, state, timing } = liar;
     const isIdle = (): boolean => currentLeader(state) === self && state.requests.size === 0;
@@ -192,8 +192,8 @@ const proposeOnStaleQC = blockEditingLie(
   hotStuffLie.staleCertificate,
   'When you lead, propose on an old certificate',
   {
-    forecast: ({ f, liars }) =>
-      liars <= f
+    forecast: ({ f, liarCount }) =>
+      liarCount <= f
         ? 'Refused: nothing proves that the views in between ended. The view is lost.'
         : 'If timeouts hide the newer certificates, blocks of others are abandoned.',
     convictedBy: ['E1', 'E12'],
@@ -209,7 +209,7 @@ const proposeOnStaleQC = blockEditingLie(
 );
 
 /** In even views the block has a wrong height. In odd views its certificate names an unknown block. */
-const nameFalseParent = blockEditingLie(
+const proposeFalseParent = blockEditingLie(
   hotStuffLie.falseParent,
   'When you lead, name a false parent',
   {
@@ -246,7 +246,7 @@ const repeatCommands = blockEditingLie(
 );
 
 /** The block carries a false checkpoint digest. The paper's blocks have no checkpoints. */
-const nameFalseState = blockEditingLie(
+const proposeFalseCheckpoint = blockEditingLie(
   hotStuffLie.falseState,
   'When you lead, name a state that nobody has',
   {
@@ -328,7 +328,7 @@ const delayProposal: LieKind = {
   forecast: () => 'Each of its views lasts almost until the others time out.',
   convictedBy: [],
   begin(behaviour, liar) {
-    const victims = secondHalfOf(behaviour, liar);
+    const victims = equivocationVictims(behaviour, liar);
     const ticks = Math.max(1, Math.floor((liar.timing.electionTicksMin * 9) / 10));
     let delayedSends: HotStuffEffect[] = [];
     return (event, step) => {
@@ -405,8 +405,8 @@ function voteForBoth(firstVote: FirstVoteFields): LieKind {
     id: hotStuffLie.voteForBoth,
     title: 'Vote for both sides',
     waitsFor: 'command',
-    forecast: ({ f, liars }) =>
-      liars <= f
+    forecast: ({ f, liarCount }) =>
+      liarCount <= f
         ? 'Each side gets one extra vote, but only one can have a quorum.'
         : 'With a leader that proposes two blocks: two certificates in one view.',
     convictedBy: ['E2', 'E9', 'E10', 'E11'],
@@ -437,8 +437,8 @@ function voteAgainstLock(firstVote: FirstVoteFields): LieKind {
     id: hotStuffLie.voteAgainstLock,
     title: 'Vote against your earlier promise',
     waitsFor: 'timeout',
-    forecast: ({ f, liars }) =>
-      liars <= f
+    forecast: ({ f, liarCount }) =>
+      liarCount <= f
         ? 'No harm: the honest voters of each quorum keep to their locks.'
         : 'A block committed with its vote can be abandoned: a fork across views.',
     convictedBy: ['E2', 'E9', 'E10', 'E11'],
@@ -521,8 +521,8 @@ const hideQCInTimeouts: LieKind = {
   id: hotStuffLie.falseTimeout,
   title: 'Give up views as if you knew no certificate',
   waitsFor: 'timeout',
-  forecast: ({ f, liars }) =>
-    liars <= f
+  forecast: ({ f, liarCount }) =>
+    liarCount <= f
       ? 'The next leader uses the highest certificate that a quorum names.'
       : 'A quorum can hide what was certified. In Jolteon that is a fork.',
   convictedBy: ['E11'],
@@ -546,8 +546,8 @@ const spamTimeouts: LieKind = {
   id: hotStuffLie.spamTimeouts,
   title: 'Ask for a new leader all the time',
   waitsFor: 'message',
-  forecast: ({ f, liars }) =>
-    liars <= f
+  forecast: ({ f, liarCount }) =>
+    liarCount <= f
       ? 'The others join only if f + 1 give up.'
       : 'f + 1 liars make all others give up too: views change for ever.',
   convictedBy: ['E11'],
@@ -584,8 +584,8 @@ const sendInvalidShares: LieKind = {
   id: hotStuffLie.falseShares,
   title: 'Vote with a false share',
   waitsFor: 'command',
-  forecast: ({ f, liars }) =>
-    liars <= f
+  forecast: ({ f, liarCount }) =>
+    liarCount <= f
       ? 'With aggregates, a replica that combines its votes finds the false share, and ignores its later votes. With lists, its votes never count.'
       : 'Too few valid votes are left for a certificate: views are given up for ever.',
   convictedBy: ['E17'],
@@ -630,8 +630,8 @@ const runTwinChains: LieKind = {
   id: hotStuffLie.twinChains,
   title: 'Run two copies, each on its own chain',
   waitsFor: 'message',
-  forecast: ({ f, liars }) =>
-    liars <= f
+  forecast: ({ f, liarCount }) =>
+    liarCount <= f
       ? 'Each half counts it once, and only one half has a quorum.'
       : 'Two halves that do not hear each other commit different blocks.',
   convictedBy: ['E1', 'E2', 'E9', 'E10', 'E11'],
@@ -639,7 +639,7 @@ const runTwinChains: LieKind = {
     const context = liar as unknown as LiarContext<unknown, unknown, unknown>;
     const accepts = (state: unknown, message: unknown): boolean =>
       isOnOwnChain(state as HotStuffState, message as HotStuffMessage);
-    const second = secondHalfOf(behaviour, liar);
+    const second = equivocationVictims(behaviour, liar);
     const accomplices = accomplicesOf(behaviour, liar);
     const lie = createTwinsLie(context, second, accomplices, accepts);
     return lie as Lie<HotStuffMessage, HotStuffNote>;
@@ -664,11 +664,11 @@ export function hotStuffBehaviours(firstVote: FirstVoteFields): readonly LieKind
     hideCertificate,
     proposeToSome,
     proposeToOne,
-    nameFalseParent,
+    proposeFalseParent,
     proposeFarAhead,
     delayProposal,
     repeatCommands,
-    nameFalseState,
+    proposeFalseCheckpoint,
     voteForBoth(firstVote),
     voteAgainstLock(firstVote),
     forgeCertificates,

@@ -29,11 +29,11 @@ const chunkRequestLabel = (height: number, chunkIndex: number) =>
 
 export const replyMatchRules: readonly ReplyMatchRule<HotStuffMessage>[] = [
   {
-    inRequest: (message) =>
+    requestKeys: (message) =>
       message.type === 'FETCH-STATE'
         ? message.pieces.map((chunkIndex) => chunkRequestLabel(message.height, chunkIndex))
         : [],
-    inReply: (message) =>
+    replyKey: (message) =>
       message.type === 'DATA' ? chunkRequestLabel(message.height, message.piece) : null,
   },
 ];

@@ -57,7 +57,7 @@ function variantHarness(
 ): HotStuffHarness {
   return harnessOf(protocol, {
     create: (context, snapshots) => createReplica(context, rules, checkpointOptions(snapshots)),
-    proposals: ['PROPOSAL'],
+    proposalMessages: ['PROPOSAL'],
     fetchMessages: ['FETCH', 'FETCH-STATE'],
     deepStates,
     replyMatchRules,
@@ -65,7 +65,7 @@ function variantHarness(
     variants: protocol === hotStuff ? [paperPacemakerVariant] : [],
     scenarios: scenarios.filter(({ script }) => script.protocol === protocol.name),
     behaviours: hotStuffBehaviours(firstVote),
-    cards: [
+    featuredLies: [
       hotStuffLie.voteTwice,
       genericLie.silentToAll,
       hotStuffLie.equivocate,
@@ -76,7 +76,7 @@ function variantHarness(
       genericLie.impersonate,
       ...featuredLieIds,
     ],
-    firstLies: { leader: hotStuffLie.equivocateInAnyRole, other: hotStuffLie.voteTwice },
+    defaultLies: { leader: hotStuffLie.equivocateInAnyRole, other: hotStuffLie.voteTwice },
     digestOf(value, { setting }) {
       const block = v.safeParse(blockSchema, value);
       return block.success ? digestOf(block.output, setting) : null;
@@ -84,7 +84,7 @@ function variantHarness(
     lieCombos: hotStuffLieCombos,
     // Each Byzantine replica can stall the view that it leads until that view times out.
     answerTimeoutsMax: (failed) => 5 + 6 * failed,
-    backsOff: true,
+    hasBackoff: true,
     liarsTolerated: faultsTolerated,
     convergence: 'quorum',
     createChecker: (diskOf) => new ClusterInvariants(diskOf, chain),

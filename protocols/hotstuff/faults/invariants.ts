@@ -18,12 +18,12 @@ import { quorumOf } from '../setting.ts';
 
 interface Incarnation {
   readonly state: Readonly<HotStuffState>;
-  readonly local: ReplicaInvariants;
+  readonly localInvariants: ReplicaInvariants;
   /** The certificates and blocks that were already checked, so that none is checked twice. */
-  highQC: Certificate | null;
-  decided: Certificate | null;
-  committed: Node | null;
-  readonly nodes: Set<string>;
+  checkedHighQC: Certificate | null;
+  checkedCommitQC: Certificate | null;
+  checkedCommit: Node | null;
+  readonly checkedBlocks: Set<string>;
 }
 
 const noViolations: readonly Violation[] = [];
@@ -53,7 +53,7 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
 
   check(state: Readonly<HotStuffState>, effects: readonly HotStuffEffect[]): readonly Violation[] {
     const incarnation = this.#incarnationOf(state);
-    incarnation.local.check(state, this.#violations);
+    incarnation.localInvariants.check(state, this.#violations);
     this.#checkBlocks(incarnation);
     this.#checkHighQC(incarnation);
     this.#checkCommitted(incarnation);
@@ -70,7 +70,7 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
 
   markCrashed(self: ReplicaId): void {
     this.#incarnations.delete(self);
-    this.#signed.forget(self);
+    this.#signed.forgetUnsentTimeouts(self);
   }
 
   markByzantine(self: ReplicaId): void {
@@ -91,14 +91,14 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
   #incarnationOf(state: Readonly<HotStuffState>): Incarnation {
     const known = this.#incarnations.get(state.self);
     if (known?.state === state) return known;
-    const local = new ReplicaInvariants();
+    const localInvariants = new ReplicaInvariants();
     const incarnation: Incarnation = {
       state,
-      local,
-      highQC: null,
-      decided: null,
-      committed: null,
-      nodes: new Set(),
+      localInvariants,
+      checkedHighQC: null,
+      checkedCommitQC: null,
+      checkedCommit: null,
+      checkedBlocks: new Set(),
     };
     this.#incarnations.set(state.self, incarnation);
     return incarnation;
@@ -106,8 +106,8 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
 
   #checkBlocks(incarnation: Incarnation): void {
     for (const { digest, block, height, view } of incarnation.state.nodes.values()) {
-      if (incarnation.nodes.has(digest) || !block) continue;
-      incarnation.nodes.add(digest);
+      if (incarnation.checkedBlocks.has(digest) || !block) continue;
+      incarnation.checkedBlocks.add(digest);
       this.#acceptedBlocks.set(digest, { parent: block.justify.block, height, view });
       this.#checkCertificate(incarnation.state, block.justify);
     }
@@ -115,11 +115,11 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
 
   #checkHighQC(incarnation: Incarnation): void {
     const { highQC, decided } = incarnation.state;
-    if (highQC !== incarnation.highQC) this.#checkCertificate(incarnation.state, highQC);
-    if (decided && decided !== incarnation.decided)
+    if (highQC !== incarnation.checkedHighQC) this.#checkCertificate(incarnation.state, highQC);
+    if (decided && decided !== incarnation.checkedCommitQC)
       this.#checkCertificate(incarnation.state, decided);
-    incarnation.highQC = highQC;
-    incarnation.decided = decided;
+    incarnation.checkedHighQC = highQC;
+    incarnation.checkedCommitQC = decided;
   }
 
   /** Each view and phase certifies one block (CI2), with the votes of a quorum for that block and view (CI6). */
@@ -165,28 +165,31 @@ export class ClusterInvariants implements Checker<HotStuffMessage, HotStuffState
 
   /** Replicas commit the same block at each height (CI1), by the commit rule (CI5), with the same commands (CI8). */
   #checkCommitted(incarnation: Incarnation): void {
-    const { committed, self, index } = incarnation.state;
-    if (committed === incarnation.committed) return;
-    const from = incarnation.committed?.height ?? 0;
-    incarnation.committed = committed;
-    const known = this.#commandCounts.get(committed.height) ?? index;
-    this.#commandCounts.set(committed.height, known);
-    if (known !== index) {
+    const { lastCommitted, self, executedCount } = incarnation.state;
+    if (lastCommitted === incarnation.checkedCommit) return;
+    const from = incarnation.checkedCommit?.height ?? 0;
+    incarnation.checkedCommit = lastCommitted;
+    const known = this.#commandCounts.get(lastCommitted.height) ?? executedCount;
+    this.#commandCounts.set(lastCommitted.height, known);
+    if (known !== executedCount) {
       this.#addViolation(
         'CI8',
-        `${self} executed ${index} commands up to height ${committed.height}`,
+        `${self} executed ${executedCount} commands up to height ${lastCommitted.height}`,
       );
     }
-    for (let node: Node | null = committed; node && node.height > from; node = node.parent) {
+    for (let node: Node | null = lastCommitted; node && node.height > from; node = node.parent) {
       const digest = this.#committedDigests.get(node.height) ?? node.digest;
       this.#committedDigests.set(node.height, digest);
       if (digest !== node.digest)
         this.#addViolation('CI1', `two blocks are committed at ${node.height}`);
     }
-    if (committed.height <= this.#lastCommitted.height) return;
-    this.#lastCommitted = { height: committed.height, view: committed.view };
-    if (!this.#isChainCertified(committed)) {
-      this.#addViolation('CI5', `${self} committed view ${committed.view} without what commits it`);
+    if (lastCommitted.height <= this.#lastCommitted.height) return;
+    this.#lastCommitted = { height: lastCommitted.height, view: lastCommitted.view };
+    if (!this.#isChainCertified(lastCommitted)) {
+      this.#addViolation(
+        'CI5',
+        `${self} committed view ${lastCommitted.view} without what commits it`,
+      );
     }
   }
 
@@ -216,26 +219,26 @@ class ReplicaInvariants {
 
   /** Checks one replica after a step, and appends to `violations`. */
   check(state: Readonly<HotStuffState>, violations: Violation[]): void {
-    const { self, view, lock, highQC, lastVoted, committed, index } = state;
+    const { self, view, lock, highQC, lastVotedView, lastCommitted, executedCount } = state;
     const fail = (id: string, text: string) => violations.push({ id, text: `${self}: ${text}` });
     if (view < this.#lastView) fail('C20', `view ${view} after view ${this.#lastView}`);
     if (lock.view < this.#lastLockView) fail('CI4', 'the lock went back');
     if (highQC.view < this.#highQCView) fail('CI4', 'the highest certificate went back');
-    if (lastVoted < this.#votedView) fail('CI4', 'the last vote went back');
+    if (lastVotedView < this.#votedView) fail('CI4', 'the last vote went back');
     if (lock.view > highQC.view) fail('CI4', 'a lock above the highest certificate');
-    if (committed.height < this.#lastHeight || index < this.#lastIndex)
+    if (lastCommitted.height < this.#lastHeight || executedCount < this.#lastIndex)
       fail('CI8', 'committed less');
     const proven = lastEndedView(state);
     if (view !== proven + 1) fail('C20', `view ${view}, and only ${proven} is proven`);
-    if (lastVoted > view) fail('C3', `voted in view ${lastVoted}, in view ${view}`);
+    if (lastVotedView > view) fail('C3', `voted in view ${lastVotedView}, in view ${view}`);
     this.#checkMemoryBounds(state, violations);
     this.#checkPruning(state, violations);
     this.#lastView = view;
     this.#lastLockView = lock.view;
     this.#highQCView = highQC.view;
-    this.#votedView = lastVoted;
-    this.#lastHeight = committed.height;
-    this.#lastIndex = index;
+    this.#votedView = lastVotedView;
+    this.#lastHeight = lastCommitted.height;
+    this.#lastIndex = executedCount;
   }
 
   /**
@@ -243,34 +246,50 @@ class ReplicaInvariants {
    * are fetching (C14, K11).
    */
   #checkPruning(state: Readonly<HotStuffState>, violations: Violation[]): void {
-    const { self, root, stable, offered, snapshots, setting, stopped } = state;
+    const { self, root, stableCheckpoint, offeredCheckpoint, snapshots, setting, stopped } = state;
     const fail = (id: string, text: string) => violations.push({ id, text: `${self} ${text}` });
-    const height = stable?.height ?? 0;
+    const height = stableCheckpoint?.height ?? 0;
     if (height < this.#lastStableHeight) fail('C14', 'has an older checkpoint than before');
     this.#lastStableHeight = height;
     if (root.height > height) fail('C14', `pruned height ${height + 1} without a checkpoint`);
-    const lowestKept = Math.min(height - setting.checkpointEvery, offered?.height ?? height);
+    const lowestKept = Math.min(
+      height - setting.checkpointEvery,
+      offeredCheckpoint?.height ?? height,
+    );
     if (root.height < lowestKept) fail('K11', `keeps height ${root.height}`);
-    if (state.head !== (state.nodes.get(state.highQC.block) ?? null))
+    if (state.highQCBlock !== (state.nodes.get(state.highQC.block) ?? null))
       fail('K11', 'has a head that is not the block certified last');
-    const claimedHeight = state.head?.block?.checkpoint?.height ?? 0;
+    const claimedHeight = state.highQCBlock?.block?.checkpoint?.height ?? 0;
     if (stopped === null && claimedHeight > height && snapshots.has(claimedHeight))
       fail('K11', `did not prune after the checkpoint at height ${claimedHeight}`);
   }
 
   /** Checks that a replica's memory stays bounded, whatever its peers send (K11). */
   #checkMemoryBounds(state: Readonly<HotStuffState>, violations: Violation[]): void {
-    const { self, setting, votes, timeouts, newViews, requests, stable, offered } = state;
-    const height = stable?.height ?? 0;
+    const {
+      self,
+      setting,
+      votes,
+      timeouts,
+      newViews,
+      requests,
+      stableCheckpoint,
+      offeredCheckpoint,
+    } = state;
+    const height = stableCheckpoint?.height ?? 0;
     const bounds: readonly (readonly [number, number, string])[] = [
       [votes.size, setting.voters.length, 'votes'],
       [timeouts.size, setting.voters.length, 'timeouts'],
       [newViews.size, setting.voters.length, 'new views'],
       [requests.size, limits.requestsWaitingMax, 'requests'],
-      [height - (offered?.height ?? height), limits.blocksPerCheckpoint, 'blocks for others'],
+      [
+        height - (offeredCheckpoint?.height ?? height),
+        limits.blocksPerCheckpoint,
+        'blocks for others',
+      ],
       [state.snapshots.size, 2, 'snapshots'],
-      [state.fetching?.offers.size ?? 0, setting.voters.length, 'offers'],
-      [state.fetching?.downloads.sources.size ?? 0, setting.voters.length, 'downloads'],
+      [state.blockFetch?.offers.size ?? 0, setting.voters.length, 'offers'],
+      [state.blockFetch?.downloads.sources.size ?? 0, setting.voters.length, 'downloads'],
     ];
     for (const [count, max, label] of bounds) {
       if (count > max) violations.push({ id: 'K11', text: `${self} keeps ${count} ${label}` });
@@ -295,7 +314,7 @@ class SigningInvariants {
   }
 
   /** Forgets the unsent timeouts of a crashed replica: only statements that it has sent bind it. */
-  forget(self: ReplicaId): void {
+  forgetUnsentTimeouts(self: ReplicaId): void {
     this.#signedTimeoutViews.delete(self);
   }
 

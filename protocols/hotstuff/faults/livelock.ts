@@ -98,8 +98,8 @@ export class Adversary {
     this.#hiddenQC = null;
     if (honestIndices.every((i) => this.#stateOf(i).requests.size === 0)) return null;
 
-    const leader = this.#leaderAhead(0);
-    const witness = leader === liar ? this.#leaderAhead(2) : leader;
+    const leader = this.#upcomingLeader(0);
+    const witness = leader === liar ? this.#upcomingLeader(2) : leader;
     for (const i of voters.keys()) if (i !== witness) this.#expireTimers(i);
     this.#castLateVote(leader, witness);
     this.#delayedReplica = witness;
@@ -130,7 +130,7 @@ export class Adversary {
   }
 
   /** The leader `ahead` views after the current view of the first honest replica. */
-  #leaderAhead(ahead: number): number {
+  #upcomingLeader(ahead: number): number {
     const { view, setting } = this.#stateOf(0);
     return voters.indexOf(leaderOf(view + ahead, null, setting));
   }
@@ -180,14 +180,16 @@ export class Adversary {
       [highQC.block, lock.block].map((digest) => nodes.get(digest) ?? null),
     );
     const ancestry = blocks.map((a) => blocks.map((b) => Number(extendsBlock(a, b))).join(''));
-    const replicaStates = states.map(({ view, highQC, lock, lastVoted, committed, requests }) => [
-      ...[view, highQC.view, lock.view, lastVoted].map((absolute) => absolute - currentView),
-      committed.height,
-      requests.size,
-    ]);
+    const replicaStates = states.map(
+      ({ view, highQC, lock, lastVotedView, lastCommitted, requests }) => [
+        ...[view, highQC.view, lock.view, lastVotedView].map((absolute) => absolute - currentView),
+        lastCommitted.height,
+        requests.size,
+      ],
+    );
     const inFlight = this.#packets.map(({ from, to, message }) => [from, to, message.type]);
     return JSON.stringify([
-      this.#leaderAhead(0),
+      this.#upcomingLeader(0),
       this.#delayedReplica,
       replicaStates,
       ancestry,

@@ -8,13 +8,13 @@ import type { StoreMessage } from '../messages.ts';
 import { createReplica, type StoreReplica } from '../replica.ts';
 import { compareStamps, majoritiesSwitch } from '../rules.ts';
 import { requestIdOf, type StoreEffect, type StoreState } from '../state.ts';
-import { emptyVersions, setVersion } from '../versions.ts';
+import { emptyVersionStore, setVersion } from '../versions.ts';
 import { sameMillisecondWrites } from './schedules.ts';
 
 type StoreBug = Bug<StoreMessage, StoreState, StoreNote>;
 
 /** Creates a correct replica, and replaces its step function with the result of `change`. */
-const withStep =
+const replicaWithStep =
   (change: (honest: StoreReplica) => StoreReplica['step']): StoreBug['create'] =>
   (context) => {
     const honest = createReplica(context);
@@ -22,7 +22,7 @@ const withStep =
   };
 
 /** A buggy replica that keeps a tombstone only until its next heartbeat. */
-const forgetsTombstones = withStep(({ state, step }) => (event) => {
+const forgetsTombstones = replicaWithStep(({ state, step }) => (event) => {
   const effects = step(event);
   if (event.type !== 'timeout') return effects;
   const all = [...state.versions.byKey.values()];
@@ -33,20 +33,20 @@ const forgetsTombstones = withStep(({ state, step }) => (event) => {
         ({ type: 'deleteRange', from: recordKeyOf(key), to: `${recordKeyOf(key)}~` }) as const,
     );
   if (removals.length === 0) return effects;
-  Object.assign(state.versions, emptyVersions());
+  Object.assign(state.versions, emptyVersionStore());
   for (const version of all) if (version.value !== null) setVersion(state.versions, version);
   return [...effects, { type: 'persist', writes: removals }];
 });
 
 /** A buggy replica that gives a retry a new timestamp: just above the newest stored one, since it has no clock. */
-const restampsRetries = withStep(({ state, step }) => {
+const restampsRetries = replicaWithStep(({ state, step }) => {
   const seen = new Set<string>();
   return (event: Event<StoreMessage>) => {
     if (event.type === 'receive' && event.message.type === 'Write') {
       seen.add(requestIdOf(event.message.version));
     }
     if (event.type !== 'request') return step(event);
-    const time = (state.versions.newest[0]?.time ?? 0) + 1;
+    const time = (state.versions.newestVersions[0]?.time ?? 0) + 1;
     const requests = event.requests.filter(isStamped).map((request) => {
       const isRetry = seen.has(requestIdOf(request));
       seen.add(requestIdOf(request));
@@ -56,26 +56,26 @@ const restampsRetries = withStep(({ state, step }) => {
   };
 });
 
-const acksBeforeFsync = withStep(({ step }) => (event) => {
+const acksBeforeFsync = replicaWithStep(({ step }) => (event) => {
   const effects = step(event);
   if (event.type !== 'receive' || event.message.type !== 'Write') return effects;
   const isSend = ({ type }: StoreEffect) => type === 'send';
   return [...effects.filter(isSend), ...effects.filter((effect) => !isSend(effect))];
 });
 
-const repairsOneWay = withStep(({ state: { self, voters }, step }) => (event) => {
+const repairsOneWay = replicaWithStep(({ state: { self, voters }, step }) => (event) => {
   if (event.type !== 'receive' || !('versions' in event.message)) return step(event);
   const isEarlier = voters.indexOf(event.from) < voters.indexOf(self);
   return step(isEarlier ? event : { ...event, message: { ...event.message, versions: [] } });
 });
 
-const readsOwnCopy = withStep(({ step }) => (event) => {
+const readsOwnCopy = replicaWithStep(({ step }) => (event) => {
   if (event.type !== 'receive' || event.message.type !== 'Found') return step(event);
   return step({ ...event, message: { ...event.message, version: null } });
 });
 
 /** A buggy replica that drops its own acknowledgement, so a client waits while its replica is cut off. */
-const dropsOwnAck = withStep(({ state: { self }, step }) => (event) => {
+const dropsOwnAck = replicaWithStep(({ state: { self }, step }) => (event) => {
   const isOwn = event.type === 'receive' && event.from === self;
   return isOwn ? [] : step(event);
 });

@@ -1,5 +1,10 @@
 /** Byzantine behaviours (lies) for the store, which tolerates none. */
-import { editSends, secondHalfOf, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
+import {
+  editSends,
+  equivocationVictims,
+  send,
+  victimsOf,
+} from '#protocols/shared/byzantine/edits.ts';
 import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
 import { isStamped } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -69,7 +74,7 @@ export const behaviours: readonly LieKind[] = [
     targetsHalf: true,
     forecast: () => 'Repair spreads the false value to all, under the name of the true writer.',
     convictedBy: [],
-    begin: tamperWithWrites(secondHalfOf, (version) => ({
+    begin: tamperWithWrites(equivocationVictims, (version) => ({
       ...version,
       value: 'false',
       seq: version.seq + 1,

@@ -14,7 +14,7 @@ export const noConsensusHarness = harnessOf(noConsensus, {
   bugs,
   scenarios,
   behaviours,
-  cards: behaviours.map(({ id }) => id),
+  featuredLies: behaviours.map(({ id }) => id),
   convergence: 'none',
   createChecker: (diskOf) => new StoreInvariants(diskOf),
 });

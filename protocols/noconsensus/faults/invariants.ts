@@ -10,12 +10,12 @@ import type { Stamp, StoreMessage, Version } from '../messages.ts';
 import { requestIdOf, type StoreEffect, type StoreState } from '../state.ts';
 
 /** The timestamp order (NC1), implemented again so that a bug in the rules cannot hide itself. */
-function isOlder(a: Stamp, b: Stamp): boolean {
+function isOlderStamp(a: Stamp, b: Stamp): boolean {
   if (a.time !== b.time) return a.time < b.time;
   return a.client === b.client ? a.seq < b.seq : a.client < b.client;
 }
 
-function canProduce({ command }: StampedRequest, { key, value }: Version): boolean {
+function canProduceVersion({ command }: StampedRequest, { key, value }: Version): boolean {
   if (command.key !== key || command.op === 'get') return false;
   if (command.op === 'delete') return value === null;
   return command.op === 'append'
@@ -70,7 +70,7 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
       unanswered.delete(id);
       const request = this.#requests.get(id);
       if (!request || effect.reply.type !== 'done' || !effect.reply.result.ok) continue;
-      if (commandSpecOf(request.command.op).onlyReads) {
+      if (commandSpecOf(request.command.op).isReadOnly) {
         yield* this.#checkRead(state, request, effect.reply.result.value);
       } else yield* this.#checkWrite(state, request);
     }
@@ -109,7 +109,7 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
     this.#versionsByReplica.set(self, new Map(byKey));
     for (const [key, old] of previous) {
       const current = byKey.get(key);
-      if (!current || isOlder(current, old))
+      if (!current || isOlderStamp(current, old))
         yield { id: 'NCI1', text: `the stamp of ${key} fell at ${self}` };
     }
     for (const [key, version] of byKey) {
@@ -121,7 +121,7 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
     const request = this.#requests.get(requestIdOf(version));
     // The checker does not see requests to Byzantine replicas, so an unknown request proves nothing here.
     if (!request && this.#liars.size > 0) return;
-    if (!request || !canProduce(request, version)) {
+    if (!request || !canProduceVersion(request, version)) {
       yield { id: 'NCI4', text: `${self} holds a value of ${version.key} that nobody wrote` };
     } else if (request.time !== version.time) {
       yield {
@@ -143,7 +143,8 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
     const minStamp = this.#minReadStamps.get(requestIdOf(request));
     if (!minStamp || 2 * quorum <= voters.length || this.#liars.size > 0) return;
     const versions = this.#versionsByKey.get(request.command.key) ?? [];
-    if (versions.findLast((other) => other.value === value && !isOlder(other, minStamp))) return;
+    if (versions.findLast((other) => other.value === value && !isOlderStamp(other, minStamp)))
+      return;
     yield {
       id: 'NCI6',
       text: `${requestIdOf(request)} misses the answered write ${requestIdOf(minStamp)}`,
@@ -153,11 +154,11 @@ export class StoreInvariants implements Checker<StoreMessage, StoreState, StoreN
   *#checkWrite({ voters, quorum }: StoreState, request: StampedRequest): Iterable<Violation> {
     const { key } = request.command;
     const highest = this.#ackedStamps.get(key);
-    if (!highest || isOlder(highest, request)) this.#ackedStamps.set(key, request);
+    if (!highest || isOlderStamp(highest, request)) this.#ackedStamps.set(key, request);
     const record = recordKeyOf(key);
     const { length } = voters.filter((id) => {
       const stored = this.#diskOf(id).get(record) as Version | undefined;
-      return this.#liars.has(id) || (stored && !isOlder(stored, request));
+      return this.#liars.has(id) || (stored && !isOlderStamp(stored, request));
     });
     if (length >= quorum) return;
     yield {

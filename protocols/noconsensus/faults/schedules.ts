@@ -23,7 +23,7 @@ const buyCar = (client: number, value: string) =>
 const partitionSides = { from: [0, 1], to: [2, 3, 4] };
 const splitNetwork: ScriptAction = { type: 'cut', ...partitionSides, bothWays: true };
 const reconnect: ScriptAction = { type: 'mend', ...partitionSides };
-const withMajorities = { switches: [majoritiesSwitch.name] };
+const majoritiesWorld = { switches: [majoritiesSwitch.name] };
 
 function scriptOf(
   title: string,
@@ -93,7 +93,7 @@ export const smallerSideWaits = scriptOf(
     })),
     2_000: [getLunch(2)],
   },
-  withMajorities,
+  majoritiesWorld,
 );
 
 /** A later read returns an older value (NCS4). Everything happens before the first repair. */
@@ -105,7 +105,7 @@ export const nonMonotonicRead = scriptOf(
     18: [getLunch(0)],
     30: [{ type: 'cut', from: [0], to: [2], bothWays: true }, getLunch(2)],
   },
-  { nodes: 3, ...withMajorities },
+  { nodes: 3, ...majoritiesWorld },
 );
 
 /** Each chat line's key is its writer and line number, so no writes conflict (NCS5). */

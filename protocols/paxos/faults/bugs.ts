@@ -18,7 +18,7 @@ interface BugSpec extends Pick<PaxosBug, 'name' | 'title' | 'seenIn'> {
   readonly breaks?: 'liveness';
   readonly rules?: Partial<honest.Rules>;
   /** Changes the effects of each step. */
-  readonly edit?: (
+  readonly editEffects?: (
     effects: readonly PaxosEffect[],
     replica: PaxosReplica,
   ) => readonly PaxosEffect[];
@@ -36,7 +36,7 @@ export function withCompaction(
 }
 
 const withoutWrites =
-  (prefix: string): NonNullable<BugSpec['edit']> =>
+  (prefix: string): NonNullable<BugSpec['editEffects']> =>
   (effects) =>
     effects.map((effect) => {
       if (effect.type !== 'persist') return effect;
@@ -74,7 +74,7 @@ function replyBeforeExecution(
   { state }: PaxosReplica,
 ): PaxosEffect[] {
   const earlyReplies: PaxosEffect[] = [];
-  const decisionAfterGap = state.decided.get(state.decidedUpTo + 2);
+  const decisionAfterGap = state.decisions.get(state.decidedUpTo + 2);
   for (const { client, seq, command } of decisionAfterGap?.value.requests ?? []) {
     if (command.op !== 'put') continue;
     const result = { ok: true, value: command.value } as const;
@@ -129,13 +129,13 @@ const singleDecreeBugs: readonly BugSpec[] = [
     name: 'promise-not-durable',
     title: 'An acceptor keeps its promise only in memory',
     seenIn: 'leaves out the write of SP1',
-    edit: withoutWrites('promise/'),
+    editEffects: withoutWrites('promise/'),
   },
   {
     name: 'vote-not-durable',
     title: 'An acceptor keeps what it accepted only in memory',
     seenIn: 'leaves out the write of SP2',
-    edit: withoutWrites('slot/'),
+    editEffects: withoutWrites('slot/'),
   },
   {
     name: 'any-reported-value',
@@ -189,7 +189,7 @@ const multiPaxosBugs: readonly BugSpec[] = [
     name: 'answers-when-chosen',
     title: 'A leader answers a write when it is chosen, before the slots below it have executed',
     seenIn: 'half of MP7',
-    edit: replyBeforeExecution,
+    editEffects: replyBeforeExecution,
   },
   {
     name: 'old-acceptances-count',
@@ -203,7 +203,7 @@ const multiPaxosBugs: readonly BugSpec[] = [
     seenIn: 'leaves out MP9 and MP10',
     breaks: 'liveness',
     rules: { mayElect: () => true },
-    edit: outbidAtOnce,
+    editEffects: outbidAtOnce,
   },
   {
     name: 'promise-for-one-slot',
@@ -268,15 +268,15 @@ const bugsByProtocol: Readonly<Record<string, readonly BugSpec[]>> = {
 };
 
 export function bugsOf(protocol: string): PaxosBug[] {
-  return (bugsByProtocol[protocol] ?? []).map(({ rules, edit, breaks, ...bugInfo }) => ({
+  return (bugsByProtocol[protocol] ?? []).map(({ rules, editEffects, breaks, ...bugInfo }) => ({
     ...bugInfo,
     breaks: breaks ?? 'safety',
     scripts: scriptsByBug[bugInfo.name] ?? [],
     create(context, snapshots) {
       const buggyRules = withCompaction({ ...honest, ...rules }, snapshots);
       const replica = createReplica(context, settingOf(protocol, context), buggyRules);
-      if (!edit) return replica;
-      return { state: replica.state, step: (event) => edit(replica.step(event), replica) };
+      if (!editEffects) return replica;
+      return { state: replica.state, step: (event) => editEffects(replica.step(event), replica) };
     },
   }));
 }

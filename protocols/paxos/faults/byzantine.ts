@@ -1,5 +1,10 @@
 /** Byzantine behaviours (lies) for Paxos, which tolerates only crash faults. Nothing is signed, so nobody is caught. */
-import { editSends, secondHalfOf, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
+import {
+  editSends,
+  equivocationVictims,
+  send,
+  victimsOf,
+} from '#protocols/shared/byzantine/edits.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import type { Mutator } from '#protocols/shared/byzantine/mutator.ts';
 import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
@@ -86,7 +91,7 @@ const protocolLies: readonly LieKind[] = [
         ...message,
         values: message.values.map((_, i) => forgedValue(state, message.slot + i)),
       };
-    }, secondHalfOf),
+    }, equivocationVictims),
   ),
   defineLie(
     {
@@ -97,7 +102,7 @@ const protocolLies: readonly LieKind[] = [
     },
     'Whoever hears it executes it.',
     (behaviour, liar) => {
-      const victims = secondHalfOf(behaviour, liar);
+      const victims = equivocationVictims(behaviour, liar);
       return (event, step) => {
         const { decidedUpTo } = liar.state;
         const effects = step(event);
@@ -143,7 +148,7 @@ const messageMutator: Mutator<PaxosMessage> = {
   withHugeView: (message) =>
     'ballot' in message ? { ...message, ballot: limits.integerMax } : message,
   forge: () => null,
-  corrupt: (message) =>
+  corruptState: (message) =>
     message.type === 'Snapshot' ? { ...message, data: message.data.replaceAll('1', '2') } : null,
   withoutClient(message, client) {
     if (message.type !== 'ForwardRequests') return message;

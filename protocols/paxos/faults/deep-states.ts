@@ -57,11 +57,11 @@ export function deepStatesOf(name: string): readonly DeepState<PaxosState, Paxos
   ];
 }
 
-const repeat = replyMatchRuleFor<PaxosMessage>();
+const echoRule = replyMatchRuleFor<PaxosMessage>();
 
 export const replyMatchRules = [
-  repeat('Prepare', 'Promise', ['ballot', 'slot']),
-  repeat('Accept', 'Accepted', ['ballot', 'round'], ({ round }) => round === 0),
-  repeat('PreVote', 'PreVoteResponse', ['ballot']),
+  echoRule('Prepare', 'Promise', ['ballot', 'slot']),
+  echoRule('Accept', 'Accepted', ['ballot', 'round'], ({ round }) => round === 0),
+  echoRule('PreVote', 'PreVoteResponse', ['ballot']),
   readIndexReplyRule,
 ];

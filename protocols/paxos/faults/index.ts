@@ -25,14 +25,14 @@ export function paxosHarness(protocol: PaxosProtocol) {
     create: (context, snapshots) =>
       createReplica(context, settingOf(name, context), withCompaction(rules, snapshots)),
     messageNames: [...messageTypesIn(messageSchema), 'Heartbeat', 'HeartbeatResponse'],
-    proposals: ['Accept', 'Propose'],
+    proposalMessages: ['Accept', 'Propose'],
     fetchMessages: ['Fetch'],
     replyMatchRules,
     deepStates: deepStatesOf(name),
     bugs: bugsOf(name),
     scenarios: scenarios.filter(({ script }) => script.protocol === name),
     behaviours: paxosBehaviours,
-    cards: [
+    featuredLies: [
       paxosLie.hideVotes,
       paxosLie.forgeVote,
       paxosLie.breakPromise,
@@ -41,9 +41,9 @@ export function paxosHarness(protocol: PaxosProtocol) {
       paxosLie.outbidAll,
       ...featuredLieIds,
     ],
-    firstLies: { leader: paxosLie.equivocate, other: paxosLie.forgeDecision },
+    defaultLies: { leader: paxosLie.equivocate, other: paxosLie.forgeDecision },
     // Without a leader, a replica that gets too few responses keeps outbidding the others. Only randomness ends that.
-    ...(name === 'paxos' && { backsOff: true, answerTimeoutsMax: (failed) => 5 + 15 * failed }),
+    ...(name === 'paxos' && { hasBackoff: true, answerTimeoutsMax: (failed) => 5 + 15 * failed }),
     convergence: name === 'paxos' ? 'none' : 'all',
     createChecker: (diskOf) => new PaxosInvariants(diskOf),
     milestoneOf: ({ note }) => milestoneByNote[note] ?? null,

@@ -16,13 +16,13 @@ import type { PaxosEffect, PaxosState } from '../state.ts';
 type VotePosition = Omit<Vote, 'value'>;
 
 // Orders votes by ballot and step. The checker does not reuse the rules, so a bug there cannot hide itself.
-const isBefore = (a: VotePosition, b: VotePosition): boolean =>
+const isEarlierVote = (a: VotePosition, b: VotePosition): boolean =>
   a.ballot < b.ballot || (a.ballot === b.ballot && a.step < b.step);
 
 /** Whether `count` equal votes in the step of `vote` choose its value. */
 function isQuorum(count: number, vote: Vote, { voters, setting }: Readonly<PaxosState>): boolean {
   const n = voters.length;
-  const isFast = vote.step < setting.fastSteps;
+  const isFast = vote.step < setting.fastStepCount;
   return isFast ? 4 * count >= 3 * n : 2 * count > n;
 }
 
@@ -33,7 +33,7 @@ function voteRevealedBy(
 ): VotePosition | null {
   if (message.type === 'Vote') return message.vote;
   if (message.type !== 'Accepted' || message.count === 0) return null;
-  return { slot: message.slot, ballot: message.ballot, step: setting.fastSteps };
+  return { slot: message.slot, ballot: message.ballot, step: setting.fastStepCount };
 }
 
 /** Picks an invariant's id for the running variant: the README numbers some invariants once per variant. */
@@ -42,16 +42,16 @@ function invariantId(
   ids: { readonly single: string; readonly multi: string; readonly fast: string },
 ): string {
   if (!setting.hasLeader) return ids.single;
-  return setting.fastSteps > 0 ? ids.fast : ids.multi;
+  return setting.fastStepCount > 0 ? ids.fast : ids.multi;
 }
 
 /** All that has ever happened in one slot. */
 interface SlotHistory {
   /** The durable votes of each acceptor, in order. */
-  readonly votes: Map<ReplicaId, Vote[]>;
+  readonly votesByAcceptor: Map<ReplicaId, Vote[]>;
   /** The values of classic steps, by ballot. */
-  readonly proposed: Map<number, Value>;
-  chosen: Vote | null;
+  readonly valueByBallot: Map<number, Value>;
+  chosenVote: Vote | null;
 }
 
 /** The checker's record of one replica since its last start. */
@@ -60,7 +60,7 @@ interface Incarnation {
   checkedUpTo: number;
   readonly promises: Map<string, number>;
   /** Votes that may not have reached the disk yet. */
-  pending: Vote[];
+  unsavedVotes: Vote[];
 }
 
 export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosNote> {
@@ -85,7 +85,12 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
     this.#countDurableVotes(self);
     let incarnation = this.#incarnations.get(self);
     if (incarnation?.state !== state) {
-      incarnation = { state, checkedUpTo: state.decidedUpTo, promises: new Map(), pending: [] };
+      incarnation = {
+        state,
+        checkedUpTo: state.decidedUpTo,
+        promises: new Map(),
+        unsavedVotes: [],
+      };
       this.#incarnations.set(self, incarnation);
     }
     for (const request of event.type === 'request' ? event.requests : []) {
@@ -142,9 +147,9 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
 
   #historyOf(slot: number): SlotHistory {
     const history = this.#slotHistories.get(slot) ?? {
-      votes: new Map(),
-      proposed: new Map(),
-      chosen: null,
+      votesByAcceptor: new Map(),
+      valueByBallot: new Map(),
+      chosenVote: null,
     };
     this.#slotHistories.set(slot, history);
     return history;
@@ -154,7 +159,7 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
     incarnation: Incarnation,
     { writes }: Extract<PaxosEffect, { type: 'persist' }>,
   ): void {
-    const { self, accepted, promises } = incarnation.state;
+    const { self, acceptedVotes, promises } = incarnation.state;
     for (const [i, write] of writes.entries()) {
       if (write.type !== 'put') continue;
       if (write.key.startsWith('promise/')) {
@@ -169,9 +174,9 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
         (other, k) => k > i && other.type === 'put' && other.key === 'decided',
       );
       if (decidedWrite?.type === 'put' && vote.slot <= (decidedWrite.value as number)) continue;
-      incarnation.pending.push(vote);
+      incarnation.unsavedVotes.push(vote);
       const promised = promises.get(0) ?? promises.get(vote.slot) ?? vote.ballot;
-      if (accepted.has(vote.slot) && vote.ballot !== promised) {
+      if (acceptedVotes.has(vote.slot) && vote.ballot !== promised) {
         this.#addViolation(
           'SPI5',
           `${self} votes in ballot ${vote.ballot}, but promised ${promised}`,
@@ -194,7 +199,7 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
   #isDurable(self: ReplicaId, vote: VotePosition): boolean {
     const storedVote = this.#diskOf(self).get(diskKeyOf('slot', vote.slot)) as Vote | undefined;
     return (
-      (storedVote !== undefined && !isBefore(storedVote, vote)) ||
+      (storedVote !== undefined && !isEarlierVote(storedVote, vote)) ||
       this.#storedDecidedUpTo(self) >= vote.slot
     );
   }
@@ -202,8 +207,8 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
   /** Counts the votes of `self` that have reached its disk. */
   #countDurableVotes(self: ReplicaId): void {
     const incarnation = this.#incarnations.get(self);
-    while (incarnation?.pending[0] && this.#isDurable(self, incarnation.pending[0])) {
-      this.#countVote(incarnation.state, incarnation.pending.shift() as Vote);
+    while (incarnation?.unsavedVotes[0] && this.#isDurable(self, incarnation.unsavedVotes[0])) {
+      this.#countVote(incarnation.state, incarnation.unsavedVotes.shift() as Vote);
     }
   }
 
@@ -212,33 +217,34 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
     const { self } = state;
     const { slot } = vote;
     const history = this.#historyOf(slot);
-    const ownVotes = history.votes.get(self) ?? [];
-    if (ownVotes.some((earlier) => !isBefore(earlier, vote))) {
+    const ownVotes = history.votesByAcceptor.get(self) ?? [];
+    if (ownVotes.some((earlier) => !isEarlierVote(earlier, vote))) {
       this.#addViolation(
         'FPI1',
         `${self} votes twice in one step of slot ${slot}, or in an earlier one`,
       );
     }
-    history.votes.set(self, [...ownVotes, vote]);
-    const allVotes = [...history.votes.values()].flat();
+    history.votesByAcceptor.set(self, [...ownVotes, vote]);
+    const allVotes = [...history.votesByAcceptor.values()].flat();
     const equalCount = allVotes.filter((other) => isSame(other, vote)).length;
     if (isQuorum(equalCount, vote, state)) {
-      if (history.chosen && !isSame(history.chosen.value, vote.value)) {
+      if (history.chosenVote && !isSame(history.chosenVote.value, vote.value)) {
         return this.#addViolation('SPI1', `two values are chosen in slot ${slot}`);
       }
       const isInvented = vote.value.requests.some(
         (other) => !this.#requestKeys.has(requestKey(other)),
       );
       if (isInvented && !this.#hasLiar) this.#addViolation('SPI2', `nobody asked for slot ${slot}`);
-      if (!history.chosen || isBefore(vote, history.chosen)) history.chosen = vote;
+      if (!history.chosenVote || isEarlierVote(vote, history.chosenVote)) history.chosenVote = vote;
     }
-    if (history.chosen && !this.#hasLiar) this.#checkLaterVotes(state, history.chosen, allVotes);
+    if (history.chosenVote && !this.#hasLiar)
+      this.#checkLaterVotes(state, history.chosenVote, allVotes);
   }
 
   /** The paper's P2a: every vote after the `chosen` one has its value. */
   #checkLaterVotes(state: Readonly<PaxosState>, chosen: Vote, allVotes: readonly Vote[]): void {
     const conflict = allVotes.find(
-      (other) => isBefore(chosen, other) && !isSame(other.value, chosen.value),
+      (other) => isEarlierVote(chosen, other) && !isSame(other.value, chosen.value),
     );
     if (!conflict) return;
     const isNoop = conflict.value.requests.length === 0;
@@ -251,18 +257,18 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
 
   /** A replica executes only chosen values (SPI6). */
   #checkDecidedAreChosen(incarnation: Incarnation, effects: readonly PaxosEffect[]): void {
-    const { self, decided, decidedUpTo, snapshot } = incarnation.state;
+    const { self, decisions, decidedUpTo, snapshot } = incarnation.state;
     const hasRestored = effects.some(({ type }) => type === 'restore');
     if (snapshot && hasRestored) incarnation.checkedUpTo = snapshot.slot;
     if (this.#hasLiar) return;
     while (incarnation.checkedUpTo < decidedUpTo) {
       const slot = ++incarnation.checkedUpTo;
-      const { chosen } = this.#historyOf(slot);
-      const decidedVote = decided.get(slot);
-      if (!chosen) {
+      const { chosenVote } = this.#historyOf(slot);
+      const decidedVote = decisions.get(slot);
+      if (!chosenVote) {
         return this.#addViolation('SPI6', `${self} is past slot ${slot}, where nothing is chosen`);
       }
-      if (decidedVote && !isSame(decidedVote.value, chosen.value)) {
+      if (decidedVote && !isSame(decidedVote.value, chosenVote.value)) {
         const text = `${self} executed a value in slot ${slot} that is not the chosen one`;
         return this.#addViolation('SPI6', text);
       }
@@ -285,14 +291,14 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
     const { ballot } = accept;
     for (const [i, value] of accept.values.entries()) {
       const slot = accept.slot + i;
-      const { proposed } = this.#historyOf(slot);
-      const previous = proposed.get(ballot);
-      proposed.set(ballot, value);
+      const { valueByBallot } = this.#historyOf(slot);
+      const previous = valueByBallot.get(ballot);
+      valueByBallot.set(ballot, value);
       if (previous && !isSame(previous, value)) {
         const id = invariantId(state, { single: 'SPI4', multi: 'MPI2', fast: 'FPI2' });
         this.#addViolation(id, `ballot ${ballot} has two values in slot ${slot}`);
       }
-      const isNewAndClassic = !previous && state.setting.fastSteps === 0;
+      const isNewAndClassic = !previous && state.setting.fastStepCount === 0;
       if (isNewAndClassic && !this.#hasLiar) this.#checkSafeValue(state, { slot, ballot, value });
     }
   }
@@ -300,8 +306,10 @@ export class PaxosInvariants implements Checker<PaxosMessage, PaxosState, PaxosN
   /** The paper's P2c: some majority has no vote below this ballot, or its highest one has this value (SPI3). */
   #checkSafeValue({ voters }: Readonly<PaxosState>, proposal: Omit<Vote, 'step'>): void {
     const { slot, ballot, value } = proposal;
-    const { votes } = this.#historyOf(slot);
-    const lastVotes = voters.map((id) => votes.get(id)?.findLast((other) => other.ballot < ballot));
+    const { votesByAcceptor } = this.#historyOf(slot);
+    const lastVotes = voters.map((id) =>
+      votesByAcceptor.get(id)?.findLast((other) => other.ballot < ballot),
+    );
     let highestWithValue = 0;
     for (const vote of lastVotes) {
       if (vote && isSame(vote.value, value))

@@ -5,14 +5,14 @@ import { timers } from '../state.ts';
 import {
   manualSteps,
   chosenButNotLearned,
-  deliver,
+  deliverFrom,
   deliverAll,
   equalDelayWorld,
   newLeaderFindsGaps,
   fireTimer,
   scriptOf,
-  campaign,
-  write,
+  triggerElection,
+  clientWrite,
 } from './schedules.ts';
 
 const captionAt = (at: number, title: string, text: string): CaptionedStop => ({ at, title, text });
@@ -86,7 +86,7 @@ const earlyRetrySteps = Array.from({ length: 8 }, (_, i) =>
 const duelingProposers: Script = {
   ...scriptOf(
     ['paxos', 5, 'Two proposers duel'],
-    [...stepsAt(0, write(1, 'pizza'), write(2, 'soup')), ...earlyRetrySteps.flat()],
+    [...stepsAt(0, clientWrite(1, 'pizza'), clientWrite(2, 'soup')), ...earlyRetrySteps.flat()],
     equalDelayWorld,
   ),
   until: 2_400,
@@ -96,11 +96,11 @@ const duelingProposers: Script = {
 const fastVotesCollide = scriptOf(
   ['fastpaxos', 5, 'Two values collide'],
   manualSteps(
-    campaign(0, 5),
+    triggerElection(0, 5),
     deliverAll,
-    write(1, 'pizza'),
-    write(4, 'soup'),
-    [...deliver(1, 0, 2), ...deliver(4, 3)],
+    clientWrite(1, 'pizza'),
+    clientWrite(4, 'soup'),
+    [...deliverFrom(1, 0, 2), ...deliverFrom(4, 3)],
     deliverAll,
     [fireTimer(0, timers.heartbeat), deliverAll],
   ),

@@ -8,7 +8,7 @@ import {
 } from '#protocols/shared/checking/schedule.ts';
 import { timers } from '../state.ts';
 
-export const write = (client: number, value: string): ScriptAction => ({
+export const clientWrite = (client: number, value: string): ScriptAction => ({
   type: 'request',
   client,
   command: { op: 'put', key: 'lunch', value },
@@ -22,11 +22,11 @@ export const deliverAll: ScriptAction = { type: 'deliverAll' };
 const dropAll: ScriptAction = { type: 'dropAll' };
 
 /** The oldest packet from `from` to each of `to` arrives. */
-export const deliver = (from: number, ...to: number[]): ScriptAction[] =>
+export const deliverFrom = (from: number, ...to: number[]): ScriptAction[] =>
   to.map((receiver) => ({ type: 'deliver', from, to: receiver, nth: 0 }));
 /** The oldest packet from each of `from` arrives at `to`. */
 export const deliverTo = (to: number, ...from: number[]): ScriptAction[] =>
-  from.flatMap((receiver) => deliver(receiver, to));
+  from.flatMap((receiver) => deliverFrom(receiver, to));
 /** The machine crashes with its client, and all packets are lost. */
 const crashWithClient = (machine: number): ScriptAction[] => [
   { type: 'crash', machine, write: 'lost' },
@@ -34,7 +34,7 @@ const crashWithClient = (machine: number): ScriptAction[] => [
   dropAll,
 ];
 /** Expires the leader-stickiness timers of all `n` machines, and then the election timer of `machine`. */
-export const campaign = (machine: number, n: number): ScriptAction[] => [
+export const triggerElection = (machine: number, n: number): ScriptAction[] => [
   ...Array.from({ length: n }, (_, i) => fireTimer(i, timers.leaderHeard)),
   fireTimer(machine, timers.election),
 ];
@@ -66,13 +66,13 @@ export function scriptOf(
 export const chosenButNotLearned = scriptOf(
   ['paxos', 5, 'Chosen, and nobody knows it'],
   manualSteps(
-    write(1, 'pizza'),
-    deliver(1, 0, 3),
+    clientWrite(1, 'pizza'),
+    deliverFrom(1, 0, 3),
     deliverTo(1, 0, 3),
-    deliver(1, 0, 3),
+    deliverFrom(1, 0, 3),
     crashWithClient(1),
-    write(2, 'soup'),
-    deliver(2, 0, 4),
+    clientWrite(2, 'soup'),
+    deliverFrom(2, 0, 4),
     deliverTo(2, 0, 4),
     deliverAll,
   ),
@@ -82,14 +82,14 @@ export const chosenButNotLearned = scriptOf(
 export const newLeaderFindsGaps = scriptOf(
   ['multipaxos', 3, 'A new leader finds gaps'],
   manualSteps(
-    campaign(0, 3),
+    triggerElection(0, 3),
     deliverAll,
-    write(0, 'tea'),
-    write(0, 'soup'),
-    write(0, 'pizza'),
+    clientWrite(0, 'tea'),
+    clientWrite(0, 'soup'),
+    clientWrite(0, 'pizza'),
     { type: 'deliver', from: 0, to: 1, nth: 2 } as const,
     crashWithClient(0),
-    campaign(1, 3),
+    triggerElection(1, 3),
     deliverAll,
     [fireTimer(1, timers.heartbeat), deliverAll],
   ),
@@ -105,12 +105,12 @@ export const equalDelayWorld = {
 const promiseArrivesLate = scriptOf(
   ['paxos', 3, 'A promise arrives one ballot late'],
   manualSteps(
-    write(1, 'pizza'),
-    deliver(1, 0),
-    write(2, 'soup'),
-    deliver(2, 0),
+    clientWrite(1, 'pizza'),
+    deliverFrom(1, 0),
+    clientWrite(2, 'soup'),
+    deliverFrom(2, 0),
     deliverTo(2, 0),
-    deliver(2, 0),
+    deliverFrom(2, 0),
     fireTimer(1, timers.retry),
     deliverTo(1, 0),
   ),
@@ -120,17 +120,17 @@ const promiseArrivesLate = scriptOf(
 const promisesReportTwoValues = scriptOf(
   ['paxos', 3, 'Two promises report different values'],
   manualSteps(
-    write(1, 'pizza'),
-    deliver(1, 0),
+    clientWrite(1, 'pizza'),
+    deliverFrom(1, 0),
     deliverTo(1, 0),
     dropAll,
-    write(2, 'soup'),
-    deliver(2, 0),
+    clientWrite(2, 'soup'),
+    deliverFrom(2, 0),
     deliverTo(2, 0),
-    deliver(2, 0),
+    deliverFrom(2, 0),
     dropAll,
     fireTimer(1, timers.retry),
-    deliver(1, 0),
+    deliverFrom(1, 0),
     deliverTo(1, 0),
   ),
 );
@@ -139,15 +139,15 @@ const promisesReportTwoValues = scriptOf(
 const acceptedArrivesLate = scriptOf(
   ['multipaxos', 5, 'An acceptance arrives one ballot late'],
   manualSteps(
-    campaign(0, 5),
+    triggerElection(0, 5),
     deliverAll,
-    write(0, 'pizza'),
-    deliver(0, 1),
+    clientWrite(0, 'pizza'),
+    deliverFrom(0, 1),
     [{ type: 'hold', from: 1, to: 0, nth: 0 }, dropAll],
     [1, 3, 4].map((to): ScriptAction => ({ type: 'filter', from: 0, to, message: 'Accept' })),
     fireTimer(0, timers.checkQuorum),
     fireTimer(0, timers.checkQuorum),
-    campaign(0, 5),
+    triggerElection(0, 5),
     deliverAll,
     [fireTimer(0, timers.heartbeat), ...deliverTo(0, 1)],
   ),
@@ -157,12 +157,12 @@ const acceptedArrivesLate = scriptOf(
 const laggingCandidate = scriptOf(
   ['multipaxos', 3, 'A candidate has missed a decision'],
   manualSteps(
-    campaign(0, 3),
+    triggerElection(0, 3),
     deliverAll,
-    [{ type: 'filter', from: 0, to: 2, message: 'Accept' }, write(0, 'pizza'), deliverAll],
-    [fireTimer(0, timers.commitNews), ...deliver(0, 1)],
+    [{ type: 'filter', from: 0, to: 2, message: 'Accept' }, clientWrite(0, 'pizza'), deliverAll],
+    [fireTimer(0, timers.commitNews), ...deliverFrom(0, 1)],
     crashWithClient(0),
-    [write(2, 'soup'), ...campaign(2, 3)],
+    [clientWrite(2, 'soup'), ...triggerElection(2, 3)],
     deliverAll,
   ),
 );
@@ -172,7 +172,7 @@ const slowLinksWorld = { network: { ...quietWorld.network, delayMin: 25 } };
 /** On slow links, each Prepare arrives before the Accept of the other proposer (SPS5). */
 const duelingProposers = scriptOf(
   ['paxos', 3, 'Two replicas write at the same time'],
-  stepsAt(1, write(1, 'pizza'), write(2, 'soup'), { type: 'heal', core: [0, 1, 2] }),
+  stepsAt(1, clientWrite(1, 'pizza'), clientWrite(2, 'soup'), { type: 'heal', core: [0, 1, 2] }),
   slowLinksWorld,
 );
 
@@ -190,13 +190,13 @@ const followerChallengesLeader = scriptOf(
 const crashAfterFastQuorum = scriptOf(
   ['fastpaxos', 5, 'A new coordinator finds two values'],
   manualSteps(
-    campaign(0, 5),
+    triggerElection(0, 5),
     deliverAll,
-    write(4, 'pizza'),
-    write(1, 'soup'),
-    deliver(4, 0, 2, 3),
+    clientWrite(4, 'pizza'),
+    clientWrite(1, 'soup'),
+    deliverFrom(4, 0, 2, 3),
     crashWithClient(0),
-    campaign(1, 5),
+    triggerElection(1, 5),
     deliverAll,
   ),
 );

@@ -10,7 +10,7 @@ import { mayReportVotes, sendDecidedUpTo } from '../catching-up.ts';
 import { valueBytes, type Message, type Value, type Vote } from '../messages.ts';
 import { ballotOwner, promisedIn, send, type Paxos, type PaxosState } from '../state.ts';
 import { onCommit } from './commits.ts';
-import { followLeader, forgetLeader, hearsLeader } from './leader-change.ts';
+import { followLeader, forgetLeader, hasLiveLeader } from './leader-change.ts';
 
 /** §3, phase 1b: promises the ballot for all slots, and reports its votes from the given slot on (SP1, MP1, MP2). */
 export function onMultiPrepare(paxos: Paxos, from: ReplicaId, prepare: Message<'Prepare'>): void {
@@ -21,10 +21,10 @@ export function onMultiPrepare(paxos: Paxos, from: ReplicaId, prepare: Message<'
   if (!rules.mayPromise(promised, ballot)) return refuseBallot(paxos, from, prepare);
   // Leader stickiness: while its leader is alive, a replica promises nothing to other proposers (MP10).
   const deposesLeader = ballot > promised && from !== state.leaderId;
-  if (deposesLeader && !rules.mayElect(hearsLeader(state))) return;
+  if (deposesLeader && !rules.mayElect(hasLiveLeader(state))) return;
 
   promiseIfHigher(paxos, slot, ballot);
-  const votes = state.accepted
+  const votes = state.acceptedVotes
     .values()
     .filter((vote) => vote.slot >= slot)
     .map((vote) => rules.voteToReport(vote, promised));
@@ -56,7 +56,7 @@ export function onMultiAccept(paxos: Paxos, from: ReplicaId, request: Message<'A
   }
   if (values.length > 0 && slot <= state.decidedUpTo) sendDecidedUpTo(paxos, from);
   // The classic step of a ballot comes after its fast steps, if it has any (FP1).
-  const step = state.setting.fastSteps;
+  const step = state.setting.fastStepCount;
   const votes: Vote[] = [];
   for (let i = 0; i < values.length; i++) {
     if (!rules.isInWindow(state.decidedUpTo, slot + i)) continue;
@@ -77,8 +77,8 @@ export function onMultiAccept(paxos: Paxos, from: ReplicaId, request: Message<'A
 /** The highest slot decided or voted in. The coordinator needs it, since fast votes occur without its proposal. */
 function lastSlotUsed(state: PaxosState, ballot: number): number {
   let last = state.decidedUpTo;
-  if (state.setting.fastSteps === 0) return last;
-  for (const vote of state.accepted.values()) {
+  if (state.setting.fastStepCount === 0) return last;
+  for (const vote of state.acceptedVotes.values()) {
     if (vote.ballot === ballot) last = Math.max(last, vote.slot);
   }
   return last;

@@ -6,7 +6,7 @@ import {
   takeNextValue,
   enqueueRequests,
   hasWaitingRequests,
-  notYetQueued,
+  unqueuedRequests,
   batchNextValue,
 } from '../clients.ts';
 import { lowestUnvotedSlot, proposeNextFast } from '../fast.ts';
@@ -36,7 +36,7 @@ export function resendToNewLeader(paxos: Paxos): void {
   enqueueRequests(
     paxos,
     state.self,
-    notYetQueued(state, state.self, [...state.unanswered.values()]),
+    unqueuedRequests(state, state.self, [...state.unansweredRequests.values()]),
   );
 }
 

@@ -28,10 +28,10 @@ export function onCommit(
   if (ballotOwner(state, commit.ballot) !== from) return;
   const chosen: Vote[] = [];
   for (let slot = state.decidedUpTo + 1; slot <= commit.decidedUpTo; slot++) {
-    const vote = state.decided.get(slot) ?? state.accepted.get(slot);
+    const vote = state.decisions.get(slot) ?? state.acceptedVotes.get(slot);
     if (!vote) break;
     const isChosen =
-      state.decided.has(slot) || rules.isLeadersValue(vote, commit.ballot, state.setting);
+      state.decisions.has(slot) || rules.isLeadersValue(vote, commit.ballot, state.setting);
     if (!isChosen) break;
     chosen.push(vote);
   }
@@ -45,7 +45,7 @@ export function announceDecisions(paxos: Paxos, leader: MultiProposer, previous:
   const { decidedUpTo } = state;
   const contacts: ReplicaId[] = [];
   for (let slot = previous + 1; slot <= decidedUpTo; slot++) {
-    const value = state.decided.get(slot)?.value ?? noop;
+    const value = state.decisions.get(slot)?.value ?? noop;
     if (value.requests.length === 0) continue;
     const contact = contactOf(state, value) ?? state.self;
     if (contact !== state.self && !contacts.includes(contact)) contacts.push(contact);

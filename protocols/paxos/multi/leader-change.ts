@@ -19,7 +19,7 @@ import {
 } from '../state.ts';
 
 /** Whether this replica leads, or has heard from its leader within the shortest election timeout (MP10). */
-export function hearsLeader(state: PaxosState): boolean {
+export function hasLiveLeader(state: PaxosState): boolean {
   return state.leaderId === state.self || state.activeTimers.has(timers.leaderHeard);
 }
 
@@ -28,8 +28,8 @@ export function followLeader(paxos: Paxos, from: ReplicaId, accept: Message<'Acc
   const { state, context } = paxos;
   stepDown(paxos, 'outbid');
   state.leaderId = from;
-  const opensFastPath = state.setting.fastSteps > 0 && accept.anyFrom > 0;
-  state.anyFrom = opensFastPath ? accept.anyFrom : null;
+  const opensFastPath = state.setting.fastStepCount > 0 && accept.anyFrom > 0;
+  state.firstFastSlot = opensFastPath ? accept.anyFrom : null;
   armRandomTimeout(paxos, timers.election);
   armTimer(paxos, timers.leaderHeard, context.timing.electionTicksMin);
 }
@@ -39,7 +39,7 @@ export function forgetLeader(paxos: Paxos, higherBallot: number): void {
   const { state } = paxos;
   if (state.multiProposer?.ballot !== higherBallot) stepDown(paxos, 'outbid');
   clearLeader(state);
-  state.tallies.clear();
+  state.fastVoteTallies.clear();
   // Drop the peers' pending values. If the new ballot has fast steps, the peers will ask for help again.
   for (const other of otherVoters(state)) state.pendingValues.delete(other);
   cancelTimer(paxos, timers.leaderHeard);
@@ -63,7 +63,7 @@ export function stepDown(paxos: Paxos, reason: ReasonOf<PaxosNote, 'steppedDown'
 /** Forgets the leader, and closes the fast path that it opened. */
 function clearLeader(state: PaxosState): void {
   state.leaderId = null;
-  state.anyFrom = null;
+  state.firstFastSlot = null;
   state.fastProposal = null;
 }
 

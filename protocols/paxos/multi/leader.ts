@@ -21,7 +21,7 @@ import {
   type MultiProposer,
   type Paxos,
 } from '../state.ts';
-import { hearsLeader, stepDown } from './leader-change.ts';
+import { hasLiveLeader, stepDown } from './leader-change.ts';
 import { buildAccept, beginHeartbeatRound, newProposer, prepareAllSlots } from './proposer.ts';
 
 // ── Elections ───────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -47,7 +47,7 @@ export function onElectionTimeout(paxos: Paxos): void {
 /** Grants a pre-vote, unless this replica knows a live leader (MP10). Our addition, after Raft's PreVote. */
 export function onPreVote(paxos: Paxos, from: ReplicaId, request: Message<'PreVote'>): void {
   const { state, rules } = paxos;
-  if (!rules.mayElect(hearsLeader(state))) return;
+  if (!rules.mayElect(hasLiveLeader(state))) return;
   const promised = promisedIn(paxos, state.decidedUpTo + 1);
   send(paxos, [from], { type: 'PreVoteResponse', ballot: request.ballot, promised });
 }
@@ -61,7 +61,7 @@ export function onPreVoteResponse(
 ): void {
   const { state, rules } = paxos;
   if (proposer.phase !== 'asking' || answer.ballot !== proposer.ballot) return;
-  state.highestSeen = Math.max(state.highestSeen, answer.promised);
+  state.highestSeenBallot = Math.max(state.highestSeenBallot, answer.promised);
   proposer.responders.add(from);
   if (proposer.responders.size >= rules.classicQuorum(state.voters.length)) prepareAllSlots(paxos);
 }
@@ -91,15 +91,15 @@ export function onCheckQuorumTimeout(paxos: Paxos, leader: MultiProposer): void 
 export function onHeartbeatTimeout(paxos: Paxos, leader: MultiProposer): void {
   beginHeartbeatRound(paxos, leader);
   armTimer(paxos, timers.heartbeat, paxos.context.timing.heartbeatTicks);
-  leader.heartbeats++;
-  if (leader.heartbeats % 2 === 0) resendOverdueSlots(paxos, leader);
+  leader.heartbeatCount++;
+  if (leader.heartbeatCount % 2 === 0) resendOverdueSlots(paxos, leader);
 }
 
 /** Retries each slot that has stayed undecided since the last call. */
 function resendOverdueSlots(paxos: Paxos, leader: MultiProposer): void {
   const { state } = paxos;
   for (let slot = state.decidedUpTo + 1; slot <= leader.overdueUpTo; slot++) {
-    if (state.decided.has(slot)) continue;
+    if (state.decisions.has(slot)) continue;
     const proposal = leader.proposals.get(slot);
     if (proposal) resendIfLost(paxos, leader, proposal);
     else if (isFastSlot(state, slot)) recoverOverdueSlot(paxos, leader, slot);
@@ -131,7 +131,7 @@ const leaseTimeoutRatio = 0.5;
 
 /** The hooks through which the log layer serves reads (MP13, MP14). Commands bypass it: see `../clients.ts`. */
 export const leaderHooks: LeaderHooks<Paxos, MultiProposer> = {
-  order: () => undefined,
+  appendAndReplicate: () => undefined,
 
   mayGiveReadIndex: ({ state }, leader) => state.decidedUpTo >= leader.recoveredUpTo,
 

@@ -42,12 +42,12 @@ export function newProposer(
     slot,
     classicSlotCount,
     responders: new Set([paxos.state.self]),
-    reports: new Map(),
+    promiseReports: new Map(),
     proposals: new NumberTable(),
     lastSlot: 0,
     recoveredUpTo: 0,
     overdueUpTo: 0,
-    heartbeats: 0,
+    heartbeatCount: 0,
     leaseRound: 0,
     ackedRounds: new Map(),
     announcedUpTo: 0,
@@ -78,7 +78,7 @@ export function leadIfPromised(paxos: Paxos, proposer: MultiProposer): void {
   const promises = validPromises(paxos, proposer);
   if (promises.length < rules.classicQuorum(state.voters.length)) return;
   proposer.phase = 'proposing';
-  proposer.reports.clear();
+  proposer.promiseReports.clear();
   becomeLeader(paxos, proposer, promises);
 }
 
@@ -100,7 +100,8 @@ function becomeLeader(
 
   state.leaderId = state.self;
   // The fast path opens after the recovered slots and the slots reserved for classic steps (FP1).
-  state.anyFrom = state.setting.fastSteps > 0 ? highestSlot + 1 + leader.classicSlotCount : null;
+  state.firstFastSlot =
+    state.setting.fastStepCount > 0 ? highestSlot + 1 + leader.classicSlotCount : null;
   const gaps = values.filter(({ requests }) => requests.length === 0).length;
   note(paxos, { note: 'becameLeader', ballot: leader.ballot, kept: values.length - gaps, gaps });
   cancelTimer(paxos, timers.election);
@@ -121,7 +122,7 @@ export function propose(
 ): void {
   const { state } = paxos;
   const { ballot } = leader;
-  const step = state.setting.fastSteps;
+  const step = state.setting.fastStepCount;
   let slot = firstSlot;
   for (const batch of cutIntoBatches(values, valueBytes, limits.slotsUndecidedMax)) {
     send(paxos, state.voters, buildAccept(paxos, leader, slot, batch));
@@ -149,7 +150,7 @@ export function buildAccept(
     values,
     decidedUpTo: state.decidedUpTo,
     round: leader.round,
-    anyFrom: state.anyFrom ?? 0,
+    anyFrom: state.firstFastSlot ?? 0,
   };
 }
 
@@ -203,7 +204,7 @@ function countAcceptances(
   for (let i = 0; i < count; i++) {
     const slot = answer.slot + i;
     const proposal = leader.proposals.get(slot);
-    if (!proposal || state.decided.has(slot)) continue;
+    if (!proposal || state.decisions.has(slot)) continue;
     if (proposal.acceptors.includes(from)) continue;
     proposal.acceptors.push(from);
     if (proposal.acceptors.length >= quorum) chosen.push(proposal.vote);
@@ -219,6 +220,6 @@ export function onMultiRefused(
 ): void {
   const { state } = paxos;
   if (refusal.ballot !== proposer.ballot || refusal.promised <= proposer.ballot) return;
-  state.highestSeen = Math.max(state.highestSeen, refusal.promised);
+  state.highestSeenBallot = Math.max(state.highestSeenBallot, refusal.promised);
   forgetLeader(paxos, refusal.promised);
 }

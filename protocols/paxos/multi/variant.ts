@@ -20,7 +20,7 @@ import { leadIfPromised, onMultiAccepted, onMultiRefused } from './proposer.ts';
 export const multiPaxosVariant: PaxosVariant = {
   firstTimer: timers.election,
 
-  receive(paxos, from, message) {
+  handleMessage(paxos, from, message) {
     const proposer = paxos.state.multiProposer;
     switch (message.type) {
       case 'Prepare':
@@ -56,7 +56,7 @@ export const multiPaxosVariant: PaxosVariant = {
     }
   },
 
-  timeout(paxos, timer) {
+  handleTimeout(paxos, timer) {
     const { state } = paxos;
     const leader = asLeader(state);
     switch (timer) {

@@ -59,7 +59,7 @@ function ruleBug(
 // Mistakes that break no single rule. They are planted between an honest replica and its environment.
 
 /** SmartBFT needed five pull requests over two years to fix this bug: 484, 538, 553, 560 and 570. */
-const deliversTwice: PbftBug = {
+const deliversTwiceBug: PbftBug = {
   name: 'delivers-twice',
   title:
     'A decision received from another replica is executed again once its own commits are counted.',
@@ -96,12 +96,12 @@ function executeAgain(n: number, state: PbftState): PbftEffect[] {
   const batch = slot?.decision && batchOf(slot, slot.decision.digest);
   return (batch ?? []).map(({ command }) => {
     const result = { ok: true, value: null } as const;
-    return { type: 'apply', index: ++state.index, command, result };
+    return { type: 'apply', index: ++state.executedCount, command, result };
   });
 }
 
 /** As in BFT-SMaRt until March 2022: the timer runs although no request is waiting. */
-const awaitsExecutedRequests: PbftBug = {
+const awaitsExecutedBug: PbftBug = {
   name: 'copies-waited-for',
   title:
     'A late copy of an executed request starts the timer of a backup, so a client can change views.',
@@ -117,7 +117,7 @@ const awaitsExecutedRequests: PbftBug = {
   },
 };
 
-const wrapperBugs: readonly PbftBug[] = [deliversTwice, awaitsExecutedRequests];
+const wrapperBugs: readonly PbftBug[] = [deliversTwiceBug, awaitsExecutedBug];
 
 // Planted bugs of the normal case and of checkpoints (P2, P5 to P11).
 
@@ -190,7 +190,7 @@ const orderingBugs: readonly PbftBug[] = [
     {
       reasonToRefusePrePrepare: (prePrepare, batch, state) => {
         const { view } = prePrepare.body;
-        const asIfActive = state.active ? state : { ...state, view, active: true };
+        const asIfActive = state.isViewActive ? state : { ...state, view, isViewActive: true };
         return honest.reasonToRefusePrePrepare(prePrepare, batch, asIfActive);
       },
     },
@@ -213,7 +213,7 @@ const orderingBugs: readonly PbftBug[] = [
         slot.prePrepare !== null &&
         votesOfAnyView(slot.prepares, slot, state).length >= quorumOf(state.setting) - 1,
       isCommittedLocal: (slot, state) =>
-        slot.prepared !== null &&
+        slot.preparedCertificate !== null &&
         votesOfAnyView(slot.commits, slot, state).length >= quorumOf(state.setting),
     },
   ),
@@ -345,8 +345,8 @@ const viewChangeBugs: readonly PbftBug[] = [
     },
     {
       newViewPrePrepares: (views) => {
-        const { minStable, slots } = honest.newViewPrePrepares(views);
-        return { minStable, slots: slots.map(({ n }) => ({ n, digest: nullDigest })) };
+        const { stableCheckpoint, slots } = honest.newViewPrePrepares(views);
+        return { stableCheckpoint, slots: slots.map(({ n }) => ({ n, digest: nullDigest })) };
       },
       reasonToRefuseNewView: () => null,
     },
@@ -480,7 +480,7 @@ const timerBugs: readonly PbftBug[] = [
       seenIn: 'P19; classic mistake 11',
       breaks: 'liveness',
     },
-    { failuresAfterProgress: ({ failedViewChanges }) => failedViewChanges },
+    { failuresAfterProgress: ({ failedViewCount }) => failedViewCount },
     [manyViewChanges],
   ),
 ];
@@ -515,7 +515,7 @@ const loneTentativeExecution: Script = {
 };
 
 /** The primary leaves out one of three honest machines, and answers no client (PS33). Clients need three answers. */
-const readOnlyAttack: Script = {
+const readOnlyAttackScript: Script = {
   title: 'a primary serves only f + 1 honest replicas and no client, with read-only requests on',
   protocol: 'pbft',
   bug: 'left-out-stay-behind',
@@ -569,7 +569,7 @@ const optimisationBugs: readonly PbftBug[] = [
       switches: ['read-only'],
     },
     { mayRelay: (signer, { self }) => signer === self },
-    [readOnlyAttack],
+    [readOnlyAttackScript],
   ),
 ];
 

@@ -7,7 +7,7 @@ import {
   splitAudience,
   editSend,
   editSends,
-  secondHalfOf,
+  equivocationVictims,
   send,
   splitReceivers,
   victimsOf,
@@ -24,7 +24,7 @@ import { conflictingBatch, awaitTwoCommands } from '#protocols/shared/byzantine/
 import {
   equivocateOrVoteTwice,
   fakeDigest,
-  type ProposalWatch,
+  type ProposalWatcher,
   doubleVoteLie,
 } from '#protocols/shared/byzantine/two-votes.ts';
 import { tamperingLies } from '#protocols/shared/byzantine/tampering.ts';
@@ -77,7 +77,7 @@ const messageMutator: Mutator<PbftMessage> = {
     return withBody(message, { ...body, view: limits.integerMax });
   },
   forge,
-  corrupt: corruptState,
+  corruptState,
   withoutClient,
 };
 
@@ -132,13 +132,13 @@ const equivocate: LieKind = {
   id: pbftLie.equivocate,
   title: 'When you lead, tell two halves two different commands',
   waitsFor: 'leading',
-  forecast: ({ f, liars }) =>
-    liars <= f
+  forecast: ({ f, liarCount }) =>
+    liarCount <= f
       ? 'At most one version wins. The others compare what they got, and convict you.'
       : 'With accomplices, the two halves commit different batches: a fork.',
   convictedBy: ['E1'],
   begin(behaviour, liar) {
-    const victims = secondHalfOf(behaviour, liar);
+    const victims = equivocationVictims(behaviour, liar);
     const accomplices = accomplicesOf(behaviour, liar);
     const { state, timing } = liar;
     const isIdle = (): boolean => isActivePrimary(state) && state.requests.size === 0;
@@ -164,7 +164,7 @@ const proposeToSome = omissionLie(
   {
     waitsFor: 'leading',
     forecast: () => 'Those who are left out fall behind, and catch up by a checkpoint.',
-    from: secondHalfOf,
+    from: equivocationVictims,
     drops: (message) => message.type === 'PRE-PREPARE',
   },
 );
@@ -173,15 +173,15 @@ const proposeToSome = omissionLie(
 const withholdPrepare = omissionLie(pbftLie.withholdPrepare, 'Withhold your PREPARE from some', {
   waitsFor: 'following',
   forecast: () => 'They prepare later than the others, or not in this view.',
-  from: secondHalfOf,
+  from: equivocationVictims,
   drops: (message) => message.type === 'PREPARE',
 });
 
 /** As the primary of any view after view 0, the liar sends neither its NEW-VIEW nor proposals. */
 const silentNewPrimary = omissionLie(pbftLie.silentNewPrimary, 'As the new primary, say nothing', {
   waitsFor: 'taking over',
-  forecast: ({ f, liars }) =>
-    liars <= f
+  forecast: ({ f, liarCount }) =>
+    liarCount <= f
       ? 'This view fails, and the next timeout doubles. f such primaries cost f views.'
       : 'Views come and go, each twice as slow as the one before.',
   from: victimsOf,
@@ -248,8 +248,8 @@ const voteForBoth: LieKind = {
   id: pbftLie.voteForBoth,
   title: 'Vote for both sides',
   waitsFor: 'command',
-  forecast: ({ f, liars }) =>
-    liars <= f
+  forecast: ({ f, liarCount }) =>
+    liarCount <= f
       ? 'Each side gets one more vote, but never both a quorum.'
       : 'With a primary that proposes two batches: a fork.',
   convictedBy: ['E2'],
@@ -259,13 +259,13 @@ const voteForBoth: LieKind = {
       const isVote = message.type === 'PREPARE' || message.type === 'COMMIT';
       return isVote && isOwnStatement(message, liar.self) ? [] : send(to, message);
     });
-    const isNew = createDeduplicator();
+    const isNew = createNewVoteFilter();
     return (event, step) => {
       const effects = withoutOwnVotes(event, step);
       if (event.type !== 'receive' || !victims.includes(event.from)) return effects;
       const body = bodyOf(event.message);
       if (!body || !isSlotStatement(body) || !isNew(event.from, body)) return effects;
-      return [...effects, ...votesFor(body, event.from, liar)];
+      return [...effects, ...sendVotesFor(body, event.from, liar)];
     };
   },
 };
@@ -273,7 +273,7 @@ const voteForBoth: LieKind = {
 /** How many of its votes a liar remembers, so that two liars do not answer each other for ever. */
 const votedKeysMax = 1_024;
 
-function createDeduplicator(): (from: ReplicaId, body: SlotStatement) => boolean {
+function createNewVoteFilter(): (from: ReplicaId, body: SlotStatement) => boolean {
   const votedKeys = new Set<string>();
   return (from, { view, n, digest }) => {
     const key = `${from} ${view} ${n} ${digest}`;
@@ -290,7 +290,7 @@ function isSlotStatement(body: PbftStatement): body is SlotStatement {
   return 'n' in body && 'view' in body;
 }
 
-function votesFor(
+function sendVotesFor(
   { view, n, digest }: SlotStatement,
   to: ReplicaId,
   { self, state }: Liar,
@@ -327,13 +327,13 @@ const signFalseCheckpoint: LieKind = {
   id: pbftLie.falseCheckpoint,
   title: 'Send some a checkpoint of a false state',
   waitsFor: 'checkpoint',
-  forecast: ({ f, liars }) =>
-    liars <= f
+  forecast: ({ f, liarCount }) =>
+    liarCount <= f
       ? 'No quorum signs that state; it convicts itself by signing two.'
       : 'Only a quorum of liars could make it stable.',
   convictedBy: ['E3'],
   begin: (behaviour, liar) => {
-    const victims = secondHalfOf(behaviour, liar);
+    const victims = equivocationVictims(behaviour, liar);
     return (event, step) =>
       step(event).flatMap((effect) =>
         editSend<PbftMessage, PbftNote>(effect, victims, (message, to) => {
@@ -375,7 +375,7 @@ const voteTwice: LieKind = doubleVoteLie(pbftLie.voteTwice, ['E2'], (message, { 
  * Tells whether the liar's two proposals are enough to convict it: while it still leads, or once it has seen a PREPARE
  * for each. Otherwise they may have been lost, and a replaced primary may never get another chance.
  */
-function watchProposals({ state, self }: Liar): ProposalWatch<PbftMessage, PbftNote> {
+function watchProposals({ state, self }: Liar): ProposalWatcher<PbftMessage, PbftNote> {
   let wereBothAccepted = false;
   return (event) => {
     if (event.type === 'receive' && event.message.type === 'PREPARE') {
@@ -413,8 +413,8 @@ const hidePrepared = viewChangeLie(
   pbftLie.hidePrepared,
   'In a view change, hide what you prepared',
   {
-    forecast: ({ f, liars }) =>
-      liars <= f
+    forecast: ({ f, liarCount }) =>
+      liarCount <= f
         ? 'The others still show it.'
         : 'The next view can put another batch into a committed slot: a fork across views.',
     convictedBy: ['E7', 'E8'],
@@ -480,8 +480,8 @@ const spamViewChanges: LieKind = {
   id: pbftLie.spamViewChanges,
   title: 'Ask for a new leader all the time',
   waitsFor: 'message',
-  forecast: ({ f, liars }) =>
-    liars <= f
+  forecast: ({ f, liarCount }) =>
+    liarCount <= f
       ? 'Nobody follows fewer than f + 1.'
       : 'f + 1 liars make all others follow: views change for ever.',
   convictedBy: ['E7', 'E8'],
@@ -523,13 +523,13 @@ const forceViewChange: LieKind = {
   id: pbftLie.forceViewChange,
   title: 'Move some to a later view, as if nothing had prepared',
   waitsFor: 'command',
-  forecast: ({ f, liars }) =>
-    liars <= f
+  forecast: ({ f, liarCount }) =>
+    liarCount <= f
       ? 'Nobody follows fewer than f + 1.'
       : 'Replicas that follow f + 1 liars decide committed slots again: a fork across views.',
   convictedBy: ['E7', 'E8'],
   begin: (behaviour, liar) => {
-    const victims = secondHalfOf(behaviour, liar);
+    const victims = equivocationVictims(behaviour, liar);
     let last = 0;
     return (event, step) => {
       const effects = step(event);
@@ -659,10 +659,10 @@ const falseTentativeReply: LieKind = {
   id: pbftLie.falseTentativeReply,
   title: 'Give clients false tentative answers',
   waitsFor: 'command',
-  forecast: ({ f, liars }) =>
-    liars <= f
+  forecast: ({ f, liarCount }) =>
+    liarCount <= f
       ? `The client waits for ${2 * f + 1} equal tentative answers, and no honest replica repeats the lie.`
-      : `${liars} liars and one honest answer that is rolled back would fool the client.`,
+      : `${liarCount} liars and one honest answer that is rolled back would fool the client.`,
   convictedBy: [],
   begin: (_behaviour, { state }) => {
     return (event, step) =>

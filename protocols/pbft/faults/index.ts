@@ -18,14 +18,14 @@ import { pbftLie } from './lie-ids.ts';
 
 export const pbftHarness = harnessOf(pbft, {
   create: (context, snapshots) => createReplica(context, rules, checkpointSetting(snapshots)),
-  proposals: ['PRE-PREPARE', 'NEW-VIEW'],
+  proposalMessages: ['PRE-PREPARE', 'NEW-VIEW'],
   fetchMessages: ['FETCH', 'FETCH-BATCH', 'FETCH-DECIDED'],
   deepStates,
   replyMatchRules: [chunkReplyRule],
   bugs,
   scenarios,
   behaviours: pbftBehaviours,
-  cards: [
+  featuredLies: [
     pbftLie.voteTwice,
     genericLie.silentToAll,
     pbftLie.equivocate,
@@ -36,11 +36,11 @@ export const pbftHarness = harnessOf(pbft, {
     genericLie.impersonate,
     ...featuredLieIds,
   ],
-  firstLies: { leader: pbftLie.equivocateInAnyRole, other: pbftLie.voteTwice },
+  defaultLies: { leader: pbftLie.equivocateInAnyRole, other: pbftLie.voteTwice },
   lieCombos: pbftLieCombos,
   // Each Byzantine replica can stall the view that it leads until that view times out.
   answerTimeoutsMax: (failed) => 5 + 6 * failed,
-  backsOff: true,
+  hasBackoff: true,
   liarsTolerated: faultsTolerated,
   convergence: 'quorum',
   createChecker: (diskOf) => new ClusterInvariants(diskOf),

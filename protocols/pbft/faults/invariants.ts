@@ -30,12 +30,12 @@ import { quorumOf } from '#protocols/shared/slots/setting.ts';
 
 interface Incarnation {
   readonly state: Readonly<PbftState>;
-  readonly local: ReplicaInvariants;
+  readonly localInvariants: ReplicaInvariants;
   /** The last values seen, so that nothing is checked twice. */
   view: number;
   newView: NewView | null;
-  readonly decided: Set<number>;
-  readonly prepared: Map<number, number>;
+  readonly decidedSlots: Set<number>;
+  readonly preparedViewBySlot: Map<number, number>;
 }
 
 interface DecidedSlot {
@@ -47,7 +47,7 @@ interface DecidedSlot {
 interface AcceptedNewView {
   readonly newView: NewView;
   /** The highest checkpoint for which the view changes in `newView` have a valid proof. */
-  readonly provenStable: number;
+  readonly provenStableSlot: number;
 }
 
 export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNote> {
@@ -77,7 +77,7 @@ export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNo
     effects: readonly PbftEffect[],
     event: Event<PbftMessage>,
   ): readonly Violation[] {
-    const incarnation = this.#incarnations.of(state);
+    const incarnation = this.#incarnations.getOrCreate(state);
     this.#checkNoViewLeap(incarnation);
     if (state.overdueWait !== null) this.#highestView = Math.max(this.#highestView, state.view + 1);
     for (const slot of state.slots.values()) this.#checkSlot(incarnation, slot);
@@ -85,8 +85,8 @@ export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNo
     checkTentative(state, effects, this.#violations.list);
     this.#slotInvariants.check(state, effects, this.#violations.list);
     this.#signingInvariants.checkSigned(state.self, effects, this.#violations.list);
-    incarnation.local.check(state, effects, this.#violations.list);
-    incarnation.local.checkVoteKept(state, event, this.#violations.list);
+    incarnation.localInvariants.check(state, effects, this.#violations.list);
+    incarnation.localInvariants.checkVoteKept(state, event, this.#violations.list);
     checkMessageSizes(state, effects, this.#violations.list);
     return this.#violations.drain();
   }
@@ -98,7 +98,7 @@ export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNo
 
   markCrashed(self: ReplicaId): void {
     this.#incarnations.end(self);
-    this.#signingInvariants.forget(self);
+    this.#signingInvariants.markCrashed(self);
   }
 
   markByzantine(self: ReplicaId): void {
@@ -117,14 +117,17 @@ export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNo
   }
 
   #checkSlot(incarnation: Incarnation, slot: Slot): void {
-    const { n, prepared, decision } = slot;
-    if (prepared && incarnation.prepared.get(n) !== prepared.prePrepare.body.view) {
-      const { view, digest } = prepared.prePrepare.body;
-      incarnation.prepared.set(n, view);
+    const { n, preparedCertificate, decision } = slot;
+    if (
+      preparedCertificate &&
+      incarnation.preparedViewBySlot.get(n) !== preparedCertificate.prePrepare.body.view
+    ) {
+      const { view, digest } = preparedCertificate.prePrepare.body;
+      incarnation.preparedViewBySlot.set(n, view);
       this.#checkPrepared(view, n, digest);
     }
-    if (!decision || incarnation.decided.has(n)) return;
-    incarnation.decided.add(n);
+    if (!decision || incarnation.decidedSlots.has(n)) return;
+    incarnation.decidedSlots.add(n);
     checkDecision(slot, incarnation.state, this.#violations.list);
     const view = decision.commits[0]?.body.view ?? 0;
     this.#checkDecided(n, decision.digest, view);
@@ -160,15 +163,19 @@ export class ClusterInvariants implements Checker<PbftMessage, PbftState, PbftNo
     incarnation.newView = body;
     const known = this.#newViews.get(body.view) ?? [];
     this.#newViews.set(body.view, known);
-    const accepted = { newView: body, provenStable: provenStable(body, setting) };
+    const accepted = { newView: body, provenStableSlot: provenStable(body, setting) };
     known.push(accepted);
     for (const [n, { digest, view }] of this.#decidedSlots) {
       if (view < body.view) this.#checkReproposed(accepted, n, digest);
     }
   }
 
-  #checkReproposed({ newView, provenStable }: AcceptedNewView, n: number, digest: string): void {
-    if (n <= provenStable) return;
+  #checkReproposed(
+    { newView, provenStableSlot }: AcceptedNewView,
+    n: number,
+    digest: string,
+  ): void {
+    if (n <= provenStableSlot) return;
     const { view, prePrepares } = newView;
     const proposed = prePrepares.find(({ body }) => body.n === n)?.body.digest;
     if (proposed !== digest)
@@ -184,11 +191,11 @@ function provenStable({ viewChanges }: NewView, setting: Setting): number {
 function newIncarnation(state: Readonly<PbftState>): Incarnation {
   return {
     state,
-    local: new ReplicaInvariants(),
+    localInvariants: new ReplicaInvariants(),
     view: state.view,
     newView: null,
-    decided: new Set(),
-    prepared: new Map(),
+    decidedSlots: new Set(),
+    preparedViewBySlot: new Map(),
   };
 }
 
@@ -216,7 +223,7 @@ class ReplicaInvariants {
     event: Event<PbftMessage>,
     violations: Violation[],
   ): void {
-    if (event.type !== 'receive' || state.stopped !== null) return;
+    if (event.type !== 'receive' || state.stopReason !== null) return;
     const { message } = event;
     if (message.type !== 'PREPARE' && message.type !== 'COMMIT') return;
     const { body, signer } = message.statement;
@@ -235,18 +242,18 @@ class ReplicaInvariants {
 
   /** Checks that the request timer never waits for a request that has already executed (P14). */
   #checkAwaitedRequest(
-    { self, awaitedRequest, index, stopped }: Readonly<PbftState>,
+    { self, awaitedRequest, executedCount, stopReason }: Readonly<PbftState>,
     effects: readonly PbftEffect[],
     violations: Violation[],
   ): void {
     for (const effect of effects) {
       if (effect.type !== 'reply' || effect.reply.type !== 'done') continue;
       const { to: client, reply } = effect;
-      if (reply.index <= index && wasExecuted(reply.result))
+      if (reply.index <= executedCount && wasExecuted(reply.result))
         this.#executedRequests.add(requestKey({ client, seq: reply.seq }));
     }
     const key = awaitedRequest && requestKey(awaitedRequest);
-    if (key === null || stopped !== null || !this.#executedRequests.has(key)) return;
+    if (key === null || stopReason !== null || !this.#executedRequests.has(key)) return;
     violations.push({ id: 'P14', text: `${self} waits for ${key}, which it has executed` });
   }
 
@@ -266,20 +273,20 @@ class ReplicaInvariants {
 
   /** The view never decreases; a replica never enters an earlier view again (PI7). */
   #checkViewMonotone(state: Readonly<PbftState>, violations: Violation[]): void {
-    const { view, active } = state;
+    const { view, isViewActive } = state;
     const fail = (id: string, text: string) =>
       violations.push({ id, text: `${state.self}: ${text}` });
     if (view < this.#lastView) fail('PI7', `view ${view} after view ${this.#lastView}`);
     if (
       view === this.#lastView &&
-      active &&
+      isViewActive &&
       !this.#wasActive &&
       state.newView?.body.view !== view
     ) {
       fail('PI7', `view ${view} is active again without a NEW-VIEW`);
     }
     this.#lastView = view;
-    this.#wasActive = active;
+    this.#wasActive = isViewActive;
   }
 
   /** Memory is bounded, whatever others send (PI6, K11). */
@@ -300,29 +307,29 @@ class ReplicaInvariants {
 
 /** Checks a slot's bounds, and recounts its prepared certificate: distinct backups, one view and one digest (P7). */
 function checkSlot(slot: Slot, state: Readonly<PbftState>, violations: Violation[]): void {
-  const { n, prepares, commits, prepared, batches } = slot;
+  const { n, prepares, commits, preparedCertificate, batches } = slot;
   const { self, stable, setting, view } = state;
   const fail = (id: string, text: string) =>
     violations.push({ id, text: `${self}, slot ${n}: ${text}` });
   if (!isNear(n, state)) fail('PI6', 'far outside the window');
-  const isAccepted = slot.prePrepare ?? prepared ?? slot.decision;
+  const isAccepted = slot.prePrepare ?? preparedCertificate ?? slot.decision;
   if (isAccepted && n > stable.n + setting.window) fail('PI6', 'accepted beyond the window');
   if (prepares.size > setting.voters.length || commits.size > setting.voters.length) {
     fail('PI6', 'more votes than voters');
   }
   if (batches.size > 4) fail('PI6', `${batches.size} batches`);
-  if (slot.prePrepare && slot.prePrepare.body.view !== view && state.active) {
+  if (slot.prePrepare && slot.prePrepare.body.view !== view && state.isViewActive) {
     fail('P5', 'a pre-prepare of another view');
   }
   if (slot.prePrepare && slot.prePrepare.signer !== primaryOf(slot.prePrepare.body.view, setting)) {
     fail('P5', 'a pre-prepare of another than the primary');
   }
-  if (!prepared) return;
-  const { body, signer: primary } = prepared.prePrepare;
-  const backups = new Set(prepared.prepares.map(({ signer }) => signer));
+  if (!preparedCertificate) return;
+  const { body, signer: primary } = preparedCertificate.prePrepare;
+  const backups = new Set(preparedCertificate.prepares.map(({ signer }) => signer));
   if (backups.has(primary)) fail('P6', 'prepared with a prepare of the primary');
   if (backups.size < quorumOf(setting) - 1) fail('P7', `prepared with ${backups.size} prepares`);
-  const matching = prepared.prepares.every(
+  const matching = preparedCertificate.prepares.every(
     (prepare) => prepare.body.view === body.view && prepare.body.digest === body.digest,
   );
   if (!matching) fail('P7', 'prepared with prepares of something else');
@@ -358,7 +365,7 @@ class SigningInvariants {
     this.#diskOf = diskOf;
   }
 
-  forget(self: ReplicaId): void {
+  markCrashed(self: ReplicaId): void {
     this.#highestSignedViews.delete(self);
   }
 
@@ -429,7 +436,7 @@ class SigningInvariants {
         return prepared?.view === body.view && prepared.digest === body.digest;
       }
       case 'CHECKPOINT':
-        return isStored(
+        return matchesRecord(
           disk.get(`checkpoint/${zeroPadded(body.n)}`) as Checkpoint | undefined,
           body,
         );
@@ -437,7 +444,7 @@ class SigningInvariants {
       case 'COMPLAINT':
         return true;
       case 'VIEW-CHANGE':
-        return isStored(disk.get('viewChange') as ViewChange | undefined, body);
+        return matchesRecord(disk.get('viewChange') as ViewChange | undefined, body);
       case 'NEW-VIEW':
         return (disk.get('newViewSaid') as Pick<NewView, 'view'> | undefined)?.view === body.view;
     }
@@ -452,7 +459,7 @@ function statementsOf(effect: PbftEffect): readonly Signed<PbftStatement>[] {
   return body.kind === 'NEW-VIEW' ? [statement, ...body.prePrepares] : [statement];
 }
 
-function isStored(record: PbftStatement | undefined, body: PbftStatement): boolean {
+function matchesRecord(record: PbftStatement | undefined, body: PbftStatement): boolean {
   return record !== undefined && canonicalText(record) === canonicalText(body);
 }
 
@@ -540,21 +547,21 @@ function checkTentative(
   effects: readonly PbftEffect[],
   violations: Violation[],
 ): void {
-  const { self, index, executed, tentative, slots, view, active } = state;
+  const { self, executedCount, executed, tentativeSlot, slots, view, isViewActive } = state;
   const fail = (id: string, text: string) => violations.push({ id, text: `${self}: ${text}` });
   for (const effect of effects) {
     if (effect.type !== 'reply' || effect.reply.type !== 'done') continue;
     const { reply } = effect;
     // Clients accept f + 1 final answers (PI9). So an honest final answer must reflect only committed commands.
-    if (reply.tentative === undefined && reply.index > index) {
-      fail('PI9', `a final answer from ${reply.index}, and only ${index} are committed`);
+    if (reply.tentative === undefined && reply.index > executedCount) {
+      fail('PI9', `a final answer from ${reply.index}, and only ${executedCount} are committed`);
     }
   }
-  if (!tentative) return;
-  const { n, digest } = tentative;
-  const prepared = slots.get(n)?.prepared?.prePrepare.body;
+  if (!tentativeSlot) return;
+  const { n, digest } = tentativeSlot;
+  const prepared = slots.get(n)?.preparedCertificate?.prePrepare.body;
   if (n !== executed + 1) fail('PI4', `slot ${n} is executed after slot ${executed}`);
-  if (!active || prepared?.view !== view || prepared.digest !== digest) {
+  if (!isViewActive || prepared?.view !== view || prepared.digest !== digest) {
     fail('PI9', `slot ${n} is executed, and not prepared in view ${view}`);
   }
 }

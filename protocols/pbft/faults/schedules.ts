@@ -113,7 +113,7 @@ export const liarClaimsCheckpoint: Script = {
 };
 
 /** The number of view changes in the script. With seven replicas, a timeout that is never reset grows 64-fold by then. */
-const viewCount = 22;
+const viewChangeCount = 22;
 
 /** The tick at which the primary of `view` is cut off. It allows for a timeout that doubles with every third view. */
 const isolationTick = (view: number): number =>
@@ -126,7 +126,7 @@ export const manyViewChanges: Script = {
   bug: 'patience-never-reset',
   world: { ...quietWorld, nodes: 7, clients: 7 },
   steps: [
-    ...Array.from({ length: viewCount }, (_, view): ScriptStep[] => {
+    ...Array.from({ length: viewChangeCount }, (_, view): ScriptStep[] => {
       const primary = view % 7;
       const at = isolationTick(view);
       const others = Array.from({ length: 7 }, (__, i) => i).filter((i) => i !== primary);
@@ -136,12 +136,12 @@ export const manyViewChanges: Script = {
         { type: 'mend', at: isolationTick(view + 1) - 500, from: [primary], to: others },
       ];
     }).flat(),
-    { type: 'crash', at: isolationTick(viewCount), machine: 1, write: 'lost' },
-    { type: 'crash', at: isolationTick(viewCount), machine: 2, write: 'lost' },
-    ...putSteps(isolationTick(viewCount) + 10, 3),
-    { type: 'heal', at: isolationTick(viewCount) + 100, core: [0, 3, 4, 5, 6] },
+    { type: 'crash', at: isolationTick(viewChangeCount), machine: 1, write: 'lost' },
+    { type: 'crash', at: isolationTick(viewChangeCount), machine: 2, write: 'lost' },
+    ...putSteps(isolationTick(viewChangeCount) + 10, 3),
+    { type: 'heal', at: isolationTick(viewChangeCount) + 100, core: [0, 3, 4, 5, 6] },
   ],
-  until: isolationTick(viewCount) + 100,
+  until: isolationTick(viewChangeCount) + 100,
 };
 
 // Schedules in which one machine lies. The honest rules refuse the lie; without the check it is accepted.

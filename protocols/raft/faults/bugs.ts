@@ -388,7 +388,7 @@ export const bugs: readonly RaftBug[] = [
     },
     {
       confirmedRound: ({ progress, round }, self, { voters }) => {
-        const rounds = [...progress].map(([id, peer]) => (id === self ? round : peer.round));
+        const rounds = [...progress].map(([id, peer]) => (id === self ? round : peer.ackedRound));
         return rounds.sort((a, b) => b - a)[majority(voters.length) - 1] ?? 0;
       },
     },
@@ -510,7 +510,7 @@ export const bugs: readonly RaftBug[] = [
       seenIn: 'WRaft#8; etcd `replicate_pause.txt`',
       breaks: 'liveness',
     },
-    { needsHeartbeat: ({ inFlight }) => inFlight.length === 0 },
+    { needsHeartbeat: ({ appendsInFlight }) => appendsInFlight.length === 0 },
   ),
   defineBug(
     {

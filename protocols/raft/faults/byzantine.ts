@@ -55,7 +55,7 @@ export type RaftStatement = SignedVote | SignedAppend;
 export const doubleVoteOrEntry: EvidenceKind<RaftStatement> = {
   id: 'E16',
   title: 'two votes in one term, or two entries in one place',
-  convicts(parts: readonly Signed<RaftStatement>[]) {
+  provenClaim(parts: readonly Signed<RaftStatement>[]) {
     const [first, second] = parts;
     if (!first || !second || parts.length !== 2 || first.signer !== second.signer) return null;
     const a = first.body;
@@ -364,7 +364,7 @@ const messageMutator: Mutator<RaftMessage> = {
   withHugeView: (message) =>
     'term' in message ? { ...message, term: limits.integerMax } : message,
   forge: () => null,
-  corrupt: (message) => {
+  corruptState: (message) => {
     if (message.type !== 'InstallSnapshot') return null;
     // Replaces digits by digits, so the snapshot can still be read.
     return { ...message, data: message.data.replaceAll('1', '2') };

@@ -35,12 +35,12 @@ export const deepStates: readonly DeepState<RaftState, RaftNote>[] = [
   },
 ];
 
-const repeat = replyMatchRuleFor<RaftMessage>();
+const echoRule = replyMatchRuleFor<RaftMessage>();
 
 export const replyMatchRules = [
-  repeat('AppendEntries', 'AppendEntriesResponse', ['term', 'round'], ({ round }) => round === 0),
-  repeat('InstallSnapshot', 'InstallSnapshotResponse', ['term', 'lastIncludedIndex']),
-  repeat(
+  echoRule('AppendEntries', 'AppendEntriesResponse', ['term', 'round'], ({ round }) => round === 0),
+  echoRule('InstallSnapshot', 'InstallSnapshotResponse', ['term', 'lastIncludedIndex']),
+  echoRule(
     'RequestVote',
     'RequestVoteResponse',
     ['term', 'preVote'],

@@ -18,14 +18,14 @@ export const raftHarness = harnessOf(raft, {
   create: (context, snapshots) => createReplica(context, withSnapshotInterval(rules, snapshots)),
   // Screens and scripts name pre-votes separately, although they travel as RequestVote.
   messageNames: [...messageTypesIn(messageSchema), 'PreVote', 'PreVoteResponse'],
-  proposals: ['AppendEntries'],
+  proposalMessages: ['AppendEntries'],
   fetchMessages: ['InstallSnapshot'],
   deepStates,
   replyMatchRules,
   bugs,
   scenarios,
   behaviours: raftBehaviours,
-  cards: [
+  featuredLies: [
     raftLie.equivocate,
     raftLie.doubleVote,
     raftLie.ackWithoutStoring,
@@ -34,7 +34,7 @@ export const raftHarness = harnessOf(raft, {
     raftLie.inflateTerm,
     ...featuredLieIds,
   ],
-  firstLies: { leader: raftLie.equivocate, other: raftLie.poseAsLeader },
+  defaultLies: { leader: raftLie.equivocate, other: raftLie.poseAsLeader },
   createChecker: (diskOf) => new ClusterInvariants(diskOf),
   milestoneOf,
 });

@@ -36,14 +36,14 @@ interface CommittedEntry {
 
 interface Incarnation {
   readonly state: Readonly<RaftState>;
-  readonly local: ReplicaInvariants;
+  readonly replicaChecker: ReplicaInvariants;
   commitIndex: number;
   snapshotIndex: number;
   lastPosition: LogPosition;
   /** The configuration before the step, whose quorums decided what the step committed. */
   configuration: Configuration;
   /** The match index that the leader knew for each follower. */
-  readonly matchIndex: Map<ReplicaId, number>;
+  readonly matchIndices: Map<ReplicaId, number>;
 }
 
 export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNote> {
@@ -52,7 +52,7 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
   readonly #incarnations = new Incarnations<RaftState, Incarnation>(newIncarnation);
   readonly #leaderByTerm = new Map<number, ReplicaId>();
   /** Every entry seen so far, with its predecessor's term: by index, then by term. */
-  readonly #entries: Map<number, { readonly entry: LogEntry; readonly before: number }>[] = [];
+  readonly #seenEntries: Map<number, { readonly entry: LogEntry; readonly before: number }>[] = [];
   readonly #committedLog: CommittedEntry[] = [];
   readonly #serviceInvariants = new ServiceInvariants('I14');
   readonly #diskChecker: DiskInvariants;
@@ -63,18 +63,18 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
   }
 
   /** All entries that some replica knew to be committed, from index 1. */
-  get committed(): readonly LogEntry[] {
+  get committedEntries(): readonly LogEntry[] {
     return this.#committedLog.map(({ entry }) => entry);
   }
 
   /** Checks one step. The cost grows with the step's changes and the cluster's size, not with the log's length. */
   check(state: Readonly<RaftState>, effects: readonly RaftEffect[]): readonly Violation[] {
-    const incarnation = this.#incarnations.of(state);
+    const incarnation = this.#incarnations.getOrCreate(state);
     const { role } = state;
     if (role.name === 'leader') this.#checkLostEntries(incarnation, effects);
-    incarnation.local.check(state, this.#violations.list);
+    incarnation.replicaChecker.check(state, this.#violations.list);
     if (role.name === 'leader') this.#checkLeader(incarnation, role);
-    this.#checkLogMatching(state, incarnation.local.firstChangedIndex);
+    this.#checkLogMatching(state, incarnation.replicaChecker.firstChangedIndex);
     const last = lastPositionOf(state.log);
     const hasLogChanged =
       last.index !== incarnation.lastPosition.index || last.term !== incarnation.lastPosition.term;
@@ -104,7 +104,7 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
     if (currentTerm <= this.#diskChecker.termOf(self)) return;
     if (!isQuorum(new Set([self]), configuration)) return;
     this.#leaderByTerm.delete(currentTerm);
-    this.#entries.forEach((byTerm) => byTerm.delete(currentTerm));
+    this.#seenEntries.forEach((byTerm) => byTerm.delete(currentTerm));
   }
 
   markByzantine(self: ReplicaId): void {
@@ -118,11 +118,11 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
   }
 
   /** A match index falls only if the leader reports a loss (R42), and only a Byzantine replica loses entries (I10). */
-  #checkLostEntries({ state, local }: Incarnation, effects: readonly RaftEffect[]): void {
+  #checkLostEntries({ state, replicaChecker }: Incarnation, effects: readonly RaftEffect[]): void {
     for (const effect of effects) {
       if (effect.type !== 'note' || effect.note.note !== 'entriesLost') continue;
       const { from } = effect.note;
-      local.forgetMatchIndex(from);
+      replicaChecker.forgetMatchIndex(from);
       if (this.#liars.has(from)) continue;
       this.#violations.fail('I10', `${state.self} saw that the honest ${from} has lost entries`);
     }
@@ -137,7 +137,7 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
     const recorded = this.#leaderByTerm.get(currentTerm);
     if (recorded === undefined) {
       this.#leaderByTerm.set(currentTerm, self);
-      incarnation.matchIndex.clear();
+      incarnation.matchIndices.clear();
       this.#checkLeaderCompleteness(incarnation.state);
     } else if (recorded !== self) this.#violations.fail('I1', `two leaders in term ${currentTerm}`);
     const lastIndex = lastIndexOf(log);
@@ -153,11 +153,11 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
     if (commitIndex !== incarnation.commitIndex && !this.#diskChecker.hasEntry(self, commitIndex)) {
       this.#violations.fail('I9', `leader of term ${currentTerm} committed what its disk lacks`);
     }
-    for (const id of incarnation.matchIndex.keys())
-      if (!progress.has(id)) incarnation.matchIndex.delete(id);
+    for (const id of incarnation.matchIndices.keys())
+      if (!progress.has(id)) incarnation.matchIndices.delete(id);
     for (const [id, { matchIndex }] of progress) {
-      if (matchIndex === (incarnation.matchIndex.get(id) ?? 0)) continue;
-      incarnation.matchIndex.set(id, matchIndex);
+      if (matchIndex === (incarnation.matchIndices.get(id) ?? 0)) continue;
+      incarnation.matchIndices.set(id, matchIndex);
       this.#checkMatchIndex(incarnation.state, id, matchIndex);
     }
   }
@@ -195,7 +195,7 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
       const entry = entryAt(log, index);
       const previous = termAt(log, index - 1);
       if (!entry || previous === undefined) continue;
-      const byTerm = (this.#entries[index] ??= new Map());
+      const byTerm = (this.#seenEntries[index] ??= new Map());
       const recorded = byTerm.get(entry.term);
       if (!recorded) {
         byTerm.set(entry.term, { entry, before: previous });
@@ -232,7 +232,7 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
           this.#violations.fail('I5', `two entries ${index}`);
         continue;
       }
-      const first = entry ?? incarnation.local.log.dropped(index);
+      const first = entry ?? incarnation.replicaChecker.logDiff.compactedEntryAt(index);
       if (!first) {
         this.#violations.fail('I5', `${state.self} skipped entry ${index}`);
         break;
@@ -310,12 +310,12 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
 function newIncarnation(state: Readonly<RaftState>): Incarnation {
   return {
     state,
-    local: new ReplicaInvariants(),
+    replicaChecker: new ReplicaInvariants(),
     commitIndex: 0,
     snapshotIndex: 0,
     lastPosition: { index: 0, term: 0 },
     configuration: configurationOf(state),
-    matchIndex: new Map(),
+    matchIndices: new Map(),
   };
 }
 
@@ -328,7 +328,7 @@ const noEntries: readonly LogEntry[] = [];
  * compact and append, so an entry that is still the same object has the same prefix.
  */
 class LogDiff {
-  readonly #entries: LogEntry[] = [];
+  readonly #seenEntries: LogEntry[] = [];
   #baseIndex = 0;
   #compactedEntries = noEntries;
   #firstCompactedIndex = 1;
@@ -337,24 +337,26 @@ class LogDiff {
   update({ baseIndex, entries }: Log): number {
     this.#firstCompactedIndex = this.#baseIndex + 1;
     const droppedCount = baseIndex - this.#baseIndex;
-    this.#compactedEntries = droppedCount > 0 ? this.#entries.splice(0, droppedCount) : noEntries;
+    this.#compactedEntries =
+      droppedCount > 0 ? this.#seenEntries.splice(0, droppedCount) : noEntries;
     this.#baseIndex = baseIndex;
-    let sameCount = Math.min(this.#entries.length, entries.length);
-    while (sameCount > 0 && this.#entries[sameCount - 1] !== entries[sameCount - 1]) sameCount--;
-    if (sameCount < this.#entries.length) this.#entries.length = sameCount;
-    for (let i = sameCount; i < entries.length; i++) this.#entries.push(entries[i] as LogEntry);
+    let sameCount = Math.min(this.#seenEntries.length, entries.length);
+    while (sameCount > 0 && this.#seenEntries[sameCount - 1] !== entries[sameCount - 1])
+      sameCount--;
+    if (sameCount < this.#seenEntries.length) this.#seenEntries.length = sameCount;
+    for (let i = sameCount; i < entries.length; i++) this.#seenEntries.push(entries[i] as LogEntry);
     return baseIndex + sameCount + 1;
   }
 
   /** The entry at `index` if it was compacted between the last two updates. */
-  dropped(index: number): LogEntry | undefined {
+  compactedEntryAt(index: number): LogEntry | undefined {
     return this.#compactedEntries[index - this.#firstCompactedIndex];
   }
 }
 
 /** Checks one replica from start to crash. The cost depends on what a step changed, not on the length of the log. */
 class ReplicaInvariants {
-  readonly log = new LogDiff();
+  readonly logDiff = new LogDiff();
   /** The first log index that the latest step changed; above the last index if there is none. */
   firstChangedIndex = 1;
   #currentTerm = 0;
@@ -370,7 +372,7 @@ class ReplicaInvariants {
   check(state: Readonly<RaftState>, violations: Violation[]): void {
     this.#checkMonotone(state, violations);
     this.#checkSnapshot(state, violations);
-    this.firstChangedIndex = this.log.update(state.log);
+    this.firstChangedIndex = this.logDiff.update(state.log);
     this.#checkLog(state, violations);
     this.#checkRole(state, violations);
     this.#currentTerm = state.currentTerm;
@@ -440,7 +442,7 @@ class ReplicaInvariants {
     const { role, currentTerm } = state;
     if (role.name === 'candidate' || role.name === 'preCandidate') {
       const configuration = configurationOf(state);
-      for (const tally of [role.granted, role.refused]) {
+      for (const tally of [role.grantedBy, role.refusedBy]) {
         for (const id of tally) {
           if (isVoter(id, configuration)) continue;
           violations.push({ id: 'I1', text: 'counted the vote of a stranger' });
@@ -462,7 +464,7 @@ class ReplicaInvariants {
     // A replica that is added again after removal starts at 0.
     for (const id of this.#matchIndices.keys())
       if (!progress.has(id)) this.#matchIndices.delete(id);
-    for (const [id, { matchIndex, nextIndex, inFlight, round }] of progress) {
+    for (const [id, { matchIndex, nextIndex, appendsInFlight, ackedRound }] of progress) {
       if (nextIndex <= matchIndex) {
         violations.push({ id: 'I11', text: `nextIndex <= matchIndex of ${id}` });
       }
@@ -475,9 +477,9 @@ class ReplicaInvariants {
       const previous = this.#matchIndices.get(id) ?? 0;
       if (matchIndex < previous)
         violations.push({ id: 'I10', text: `matchIndex of ${id} went down` });
-      if (round > leaderRound)
+      if (ackedRound > leaderRound)
         violations.push({ id: 'R36', text: `${id} answered a round never begun` });
-      if (inFlight.length > limits.appendsInFlightMax) {
+      if (appendsInFlight.length > limits.appendsInFlightMax) {
         violations.push({ id: 'R21', text: `too many appends on their way to ${id}` });
       }
       if (matchIndex !== previous) this.#matchIndices.set(id, matchIndex);
@@ -492,8 +494,8 @@ function checkLeadership(
   violations: Violation[],
 ): void {
   const { pendingReads, round, leaseRound, transfer, hasSentTimeoutNow } = leader;
-  for (const { index, after } of pendingReads) {
-    if (after > round) {
+  for (const { index, startRound } of pendingReads) {
+    if (startRound > round) {
       violations.push({ id: 'R36', text: 'a read waits for a round that was never begun' });
     }
     if ((index ?? 0) > state.commitIndex) {

@@ -164,7 +164,7 @@ const campaignTwiceHint =
   'Let it stand for election and deliver all, twice: the first time, it only learns the newer term.';
 
 /** The steps by which a user rebuilds Figure 8. A step does not count as done if its entry reached too many replicas. */
-const tasks: readonly ScenarioTask[] = [
+const figure8Tasks: readonly ScenarioTask[] = [
   {
     text: `The figure shows why Raft has this rule: ${commitRuleText}. (a) Let S1 stand for election, and press “Deliver all”.`,
     isDone: (all) => isLeader(all, S1),
@@ -406,7 +406,7 @@ export const scenarios: readonly Scenario[] = [
       }),
       bug: 'old-term-committed-by-counting',
     },
-    tasks,
+    tasks: figure8Tasks,
     versions: figure8Variants.map((version) => ({ ...version, stops: [] })),
   },
   {

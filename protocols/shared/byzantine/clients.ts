@@ -58,9 +58,9 @@ const answerWrongly: LieKind = {
   id: genericLie.falseReplies,
   title: 'Give people false answers',
   waitsFor: 'command',
-  forecast: ({ f, liars }) => {
+  forecast: ({ f, liarCount }) => {
     if (f === 0) return 'The client believes it: one answer is all it waits for.';
-    if (liars <= f) return `The client waits for ${f + 1} equal answers: it hears the truth.`;
+    if (liarCount <= f) return `The client waits for ${f + 1} equal answers: it hears the truth.`;
     return 'Enough liars to agree on a false answer: the client believes them.';
   },
   convictedBy: [],

@@ -84,7 +84,7 @@ function sendCorruptState(mutator: Mutator<unknown>): LieKind {
     convictedBy: [],
     begin: (behaviour, liar) =>
       editSends(victimsOf(behaviour, liar), (message, to) =>
-        send(to, mutator.corrupt(message) ?? message),
+        send(to, mutator.corruptState(message) ?? message),
       ),
   };
 }
@@ -112,8 +112,8 @@ function mutateMessages(mutator: Mutator<unknown>): LieKind {
     id: genericLie.mutate,
     title: 'Make small changes: a number off by one, another’s value, old messages, few receivers',
     waitsFor: 'message',
-    forecast: ({ f, liars }) =>
-      liars <= f && f > 0
+    forecast: ({ f, liarCount }) =>
+      liarCount <= f && f > 0
         ? 'Invalid messages are refused; a valid one is one vote of many.'
         : 'More liars than the protocol tolerates: anything may happen.',
     convictedBy: [

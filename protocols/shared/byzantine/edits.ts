@@ -15,7 +15,7 @@ export function victimsOf({ to }: Behaviour, { voters, self }: Roster): ReplicaI
  * The replicas that get the second version of an equivocation: those in `to`, or else those with an odd roster index. If
  * only the liar has an odd index, the last other replica gets it.
  */
-export function secondHalfOf(behaviour: Behaviour, roster: Roster): ReplicaId[] {
+export function equivocationVictims(behaviour: Behaviour, roster: Roster): ReplicaId[] {
   const victims = victimsOf(behaviour, roster);
   if (behaviour.to !== null) return victims;
   const oddVictims = victims.filter((id) => roster.voters.indexOf(id) % 2 === 1);

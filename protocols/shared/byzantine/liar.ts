@@ -17,8 +17,8 @@ type IncomingEvent<M> = Extract<Event<M>, { type: 'receive' | 'request' }>;
 /** How one step differed from that of an honest replica, for the liar's own screen. */
 export interface Tampering<M, N> {
   /** What an honest replica would have sent, and the liar did not. */
-  readonly withheld: readonly OutgoingEffect<M, N>[];
-  readonly sent: readonly OutgoingEffect<M, N>[];
+  readonly withheldEffects: readonly OutgoingEffect<M, N>[];
+  readonly addedEffects: readonly OutgoingEffect<M, N>[];
   /** The received event, if it was altered or ignored; else empty. */
   readonly received: readonly IncomingEvent<M>[];
   /** The altered event; empty if it was ignored, or nothing was altered. */
@@ -48,17 +48,17 @@ export function withLie<M, S, N>(
     state,
     step(event: Event<M>) {
       if (!isLieActive(behaviour, () => viewOf(state))) return replica.step(event);
-      const honest: Effect<M, N>[] = [];
+      const honestEffects: Effect<M, N>[] = [];
       const inputs: Event<M>[] = [];
-      const effects = lie(event, (altered) => {
+      const actualEffects = lie(event, (altered) => {
         const outputs = replica.step(altered);
         inputs.push(altered);
-        honest.push(...outputs);
+        honestEffects.push(...outputs);
         return outputs;
       });
       const received = kind.altersInput ? inputChange(event, inputs) : noInputChange;
-      if (onTamper) reportTampering({ ...received, honest, effects }, onTamper);
-      return effects;
+      if (onTamper) reportTampering({ ...received, honestEffects, actualEffects }, onTamper);
+      return actualEffects;
     },
   };
 }
@@ -84,20 +84,20 @@ function inputChange<M>(event: Event<M>, inputs: readonly Event<M>[]): InputChan
 }
 
 interface TamperedStep<M, N> extends InputChange<M> {
-  readonly honest: readonly Effect<M, N>[];
-  readonly effects: readonly Effect<M, N>[];
+  readonly honestEffects: readonly Effect<M, N>[];
+  readonly actualEffects: readonly Effect<M, N>[];
 }
 
 function reportTampering<M, N>(
-  { received, substituted, honest, effects }: TamperedStep<M, N>,
+  { received, substituted, honestEffects, actualEffects }: TamperedStep<M, N>,
   onTamper: (tampering: Tampering<M, N>) => void,
 ): void {
-  const actual = new Set(effects);
-  const expected = new Set(honest);
-  const withheld = honest.filter(isOutgoing).filter((effect) => !actual.has(effect));
-  const sent = effects.filter(isOutgoing).filter((effect) => !expected.has(effect));
-  if (withheld.length + sent.length + received.length > 0)
-    onTamper({ withheld, sent, received, substituted });
+  const actual = new Set(actualEffects);
+  const expected = new Set(honestEffects);
+  const withheldEffects = honestEffects.filter(isOutgoing).filter((effect) => !actual.has(effect));
+  const addedEffects = actualEffects.filter(isOutgoing).filter((effect) => !expected.has(effect));
+  if (withheldEffects.length + addedEffects.length + received.length > 0)
+    onTamper({ withheldEffects, addedEffects, received, substituted });
 }
 
 /** One message or reply for one receiver. */
@@ -120,12 +120,12 @@ function deliveriesOf<M, N>(effects: readonly OutgoingEffect<M, N>[]): Delivery[
  * @param areEqual by default, a copy of a message counts as changed
  */
 export function countChanges<M, N>(
-  { withheld, sent, received }: Tampering<M, N>,
+  { withheldEffects, addedEffects, received }: Tampering<M, N>,
   areEqual: (expected: unknown, sent: unknown) => boolean = Object.is,
 ): number {
-  const unmatched = deliveriesOf(withheld);
+  const unmatched = deliveriesOf(withheldEffects);
   let added = 0;
-  for (const { to, content } of deliveriesOf(sent)) {
+  for (const { to, content } of deliveriesOf(addedEffects)) {
     const matchIndex = unmatched.findIndex(
       (expected) => expected.to === to && areEqual(expected.content, content),
     );
@@ -136,7 +136,7 @@ export function countChanges<M, N>(
 }
 
 /** Whether the lie changed the content of any message. Many lies rebuild each heartbeat without changing it. */
-export const isObservable = <M, N>(tampering: Tampering<M, N>): boolean =>
+export const hasChangedContent = <M, N>(tampering: Tampering<M, N>): boolean =>
   countChanges(tampering, isSame) > 0;
 
 function isSameEvent<M>(event: IncomingEvent<M>, inputs: Event<M> | undefined): boolean {

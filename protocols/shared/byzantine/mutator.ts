@@ -14,7 +14,7 @@ export interface Mutator<M> {
   /** The message in the name of `signer`, with an invalid signature; `null` if only the link identifies the sender. */
   forge(message: M, signer: ReplicaId): M | null;
   /** The message with a corrupted chunk of state; `null` if it carries none. */
-  corrupt(message: M): M | null;
+  corruptState(message: M): M | null;
   /** The message without the requests of `client`; `null` if nothing is left. */
   withoutClient(message: M, client: ClientId): M | null;
 }
@@ -23,7 +23,7 @@ export interface Mutator<M> {
 // another's.
 
 /** A well-formed signature that is valid under no key. */
-export const falseSignature = 'f'.repeat(128);
+export const invalidSignature = 'f'.repeat(128);
 
 /** Whether `self` signs the statement in `message`. It cannot change statements of others. */
 export function isOwnStatement(message: object, self: ReplicaId): boolean {
@@ -33,7 +33,7 @@ export function isOwnStatement(message: object, self: ReplicaId): boolean {
 /** The message in the name of `signer`, with an invalid signature: {@link Mutator.forge} for signed statements. */
 export function forge<M extends object>(message: M, signer: ReplicaId): M | null {
   if (!('statement' in message)) return null;
-  const statement = { ...(message.statement as Signed), signer, signature: falseSignature };
+  const statement = { ...(message.statement as Signed), signer, signature: invalidSignature };
   return { ...message, statement };
 }
 

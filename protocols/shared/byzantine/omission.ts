@@ -9,10 +9,10 @@ export const omissionLies: readonly BehaviourKind<unknown, unknown, unknown>[] =
     id: genericLie.silentToAll,
     title: 'Say nothing at all',
     waitsFor: 'message',
-    forecast: ({ n, f, liars }) => {
-      const responsive = n - liars;
+    forecast: ({ n, f, liarCount }) => {
+      const responsive = n - liarCount;
       if (f === 0) return `It counts as crashed: ${responsive} of ${n} still answer.`;
-      if (liars <= f)
+      if (liarCount <= f)
         return `${responsive} of ${n} answer, enough to go on; each time it should lead costs a timeout.`;
       return `Only ${responsive} of ${n} answer: nothing is decided any more, and nothing false either.`;
     },
@@ -30,8 +30,8 @@ export const omissionLies: readonly BehaviourKind<unknown, unknown, unknown>[] =
     id: genericLie.silentToSome,
     title: 'Say nothing to some',
     waitsFor: 'message',
-    forecast: ({ f, liars }) =>
-      liars <= f || f === 0
+    forecast: ({ f, liarCount }) =>
+      liarCount <= f || f === 0
         ? 'The replicas it ignores learn from the others, later.'
         : 'So many ignore the same replicas that these may never catch up.',
     convictedBy: [],

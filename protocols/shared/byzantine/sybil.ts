@@ -41,13 +41,13 @@ interface BurstTrigger {
 
 interface RequestBurst extends BurstTrigger {
   /** The log index of the command that triggered the previous burst; 0 before the first burst. */
-  readonly lastIndex: number;
+  readonly previousIndex: number;
   /** The requests of the first burst; empty until they are signed. */
   readonly firstBurst: Batch;
-  readonly seats: number;
+  readonly seatCount: number;
 }
 
-const sybilFlood = injectRequests(floodDrafts, {
+const sybilFlood = injectRequests(floodRequestDrafts, {
   id: genericLie.sybilFlood,
   title: 'Send commands under keys that you make up',
   forecast: () =>
@@ -55,7 +55,7 @@ const sybilFlood = injectRequests(floodDrafts, {
 });
 
 /** Tries to fill the client table with keys and with sessions, and the store with long values. */
-function floodDrafts({ index, lastIndex }: RequestBurst): RequestDraft[] {
+function floodRequestDrafts({ index, previousIndex }: RequestBurst): RequestDraft[] {
   const put = (key: string): Command => ({ op: 'put', key: `made-up ${key}`, value: longValue });
   const firstRequest = { nonce: nonceOf(0), seq: 1, ackedBelow: 1 };
   const sybilDrafts = Array.from({ length: keysPerBurst }, (_, i): RequestDraft => {
@@ -67,31 +67,36 @@ function floodDrafts({ index, lastIndex }: RequestBurst): RequestDraft[] {
   return [
     { key: 'own', nonce: nonceOf(0), seq: index, ackedBelow: index, command: put(`seat ${index}`) },
     // A Sybil identity overwrites the seat's last write, to try to free the seat's quota.
-    { ...firstRequest, key: 0, nonce: nonceOf(index), command: put(`seat ${lastIndex}`) },
+    { ...firstRequest, key: 0, nonce: nonceOf(index), command: put(`seat ${previousIndex}`) },
     ...sybilDrafts,
   ];
 }
 
-const unauthorizedAdmin = injectRequests(adminDrafts, {
+const unauthorizedAdmin = injectRequests(adminRequestDrafts, {
   id: genericLie.unauthorizedAdmin,
   title: 'End the epoch without the right to do so',
-  forecast: ({ n, f, liars }) => {
+  forecast: ({ n, f, liarCount }) => {
     const needed = adminQuorum(n, f);
-    return liars < needed
+    return liarCount < needed
       ? `Every replica refuses it. It takes the founder or ${needed} seats, and a false identity is no seat.`
       : 'So many seats can stand in for the founder: if all liars do this, the epoch ends.';
   },
 });
 
 /** Admin commands from the liar's seat and f + 1 Sybil identities. All liars send the same ones, so their seats add up. */
-function adminDrafts({ index, writer, firstBurst, seats }: RequestBurst): RequestDraft[] {
+function adminRequestDrafts({
+  index,
+  writer,
+  firstBurst,
+  seatCount,
+}: RequestBurst): RequestDraft[] {
   const sybils = firstBurst.slice(-1).map(({ client }) => ownerOf(client));
   const commands: Command[] = [
     { op: 'withdraw', member: writer },
     ...sybils.map((member): Command => ({ op: 'grant', member })),
     { op: 'stop', successor: 'a lie' },
   ];
-  const keys = ['own' as const, ...Array(faultsTolerated(seats) + 1).keys()];
+  const keys = ['own' as const, ...Array(faultsTolerated(seatCount) + 1).keys()];
   // A burst has at most three commands, so `3 * index + i` never repeats a sequence number.
   const session = { nonce: nonceOf(0xffff), ackedBelow: 3 * index };
   return keys.flatMap((key) =>
@@ -115,7 +120,7 @@ function injectRequests(
     const victims = victimsOf(behaviour, liar);
     const ticks = liar.timing.electionTicksMax;
     let isPausing = false;
-    let lastIndex = 0;
+    let previousIndex = 0;
     let firstBurst: Batch = [];
     return (event, step) => {
       if (event.type === 'timeout' && event.timer === timer) {
@@ -132,11 +137,16 @@ function injectRequests(
         return [...send(victims, message), ...step({ type: 'receive', from: liar.self, message })];
       }
       const effects = step(event);
-      const trigger = isPausing ? null : findBurstTrigger(effects, lastIndex);
+      const trigger = isPausing ? null : findBurstTrigger(effects, previousIndex);
       if (!trigger) return effects;
-      const drafts = draftsOf({ ...trigger, lastIndex, firstBurst, seats: liar.voters.length });
+      const drafts = draftsOf({
+        ...trigger,
+        previousIndex,
+        firstBurst,
+        seatCount: liar.voters.length,
+      });
       isPausing = true;
-      lastIndex = trigger.index;
+      previousIndex = trigger.index;
       return [
         ...effects,
         { type: 'setTimer', timer, ticksMin: ticks, ticksMax: ticks },

@@ -22,16 +22,16 @@ const relaysPerSend = 2;
 
 /** The lies that tamper with messages, which every protocol with signatures offers. */
 export function tamperingLies<M, S, N>(): readonly BehaviourKind<M, S, N>[] {
-  return untypedLies as readonly unknown[] as readonly BehaviourKind<M, S, N>[];
+  return untypedTamperingLies as readonly unknown[] as readonly BehaviourKind<M, S, N>[];
 }
 
-const untypedLies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
+const untypedTamperingLies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
   {
     id: genericLie.tamperUnsigned,
     title: 'Change the parts of messages that nobody signed',
     waitsFor: 'message',
-    forecast: ({ f, liars }) =>
-      liars <= f
+    forecast: ({ f, liarCount }) =>
+      liarCount <= f
         ? 'Receivers refuse what does not match the signatures. The rest counts as the word of one replica.'
         : 'More liars than the protocol tolerates: the others may wait in vain, or be misled.',
     convictedBy: [],
@@ -69,8 +69,8 @@ const untypedLies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
     id: genericLie.signCopies,
     title: 'Copy the statements of others, and sign them yourself',
     waitsFor: 'message',
-    forecast: ({ f, liars }) =>
-      liars <= f
+    forecast: ({ f, liarCount }) =>
+      liarCount <= f
         ? 'A copy counts as one vote of the liar, or is refused. It may contradict what the liar signed before.'
         : 'More liars than the protocol tolerates: their copies can complete a quorum for anything.',
     convictedBy: 'E1 E2 E3 E4 E5 E6 E7 E8 E9 E10 E11 E13 E14 E15 E17'.split(' '),
@@ -109,10 +109,10 @@ function withSigner(self: ReplicaId, value: unknown): unknown {
 /** A field of a message, or an item of a list in it, that can be replaced without breaking a signature. */
 interface MutablePart {
   /** The path of the field. Values with the same path can replace each other. */
-  readonly name: string;
+  readonly path: string;
   readonly value: unknown;
   /** Returns a copy of the whole message, with this part replaced by `value`. */
-  readonly with: (value: unknown) => unknown;
+  readonly replaceWith: (value: unknown) => unknown;
 }
 
 /** Makes copies of messages that differ in one part. It compares values by content, so that replays are deterministic. */
@@ -123,10 +123,10 @@ class FieldMutator {
   readonly #copyCounts = new Map<unknown, number>();
 
   remember(message: unknown): void {
-    for (const { name, value } of mutablePartsOf(message)) {
-      const seen = this.#valuesByField.get(name) ?? [];
+    for (const { path, value } of mutablePartsOf(message)) {
+      const seen = this.#valuesByField.get(path) ?? [];
       if (seen.some((other) => isSame(other, value))) continue;
-      this.#valuesByField.set(name, [...seen, value].slice(-valuesPerFieldMax));
+      this.#valuesByField.set(path, [...seen, value].slice(-valuesPerFieldMax));
     }
   }
 
@@ -144,12 +144,12 @@ class FieldMutator {
     const { part, others } = choice;
     // The message's type may no longer match its fields, so other lies must not try to read it.
     return markMalformed(
-      part.with(others[Math.floor(copyCount / choices.length) % others.length]) as object,
+      part.replaceWith(others[Math.floor(copyCount / choices.length) % others.length]) as object,
     );
   }
 
-  #alternativesFor({ name, value }: MutablePart): unknown[] {
-    const earlier = this.#valuesByField.get(name) ?? [];
+  #alternativesFor({ path, value }: MutablePart): unknown[] {
+    const earlier = this.#valuesByField.get(path) ?? [];
     return [...nearbyValues(value), ...earlier].filter((other) => !isSame(other, value));
   }
 }
@@ -167,32 +167,32 @@ function nearbyValues(value: unknown): unknown[] {
 /** Lists the replaceable parts of a message. Its `type` is one: it can become another type with the same fields. */
 function mutablePartsOf(message: unknown): MutablePart[] {
   const { type, ...fields } = message as { readonly type: string };
-  const name = `type of ${Object.keys(fields).toSorted().join(' ')}`;
+  const path = `type of ${Object.keys(fields).toSorted().join(' ')}`;
   return [
     ...nestedPartsOf({
-      name: type,
+      path: type,
       value: fields,
-      with: (other) => ({ type, ...(other as object) }),
+      replaceWith: (other) => ({ type, ...(other as object) }),
     }),
-    { name, value: type, with: (other) => ({ ...fields, type: other }) },
+    { path, value: type, replaceWith: (other) => ({ ...fields, type: other }) },
   ];
 }
 
 /** The replaceable parts inside `parent`. It enters only the last item of a list, and never a signed value. */
 function nestedPartsOf(parent: MutablePart): MutablePart[] {
-  const { name, value } = parent;
+  const { path, value } = parent;
   if (!isObject(value)) return [];
   if (isSigned(value) || isSignedRequest(value) || isAggregate(value)) return [];
   const parts: MutablePart[] = Array.isArray(value)
     ? value.slice(-1).map((last: unknown) => ({
-        name: `${name}[]`,
+        path: `${path}[]`,
         value: last,
-        with: (other) => parent.with(value.with(-1, other)),
+        replaceWith: (other) => parent.replaceWith(value.with(-1, other)),
       }))
     : Object.entries(value).map(([field, inner]) => ({
-        name: `${name}.${field}`,
+        path: `${path}.${field}`,
         value: inner,
-        with: (other) => parent.with({ ...value, [field]: other }),
+        replaceWith: (other) => parent.replaceWith({ ...value, [field]: other }),
       }));
   return parts.flatMap((part) => [part, ...nestedPartsOf(part)]);
 }

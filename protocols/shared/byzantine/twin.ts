@@ -3,7 +3,7 @@ import type { BehaviourKind, Lie, LiarContext } from '#protocols/shared/checking
 import type { ClientMessage } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
-import { accomplicesOf, secondHalfOf } from './edits.ts';
+import { accomplicesOf, equivocationVictims } from './edits.ts';
 import { isSend } from './liar.ts';
 import { genericLie } from './lie-ids.ts';
 
@@ -19,23 +19,27 @@ export const twinLies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
     id: genericLie.twin,
     title: 'Run two replicas with one name',
     waitsFor: 'message',
-    forecast: ({ f, liars }) => {
+    forecast: ({ f, liarCount }) => {
       if (f === 0)
         return 'It votes twice and leads two halves: one such replica can undo decisions.';
-      if (liars <= f) return 'Each half hears something else; only one can gather a quorum.';
-      return `With ${liars} of them two halves can decide differently: the quorums share only liars.`;
+      if (liarCount <= f) return 'Each half hears something else; only one can gather a quorum.';
+      return `With ${liarCount} of them two halves can decide differently: the quorums share only liars.`;
     },
     convictedBy: ['E1', 'E2', 'E3', 'E6', 'E7', 'E8', 'E9', 'E10', 'E11', 'E16'],
     begin: (behaviour, liar) => {
-      return createTwinsLie(liar, secondHalfOf(behaviour, liar), accomplicesOf(behaviour, liar));
+      return createTwinsLie(
+        liar,
+        equivocationVictims(behaviour, liar),
+        accomplicesOf(behaviour, liar),
+      );
     },
   },
   {
     id: genericLie.amnesia,
     title: 'Forget everything you promised',
     waitsFor: 'message',
-    forecast: ({ f, liars }) =>
-      liars <= f
+    forecast: ({ f, liarCount }) =>
+      liarCount <= f
         ? 'It votes as if it were new; every quorum still has enough honest members.'
         : 'What was decided with its vote can be decided again, differently.',
     convictedBy: ['E1', 'E2', 'E7', 'E8', 'E9', 'E10', 'E11', 'E16'],
@@ -67,7 +71,7 @@ export function createTwinsLie(
   let hasStarted = false;
   const begin = (): Effects => {
     hasStarted = true;
-    return second.step({ type: 'start', durable: liar.durable(), incarnation: 1 });
+    return second.step({ type: 'start', durable: liar.readDisk(), incarnation: 1 });
   };
   const route = (effects: Effects, side: TwinSide): Effects =>
     effects.flatMap((effect): Effects => {

@@ -12,7 +12,7 @@ import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';
 import { requestKey, type Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 
-const timer = 'byzantine second command';
+const secondCommandTimer = 'byzantine second command';
 
 /** Replicas forward their clients' commands in `requests`. */
 interface RequestsMessage {
@@ -33,16 +33,16 @@ export function awaitTwoCommands<M extends RequestsMessage, N>(
   return (event, step) => {
     const release = (): Effect<M, N>[] =>
       heldEvents.splice(0).flatMap(splitFirstRequest).flatMap(step);
-    if (event.type === 'timeout' && event.timer === timer) return release();
+    if (event.type === 'timeout' && event.timer === secondCommandTimer) return release();
     // The timer is lost when the machine sleeps, so release the held commands now.
     if (event.type === 'wake') return [...step(event), ...release()];
     if (commandsIn(event).length === 0 || !isIdleLeader()) return step(event);
     heldEvents.push(event);
     const hasTwo = new Set(heldEvents.flatMap(commandsIn).map(requestKey)).size > 1;
-    if (hasTwo) return [{ type: 'cancelTimer', timer }, ...release()];
+    if (hasTwo) return [{ type: 'cancelTimer', timer: secondCommandTimer }, ...release()];
     return heldEvents.length > 1
       ? []
-      : [{ type: 'setTimer', timer, ticksMin: ticks, ticksMax: ticks }];
+      : [{ type: 'setTimer', timer: secondCommandTimer, ticksMin: ticks, ticksMax: ticks }];
   };
 }
 

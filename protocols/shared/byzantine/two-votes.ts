@@ -45,7 +45,7 @@ export function doubleVoteLie<M, S, N>(
 }
 
 /** Sees each step of one liar, and says whether its two proposals will convict it without a second vote. */
-export type ProposalWatch<M, N> = (event: Event<M>, effects: readonly Effect<M, N>[]) => boolean;
+export type ProposalWatcher<M, N> = (event: Event<M>, effects: readonly Effect<M, N>[]) => boolean;
 
 /**
  * Watches whether the liar has proposed yet. With rotating leaders it will propose again, even if that proposal is
@@ -53,7 +53,7 @@ export type ProposalWatch<M, N> = (event: Event<M>, effects: readonly Effect<M, 
  */
 export function watchFirstProposal<M, S, N>(
   isProposal: (message: M, liar: LiarContext<M, S, N>) => boolean,
-): (liar: LiarContext<M, S, N>) => ProposalWatch<M, N> {
+): (liar: LiarContext<M, S, N>) => ProposalWatcher<M, N> {
   return (liar) => {
     let hasProposed = false;
     return (_event, effects) =>
@@ -66,7 +66,7 @@ export function watchFirstProposal<M, S, N>(
 interface LiesByRole<M, S, N> {
   readonly equivocate: BehaviourKind<M, S, N>;
   readonly voteTwice: BehaviourKind<M, S, N>;
-  readonly watchProposals: (liar: LiarContext<M, S, N>) => ProposalWatch<M, N>;
+  readonly watchProposals: (liar: LiarContext<M, S, N>) => ProposalWatcher<M, N>;
 }
 
 /**
@@ -83,7 +83,7 @@ export function equivocateOrVoteTwice<M, S, N>(
     waitsFor: 'command',
     needsOwnVote: true,
     forecast: (room) =>
-      room.liars <= room.f
+      room.liarCount <= room.f
         ? 'You propose two commands, or vote twice if somebody else leads by then. The others compare, and convict you.'
         : equivocate.forecast(room),
     convictedBy: [...equivocate.convictedBy, ...voteTwice.convictedBy],

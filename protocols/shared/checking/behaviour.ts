@@ -58,7 +58,7 @@ export interface ClusterCounts {
   /** How many liars the protocol tolerates; 0 for one that tolerates only crashes. */
   readonly f: number;
   /** The number of liars including this one. */
-  readonly liars: number;
+  readonly liarCount: number;
 }
 
 /** Everything that a lie can use. */
@@ -71,7 +71,7 @@ export interface LiarContext<M, S, N> {
   /** Creates a second honest replica with the same identity, not yet started. */
   readonly createTwin: () => Replica<M, S, N>;
   /** Returns the content of the liar's disk. */
-  readonly durable: () => DurableState;
+  readonly readDisk: () => DurableState;
 }
 
 /** Declared as methods, so that lies about specific messages can be assigned to lists of general lies. */

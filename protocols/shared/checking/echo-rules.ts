@@ -6,9 +6,9 @@
  */
 export interface ReplyMatchRule<M> {
   /** The fields of a request as text; empty if `message` is of another type. */
-  inRequest(message: M): readonly string[];
+  requestKeys(message: M): readonly string[];
   /** The echoed fields as text; `null` if `message` is of another type, or was sent without a request. */
-  inReply(message: M): string | null;
+  replyKey(message: M): string | null;
 }
 
 type MessageOfType<M, Type> = Extract<M, { readonly type: Type }>;
@@ -31,8 +31,8 @@ export function replyMatchRuleFor<M extends { readonly type: string }>() {
       return `${request} with ${fieldTexts.join(', ')}`;
     };
     return {
-      inRequest: (message) => (message.type === request ? [describeFields(message)] : []),
-      inReply: (message) =>
+      requestKeys: (message) => (message.type === request ? [describeFields(message)] : []),
+      replyKey: (message) =>
         message.type !== answer || isUnsolicited?.(message as MessageOfType<M, Answer>)
           ? null
           : describeFields(message),

@@ -56,7 +56,7 @@ export interface TestHarness<M, S, N> {
   /** The names of the messages that request missing data. Only a timer may resend them, never a reply. */
   readonly fetchMessages: readonly string[];
   /** The names of the messages that propose a value and begin a phase of votes. */
-  readonly proposals: readonly string[];
+  readonly proposalMessages: readonly string[];
   /** The fields that a reply must echo from its request: rounds, offsets and nonces. */
   readonly replyMatchRules: readonly ReplyMatchRule<NoInfer<M>>[];
   readonly deepStates: readonly DeepState<S, N>[];
@@ -67,12 +67,12 @@ export interface TestHarness<M, S, N> {
   /** The menu of lies. */
   readonly behaviours: readonly BehaviourKind<M, S, N>[];
   /** The ids of a dozen lies that the menu shows first. Their titles are in plain words. */
-  readonly cards: readonly string[];
+  readonly featuredLies: readonly string[];
   /**
    * The lie that the menu offers first to a leader, and to any other replica. It takes effect with the next command
    * or input, without waiting for a fault. By default, both are the first of `featuredLies`.
    */
-  readonly firstLies?: { readonly leader: string; readonly other: string };
+  readonly defaultLies?: { readonly leader: string; readonly other: string };
   /**
    * For lies that people write: the digest under which signed statements refer to `value`, or `null` if they never do.
    * Absent: statements refer only to batches and texts.
@@ -96,7 +96,7 @@ export interface TestHarness<M, S, N> {
    * Whether the protocol's timeouts grow while nothing is decided. A client may then also wait as long as the faults
    * lasted.
    */
-  readonly backsOff: boolean;
+  readonly hasBackoff: boolean;
   /** For randomized protocols: an instance takes more phases than this with a probability below 10^-9. */
   phasesMax?(n: number, enabled: readonly string[]): number;
   /** Whether a crash erases a replica's state when the switches `enabled` are on. It then counts as failed until it has recovered. */
@@ -130,7 +130,7 @@ export type Milestone =
   | { readonly type: 'membership' | 'decision'; readonly index: number };
 
 /** The names of the messages that replicas send with the switches `enabled`. A fault for any other would do nothing. */
-export function messageNamesWith(
+export function enabledMessageNames(
   { protocol, messageNames }: AnyHarness,
   enabled: readonly string[],
 ): string[] {
@@ -150,20 +150,20 @@ export function harnessOf<M, S, N>(
     create: (context) => protocol.create(context),
     messageNames: messageTypesIn(protocol.message),
     fetchMessages: [],
-    proposals: [],
+    proposalMessages: [],
     replyMatchRules: [],
     deepStates: [],
     bugs: [],
     variants: [],
     scenarios: [],
     behaviours: [],
-    cards: [],
+    featuredLies: [],
     lieCombos: [],
     liarsTolerated: () => 0,
     faultsTolerated: (n, enabled) => n - protocol.quorum(n, enabled),
     timing: protocol.timing ?? 'partially synchronous',
     answerTimeoutsMax: (failed) => 5 + 3 * failed,
-    backsOff: false,
+    hasBackoff: false,
     crashLosesState: () => false,
     convergence: 'all',
     createChecker: equalStatesChecker,

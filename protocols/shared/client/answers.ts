@@ -5,7 +5,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 /** How many equal answers of distinct replicas a client waits for. */
 export interface ReplyThresholds {
   /** How many matching final replies are needed: 1, or f + 1 in a BFT protocol. */
-  readonly replies: number;
+  readonly finalRepliesNeeded: number;
   /** How many matching replies are needed if some are tentative. Any two such sets share an honest replica. */
   readonly quorum: number;
 }
@@ -21,9 +21,9 @@ export type ReplyResult = Pick<
 };
 
 interface LastReply {
-  readonly text: string;
+  readonly resultJson: string;
   /** The view of a tentative answer; `null`: final. */
-  readonly view: number | null;
+  readonly tentativeView: number | null;
 }
 
 export class ReplyCollector {
@@ -38,20 +38,24 @@ export class ReplyCollector {
    */
   add(from: ReplicaId, answer: ReplyResult, needed: ReplyThresholds): ReplyFinality | null {
     const { index, result, tentative = null } = answer;
-    if (needed.replies === 1 && tentative === null) return 'final';
+    if (needed.finalRepliesNeeded === 1 && tentative === null) return 'final';
     const { ok, value } = result;
-    const text = JSON.stringify([index, ok, ok ? null : result.error, value]);
+    const resultJson = JSON.stringify([index, ok, ok ? null : result.error, value]);
     // A final answer stays final: a tentative one that arrives later was sent earlier.
-    const hasFinalReply = this.#lastReplies.get(from)?.view === null;
+    const hasFinalReply = this.#lastReplies.get(from)?.tentativeView === null;
     if (tentative === null || !hasFinalReply)
-      this.#lastReplies.set(from, { text, view: tentative });
-    const matching = [...this.#lastReplies.values()].filter((reply) => reply.text === text);
-    const final = matching.filter(({ view }) => view === null).length;
-    if (final >= needed.replies) return 'final';
-    const views = new Set(matching.map(({ view }) => view));
+      this.#lastReplies.set(from, { resultJson, tentativeView: tentative });
+    const matching = [...this.#lastReplies.values()].filter(
+      (reply) => reply.resultJson === resultJson,
+    );
+    const final = matching.filter(({ tentativeView }) => tentativeView === null).length;
+    if (final >= needed.finalRepliesNeeded) return 'final';
+    const views = new Set(matching.map(({ tentativeView }) => tentativeView));
     const inOneView = [...views].some((candidate) => {
       return (
-        matching.filter(({ view }) => view === null || view === candidate).length >= needed.quorum
+        matching.filter(
+          ({ tentativeView }) => tentativeView === null || tentativeView === candidate,
+        ).length >= needed.quorum
       );
     });
     return inOneView ? 'tentative' : null;

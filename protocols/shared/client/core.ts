@@ -25,7 +25,7 @@ export interface ClientOptions {
   /** All replicas of the epoch, the preferred one (the tab's own) first. */
   readonly replicas: readonly ReplicaId[];
   /** The replica of the client's own tab, whose crashes and pauses the host reports; `null`: the tab has no seat. */
-  readonly own: ReplicaId | null;
+  readonly ownReplica: ReplicaId | null;
   /** Matching answers of distinct replicas that make a result certain: 1, or f + 1 if replicas may lie. */
   readonly repliesNeeded: number;
   /**
@@ -126,7 +126,7 @@ export class Client {
   }
 
   /** The number of the next query. */
-  get nextQuery(): number {
+  get nextQueryId(): number {
     return this.#nextQueryId;
   }
 
@@ -141,7 +141,7 @@ export class Client {
   }
 
   /** Commands whose outcome is unknown, by ascending `seq`. */
-  unanswered(): { readonly seq: number; readonly command: Command }[] {
+  unansweredCommands(): { readonly seq: number; readonly command: Command }[] {
     const sent = [...this.#pendingCommands].map(([seq, { request }]) => ({
       seq,
       command: request.command,
@@ -188,7 +188,7 @@ export class Client {
     const redirected = new Map<ReplicaId, PendingRequest[]>();
     if (!this.#directory.has(from)) return effects;
     for (const reply of replies) {
-      this.#directory.learn(from, reply.leader);
+      this.#directory.recordLeaderHint(from, reply.leader);
       if (reply.type === 'done') this.#onCommandReply(from, reply, effects);
       else if (reply.type === 'read') this.#onReadReply(from, reply, effects);
       else this.#onRefused(from, reply, redirected);
@@ -205,13 +205,13 @@ export class Client {
     this.#isTimerSet = false;
     const open = this.#allPending();
     this.#silentPeriods = open.length > 0 ? this.#silentPeriods + 1 : 0;
-    for (const pending of open) pending.age++;
+    for (const pending of open) pending.periodsSinceSent++;
     return this.#withTimer([...this.#retryDue(), ...this.#hedgeIfSilent()]);
   }
 
   /** Sends everything again, as if it had waited long enough. For a frozen room, in which no timer runs. */
   retry(): readonly ClientEffect[] {
-    for (const pending of this.#allPending()) pending.age = periodsPerRetry;
+    for (const pending of this.#allPending()) pending.periodsSinceSent = periodsPerRetry;
     return this.#withTimer(this.#retryDue());
   }
 
@@ -237,8 +237,8 @@ export class Client {
   #retryDue(): ClientEffect[] {
     const due: PendingRequest[] = [];
     for (const pending of this.#allPending()) {
-      pending.redirected = false;
-      if (pending.age < periodsPerRetry) continue;
+      pending.wasRedirected = false;
+      if (pending.periodsSinceSent < periodsPerRetry) continue;
       if (isQuorumRead(pending.request)) {
         this.#readThroughLog(pending.request);
         continue;
@@ -261,11 +261,18 @@ export class Client {
   }
 
   /** Whether the replica that has the request may be unable to serve it. */
-  #mayBeStuck({ request, sentTo, age, isBroadcast, retriesLeft }: PendingRequest): boolean {
-    const { own, backupsWatchRequests } = this.#options;
-    if (age === 0 || isBroadcast || retriesLeft !== null || isQuorumRead(request)) return false;
+  #mayBeStuck({
+    request,
+    sentTo,
+    periodsSinceSent,
+    isBroadcast,
+    retriesLeft,
+  }: PendingRequest): boolean {
+    const { ownReplica, backupsWatchRequests } = this.#options;
+    if (periodsSinceSent === 0 || isBroadcast || retriesLeft !== null || isQuorumRead(request))
+      return false;
     // The tab's own replica is up and forwards the request to the next leader. So suspect it only if it is the leader.
-    return sentTo !== own || this.#directory.leader === own || backupsWatchRequests;
+    return sentTo !== ownReplica || this.#directory.leader === ownReplica || backupsWatchRequests;
   }
 
   /** Counts the answer to a command, and reports the result once enough replicas agree on it (PBFT §4.1). */
@@ -279,7 +286,7 @@ export class Client {
     if (!pending) return;
     const { request, answers } = pending;
     const { repliesNeeded: needed, quorum } = this.#options;
-    const certainty = answers.add(from, reply, { replies: needed, quorum });
+    const certainty = answers.add(from, reply, { finalRepliesNeeded: needed, quorum });
     if (certainty === null || shouldAwaitGrant(pending, result)) return;
     this.#pendingCommands.delete(seq);
     this.#highestIndex = Math.max(this.#highestIndex, index);
@@ -306,7 +313,7 @@ export class Client {
     const { request, answers } = pending;
     if (isQuorumRead(request)) {
       const { replicas, quorum } = this.#options;
-      const certainty = answers.add(from, reply, { replies: quorum, quorum });
+      const certainty = answers.add(from, reply, { finalRepliesNeeded: quorum, quorum });
       if (certainty === null) {
         if (answers.size === replicas.length) this.#readThroughLog(request);
         return;
@@ -338,11 +345,11 @@ export class Client {
     if (pending?.sentTo !== from) return;
     const { leader } = this.#directory;
     const hintsOtherLeader = leader !== null && leader !== from;
-    if (!hintsOtherLeader || pending.redirected) {
-      pending.age = periodsPerRetry;
+    if (!hintsOtherLeader || pending.wasRedirected) {
+      pending.periodsSinceSent = periodsPerRetry;
       return;
     }
-    pending.redirected = true;
+    pending.wasRedirected = true;
     addToOutbox(redirected, leader, pending);
   }
 
@@ -380,11 +387,11 @@ export class Client {
     }
     const byTarget = new Map<ReplicaId, PendingRequest[]>();
     for (const pending of due) {
-      const { sentTo, tried } = pending;
-      tried.add(sentTo);
-      const next = this.#directory.nextTarget(sentTo, tried);
+      const { sentTo, triedReplicas } = pending;
+      triedReplicas.add(sentTo);
+      const next = this.#directory.nextTarget(sentTo, triedReplicas);
       // Every replica has been tried, so the next round of retries begins.
-      if (tried.has(next) && next !== this.#directory.leader) tried.clear();
+      if (triedReplicas.has(next) && next !== this.#directory.leader) triedReplicas.clear();
       addToOutbox(byTarget, next, pending);
     }
     return [...byTarget].flatMap(([to, list]) => this.#send(to, list));
@@ -393,7 +400,7 @@ export class Client {
   #send(to: ReplicaId, list: readonly PendingRequest[]): ClientEffect[] {
     for (const pending of list) {
       pending.sentTo = to;
-      pending.age = 0;
+      pending.periodsSinceSent = 0;
     }
     const requests = list.map(({ request }) => request);
     return cutIntoBatches(requests, requestBytes, limits.requestsPerMessageMax).map((batch) => ({

@@ -12,10 +12,10 @@ export class ReplicaDirectory {
   /** The replicas that let a request time out, and have answered none since. */
   readonly #suspectedIds = new Set<ReplicaId>();
 
-  constructor({ replicas, own, repliesNeeded }: ClientOptions) {
+  constructor({ replicas, ownReplica, repliesNeeded }: ClientOptions) {
     if (replicas.length === 0) throw new Error('a client needs a replica');
     this.#replicas = replicas;
-    this.#ownReplica = own;
+    this.#ownReplica = ownReplica;
     this.#isBft = repliesNeeded > 1;
     this.#leaderHints = new LeaderHints(repliesNeeded);
   }
@@ -42,9 +42,9 @@ export class ReplicaDirectory {
   }
 
   /** `from` says that `leader` leads; `null`: it knows no leader. */
-  learn(from: ReplicaId, leader: ReplicaId | null): void {
+  recordLeaderHint(from: ReplicaId, leader: ReplicaId | null): void {
     if (leader === null || !this.has(leader) || this.#downReplicas.has(leader)) return;
-    this.#leaderHints.learn(from, leader);
+    this.#leaderHints.recordHint(from, leader);
   }
 
   /** Stops treating `replica` as the leader, because it did not answer. */
@@ -113,7 +113,7 @@ class LeaderHints {
   }
 
   /** The replica `from` says that `leader` leads. */
-  learn(from: ReplicaId, leader: ReplicaId): void {
+  recordHint(from: ReplicaId, leader: ReplicaId): void {
     this.#lastHints.set(from, leader);
     let matching = 0;
     for (const hint of this.#lastHints.values()) if (hint === leader) matching++;

@@ -12,11 +12,11 @@ export interface PendingRequest<R extends ClientMessage = ClientMessage> {
   readonly request: R;
   sentTo: ReplicaId;
   /** The replicas that did not answer this request. The client tries all others before it tries one of these again. */
-  readonly tried: Set<ReplicaId>;
+  readonly triedReplicas: Set<ReplicaId>;
   /** The number of timer periods since the request was last sent. */
-  age: number;
+  periodsSinceSent: number;
   /** Whether a leader hint redirected the request since the last timeout. Stops two stale hints from causing a loop. */
-  redirected: boolean;
+  wasRedirected: boolean;
   /** Whether the request was sent to all replicas. */
   isBroadcast: boolean;
   answers: ReplyCollector;
@@ -31,9 +31,9 @@ export function newPendingRequest<R extends ClientMessage>(
   return {
     request,
     sentTo,
-    tried: new Set(),
-    age: 0,
-    redirected: false,
+    triedReplicas: new Set(),
+    periodsSinceSent: 0,
+    wasRedirected: false,
     isBroadcast: false,
     answers: new ReplyCollector(),
     retriesLeft: null,

@@ -51,18 +51,18 @@ export type MessageRelevance = 'needed' | 'settled' | CountedVote;
 /** The message is a vote, and only needed for counting. */
 export interface CountedVote {
   /** The same text for all votes that count together. */
-  readonly countsFor: string;
+  readonly tallyKey: string;
   /** How many more votes are needed, in addition to those in the state. */
-  readonly wanted: number;
+  readonly votesNeeded: number;
 }
 
 export interface ProtocolVariant {
   /** The title of the protocol family that this variant belongs to. */
-  readonly of: string;
+  readonly familyTitle: string;
   /** The title of this form, such as `Chained`. */
   readonly title: string;
   /** A text that explains how this form differs from the protocol's other forms. */
-  readonly why: string;
+  readonly description: string;
 }
 
 /** All that a room and its screens need to know of a protocol. Unlike a {@link Protocol}, it cannot create replicas. */
@@ -74,9 +74,9 @@ export interface ProtocolOutline<M, S, N> {
   /** The protocol's idea in a few words, for its card: `Two votes and a lock`. */
   readonly tagline: string;
   /** One sentence that says when to choose this protocol. */
-  readonly promise: string;
+  readonly whenToChoose: string;
   /** Set if the protocol has several forms: people choose the protocol first, then the form. */
-  readonly form?: ProtocolVariant;
+  readonly variant?: ProtocolVariant;
   readonly terms: Terms;
   /** Set if the protocol decides single values. It then has neither clients nor a log. */
   readonly instances?: InstanceSpec;
@@ -93,7 +93,7 @@ export interface ProtocolOutline<M, S, N> {
   /** The binary format of the protocol's frequent messages. Others travel as JSON; without a codec all do. */
   readonly codec?: Codec<M>;
   /** How many messages a decision takes, in theory and as measured; without it screens count nothing. */
-  readonly counts?: MessageCountSpec<M>;
+  readonly messageCounts?: MessageCountSpec<M>;
   /** The schema of the messages that clients send to replicas. */
   readonly clientMessage: GenericSchema<unknown, ClientMessage>;
   /** The events that its replicas report to screens. */
@@ -113,7 +113,7 @@ export interface ProtocolOutline<M, S, N> {
    * For rotating leaders: the longest time that timeouts delay a command during `outage`, which may be 0. Absent: a
    * failed leader is replaced within the longest election timeout.
    */
-  waitTicks?(outage: Outage): Ticks;
+  outageDelayTicks?(outage: Outage): Ticks;
   /**
    * For protocols whose latency under load is random even without faults: a time that few commands exceed. Absent: a
    * command takes a fixed number of messages.
@@ -132,7 +132,7 @@ export interface ProtocolOutline<M, S, N> {
   /** Set if a replica that has left a view casts no vote until a later one begins, even if the others stay (P13). */
   readonly neverRejoinsView?: true;
   /** The read modes that bypass the log when the switches `enabled` are on. */
-  reads(enabled: readonly string[]): readonly ReadMode[];
+  readModes(enabled: readonly string[]): readonly ReadMode[];
   /** The operations that a person can ask of its replicas. */
   readonly operations: readonly OperatorRequest['type'][];
   /**

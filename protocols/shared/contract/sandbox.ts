@@ -73,11 +73,11 @@ export interface FileIncarnation {
    */
   call(text: string, host?: HostCallHandler): string;
   /** The line that runs now, or that ran last; `null` if none has run in this call. */
-  line(): number | null;
+  currentLine(): number | null;
   /** The lines that ran in the current or last call, ascending. This method has no side effects. */
-  lines(): number[];
+  executedLines(): number[];
   /** The {@link CompiledFile.probes} that ran in the current or last call, in source order. */
-  probes(): CoverageProbe[];
+  executedProbes(): CoverageProbe[];
   /**
    * Takes a snapshot between two calls. It costs about as much as a call.
    *
@@ -93,7 +93,7 @@ export interface CompiledFile {
   /** All coverage probes of the file, in source order. */
   readonly probes: readonly CoverageProbe[];
   /** Starts an incarnation. Nothing of the file runs before the first call. @param seed of `Math.random`, below 2^32 */
-  open(seed: number): FileIncarnation;
+  startIncarnation(seed: number): FileIncarnation;
   /** The lines that assign to something called `name`, or change it with a method such as `push`. */
   linesWriting(name: string): readonly number[];
 }

@@ -89,13 +89,14 @@ export const paceSchema = v.union([
 /** A disk write plus delays of a busy page, in ms: what a broadcast takes in addition to the network. */
 const localDelayMs = 20;
 /** Raft §5.6: the broadcast time should be an order of magnitude less than the election timeout. */
-const timeoutFactor = 10;
+const timeoutToBroadcastRatio = 10;
 
 /** The timing of a small cluster. {@link clusterTiming} scales it for larger ones. */
 export function timingOf(pace: PaceChoice): Timing {
   if (typeof pace === 'string') return profiles[pace];
   const timeoutMin = profiles.fast.electionTicksMin;
-  const broadcast = timeoutFactor * (Math.min(pace.tripMs, roundTripMsMax) + localDelayMs);
+  const broadcast =
+    timeoutToBroadcastRatio * (Math.min(pace.tripMs, roundTripMsMax) + localDelayMs);
   const electionTicksMin = Math.max(timeoutMin, Math.ceil(broadcast / 50) * 50);
   const electionTicksMax = 2 * electionTicksMin;
   return {

@@ -29,7 +29,7 @@ export interface InstanceSeries {
   /** The most recent finished instances, oldest first; durable. */
   past: readonly InstanceSummary[];
   /** By sender and instance: the newest decisions that replicas have announced. */
-  readonly announced: Map<ReplicaId, Map<number, Bit>>;
+  readonly announcedDecisions: Map<ReplicaId, Map<number, Bit>>;
 }
 
 const seriesKey = 'series';
@@ -45,7 +45,14 @@ export function createSeries(
   { inputs }: InstanceSpec,
 ): InstanceSeries {
   const takesInputs = inputs === 'all' ? voters.includes(self) : voters[0] === self;
-  return { self, voters, takesInputs, open: newInstance(1), past: [], announced: new Map() };
+  return {
+    self,
+    voters,
+    takesInputs,
+    open: newInstance(1),
+    past: [],
+    announcedDecisions: new Map(),
+  };
 }
 
 /** Loads the series, and returns the records that {@link persistWhileOpen} wrote in the open instance. */
@@ -133,18 +140,20 @@ export function recordAnnouncement(
   from: ReplicaId,
   { instance, value }: InstanceDecision,
 ): void {
-  const decisions = series.announced.get(from) ?? new Map<number, Bit>();
-  series.announced.set(from, decisions);
+  const decisions = series.announcedDecisions.get(from) ?? new Map<number, Bit>();
+  series.announcedDecisions.set(from, decisions);
   if (!decisions.has(instance)) decisions.set(instance, value);
   if (decisions.size > limits.instancesKept + 1) decisions.delete(Math.min(...decisions.keys()));
 }
 
 /** The voters that have announced this decision. */
 export function announcersOf(
-  { voters, announced }: InstanceSeries,
+  { voters, announcedDecisions }: InstanceSeries,
   decision: InstanceDecision,
 ): ReplicaId[] {
-  return voters.filter((id) => announced.get(id)?.get(decision.instance) === decision.value);
+  return voters.filter(
+    (id) => announcedDecisions.get(id)?.get(decision.instance) === decision.value,
+  );
 }
 
 /** What the protocol knows about the open instance. */

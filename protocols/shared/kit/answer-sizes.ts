@@ -10,7 +10,7 @@ export const firstAnswerSize = 20_000;
 const sizeCache = new WeakMap<object, number>();
 
 /** The length of `value` as JSON. It is cached, so repeated requests are cheap (K11); `value` must never change. */
-export function sizeOf(value: object): number {
+export function jsonSizeOf(value: object): number {
   const size = sizeCache.get(value) ?? JSON.stringify(value).length;
   sizeCache.set(value, size);
   return size;
@@ -20,7 +20,7 @@ export function sizeOf(value: object): number {
 export function prefixWithin<T extends object>(items: readonly T[], size: number): readonly T[] {
   let sum = 0;
   for (const [i, item] of items.entries()) {
-    sum += sizeOf(item);
+    sum += jsonSizeOf(item);
     if (i > 0 && sum > size) return items.slice(0, i);
   }
   return items;

@@ -96,7 +96,7 @@ const emptyLookupsMax = 16;
  * Runs `answer`, which searches the history, unless `requester` has used up its byte quota. A request that yields no data
  * still costs that search, so only a few such requests are served in a period.
  */
-export function answerFromHistory(
+export function runLookupWithinQuota(
   responder: Pick<Responder, 'state'>,
   requester: ReplicaId,
   answer: () => void,

@@ -5,7 +5,7 @@
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { firstAnswerSize, sizeOf } from './answer-sizes.ts';
+import { firstAnswerSize, jsonSizeOf } from './answer-sizes.ts';
 import { type Responder, mayAnswer, sendAnswer } from './answers.ts';
 import { sha256Hex } from './encoding/digest.ts';
 import { slicesOf } from './encoding/slices.ts';
@@ -21,7 +21,7 @@ export function cutIntoChunks(state: object): string[] {
   return slicesOf(JSON.stringify(state), limits.chunkCharactersMax);
 }
 
-export function withDigests(chunks: readonly string[]): ChunkedState {
+export function chunkedStateOf(chunks: readonly string[]): ChunkedState {
   return { chunks, chunkDigests: chunks.map(sha256Hex) };
 }
 
@@ -34,10 +34,10 @@ export function isValidChunk(data: string, digest: string): boolean {
 const bytesSavedMin = 3 * firstAnswerSize;
 
 /** Whether a replica should fetch `state` in place of the decisions or blocks that lead to it (K24). */
-export function isCheaperThan(state: ChunkedState, history: Iterable<object>): boolean {
-  let sizeLeft = sizeOf(state.chunks) + sizeOf(state.chunkDigests) + bytesSavedMin;
+export function isStateTransferCheaper(state: ChunkedState, history: Iterable<object>): boolean {
+  let sizeLeft = jsonSizeOf(state.chunks) + jsonSizeOf(state.chunkDigests) + bytesSavedMin;
   for (const item of history) {
-    sizeLeft -= sizeOf(item);
+    sizeLeft -= jsonSizeOf(item);
     if (sizeLeft < 0) return true;
   }
   return false;
@@ -45,21 +45,22 @@ export function isCheaperThan(state: ChunkedState, history: Iterable<object>): b
 
 /** The chunks that a replica asks for, of the state at `checkpoint`. */
 interface RequestedChunks {
-  readonly by: ReplicaId;
+  readonly requester: ReplicaId;
   readonly checkpoint: number;
-  readonly wanted: readonly number[];
+  readonly chunkIndices: readonly number[];
 }
 
 /** Sends the chunks that exist. The requester gets each chunk once in a period (K11). */
 export function serveChunks<M>(
   responder: Responder<M>,
-  { by, checkpoint, wanted }: RequestedChunks,
+  { requester, checkpoint, chunkIndices }: RequestedChunks,
   { chunks }: ChunkedState,
   messageOf: (chunk: number, data: string) => M,
 ): void {
-  for (const chunk of wanted) {
+  for (const chunk of chunkIndices) {
     const data = chunks[chunk];
-    if (data === undefined || !mayAnswer(responder, by, `piece ${checkpoint} ${chunk}`)) continue;
-    sendAnswer(responder, by, messageOf(chunk, data));
+    if (data === undefined || !mayAnswer(responder, requester, `piece ${checkpoint} ${chunk}`))
+      continue;
+    sendAnswer(responder, requester, messageOf(chunk, data));
   }
 }

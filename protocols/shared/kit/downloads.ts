@@ -28,7 +28,7 @@ interface Download<P> extends StateOffer<P> {
   /** The chunks received so far, each verified against its digest. */
   readonly chunks: (string | undefined)[];
   /** The indices of the missing chunks, ascending. */
-  readonly missing: Set<number>;
+  readonly missingChunks: Set<number>;
   /** Every chunk below this index was asked for, or was already here. */
   nextChunk: number;
 }
@@ -38,9 +38,9 @@ interface SourcePeer<P> {
   /** The download that this peer serves. All sources of one state share this object. */
   readonly download: Download<P>;
   /** The chunks that this peer was asked for and has not sent, oldest first; at most `limits.chunksInFlightMax`. */
-  inFlight: number[];
+  pendingChunks: number[];
   /** The number of missing chunks that this peer has delivered. */
-  delivered: number;
+  deliveredCount: number;
   /** Whether this peer has sent no chunk since the last timeout. */
   isSilent: boolean;
   /** The retries that were sent to this peer since its last chunk. */
@@ -70,7 +70,7 @@ const chunksPerRequest = 2;
 /** The most duplicate requests in flight for one state. Unanswered ones stop counting at the next timeout. */
 const duplicatesMax = 3;
 
-export function noDownloads<P>(): Downloads<P> {
+export function emptyDownloads<P>(): Downloads<P> {
   return { sources: new Map(), offerers: new Set() };
 }
 
@@ -93,7 +93,7 @@ export function isFetching<P>({ sources }: Downloads<P>, checkpoint: number): bo
 }
 
 /** Whether no state is being fetched, and none was offered since the last timeout. */
-export function isIdle<P>({ sources, offerers }: Downloads<P>): boolean {
+export function areDownloadsIdle<P>({ sources, offerers }: Downloads<P>): boolean {
   return sources.size === 0 && offerers.size === 0;
 }
 
@@ -101,26 +101,26 @@ interface ReceivedOffer<P> {
   readonly from: ReplicaId;
   readonly offer: StateOffer<P>;
   /** All voters but this replica. */
-  readonly others: readonly ReplicaId[];
+  readonly otherVoters: readonly ReplicaId[];
   /** This replica's own last state. Its chunks need not be fetched. */
-  readonly own: ChunkedState | null;
+  readonly ownState: ChunkedState | null;
 }
 
 /** Requests the offered state from `from`. A new state is also requested from all peers that serve no other download. */
 export function acceptOffer<P>(
   downloads: Downloads<P>,
-  { from, offer, others, own }: ReceivedOffer<P>,
+  { from, offer, otherVoters, ownState }: ReceivedOffer<P>,
 ): ChunkRequest[] {
   const { sources } = downloads;
   const running = new Set([...sources.values()].map(({ download }) => download));
   const known = [...running].find(({ checkpoint }) => checkpoint === offer.checkpoint);
-  const download = known ?? beginDownload(offer, own ? [own, ...running] : [...running]);
-  const unasked = known ? [] : others.filter((id) => id !== from && !sources.has(id));
+  const download = known ?? beginDownload(offer, ownState ? [ownState, ...running] : [...running]);
+  const unasked = known ? [] : otherVoters.filter((id) => id !== from && !sources.has(id));
   return [from, ...unasked].flatMap((id) => {
     const source: SourcePeer<P> = {
       download,
-      inFlight: [],
-      delivered: 0,
+      pendingChunks: [],
+      deliveredCount: 0,
       isSilent: false,
       retries: 0,
       isHedging: false,
@@ -143,8 +143,8 @@ function beginDownload<P>(
     }
   }
   const chunks = offer.chunkDigests.map((digest) => known.get(digest));
-  const missing = new Set([...chunks.keys()].filter((i) => chunks[i] === undefined));
-  return { ...offer, chunks, missing, nextChunk: 0 };
+  const missingChunks = new Set([...chunks.keys()].filter((i) => chunks[i] === undefined));
+  return { ...offer, chunks, missingChunks, nextChunk: 0 };
 }
 
 export type ChunkOutcome<P> =
@@ -169,23 +169,23 @@ export function acceptChunk<P>(
   const ignored = { type: 'incomplete', requests: [] } as const;
   const source = downloads.sources.get(from);
   if (source?.download.checkpoint !== checkpoint) return ignored;
-  const { proof, chunks, chunkDigests, missing } = source.download;
-  if (missing.has(chunk)) {
+  const { proof, chunks, chunkDigests, missingChunks } = source.download;
+  if (missingChunks.has(chunk)) {
     if (!rules.isValidChunk(data, chunkDigests[chunk] as string)) {
       downloads.sources.delete(from);
       return { type: 'false' };
     }
     chunks[chunk] = data;
-    missing.delete(chunk);
-    source.delivered++;
-    if (missing.size === 0) {
+    missingChunks.delete(chunk);
+    source.deliveredCount++;
+    if (missingChunks.size === 0) {
       return { type: 'whole', proof, state: { chunks: chunks as string[], chunkDigests } };
     }
-  } else if (!source.inFlight.includes(chunk)) {
+  } else if (!source.pendingChunks.includes(chunk)) {
     return ignored;
   }
   // A peer answers in order, so the chunks that were requested before this one are probably lost.
-  source.inFlight = source.inFlight.slice(source.inFlight.indexOf(chunk) + 1);
+  source.pendingChunks = source.pendingChunks.slice(source.pendingChunks.indexOf(chunk) + 1);
   source.isSilent = false;
   source.retries = 0;
   source.isHedging = false;
@@ -203,16 +203,18 @@ export function retryChunks<P>(downloads: Downloads<P>): ChunkRequest[] {
   const { sources, offerers } = downloads;
   offerers.clear();
   const due = [...sources].filter(
-    ([, { isSilent, inFlight }]) => isSilent || inFlight.length === 0,
+    ([, { isSilent, pendingChunks }]) => isSilent || pendingChunks.length === 0,
   );
   for (const source of sources.values()) {
     source.isSilent = true;
     source.isHedging = false;
   }
-  due.sort(([, a], [, b]) => a.retries - b.retries || a.inFlight.length - b.inFlight.length);
+  due.sort(
+    ([, a], [, b]) => a.retries - b.retries || a.pendingChunks.length - b.pendingChunks.length,
+  );
   return due.flatMap(([id, source]) => {
-    const free = takeUnrequested(downloads, source.download, 1);
-    const chunks = free.length > 0 ? free : takeDuplicate(downloads, source);
+    const free = takeUnrequestedChunks(downloads, source.download, 1);
+    const chunks = free.length > 0 ? free : takeDuplicateChunk(downloads, source);
     source.retries += chunks.length;
     return requestChunks(id, source, chunks);
   });
@@ -223,37 +225,37 @@ function requestChunks<P>(
   source: SourcePeer<P>,
   chunks: readonly number[],
 ): ChunkRequest[] {
-  source.inFlight = [...source.inFlight, ...chunks].slice(-limits.chunksInFlightMax);
+  source.pendingChunks = [...source.pendingChunks, ...chunks].slice(-limits.chunksInFlightMax);
   return chunks.length > 0 ? [{ to, checkpoint: source.download.checkpoint, chunks }] : [];
 }
 
 /** The next chunks to request from `source`, as far as its window allows. If it would be idle, it gets a duplicate. */
 function nextChunks<P>(downloads: Downloads<P>, source: SourcePeer<P>): number[] {
-  const { download, inFlight } = source;
-  const count = Math.min(chunksPerRequest, limits.chunksInFlightMax - inFlight.length);
-  const free = takeUnrequested(downloads, download, count);
-  return free.length > 0 || inFlight.length > 0 ? free : takeDuplicate(downloads, source);
+  const { download, pendingChunks } = source;
+  const count = Math.min(chunksPerRequest, limits.chunksInFlightMax - pendingChunks.length);
+  const free = takeUnrequestedChunks(downloads, download, count);
+  return free.length > 0 || pendingChunks.length > 0 ? free : takeDuplicateChunk(downloads, source);
 }
 
 /** Up to `count` missing chunks that are not in flight. Those that seem lost come last, since they may only be late. */
-function takeUnrequested<P>(
+function takeUnrequestedChunks<P>(
   downloads: Downloads<P>,
   download: Download<P>,
   count: number,
 ): number[] {
-  const { chunks, missing } = download;
+  const { chunks, missingChunks } = download;
   const unasked: number[] = [];
   while (unasked.length < count && download.nextChunk < chunks.length) {
     const chunk = download.nextChunk++;
-    if (missing.has(chunk)) unasked.push(chunk);
+    if (missingChunks.has(chunk)) unasked.push(chunk);
   }
   if (unasked.length > 0) return unasked;
   const inFlight = new Set(chunksInFlight(downloads, download));
-  return [...missing].filter((chunk) => !inFlight.has(chunk)).slice(0, count);
+  return [...missingChunks].filter((chunk) => !inFlight.has(chunk)).slice(0, count);
 }
 
 /** The missing chunk with the fewest requests in flight, as a list of one; empty if the limit of duplicates is reached. */
-function takeDuplicate<P>(downloads: Downloads<P>, source: SourcePeer<P>): number[] {
+function takeDuplicateChunk<P>(downloads: Downloads<P>, source: SourcePeer<P>): number[] {
   const { download } = source;
   const duplicateSources = [...downloads.sources.values()].filter(
     (peer) => peer.download === download && peer.isHedging,
@@ -263,12 +265,16 @@ function takeDuplicate<P>(downloads: Downloads<P>, source: SourcePeer<P>): numbe
   const inFlight = chunksInFlight(downloads, download);
   const requestCount = (chunk: number): number =>
     inFlight.filter((other) => other === chunk).length;
-  return [...download.missing].toSorted((a, b) => requestCount(a) - requestCount(b)).slice(0, 1);
+  return [...download.missingChunks]
+    .toSorted((a, b) => requestCount(a) - requestCount(b))
+    .slice(0, 1);
 }
 
 /** The chunks of this state that are in flight from any peer, with duplicates. */
 function chunksInFlight<P>({ sources }: Downloads<P>, download: Download<P>): number[] {
-  return [...sources.values()].flatMap((peer) => (peer.download === download ? peer.inFlight : []));
+  return [...sources.values()].flatMap((peer) =>
+    peer.download === download ? peer.pendingChunks : [],
+  );
 }
 
 /** Drops the states that are no later than `checkpoint`, which this replica has reached. */
@@ -280,7 +286,7 @@ export function dropDownloadsUpTo<P>({ sources }: Downloads<P>, checkpoint: numb
 
 /** Whether peer `id` has delivered a chunk of the requested state. Such a peer has no decisions to send instead. */
 export function hasDelivered<P>({ sources }: Downloads<P>, id: ReplicaId): boolean {
-  return (sources.get(id)?.delivered ?? 0) > 0;
+  return (sources.get(id)?.deliveredCount ?? 0) > 0;
 }
 
 /** The number of chunks that the current sources have delivered. */
@@ -291,7 +297,7 @@ export function receivedChunkCount<P>(downloads: Downloads<P>): number {
 /** The sources with the number of chunks that each has given, the highest first. */
 function rankSources<P>({ sources }: Downloads<P>): { id: ReplicaId; delivered: number }[] {
   return [...sources]
-    .map(([id, { delivered }]) => ({ id, delivered }))
+    .map(([id, { deliveredCount: delivered }]) => ({ id, delivered }))
     .sort((a, b) => b.delivered - a.delivered);
 }
 

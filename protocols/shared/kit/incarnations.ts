@@ -34,7 +34,7 @@ export class Incarnations<S extends { readonly self: ReplicaId }, L extends Inca
     this.#createIncarnation = begin;
   }
 
-  of(state: Readonly<S>): L {
+  getOrCreate(state: Readonly<S>): L {
     const known = this.#incarnations.get(state.self);
     if (known?.state === state) return known;
     const incarnation = this.#createIncarnation(state);

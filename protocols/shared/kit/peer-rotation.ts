@@ -17,9 +17,9 @@ export const fetchTimer = 'fetch';
 
 export interface PeerRotation extends ProbeState {
   /** The size that the pending request asks for (`answer-sizes.ts`). */
-  size: number;
+  requestedSize: number;
   /** The total size of the large replies that the current peer sent before the first timeout of its turn. */
-  delivered: number;
+  deliveredSize: number;
   /** The turn was extended for the pending request. The next request goes to the next peer. */
   isTurnEnding: boolean;
   /** The turns that have timed out since the timeout was last doubled; at most f. */
@@ -31,8 +31,8 @@ export interface PeerRotation extends ProbeState {
 /** A replica keeps this state from one transfer to the next, since its bandwidth stays the same. */
 export function initialRotation(): PeerRotation {
   return {
-    size: firstAnswerSize,
-    delivered: 0,
+    requestedSize: firstAnswerSize,
+    deliveredSize: 0,
     isTurnEnding: false,
     failedAttempts: 0,
     timeoutPeriods: 1,
@@ -42,7 +42,7 @@ export function initialRotation(): PeerRotation {
 }
 
 export function startTurn(replica: Responder, rotation: PeerRotation): void {
-  rotation.delivered = 0;
+  rotation.deliveredSize = 0;
   rotation.isTurnEnding = false;
   armFetchTimer(replica, rotation);
 }
@@ -53,9 +53,14 @@ const growthFactor = 1.5;
 /** Records a reply with new history of this size, and grows the next request. Small replies say nothing about bandwidth. */
 export function recordAnswerSize(rotation: PeerRotation, size: number): void {
   if (2 * size < firstAnswerSize) return;
-  if (!rotation.isTurnEnding) rotation.delivered += size;
-  const provenSize = Math.floor(rotation.delivered * (rotation.isTurnEnding ? growthFactor : 1));
-  rotation.size = Math.min(Math.max(rotation.size, provenSize), limits.messageBytesMax);
+  if (!rotation.isTurnEnding) rotation.deliveredSize += size;
+  const provenSize = Math.floor(
+    rotation.deliveredSize * (rotation.isTurnEnding ? growthFactor : 1),
+  );
+  rotation.requestedSize = Math.min(
+    Math.max(rotation.requestedSize, provenSize),
+    limits.messageBytesMax,
+  );
 }
 
 /**
@@ -63,8 +68,11 @@ export function recordAnswerSize(rotation: PeerRotation, size: number): void {
  * do not send the same data. Returns whether it did. If not, the next peer is asked for less.
  */
 export function extendTurn(replica: Responder, rotation: PeerRotation): boolean {
-  if (rotation.isTurnEnding || (rotation.delivered === 0 && rotation.size === firstAnswerSize)) {
-    rotation.size = Math.max(Math.floor(rotation.size / 2), firstAnswerSize);
+  if (
+    rotation.isTurnEnding ||
+    (rotation.deliveredSize === 0 && rotation.requestedSize === firstAnswerSize)
+  ) {
+    rotation.requestedSize = Math.max(Math.floor(rotation.requestedSize / 2), firstAnswerSize);
     return false;
   }
   rotation.isTurnEnding = true;
@@ -93,7 +101,10 @@ function armFetchTimer({ context, effects }: Responder, { timeoutPeriods }: Peer
 
 /** Ends a finished transfer. The next one begins with short timeouts, and with a request size that fits them. */
 export function endRotation(replica: Responder, rotation: PeerRotation): void {
-  rotation.size = Math.max(Math.floor(rotation.size / rotation.timeoutPeriods), firstAnswerSize);
+  rotation.requestedSize = Math.max(
+    Math.floor(rotation.requestedSize / rotation.timeoutPeriods),
+    firstAnswerSize,
+  );
   rotation.failedAttempts = 0;
   rotation.timeoutPeriods = 1;
   stopProbing(replica, rotation);

@@ -8,7 +8,7 @@ import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Write } from '#protocols/shared/contract/replica.ts';
-import { firstAnswerSize, prefixWithin, sizeOf } from '#protocols/shared/kit/answer-sizes.ts';
+import { firstAnswerSize, prefixWithin, jsonSizeOf } from '#protocols/shared/kit/answer-sizes.ts';
 import { replaceLogFrom } from './durable.ts';
 import { type FetchWindow, initialWindow, resizeWindow, sizeToAsk } from './fetch-window.ts';
 import {
@@ -52,15 +52,15 @@ interface SnapshotChunk extends Chunk {
 export interface LogCopy {
   readonly from: ReplicaId;
   /** `entries` follow this index. Up to it, the replica's own log or `snapshot` equals the log of `from`. */
-  after: number;
+  baseIndex: number;
   entries: LogEntry[];
   snapshot: (ChunkBuffer & { readonly term: number }) | null;
   /** New entries that `from` has sent during the transfer, by index. They move to `entries` once no gap is left. */
-  readonly ahead: Map<number, LogEntry>;
+  readonly bufferedEntries: Map<number, LogEntry>;
   /** The copy is complete at this index: the end of the log when its first part was sent. */
-  last: number | null;
+  targetIndex: number | null;
   /** The highest commit index that a part has named. */
-  commit: number;
+  commitIndex: number;
   /** Flow control for the copy's requests. The protocol records a timeout in it before it retries. */
   readonly window: FetchWindow;
 }
@@ -81,15 +81,15 @@ export const partSchema: v.GenericSchema<unknown, CatchUpPart> = v.strictObject(
 });
 
 /** Starts a copy of the log of `from`. Both logs must match up to `after`, as they do up to the commit index. */
-export function beginCopy(from: ReplicaId, after: number): LogCopy {
+export function beginCopy(from: ReplicaId, baseIndex: number): LogCopy {
   return {
     from,
-    after,
+    baseIndex,
     entries: [],
     snapshot: null,
-    ahead: new Map(),
-    last: null,
-    commit: 0,
+    bufferedEntries: new Map(),
+    targetIndex: null,
+    commitIndex: 0,
     window: initialWindow(),
   };
 }
@@ -104,14 +104,14 @@ export function nextPartRequest(copy: LogCopy): PartRequest {
   const size = sizeToAsk(copy.window);
   if (copy.snapshot && !copy.snapshot.done) {
     // The replica's own position is gone from the sender's log, so any index below the base asks for the snapshot.
-    return { after: 0, snapshot: copy.after, offset: copy.snapshot.data.length, size };
+    return { after: 0, snapshot: copy.baseIndex, offset: copy.snapshot.data.length, size };
   }
   return { after: lastCopiedIndex(copy), snapshot: 0, offset: 0, size };
 }
 
 /** The last log index that `copy` has received so far. */
 export function lastCopiedIndex(copy: LogCopy): number {
-  return copy.after + copy.entries.length;
+  return copy.baseIndex + copy.entries.length;
 }
 
 /** Whether the snapshot of `copy` is still incomplete. No entries can be added until it is complete. */
@@ -159,35 +159,35 @@ export function compactIfDue(source: TransferSource): void {
 }
 
 /** No honest log is longer than this above its snapshot (K11). */
-const entriesMax = 2 * (limits.uncommittedEntriesMax + limits.entriesPerSnapshot);
+const copiedEntriesMax = 2 * (limits.uncommittedEntriesMax + limits.entriesPerSnapshot);
 
 /**
  * Keeps the entries after the index `after`, which the source of the copy has just ordered. Otherwise the replica would
  * have to ask for them too, one part in each round trip, and people may write faster than that.
  */
 export function bufferEntries(
-  { ahead }: LogCopy,
+  { bufferedEntries }: LogCopy,
   after: number,
   entries: readonly LogEntry[],
 ): void {
-  if (ahead.size > entriesMax) return;
-  for (const [i, entry] of entries.entries()) ahead.set(after + 1 + i, entry);
+  if (bufferedEntries.size > copiedEntriesMax) return;
+  for (const [i, entry] of entries.entries()) bufferedEntries.set(after + 1 + i, entry);
 }
 
 /** Adds what is new in `part`. Returns whether the copy grew or is complete: if not, the part was repeated or early. */
 export function addPart(copy: LogCopy, part: CatchUpPart): boolean {
-  copy.last ??= part.last;
-  copy.commit = Math.max(copy.commit, part.commit);
+  copy.targetIndex ??= part.last;
+  copy.commitIndex = Math.max(copy.commitIndex, part.commit);
   const hasGrown = part.piece ? addChunk(copy, part.after, part.piece) : addEntries(copy, part);
-  if (!hasGrown) return isComplete(copy);
+  if (!hasGrown) return isCopyComplete(copy);
   appendBuffered(copy);
-  resizeWindow(copy.window, sizeOf(part));
+  resizeWindow(copy.window, jsonSizeOf(part));
   return true;
 }
 
 function addEntries(copy: LogCopy, part: CatchUpPart): boolean {
   if (lacksChunks(copy)) return false;
-  if (copy.entries.length > entriesMax) return false;
+  if (copy.entries.length > copiedEntriesMax) return false;
   const leavesGap = part.after > lastCopiedIndex(copy);
   if (leavesGap) return false;
   const fresh = part.entries.slice(lastCopiedIndex(copy) - part.after);
@@ -199,7 +199,7 @@ function addEntries(copy: LogCopy, part: CatchUpPart): boolean {
 function appendBuffered(copy: LogCopy): void {
   if (lacksChunks(copy)) return;
   for (;;) {
-    const next = copy.ahead.get(lastCopiedIndex(copy) + 1);
+    const next = copy.bufferedEntries.get(lastCopiedIndex(copy) + 1);
     if (!next) return;
     copy.entries.push(next);
   }
@@ -209,18 +209,18 @@ function addChunk(copy: LogCopy, index: number, chunk: SnapshotChunk): boolean {
   // Refuses an index so large that later entries would exceed the integer limit (K7).
   if (index > limits.integerMax / 2) return false;
   if (chunk.offset === 0 && index > lastCopiedIndex(copy)) {
-    copy.after = index;
+    copy.baseIndex = index;
     copy.entries = [];
     copy.snapshot = { term: chunk.term, data: '', done: false };
   }
-  if (copy.snapshot === null || index !== copy.after) return false;
+  if (copy.snapshot === null || index !== copy.baseIndex) return false;
   return appendChunk(copy.snapshot, chunk);
 }
 
 /** Whether `copy` has all that the sender's log held when its first part was sent. */
-export function isComplete(copy: LogCopy): boolean {
-  if (copy.last === null || lacksChunks(copy)) return false;
-  return lastCopiedIndex(copy) >= copy.last;
+export function isCopyComplete(copy: LogCopy): boolean {
+  if (copy.targetIndex === null || lacksChunks(copy)) return false;
+  return lastCopiedIndex(copy) >= copy.targetIndex;
 }
 
 /**
@@ -230,25 +230,28 @@ export function isComplete(copy: LogCopy): boolean {
  */
 export function adoptCopy(core: LogCore, copy: LogCopy): Write[] | null {
   const { state } = core;
-  const { from, after, entries, snapshot } = copy;
+  const { from, baseIndex, entries, snapshot } = copy;
   let writes: Write[] | null = [];
-  if (snapshot && after > state.commitIndex) {
+  if (snapshot && baseIndex > state.commitIndex) {
     const { configuration } = latestConfiguration(state.log);
     const { term: lastIncludedTerm, data } = snapshot;
     writes = replaceWithSnapshot(core, {
-      lastIncludedIndex: after,
+      lastIncludedIndex: baseIndex,
       lastIncludedTerm,
       configuration,
       data,
     });
     if (!writes) return null;
-    const note = { note: 'snapshotRestored', lastIncludedIndex: after, from } as const;
+    const note = { note: 'snapshotRestored', lastIncludedIndex: baseIndex, from } as const;
     core.effects.push({ type: 'note', note });
   }
   // Entries that the log has already are not written again.
-  let lastKept = Math.max(after, state.commitIndex);
-  while (isSameEntry(entryAt(state.log, lastKept + 1), entries[lastKept - after])) lastKept++;
-  return [...writes, ...replaceLogFrom(core, from, lastKept + 1, entries.slice(lastKept - after))];
+  let lastKept = Math.max(baseIndex, state.commitIndex);
+  while (isSameEntry(entryAt(state.log, lastKept + 1), entries[lastKept - baseIndex])) lastKept++;
+  return [
+    ...writes,
+    ...replaceLogFrom(core, from, lastKept + 1, entries.slice(lastKept - baseIndex)),
+  ];
 }
 
 function isSameEntry(a: LogEntry | undefined, b: LogEntry | undefined): boolean {

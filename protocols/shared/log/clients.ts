@@ -53,7 +53,7 @@ export function onProxyMessage(core: LogCore, from: ReplicaId, message: ProxyMes
 }
 
 /** Called after every step. Advances the requests and queries that wait for a leader, in the pool, or for a read index. */
-export function updateClients(core: LogCore): void {
+export function advanceClientRequests(core: LogCore): void {
   const { state } = core;
   if (hasLeaderChanged(state)) {
     const { leaderId: leader, currentTerm: term } = state;

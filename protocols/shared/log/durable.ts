@@ -22,7 +22,7 @@ import {
   type Log,
   type LogEntry,
   type LogPosition,
-  restartLog,
+  resetLog,
   termAt,
   truncateFrom,
 } from './log.ts';
@@ -135,12 +135,12 @@ export function replaceLogFrom(
   return writes;
 }
 
-function recordTruncatedRequests({ log, removed }: LogState, first: number): void {
+function recordTruncatedRequests({ log, truncatedRequests }: LogState, first: number): void {
   for (let index = first; index <= lastIndexOf(log); index++) {
     const entry = entryAt(log, index);
-    if (entry?.kind === 'command') removed.set(requestKey(entry.request), index);
+    if (entry?.kind === 'command') truncatedRequests.set(requestKey(entry.request), index);
   }
-  evictOldest(removed, limits.removedRequestsMax);
+  evictOldest(truncatedRequests, limits.removedRequestsMax);
 }
 
 /**
@@ -176,7 +176,7 @@ export function loadLog(core: LogCore, durable: DurableState, currentTerm: numbe
   }
   if (snapshot) {
     if (!applySnapshot(core, snapshot)) return corruptionError('snapshot');
-    restartLog(state.log, { index: log.baseIndex, term: log.baseTerm }, snapshot.configuration);
+    resetLog(state.log, { index: log.baseIndex, term: log.baseTerm }, snapshot.configuration);
   }
   appendTo(state.log, log.entries);
   return null;
@@ -198,7 +198,7 @@ function recoverSnapshot(
     if (typeof text !== 'string') return { ok: false };
     texts.push(text);
   }
-  restartLog(log, base, configuration);
+  resetLog(log, base, configuration);
   const { index: lastIncludedIndex, term: lastIncludedTerm } = position;
   const data = texts.join('');
   return { ok: true, snapshot: { lastIncludedIndex, lastIncludedTerm, configuration, data } };

@@ -34,7 +34,7 @@ export const logEvents = (leader: string) => ({
     'plain',
     { index: number, before: number },
     'Entry {index} repeats the write lost as entry {before}: its client still waited for an answer',
-    { once: ['index'] },
+    { dedupeFields: ['index'] },
   ),
   requestsRefused: event(
     'plain',

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import type { ClientRequest, Result } from '#protocols/shared/contract/service/client.ts';
 import { ownerOf } from '#protocols/shared/contract/ids.ts';
 import {
-  isRepeat,
+  isDuplicateRequest,
   type ServiceCheckpoint,
   serviceCheckpointSchema,
 } from '#protocols/shared/contract/service/service.ts';
@@ -30,15 +30,15 @@ export function applyCommitted(core: LogCore): void {
       continue;
     }
     const { command, client } = entry.request;
-    const wasStopped = service.stopped;
+    const wasStopped = service.isStopped;
     const outcome = rules.execute(service, entry.request, index);
     const { result } = outcome;
     effects.push({ type: 'apply', index, command, result, writer: ownerOf(client) });
     noteIfResubmitted(core, entry.request, index);
-    if (isRepeat(outcome, index)) {
+    if (isDuplicateRequest(outcome, index)) {
       effects.push({ type: 'note', note: { note: 'repeated', index, first: outcome.index } });
     }
-    if (service.stopped && !wasStopped) {
+    if (service.isStopped && !wasStopped) {
       const digest = service.digest();
       effects.push({ type: 'note', note: { note: 'epochEnded', index, digest } });
     }
@@ -53,11 +53,11 @@ function noteIfResubmitted(
   request: ClientRequest,
   index: number,
 ): void {
-  if (state.removed.size === 0) return;
+  if (state.truncatedRequests.size === 0) return;
   const key = requestKey(request);
-  const before = state.removed.get(key);
+  const before = state.truncatedRequests.get(key);
   if (before === undefined) return;
-  state.removed.delete(key);
+  state.truncatedRequests.delete(key);
   effects.push({ type: 'note', note: { note: 'askedAgain', index, before } });
 }
 
@@ -67,8 +67,8 @@ export function applySnapshot(core: LogCore, snapshot: Snapshot): boolean {
   const checkpoint = parseCheckpoint(snapshot.data);
   if (!checkpoint) return false;
   const { lastIncludedIndex: index } = snapshot;
-  const wasStopped = context.service.stopped;
-  context.service.resume(checkpoint);
+  const wasStopped = context.service.isStopped;
+  context.service.restoreCheckpoint(checkpoint);
   state.snapshot = snapshot;
   state.commitIndex = index;
   state.lastApplied = index;

@@ -144,7 +144,7 @@ export function compactTo(log: Log, index: number): void {
 }
 
 /** Empties the log. It begins again above `base`, where `configuration` is in force. */
-export function restartLog(log: Log, base: LogPosition, configuration: Configuration): void {
+export function resetLog(log: Log, base: LogPosition, configuration: Configuration): void {
   log.entries.length = 0;
   log.baseIndex = base.index;
   log.baseTerm = base.term;
@@ -196,7 +196,7 @@ function entryBytes(entry: LogEntry): number {
  * The last position at or below `index` whose term is at most `term`. Terms never decrease, so a binary search finds it
  * quickly, even for a hostile `index` and `term`.
  */
-export function lastPositionWithin(log: Log, index: number, term: number): LogPosition {
+export function lastPositionAtMost(log: Log, index: number, term: number): LogPosition {
   let low = log.baseIndex;
   let high = Math.max(low, Math.min(index, lastIndexOf(log)));
   while (low < high) {

@@ -11,9 +11,9 @@ import type { Chunk } from './chunks.ts';
 /** What was sent to one peer so far. */
 export interface SendQuota {
   /** High-water marks: the last entry sent, the newest snapshot sent, and the offset reached in that snapshot. */
-  entry: number;
-  snapshot: number;
-  offset: number;
+  lastSentIndex: number;
+  snapshotIndex: number;
+  snapshotOffset: number;
   /** An upper bound for the bytes resent to the peer. The sender lowers it by one quota in each period. */
   resentBytes: number;
 }
@@ -27,23 +27,23 @@ export interface LogSpan {
 }
 
 export function initialSendQuota(): SendQuota {
-  return { entry: 0, snapshot: 0, offset: 0, resentBytes: 0 };
+  return { lastSentIndex: 0, snapshotIndex: 0, snapshotOffset: 0, resentBytes: 0 };
 }
 
 /** Whether the peer's quota allows sending these entries. If so, records them as sent. */
 export function maySendEntries(quota: SendQuota, span: LogSpan): boolean {
-  if (span.after < quota.entry && !mayResend(quota, span.bytes())) return false;
-  quota.entry = Math.max(quota.entry, span.last);
+  if (span.after < quota.lastSentIndex && !mayResend(quota, span.bytes())) return false;
+  quota.lastSentIndex = Math.max(quota.lastSentIndex, span.last);
   return true;
 }
 
 /** Whether the peer may get this chunk of the snapshot at `position`, which is no older than any sent before. */
 export function maySendChunk(quota: SendQuota, position: number, { offset, data }: Chunk): boolean {
-  if (position === quota.snapshot && offset < quota.offset) {
+  if (position === quota.snapshotIndex && offset < quota.snapshotOffset) {
     return mayResend(quota, bytesOfText([data]));
   }
-  quota.snapshot = position;
-  quota.offset = offset + data.length;
+  quota.snapshotIndex = position;
+  quota.snapshotOffset = offset + data.length;
   return true;
 }
 

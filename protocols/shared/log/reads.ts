@@ -23,7 +23,13 @@ export function onQueries(core: LogCore, queries: readonly ClientQuery[]): void 
   if (role.name === 'stopped') return refuseQueries(core, queries, 'stopped-voting');
   const newQueries = queries.map((query): WaitingQuery => {
     const { read, minIndex } = query;
-    return { query, served: read, needsIndex: read !== 'local', requestId: null, index: minIndex };
+    return {
+      query,
+      servedMode: read,
+      needsIndex: read !== 'local',
+      requestId: null,
+      readIndex: minIndex,
+    };
   });
   for (const waiting of newQueries) {
     const key = `${waiting.query.client} ${waiting.query.query}`;
@@ -102,8 +108,8 @@ export function onReadIndexResponse(
     waiting.requestId = null;
     if (!response.success) continue;
     waiting.needsIndex = false;
-    waiting.served = response.served;
-    waiting.index = Math.max(waiting.index, response.index);
+    waiting.servedMode = response.served;
+    waiting.readIndex = Math.max(waiting.readIndex, response.index);
   }
   if (!response.success) refuseQueries(core, answered.map(queryOf), 'not-leader');
 }
@@ -113,13 +119,16 @@ export function updateReads(core: LogCore): void {
   const { state } = core;
   for (const response of updateReadIndices(core)) onReadIndexResponse(core, state.self, response);
   for (const [key, waiting] of state.queries) {
-    if (waiting.needsIndex || waiting.index > state.lastApplied) continue;
+    if (waiting.needsIndex || waiting.readIndex > state.lastApplied) continue;
     answerQuery(core, waiting);
     state.queries.delete(key);
   }
 }
 
-function answerQuery({ state, context, effects }: LogCore, { query, served }: WaitingQuery): void {
+function answerQuery(
+  { state, context, effects }: LogCore,
+  { query, servedMode: served }: WaitingQuery,
+): void {
   const { lastApplied: index, leaderId: leader } = state;
   const result = context.service.query(query.key);
   const reply = { type: 'read', query: query.query, served, index, result, leader } as const;
@@ -163,7 +172,7 @@ function queueReadIndex(
 ): boolean {
   const free = limits.pendingReadsMax - leader.pendingReads.length;
   if (leader.pendingReads.filter(({ to }) => to === request.to).length >= free) return false;
-  leader.pendingReads.push({ ...request, index: null, after: leader.round });
+  leader.pendingReads.push({ ...request, index: null, startRound: leader.round });
   return true;
 }
 
@@ -177,11 +186,11 @@ function updateReadIndices(core: LogCore): ReadIndexResponse[] {
   for (const pending of leader.pendingReads) {
     if (pending.index !== null) continue;
     pending.index = commitIndex;
-    pending.after = leader.round;
+    pending.startRound = leader.round;
   }
   const ownResponses = answerConfirmedReads(core, leader);
   // While a round for reads is unconfirmed, new requests wait for the next one, which may be a heartbeat.
-  const needsRound = leader.pendingReads.some(({ after }) => after >= leader.round);
+  const needsRound = leader.pendingReads.some(({ startRound }) => startRound >= leader.round);
   if (!needsRound) return ownResponses;
   if (leader.readRound > leaderHooks.confirmedRound(core, leader)) return ownResponses;
   leaderHooks.beginRound(core, leader);
@@ -199,7 +208,7 @@ function answerConfirmedReads(core: LogCore, leader: LeaderRole): ReadIndexRespo
   const unconfirmed: PendingRead[] = [];
   for (const pending of leader.pendingReads) {
     const { to, context, index } = pending;
-    const isConfirmed = confirmed > pending.after;
+    const isConfirmed = confirmed > pending.startRound;
     const isUnderLease = pending.read === 'lease' && mayRelyOnLease;
     if (index === null || !(isConfirmed || isUnderLease)) {
       unconfirmed.push(pending);

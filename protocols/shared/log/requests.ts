@@ -43,17 +43,17 @@ export function acceptRequests(
 
 /** Adds a request to the pool, or adds `contact` to a known one. Returns `false` if its member's quota is full. */
 function addToPool(core: LogCore, contact: ReplicaId, request: ClientRequest): boolean {
-  const { open } = core.state;
+  const { openRequests } = core.state;
   const { service } = core.context;
-  const known = open.inFlight.get(request) ?? open.queued.get(request);
+  const known = openRequests.inFlight.get(request) ?? openRequests.queued.get(request);
   if (known) {
     if (!known.contacts.includes(contact)) known.contacts = [...known.contacts, contact];
     return true;
   }
-  if (!open.queued.hasRoomFor(request, service)) return false;
+  if (!openRequests.queued.hasRoomFor(request, service)) return false;
   const { client, seq } = request;
   const bytes = requestBytes(request);
-  open.queued.add({ client, seq, request, bytes, contacts: [contact] }, service);
+  openRequests.queued.add({ client, seq, request, bytes, contacts: [contact] }, service);
   return true;
 }
 
@@ -62,7 +62,7 @@ function addToPool(core: LogCore, contact: ReplicaId, request: ClientRequest): b
  * lost ones that no client retries any more, so the first request in flight is then forwarded again too.
  */
 function forwardAgain(core: LogCore, requests: readonly ClientRequest[]): void {
-  const { queued, inFlight } = core.state.open;
+  const { queued, inFlight } = core.state.openRequests;
   const resent = requests.filter((request) => inFlight.has(request));
   if (requests.some((request) => queued.has(request))) {
     const [first] = inFlight.roundRobin();
@@ -99,47 +99,47 @@ export function onForwardReplies(core: LogCore, message: ForwardReplies): void {
 
 /** Requeues the requests of this replica's own clients, which the former leader may never have ordered (R41). */
 export function requeueOwnRequests(core: LogCore): void {
-  const { open, self } = core.state;
-  const all = [...open.inFlight.roundRobin(), ...open.queued.roundRobin()];
+  const { openRequests, self } = core.state;
+  const all = [...openRequests.inFlight.roundRobin(), ...openRequests.queued.roundRobin()];
   const own = all.filter(({ contacts }) => contacts.includes(self));
-  open.queued = new RequestPool();
-  open.inFlight = new RequestPool();
-  open.bytesInFlight = 0;
+  openRequests.queued = new RequestPool();
+  openRequests.inFlight = new RequestPool();
+  openRequests.bytesInFlight = 0;
   for (const pending of own)
-    open.queued.add({ ...pending, contacts: [self] }, core.context.service);
+    openRequests.queued.add({ ...pending, contacts: [self] }, core.context.service);
 }
 
 /** A follower forwards the next queued requests, and a leader appends them to its log as one batch (§5.3). */
 export function forwardOrOrder(core: LogCore): void {
   const { state, rules, leaderHooks } = core;
-  if (state.open.queued.size === 0 || state.leaderId === null) return;
+  if (state.openRequests.queued.size === 0 || state.leaderId === null) return;
   const leader = leaderRoleOf(state);
   if (!leader) return forwardToLeader(core, dequeueFairly(core, Infinity));
   if (leaderHooks.reasonToWait?.(leader)) return;
   const next = dequeueFairly(core, rules.roomForRequests(state));
-  const admitted = leaderHooks.admit?.(core, leader, next) ?? next;
+  const admitted = leaderHooks.dropDuplicates?.(core, leader, next) ?? next;
   const term = state.currentTerm;
   const entries = admitted.map((request) => ({ kind: 'command', term, request }) as const);
-  if (entries.length > 0) leaderHooks.order(core, leader, entries);
+  if (entries.length > 0) leaderHooks.appendAndReplicate(core, leader, entries);
 }
 
 /** Moves requests from `queued` to `inFlight`, up to the limits (R21). A duplicate is answered at once (§8). */
 function dequeueFairly(core: LogCore, countMax: number): ClientRequest[] {
-  const { open } = core.state;
+  const { openRequests } = core.state;
   const { service } = core.context;
   const next: ClientRequest[] = [];
   const replies: RepliesByContact = new Map();
-  for (const pending of open.queued.roundRobin()) {
+  for (const pending of openRequests.queued.roundRobin()) {
     const outcome = service.outcomeOf(pending);
     if (outcome) {
       addReply(core, pending, outcome, replies);
       continue;
     }
-    const bytes = open.bytesInFlight + pending.bytes;
+    const bytes = openRequests.bytesInFlight + pending.bytes;
     if (next.length >= countMax || bytes > limits.requestBytesInFlightMax) break;
-    open.queued.delete(pending);
-    open.inFlight.add(pending, service);
-    open.bytesInFlight = bytes;
+    openRequests.queued.delete(pending);
+    openRequests.inFlight.add(pending, service);
+    openRequests.bytesInFlight = bytes;
     next.push(pending.request);
   }
   sendAllReplies(core, replies);
@@ -181,10 +181,10 @@ export function addReply(
 }
 
 /** Forgets a request. Returns it if it was open. */
-function closeRequest({ open }: LogState, name: RequestId): OpenRequest | undefined {
-  const inFlight = open.inFlight.delete(name);
-  if (inFlight) open.bytesInFlight -= inFlight.bytes;
-  return inFlight ?? open.queued.delete(name);
+function closeRequest({ openRequests }: LogState, name: RequestId): OpenRequest | undefined {
+  const inFlight = openRequests.inFlight.delete(name);
+  if (inFlight) openRequests.bytesInFlight -= inFlight.bytes;
+  return inFlight ?? openRequests.queued.delete(name);
 }
 
 /** Tells the clients, through their `contact`, that their requests are not ordered now, and whom to ask instead. */

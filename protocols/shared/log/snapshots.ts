@@ -2,7 +2,7 @@
 import type { Write } from '#protocols/shared/contract/replica.ts';
 import { snapshotWrites } from './durable.ts';
 import { applySnapshot } from './execution.ts';
-import { compactTo, lastIndexOf, configurationAt, restartLog, termAt } from './log.ts';
+import { compactTo, lastIndexOf, configurationAt, resetLog, termAt } from './log.ts';
 import type { LogCore, Snapshot } from './state.ts';
 
 /** Takes a snapshot of the whole state, and removes the entries up to `upTo` from the log. */
@@ -40,6 +40,6 @@ export function replaceWithSnapshot(core: LogCore, snapshot: Snapshot): Write[] 
   const { lastIncludedIndex, lastIncludedTerm, configuration } = snapshot;
   const base = { index: lastIncludedIndex, term: lastIncludedTerm };
   const writes = snapshotWrites(snapshot, { base, from: log.baseIndex + 1, to: lastIndexOf(log) });
-  restartLog(log, base, configuration);
+  resetLog(log, base, configuration);
   return writes;
 }

@@ -57,20 +57,20 @@ export interface PendingRead {
   /** The commitIndex to return as the read index; `null` until the leader has committed an entry of its own term. */
   index: number | null;
   /** The heartbeat round when `index` was set. The leader replies once a quorum has confirmed a later round. */
-  after: number;
+  startRound: number;
 }
 
 /** A query that this replica received and will answer from its own state (R38). */
 export interface WaitingQuery {
   readonly query: ClientQuery;
   /** The read mode by which the leader confirmed `readIndex`; until then, the mode that the client asked for. */
-  served: ReadMode;
+  servedMode: ReadMode;
   /** Whether the query still waits for a read index from the leader. */
   needsIndex: boolean;
   /** The number of its pending ReadIndex request; `null` if it has none. */
   requestId: number | null;
   /** The query is answered once this index is applied. */
-  index: number;
+  readIndex: number;
 }
 
 /** The role of a replica that orders requests. A protocol adds its own fields. */
@@ -106,7 +106,7 @@ export interface LogState {
   incarnation: number;
   /** `leaderId` and `currentTerm` when the waiting requests and queries were last handed to a leader. */
   forwardedTo: LeaderOfTerm | null;
-  readonly open: OpenRequests;
+  readonly openRequests: OpenRequests;
   /** Waiting queries by client and number, oldest first; at most `limits.queriesWaitingMax`. */
   readonly queries: Map<string, WaitingQuery>;
   /** The number of read indices that this replica has requested since its start. */
@@ -115,7 +115,7 @@ export interface LogState {
    * The old index of each request that was removed from the log, by client and number, oldest first; at most
    * `limits.removedRequestsMax`. Only for notes, which explain why a lost write comes back.
    */
-  readonly removed: Map<string, number>;
+  readonly truncatedRequests: Map<string, number>;
 }
 
 /** The callbacks that the log layer needs from a protocol. It calls them only while the replica leads. */
@@ -123,9 +123,9 @@ export interface LeaderHooks<C = LogCore, L = LeaderRole> {
   /** Why the leader accepts no requests for the moment. Absent or `null`: it accepts them. */
   reasonToWait?(leader: L): Refusal | null;
   /** Filters out the requests that are already in the log. Without this hook, every request gets an entry. */
-  admit?(core: C, leader: L, requests: readonly ClientRequest[]): readonly ClientRequest[];
+  dropDuplicates?(core: C, leader: L, requests: readonly ClientRequest[]): readonly ClientRequest[];
   /** Adds `entries` at the end of the log, and replicates them. */
-  order(core: C, leader: L, entries: readonly LogEntry[]): void;
+  appendAndReplicate(core: C, leader: L, entries: readonly LogEntry[]): void;
   /** Whether `commitIndex` covers all that earlier leaders committed. */
   mayGiveReadIndex(core: C, leader: L): boolean;
   /** Increments `leader.round`, and asks all followers to confirm it. */
@@ -161,10 +161,10 @@ export function initialLogState({ self, voters }: ReplicaContext): Omit<LogState
     leaderId: null,
     incarnation: 0,
     forwardedTo: null,
-    open: { queued: new RequestPool(), inFlight: new RequestPool(), bytesInFlight: 0 },
+    openRequests: { queued: new RequestPool(), inFlight: new RequestPool(), bytesInFlight: 0 },
     queries: new Map(),
     readIndexCount: 0,
-    removed: new Map(),
+    truncatedRequests: new Map(),
   };
 }
 

@@ -57,7 +57,7 @@ export class ChangeFeed {
     this.#service = service;
     this.#keyPrefixes = prefixes;
     this.#publish = publish;
-    const index = Math.max(committed, service.executedAt);
+    const index = Math.max(committed, service.lastExecutedIndex);
     this.#pendingChanges = [{ type: 'gap', index, values: [...this.#watchedValues()] }];
     service.onChange = (change) => this.#bufferChange(change);
     if (index === committed) publish({ events: this.#takeCommitted(index), index });

@@ -14,7 +14,7 @@ import {
   type SlotState,
   type Snapshot,
   stopSigning,
-  segmentFrom,
+  newHistorySegment,
 } from './state.ts';
 
 /** After every K-th slot, takes a checkpoint and sends its digest to all (§4.3; P11). */
@@ -22,13 +22,14 @@ export function checkpointIfDue(core: SlotsCore): void {
   const { state, context, rules, effects } = core;
   const n = state.executed;
   if (!rules.isCheckpointDue(n, state.setting)) return;
-  const at = { index: state.index, history: historyDigestOf(state) };
+  const at = { index: state.executedCount, history: historyDigestOf(state) };
   const snapshot = snapshotOf(n, at, context.service, rules);
   state.snapshots.set(n, snapshot);
   const body: Checkpoint = { kind: 'CHECKPOINT', n, digest: snapshot.digest };
   effects.push({ type: 'persist', writes: [checkpointWrite(body)] });
   sendCheckpoint(core, body);
-  if (state.proven && state.proven.n <= n) learnProof(core, state.proven);
+  if (state.provenCheckpoint && state.provenCheckpoint.n <= n)
+    acceptCheckpointProof(core, state.provenCheckpoint);
   else tryProveCheckpoint(core, n);
 }
 
@@ -49,7 +50,7 @@ export function onCheckpoint(core: SlotsCore, checkpoint: Signed<Checkpoint>): v
   const { n } = checkpoint.body;
   if (!state.setting.voters.includes(signer)) return;
   recordPeerCheckpoint(state, signer, n);
-  keepCheckpoint(state, checkpoint);
+  recordCheckpoint(state, checkpoint);
   tryProveCheckpoint(core, n);
 }
 
@@ -60,7 +61,7 @@ export function recordPeerCheckpoint(state: SlotState, id: ReplicaId, n: number)
 }
 
 /** Keeps a signer's first CHECKPOINT for each slot near the window, and only its highest beyond, to bound memory (K11). */
-export function keepCheckpoint(state: SlotState, checkpoint: Signed<Checkpoint>): void {
+export function recordCheckpoint(state: SlotState, checkpoint: Signed<Checkpoint>): void {
   const { checkpoints, stable, setting } = state;
   const { n } = checkpoint.body;
   const bySlot = checkpoints.get(checkpoint.signer) ?? new Map<number, Signed<Checkpoint>>();
@@ -90,7 +91,7 @@ function tryProveCheckpoint(core: SlotsCore, n: number): void {
   }
   for (const matching of byDigest.values()) {
     const proof = rules.stableProof(matching, state.setting);
-    if (proof) return learnProof(core, proof);
+    if (proof) return acceptCheckpointProof(core, proof);
   }
 }
 
@@ -98,11 +99,11 @@ function tryProveCheckpoint(core: SlotsCore, n: number): void {
  * Makes a proven checkpoint stable if this replica has executed its slot (§4.3; P11). Otherwise the replica is behind,
  * and keeps the proof for a state transfer (P12).
  */
-export function learnProof(core: SlotsCore, proof: CheckpointProof): void {
+export function acceptCheckpointProof(core: SlotsCore, proof: CheckpointProof): void {
   const { state } = core;
   if (proof.n <= state.stable.n) return;
   if (proof.n > state.executed) {
-    if (proof.n > (state.proven?.n ?? 0)) state.proven = proof;
+    if (proof.n > (state.provenCheckpoint?.n ?? 0)) state.provenCheckpoint = proof;
     return;
   }
   const own = state.snapshots.get(proof.n);
@@ -117,12 +118,12 @@ export function makeStable(core: SlotsCore, proof: CheckpointProof, snapshot: Sn
   retainDecisions(core, proof, snapshot);
   state.stable = proof;
   state.stableSnapshot = snapshot;
-  ordering.forget(n);
+  ordering.discardUpTo(n);
   for (const key of state.snapshots.keys()) if (key <= n) state.snapshots.delete(key);
   for (const bySlot of state.checkpoints.values()) {
     for (const key of bySlot.keys()) if (key <= n) bySlot.delete(key);
   }
-  if (state.proven && state.proven.n <= n) state.proven = null;
+  if (state.provenCheckpoint && state.provenCheckpoint.n <= n) state.provenCheckpoint = null;
   pruneDecisions(state);
   effects.push({
     type: 'persist',
@@ -133,7 +134,7 @@ export function makeStable(core: SlotsCore, proof: CheckpointProof, snapshot: Sn
 
 /** Whether this replica waits for checkpoints of the others, or for their state. */
 export function awaitsCheckpoint(state: SlotState): boolean {
-  return state.proven !== null || state.snapshots.size > 0 || hasFallenBehind(state);
+  return state.provenCheckpoint !== null || state.snapshots.size > 0 || hasFallenBehind(state);
 }
 
 /** f + 1 others, so at least one honest one, have executed slots beyond this replica's window (P12). */
@@ -162,7 +163,7 @@ export function relevanceOfCheckpoint(
   for (const [id, own] of checkpoints) {
     if (id !== self && own.get(n)?.body.digest === digest) bySlot++;
   }
-  return { countsFor: `CHECKPOINT ${n} ${digest}`, wanted: quorumOf(setting) - bySlot };
+  return { tallyKey: `CHECKPOINT ${n} ${digest}`, votesNeeded: quorumOf(setting) - bySlot };
 }
 
 // A replica keeps offered states and the decisions after them for others that are behind (P12). Catching up takes time, and
@@ -174,28 +175,31 @@ export function relevanceOfCheckpoint(
 /** Keeps the decisions up to `proof`, just before it becomes the stable checkpoint and its slots are deleted. */
 function retainDecisions(core: SlotsCore, proof: CheckpointProof, snapshot: Snapshot): void {
   const { state, ordering } = core;
-  const [first, last = first] = state.past;
+  const [first, last = first] = state.historySegments;
   for (let n = state.stable.n + 1; n <= proof.n; n++) {
-    const decided = ordering.decided(n);
+    const decided = ordering.decisionAt(n);
     if (!decided) continue;
-    last.decided.set(n, decided);
-    last.bytes += ordering.bytesOf(decided);
+    last.decisions.set(n, decided);
+    last.sizeBytes += ordering.decisionBytes(decided);
   }
-  last.stable.set(proof.n, proof);
+  last.checkpointProofs.set(proof.n, proof);
   const bytesMax = Math.max(listBytesMax, bytesOfText(snapshot.chunks));
-  if (last.bytes < bytesMax) return;
-  state.past = [last, segmentFrom(proof)];
+  if (last.sizeBytes < bytesMax) return;
+  state.historySegments = [last, newHistorySegment(proof)];
 }
 
 /** Deletes old decisions once every other replica has reached the stable checkpoint, and the states that are of no use. */
 function pruneDecisions(state: SlotState): void {
-  const { self, setting, past, peerCheckpoints, stable, offered } = state;
+  const { self, setting, historySegments, peerCheckpoints, stable, offeredStates } = state;
   const isBehind = (id: ReplicaId): boolean =>
     id !== self && (peerCheckpoints.get(id) ?? 0) < stable.n;
-  if (past[0].start !== stable && !setting.voters.some(isBehind))
-    state.past = [segmentFrom(stable)];
-  for (const [id, { proof }] of offered) {
-    if (proof.n < state.past[0].start.n || proof.n <= (peerCheckpoints.get(id) ?? 0))
-      offered.delete(id);
+  if (historySegments[0].baseCheckpoint !== stable && !setting.voters.some(isBehind))
+    state.historySegments = [newHistorySegment(stable)];
+  for (const [id, { proof }] of offeredStates) {
+    if (
+      proof.n < state.historySegments[0].baseCheckpoint.n ||
+      proof.n <= (peerCheckpoints.get(id) ?? 0)
+    )
+      offeredStates.delete(id);
   }
 }

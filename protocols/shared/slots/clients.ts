@@ -5,9 +5,12 @@ import { committedOutcome, type SlotsCore } from './state.ts';
 import { hasClientSignature } from '#protocols/shared/kit/requests/signed-requests.ts';
 
 /** Handles the signed requests of this replica's own clients. Returns those that still await execution. */
-export function takeRequests(core: SlotsCore, messages: readonly ClientMessage[]): SignedRequest[] {
+export function acceptClientRequests(
+  core: SlotsCore,
+  messages: readonly ClientMessage[],
+): SignedRequest[] {
   const requests = messages.filter(hasClientSignature);
-  if (core.state.stopped === null) return enqueueRequests(core, requests);
+  if (core.state.stopReason === null) return enqueueRequests(core, requests);
   refuseRequests(core, requests, 'stopped-voting');
   return [];
 }

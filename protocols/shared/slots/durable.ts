@@ -75,12 +75,12 @@ const stableCheckpointSchema = v.strictObject({
 });
 
 export interface StoredSlotState {
-  readonly stable: CheckpointProof | null;
+  readonly stableCheckpoint: CheckpointProof | null;
   /** The chunks of the state at `stable`. */
   readonly chunks: readonly string[];
-  readonly checkpoints: readonly Checkpoint[];
+  readonly ownCheckpoints: readonly Checkpoint[];
   /** The reason why the replica had stopped signing before it crashed; `null` if it had not. */
-  readonly stopped: string | null;
+  readonly stopReason: string | null;
 }
 
 /** Reads the slot layer's records from the disk. Call it within `tryRecover`. */
@@ -91,9 +91,13 @@ export function readStoredSlots(durable: DurableState): StoredSlotState {
   );
   const own = [...durable].filter(([key]) => key.startsWith(checkpointPrefix));
   return {
-    stable: header && { n: header.n, digest: header.digest, checkpoints: header.checkpoints },
+    stableCheckpoint: header && {
+      n: header.n,
+      digest: header.digest,
+      checkpoints: header.checkpoints,
+    },
     chunks,
-    checkpoints: own.map(([key, value]) => parseDurable(checkpointSchema, key, value)),
-    stopped: readDurable(durable, v.string(), 'stopped'),
+    ownCheckpoints: own.map(([key, value]) => parseDurable(checkpointSchema, key, value)),
+    stopReason: readDurable(durable, v.string(), 'stopped'),
   };
 }

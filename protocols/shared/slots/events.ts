@@ -17,13 +17,13 @@ interface ProtocolTerms {
   /** The displayed name of the protocol. */
   readonly title: string;
   /** The protocol's word for a slot. */
-  readonly slot: string;
+  readonly slotNoun: string;
   /** The ids of the protocol's rules for checkpoints and for state transfer. */
-  readonly checkpoints: string;
-  readonly transfer: string;
+  readonly checkpointRule: string;
+  readonly transferRule: string;
 }
 
-export const slotEvents = ({ title, slot, checkpoints, transfer }: ProtocolTerms) => ({
+export const slotEvents = ({ title, slotNoun, checkpointRule, transferRule }: ProtocolTerms) => ({
   proofRefused: event(
     'warning',
     { from: replica },
@@ -32,27 +32,27 @@ export const slotEvents = ({ title, slot, checkpoints, transfer }: ProtocolTerms
   checkpointStable: event(
     'plain',
     { n: number },
-    `{who} deletes the votes up to ${slot} {n}: a quorum has the same state there`,
-    { rule: checkpoints },
+    `{who} deletes the votes up to ${slotNoun} {n}: a quorum has the same state there`,
+    { rule: checkpointRule },
   ),
   stateFetched: event(
     'plain',
     { n: number, from: replica },
-    `{who} is far behind and fetches the state after ${slot} {n}, which {from} offers`,
-    { rule: transfer },
+    `{who} is far behind and fetches the state after ${slotNoun} {n}, which {from} offers`,
+    { rule: transferRule },
   ),
   stateRefused: event(
     'warning',
     { n: number, from: replica },
     '{who} refuses a piece of the state that {from} sent: its digest is wrong',
-    { rule: transfer },
+    { rule: transferRule },
   ),
   /** The replica installed a state. `from` sent its last chunk, or is `null` if it came from the replica's own disk. */
   stateInstalled: event(
     'plain',
     { n: number, from: optionalField(replica, null) },
-    `{who} goes on from the state after ${slot} {n}, with the last piece from {from}`,
-    { rule: transfer },
+    `{who} goes on from the state after ${slotNoun} {n}, with the last piece from {from}`,
+    { rule: transferRule },
   ),
   requestsRefused: event(
     'plain',

@@ -1,6 +1,6 @@
 /** Evidence of Byzantine faults in the signed statements of the slot layer. */
 import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
-import { twoByOneSigner, type EvidenceKind } from '#protocols/shared/kit/evidence/evidence.ts';
+import { bodyPairOfOneSigner, type EvidenceKind } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { Statement } from '#protocols/shared/kit/signatures/signed.ts';
 import type { Checkpoint } from './messages.ts';
 
@@ -10,8 +10,8 @@ const isCheckpoint = (body: Statement): body is Checkpoint => body.kind === 'CHE
 export const doubleCheckpoint: EvidenceKind<Statement> = {
   id: 'E3',
   title: 'two checkpoints of one slot',
-  convicts(parts) {
-    const [a, b] = twoByOneSigner(parts) ?? [];
+  provenClaim(parts) {
+    const [a, b] = bodyPairOfOneSigner(parts) ?? [];
     if (!a || !b) return null;
     if (!isCheckpoint(a) || !isCheckpoint(b)) return null;
     if (a.n !== b.n || a.digest === b.digest) return null;

@@ -7,7 +7,7 @@ import {
   serviceCheckpointSchema,
 } from '#protocols/shared/contract/service/service.ts';
 import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
-import { cutIntoChunks, withDigests } from '#protocols/shared/kit/certified-state.ts';
+import { cutIntoChunks, chunkedStateOf } from '#protocols/shared/kit/certified-state.ts';
 import { digestSchema, sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { parseSlices } from '#protocols/shared/kit/encoding/slices.ts';
@@ -15,7 +15,7 @@ import { replyToClient } from './clients.ts';
 import type { SlotRules } from './rules.ts';
 import type { SlotsCore, LedgerSlot, SlotState, Snapshot } from './state.ts';
 import { applyRequest } from '#protocols/shared/kit/requests/signed-requests.ts';
-import { sizeOf } from '#protocols/shared/kit/answer-sizes.ts';
+import { jsonSizeOf } from '#protocols/shared/kit/answer-sizes.ts';
 
 /**
  * Executes the decided `batch` as the next slot, and answers its clients (P10). `checkpointIfDue` must follow.
@@ -32,7 +32,7 @@ export function executeSlot(
   state.executed++;
   addToLedger(state, state.executed, digest);
   if (state.transfer)
-    state.transfer.received += sizeOf(core.ordering.decided(state.executed) ?? batch);
+    state.transfer.receivedSize += jsonSizeOf(core.ordering.decisionAt(state.executed) ?? batch);
   for (const [i, request] of batch.entries()) {
     const execute = (index: number) =>
       outcomes?.[i] ?? rules.execute(context.service, request, index);
@@ -48,21 +48,21 @@ export function executeSlot(
 // computed on demand.
 
 /** The history digest before any slot has executed. */
-export const emptyHistory = '0'.repeat(64);
+export const emptyHistoryDigest = '0'.repeat(64);
 
 /** Notes that slot `n` was executed. Two windows of slots are kept, more than one step can execute. */
 function addToLedger(state: SlotState, n: number, digest: string): void {
   const { ledger, setting } = state;
-  const slot: LedgerSlot = { n, digest, history: null };
+  const slot: LedgerSlot = { n, digest, historyDigest: null };
   ledger.set(n, slot);
   ledger.delete(n - 2 * setting.window);
-  if (n % setting.checkpointEvery === 0) slot.history = historyDigestAt(state, n);
+  if (n % setting.checkpointEvery === 0) slot.historyDigest = historyDigestAt(state, n);
 }
 
 /** Continues from a fetched state after slot `n`, a multiple of K. The digests of its slots are unknown here. */
-function resumeHistory({ ledger }: SlotState, n: number, history: string): void {
+function resumeHistory({ ledger }: SlotState, n: number, historyDigest: string): void {
   for (const key of ledger.keys()) ledger.delete(key);
-  ledger.set(n, { n, digest: null, history });
+  ledger.set(n, { n, digest: null, historyDigest });
 }
 
 /** The digest over the digests of all executed slots: 64 hex digits. */
@@ -72,11 +72,11 @@ export function historyDigestOf(state: Readonly<SlotState>): string {
 
 /** The history digest h(n) after slot `n`, which must still be in the ledger. */
 function historyDigestAt({ ledger, setting }: Readonly<SlotState>, n: number): string {
-  if (n === 0) return emptyHistory;
-  const known = ledger.get(n)?.history ?? null;
+  if (n === 0) return emptyHistoryDigest;
+  const known = ledger.get(n)?.historyDigest ?? null;
   if (known !== null) return known;
   const before = n - 1 - ((n - 1) % setting.checkpointEvery);
-  let text = before === 0 ? emptyHistory : (ledger.get(before)?.history ?? '');
+  let text = before === 0 ? emptyHistoryDigest : (ledger.get(before)?.historyDigest ?? '');
   for (let i = before + 1; i <= n; i++) text += ` ${ledger.get(i)?.digest ?? ''}`;
   return sha256Hex(`synod/pbft/history/2 ${text}`);
 }
@@ -110,12 +110,16 @@ export function snapshotOf(
   rules: SlotRules,
 ): Snapshot {
   const chunks = cutIntoChunks({ index, history, service: rules.checkpointed(service) });
-  return snapshotFrom(n, chunks, rules);
+  return snapshotFromChunks(n, chunks, rules);
 }
 
 /** The snapshot after slot `n` that consists of these chunks, with its digests. */
-export function snapshotFrom(n: number, chunks: readonly string[], rules: SlotRules): Snapshot {
-  const chunked = withDigests(chunks);
+export function snapshotFromChunks(
+  n: number,
+  chunks: readonly string[],
+  rules: SlotRules,
+): Snapshot {
+  const chunked = chunkedStateOf(chunks);
   return { n, digest: rules.checkpointDigest(chunked.chunkDigests), ...chunked };
 }
 
@@ -132,10 +136,10 @@ export function restoreState(
   const parsed = parseState(snapshot.chunks);
   if (!parsed) return false;
   const { service } = context;
-  const wasStopped = service.stopped;
-  service.resume(parsed.service);
+  const wasStopped = service.isStopped;
+  service.restoreCheckpoint(parsed.service);
   state.executed = snapshot.n;
-  state.index = parsed.index;
+  state.executedCount = parsed.index;
   resumeHistory(state, snapshot.n, parsed.history);
   effects.push({ type: 'restore', index: parsed.index });
   state.requests.deleteAnswered(service);

@@ -46,15 +46,15 @@ export class SlotInvariants {
     effects: readonly Effect<unknown, unknown>[],
     violations: Violation[],
   ): void {
-    const { self, executed, index, stable, snapshots, stopped } = state;
+    const { self, executed, executedCount, stable, snapshots, stopReason } = state;
     const { execution, bounds, checkpoints } = this.#invariantIds;
     const fail = (id: string, text: string) => violations.push({ id, text: `${self} ${text}` });
-    const incarnation = this.#incarnations.of(state);
+    const incarnation = this.#incarnations.getOrCreate(state);
     if (
       executed !== incarnation.executed &&
-      differsFromFirst(this.#commandCounts, executed, index)
+      differsFromFirst(this.#commandCounts, executed, executedCount)
     ) {
-      fail(execution, `executed ${index} commands up to ${executed}`);
+      fail(execution, `executed ${executedCount} commands up to ${executed}`);
     }
     const toCompare =
       stable.n === incarnation.stable ? snapshots.values() : [...snapshots.values(), stable];
@@ -64,15 +64,15 @@ export class SlotInvariants {
     }
     this.#serviceInvariants.check(self, effects, violations);
     if (stable.n < incarnation.stable) fail(bounds, 'lowered h');
-    if (executed < incarnation.executed || index < incarnation.index)
+    if (executed < incarnation.executed || executedCount < incarnation.index)
       fail(execution, 'executed less than before');
     if (stable.n > executed) fail(execution, 'has a stable checkpoint of what is not executed');
     incarnation.stable = stable.n;
     incarnation.executed = executed;
-    incarnation.index = index;
+    incarnation.index = executedCount;
     const excess = exceededBoundOf(state);
     if (excess !== null) fail(bounds, `keeps ${excess}`);
-    if (stopped !== null) fail('A1', `saw that ${stopped}`);
+    if (stopReason !== null) fail('A1', `saw that ${stopReason}`);
   }
 }
 
@@ -115,12 +115,12 @@ export const stateInstalledGoal: DeepState<unknown, { readonly note: string }> =
 
 /** A DATA message must echo the checkpoint and the chunk index of a FETCH. */
 export const chunkReplyRule: ReplyMatchRule<unknown> = {
-  inRequest(received) {
+  requestKeys(received) {
     const message = received as SlotMessage;
     if (message.type !== 'FETCH') return [];
     return message.pieces.map((index) => `FETCH with n ${message.n}, piece ${index}`);
   },
-  inReply(sent) {
+  replyKey(sent) {
     const message = sent as SlotMessage;
     return message.type === 'DATA' ? `FETCH with n ${message.n}, piece ${message.piece}` : null;
   },

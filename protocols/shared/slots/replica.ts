@@ -1,14 +1,14 @@
 /** The entry points of the slot layer: recovery at the start, and the dispatch of its messages. */
-import { answerFromHistory } from '#protocols/shared/kit/answers.ts';
+import { runLookupWithinQuota } from '#protocols/shared/kit/answers.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { onCheckpoint, sendCheckpoint } from './checkpoints.ts';
 import { onForwardedRequests } from './clients.ts';
 import type { StoredSlotState } from './durable.ts';
-import { restoreState, snapshotFrom } from './execution.ts';
+import { restoreState, snapshotFromChunks } from './execution.ts';
 import { onFetch, onFetchDecided } from './serving.ts';
 import type { SlotMessage } from './messages.ts';
 import { endResend } from './resending.ts';
-import { type SlotsCore, segmentFrom } from './state.ts';
+import { type SlotsCore, newHistorySegment } from './state.ts';
 import { onAhead, onProbe, onStableProof, onStateOffer, onStateChunk } from './transfer.ts';
 
 /** Hands a message of the layer to its handler: requests (PBFT §4.1), checkpoints (§4.3) and state transfer. */
@@ -23,7 +23,7 @@ export function onSlotMessage(core: SlotsCore, from: ReplicaId, message: SlotMes
     case 'AHEAD':
       return onAhead(core, from, message.executed);
     case 'FETCH-DECIDED':
-      return answerFromHistory(core, from, () => onFetchDecided(core, from, message));
+      return runLookupWithinQuota(core, from, () => onFetchDecided(core, from, message));
     case 'PROBE':
       endResend(core, from, message);
       return onProbe(core, from, message);
@@ -44,26 +44,32 @@ export function noteIfBadProof({ effects }: SlotsCore, from: ReplicaId, isProof:
 /** Goes on from the stable checkpoint on the disk. `false` if its state is corrupt. */
 export function loadStableCheckpoint(
   core: SlotsCore,
-  { stable, chunks }: StoredSlotState,
+  { stableCheckpoint, chunks }: StoredSlotState,
 ): boolean {
   const { state, rules, effects } = core;
-  if (!stable) return true;
-  const snapshot = snapshotFrom(stable.n, chunks, rules);
-  if (snapshot.digest !== stable.digest || !restoreState(core, snapshot)) return false;
-  state.stable = stable;
+  if (!stableCheckpoint) return true;
+  const snapshot = snapshotFromChunks(stableCheckpoint.n, chunks, rules);
+  if (snapshot.digest !== stableCheckpoint.digest || !restoreState(core, snapshot)) return false;
+  state.stable = stableCheckpoint;
   state.stableSnapshot = snapshot;
-  state.past = [segmentFrom(stable)];
-  effects.push({ type: 'note', note: { note: 'stateInstalled', n: stable.n, from: null } });
+  state.historySegments = [newHistorySegment(stableCheckpoint)];
+  effects.push({
+    type: 'note',
+    note: { note: 'stateInstalled', n: stableCheckpoint.n, from: null },
+  });
   return true;
 }
 
 /** Resends the replica's own checkpoints after a restart. Returns `false` if it had stopped signing, which is final. */
 export function resumeSigning(core: SlotsCore, stored: StoredSlotState): boolean {
-  core.state.stopped = stored.stopped;
-  if (stored.stopped !== null) {
-    core.effects.push({ type: 'note', note: { note: 'assumptionBroken', text: stored.stopped } });
+  core.state.stopReason = stored.stopReason;
+  if (stored.stopReason !== null) {
+    core.effects.push({
+      type: 'note',
+      note: { note: 'assumptionBroken', text: stored.stopReason },
+    });
     return false;
   }
-  for (const checkpoint of stored.checkpoints) sendCheckpoint(core, checkpoint);
+  for (const checkpoint of stored.ownCheckpoints) sendCheckpoint(core, checkpoint);
   return true;
 }

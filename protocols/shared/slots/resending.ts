@@ -5,7 +5,7 @@
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
-import { firstAnswerSize, sizeOf } from '#protocols/shared/kit/answer-sizes.ts';
+import { firstAnswerSize, jsonSizeOf } from '#protocols/shared/kit/answer-sizes.ts';
 import { mayAnswer } from '#protocols/shared/kit/answers.ts';
 import type { Probe } from '#protocols/shared/kit/probes.ts';
 import type { SlotsCore, SlotState } from './state.ts';
@@ -33,7 +33,7 @@ export function resendUnlessInFlight(
   resend();
   let size = 0;
   for (const effect of effects.slice(first)) {
-    if (effect.type === 'send') size += sizeOf(effect.message);
+    if (effect.type === 'send') size += jsonSizeOf(effect.message);
   }
   if (size <= statusReplySize(state)) return;
   state.resendingTo.add(to);

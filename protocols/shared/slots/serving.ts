@@ -1,9 +1,9 @@
 /** State transfer, on the sender's side: the replies to a lagging replica (P12). `transfer.ts` is the receiver's side. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { sizeOf } from '#protocols/shared/kit/answer-sizes.ts';
+import { jsonSizeOf } from '#protocols/shared/kit/answer-sizes.ts';
 import { mayAnswer, sendAnswer } from '#protocols/shared/kit/answers.ts';
-import { serveChunks, isCheaperThan } from '#protocols/shared/kit/certified-state.ts';
+import { serveChunks, isStateTransferCheaper } from '#protocols/shared/kit/certified-state.ts';
 import type { FetchChunks, FetchDecided, SlotMessage } from './messages.ts';
 import { statusReplySize } from './resending.ts';
 import type { ProvenState, SlotsCore, SlotState } from './state.ts';
@@ -16,7 +16,11 @@ type PeerProgress = Pick<FetchDecided, 'stable' | 'executed'>;
  * only a little. If more is missing, it sends AHEAD, and the lagging replica fetches from one peer (K24). Returns whether
  * it has sent everything.
  */
-export function sendMissing(core: SlotsCore, to: ReplicaId, position: PeerProgress): boolean {
+export function sendMissingHistory(
+  core: SlotsCore,
+  to: ReplicaId,
+  position: PeerProgress,
+): boolean {
   const { state, effects } = core;
   const { self, stable, executed, checkpoints } = state;
   const send = (message: SlotMessage) => effects.push({ type: 'send', to: [to], message });
@@ -38,15 +42,15 @@ export function sendMissing(core: SlotsCore, to: ReplicaId, position: PeerProgre
 }
 
 function decisionOf({ state, ordering }: SlotsCore, n: number): object | null {
-  const [older, newer = older] = state.past;
-  return older.decided.get(n) ?? newer.decided.get(n) ?? ordering.decided(n) ?? null;
+  const [older, newer = older] = state.historySegments;
+  return older.decisions.get(n) ?? newer.decisions.get(n) ?? ordering.decisionAt(n) ?? null;
 }
 
 /** The size of a decision's requests and votes. Their sizes are cached, even if the protocol rebuilds the message (K11). */
 function decisionSize(decided: object): number {
   const fields = [decided].flat().flatMap((message): unknown[] => Object.values(message));
   const items = fields.filter((field): field is object[] => Array.isArray(field)).flat();
-  return items.reduce<number>((sum, item) => sum + sizeOf(item), 0);
+  return items.reduce<number>((sum, item) => sum + jsonSizeOf(item), 0);
 }
 
 function* decisionsBetween(core: SlotsCore, after: number, last: number): Generator<object> {
@@ -72,8 +76,8 @@ export function sendDecision(core: SlotsCore, to: ReplicaId, n: number): boolean
 export function onFetchDecided(core: SlotsCore, from: ReplicaId, request: FetchDecided): void {
   const { state, ordering } = core;
   const { stable, executed } = request;
-  if (needsState(core, from, request)) return offerState(core, from, executed);
-  const [older, newer = older] = state.past;
+  if (shouldOfferState(core, from, request)) return offerState(core, from, executed);
+  const [older, newer = older] = state.historySegments;
   const end = Math.min(stable + limits.slotsPerAnswerMax, state.executed);
   let sizeLeft = request.size;
   let hasSent = false;
@@ -85,7 +89,7 @@ export function onFetchDecided(core: SlotsCore, from: ReplicaId, request: FetchD
       if (sizeLeft < 0 && n > executed + 1) break;
       hasSent = sendDecision(core, from, n) || hasSent;
     }
-    const proof = older.stable.get(n) ?? newer.stable.get(n);
+    const proof = older.checkpointProofs.get(n) ?? newer.checkpointProofs.get(n);
     if (proof && mayAnswer(core, from, `stable ${n}`)) {
       sendAnswer<SlotMessage>(core, from, { type: 'STABLE', checkpoints: proof.checkpoints });
     }
@@ -95,21 +99,21 @@ export function onFetchDecided(core: SlotsCore, from: ReplicaId, request: FetchD
   if (n > state.executed) ordering.onAllSent?.(from);
 }
 
-function needsState(
+function shouldOfferState(
   core: SlotsCore,
   requester: ReplicaId,
   { executed, takesState }: FetchDecided,
 ): boolean {
-  if (executed < core.state.past[0].start.n) return true;
+  if (executed < core.state.historySegments[0].baseCheckpoint.n) return true;
   const offer = takesState ? stateToOffer(core.state, requester, executed) : null;
   if (!offer) return false;
-  return isCheaperThan(offer.snapshot, decisionsBetween(core, executed, offer.proof.n));
+  return isStateTransferCheaper(offer.snapshot, decisionsBetween(core, executed, offer.proof.n));
 }
 
 /** The state to offer: the one that `requester` is fetching if it is newer than slot `after`, else the newest, if any. */
 function stateToOffer(state: SlotState, requester: ReplicaId, after: number): ProvenState | null {
-  const { offered, stable: proof, stableSnapshot: snapshot } = state;
-  const inTransfer = offered.get(requester);
+  const { offeredStates, stable: proof, stableSnapshot: snapshot } = state;
+  const inTransfer = offeredStates.get(requester);
   if (inTransfer && inTransfer.proof.n > after) return inTransfer;
   return snapshot && { proof, snapshot };
 }
@@ -117,7 +121,7 @@ function stateToOffer(state: SlotState, requester: ReplicaId, after: number): Pr
 function offerState(core: SlotsCore, to: ReplicaId, after: number): void {
   const offer = stateToOffer(core.state, to, after);
   if (!offer || !mayAnswer(core, to, `state ${offer.proof.n}`)) return;
-  core.state.offered.set(to, offer);
+  core.state.offeredStates.set(to, offer);
   const { checkpoints } = offer.proof;
   const digests = offer.snapshot.chunkDigests;
   sendAnswer<SlotMessage>(core, to, { type: 'STATE', checkpoints, pieces: digests });
@@ -136,8 +140,8 @@ export function onFetch(
   if (!state.setting.voters.includes(from)) return;
   const offer = stateToOffer(state, from, n - 1);
   if (offer?.proof.n !== n) return offerState(core, from, n);
-  state.offered.set(from, offer);
-  const request = { by: from, checkpoint: n, wanted: digests };
+  state.offeredStates.set(from, offer);
+  const request = { requester: from, checkpoint: n, chunkIndices: digests };
   serveChunks<SlotMessage>(core, request, offer.snapshot, (index, data) => ({
     type: 'DATA',
     n,

@@ -41,7 +41,7 @@ export interface LedgerSlot {
   /** The digest of the executed batch; `null` if the state after the slot was fetched. */
   readonly digest: string | null;
   /** The digest over all slots up to this one. It is stored only at checkpoints, and is `null` elsewhere. */
-  history: string | null;
+  historyDigest: string | null;
 }
 
 /** A stable checkpoint with its state. */
@@ -52,13 +52,13 @@ export interface ProvenState {
 
 /** The decisions after an old checkpoint. */
 export interface HistorySegment<D> {
-  readonly start: CheckpointProof;
+  readonly baseCheckpoint: CheckpointProof;
   /** The segment's decisions, by sequence number. */
-  readonly decided: Map<number, D>;
+  readonly decisions: Map<number, D>;
   /** `baseCheckpoint` and later stable checkpoints, by sequence number. Each moves the window of a lagging replica. */
-  readonly stable: Map<number, CheckpointProof>;
+  readonly checkpointProofs: Map<number, CheckpointProof>;
   /** An upper bound for the size of the decisions in this segment. */
-  bytes: number;
+  sizeBytes: number;
 }
 
 /** A transfer from other replicas to this one. */
@@ -66,15 +66,15 @@ export interface StateTransfer {
   /** The peer from which decisions are being fetched. */
   peer: ReplicaId;
   /** The size of the decisions that were executed since the pending request. */
-  received: number;
+  receivedSize: number;
   /** The `downloadProgress` when this replica began to ask `peer`. */
   chunksAtTurnStart: number;
   /** For each peer that claims to be ahead: its last executed slot, which is above this replica's `executed`. */
-  readonly ahead: Map<ReplicaId, number>;
+  readonly peersAhead: Map<ReplicaId, number>;
   /** Peers that claimed to be ahead, but delivered nothing. Their claims are ignored until the next useful reply. */
-  readonly suspected: Set<ReplicaId>;
+  readonly suspectedPeers: Set<ReplicaId>;
   /** Whether to accept a state in place of decisions. False after one is installed, or a busy transfer might never end. */
-  takesState: boolean;
+  acceptsSnapshot: boolean;
   /** The states that are sent in place of decisions. */
   readonly downloads: Downloads<CheckpointProof>;
 }
@@ -84,12 +84,12 @@ export interface SlotState<D = unknown> {
   readonly self: ReplicaId;
   readonly setting: SlotSetting;
   /** Why this replica stopped signing: its fault model was broken. `null` as long as it signs. */
-  stopped: string | null;
+  stopReason: string | null;
 
   /** Every slot up to here is committed and executed; `stable.n <= executed`. */
   executed: number;
   /** Commands executed so far. */
-  index: number;
+  executedCount: number;
   /** The newest executed slots, back to the last two checkpoints at least. */
   readonly ledger: NumberTable<LedgerSlot>;
 
@@ -98,9 +98,9 @@ export interface SlotState<D = unknown> {
   /** The state at the stable checkpoint; `null` before the first. */
   stableSnapshot: Snapshot | null;
   /** Old decisions, for replicas that are behind. Oldest first. */
-  past: readonly [HistorySegment<D>] | readonly [HistorySegment<D>, HistorySegment<D>];
+  historySegments: readonly [HistorySegment<D>] | readonly [HistorySegment<D>, HistorySegment<D>];
   /** For each replica, the state that it fetches from this one. `historySegments` has the decisions after that state. */
-  readonly offered: Map<ReplicaId, ProvenState>;
+  readonly offeredStates: Map<ReplicaId, ProvenState>;
   /** For each other replica the last checkpoint that it claims to have. */
   readonly peerCheckpoints: Map<ReplicaId, number>;
   /** Own checkpoints above `stable`. */
@@ -108,11 +108,11 @@ export interface SlotState<D = unknown> {
   /** Received CHECKPOINTs by signer and slot: those near the window, and each signer's highest beyond it (K11). */
   readonly checkpoints: Map<ReplicaId, Map<number, Signed<Checkpoint>>>;
   /** A proven checkpoint above `executed`: this replica is behind (P12). */
-  proven: CheckpointProof | null;
+  provenCheckpoint: CheckpointProof | null;
   transfer: StateTransfer | null;
   /** The replica that was asked for help last, and that a transfer asks first (K23). */
-  peer: ReplicaId;
-  readonly rotation: PeerRotation;
+  catchUpPeer: ReplicaId;
+  readonly peerRotation: PeerRotation;
   /** The slot that f + 1 others had reached at the last call of `peerIfLagging`. */
   targetSlot: number;
 
@@ -131,13 +131,13 @@ export interface OrderingHooks<D> {
   /** The replica that clients should ask first, if there is one. */
   leader(): ReplicaId | null;
   /** The message that carries the decision of slot `n`, above the stable checkpoint; `null` if there is none. */
-  decided(n: number): D | null;
+  decisionAt(n: number): D | null;
   /** Set if the message from `decisionAt` carries no proof, and counts only if f + 1 replicas send it. */
   readonly lacksProofs?: true;
   /** An upper bound for the size of a message from `decisionAt`. */
-  bytesOf(decided: D): number;
+  decisionBytes(decided: D): number;
   /** Deletes the protocol's in-memory state for the slots up to `n`, the new stable checkpoint. */
-  forget(n: number): void;
+  discardUpTo(n: number): void;
   /** Called after `executed` has jumped to a checkpoint that was loaded from the disk or from a peer. */
   onRestored(): void;
   /** Executes the decided slots that follow `executed`. */
@@ -170,21 +170,21 @@ export function initialSlotState<D>(self: ReplicaId, setting: SlotSetting): Slot
   return {
     self,
     setting,
-    stopped: null,
+    stopReason: null,
     executed: 0,
-    index: 0,
+    executedCount: 0,
     ledger: new NumberTable(),
     stable: genesisCheckpoint,
     stableSnapshot: null,
-    past: [segmentFrom(genesisCheckpoint)],
-    offered: new Map(),
+    historySegments: [newHistorySegment(genesisCheckpoint)],
+    offeredStates: new Map(),
     peerCheckpoints: new Map(),
     snapshots: new Map(),
     checkpoints: new Map(),
-    proven: null,
+    provenCheckpoint: null,
     transfer: null,
-    peer: peerAfter(self, setting.voters, setting.voters),
-    rotation: initialRotation(),
+    catchUpPeer: peerAfter(self, setting.voters, setting.voters),
+    peerRotation: initialRotation(),
     targetSlot: 0,
     requests: new RequestPool(),
     answered: new Map(),
@@ -193,11 +193,16 @@ export function initialSlotState<D>(self: ReplicaId, setting: SlotSetting): Slot
 }
 
 /** A segment that begins at this stable checkpoint, without decisions yet. */
-export function segmentFrom<D>(start: CheckpointProof): HistorySegment<D> {
-  return { start, decided: new Map(), stable: new Map([[start.n, start]]), bytes: 0 };
+export function newHistorySegment<D>(baseCheckpoint: CheckpointProof): HistorySegment<D> {
+  return {
+    baseCheckpoint,
+    decisions: new Map(),
+    checkpointProofs: new Map([[baseCheckpoint.n, baseCheckpoint]]),
+    sizeBytes: 0,
+  };
 }
 
-export function othersThan({ self, setting }: Readonly<SlotState>): ReplicaId[] {
+export function otherVoters({ self, setting }: Readonly<SlotState>): ReplicaId[] {
   return setting.voters.filter((id) => id !== self);
 }
 
@@ -207,13 +212,13 @@ export function committedOutcome(
   request: ClientRequest,
 ): RequestOutcome | null {
   const outcome = context.service.outcomeOf(request);
-  return outcome && outcome.index <= state.index ? outcome : null;
+  return outcome && outcome.index <= state.executedCount ? outcome : null;
 }
 
 /** The fault model is broken: from now on this replica signs and executes nothing, even after a restart. */
 export function stopSigning(core: SlotsCore, reason: string): void {
   const { state, effects } = core;
-  state.stopped = reason;
+  state.stopReason = reason;
   core.ordering.onStopped?.();
   effects.push({ type: 'persist', writes: [stopSigningWrite(reason)] });
   effects.push({ type: 'note', note: { note: 'assumptionBroken', text: reason } });

@@ -15,8 +15,8 @@ import {
   fastestSource,
   hasDelivered,
   isFetching,
-  isIdle,
-  noDownloads,
+  areDownloadsIdle,
+  emptyDownloads,
   type ChunkRequest,
   acceptOffer,
   acceptChunk,
@@ -31,16 +31,16 @@ import {
 } from '#protocols/shared/kit/peer-rotation.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { startProbing, type Probe, handleProbe } from '#protocols/shared/kit/probes.ts';
-import { keepCheckpoint, learnProof, makeStable } from './checkpoints.ts';
+import { recordCheckpoint, acceptCheckpointProof, makeStable } from './checkpoints.ts';
 import { restoreState } from './execution.ts';
 import type { Checkpoint, SlotMessage, StateChunk } from './messages.ts';
 import { quorumOf, weakQuorumOf } from './setting.ts';
 import {
   type CheckpointProof,
   type SlotsCore,
-  othersThan,
+  otherVoters,
   type SlotState,
-  segmentFrom,
+  newHistorySegment,
   type StateTransfer,
 } from './state.ts';
 
@@ -59,9 +59,9 @@ export function onStableProof(
   // The proof may arrive before this replica executed the slot. It replaces earlier checkpoints of its signers.
   for (const checkpoint of checkpoints) {
     state.checkpoints.get(checkpoint.signer)?.delete(proof.n);
-    keepCheckpoint(state, checkpoint);
+    recordCheckpoint(state, checkpoint);
   }
-  learnProof(core, proof);
+  acceptCheckpointProof(core, proof);
   // The proof came in reply to a STATUS, so no peer will resend the slots below it.
   catchUp(core);
   return true;
@@ -70,45 +70,49 @@ export function onStableProof(
 /** Called after every step. Begins a transfer if a proven checkpoint is beyond the buffered votes, or ends a finished one. */
 export function updateTransfer(core: SlotsCore): void {
   const { state, rules } = core;
-  const { proven, transfer, executed } = state;
-  if (state.stopped !== null) return;
+  const { provenCheckpoint, transfer, executed } = state;
+  if (state.stopReason !== null) return;
   if (!transfer) {
-    if (proven && !rules.isNear(proven.n, state)) catchUp(core);
+    if (provenCheckpoint && !rules.isNear(provenCheckpoint.n, state)) catchUp(core);
     return;
   }
   dropDownloadsUpTo(transfer.downloads, executed);
-  for (const [id, n] of transfer.ahead) if (n <= executed) transfer.ahead.delete(id);
+  for (const [id, n] of transfer.peersAhead) if (n <= executed) transfer.peersAhead.delete(id);
   // During a reply, wait for its closing AHEAD: the peer may have executed more slots.
-  if (transfer.received === 0) endIfCaughtUp(core, transfer);
+  if (transfer.receivedSize === 0) endIfCaughtUp(core, transfer);
 }
 
 /** Ends the transfer if nobody is known to be ahead. Returns whether it did. */
-function endIfCaughtUp(core: SlotsCore, { ahead }: StateTransfer): boolean {
+function endIfCaughtUp(core: SlotsCore, { peersAhead }: StateTransfer): boolean {
   const { state } = core;
-  if (state.proven || ahead.size > 0) return false;
+  if (state.provenCheckpoint || peersAhead.size > 0) return false;
   state.transfer = null;
-  endRotation(core, state.rotation);
+  endRotation(core, state.peerRotation);
   return true;
 }
 
 /** Begins a transfer if this replica is behind a proven checkpoint, unless one runs. */
 export function catchUp(core: SlotsCore): void {
-  const { proven, transfer, peer } = core.state;
-  if (proven && !transfer) beginTransfer(core, peer, new Map());
+  const { provenCheckpoint, transfer, catchUpPeer } = core.state;
+  if (provenCheckpoint && !transfer) beginTransfer(core, catchUpPeer, new Map());
 }
 
-function beginTransfer(core: SlotsCore, peer: ReplicaId, ahead: StateTransfer['ahead']): void {
+function beginTransfer(
+  core: SlotsCore,
+  peer: ReplicaId,
+  peersAhead: StateTransfer['peersAhead'],
+): void {
   const transfer: StateTransfer = {
     peer,
-    received: 0,
+    receivedSize: 0,
     chunksAtTurnStart: 0,
-    ahead,
-    suspected: new Set(),
-    takesState: true,
-    downloads: noDownloads(),
+    peersAhead,
+    suspectedPeers: new Set(),
+    acceptsSnapshot: true,
+    downloads: emptyDownloads(),
   };
   core.state.transfer = transfer;
-  beginTurn(core, transfer, peer);
+  beginPeerTurn(core, transfer, peer);
   askForDecisions(core, transfer, fanOut(core));
 }
 
@@ -120,20 +124,20 @@ function beginTransfer(core: SlotsCore, peer: ReplicaId, ahead: StateTransfer['a
 export function onAhead(core: SlotsCore, from: ReplicaId, n: number): void {
   const { state } = core;
   const { transfer, executed } = state;
-  if (!othersThan(state).includes(from)) return;
+  if (!otherVoters(state).includes(from)) return;
   if (!transfer) {
     // Rate-limit new transfers: each sends requests, and a Byzantine peer could start and end them in a loop (K11).
     const mayBegin = n > executed && mayAnswer(core, from, 'ahead', limits.statusesAnsweredMax);
     if (mayBegin) beginTransfer(core, from, new Map([[from, n]]));
     return;
   }
-  if (transfer.received > 0) transfer.suspected.clear();
-  if (n > executed && !transfer.suspected.has(from)) transfer.ahead.set(from, n);
+  if (transfer.receivedSize > 0) transfer.suspectedPeers.clear();
+  if (n > executed && !transfer.suspectedPeers.has(from)) transfer.peersAhead.set(from, n);
   // If decisions carry no proofs, f + 1 matching replies are needed, and any peer's reply may be the last of them.
   const isAwaited = from === transfer.peer || core.ordering.lacksProofs;
-  if (!isAwaited || transfer.received === 0) return;
-  recordAnswerSize(state.rotation, transfer.received * fanOut(core));
-  if (state.rotation.isTurnEnding) beginTurn(core, transfer, nextPeer(state, transfer));
+  if (!isAwaited || transfer.receivedSize === 0) return;
+  recordAnswerSize(state.peerRotation, transfer.receivedSize * fanOut(core));
+  if (state.peerRotation.isTurnEnding) beginPeerTurn(core, transfer, nextPeer(state, transfer));
   askForDecisions(core, transfer, fanOut(core));
 }
 
@@ -144,10 +148,10 @@ export function onFetchTimeout(core: SlotsCore): void {
   if (!transfer) return;
   const { downloads } = transfer;
   requestChunks(core, retryChunks(downloads));
-  if (extendTurn(core, state.rotation)) return;
+  if (extendTurn(core, state.peerRotation)) return;
   if (downloadProgress(downloads, setting.voters) <= transfer.chunksAtTurnStart) {
     // Byzantine replicas alone must not keep a transfer going. An honest replica repeats its claim after the next STATUS.
-    if (isSurelyBehind(state)) backOff(core, state.rotation);
+    if (isSurelyBehind(state)) backOff(core, state.peerRotation);
     else suspectPeer(transfer, transfer.peer);
   }
   askNextPeer(core, transfer);
@@ -157,43 +161,44 @@ export function onFetchTimeout(core: SlotsCore): void {
 export function onProbe(core: SlotsCore, from: ReplicaId, probe: Probe): void {
   const { state } = core;
   const { transfer } = state;
-  const isLost = handleProbe(core, state.rotation, from, probe);
-  if (!isLost || !transfer || !isIdle(transfer.downloads)) return;
+  const isLost = handleProbe(core, state.peerRotation, from, probe);
+  if (!isLost || !transfer || !areDownloadsIdle(transfer.downloads)) return;
   if (!isSurelyBehind(state)) suspectPeer(transfer, from);
   askNextPeer(core, transfer);
 }
 
-function suspectPeer({ ahead, suspected }: StateTransfer, peer: ReplicaId): void {
-  ahead.delete(peer);
-  suspected.add(peer);
+function suspectPeer({ peersAhead, suspectedPeers }: StateTransfer, peer: ReplicaId): void {
+  peersAhead.delete(peer);
+  suspectedPeers.add(peer);
 }
 
 /** Repeats the pending request, unless nobody is left to ask. */
 function askNextPeer(core: SlotsCore, transfer: StateTransfer): void {
   const { state } = core;
   if (endIfCaughtUp(core, transfer)) return;
-  beginTurn(core, transfer, nextPeer(state, transfer));
+  beginPeerTurn(core, transfer, nextPeer(state, transfer));
   askForDecisions(core, transfer, 1);
 }
 
 /** Whether a checkpoint proof or the claims of f + 1 peers show that this replica lags. */
-function isSurelyBehind({ proven, transfer, setting }: SlotState): boolean {
-  return proven !== null || (transfer?.ahead.size ?? 0) >= weakQuorumOf(setting);
+function isSurelyBehind({ provenCheckpoint, transfer, setting }: SlotState): boolean {
+  return provenCheckpoint !== null || (transfer?.peersAhead.size ?? 0) >= weakQuorumOf(setting);
 }
 
-function beginTurn(core: SlotsCore, transfer: StateTransfer, peer: ReplicaId): void {
+function beginPeerTurn(core: SlotsCore, transfer: StateTransfer, peer: ReplicaId): void {
   const { state } = core;
   transfer.peer = peer;
   // Remember the peer only if a checkpoint proves the lag. Otherwise a liar could steer `peerIfLagging`.
-  if (state.proven) state.peer = peer;
+  if (state.provenCheckpoint) state.catchUpPeer = peer;
   transfer.chunksAtTurnStart = downloadProgress(transfer.downloads, state.setting.voters);
-  startTurn(core, state.rotation);
+  startTurn(core, state.peerRotation);
 }
 
 /** The next peer that claims to be ahead. If at most f do, and a checkpoint proves the lag, any peer may be next. */
-function nextPeer(state: SlotState, { peer, ahead }: StateTransfer): ReplicaId {
-  const mayAllLie = ahead.size < weakQuorumOf(state.setting);
-  const candidates = state.proven && mayAllLie ? othersThan(state) : [...ahead.keys()];
+function nextPeer(state: SlotState, { peer, peersAhead }: StateTransfer): ReplicaId {
+  const mayAllLie = peersAhead.size < weakQuorumOf(state.setting);
+  const candidates =
+    state.provenCheckpoint && mayAllLie ? otherVoters(state) : [...peersAhead.keys()];
   return peerAfter(peer, state.setting.voters, candidates);
 }
 
@@ -203,7 +208,7 @@ function fanOut({ state, ordering }: SlotsCore): number {
 }
 
 /** A text that changes when this replica executes a slot, or gets chunks of a state that an honest replica has. */
-export function transferProgress({ executed, transfer, setting }: SlotState): string {
+export function transferProgressKey({ executed, transfer, setting }: SlotState): string {
   return `${executed} ${transfer ? downloadProgress(transfer.downloads, setting.voters) : 0}`;
 }
 
@@ -213,22 +218,22 @@ export function transferProgress({ executed, transfer, setting }: SlotState): st
  */
 function askForDecisions(core: SlotsCore, transfer: StateTransfer, count: number): void {
   const { state, effects } = core;
-  const { peer, takesState, downloads } = transfer;
-  const others = othersThan(state);
+  const { peer, acceptsSnapshot: takesState, downloads } = transfer;
+  const others = otherVoters(state);
   const next = others.indexOf(peer) + 1;
   const rotated = [...others.slice(next), ...others.slice(0, next)];
   const to = rotated.slice(-count).filter((id) => !takesState || !hasDelivered(downloads, id));
-  transfer.received = 0;
+  transfer.receivedSize = 0;
   if (to.length === 0) return;
   const message: SlotMessage = {
     type: 'FETCH-DECIDED',
     stable: state.stable.n,
     executed: state.executed,
-    size: Math.ceil(state.rotation.size / fanOut(core)),
+    size: Math.ceil(state.peerRotation.requestedSize / fanOut(core)),
     takesState,
   };
   effects.push({ type: 'send', to, message });
-  startProbing(core, state.rotation, peer);
+  startProbing(core, state.peerRotation, peer);
 }
 
 function requestChunks({ effects }: SlotsCore, requests: readonly ChunkRequest[]): void {
@@ -249,16 +254,16 @@ function requestChunks({ effects }: SlotsCore, requests: readonly ChunkRequest[]
  * @param positions for each other replica the last slot that it says it has reached
  */
 export function peerIfLagging(state: SlotState, positions: readonly number[]): ReplicaId | null {
-  const { transfer, proven, executed, setting } = state;
+  const { transfer, provenCheckpoint, executed, setting } = state;
   const reached = positions.toSorted((a, b) => b - a)[weakQuorumOf(setting) - 1] ?? 0;
   const targetSlot = Math.min(state.targetSlot, reached);
   state.targetSlot = reached;
   // A running transfer rotates peers itself. Rely on it only up to one window past the proven checkpoint,
   // since a Byzantine peer may have sent an old proof.
-  const covered = transfer && proven ? proven.n + setting.window : executed;
+  const covered = transfer && provenCheckpoint ? provenCheckpoint.n + setting.window : executed;
   if (covered >= targetSlot) return null;
-  state.peer = peerAfter(state.peer, setting.voters, othersThan(state));
-  return state.peer;
+  state.catchUpPeer = peerAfter(state.catchUpPeer, setting.voters, otherVoters(state));
+  return state.catchUpPeer;
 }
 
 /**
@@ -271,8 +276,8 @@ export function onStateOffer(
   { checkpoints, pieces: chunkDigests }: Extract<SlotMessage, { type: 'STATE' }>,
 ): void {
   const { state, rules, effects } = core;
-  const { transfer, setting, executed, stableSnapshot: own } = state;
-  const others = othersThan(state);
+  const { transfer, setting, executed, stableSnapshot: ownState } = state;
+  const others = otherVoters(state);
   if (!transfer || !others.includes(from)) return;
   const proof = rules.stableProof(checkpoints, setting);
   if (!proof || rules.checkpointDigest(chunkDigests) !== proof.digest) {
@@ -290,7 +295,7 @@ export function onStateOffer(
     effects.push({ type: 'note', note: { note: 'stateFetched', n, from } });
   }
   const offer = { checkpoint: n, proof, chunkDigests };
-  requestChunks(core, acceptOffer(downloads, { from, offer, others, own }));
+  requestChunks(core, acceptOffer(downloads, { from, offer, otherVoters: others, ownState }));
 }
 
 /**
@@ -317,8 +322,8 @@ export function onStateChunk(
       const peer = fastestSource(downloads, state.setting.voters) ?? transfer.peer;
       dropDownloadsUpTo(downloads, n);
       installState(core, outcome.proof, outcome.state, from);
-      transfer.takesState = false;
-      beginTurn(core, transfer, peer);
+      transfer.acceptsSnapshot = false;
+      beginPeerTurn(core, transfer, peer);
       return askForDecisions(core, transfer, fanOut(core));
     }
   }
@@ -336,8 +341,8 @@ function installState(
   const snapshot = { n, digest, ...chunked };
   if (!restoreState(core, snapshot)) return;
   makeStable(core, proof, snapshot);
-  state.past = [segmentFrom(proof)];
-  state.offered.clear();
+  state.historySegments = [newHistorySegment(proof)];
+  state.offeredStates.clear();
   effects.push({ type: 'note', note: { note: 'stateInstalled', n, from } });
   core.ordering.executeReady();
 }

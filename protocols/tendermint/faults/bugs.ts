@@ -122,7 +122,7 @@ export const bugs: readonly TendermintBug[] = [
     ],
     {
       valueToPropose: ({ locked, valid, rounds }) =>
-        locked && (rounds.get(locked.round)?.proof ?? valid),
+        locked && (rounds.get(locked.round)?.proofOfLock ?? valid),
     },
   ),
   livenessBug(

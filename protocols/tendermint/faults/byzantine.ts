@@ -3,7 +3,7 @@ import {
   accomplicesOf,
   splitAudience,
   editSends,
-  secondHalfOf,
+  equivocationVictims,
   send,
   victimsOf,
 } from '#protocols/shared/byzantine/edits.ts';
@@ -77,7 +77,7 @@ const mutator: Mutator<TendermintMessage> = {
       ? withBody(message, { round: limits.integerMax })
       : message,
   forge,
-  corrupt: corruptState,
+  corruptState,
   withoutClient,
 };
 
@@ -131,17 +131,17 @@ const equivocate: LieKind = {
   id: tendermintLie.equivocate,
   title: 'When you propose, tell two halves two different commands',
   waitsFor: 'leading',
-  forecast: ({ f, liars }) =>
-    liars <= f
+  forecast: ({ f, liarCount }) =>
+    liarCount <= f
       ? 'At most one version wins. The others compare what they got, and convict you.'
       : 'With accomplices that vote for both, the two halves decide differently: a fork.',
   convictedBy: ['E1'],
   begin(behaviour, liar) {
-    const victims = secondHalfOf(behaviour, liar);
+    const victims = equivocationVictims(behaviour, liar);
     const accomplices = accomplicesOf(behaviour, liar);
     const { state, timing, self } = liar;
     const isIdle = (): boolean =>
-      proposerOf(state.current.n, 0, liar) === self && state.requests.size === 0;
+      proposerOf(state.currentHeight.n, 0, liar) === self && state.requests.size === 0;
     const awaitCommands = awaitTwoCommands<TendermintMessage, TendermintNote>(timing, isIdle);
     return (event, step) =>
       awaitCommands(event, step).flatMap((effect) => {
@@ -162,8 +162,8 @@ function voteForBoth(id: string, kind: Vote['kind'], title: string): LieKind {
     id,
     title,
     waitsFor: 'command',
-    forecast: ({ f, liars }) =>
-      liars <= f
+    forecast: ({ f, liarCount }) =>
+      liarCount <= f
         ? 'Each replica counts only the first vote. The second one convicts the liar.'
         : 'With two proposals, and both votes for both sides: a fork.',
     convictedBy: ['E2'],
@@ -203,14 +203,14 @@ const forgetLock: LieKind = {
   id: tendermintLie.amnesia,
   title: 'Forget your lock',
   waitsFor: 'command',
-  forecast: ({ f, liars }) =>
-    liars <= f
+  forecast: ({ f, liarCount }) =>
+    liarCount <= f
       ? 'Nothing changes until a round fails. Then the honest locks hold, and its two votes convict the liar.'
       : 'If the victims are cut off from the others, they decide another value in a later round: a fork.',
   convictedBy: ['E14'],
   begin(behaviour, liar) {
     const { state, self } = liar;
-    const victims = secondHalfOf(behaviour, liar);
+    const victims = equivocationVictims(behaviour, liar);
     const accomplices = accomplicesOf(behaviour, liar);
     const targets = victims.filter((id) => !accomplices.includes(id));
     const isFirst = duplicateFilter();
@@ -222,7 +222,7 @@ const forgetLock: LieKind = {
       return message.type === 'PREVOTE' || message.type === 'PRECOMMIT' ? sendTo(to, message) : [];
     });
     return (event, step) => {
-      state.current.locked = null;
+      state.currentHeight.locked = null;
       const effects = sendOnlyVotes(event, step);
       const { from, vote } = voteIn(event) ?? {};
       if (!from || !vote) return effects;
@@ -254,7 +254,7 @@ const ignoreValidValue = sendEditingLie(
 );
 
 /** In each round only one replica gets the liar's prevote, and none gets its precommit. */
-const helpOnlyOneLock = sendEditingLie(
+const hiddenLockLie = sendEditingLie(
   {
     id: tendermintLie.hiddenLock,
     title: 'Help only one replica to lock',
@@ -293,8 +293,8 @@ const voteFarAhead = sendEditingLie(
     id: tendermintLie.farRounds,
     title: 'Vote in rounds far ahead',
     waitsFor: 'command',
-    forecast: ({ f, liars }) =>
-      liars <= f
+    forecast: ({ f, liarCount }) =>
+      liarCount <= f
         ? `Nobody follows: it takes ${f + 1} replicas in a later round.`
         : 'The others follow into rounds with long timers.',
     convictedBy: [],
@@ -355,7 +355,7 @@ export const behaviours: readonly LieKind[] = [
   voteForBoth(tendermintLie.precommitForBoth, 'PRECOMMIT', 'Precommit for both sides'),
   forgetLock,
   ignoreValidValue,
-  helpOnlyOneLock,
+  hiddenLockLie,
   silentProposer,
   voteFarAhead,
   claimFalseProof,

@@ -18,14 +18,14 @@ import { tendermintLie } from './lie-ids.ts';
 
 export const tendermintHarness = harnessOf(tendermint, {
   create: (context, snapshots) => createReplica(context, rules, checkpointSetting(snapshots)),
-  proposals: ['PROPOSAL'],
+  proposalMessages: ['PROPOSAL'],
   fetchMessages: ['FETCH', 'FETCH-BATCH', 'FETCH-DECIDED'],
   deepStates,
   replyMatchRules: [chunkReplyRule],
   bugs,
   scenarios,
   behaviours,
-  cards: [
+  featuredLies: [
     tendermintLie.voteTwice,
     genericLie.silentToAll,
     tendermintLie.equivocate,
@@ -36,11 +36,11 @@ export const tendermintHarness = harnessOf(tendermint, {
     tendermintLie.falseProof,
     ...featuredLieIds,
   ],
-  firstLies: { leader: tendermintLie.equivocateInAnyRole, other: tendermintLie.voteTwice },
+  defaultLies: { leader: tendermintLie.equivocateInAnyRole, other: tendermintLie.voteTwice },
   lieCombos,
   // Each Byzantine replica can stall the round in which it proposes until that round times out.
   answerTimeoutsMax: (failed) => 5 + 6 * failed,
-  backsOff: true,
+  hasBackoff: true,
   liarsTolerated: faultsTolerated,
   createChecker: (diskOf) => new ClusterInvariants(diskOf),
   findLivelock,

@@ -9,7 +9,7 @@ import { quorumOf, weakQuorumOf } from '#protocols/shared/slots/setting.ts';
 import { differsFromFirst, SlotInvariants } from '#protocols/shared/slots/faults.ts';
 import type { TendermintNote } from '../events.ts';
 import type { RoundStatement, Prevote, TendermintMessage } from '../messages.ts';
-import { decidedIn } from '../rounds.ts';
+import { decidedValueOf } from '../rounds.ts';
 import { isCertificate, isInWindow, isProven, keepsRound } from '../rules.ts';
 import {
   type Height,
@@ -25,7 +25,7 @@ type State = Readonly<TendermintState>;
 /** The last values seen of one replica since its start. */
 interface LastSeenState {
   readonly state: State;
-  executed: number;
+  lastExecuted: number;
   height: number;
   round: number;
   lockedRound: number;
@@ -35,11 +35,11 @@ interface LastSeenState {
 /** What honest replicas have seen of one height. */
 interface HeightRecord {
   /** By round: the value that a quorum prevoted. */
-  readonly proofs: Map<number, string>;
+  readonly provenDigests: Map<number, string>;
   /** The decision of the lowest round. */
-  decided: Lock | null;
+  earliestDecision: Lock | null;
   /** For each signer, the round of the last non-nil precommit that it has sent. */
-  readonly locks: Map<ReplicaId, number>;
+  readonly lockedRounds: Map<ReplicaId, number>;
 }
 
 export class ClusterInvariants implements Checker<
@@ -48,7 +48,7 @@ export class ClusterInvariants implements Checker<
   TendermintNote
 > {
   readonly #incarnations = new Incarnations<TendermintState, LastSeenState>((state) => {
-    return { state, executed: 0, height: 0, round: 0, lockedRound: -1, validRound: -1 };
+    return { state, lastExecuted: 0, height: 0, round: 0, lockedRound: -1, validRound: -1 };
   });
   readonly #slotChecker = new SlotInvariants({
     execution: 'TMI8',
@@ -72,8 +72,8 @@ export class ClusterInvariants implements Checker<
     effects: readonly TendermintEffect[],
     event: Event<TendermintMessage>,
   ): readonly Violation[] {
-    const incarnation = this.#incarnations.of(state);
-    this.#checkProofs(state.current);
+    const incarnation = this.#incarnations.getOrCreate(state);
+    this.#checkProofs(state.currentHeight);
     this.#checkDecisions(incarnation);
     this.#checkMonotonicity(incarnation);
     this.#checkRetention(state, event);
@@ -101,10 +101,10 @@ export class ClusterInvariants implements Checker<
       this.#violations.fail('TMI5', `${self} signed a second ${label}`);
     if (!this.#isDurable(self, body))
       this.#violations.fail('K2', `${self} sent a ${label} that its disk does not hold`);
-    const { locks } = this.#recordOf(height);
-    const lockedRound = locks.get(self) ?? -1;
+    const { lockedRounds } = this.#recordOf(height);
+    const lockedRound = lockedRounds.get(self) ?? -1;
     if (digest === null) return this.#violations.drain();
-    if (kind === 'PRECOMMIT') locks.set(self, Math.max(round, lockedRound));
+    if (kind === 'PRECOMMIT') lockedRounds.set(self, Math.max(round, lockedRound));
     const isAfterLock = kind === 'PREVOTE' && lockedRound < round;
     if (isAfterLock && (body.validRound ?? -1) < lockedRound) {
       this.#violations.fail(
@@ -125,9 +125,9 @@ export class ClusterInvariants implements Checker<
 
   #recordOf(n: number): HeightRecord {
     const record = this.#heightRecords.get(n) ?? {
-      proofs: new Map(),
-      decided: null,
-      locks: new Map(),
+      provenDigests: new Map(),
+      earliestDecision: null,
+      lockedRounds: new Map(),
     };
     this.#heightRecords.set(n, record);
     return record;
@@ -148,18 +148,18 @@ export class ClusterInvariants implements Checker<
 
   /** All proofs of one round have one value (TMI2). After a decision, all proofs are for its value (TMI3). */
   #checkProofs({ n, rounds }: Height): void {
-    const { proofs, decided } = this.#recordOf(n);
-    for (const { proof } of rounds.values()) {
-      if (proof && differsFromFirst(proofs, proof.round, proof.digest)) {
+    const { provenDigests, earliestDecision } = this.#recordOf(n);
+    for (const { proofOfLock } of rounds.values()) {
+      if (proofOfLock && differsFromFirst(provenDigests, proofOfLock.round, proofOfLock.digest)) {
         this.#violations.fail(
           'TMI2',
-          `quorums prevoted two values in height ${n}, round ${proof.round}`,
+          `quorums prevoted two values in height ${n}, round ${proofOfLock.round}`,
         );
       }
     }
-    if (!decided) return;
-    for (const [round, digest] of proofs) {
-      if (round < decided.round || digest === decided.digest) continue;
+    if (!earliestDecision) return;
+    for (const [round, digest] of provenDigests) {
+      if (round < earliestDecision.round || digest === earliestDecision.digest) continue;
       this.#violations.fail(
         'TMI3',
         `in height ${n}, round ${round}, a quorum prevoted another value than the decided one`,
@@ -169,27 +169,28 @@ export class ClusterInvariants implements Checker<
 
   /** One value is decided in each height, by a quorum (TM11; TMI1). */
   #checkDecisions(incarnation: LastSeenState): void {
-    const { self, executed, decisions, previous, setting } = incarnation.state;
-    if (executed === incarnation.executed) return;
-    for (let n = incarnation.executed + 1; n <= executed; n++) {
+    const { self, executed, decisions, previousHeight, setting } = incarnation.state;
+    if (executed === incarnation.lastExecuted) return;
+    for (let n = incarnation.lastExecuted + 1; n <= executed; n++) {
       const decision = decisions.get(n);
       if (!decision) continue;
       if (!isCertificate(decision.precommits, setting))
         this.#violations.fail('TM11', `${self} decided height ${n} without a quorum`);
-      const decided = decidedIn(decision);
+      const decided = decidedValueOf(decision);
       const record = this.#recordOf(n);
-      if (record.decided && record.decided.digest !== decided.digest)
+      if (record.earliestDecision && record.earliestDecision.digest !== decided.digest)
         this.#violations.fail('TMI1', `two values are decided in height ${n}`);
-      if (decided.round < (record.decided?.round ?? Infinity)) record.decided = decided;
+      if (decided.round < (record.earliestDecision?.round ?? Infinity))
+        record.earliestDecision = decided;
     }
-    incarnation.executed = executed;
-    if (previous) this.#checkProofs(previous);
+    incarnation.lastExecuted = executed;
+    if (previousHeight) this.#checkProofs(previousHeight);
   }
 
   /** Within a height, the rounds of the replica, of its lock and of its valid value never decrease (TMI4). */
   #checkMonotonicity(incarnation: LastSeenState): void {
-    const { self, current, setting } = incarnation.state;
-    const { n: height, round, locked, valid, entry } = current;
+    const { self, currentHeight, setting } = incarnation.state;
+    const { n: height, round, locked, valid, entry } = currentHeight;
     const lockedRound = locked?.round ?? -1;
     const validRound = valid?.round ?? -1;
     const isSame = height === incarnation.height;
@@ -218,8 +219,13 @@ export class ClusterInvariants implements Checker<
   }
 
   /** Checks that a replica proposes its valid value, and votes for a value only with its proof (TM1, TM4, TM7, TMI6). */
-  #checkNewStatement({ self, current, previous, setting }: State, body: RoundStatement): void {
-    const height = [current, previous].find((candidate) => candidate?.n === body.height);
+  #checkNewStatement(
+    { self, currentHeight, previousHeight, setting }: State,
+    body: RoundStatement,
+  ): void {
+    const height = [currentHeight, previousHeight].find(
+      (candidate) => candidate?.n === body.height,
+    );
     if (!height || body.digest === null) return;
     const { valid, locked, rounds, batches } = height;
     const fail = (id: string, text: string) =>
@@ -235,7 +241,7 @@ export class ClusterInvariants implements Checker<
       if (!proposal || !isProven(proposal, setting))
         fail('TM4', 'prevoted a value without its proof');
     } else {
-      const proof = rounds.get(body.round)?.proof;
+      const proof = rounds.get(body.round)?.proofOfLock;
       const hasProof = proof?.digest === body.digest && isCertificate(proof.prevotes, setting);
       if (!hasProof || !batches.has(body.digest))
         fail('TMI6', 'precommitted without a proof or without the batch');
@@ -246,18 +252,18 @@ export class ClusterInvariants implements Checker<
 
   /** Checks that a replica decides once it can (TM11), drops no vote that counts (TM16), and has bounded memory (K11). */
   #checkRetention(state: State, event: Event<TendermintMessage>): void {
-    const { self, current, next, decisions, setting, stopped } = state;
-    if (stopped !== null) return;
+    const { self, currentHeight, nextHeight, decisions, setting, stopReason } = state;
+    if (stopReason !== null) return;
     if (
-      current.batches.has(current.precommits?.[0]?.body.digest ?? '') &&
-      isInWindow(current.n, state)
+      currentHeight.batches.has(currentHeight.decidingPrecommits?.[0]?.body.digest ?? '') &&
+      isInWindow(currentHeight.n, state)
     ) {
       this.#violations.fail(
         'TM11',
-        `${self} has all that decides height ${current.n}, and does not decide`,
+        `${self} has all that decides height ${currentHeight.n}, and does not decide`,
       );
     }
-    const isBounded = [current, next].every(
+    const isBounded = [currentHeight, nextHeight].every(
       (height) =>
         [...height.rounds.keys()].every((round) => keepsRound(round, height)) &&
         height.batches.size <= 2 * height.rounds.size + 2,
@@ -269,9 +275,9 @@ export class ClusterInvariants implements Checker<
     const { message } = event;
     if (message.type !== 'PREVOTE' && message.type !== 'PRECOMMIT') return;
     const { body, signer } = message.statement;
-    if (body.height !== current.n || body.round > current.round) return;
+    if (body.height !== currentHeight.n || body.round > currentHeight.round) return;
     if (!setting.voters.includes(signer)) return;
-    const round = current.rounds.get(body.round);
+    const round = currentHeight.rounds.get(body.round);
     if (round && votesIn(round, body.kind).has(signer)) return;
     this.#violations.fail('TM16', `${self} dropped a ${body.kind} of round ${body.round}`);
   }
@@ -279,7 +285,7 @@ export class ClusterInvariants implements Checker<
   /** The timeout of each step must be longer than it was f + 1 rounds earlier (TM15). */
   #checkTimer(state: State, timer: string, ticks: number): void {
     const { self, timerRounds, setting } = state;
-    const { round } = state.current;
+    const { round } = state.currentHeight;
     if (!(timer in timerRounds)) return;
     this.#timeoutTicks.set(`${timer} ${round}`, ticks);
     const earlierRound = round - Math.ceil(setting.voters.length / 3);

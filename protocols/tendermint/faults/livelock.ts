@@ -88,7 +88,7 @@ export class Adversary {
     this.#deliver((packet) => !hasType(packet, 'PRECOMMIT'));
 
     const self = voters[liarSeat] as ReplicaId;
-    const proposal = this.#stateOf(witness).current.rounds.get(round)?.proposal?.body;
+    const proposal = this.#stateOf(witness).currentHeight.rounds.get(round)?.proposal?.body;
     if (proposal) {
       const message = {
         type: 'PREVOTE',
@@ -159,7 +159,7 @@ export class Adversary {
   /** The cluster's state as text, with rounds relative to the current one, so that a repetition can be detected. */
   #fingerprint(): string {
     const replicaStates = [...voters.keys()].map((i) => {
-      const { round, locked, valid, said } = this.#stateOf(i).current;
+      const { round, locked, valid, said } = this.#stateOf(i).currentHeight;
       const rounds = [round, locked?.round, valid?.round, said.PROPOSAL?.validRound];
       return rounds.map((absolute) =>
         typeof absolute === 'number' ? absolute - this.round : null,

@@ -37,12 +37,12 @@ function manualSchedule(title: string, moves: readonly TickActions[]): Script {
 
 const deliverAll: ScriptAction = { type: 'deliverAll' };
 /** The oldest message from one machine to each of the others arrives, or is lost. */
-const actOnOldest =
+const oldestMessageAction =
   (type: 'deliver' | 'drop') =>
   (from: number, ...to: number[]): ScriptAction[] =>
     to.map((receiver) => ({ type, from, to: receiver, nth: 0 }));
-const deliver = actOnOldest('deliver');
-const drop = actOnOldest('drop');
+const deliver = oldestMessageAction('deliver');
+const drop = oldestMessageAction('drop');
 const expireTimer = (timer: Step, ...machines: number[]): ScriptAction[] =>
   machines.map((machine) => ({ type: 'ring', machine, timer }));
 const write = (client: number, value: string): ScriptAction => ({

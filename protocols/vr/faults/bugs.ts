@@ -42,13 +42,13 @@ function truncateBeforeTransfer({ adoptsView }: { readonly adoptsView: boolean }
       const logTruncation = truncationWrite(state.commitIndex + 1, lastIndexOf(state.log));
       truncateFrom(state.log, state.commitIndex + 1);
       if (adoptsView) {
-        state.lastNormal = state.currentTerm;
+        state.lastNormalView = state.currentTerm;
         state.role = { name: 'backup' };
       }
       const viewWrite = {
         type: 'put',
         key: 'view',
-        value: [state.currentTerm, state.lastNormal],
+        value: [state.currentTerm, state.lastNormalView],
       } as const;
       return state.isMemoryOnly
         ? effects
@@ -160,9 +160,9 @@ export const bugs: readonly VrBug[] = [
       scripts: [schedules.oldPrimaryAnswers],
     },
     {
-      recoverySource({ answers }, voters) {
-        if (answers.size < majority(voters.length)) return null;
-        for (const [from, { log }] of answers) if (log) return from;
+      recoverySource({ responses }, voters) {
+        if (responses.size < majority(voters.length)) return null;
+        for (const [from, { log }] of responses) if (log) return from;
         return null;
       },
     },

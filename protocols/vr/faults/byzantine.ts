@@ -1,5 +1,10 @@
 /** Byzantine behaviours (lies) for VR, which tolerates only crash faults. */
-import { editSends, secondHalfOf, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
+import {
+  editSends,
+  equivocationVictims,
+  send,
+  victimsOf,
+} from '#protocols/shared/byzantine/edits.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import type { Mutator } from '#protocols/shared/byzantine/mutator.ts';
 import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
@@ -87,7 +92,7 @@ const protocolLies: readonly Omit<LieKind, 'convictedBy'>[] = [
     targetsHalf: true,
     forecast: () => `Replicas execute logs that differ. ${oneLiarSufficesText}`,
     begin: (behaviour, liar) =>
-      editSends(secondHalfOf(behaviour, liar), (message, to) =>
+      editSends(equivocationVictims(behaviour, liar), (message, to) =>
         send(
           to,
           message.type === 'Prepare'
@@ -152,7 +157,7 @@ const messageMutator: Mutator<VrMessage> = {
   withHugeView: (message) =>
     'view' in message ? { ...message, view: limits.integerMax } : message,
   forge: () => null,
-  corrupt(message) {
+  corruptState(message) {
     if (message.type !== 'NewState' || !message.log.piece) return null;
     const chunk = { ...message.log.piece, data: message.log.piece.data.replaceAll('1', '2') };
     return { ...message, log: { ...message.log, piece: chunk } };

@@ -33,11 +33,11 @@ export const deepStates: readonly DeepState<VrState, VrNote>[] = [
   },
 ];
 
-const repeat = replyMatchRuleFor<VrMessage>();
+const echoRule = replyMatchRuleFor<VrMessage>();
 
 export const replyMatchRules = [
-  repeat('Commit', 'PrepareOk', ['view', 'round'], ({ round }) => round === 0),
-  repeat('GetState', 'NewState', ['view']),
-  repeat('Recovery', 'RecoveryResponse', ['nonce']),
+  echoRule('Commit', 'PrepareOk', ['view', 'round'], ({ round }) => round === 0),
+  echoRule('GetState', 'NewState', ['view']),
+  echoRule('Recovery', 'RecoveryResponse', ['nonce']),
   readIndexReplyRule,
 ];

@@ -15,14 +15,14 @@ import { scenarios } from './scenarios.ts';
 
 export const vrHarness = harnessOf(vr, {
   create: (context, snapshots) => createReplica(context, withSnapshotInterval(rules, snapshots)),
-  proposals: ['Prepare', 'StartView'],
+  proposalMessages: ['Prepare', 'StartView'],
   fetchMessages: ['GetState', 'Recovery'],
   deepStates,
   replyMatchRules,
   bugs,
   scenarios,
   behaviours,
-  cards: [
+  featuredLies: [
     vrLie.equivocate,
     vrLie.claimNewestLog,
     vrLie.hideLog,
@@ -31,7 +31,7 @@ export const vrHarness = harnessOf(vr, {
     vrLie.forceViewChanges,
     ...featuredLieIds,
   ],
-  firstLies: { leader: vrLie.equivocate, other: vrLie.poseAsPrimary },
+  defaultLies: { leader: vrLie.equivocate, other: vrLie.poseAsPrimary },
   crashLosesState: (switches) => switches.includes(memoryOnlySwitch.name),
   createChecker: (diskOf) => new VrInvariants(diskOf),
   milestoneOf(note) {

@@ -16,8 +16,8 @@ interface Incarnation {
   readonly state: Readonly<VrState>;
   role: VrState['role'] | null;
   view: number;
-  lastNormal: number;
-  commit: number;
+  lastNormalView: number;
+  commitNumber: number;
 }
 
 export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
@@ -28,8 +28,8 @@ export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
     state,
     role: null,
     view: 0,
-    lastNormal: 0,
-    commit: 0,
+    lastNormalView: 0,
+    commitNumber: 0,
   }));
   /** Each committed entry, and the view in which its commit was first seen, by operation number. */
   readonly #committedByOp = new Map<number, { readonly entry: LogEntry; readonly view: number }>();
@@ -45,7 +45,7 @@ export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
   check(state: Readonly<VrState>, effects: readonly VrEffect[]): readonly Violation[] {
     const { self, role } = state;
     const violations = this.#violations;
-    const incarnation = this.#incarnations.of(state);
+    const incarnation = this.#incarnations.getOrCreate(state);
     this.#isMemoryOnly = state.isMemoryOnly;
     if (role.name === 'leader') this.#checkPrimary(state, incarnation.role !== role);
     if (role.name === 'stopped') violations.fail('VRI2', `${self} stopped: ${role.reason}`);
@@ -58,18 +58,25 @@ export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
     }
     incarnation.role = role;
     incarnation.view = state.currentTerm;
-    incarnation.lastNormal = state.lastNormal;
-    incarnation.commit = state.commitIndex;
+    incarnation.lastNormalView = state.lastNormalView;
+    incarnation.commitNumber = state.commitIndex;
     return violations.drain();
   }
 
   /** The view, the last normal view and the commit number never decrease, and stay within their bounds (VRI4, VRI6). */
   #checkMonotonic(incarnation: Incarnation): void {
-    const { self, currentTerm: view, lastNormal, commitIndex: commit, log } = incarnation.state;
-    if (lastNormal > view || view < incarnation.view || lastNormal < incarnation.lastNormal) {
-      this.#violations.fail('VRI4', `${self} went back to view ${view} with label ${lastNormal}`);
+    const { self, currentTerm: view, lastNormalView, commitIndex: commit, log } = incarnation.state;
+    if (
+      lastNormalView > view ||
+      view < incarnation.view ||
+      lastNormalView < incarnation.lastNormalView
+    ) {
+      this.#violations.fail(
+        'VRI4',
+        `${self} went back to view ${view} with label ${lastNormalView}`,
+      );
     }
-    if (commit < incarnation.commit || commit > lastIndexOf(log)) {
+    if (commit < incarnation.commitNumber || commit > lastIndexOf(log)) {
       this.#violations.fail('VRI6', `${self} has commit number ${commit}`);
     }
   }
@@ -77,7 +84,7 @@ export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
   /** Checks that the entries committed in this step equal those that others committed at the same numbers (VRI1). */
   #checkCommitsAgree(incarnation: Incarnation): void {
     const { self, currentTerm: view, commitIndex, log } = incarnation.state;
-    for (let op = incarnation.commit + 1; op <= commitIndex; op++) {
+    for (let op = incarnation.commitNumber + 1; op <= commitIndex; op++) {
       const entry = entryAt(log, op);
       if (!entry) continue;
       const recorded = this.#committedByOp.get(op);
@@ -90,15 +97,15 @@ export class VrInvariants implements Checker<VrMessage, VrState, VrNote> {
   }
 
   /** The log's last operation was in the log of the primary of `lastNormalView` (VRI5). */
-  #checkLastNormalView({ self, lastNormal, commitIndex, log }: Readonly<VrState>): void {
+  #checkLastNormalView({ self, lastNormalView, commitIndex, log }: Readonly<VrState>): void {
     const op = lastIndexOf(log);
     const last = log.entries.at(-1);
     if (!last || op <= commitIndex) return;
     // The primary may have had this operation only in a snapshot.
     const primaryEntry =
-      this.#primaryLogs.get(lastNormal)?.get(op) ?? this.#committedByOp.get(op)?.entry;
+      this.#primaryLogs.get(lastNormalView)?.get(op) ?? this.#committedByOp.get(op)?.entry;
     if (isSame(last, primaryEntry)) return;
-    const text = `${self} has label ${lastNormal} on a log that the primary never had`;
+    const text = `${self} has label ${lastNormalView} on a log that the primary never had`;
     this.#violations.fail('VRI5', text);
   }
 

@@ -13,7 +13,7 @@ type ZabBug = Bug<ZabMessage, ZabState, ZabNote>;
 
 /** Schedules for the bugs that random runs rarely find. */
 const bugScripts: Readonly<Record<string, ZabBug['scripts']>> = {
-  'old-acks-counted': [schedules.lateAck],
+  'old-acks-counted': [schedules.oldEpochAckScript],
   'label-ignored': [schedules.newerCurrentEpoch],
   'election-trusted': [schedules.staleElection],
   'epoch-promised-twice': [schedules.twoProspectiveLeaders],

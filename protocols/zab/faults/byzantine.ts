@@ -1,5 +1,10 @@
 /** Byzantine behaviours (lies) for Zab, which tolerates only crash faults. */
-import { editSends, secondHalfOf, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
+import {
+  editSends,
+  equivocationVictims,
+  send,
+  victimsOf,
+} from '#protocols/shared/byzantine/edits.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import type { Mutator } from '#protocols/shared/byzantine/mutator.ts';
 import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
@@ -73,7 +78,7 @@ const zabSpecificLies: readonly LieKind[] = [
     },
     'Replicas execute logs that differ.',
     (behaviour, liar) =>
-      editSends(secondHalfOf(behaviour, liar), (message, to) => {
+      editSends(equivocationVictims(behaviour, liar), (message, to) => {
         if (message.type !== 'Propose') return send(to, message);
         return send(to, { ...message, entries: falsifiedEntries(message.entries) });
       }),
@@ -90,7 +95,7 @@ const messageMutator: Mutator<ZabMessage> = {
   ],
   withHugeView: (message) => mapEpoch(message, () => limits.integerMax),
   forge: () => null,
-  corrupt(message) {
+  corruptState(message) {
     if (message.type !== 'NewLeader' || !message.part.piece) return null;
     const chunk = { ...message.part.piece, data: message.part.piece.data.replaceAll('1', '2') };
     return { ...message, part: { ...message.part, piece: chunk } };

@@ -30,12 +30,12 @@ export const deepStates: readonly DeepState<ZabState, ZabNote>[] = [
   },
 ];
 
-const repeat = replyMatchRuleFor<ZabMessage>();
+const echoRule = replyMatchRuleFor<ZabMessage>();
 
 export const replyMatchRules = [
-  repeat('Ping', 'Ack', ['epoch', 'round'], ({ round }) => round === 0),
-  repeat('Vote', 'WouldFollow', ['round']),
-  repeat('NewEpoch', 'AckEpoch', ['epoch']),
-  repeat('NewLeader', 'AckNewLeader', ['epoch']),
+  echoRule('Ping', 'Ack', ['epoch', 'round'], ({ round }) => round === 0),
+  echoRule('Vote', 'WouldFollow', ['round']),
+  echoRule('NewEpoch', 'AckEpoch', ['epoch']),
+  echoRule('NewLeader', 'AckNewLeader', ['epoch']),
   readIndexReplyRule,
 ];

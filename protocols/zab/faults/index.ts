@@ -14,15 +14,20 @@ import { scenarios } from './scenarios.ts';
 
 export const zabHarness = harnessOf(zab, {
   create: (context, snapshots) => createReplica(context, withSnapshotInterval(rules, snapshots)),
-  proposals: ['Propose', 'NewLeader'],
+  proposalMessages: ['Propose', 'NewLeader'],
   fetchMessages: ['GetHistory'],
   deepStates,
   replyMatchRules,
   bugs,
   scenarios,
   behaviours,
-  cards: [zabLie.equivocate, zabLie.claimBestHistory, zabLie.ackWithoutStoring, ...featuredLieIds],
-  firstLies: { leader: zabLie.equivocate, other: zabLie.ackWithoutStoring },
+  featuredLies: [
+    zabLie.equivocate,
+    zabLie.claimBestHistory,
+    zabLie.ackWithoutStoring,
+    ...featuredLieIds,
+  ],
+  defaultLies: { leader: zabLie.equivocate, other: zabLie.ackWithoutStoring },
   createChecker: (diskOf) => new ZabInvariants(diskOf),
   milestoneOf(note) {
     if (note.note === 'established') return { type: 'leader' };

@@ -9,7 +9,7 @@ import {
   restart,
   fireTimer,
   write,
-  type Move,
+  type TickActions,
 } from './schedules.ts';
 
 const S1 = 0;
@@ -22,7 +22,11 @@ const deliverToLeader = followers.map((follower) => deliver(follower, S2));
 const deliverFromLeader = followers.map((follower) => deliver(S2, follower));
 
 /** The stages of the scenario: each has a caption, and the moves that lead to it. */
-const captionedStages: readonly (readonly [title: string, text: string, ...moves: Move[]])[] = [
+const captionedStages: readonly (readonly [
+  title: string,
+  text: string,
+  ...moves: TickActions[],
+])[] = [
   [
     'The crash',
     'S5 led epoch 1, and has crashed. “pizza” is on three of five disks, but nobody knows that. “soup” is only on S5.',
@@ -69,7 +73,7 @@ const captionedStages: readonly (readonly [title: string, text: string, ...moves
   ],
 ];
 
-const movesOf = (playedStages: typeof captionedStages): Move[] =>
+const movesOf = (playedStages: typeof captionedStages): TickActions[] =>
   playedStages.flatMap(([, , ...moves]) => moves);
 const title = 'Four phases: first equal logs, then new commands';
 

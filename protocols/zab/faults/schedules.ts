@@ -7,10 +7,10 @@ import {
 } from '#protocols/shared/checking/schedule.ts';
 
 /** The script actions of one tick. */
-export type Move = ScriptAction | readonly ScriptAction[];
+export type TickActions = ScriptAction | readonly ScriptAction[];
 
 /** One move every 100 ticks, from tick 100 on. Client i sends its requests to machine i. */
-export function manualScript(title: string, nodes: number, moves: readonly Move[]): Script {
+export function manualScript(title: string, nodes: number, moves: readonly TickActions[]): Script {
   const all = [{ type: 'freeze' } as const, ...moves];
   const steps = all.flatMap((move, i) => stepsAt(100 * i, ...[move].flat()));
   const world = { ...quietWorld, nodes, clients: nodes };
@@ -54,14 +54,14 @@ const S3 = 2;
 const crashAll = [crash(S1), crash(S2), crash(S3), dropAll];
 
 /** Runs an election: the machines without a leader vote, and then follow the winner. */
-const runElection = (...machines: number[]): Move[] => [
+const runElection = (...machines: number[]): TickActions[] => [
   deliverAll,
   fireTimer('quiet', ...machines),
   deliverAll,
 ];
 
 /** Crashes all machines. Then only `machines` restart, and elect a leader. */
-const restartAndElect = (...machines: number[]): Move[] => [
+const restartAndElect = (...machines: number[]): TickActions[] => [
   [...crashAll, ...machines.map(restart)],
   ...runElection(...machines),
 ];
@@ -79,7 +79,7 @@ export const newerCurrentEpoch = manualScript(
   ],
 );
 
-export const lateAck = manualScript(
+export const oldEpochAckScript = manualScript(
   '[ZB7] an acknowledgement of an older epoch does not count',
   3,
   [

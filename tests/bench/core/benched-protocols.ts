@@ -53,7 +53,7 @@ type MeasuredHotStuff = BenchedProtocol<HotStuffMessage, HotStuffState, HotStuff
 
 const measuredAs = (protocol: MeasuredHotStuff['protocol']): MeasuredHotStuff => ({
   protocol,
-  decisions: ({ committed }) => committed.height,
+  decisions: ({ lastCommitted }) => lastCommitted.height,
   proposes: (message) => message.type === 'PROPOSAL' && message.block.batch.length > 0,
 });
 

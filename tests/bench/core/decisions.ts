@@ -109,7 +109,7 @@ export async function* measureByzantineProtocols(options: BenchOptions): AsyncGe
       if (!options.includes(protocol)) continue;
       const kind = { n, load: 'one request each', how: single };
       const row = Object.entries(await compare({ protocol, core, skeleton: null }, kind, options));
-      const sent = protocolNamed(protocol).counts?.formulas[0]?.perDecision(n) ?? {};
+      const sent = protocolNamed(protocol).messageCounts?.formulas[0]?.perDecision(n) ?? {};
       const formula = Object.values(sent).reduce((sum, count) => sum + count, 0);
       const figures = Object.fromEntries(row.filter(([, figure]) => figure !== ''));
       yield { protocol, ...figures, 'messages/decision in theory': formula };

@@ -31,7 +31,7 @@ function subsetsOf(ids: readonly ReplicaId[], size: number): ReplicaId[][] {
   return ids.flatMap((id, i) => subsetsOf(ids.slice(i + 1), size - 1).map((rest) => [id, ...rest]));
 }
 
-test.each(settings.filter(([name]) => protocolNamed(name).waitTicks))(
+test.each(settings.filter(([name]) => protocolNamed(name).outageDelayTicks))(
   'under %s %j, T allows for the timeouts of every choice of crashed replicas',
   (name, on) => {
     const protocol = protocolNamed(name);
@@ -40,8 +40,14 @@ test.each(settings.filter(([name]) => protocolNamed(name).waitTicks))(
     for (let nodes = 4; nodes <= 11; nodes++) {
       const voters = roster(nodes);
       const waits = subsetsOf(voters, nodes - protocol.quorum(nodes, on)).map((down) => {
-        const outage = { voters, absent: new Set(down), leader: down[0] ?? null, timing, switches };
-        return protocol.waitTicks?.(outage) ?? NaN;
+        const outage = {
+          voters,
+          failedVoters: new Set(down),
+          leader: down[0] ?? null,
+          timing,
+          switches,
+        };
+        return protocol.outageDelayTicks?.(outage) ?? NaN;
       });
       expect(1.5 * Math.max(...waits)).toBeLessThan(ttlOf(name, nodes, 'wifi', switches).full);
     }

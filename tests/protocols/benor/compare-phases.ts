@@ -1,6 +1,6 @@
 /** `npm run lab -- benor-phases`: prints the exact distribution of Ben-Or's phases beside that of real replicas. */
 import { printLine, showProgress } from '#cli/command-support.ts';
-import { laggardMeanPhases, splitVoteMeanPhases } from '#protocols/benor/probabilities.ts';
+import { slowReplicaMeanPhases, splitVoteMeanPhases } from '#protocols/benor/probabilities.ts';
 import {
   distributionCases,
   chiSquare,
@@ -49,7 +49,7 @@ function printAdversaries(runs: number): void {
   showProgress('one of three kept in the past');
   const past = meanPhaseOf(samplePhaseDistribution({ n: 3, f: 1, ones: 1 }, 'past', runs));
   printLine(
-    `One of three kept in the past, ${runs} runs: exact ${laggardMeanPhases}, played ${past.toFixed(2)}`,
+    `One of three kept in the past, ${runs} runs: exact ${slowReplicaMeanPhases}, played ${past.toFixed(2)}`,
   );
 }
 

@@ -74,7 +74,7 @@ describe('the rules', () => {
 
   test('against liars, f is below a fifth, and a skip takes 2f + 1', () => {
     expect([5, 6, 10, 11].map((n) => faultsOf(n, 'byzantine'))).toEqual([0, 1, 1, 2]);
-    expect(thresholdsOf(11, 2, 'byzantine').skip).toBe(5);
+    expect(thresholdsOf(11, 2, 'byzantine').decisionsToSkip).toBe(5);
   });
 
   test('[BO4] without a coin, the last report counts', () => {

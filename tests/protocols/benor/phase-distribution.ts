@@ -49,7 +49,7 @@ export function samplePhaseDistribution(
   for (let i = 0; i < runs; i++) {
     const run = new LockstepCluster((context) => createReplica(context, rules), inputs, flip);
     if (network === 'past') while (new Set(run.votes).size > 1) run.delayOneReplica();
-    while (!run.isOver) run.exchange(network === 'fair' ? fair : splitVoteOrder);
+    while (!run.haveAllDecided) run.exchangeVotes(network === 'fair' ? fair : splitVoteOrder);
     const last = Math.max(...[...run.decisions.values()].map(({ phase }) => phase));
     counts[last - 1] = (counts[last - 1] ?? 0) + 1;
   }

@@ -1,7 +1,7 @@
 /** "With probability 1", tested: the phases of real replicas against calculated ones. */
 import { expect, test } from 'vitest';
 import {
-  laggardMeanPhases,
+  slowReplicaMeanPhases,
   splitVoteMeanPhases,
   flipsDifferChance,
 } from '#protocols/benor/probabilities.ts';
@@ -75,7 +75,7 @@ test.each(bySuiteSize({ quick: [3], full: [3, 5] }))(
 test('a network that keeps one of three in the past lasts longer than the splitter', () => {
   const mean = meanPhaseOf(samplePhaseDistribution({ n: 3, f: 1, ones: 1 }, 'past', 1_000));
   // About five standard errors.
-  expect(Math.abs(mean - laggardMeanPhases)).toBeLessThan(2);
+  expect(Math.abs(mean - slowReplicaMeanPhases)).toBeLessThan(2);
 });
 
 test('the lasso proves a loop for both rules without a coin, and finds none with the coin', () => {

@@ -40,7 +40,7 @@ function play(nodes: number, moves: readonly TickActions[], switches: string[] =
 
 function run(script: Script) {
   const notes: (BenOrNote & { by: number })[] = [];
-  const tally = new MessageTally(harness.protocol.counts);
+  const tally = new MessageTally(harness.protocol.messageCounts);
   const trace = (event: TraceEvent<unknown, unknown>): void => {
     tally.add(event);
     const by = parseInt(event.replica, 16);
@@ -241,7 +241,7 @@ describe('rules', () => {
     }
     const { tallies, series } = replica.state;
     expect([...tallies.values()].map(({ size }) => size)).toEqual([65, 65]);
-    expect(series.announced.get(r(1))?.size).toBe(limits.instancesKept + 1);
+    expect(series.announcedDecisions.get(r(1))?.size).toBe(limits.instancesKept + 1);
   });
 
   test('[BO6] against liars, a replica stays in an instance until n − f have decided', () => {
@@ -340,21 +340,29 @@ describe('rules', () => {
 });
 
 describe('the cards', () => {
-  test.each(harness.cards)('%s: one liar of six stops nobody, and changes no decision', (what) => {
-    const behaviour = { what, to: null, with: [], when: null };
-    const moves = [
-      { type: 'turn', machine: 0, behaviour } as const,
-      presetInputs(0, 1, 1, 1, 1, 1),
-    ];
-    const { all } = play(6, [...moves, deliverAll], byzantine);
-    expect(all('instanceDecided').slice(1)).toEqual(Array(5).fill(expect.stringMatching(/^1@\d$/)));
-  });
+  test.each(harness.featuredLies)(
+    '%s: one liar of six stops nobody, and changes no decision',
+    (what) => {
+      const behaviour = { what, to: null, with: [], when: null };
+      const moves = [
+        { type: 'turn', machine: 0, behaviour } as const,
+        presetInputs(0, 1, 1, 1, 1, 1),
+      ];
+      const { all } = play(6, [...moves, deliverAll], byzantine);
+      expect(all('instanceDecided').slice(1)).toEqual(
+        Array(5).fill(expect.stringMatching(/^1@\d$/)),
+      );
+    },
+  );
 });
 
 describe('messages', () => {
   test.each([3, 4, 6])('%i replicas send 2n(n − 1) in a phase, and n(n − 1) DECIDED', (n) => {
     const { sent } = play(n, [presetInputs(...Array<Bit>(n).fill(1)), deliverAll]);
-    expect(sent).toEqual({ ...benOr.counts?.formulas[0]?.perDecision(n), DECIDED: n * (n - 1) });
+    expect(sent).toEqual({
+      ...benOr.messageCounts?.formulas[0]?.perDecision(n),
+      DECIDED: n * (n - 1),
+    });
     expect(sent['REPORT']).toBe(n * (n - 1));
   });
 

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import {
   lastPhaseChances,
-  laggardMeanPhases,
+  slowReplicaMeanPhases,
   splitVoteMeanPhases,
   flipsDifferChance,
 } from '#protocols/benor/probabilities.ts';
@@ -61,7 +61,7 @@ test.each([
     least: votersMinOf(benOr, on),
   };
   expect(needs).toEqual(expected);
-  const { figures, text } = benOr.terms.size(n, on);
+  const { figures, text } = benOr.terms.faultTolerance(n, on);
   expect(figures.map(({ value }) => value)).toEqual([n, n - expected.quorum, expected.quorum]);
   expect(figures.map(({ symbol }) => symbol)).toEqual(['n', 'f', 'n − f']);
   expect(figures[0]?.meaning).toBe('seats');
@@ -70,12 +70,12 @@ test.each([
 });
 
 test('a lobby with one seat says so', () => {
-  expect(benOr.terms.size(1).figures[0]?.meaning).toBe('seat');
+  expect(benOr.terms.faultTolerance(1).figures[0]?.meaning).toBe('seat');
 });
 
 test('people give inputs and flip coins, and read nothing', () => {
   expect(benOr.switches.map(({ name }) => name)).toEqual(['byzantine', 'toss-by-hand']);
-  expect([benOr.operations, benOr.reads([])]).toEqual([['propose', 'toss'], []]);
+  expect([benOr.operations, benOr.readModes([])]).toEqual([['propose', 'toss'], []]);
   expect(benOr).toMatchObject({ name: 'benor', signed: true, instances: { inputs: 'all' } });
 });
 
@@ -139,26 +139,30 @@ test.each<[BenOrMessage, number | null, boolean]>([
 });
 
 test('messages are counted for each phase, and answers to a STATUS apart', () => {
-  const sorter = counts.sorter();
+  const sorter = counts.createClassifier();
   const kindAfter = (message: BenOrMessage | null) => {
-    sorter.begin(message && { from: r(1), message });
-    return sorter.sort(r(1), signedMessage(0, report));
+    sorter.beginStep(message && { from: r(1), message });
+    return sorter.classify(r(1), signedMessage(0, report));
   };
-  expect(sorter.sort(r(1), signedMessage(0, report))).toBe('REPORT');
+  expect(sorter.classify(r(1), signedMessage(0, report))).toBe('REPORT');
   expect([status, null, signedMessage(1, report)].map(kindAfter)).toEqual([
     'STATUS',
     'REPORT',
     'REPORT',
   ]);
-  const ids = [counts.kinds, counts.apart].map((kinds) => kinds.map(({ id }) => id));
-  expect([counts.per, ...ids]).toEqual(['phase', ['REPORT', 'PROPOSAL'], ['DECIDED', 'STATUS']]);
+  const ids = [counts.kinds, counts.overheadKinds].map((kinds) => kinds.map(({ id }) => id));
+  expect([counts.countedPer, ...ids]).toEqual([
+    'phase',
+    ['REPORT', 'PROPOSAL'],
+    ['DECIDED', 'STATUS'],
+  ]);
   expect(counts.kinds.map(({ title }) => title)).toEqual(['reports', 'proposals']);
   expect(counts.formulas[0]?.perDecision(4)).toEqual({ REPORT: 12, PROPOSAL: 12 });
   const bench = new BenOrTestBench();
   bench.input(1);
   bench.announce(1, 1, 1);
   bench.input(1);
-  expect(counts.decided(bench.summary)).toBe(2);
+  expect(counts.decisionCount(bench.summary)).toBe(2);
 });
 
 const place = { instance: 2, phase: 3 };
@@ -183,7 +187,7 @@ test.each<[BenOrNote, string, string]>([
 describe('[E2] evidence', () => {
   const [kind] = accountability.kinds;
   const claimOf = (...parts: [number, BenOrStatement][]) =>
-    kind?.convicts(
+    kind?.provenClaim(
       parts.map(([by, body]) => signedStatement(by, body)),
       {} as VerificationContext,
     );
@@ -233,7 +237,7 @@ test('the calculated chances: equal inputs decide at once, and all phases add up
   const ofFive = lastPhaseChances(thresholdsOf(5, 1, 'crash'), [3, 2], 2);
   expect(ofFive.map((chance) => chance.toFixed(4))).toEqual(['0.3378', '0.6197']);
   expect(chances.reduce((sum, chance) => sum + chance)).toBeCloseTo(1);
-  expect([flipsDifferChance(3), splitVoteMeanPhases(5), laggardMeanPhases]).toEqual([
+  expect([flipsDifferChance(3), splitVoteMeanPhases(5), slowReplicaMeanPhases]).toEqual([
     3 / 4,
     17,
     13,

@@ -106,7 +106,7 @@ describe('what a replica hears', () => {
     bench.get(9, from(1, vote('BVAL', 1)));
     bench.get(1, from(9, vote('BVAL', 1)));
     bench.get(1, from(9, vote('DECIDED', 1, 99)));
-    expect([bench.state.agreements.size, bench.state.announced.size]).toEqual([0, 0]);
+    expect([bench.state.agreements.size, bench.state.announcedDecisions.size]).toEqual([0, 0]);
     expect(sent([1, 2].flatMap((by) => bench.get(3, from(by, vote('BVAL', 1)))))).toContain(
       'BVAL 1 to 0123',
     );
@@ -379,14 +379,16 @@ describe('the summary', () => {
   test('keeps the last six rounds, also when the next instance has not begun', () => {
     const bench = new Bench();
     for (let round = 1; round <= 7; round++) bench.runRound(round, 0);
-    expect(counts.decided(bench.summary)).toBe(8);
+    expect(counts.decisionCount(bench.summary)).toBe(8);
     bench.halt(1);
     bench.receive([3], vote('BVAL', 1, 2));
     expect(detailOf(bench.summary)?.instance).toBe(1);
     expect(roundsOf(bench)?.map(({ round }) => round)).toEqual([3, 4, 5, 6, 7, 8]);
     expect(v.is(detailSchema, bench.summary.detail)).toBe(true);
     bench.propose(1);
-    expect([detailOf(bench.summary)?.instance, counts.decided(bench.summary)]).toEqual([2, 9]);
+    expect([detailOf(bench.summary)?.instance, counts.decisionCount(bench.summary)]).toEqual([
+      2, 9,
+    ]);
   });
 });
 
@@ -406,24 +408,26 @@ describe('messages', () => {
       const { type: name } = message;
       expect(v.is(messageSchema, message)).toBe(true);
       expect(summarizeMessage(message)).toEqual({ name, term, shape: 'request', heavy });
-      expect([...counts.kinds, ...counts.apart].map(({ id }) => id)).toContain(name);
-      const sorter = counts.sorter();
+      expect([...counts.kinds, ...counts.overheadKinds].map(({ id }) => id)).toContain(name);
+      const sorter = counts.createClassifier();
       const kinds = [null, from(1, share()), again(1)].map((cause) => {
-        sorter.begin(cause && { from: r(1), message: cause });
-        return sorter.sort(r(1), message);
+        sorter.beginStep(cause && { from: r(1), message: cause });
+        return sorter.classify(r(1), message);
       });
       expect(kinds).toEqual([name, name, 'AGAIN']);
     },
   );
 
   test('each kind has a letter of its own, and a title where it is counted', () => {
-    const { letters = [], says } = commonCoin.terms;
+    const { letters = [], describeMessage } = commonCoin.terms;
     const kinds = ['BVAL', 'AUX', 'CONF', 'COIN', 'DECIDED'];
-    expect(letters.map(({ message }) => message)).toEqual(kinds);
+    expect(letters.map(({ messageType }) => messageType)).toEqual(kinds);
     expect(new Set(letters.map((one) => one.letters).filter(Boolean)).size).toBe(kinds.length);
-    const words = [again(1), from(1, share())].map((one) => says?.(summarizeMessage(one)));
+    const words = [again(1), from(1, share())].map((one) =>
+      describeMessage?.(summarizeMessage(one)),
+    );
     expect(words).toEqual(['asks for lost messages', 'gives its share of the coin']);
-    for (const { title } of nonEmpty([...counts.kinds, ...counts.apart]))
+    for (const { title } of nonEmpty([...counts.kinds, ...counts.overheadKinds]))
       expect(title).not.toBe('');
   });
 
@@ -439,7 +443,7 @@ describe('messages', () => {
 });
 
 test('a roster that is too small is told so', () => {
-  const [one, four] = [1, 4].map((n) => commonCoin.terms.size?.(n, []));
+  const [one, four] = [1, 4].map((n) => commonCoin.terms.faultTolerance?.(n, []));
   expect([one?.figures[0]?.meaning, four?.figures[0]?.meaning]).toEqual(['seat', 'seats']);
   expect(one?.text).toContain('tolerates no fault');
   expect(four?.text).toContain('waits for 3 replicas');
@@ -447,7 +451,7 @@ test('a roster that is too small is told so', () => {
 
 test('it needs n − f replicas, f + 1 shares, signatures and dealt keys', () => {
   expect([4, 5, 7].map((n) => commonCoin.quorum(n, []))).toEqual([3, 4, 5]);
-  const figures = commonCoin.terms.size?.(7, []).figures;
+  const figures = commonCoin.terms.faultTolerance?.(7, []).figures;
   expect(figures?.map(({ symbol, value }) => `${symbol} = ${value}`)).toEqual([
     'n = 7',
     'f = 2',
@@ -458,11 +462,11 @@ test('it needs n − f replicas, f + 1 shares, signatures and dealt keys', () =>
     needsDealer: true,
     operations: ['propose', 'toss'],
   });
-  expect(commonCoin.reads([])).toEqual([]);
+  expect(commonCoin.readModes([])).toEqual([]);
   expect(commonCoin.switches.map(({ name }) => name)).toEqual([
     'shares-by-hand',
     'fixed-coins',
     'without-conf',
   ]);
-  expect(counts.per).toBe('round');
+  expect(counts.countedPer).toBe('round');
 });

@@ -19,7 +19,7 @@ function printAttack(switches: string[]): void {
   const shown = new CoinAttack(createReplica, coinsOf(1), switches);
   while (shown.round < roundsShown && !shown.isDecided) {
     const before = shown.estimates.map(wordFor).join(' ');
-    const end = shown.play() === null ? ': decided' : '';
+    const end = shown.playRound() === null ? ': decided' : '';
     printLine(
       `  round ${shown.round}: they want ${before}, the coin shows ${wordFor(coinsOf(1)(shown.round))}${end}`,
     );
@@ -28,7 +28,7 @@ function printAttack(switches: string[]): void {
   for (let seed = 1; seed <= runs; seed++) {
     showProgress(`run ${seed} of ${runs}`);
     const attack = new CoinAttack(createReplica, coinsOf(seed), switches);
-    while (attack.round < roundsMax && attack.play() !== null);
+    while (attack.round < roundsMax && attack.playRound() !== null);
     if (attack.isDecided) decided.push(attack.round);
   }
   const mean = decided.reduce((sum, round) => sum + round, 0) / decided.length;

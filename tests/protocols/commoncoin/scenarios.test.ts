@@ -13,7 +13,7 @@ import {
   type CoinClusterOptions,
   type Packet,
 } from '#protocols/commoncoin/faults/cluster.ts';
-import { soleValueMoves } from '#protocols/commoncoin/faults/schedules.ts';
+import { soleValuePicks } from '#protocols/commoncoin/faults/schedules.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { messageOf, type AgreementStatement } from '#protocols/shared/kit/agreement/messages.ts';
@@ -31,7 +31,7 @@ function clusterOf(
 ): Cluster {
   const coinOf: CoinClusterOptions['coinOf'] = ({ round }) =>
     coins[Math.min(round, coins.length) - 1] ?? 0;
-  const cluster = new Cluster({ create: createReplica, coinOf, ...more });
+  const cluster = new Cluster({ createReplica, coinOf, ...more });
   inputs.forEach((value, i) => cluster.propose(i, value));
   made.push(cluster);
   return cluster;
@@ -84,7 +84,7 @@ describe('[CCS1] the attack', () => {
     const attack = new CoinAttack(createReplica, seeded(1), [noConfSwitch.name]);
     made.push(attack.cluster);
     while (attack.round < 100) {
-      expect(attack.play()).not.toBeNull();
+      expect(attack.playRound()).not.toBeNull();
       expect(attack.cluster.packets.filter((one) => roundOf(one) <= attack.round)).toEqual([]);
     }
   });
@@ -94,9 +94,9 @@ describe('[CCS1] the attack', () => {
       const coinOf = seeded(seed);
       const attack = new CoinAttack(createReplica, coinOf);
       made.push(attack.cluster);
-      attack.play();
+      attack.playRound();
       expect(attack.estimates).toEqual([1, 1, 1].map(coinOf));
-      do attack.play();
+      do attack.playRound();
       while (coinOf(attack.round) !== coinOf(1) && !attack.isDecided);
       expect(decisions(attack.cluster).slice(0, 3)).toEqual(
         Array(3).fill(`${coinOf(1)} in ${attack.round}`),
@@ -121,7 +121,7 @@ test('[CCS3] a value that only the liar sends is never accepted', () => {
   for (const i of [0, 1, 2]) {
     const rounds = [...(agreementOf(cluster, i)?.rounds.values() ?? [])];
     expect(rounds[0]?.bvals[0]).toEqual(new Set([r(3)]));
-    expect(rounds.flatMap(({ bin }) => bin)).not.toContain(0);
+    expect(rounds.flatMap(({ binValues }) => binValues)).not.toContain(0);
   }
   expect(decisions(cluster).slice(0, 3)).toEqual(Array(3).fill('1 in 2'));
 });
@@ -186,12 +186,13 @@ test('[CCI3] a value that one replica accepts with the liar’s help reaches all
   // Replica 0 wants 0, and the liar makes replica 1 pass that on.
   hears(cluster, 1, 3, { kind: 'BVAL', instance: 1, round: 1, value: 0 });
   flow(cluster, ({ to, message }) => to < 3 && message.type === 'BVAL');
-  for (const i of [0, 1, 2]) expect(agreementOf(cluster, i)?.rounds.get(1)?.bin).toEqual([1, 0]);
+  for (const i of [0, 1, 2])
+    expect(agreementOf(cluster, i)?.rounds.get(1)?.binValues).toEqual([1, 0]);
 });
 
 test('[CC9] one replica has decided and stopped, one has crashed: its DECIDED lets the other two go on', () => {
   const cluster = clusterOf([0, 0, 1, 1], [0]);
-  cluster.pick(soleValueMoves.flat());
+  cluster.deliverPicks(soleValuePicks.flat());
   expect(decisions(cluster)).toEqual(['0 in 1', '-', '-', '-']);
   flow(cluster, without(3));
   expect(decisions(cluster)).toEqual(['0 in 1', '0 in 2', '0 in 2', '-']);

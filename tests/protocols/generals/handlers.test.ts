@@ -145,13 +145,13 @@ describe('oral orders', () => {
   test('[K10] only the first word on a path counts, also while it waits', () => {
     const bench = new GeneralsTestBench();
     expect([...bench.receiveOrder('02', retreat), ...bench.receiveOrder('02')]).toEqual([]);
-    expect(bench.general.state.buffered[2]?.get(1)).toHaveLength(1);
+    expect(bench.general.state.bufferedOrders[2]?.get(1)).toHaveLength(1);
     expect(noteEffectsIn(bench.receiveOrder('0'))).toMatchObject([
       { order: attack },
       { order: retreat },
     ]);
     expect([...bench.receiveOrder('0', retreat), ...bench.receiveOrder('02')]).toEqual([]);
-    expect(bench.general.state.buffered.map(({ size }) => size)).toEqual([0, 0, 0, 0]);
+    expect(bench.general.state.bufferedOrders.map(({ size }) => size)).toEqual([0, 0, 0, 0]);
   });
 
   test('[BG7] m + 1 lieutenants begin an instance, and then it waits Δ for the commander', () => {

@@ -29,7 +29,7 @@ const everywhere = (base: Base, count: number, said = words): LockstepSetup[] =>
     ...lockstepSetups({ ...base, liars }, said),
   ]);
 const violated = (all: readonly LockstepSetup[]) =>
-  all.flatMap((one) => playLockstep(one).violated ?? []);
+  all.flatMap((one) => playLockstep(one).violation ?? []);
 
 /** Two liars who say something random each time. */
 function drawn(base: Base, runs: number, said = words): LockstepSetup[] {
@@ -37,7 +37,7 @@ function drawn(base: Base, runs: number, said = words): LockstepSetup[] {
   return Array.from({ length: runs }, () => ({
     ...base,
     order: random.pick([retreat, attack] as const),
-    lie: () => random.pick(said),
+    traitorOrders: () => random.pick(said),
     liars: random.shuffle(generals(base.n)).slice(0, 2),
   }));
 }
@@ -46,7 +46,7 @@ describe('oral orders', () => {
   test('[BGS1] three generals fail in 2 of 16 worlds: a lieutenant turns an attack into a tie', () => {
     const all = everywhere({ n: 3 }, 1);
     expect(all).toHaveLength(16);
-    const failed = all.filter((one) => playLockstep(one).violated);
+    const failed = all.filter((one) => playLockstep(one).violation);
     expect(violated(failed)).toEqual(['IC2', 'IC2']);
     expect(failed.map(({ order }) => order)).toEqual([attack, attack]);
   });
@@ -76,7 +76,7 @@ describe('oral orders', () => {
   });
 
   test('[BGS3] without its own copy, a lieutenant fails in 15 of 40 worlds', () => {
-    const rules = bugSpecs.find(({ name }) => name === 'own-copy-left-out')?.overrides ?? {};
+    const rules = bugSpecs.find(({ name }) => name === 'own-copy-left-out')?.ruleOverrides ?? {};
     const all = everywhere({ n: 4, rules }, 1);
     expect([violated(all).length, all.length]).toEqual([15, 40]);
   });
@@ -134,7 +134,7 @@ test.each([
 ])('[BGI4] with the switches %j, the messages equal the formula', (switches, formula, expected) => {
   const sizes = [3, 4, 7];
   const sent = sizes.map((n) =>
-    playLockstep({ n, switches, order: attack, liars: [], lie: () => [] }),
+    playLockstep({ n, switches, order: attack, liars: [], traitorOrders: () => [] }),
   );
   expect(sent.map(({ messages }) => messages.length)).toEqual(expected);
   const theory = sizes.map((n) => Object.values(counts.formulas[formula]?.perDecision(n) ?? {}));

@@ -34,7 +34,7 @@ test.each<[number, string[], number, string]>([
 ])('%i generals with %j tolerate %i', (n, on, f, text) => {
   const rounds = on.includes('two-liars') ? 3 : 2;
   expect([generals.quorum(n, on), generals.repliesNeeded(n, on)]).toEqual([n - f, f + 1]);
-  const size = generals.terms.size(n, on);
+  const size = generals.terms.faultTolerance(n, on);
   expect(size.figures.map(({ value }) => value)).toEqual([n, f, rounds]);
   expect(size.figures.map(({ symbol }) => symbol)).toEqual(['n', 'f', 'rounds']);
   expect(size.figures[0]?.meaning).toBe('generals');
@@ -42,12 +42,12 @@ test.each<[number, string[], number, string]>([
 });
 
 test('a lobby with one seat has one general', () => {
-  expect(generals.terms.size(1).figures[0]?.meaning).toBe('general');
+  expect(generals.terms.faultTolerance(1).figures[0]?.meaning).toBe('general');
 });
 
 test('only the first replica gives an input, and nobody reads', () => {
   expect(generals.switches.map(({ name }) => name)).toEqual(['signed', 'two-liars']);
-  expect([generals.operations, generals.reads([])]).toEqual([['propose'], []]);
+  expect([generals.operations, generals.readModes([])]).toEqual([['propose'], []]);
   expect(generals).toMatchObject({
     name: 'generals',
     signed: true,
@@ -148,13 +148,15 @@ test('a message is drawn and counted by its round', () => {
     heavy: true,
   });
   expect(generals.summarizeMessage(oralOrder('0', retreat)).name).toBe('RETREAT');
-  const kinds = ['0', '02', '023'].map((path) => counts.sorter().sort(r(1), oralOrder(path)));
-  expect([kinds, counts.apart]).toEqual([counts.kinds.map(({ id }) => id), []]);
+  const kinds = ['0', '02', '023'].map((path) =>
+    counts.createClassifier().classify(r(1), oralOrder(path)),
+  );
+  expect([kinds, counts.overheadKinds]).toEqual([counts.kinds.map(({ id }) => id), []]);
   expect(counts.formulas.map((formula) => formula.perDecision(7))).toEqual([
     { 1: 6, 2: 30, 3: 120 },
     { 1: 6, 2: 30 },
   ]);
-  expect(counts.decided({ ...new GeneralsTestBench().summary, commitIndex: 4 })).toBe(4);
+  expect(counts.decisionCount({ ...new GeneralsTestBench().summary, commitIndex: 4 })).toBe(4);
 });
 
 const told = { instance: 2, order: attack, from: r(2) } as const;
@@ -192,7 +194,7 @@ test('screens tell a late order once for each sender, and an order that is not b
     { note: 'late', ...told, about: null },
     { note: 'notBegun', instance: 2, reason: 'old' },
   ];
-  const topics = notes.map((note) => generals.events.describe(note, scene)?.topic);
+  const topics = notes.map((note) => generals.events.describe(note, scene)?.dedupeKey);
   expect(topics).toEqual([`late 2 ${r(2)}`, 'notBegun 2']);
 });
 
@@ -200,7 +202,9 @@ describe('[E1] evidence', () => {
   const [kind] = accountability.kinds;
   const lastOf = ({ chain }: OrderMessage) => chain.at(-1) as OrderMessage['chain'][number];
   const claimOf = (...messages: OrderMessage[]) =>
-    kind?.convicts(messages.map(lastOf), { voters: roster(4) } as unknown as VerificationContext);
+    kind?.provenClaim(messages.map(lastOf), {
+      voters: roster(4),
+    } as unknown as VerificationContext);
 
   test('two orders of the commander for one instance convict it', () => {
     expect([kind?.id, claimOf(signedOrder('0'), signedOrder('0', retreat))]).toEqual([

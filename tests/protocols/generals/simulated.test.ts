@@ -90,7 +90,7 @@ describe('the cards', () => {
     return [...new Set(firsts.map((one) => (one?.number === 1 ? one.decision : null)))];
   }
 
-  test.each(harness.cards)(
+  test.each(harness.featuredLies)(
     '%s, with nobody marked: all do the same, and obey if they can',
     (id) => {
       const ofCommander = { GL1: [[0], [1]], GL4: [[null]], GL5: [[0], [1]], GL7: [[0], [1]] }[id];
@@ -104,7 +104,7 @@ describe('the cards', () => {
   test.each(rooms)('[GL3] of %i with %j, all decide if the card says so', (n, switches) => {
     const f = harness.liarsTolerated(n, switches);
     const card = harness.behaviours.find(({ id }) => id === 'GL3');
-    expect(card?.forecast({ n, f, liars: 1 })).toContain(`reach ${f + 1} lieutenants`);
+    expect(card?.forecast({ n, f, liarCount: 1 })).toContain(`reach ${f + 1} lieutenants`);
     const needed = switches.includes('signed') ? 1 : f + 1;
     for (let told = 0; told < n; told++) {
       const to = Array.from({ length: n - 1 - told }, (_, i) => i + 1);

@@ -29,7 +29,9 @@ describe('[HBR2] VAL', () => {
     const effects = bench.receive(1, valMessage(one, []));
     expect(effects.slice(0, 2).map(({ type }) => type)).toEqual(['persist', 'send']);
     expect(sentLines(effects)).toEqual(['ECHO 0123']);
-    expect(new BadgerTestBench({ disk: bench.disk }).proposal(one)?.echoed?.payload).toEqual([]);
+    expect(new BadgerTestBench({ disk: bench.disk }).proposal(one)?.echoedBatch?.payload).toEqual(
+      [],
+    );
   });
 
   test('[K9] it counts for its signer, whoever has brought it', () => {
@@ -43,7 +45,7 @@ describe('[HBR2] VAL', () => {
     const bench = new BadgerTestBench();
     const effects = bench.receive(by, message);
     expect(noteEffectsIn(effects)).toEqual([{ note: 'batchRefused', from: r(by), n: 1, reason }]);
-    expect([sentLines(effects), bench.proposal(one)?.echoed]).toEqual([[], null]);
+    expect([sentLines(effects), bench.proposal(one)?.echoedBatch]).toEqual([[], null]);
   });
 
   test('[K10] a copy changes nothing, and a second batch gets no ECHO', () => {
@@ -53,7 +55,10 @@ describe('[HBR2] VAL', () => {
     const effects = bench.receive(1, valMessage(one, tea));
     expect(noteEffectsIn(effects)).toMatchObject([{ reason: 'second-batch' }]);
     expect(sentLines(effects)).toEqual([]);
-    expect(bench.proposal(one)).toMatchObject({ echoed: { payload: soup }, delivered: null });
+    expect(bench.proposal(one)).toMatchObject({
+      echoedBatch: { payload: soup },
+      deliveredBatch: null,
+    });
   });
 });
 
@@ -100,15 +105,15 @@ describe('[HBR2] ECHO and READY', () => {
       { kind: 'BVAL', instance: 101, round: 1, value: 1 },
     ]);
     bench.receive(3, vote('READY', 3, one, soup));
-    expect(bench.state.slots.get(1)?.delivered).toHaveLength(1);
+    expect(bench.state.slots.get(1)?.deliveredProposals).toHaveLength(1);
   });
 
   test('a VAL that comes after the READY messages is delivered, and was not fetched', () => {
     const bench = new BadgerTestBench();
     bench.receiveEach([1, 2], (by) => vote('READY', by, one, []));
-    expect(bench.proposal(one)?.delivered).toBeNull();
+    expect(bench.proposal(one)?.deliveredBatch).toBeNull();
     expect(noteEffectsIn(bench.receive(1, valMessage(one, [])))).toEqual([]);
-    expect(bench.proposal(one)?.delivered?.payload).toEqual([]);
+    expect(bench.proposal(one)?.deliveredBatch?.payload).toEqual([]);
   });
 });
 
@@ -132,11 +137,11 @@ describe('[HBR3] a missing batch', () => {
     expect(sentLines(bench.receive(3, vote('ECHO', 3, one, tea)))).toEqual([]);
     const effects = bench.receiveEach([1, 2], (by) => vote('READY', by, one, soup));
     expect(sentLines(effects)).toEqual(['READY 0123', 'FETCH-BATCH 2']);
-    expect(bench.proposal(one)?.delivered).toBeNull();
+    expect(bench.proposal(one)?.deliveredBatch).toBeNull();
     bench.receive(2, valMessage(one, soup));
     expect(bench.proposal(one)).toMatchObject({
-      echoed: { payload: tea },
-      delivered: { payload: soup },
+      echoedBatch: { payload: tea },
+      deliveredBatch: { payload: soup },
     });
     expect(bench.receive(2, valMessage(one, soup))).toEqual([]);
     expect(sentLines(bench.receive(3, vote('READY', 3, one, soup)))).toEqual([]);

@@ -37,6 +37,6 @@ test.each(bySuiteSize({ quick: [1, 4, 7, 12], full: Array.from({ length: 12 }, (
     cluster.ask(0, 'b');
     cluster.run(2_000);
     expect(cluster.simulation.clients.unanswered()).toBe(0);
-    expect(cluster.states().map(({ index }) => index)).toEqual([4, 4, 4]);
+    expect(cluster.states().map(({ executedCount }) => executedCount)).toEqual([4, 4, 4]);
   },
 );

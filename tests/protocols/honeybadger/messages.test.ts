@@ -94,10 +94,10 @@ describe('messages', () => {
     [null, signedState, 'checkpoint'],
     [statusMessage(), executed, 'help'],
   ])('message %# is counted by its cause', (cause, message, kind) => {
-    const sorter = counts.sorter();
-    sorter.begin(cause && { from: r(1), message: cause });
-    expect(sorter.sort(r(1), message)).toBe(kind);
-    expect([...counts.kinds, ...counts.apart].map(({ id }) => id)).toContain(kind);
+    const sorter = counts.createClassifier();
+    sorter.beginStep(cause && { from: r(1), message: cause });
+    expect(sorter.classify(r(1), message)).toBe(kind);
+    expect([...counts.kinds, ...counts.overheadKinds].map(({ id }) => id)).toContain(kind);
   });
 });
 
@@ -105,7 +105,7 @@ describe('evidence', () => {
   const claims = (...bodies: BadgerStatement[]) => {
     const parts = bodies.map((body) => signed(r(1), body));
     return accountability.kinds.flatMap((kind) => {
-      const claim = kind.convicts(parts, {} as VerificationContext);
+      const claim = kind.provenClaim(parts, {} as VerificationContext);
       return claim === null ? [] : `${kind.id}: ${claim}`;
     });
   };
@@ -196,7 +196,9 @@ describe('the summary', () => {
     bench.announceExecuted(5, []);
     const summary = summarize(bench.state);
     expect(summary).toMatchObject({ term: 5, commitIndex: 5, lastIndex: 5, snapshotIndex: 3 });
-    expect([summary.executed?.n, detailOf(summary)?.n, counts.decided(summary)]).toEqual([5, 5, 5]);
+    expect([summary.executed?.n, detailOf(summary)?.n, counts.decisionCount(summary)]).toEqual([
+      5, 5, 5,
+    ]);
     expect(summary.log).toEqual([
       { index: 4, term: 4, kind: 'command', batch: putSummary('x', '4'), writer: firstClientOwner },
       { index: 5, term: 5, kind: 'noop', batch: {} },
@@ -250,7 +252,7 @@ test('events that repeat are told once for each slot, and routine ones belong to
     { note: 'garbageIgnored', n: 3, of: r(1) } as const,
     { note: 'repeatAsked', n: 3 } as const,
   ].map((note) => badgerEvents.describe(note, scene));
-  expect(told.map((line) => [line?.topic, line?.decision])).toEqual([
+  expect(told.map((line) => [line?.dedupeKey, line?.decisionKey])).toEqual([
     [null, '3'],
     [`batchRefused ${r(1)} 3 second-batch`, null],
     [null, '3'],
@@ -278,20 +280,21 @@ test.each<[BadgerNote, string, string]>([
 });
 
 test('each kind of message in a slot has letters of its own, and a title where it is counted', () => {
-  const { letters = [], says } = honeyBadger.terms;
+  const { letters = [], describeMessage } = honeyBadger.terms;
   const kinds = [...counts.kinds.map(({ id }) => id), 'CHECKPOINT'];
-  expect(letters.map(({ message }) => message)).toEqual(kinds);
+  expect(letters.map(({ messageType }) => messageType)).toEqual(kinds);
   expect(new Set(letters.map((one) => one.letters).filter(Boolean)).size).toBe(kinds.length);
   for (const message of [valMessage(where, 'aa'), statusMessage(), executed]) {
-    expect(says?.(summarizeMessage(message))).toMatch(/\w+ \w+/);
+    expect(describeMessage?.(summarizeMessage(message))).toMatch(/\w+ \w+/);
   }
-  for (const { title } of nonEmpty([...counts.kinds, ...counts.apart])) expect(title).not.toBe('');
+  for (const { title } of nonEmpty([...counts.kinds, ...counts.overheadKinds]))
+    expect(title).not.toBe('');
 });
 
 test('it needs n − f replicas, f + 1 equal answers, signatures and dealt keys', () => {
   expect([4, 5, 7].map((n) => honeyBadger.quorum(n, []))).toEqual([3, 4, 5]);
   expect([4, 5, 7].map((n) => honeyBadger.repliesNeeded(n, []))).toEqual([2, 2, 3]);
   expect(honeyBadger).toMatchObject({ signed: true, needsDealer: true, operations: [] });
-  expect(honeyBadger.reads([])).toEqual([]);
+  expect(honeyBadger.readModes([])).toEqual([]);
   expect(honeyBadger.switches?.map(({ name }) => name)).toEqual(['real-coins', 'no-encryption']);
 });

@@ -184,7 +184,7 @@ describe('[HBR7] opening a batch', () => {
       0,
     ]);
     expect(noteEffectsIn(bench.answer({ type: 'decrypted', body, batch: batch(1) }))).toEqual([]);
-    expect(bench.state.slots.get(1)?.executed).toEqual(batch(1));
+    expect(bench.state.slots.get(1)?.executedBatch).toEqual(batch(1));
   });
 
   test('waits for the subset, and uses no more shares than it needs', () => {
@@ -240,7 +240,7 @@ test('[CC7] of all that its agreements report, screens hear only of false shares
     [{ note: 'sharesRefused', n: 1, of: [r(1)], secret: 'coin' }],
   );
   expect(noteEffectsIn(bench.answer({ type: 'coin', body: coin, coin: 1 }))).toEqual([]);
-  expect(bench.proposal(one)?.agreement.decided?.value).toBe(1);
+  expect(bench.proposal(one)?.agreement.ownDecision?.value).toBe(1);
 });
 
 describe('[HBR8] execution', () => {
@@ -248,7 +248,7 @@ describe('[HBR8] execution', () => {
     const bench = new BadgerTestBench();
     bench.runSlot(batch(1));
     bench.runSlot([...batch(3), ...batch(1)], [...batch(2), ...batch(3)]);
-    expect(bench.state.slots.get(2)?.executed?.map(({ seq }) => seq)).toEqual([3, 2]);
+    expect(bench.state.slots.get(2)?.executedBatch?.map(({ seq }) => seq)).toEqual([3, 2]);
   });
 
   test('answers the client, and names no leader', () => {
@@ -318,7 +318,7 @@ describe('[HBR15] pauses', () => {
     }
     bench.request(3);
     emptySlots(bench, 2);
-    expect(bench.state.pauses.size).toBe(0);
+    expect(bench.state.pausedPeers.size).toBe(0);
   });
 
   test('a new command in its own batch ends the pause and the count; an old one does not', () => {
@@ -326,7 +326,7 @@ describe('[HBR15] pauses', () => {
     bench.runSlot(batch(1));
     emptySlots(bench, 3, 1, 2);
     bench.runSlot([...batch(1), ...batch(2)], batch(1));
-    expect([...bench.state.pauses.keys()]).toEqual([r(2)]);
+    expect([...bench.state.pausedPeers.keys()]).toEqual([r(2)]);
     emptySlots(bench, 1, 1);
     expect(isBegunFor(bench, 1)).toBe(true);
   });

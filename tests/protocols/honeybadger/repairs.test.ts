@@ -244,7 +244,7 @@ describe('[HBR14] a replica that is behind', () => {
     bench.receive(1, { type: 'STATE', checkpoints, pieces: chunkDigests });
     const effects = bench.receive(1, { type: 'DATA', n: 2, piece: 0, data: pieces.join('') });
     expect(messagesIn(effects, 'STATUS')).toMatchObject([{ stable: 2, executed: 3 }]);
-    expect([bench.state.reports.size, bench.state.learnedBatches.size]).toEqual([0, 0]);
+    expect([bench.state.slotReports.size, bench.state.learnedBatches.size]).toEqual([0, 0]);
   });
 
   test('executes what f + 1 have told it, in the order of the slots', () => {
@@ -255,7 +255,10 @@ describe('[HBR14] a replica that is behind', () => {
     bench.announceExecuted(1, batch(1), [2, 9]);
     expect(bench.state.executed).toBe(0);
     bench.announceExecuted(1, batch(1), [3]);
-    expect([1, 2].map((n) => bench.state.slots.get(n)?.executed)).toEqual([batch(1), batch(2)]);
+    expect([1, 2].map((n) => bench.state.slots.get(n)?.executedBatch)).toEqual([
+      batch(1),
+      batch(2),
+    ]);
   });
 
   test('a liar cannot replace a slot that is confirmed', () => {
@@ -263,7 +266,7 @@ describe('[HBR14] a replica that is behind', () => {
     bench.announceExecuted(2, batch(2));
     bench.announceExecuted(2, batch(9), [3]);
     bench.announceExecuted(1, []);
-    expect(bench.state.slots.get(2)?.executed).toEqual(batch(2));
+    expect(bench.state.slots.get(2)?.executedBatch).toEqual(batch(2));
   });
 
   test('[K11] keeps nothing about executed slots, and about those beyond one answer', () => {
@@ -271,7 +274,7 @@ describe('[HBR14] a replica that is behind', () => {
     bench.announceExecuted(1, []);
     const last = 1 + limits.slotsPerAnswerMax;
     for (const n of [1, 2, last, last + 1]) bench.announceExecuted(n, [], [3]);
-    expect([...bench.state.reports.keys()]).toEqual([2, last]);
+    expect([...bench.state.slotReports.keys()]).toEqual([2, last]);
   });
 
   describe('a slot that fills more than one message', () => {
@@ -286,10 +289,10 @@ describe('[HBR14] a replica that is behind', () => {
       for (const order of [parts, parts.toReversed()]) {
         const bench = new BadgerTestBench();
         const counts = order.map(
-          (part) => (bench.receiveEach([1, 2], () => part), bench.state.index),
+          (part) => (bench.receiveEach([1, 2], () => part), bench.state.executedCount),
         );
         expect(counts).toEqual([0, 12]);
-        expect(bench.state.slots.get(1)?.executed).toEqual(large);
+        expect(bench.state.slots.get(1)?.executedBatch).toEqual(large);
       }
     });
 
@@ -361,7 +364,7 @@ describe('[HBR14] a replica that helps', () => {
     const sizes = [[], batch(1)].map((requests, i) => {
       bench.announceExecuted(i + 1, requests);
       bench.receive(1, proofOf(i + 1, bench.state.snapshots.get(i + 1)?.digest ?? ''));
-      return bench.state.past[0]?.bytes ?? 0;
+      return bench.state.historySegments[0]?.sizeBytes ?? 0;
     });
     const [empty = 0, both = 0] = sizes;
     expect(empty).toBeGreaterThan(0);
@@ -390,7 +393,7 @@ describe('[HBR13] a restart', () => {
     expect(messagesIn(bench.startEffects, 'STATUS')).toMatchObject([
       { executed: 1, asksBack: true },
     ]);
-    expect(bench.state.slots.get(1)?.executed).toEqual(batch(1));
+    expect(bench.state.slots.get(1)?.executedBatch).toEqual(batch(1));
   });
 
   test('proposes no second batch, and echoes none', () => {
@@ -444,7 +447,7 @@ describe('[HBR13] a restart', () => {
     ['stable', { n: 8, digest: held.digest, checkpoints: [], pieces: 0 }],
   ])('with a damaged record %s, it stops for good', (key, value) => {
     const bench = new BadgerTestBench({ disk: new Map([[key, value]]) });
-    expect(bench.state.stopped).toContain(key.startsWith('agreement') ? 'agreement' : key);
+    expect(bench.state.stopReason).toContain(key.startsWith('agreement') ? 'agreement' : key);
     expect([sentLines(bench.startEffects), bench.receive(1, valMessage(at(1, 2), 'aa'))]).toEqual([
       [],
       [],
@@ -455,7 +458,7 @@ describe('[HBR13] a restart', () => {
   test('a replica that had stopped stays silent, and executes nothing', () => {
     const bench = new BadgerTestBench({ disk: new Map([...diskInSlot2(), ['stopped', 'why']]) });
     expect(bench.startEffects.filter(({ type }) => type !== 'note')).toEqual([]);
-    expect(bench.state).toMatchObject({ stopped: 'why', executed: 0 });
+    expect(bench.state).toMatchObject({ stopReason: 'why', executed: 0 });
   });
 });
 

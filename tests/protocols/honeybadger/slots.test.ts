@@ -105,13 +105,13 @@ describe('the common subset', () => {
     const batches = cluster
       .state(0)
       .slots.get(1)
-      ?.proposals.flatMap(({ decrypted }) => decrypted as Batch);
+      ?.proposals.flatMap(({ decryptedBatch }) => decryptedBatch as Batch);
     const all = (batches as SignedRequest[]).map(
       ({ command }) => 'value' in command && command.value,
     );
     expect(new Set(all).size).toBeLessThan(all.length);
     for (const i of [0, 1, 2, 3]) expect(cluster.values(i)).toEqual([...new Set(all)]);
-    expect(cluster.state(0).index).toBe(8);
+    expect(cluster.state(0).executedCount).toBe(8);
   });
 
   test('[HBR10] an idle cluster is silent, before and after its work', () => {
@@ -137,7 +137,7 @@ describe('a proposer that lies', () => {
       cluster.ask(1, 'b');
       cluster.run(20);
       const delivered = [1, 2, 3].map(
-        (i) => cluster.state(i).slots.get(1)?.proposals[0]?.delivered,
+        (i) => cluster.state(i).slots.get(1)?.proposals[0]?.deliveredBatch,
       );
       expect(new Set(delivered.map((one) => one?.digest)).size).toBe(1);
       for (const i of [1, 2, 3])
@@ -192,7 +192,7 @@ describe('a proposer that lies', () => {
     const cluster = new BadgerTestCluster();
     cluster.inject(lie(0, 'AL7'));
     cluster.writeEach(2);
-    expect(cluster.state(1).slots.get(2)?.proposals[0]?.decrypted).toHaveLength(3);
+    expect(cluster.state(1).slots.get(2)?.proposals[0]?.decryptedBatch).toHaveLength(3);
     expect([cluster.values(1, 1), cluster.values(1, 2)]).toEqual([['1'], ['2']]);
   });
 

@@ -52,7 +52,7 @@ export class BadgerTestCluster extends TestCluster<BadgerMessage, BadgerState, B
 
   /** The values that replica `i` has executed in slot `n`. */
   values(i: number, n = 1): unknown[] | undefined {
-    const batch = this.state(i).slots.get(n)?.executed;
+    const batch = this.state(i).slots.get(n)?.executedBatch;
     return batch?.map(({ command }) => 'value' in command && command.value);
   }
 

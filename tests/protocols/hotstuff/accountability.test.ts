@@ -27,11 +27,11 @@ const [a, b] = ['a', 'b'].map((name) => shortDigest(digest(name)));
 const verification: VerificationContext = {
   ...verificationContextOf(4),
   switches: ['aggregate-certificates'],
-  falseShares: (statements) => statements,
+  findFalseShares: (statements) => statements,
 };
 
 const convicts = (id: string, parts: readonly Part[], context = verification) =>
-  accountability.kinds.find((kind) => kind.id === id)?.convicts(parts, context);
+  accountability.kinds.find((kind) => kind.id === id)?.provenClaim(parts, context);
 
 const withShare = (body: HotStuffStatement): Part => ({
   ...signedBy(1, body),
@@ -86,7 +86,7 @@ test('[E17] [V1] needs a share, aggregates, and a check of the share that fails'
   expect([
     convicts('E17', [signedBy(1, vote(5, 'a'))]),
     convicts('E17', shared, { ...verification, switches: [] }),
-    convicts('E17', shared, { ...verification, falseShares: () => [] }),
+    convicts('E17', shared, { ...verification, findFalseShares: () => [] }),
   ]).toEqual([null, null, null]);
 });
 
@@ -105,7 +105,7 @@ test('proposals and votes have a subject, only votes decide, and no statement ho
     { act: 'vote', ...subject },
     null,
   ]);
-  expect(bodies.map(accountability.decidedBy)).toEqual([
+  expect(bodies.map(accountability.decisionKeyOf)).toEqual([
     null,
     expect.stringContaining(digest('a')),
     null,
@@ -147,12 +147,14 @@ test.each<[ProtocolName, string[], number[], number]>([
   (name, switches, gone, timeouts) => {
     const outage = {
       voters: roster(7),
-      absent: new Set(gone.map(r)),
+      failedVoters: new Set(gone.map(r)),
       leader: r(0),
       timing: profiles.fast,
       switches,
     };
-    expect(protocolNamed(name).waitTicks?.(outage)).toBe(timeouts * profiles.fast.electionTicksMax);
+    expect(protocolNamed(name).outageDelayTicks?.(outage)).toBe(
+      timeouts * profiles.fast.electionTicksMax,
+    );
   },
 );
 
@@ -167,9 +169,9 @@ test.each([
   [{ note: 'timedOut', view: 2, leader: null, reason: 'late' }, 'timedOut 2', null],
 ] as const)(
   'screens tell %j with its decision, and once if all replicas report it',
-  (note, topic, decision) => {
+  (note, dedupeKey, decisionKey) => {
     expect(
       hotStuff.events.describe(note, { who: r(1), nameOf: () => 'Ana', waited: '' }),
-    ).toMatchObject({ topic, decision });
+    ).toMatchObject({ dedupeKey, decisionKey });
   },
 );

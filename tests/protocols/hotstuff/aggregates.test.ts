@@ -130,7 +130,7 @@ describe('[V2] forensics, by aggregates alone', () => {
     );
   const named = (first: Signed<Vote>[], second: Signed<Vote>[]) =>
     rules
-      .findCulprits([first, second], [], { ...verification, isSigned: () => true })
+      .findCulprits([first, second], [], { ...verification, hasValidSignature: () => true })
       .evidence.map(({ kind, accused }) => `${kind} ${Number(`0x${accused}`)}`)
       .sort();
 
@@ -161,6 +161,6 @@ describe('[V2] forensics, by aggregates alone', () => {
     const b = voteFor(7, 'b');
     const { verdict } = rules.findCulprits([[], []], [], verification);
     expect(verdict).toBe('cannot tell');
-    expect(rules.conflictOf(shownBy([0, 2, 3], a), shownBy([0, 1, 2], b))).toBe('view 7');
+    expect(rules.conflictingSlotOf(shownBy([0, 2, 3], a), shownBy([0, 1, 2], b))).toBe('view 7');
   });
 });

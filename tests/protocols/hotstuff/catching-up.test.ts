@@ -43,7 +43,7 @@ describe.each(bySuiteSize({ quick: variants.slice(0, 1), full: [...variants] }))
       cluster.simulation.clients.ask(0, ...commands);
       cluster.run(10_000);
       expect(cluster.settled.size).toBe(commands.length);
-      expect(cluster.state(away).index).toBe(0);
+      expect(cluster.state(away).executedCount).toBe(0);
       cluster.sent.length = 0;
       return {
         world: cluster,

@@ -98,7 +98,7 @@ test('[C6] fetched blocks commit by the certificates inside them, also below a g
   const blocks = chain(1, 2, 3, 6);
   const bench = benchMissingBlock(blocks[3] as Block);
   bench.receive({ type: 'BLOCKS', blocks, lastQC: null });
-  expect(bench.state.committed.view).toBe(1);
+  expect(bench.state.lastCommitted.view).toBe(1);
 });
 
 test('executed blocks are reported above a height, oldest first', () => {
@@ -160,11 +160,11 @@ describe('with phases', () => {
     const bench = basicBench({ options: { checkpointEvery: 1 } });
     bench.propose(block1);
     bench.receive({ type: 'DECIDE', certificate: phaseCertificate('commit', block1) });
-    const checkpoint = { height: 1, digest: bench.state.checkpoints.get(1) ?? '' };
+    const checkpoint = { height: 1, digest: bench.state.checkpointDigests.get(1) ?? '' };
     const naming = { ...block2, justify: phaseCertificate('prepare', block1), checkpoint };
     bench.receive({ ...proposalOf(naming), decided: phaseCertificate('commit', block1) });
     bench.receive({ type: 'PRE-COMMIT', certificate: phaseCertificate('prepare', naming) });
-    expect(bench.state.stable?.certificate).toMatchObject({ phase: 'prepare', view: 2 });
+    expect(bench.state.stableCheckpoint?.certificate).toMatchObject({ phase: 'prepare', view: 2 });
   });
 });
 
@@ -193,7 +193,7 @@ test('[E1] a HEARD changes nothing', () => {
 
 test('[K8] each form has its own name, and its replicas follow the switches of the epoch', () => {
   const forms = [hotStuff, basicHotStuff, jolteon];
-  expect(forms.map(({ name, form }) => `${name} ${form?.title}`)).toEqual([
+  expect(forms.map(({ name, variant }) => `${name} ${variant?.title}`)).toEqual([
     'hotstuff Chained',
     'basichotstuff Basic',
     'jolteon Jolteon',

@@ -24,7 +24,7 @@ function grown(count: number, self = r(2)): { giver: HotStuffTestBench; blocks: 
   const giver = newBench(self);
   const blocks: Block[] = [];
   for (let view = 1; view <= count; view++) {
-    const [height, digest] = [...giver.state.checkpoints].at(-1) ?? [];
+    const [height, digest] = [...giver.state.checkpointDigests].at(-1) ?? [];
     const checkpoint = height && digest ? { height, digest } : null;
     const batch = [signedRequest(view, put(`k${view % 3}`, `${view} `.repeat(2_000)))];
     const block = blockOf(view, blocks.at(-1) ?? null, { checkpoint, batch });
@@ -52,7 +52,7 @@ describe('[C15] a checkpoint', () => {
     ['one between two', (digest) => ({ height: 5, digest })],
   ])('is not vouched for when it is %s', (_name, named) => {
     const { giver, blocks } = grown(7);
-    const digest = giver.state.checkpoints.get(4) ?? '';
+    const digest = giver.state.checkpointDigests.get(4) ?? '';
     const block = blockOf(8, blocks.at(-1) as Block, { checkpoint: named(digest) });
     expect(sentVotesOf(giver.propose(block))).toEqual([]);
   });
@@ -65,12 +65,12 @@ describe('[C15] a checkpoint', () => {
     const [proposal] = sentOfType(giver.receive({ type: 'SYNC', sync, asks: false }), 'PROPOSAL');
     expect(proposal?.block.checkpoint).toEqual({
       height: 4,
-      digest: giver.state.checkpoints.get(4),
+      digest: giver.state.checkpointDigests.get(4),
     });
-    expect(giver.state.stable).toBeNull();
+    expect(giver.state.stableCheckpoint).toBeNull();
     const eight = certificate(proposal?.block as Block);
     giver.receive({ type: 'SYNC', sync: { ...sync, highQC: eight }, asks: false });
-    expect(giver.state.stable).toMatchObject({ height: 4, certificate: eight });
+    expect(giver.state.stableCheckpoint).toMatchObject({ height: 4, certificate: eight });
   });
 
   test('of a quorum that differs from its own proves more than f liars: it stops signing', () => {
@@ -86,16 +86,17 @@ describe('[C14] pruning', () => {
   if (isFullSize) {
     test('[K11] keeps a long chain in bounded memory and on a bounded disk', () => {
       const { giver } = grown(201);
-      const { nodes, root, stable, committed, snapshots, checkpoints } = giver.state;
-      expect(stable?.height).toBe(196);
+      const { nodes, root, stableCheckpoint, lastCommitted, snapshots, checkpointDigests } =
+        giver.state;
+      expect(stableCheckpoint?.height).toBe(196);
       expect(root.height).toBe(196 - every);
       expect(nodes.size).toBe(201 - root.height + 1);
-      expect(committed.height).toBe(198);
+      expect(lastCommitted.height).toBe(198);
       expect(blocksOn(giver)).toBe(201 - 196);
       expect(snapshots.size).toBeLessThanOrEqual(1);
-      expect(checkpoints.size).toBe(8);
+      expect(checkpointDigests.size).toBe(8);
       expect([...giver.disk.keys()].filter((key) => key.startsWith('stable/'))).toHaveLength(
-        stable?.snapshot.chunks.length ?? 0,
+        stableCheckpoint?.snapshot.chunks.length ?? 0,
       );
     });
   }
@@ -103,12 +104,12 @@ describe('[C14] pruning', () => {
   test('[CS19] a restart continues from the checkpoint, with the same lock, commit and state', () => {
     const { giver, blocks } = grown(30);
     const again = newBench(r(2), giver.disk);
-    const { committed, index, lock, highQC, view } = giver.state;
-    expect(again.state).toMatchObject({ index, lock, highQC, view });
-    expect(again.state.committed.digest).toBe(committed.digest);
+    const { lastCommitted, executedCount, lock, highQC, view } = giver.state;
+    expect(again.state).toMatchObject({ executedCount, lock, highQC, view });
+    expect(again.state.lastCommitted.digest).toBe(lastCommitted.digest);
     expect(again.service.digest()).toBe(giver.service.digest());
     const last = blocks.at(-1) as Block;
-    const checkpoint = { height: 24, digest: giver.state.checkpoints.get(24) ?? '' };
+    const checkpoint = { height: 24, digest: giver.state.checkpointDigests.get(24) ?? '' };
     expect(sentVotesOf(again.propose(blockOf(31, last, { checkpoint })))).toEqual([[31, r(0)]]);
   });
 
@@ -120,12 +121,12 @@ describe('[C14] pruning', () => {
       sync: { highQC: certificate(stray), decided: null, highTC: null },
       asks: false,
     });
-    expect(giver.state.fetching).not.toBeNull();
+    expect(giver.state.blockFetch).not.toBeNull();
     giver.receive({ type: 'BLOCKS', blocks: [stray], lastQC: null });
     expect([...giver.state.nodes.values()].some(({ view }) => view === 10)).toBe(true);
     let last = blocks[8] as Block;
     for (let view = 11; view < 40; view++) {
-      const [height = 0, digest = ''] = [...giver.state.checkpoints].at(-1) ?? [];
+      const [height = 0, digest = ''] = [...giver.state.checkpointDigests].at(-1) ?? [];
       last = blockOf(view, last, { checkpoint: { height, digest } });
       const proof = { highQC: certificate(last), decided: null, highTC: null };
       giver.receive({ type: 'SYNC', sync: proof, asks: false });
@@ -168,7 +169,7 @@ function served(
 describe('[C15] a state for a replica that is far behind', () => {
   const { giver, blocks } = grown(40);
   const last = blocks.at(-1) as Block;
-  const stable = giver.state.stable as NonNullable<typeof giver.state.stable>;
+  const stable = giver.state.stableCheckpoint as NonNullable<typeof giver.state.stableCheckpoint>;
 
   /** A replica that hears of the last block, and asks for those below. */
   function behind(): { bench: HotStuffTestBench; asks: readonly HotStuffEffect[] } {
@@ -199,9 +200,9 @@ describe('[C15] a state for a replica that is far behind', () => {
     expect(said.filter((type) => type === 'DATA').length).toBe(stable.snapshot.chunks.length);
     expect(stable.snapshot.chunks.length).toBeGreaterThan(8);
     expect(said.at(-1)).toBe('BLOCKS');
-    expect(bench.state.committed.digest).toBe(giver.state.committed.digest);
+    expect(bench.state.lastCommitted.digest).toBe(giver.state.lastCommitted.digest);
     expect(bench.service.digest()).toBe(giver.service.digest());
-    expect(bench.state.index).toBe(giver.state.index);
+    expect(bench.state.executedCount).toBe(giver.state.executedCount);
     expect(blocksOn(bench)).toBe(blocksOn(giver));
     const again = newBench(r(3), bench.disk);
     expect(again.service.digest()).toBe(giver.service.digest());
@@ -211,9 +212,9 @@ describe('[C15] a state for a replica that is far behind', () => {
     const { bench, asks } = behind();
     served(bench, giver, asks, 'DATA');
     giver.timeout('answers');
-    expect(bench.state.fetching?.downloads.sources.get(r(0))?.delivered).toBe(1);
+    expect(bench.state.blockFetch?.downloads.sources.get(r(0))?.deliveredCount).toBe(1);
     const again = newBench(r(3), bench.disk);
-    expect(again.state).toMatchObject({ index: 0, stable: null });
+    expect(again.state).toMatchObject({ executedCount: 0, stableCheckpoint: null });
     served(again, giver, [...again.startEffects, ...again.propose(last)]);
     expect(again.service.digest()).toBe(giver.service.digest());
   });
@@ -247,7 +248,7 @@ describe('[C15] a state for a replica that is far behind', () => {
       sync: { highQC: certificate(blockOf(60, last)), decided: null, highTC: null },
       asks: false,
     });
-    expect(ahead.state.fetching).not.toBeNull();
+    expect(ahead.state.blockFetch).not.toBeNull();
     expect(ahead.receive(proof, ahead.state.fetchPeer)).toEqual([]);
   });
 
@@ -269,7 +270,7 @@ describe('[C15] a state for a replica that is far behind', () => {
     expect(noteEffectsOf(effects)).toEqual([{ note: 'stateRefused', height, from: r(0) }]);
     const asked = [1, 2].flatMap(() => sentOfType(bench.timeout('fetch'), 'FETCH-STATE'));
     expect(asked.flatMap(({ to }) => to)).toEqual([r(1), r(2)]);
-    expect(bench.state.index).toBe(0);
+    expect(bench.state.executedCount).toBe(0);
   });
 
   test('is requested again from all if nothing comes', () => {
@@ -283,6 +284,6 @@ describe('[C15] a state for a replica that is far behind', () => {
     const later = grown(60).giver;
     const asks = [1, 2].flatMap(() => bench.timeout('fetch'));
     served(bench, later, asks);
-    expect(bench.state.stable?.height).toBeGreaterThanOrEqual(52);
+    expect(bench.state.stableCheckpoint?.height).toBeGreaterThanOrEqual(52);
   });
 });

@@ -89,5 +89,5 @@ test('[V1] votes of one view in two phases convict nobody, also for two blocks',
     signedBy(1, said.phaseVote('prepare', 5, 'a')),
     signedBy(1, said.phaseVote('pre-commit', 5, 'b')),
   ];
-  expect(doubleVote?.convicts(parts, verificationContextOf(4))).toBeNull();
+  expect(doubleVote?.provenClaim(parts, verificationContextOf(4))).toBeNull();
 });

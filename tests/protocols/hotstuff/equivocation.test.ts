@@ -66,7 +66,7 @@ test('[HB1] [E1] one of four proposes two blocks: every honest replica sees both
   expect(heard.length).toBeGreaterThan(0);
   const watch = accountabilityOf(threeChainRule).createWatch({
     ...verificationContextOf(4),
-    isSigned: () => true,
+    hasValidSignature: () => true,
   });
   const told = cluster.sent.flatMap(({ to, message }) =>
     to === r(0) && (message.type === 'PROPOSAL' || message.type === 'HEARD')

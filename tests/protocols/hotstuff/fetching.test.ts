@@ -149,7 +149,10 @@ describe('[C13] a replica that lacks a certified block', () => {
     const rival = { ...block2, batch: batch(1) };
     bench.propose({ ...block2, proposer: r(1) }, block2, rival);
     const [given] = sentOfType(bench.receive(answering([block1])), 'VOTE');
-    expect([given?.statement.body.block, bench.state.suspended]).toEqual([digestOf(block2), null]);
+    expect([given?.statement.body.block, bench.state.suspendedProposal]).toEqual([
+      digestOf(block2),
+      null,
+    ]);
   });
 
   test('[C12] [C28] keeps the proposal of any replica where the missing block decides who leads', () => {
@@ -157,14 +160,14 @@ describe('[C13] a replica that lacks a certified block', () => {
     expect(noteLines(bench.propose({ ...block2, proposer: r(1) }))).toContain(
       'viewEntered by=certificate leader=null view=2',
     );
-    expect(bench.state.suspended?.block.proposer).toBe(r(1));
+    expect(bench.state.suspendedProposal?.block.proposer).toBe(r(1));
   });
 
   test('[C12] keeps no proposal of a view that has ended', () => {
     const bench = benchWithBlocks(block2);
-    expect(benchMissingBlock(block2, bench).state.suspended).toBeNull();
+    expect(benchMissingBlock(block2, bench).state.suspendedProposal).toBeNull();
     bench.propose(block2);
-    expect([bench.state.suspended, sentVotesOf(bench.propose(block1))]).toEqual([null, []]);
+    expect([bench.state.suspendedProposal, sentVotesOf(bench.propose(block1))]).toEqual([null, []]);
   });
 
   test('[H4] does not propose before the block of a decision is here', () => {
@@ -231,7 +234,7 @@ describe('[C15] a state', () => {
   function giverAt(view: number) {
     const bench = new HotStuffTestBench({ self: r(0), ...frequentCheckpoints });
     const blocks = growChain(bench, view, limits.chunkCharactersMax);
-    return { bench, blocks, stable: bench.state.stable as StableCheckpoint };
+    return { bench, blocks, stable: bench.state.stableCheckpoint as StableCheckpoint };
   }
   const offerOf = ({ block, certificate: proof }: StableCheckpoint): HotStuffMessage => ({
     type: 'STABLE',
@@ -279,14 +282,14 @@ describe('[C15] a state', () => {
     ]);
     expect(effects).toContainEqual({ type: 'restore', index: 12 });
     expect(bench.state).toMatchObject({
-      index: 12,
-      stable,
-      committed: { digest: digestOf(blocks[11] as Block) },
+      executedCount: 12,
+      stableCheckpoint: stable,
+      lastCommitted: { digest: digestOf(blocks[11] as Block) },
     });
     expect([
       bench.state.nodes.size,
       bench.state.requests.size,
-      [...bench.state.checkpoints],
+      [...bench.state.checkpointDigests],
     ]).toEqual([1, 1, [[12, stable.digest]]]);
     expect(diskKeysOf(bench.disk).filter((key) => key.startsWith('block'))).toEqual([]);
   });
@@ -337,7 +340,7 @@ describe('[C15] a state', () => {
     const bench = after(offerOf(stable));
     const rival = blockOf(30, null);
     benchMissingBlock(rival, bench).propose(rival);
-    expect(bench.state.fetching).toBeNull();
+    expect(bench.state.blockFetch).toBeNull();
   });
 
   test('is offered if the blocks are deleted; [K11] offer, list and pieces come once in a period', () => {
@@ -380,12 +383,12 @@ describe('[C15] a state', () => {
       growChain(bench, 9);
       bench.receive(question, r(3));
       growChain(bench, 521);
-      expect([bench.state.stable?.height, bench.state.root.height]).toEqual([516, 4]);
+      expect([bench.state.stableCheckpoint?.height, bench.state.root.height]).toEqual([516, 4]);
       expect(
         sendLines(bench.receive({ type: 'FETCH-STATE', height: 4, pieces: [0] }, r(1))),
       ).toEqual(['DATA to 1']);
       growChain(bench, 525);
-      expect([bench.state.offered, bench.state.root.height]).toEqual([null, 516]);
+      expect([bench.state.offeredCheckpoint, bench.state.root.height]).toEqual([null, 516]);
     });
   }
 
@@ -415,10 +418,10 @@ describe('[C14] a checkpoint', () => {
   test('[K11] that no block names is kept as a state twice, and as a digest eight times', () => {
     const bench = new HotStuffTestBench({ options: { checkpointEvery: 1 } });
     bench.propose(...chain(...Array.from({ length: 13 }, (_, i) => i + 1)));
-    expect([[...bench.state.snapshots.keys()], [...bench.state.checkpoints.keys()][0]]).toEqual([
-      [9, 10],
-      3,
-    ]);
+    expect([
+      [...bench.state.snapshots.keys()],
+      [...bench.state.checkpointDigests.keys()][0],
+    ]).toEqual([[9, 10], 3]);
   });
 
   test('leaves no piece of a larger state on the disk', () => {
@@ -429,6 +432,9 @@ describe('[C14] a checkpoint', () => {
     const before = count();
     bench.disk.set('stable/0000000000000099', '');
     growChain(bench, 13);
-    expect([before > 1, count()]).toEqual([true, bench.state.stable?.snapshot.chunks.length]);
+    expect([before > 1, count()]).toEqual([
+      true,
+      bench.state.stableCheckpoint?.snapshot.chunks.length,
+    ]);
   });
 });

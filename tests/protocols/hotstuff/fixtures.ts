@@ -70,7 +70,7 @@ export function growChain(bench: HotStuffTestBench, last: number, characters = 1
   const blocks: Block[] = [];
   let parent = bench.state.newestBlocks.at(-1)?.block ?? null;
   for (let view = (parent?.view ?? 0) + 1; view <= last; view++) {
-    const [height, digest] = [...bench.state.checkpoints].at(-1) ?? [];
+    const [height, digest] = [...bench.state.checkpointDigests].at(-1) ?? [];
     const checkpoint = height && digest ? { height, digest } : null;
     const batch = [signedRequest(view, put(`k${view}`, 'v'.repeat(characters)))];
     parent = blockOf(view, parent, { checkpoint, batch });

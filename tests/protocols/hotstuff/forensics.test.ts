@@ -44,7 +44,7 @@ describe('in one view', () => {
   test('[BH13, V2] two of four vote for both blocks: both are named, the honest are not', () => {
     const certificates = [votes([0, 2, 3], vote(7, 'a')), votes([1, 2, 3], vote(7, 'b'))] as const;
     for (const rules of [chained, jolteon]) {
-      expect(rules.conflictOf(...certificates)).toBe('view 7');
+      expect(rules.conflictingSlotOf(...certificates)).toBe('view 7');
       const verdict = judge(rules, { certificates: [...certificates] });
       expect(verdict.verdict).toBe('liars');
       expect(named(verdict)).toEqual(['E2 2', 'E2 3']);
@@ -78,7 +78,7 @@ describe('in two views, three chains', () => {
   const after = votes([1, 2, 3], vote(9, 'x', 4, 3));
 
   test('[E10, V2] replicas that voted against their lock are named', () => {
-    expect(chained.conflictOf(before, after)).toBe('view 5');
+    expect(chained.conflictingSlotOf(before, after)).toBe('view 5');
     for (const certificates of [
       [before, after],
       [after, before],
@@ -91,7 +91,7 @@ describe('in two views, three chains', () => {
 
   test('[V2] commits far apart: the first conflicting certificate is found among the statements at hand', () => {
     const much = votes([0, 1, 2], vote(13, 'z', 12, 11));
-    expect(chained.conflictOf(before, much)).toBeNull();
+    expect(chained.conflictingSlotOf(before, much)).toBeNull();
     const atHand = [
       ...votes([0, 1, 2], vote(12, 'y', 11, 9)),
       ...after,
@@ -107,7 +107,7 @@ describe('in two views, three chains', () => {
     ['upon a later one', vote(9, 'x', 6, 5)],
   ])('[E10] a certificate %s accuses nobody', (_what, body) => {
     const later = votes([1, 2, 3], body);
-    expect(chained.conflictOf(before, later)).toBeNull();
+    expect(chained.conflictingSlotOf(before, later)).toBeNull();
     expect(judge(chained, { certificates: [before, later] })).toMatchObject({
       verdict: 'cannot tell',
       evidence: [],
@@ -121,7 +121,9 @@ describe('in two views, three chains', () => {
   ])('[C6] with %s nothing is committed, and nothing is departed from', (_what, body) => {
     const uncommitted = votes([0, 2, 3], body);
     expect(threeChainRule.committedView(body)).toBeNull();
-    expect(chained.conflictOf(uncommitted, votes([1, 2, 3], vote(11, 'x', 0, 0)))).toBeNull();
+    expect(
+      chained.conflictingSlotOf(uncommitted, votes([1, 2, 3], vote(11, 'x', 0, 0))),
+    ).toBeNull();
   });
 });
 
@@ -131,7 +133,7 @@ describe('in two views, two chains', () => {
   const after = votes([1, 2, 3], vote(9, 'x', 4));
 
   test('[E11, V2] replicas that hid the certificate in their timeouts are named', () => {
-    expect(jolteon.conflictOf(before, after)).toBe('view 6');
+    expect(jolteon.conflictingSlotOf(before, after)).toBe('view 6');
     const atHand = timeouts([1, 2, 3], timeout(8, 4));
     const verdict = judge(jolteon, { certificates: [before, after], atHand });
     expect(verdict.verdict).toBe('liars');
@@ -153,12 +155,12 @@ describe('with phases', () => {
       votes([0, 2, 3], phaseVote('prepare', 5, 'a')),
       votes([1, 2, 3], phaseVote('prepare', 5, 'b')),
     ] as const;
-    expect(basic.conflictOf(...certificates)).toBe('view 5');
+    expect(basic.conflictingSlotOf(...certificates)).toBe('view 5');
     expect(named(judge(basic, { certificates: [...certificates] }))).toEqual(['E2 2', 'E2 3']);
   });
 
   test('[E9, V2] in two views: replicas that voted to commit a block, and to prepare one that conflicts, are named', () => {
-    expect(basic.conflictOf(committed, prepared)).toBe('view 5');
+    expect(basic.conflictingSlotOf(committed, prepared)).toBe('view 5');
     for (const certificates of [
       [committed, prepared],
       [prepared, committed],
@@ -171,7 +173,7 @@ describe('with phases', () => {
 
   test('[E9, V2] two decisions: the votes to prepare against the first are found among the statements at hand', () => {
     const decided = votes([0, 1, 2], phaseVote('commit', 8, 'x', 4));
-    expect(basic.conflictOf(committed, decided)).toBe('view 5');
+    expect(basic.conflictingSlotOf(committed, decided)).toBe('view 5');
     const atHand = [...prepared, signedBy(1, phaseVote('prepare', 6, 'q'))];
     const verdict = judge(basic, { certificates: [committed, decided], atHand });
     expect(verdict.verdict).toBe('liars');
@@ -193,7 +195,7 @@ describe('with phases', () => {
       prepared,
     ],
   ])('[HI3] %s: no conflict, and nobody is accused', (_what, first, second) => {
-    expect(basic.conflictOf(first, second)).toBeNull();
+    expect(basic.conflictingSlotOf(first, second)).toBeNull();
     expect(judge(basic, { certificates: [first, second] })).toMatchObject({ evidence: [] });
   });
 });
@@ -201,7 +203,7 @@ describe('with phases', () => {
 describe('the certificates that prove a decision', () => {
   const of = (rules: Rules, all: readonly Signed<Vote>[][], name: string) =>
     rules
-      .decisionOf(all, { n: 1, digest: digest(name) })
+      .certificatesFor(all, { n: 1, digest: digest(name) })
       .map(([first]) => (first?.body as Vote | undefined)?.view);
 
   const chain = [
@@ -237,13 +239,13 @@ describe('the certificates that prove a decision', () => {
 
   test('[V2] if two ledgers fork, a certificate of one contradicts a certificate of the other', () => {
     const other = [vote(4, 'x', 2, 1), vote(8, 'y', 4, 2), vote(9, 'z', 8, 4), vote(10, 'w', 9, 8)];
-    const ours = chained.decisionOf(chain, { n: 1, digest: digest('a') });
-    const theirs = chained.decisionOf(
+    const ours = chained.certificatesFor(chain, { n: 1, digest: digest('a') });
+    const theirs = chained.certificatesFor(
       other.map((body) => votes([1, 2, 3], body)),
       { n: 1, digest: digest('x') },
     );
     const pairs = ours.flatMap((first) =>
-      theirs.flatMap((second) => chained.conflictOf(first, second) ?? []),
+      theirs.flatMap((second) => chained.conflictingSlotOf(first, second) ?? []),
     );
     expect(pairs).toEqual(['view 5']);
   });

@@ -425,7 +425,7 @@ describe('with phases', () => {
       const bench = basicBench();
       bench.propose(block1);
       const effects = bench.receive({ ...proposalOf(second), decided });
-      return [sentVotesOf(effects).length, bench.state.committed.height];
+      return [sentVotesOf(effects).length, bench.state.lastCommitted.height];
     };
     expect(
       [
@@ -464,7 +464,7 @@ describe('with phases', () => {
     const needs = (height: number) =>
       basicRules.needsEmptyBlock(
         { commandHeight: 1, committedHeight: 0 },
-        { ...basicBench().state, committed: { ...basicBench().state.committed, height } },
+        { ...basicBench().state, lastCommitted: { ...basicBench().state.lastCommitted, height } },
       );
     expect([needs(0), needs(1)]).toEqual([true, false]);
   });
@@ -476,7 +476,7 @@ describe('with phases', () => {
     bench.receive(stage('DECIDE', phaseCertificate('commit', block)));
     bench.request(2);
     bench.timeout('view');
-    expect(basicBench({ disk: bench.disk }).state).toMatchObject({ view: 2, index: 1 });
+    expect(basicBench({ disk: bench.disk }).state).toMatchObject({ view: 2, executedCount: 1 });
   });
 });
 
@@ -519,10 +519,10 @@ test.each([hotStuff, jolteon, basicHotStuff])(
     expect([
       protocol.signed,
       protocol.repliesNeeded(7, []),
-      protocol.reads([]),
+      protocol.readModes([]),
       protocol.operations,
     ]).toEqual([true, 3, [], []]);
-    expect([(await protocol.harness()).protocol, protocol.form?.of]).toEqual([
+    expect([(await protocol.harness()).protocol, protocol.variant?.familyTitle]).toEqual([
       protocol,
       hotStuff.title,
     ]);

@@ -149,7 +149,11 @@ describe('a replica that has stopped signing', () => {
   test('gives no vote for the block that showed it, and says why after a restart', () => {
     const { state, disk } = stoppedBench();
     const { startEffects } = new HotStuffTestBench({ self: r(2), ...frequentCheckpoints, disk });
-    expect([state.vote?.view, state.viewTimerFor, sendLines(startEffects)]).toEqual([7, null, []]);
+    expect([state.lastVote?.view, state.viewTimerFor, sendLines(startEffects)]).toEqual([
+      7,
+      null,
+      [],
+    ]);
     expect(noteLines(startEffects).at(-1)).toBe(`assumptionBroken text=${state.stopped}`);
   });
 });
@@ -180,7 +184,7 @@ describe('[CS19] after a crash a replica', () => {
   test('has the certificates inside its blocks, although it never voted', () => {
     const bench = benchMissingBlock(block2);
     bench.receive({ type: 'BLOCKS', blocks: [block1, block2], lastQC: null });
-    expect(again(bench).state).toMatchObject({ view: 2, highQC: { view: 1 }, lastVoted: 0 });
+    expect(again(bench).state).toMatchObject({ view: 2, highQC: { view: 1 }, lastVotedView: 0 });
   });
 
   test.each(['safety', 'proposal', 'stable', 'stable/0000000000000000', 'block/1/a', 'stopped'])(

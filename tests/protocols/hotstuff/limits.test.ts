@@ -53,7 +53,7 @@ test('[C20] a certificate of timeouts has a quorum of them, however many have co
 
 test('with phases, a proposal proves everything that its leader has committed', () => {
   const { state } = benchWithBlocks(block1, block2, block3, block4, block5);
-  expect(basicRules.provenCommittedHeight(state.committed, state)).toBe(2);
+  expect(basicRules.provenCommittedHeight(state.lastCommitted, state)).toBe(2);
 });
 
 test('[A1] a replica that has stopped signing joins no timeout, and enters no view by them', () => {

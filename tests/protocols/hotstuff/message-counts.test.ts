@@ -28,9 +28,9 @@ test('[CS26] one command, an idle chain: its block, three empty ones, and silenc
   expect(cluster.settled.size).toBe(1);
   expect(proposedIn(cluster)).toBe(4);
   expect(counted(cluster)).toEqual(sumCounts([messagesPer('block', 4), 4]));
-  expect(nonEmpty(cluster.states()).every(({ committed }) => committed.commandHeight === 1)).toBe(
-    true,
-  );
+  expect(
+    nonEmpty(cluster.states()).every(({ lastCommitted }) => lastCommitted.commandHeight === 1),
+  ).toBe(true);
 });
 
 test('Jolteon needs two empty blocks', () => {

@@ -19,19 +19,21 @@ function sorted(
   cluster: HotStuffTestCluster,
   counts = chainedMessageCounts,
 ): Record<string, number> {
-  const sorters = new Map<string, ReturnType<typeof counts.sorter>>();
+  const sorters = new Map<string, ReturnType<typeof counts.createClassifier>>();
   const totals: Record<string, number> = {};
   for (const { from, to, message } of cluster.sent.splice(0)) {
-    const sorter = sorters.get(from) ?? counts.sorter();
+    const sorter = sorters.get(from) ?? counts.createClassifier();
     sorters.set(from, sorter);
-    const kind = sorter.sort(to, message);
+    const kind = sorter.classify(to, message);
     totals[kind] = (totals[kind] ?? 0) + 1;
   }
   return totals;
 }
 
 const decidedIn = (cluster: HotStuffTestCluster): number =>
-  Math.max(...cluster.states().map((state) => chainedMessageCounts.decided(summarize(state))));
+  Math.max(
+    ...cluster.states().map((state) => chainedMessageCounts.decisionCount(summarize(state))),
+  );
 
 describe.each([
   ['chained', hotStuffHarness, chainedMessageCounts],

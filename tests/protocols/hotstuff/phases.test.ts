@@ -59,9 +59,9 @@ describe('[BH1] a view', () => {
       vote: { phase: 'commit' },
       lock: { view: 1 },
     });
-    expect(bench.state.index).toBe(0);
+    expect(bench.state.executedCount).toBe(0);
     const effects = bench.receive(stage('DECIDE', phaseCertificate('commit', one)));
-    expect(bench.state.index).toBe(1);
+    expect(bench.state.executedCount).toBe(1);
     expect(sentOfType(effects, 'NEW-VIEW')).toMatchObject([{ to: [r(2)], view: 2 }]);
   });
 
@@ -92,7 +92,7 @@ describe('[BH7] [H2] a certificate of another phase is refused', () => {
     const effects = bench.receive(stage(type, phaseCertificate(phase, one)));
     expect(noteEffectsOf(effects)).toContainEqual({ note: 'certificateRefused', from: r(2) });
     expect(votesOf(effects)).toEqual([]);
-    expect(bench.state.index).toBe(0);
+    expect(bench.state.executedCount).toBe(0);
   });
 
   test('and one of too few', () => {
@@ -123,7 +123,7 @@ test('[H4] [BH11] the missing block of a decision is fetched, and then executed'
   const effects = bench.receive(stage('DECIDE', phaseCertificate('commit', one)));
   expect(sentOfType(effects, 'FETCH')).toMatchObject([{ block: digestOf(one) }]);
   bench.receive({ type: 'BLOCKS', blocks: [one], lastQC: null });
-  expect(bench.state.index).toBe(1);
+  expect(bench.state.executedCount).toBe(1);
 });
 
 test('[C23] [H6] a replica that gave up the view of a decision learns of it in the next view', () => {

@@ -24,11 +24,11 @@ describe('[C13] [CS21] missing blocks', () => {
   test('[C12] are requested from a signer, and the proposal waits for them', () => {
     const { bench, asked } = behind();
     expect(asked).toMatchObject([{ block: digestOf(blocks[3] as Block), above: 0 }]);
-    expect(bench.state.suspended?.block.view).toBe(5);
+    expect(bench.state.suspendedProposal?.block.view).toBe(5);
     const effects = bench.receive({ type: 'BLOCKS', blocks: blocks.slice(0, 4), lastQC: null });
     expect(sentVotesOf(effects)).toEqual([[5, r(2)]]);
-    expect(bench.state.committed.height).toBe(2);
-    expect(bench.state.fetching).toBeNull();
+    expect(bench.state.lastCommitted.height).toBe(2);
+    expect(bench.state.blockFetch).toBeNull();
   });
 
   test.each<[string, Block[]]>([
@@ -77,7 +77,7 @@ describe('[C13] [CS21] missing blocks', () => {
       );
       due = sentOfType(bench.receive(given as HotStuffMessage), 'FETCH');
     }
-    expect(bench.state.committed.digest).toBe(giver.state.committed.digest);
+    expect(bench.state.lastCommitted.digest).toBe(giver.state.lastCommitted.digest);
   });
 
   test('are ignored if nobody asked for them', () => {
@@ -105,8 +105,8 @@ describe('[CS19] a restart', () => {
     const again = new HotStuffTestBench({ disk: bench.disk });
     const [said] = sentOfType(again.startEffects, 'VOTE');
     expect(said).toMatchObject({ to: [r(1)], statement: { body: { view: 4 } } });
-    expect(again.state).toMatchObject({ view: 4, lastVoted: 4, lock: bench.state.lock });
-    expect(again.state.committed.digest).toBe(bench.state.committed.digest);
+    expect(again.state).toMatchObject({ view: 4, lastVotedView: 4, lock: bench.state.lock });
+    expect(again.state.lastCommitted.digest).toBe(bench.state.lastCommitted.digest);
     expect(again.service.digest()).toBe(bench.service.digest());
     const rival = { ...blockOf(4, blocks[2] as Block), batch: batch(7) };
     expect(sentVotesOf(again.receive(proposalOf(rival), rival.proposer))).toEqual([]);

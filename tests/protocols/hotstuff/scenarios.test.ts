@@ -37,11 +37,11 @@ test('[CS8] a quorum commits, and a replica that is cut off does not until it is
   cluster.writeEach(1);
   cluster.cutOff(3);
   cluster.writeEach(3);
-  expect(cluster.state(3).index).toBe(1);
+  expect(cluster.state(3).executedCount).toBe(1);
   cluster.mend();
   cluster.writeEach(1);
   cluster.run(5_000);
-  expect(cluster.states().map(({ index }) => index)).toEqual([5, 5, 5, 5]);
+  expect(cluster.states().map(({ executedCount }) => executedCount)).toEqual([5, 5, 5, 5]);
   expect(new Set(cluster.digests()).size).toBe(1);
 });
 
@@ -84,7 +84,7 @@ describe('[CS19] restarts', () => {
     cluster.restart(3);
     cluster.writeEach(1);
     cluster.run(5_000);
-    expect(cluster.state(3).committed.height).toBeGreaterThan(150);
+    expect(cluster.state(3).lastCommitted.height).toBeGreaterThan(150);
     expect(new Set(cluster.digests()).size).toBe(1);
   });
 });

@@ -163,7 +163,7 @@ test.each(bySuiteSize({ quick: [4], full: [4, 16, 31] }))(
     const quorum = byzantineQuorum(n);
     const cluster = new Cluster(n);
     for (let i = 0; i < 6; i++) await cluster.write();
-    const heights = [...cluster.states.values()].map(({ committed }) => committed.height);
+    const heights = [...cluster.states.values()].map(({ lastCommitted }) => lastCommitted.height);
     expect(Math.min(...heights)).toBeGreaterThanOrEqual(6);
     for (const texts of nonEmpty(cluster.verified.values())) {
       const proposals = texts.filter((text) => text.includes('"PROPOSAL"'));

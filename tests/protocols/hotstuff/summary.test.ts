@@ -284,7 +284,7 @@ describe('the summary of', () => {
       summary(long).log[0]?.index,
       summary(pruned).snapshotIndex,
     ]).toEqual([logTailMax, 5, 4]);
-    expect(chainedMessageCounts.decided(summary(long))).toBe(logTailMax + 5);
+    expect(chainedMessageCounts.decisionCount(summary(long))).toBe(logTailMax + 5);
   });
 
   test('[C27] collected votes are those of the highest view and last phase that are equal and have no certificate', () => {
@@ -369,10 +369,10 @@ test.each<[HotStuffMessage, number | null, boolean, string]>([
     heavy,
     shape: name === 'VOTE' ? 'granted' : 'request',
   });
-  const sorter = basicMessageCounts.sorter();
-  const sorted = [1, 2, 1].map((to) => sorter.sort(r(to), message));
+  const sorter = basicMessageCounts.createClassifier();
+  const sorted = [1, 2, 1].map((to) => sorter.classify(r(to), message));
   expect(sorted).toEqual([counted, counted, counted === name ? 'again' : counted]);
-  expect([...basicMessageCounts.kinds, ...basicMessageCounts.apart].map(({ id }) => id)).toEqual(
-    expect.arrayContaining(sorted),
-  );
+  expect(
+    [...basicMessageCounts.kinds, ...basicMessageCounts.overheadKinds].map(({ id }) => id),
+  ).toEqual(expect.arrayContaining(sorted));
 });

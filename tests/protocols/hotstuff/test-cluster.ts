@@ -22,7 +22,7 @@ export class HotStuffTestCluster extends TestCluster<HotStuffMessage, HotStuffSt
   }
 
   heights(): number[] {
-    return this.states().map(({ committed }) => committed.height);
+    return this.states().map(({ lastCommitted }) => lastCommitted.height);
   }
 }
 

@@ -22,7 +22,7 @@ function use(
   message: HotStuffMessage,
 ): Exclude<MessageRelevance, object> | number {
   const found = relevanceOf(bench.state, message);
-  return typeof found === 'object' ? found.wanted : found;
+  return typeof found === 'object' ? found.votesNeeded : found;
 }
 
 describe('[C27] a vote', () => {
@@ -47,7 +47,7 @@ describe('[C27] a vote', () => {
     const [first, second] = [one, rival].map((block) =>
       relevanceOf(bench.state, carrying(1, block)),
     );
-    expect(first).not.toMatchObject({ countsFor: (second as { countsFor: string }).countsFor });
+    expect(first).not.toMatchObject({ tallyKey: (second as { tallyKey: string }).tallyKey });
   });
 
   test('[E2] is checked if it contradicts a certificate or another vote of its signer', () => {

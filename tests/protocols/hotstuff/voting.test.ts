@@ -248,15 +248,15 @@ describe('[C7] [C17] executing', () => {
     const two = blockOf(2, one);
     const three = blockOf(3, two);
     bench.propose(one, two, three);
-    expect(bench.state.index).toBe(0);
+    expect(bench.state.executedCount).toBe(0);
     bench.propose(blockOf(4, three));
-    expect(bench.state.index).toBe(1);
+    expect(bench.state.executedCount).toBe(1);
   });
 
   test('[H7] a commit that conflicts with an earlier one stops a replica, also after a restart', () => {
     const bench = new HotStuffTestBench();
     bench.propose(...chain(1, 2, 3, 4));
-    expect(bench.state.committed.height).toBe(1);
+    expect(bench.state.lastCommitted.height).toBe(1);
     const other = blockOf(5, null);
     const six = blockOf(6, other);
     const seven = blockOf(7, blockOf(6, other));

@@ -208,7 +208,7 @@ if (isFullSize) {
     const seat = new Seat(0);
     for (let i = 0; i < 140; i++)
       seat.receive(1, { type: 'Write', version: version(1, longest, `${i}`) });
-    expect(seat.replica.state.versions.bytes).toBeLessThanOrEqual(mergedBytesMax(2));
+    expect(seat.replica.state.versions.totalBytes).toBeLessThanOrEqual(mergedBytesMax(2));
     expect(seat.receive(1, { type: 'Write', version: version(1, longest, 'more') })).toEqual([]);
   });
 }
@@ -229,7 +229,7 @@ test('[NC7] a bucket that needs several messages is repaired part by part', () =
   const isInFirstBucket = (key: string): boolean => {
     const probe = new Seat(0);
     probe.put(1, '', key);
-    return probe.replica.state.versions.digests[0] !== 0;
+    return probe.replica.state.versions.bucketDigests[0] !== 0;
   };
   const keys = Array.from({ length: 400 }, (_, i) => `k${i}`).filter(isInFirstBucket);
   const value = 'x'.repeat(limits.valueCharactersMax);

@@ -11,18 +11,18 @@ import type { OpenFile } from '#protocols/own/calls.ts';
 import { compileRaft } from '#protocols/own/file.ts';
 import type { OwnMessage } from '#protocols/own/messages.ts';
 import { type OwnNote, ownOutline } from '#protocols/own/protocol.ts';
-import { logLengthIn } from '#protocols/own/records.ts';
+import { storedLogLength } from '#protocols/own/records.ts';
 import { sampleSource } from '#protocols/own/sample.ts';
 import type { OwnState } from '#protocols/own/state.ts';
 import { numberedMemberId } from '../../runtime/room/guard/guard-fixture.ts';
 import { sandbox } from '../../runtime/sandbox/sandbox-fixtures.ts';
 import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';
 
-function run(open: OpenFile, seed: number) {
+function run(openFile: OpenFile, seed: number) {
   const unused = () => Promise.reject(new Error('not used'));
   const protocol: Protocol<OwnMessage, OwnState, OwnNote> = {
     ...ownOutline,
-    create: (context) => new OwnReplica(context, { open }),
+    create: (context) => new OwnReplica(context, { openFile }),
     guide: unused,
     harness: unused,
   };
@@ -47,10 +47,10 @@ test('a mistake of the file ends the run with its sentence', () => {
 const self = numberedMemberId(0);
 const other = numberedMemberId(1);
 
-function startedReplica(open: OpenFile): OwnReplica {
+function startedReplica(openFile: OpenFile): OwnReplica {
   const voters = [self, other, numberedMemberId(2)];
   const context = { self, voters, timing: profiles.fast, service: new Service() };
-  const replica = new OwnReplica(context, { open });
+  const replica = new OwnReplica(context, { openFile });
   replica.step({ type: 'start', durable: new Map(), incarnation: 1 });
   replica.step({ type: 'answer', answer: { type: 'flipped', value: 1 } });
   return replica;
@@ -76,7 +76,7 @@ test('a repeated request becomes one entry in each term that its replica leads',
     const command = { op: 'put', key: 'lunch', value: 'soup' } as const;
     const requests = [{ client: clientId(other, '0'.repeat(8)), seq, ackedBelow: 1, command }];
     replica.step({ type: 'request', requests });
-    return logLengthIn(replica.state.records);
+    return storedLogLength(replica.state.diskRecords);
   };
   const vote = (term: number, granted: boolean) =>
     replica.step({ type: 'receive', from: other, message: { type: 'Vote', term, granted } });

@@ -3,7 +3,7 @@ import type { Json } from '#protocols/shared/contract/replica.ts';
 import type { FileStep } from '#protocols/own/calls.ts';
 import { compileRaft } from '#protocols/own/file.ts';
 import type { OwnMessage } from '#protocols/own/messages.ts';
-import { logIn, logWrites } from '#protocols/own/records.ts';
+import { readStoredLog, logWrites } from '#protocols/own/records.ts';
 import { sampleSource } from '#protocols/own/sample.ts';
 import { isFullSize } from '../../setup/suite-size.ts';
 import {
@@ -28,7 +28,7 @@ function afterCrash(first: string, change: string) {
   for (const write of steps.flatMap(({ writes }) => writes)) {
     if (write.type === 'put') records.set(write.key, write.value);
   }
-  const next = open({ ...testFileSetting, records });
+  const next = open({ ...testFileSetting, diskRecords: records });
   const restart = next.call({ type: 'start' });
   next.close();
   return {
@@ -67,7 +67,7 @@ describe('the disk', () => {
       first,
       `saved.term = 5;\nsaved.log[1] = { term: 5, command: 'c5' };`,
     );
-    expect(step.logChanges).toEqual([{ kept: 1, added: [entry(5)] }]);
+    expect(step.logChanges).toEqual([{ keptCount: 1, addedEntries: [entry(5)] }]);
     expect(step.writes).toHaveLength(3);
   });
 
@@ -78,8 +78,8 @@ describe('the disk', () => {
       [`saved.log.push({ term: 2, command: 'c2' })`, 300],
       ['saved.log.splice(100, 1)', 299],
       [`saved.log.splice(100, Infinity, ...Array(200).fill({ term: 2, command: 'c2' }))`, 100],
-    ])('stores %s at once', (change, kept) => {
-      expect(afterCrash(long, change).step.logChanges).toMatchObject([{ kept }]);
+    ])('stores %s at once', (change, keptCount) => {
+      expect(afterCrash(long, change).step.logChanges).toMatchObject([{ keptCount }]);
     });
 
     test('stores a change far from the end at once if an Append asks for it, and else soon', () => {
@@ -93,8 +93,8 @@ describe('the disk', () => {
       const appended = file.call({ type: 'message', from: 2, message });
       const later = Array.from({ length: 20 }, () => file.call({ type: 'timer', name: 'a' }));
       file.close();
-      expect(appended.logChanges).toMatchObject([{ kept: 99 }]);
-      expect(later.flatMap(({ logChanges }) => logChanges)).toMatchObject([{ kept: 199 }]);
+      expect(appended.logChanges).toMatchObject([{ keptCount: 99 }]);
+      expect(later.flatMap(({ logChanges }) => logChanges)).toMatchObject([{ keptCount: 199 }]);
     });
   });
 
@@ -108,7 +108,7 @@ describe('the disk', () => {
       '{ log: [{ term: 0, command: null }] }',
       `saved.log.push({ term: 1, command: 'c1' })`,
     );
-    expect(logIn(records)).toEqual([entry(1)]);
+    expect(readStoredLog(records)).toEqual([entry(1)]);
     expect(saved).toEqual({ log: [{ term: 0, command: null }, entry(1)] });
   });
 
@@ -194,13 +194,13 @@ test('a call that fails keeps its prints and lines, and sends nothing', () => {
   const source = `console.log('votes', new Set([1]));\nsend(2, { type: 'Vote', term: 1, granted: true });\nnull.a;\n1;`;
   const step = compileRaft(sandbox, source)(testFileSetting).call({ type: 'start' });
   expect(step.actions).toEqual([{ type: 'print', text: 'votes [1]', line: 1 }]);
-  expect(step.lines).toEqual([1, 2, 3]);
+  expect(step.linesRun).toEqual([1, 2, 3]);
 });
 
 test('a message has the line of its send, and status() is not among the lines that ran', () => {
   const source = `${status}\nconst one = () => 1;\nsend(2, {\n  type: 'Vote', term: one(), granted: true,\n});`;
   const step = compileRaft(sandbox, source)(testFileSetting).call({ type: 'start' });
-  expect(step).toMatchObject({ actions: [{ type: 'send', line: 3 }], lines: [2, 3] });
+  expect(step).toMatchObject({ actions: [{ type: 'send', line: 3 }], linesRun: [2, 3] });
 });
 
 if (isFullSize) {
@@ -215,7 +215,10 @@ if (isFullSize) {
     const puts = logWrites(0, log).flatMap((write) =>
       write.type === 'put' ? [[write.key, write.value] as const] : [],
     );
-    const file = compileRaft(sandbox, sampleSource)({ ...testFileSetting, records: new Map(puts) });
+    const file = compileRaft(
+      sandbox,
+      sampleSource,
+    )({ ...testFileSetting, diskRecords: new Map(puts) });
     expect(file.call({ type: 'start' }).failure).toBeNull();
     const message = {
       type: 'Append',

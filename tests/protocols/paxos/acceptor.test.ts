@@ -76,7 +76,7 @@ describe.each([paxos, multiPaxos, fastPaxos])('$title', (protocol) => {
     const bench = new PaxosTestBench(protocol);
     bench.receive(2, accept(2, 1, [X]));
     bench.receive(0, accept(3, 1, [Y]));
-    expect(bench.restarted().state.accepted.values()).toMatchObject([{ ballot: 3, value: Y }]);
+    expect(bench.restarted().state.acceptedVotes.values()).toMatchObject([{ ballot: 3, value: Y }]);
   });
 
   test('[SP12] [K11] one replica gets a large vote three times in a period, whatever its ballots; another gets it too', () => {
@@ -191,7 +191,7 @@ describe('with a leader', () => {
     expect(bench.receive(2, accept(2, 1, [])).sent).toMatchObject([
       accepted(2, 1, { count: 0, last: 1 }),
     ]);
-    expect(bench.state.accepted.entries().map(([slot]) => slot)).toEqual([2, window + 1]);
+    expect(bench.state.acceptedVotes.entries().map(([slot]) => slot)).toEqual([2, window + 1]);
   });
 
   test('[SP12] [K11] asking from another slot on brings no large vote once more', () => {

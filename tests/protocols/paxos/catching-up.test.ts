@@ -83,7 +83,7 @@ describe('a replica that lacks decisions', () => {
     bench.receive(0, { ...first, of: 5 });
     expect(bench.receive(0, first).sent).toMatchObject([fetch(1, 2, 10, 80_000)]);
     bench.receive(0, decided(vote(1, 2, X), vote(2, 2, Y)));
-    expect([bench.receive(0, first).effects, bench.state.incoming]).toEqual([[], null]);
+    expect([bench.receive(0, first).effects, bench.state.incomingSnapshot]).toEqual([[], null]);
   });
 
   test.each([
@@ -103,8 +103,8 @@ describe('a replica that lacks decisions', () => {
     for (const slot of [2, 4]) bench.receive(2, accept(2, slot, [Y]));
     bench.receive(0, decided(vote(2, 2, Y), vote(3, 2, noop)));
     expect(bench.receive(0, pieces().whole).of('Prepare')).toMatchObject([prepare(4, 4)]);
-    const { accepted, promises, decided: known } = bench.state;
-    expect([accepted.keys(), [...promises.keys()], known.keys()]).toEqual([[4], [4], [3]]);
+    const { acceptedVotes, promises, decisions: known } = bench.state;
+    expect([acceptedVotes.keys(), [...promises.keys()], known.keys()]).toEqual([[4], [4], [3]]);
   });
 
   test('polls the others although a question is on its way, but not while a snapshot arrives', () => {
@@ -135,7 +135,7 @@ describe('a replica that lacks decisions', () => {
     const bench = followerBench(fastPaxos);
     bench.write();
     expect(bench.receive(0, pieces().whole).of('Propose')).toMatchObject([{ vote: { slot: 3 } }]);
-    expect([...bench.state.tallies.keys()]).toEqual([3]);
+    expect([...bench.state.fastVoteTallies.keys()]).toEqual([3]);
   });
 
   test('[MP8] steps down if it leads', () => {

@@ -61,14 +61,14 @@ describe('[MP7] execution', () => {
         vote(limits.slotsUndecidedMax + 1, 3, X),
       ),
     );
-    expect(bench.state.decided.values()).toEqual([vote(2, 3, X)]);
+    expect(bench.state.decisions.values()).toEqual([vote(2, 3, X)]);
   });
 
   test('[K11] the promise and the vote of a decided slot leave the memory', () => {
     const bench = new PaxosTestBench(paxos);
     bench.receive(2, accept(2, 1, [Y]));
     bench.receive(2, decided(vote(1, 2, Y)));
-    expect([bench.state.promises.size, bench.state.accepted.size]).toEqual([0, 0]);
+    expect([bench.state.promises.size, bench.state.acceptedVotes.size]).toEqual([0, 0]);
   });
 });
 
@@ -92,8 +92,11 @@ describe('the disk', () => {
     expect([notes, replies]).toEqual([[{ note: 'recovered', slot: 2, votes: 1 }], []]);
     expect(set).toEqual({ election: [300, 600], [timers.leaderHeard]: [300, 300] });
     expect([again.service.digest(), again.state.currentTerm]).toEqual([bench.service.digest(), 2]);
-    expect([again.state.accepted.values(), again.state.decided.size]).toEqual([[vote(3, 2, Y)], 2]);
-    expect(again.state.actions.map(({ did, vote: { slot } }) => `${did} ${slot}`)).toEqual([
+    expect([again.state.acceptedVotes.values(), again.state.decisions.size]).toEqual([
+      [vote(3, 2, Y)],
+      2,
+    ]);
+    expect(again.state.ballotActions.map(({ kind, vote: { slot } }) => `${kind} ${slot}`)).toEqual([
       'accept 3',
       'promise 3',
     ]);
@@ -102,7 +105,7 @@ describe('the disk', () => {
 
   test('a first start has nothing to tell', () => {
     const bench = new PaxosTestBench(paxos);
-    expect([groupEffects(bench.startEffects).notes, bench.state.actions]).toEqual([[], []]);
+    expect([groupEffects(bench.startEffects).notes, bench.state.ballotActions]).toEqual([[], []]);
   });
 
   test('without a leader, a restart restores only the promises of undecided slots', () => {
@@ -125,7 +128,7 @@ describe('the disk', () => {
       diskKeyOf('slot', 3),
       'snapshot',
     ]);
-    expect(bench.state.decided.keys()).toEqual([2]);
+    expect(bench.state.decisions.keys()).toEqual([2]);
     expect(bench.restarted().service.digest()).toBe(bench.service.digest());
     const acknowledged = {
       taker: 2,
@@ -136,7 +139,7 @@ describe('the disk', () => {
     expect(bench.restarted().state).toMatchObject({
       decidedUpTo: 4,
       lastApplied: 4,
-      stopped: null,
+      stopReason: null,
     });
   });
 

@@ -59,7 +59,7 @@ test('[FP2] an acceptor votes once in a step, also after a restart', () => {
   cluster.restart(3);
   cluster.sendHeartbeats(0);
   cluster.deliver(second);
-  expect([cluster.state(3).accepted.get(1)?.value.taker, cluster.inFlight]).toEqual([1, []]);
+  expect([cluster.state(3).acceptedVotes.get(1)?.value.taker, cluster.inFlight]).toEqual([1, []]);
 });
 
 test('[FPS2] [FP4] a value that may be chosen wins against the fixed order', () => {
@@ -136,9 +136,9 @@ test('[FPS7] [FP7] if the second step collides too, the coordinator takes its vo
   ]) {
     for (const one of from) cluster.pass('Vote', one, to as number);
   }
-  expect(new Set(cluster.all.map((i) => cluster.state(i).accepted.get(1)?.value.taker)).size).toBe(
-    2,
-  );
+  expect(
+    new Set(cluster.all.map((i) => cluster.state(i).acceptedVotes.get(1)?.value.taker)).size,
+  ).toBe(2);
   cluster.deliverAll();
-  expect(cluster.state(0).decided.get(1)?.step).toBe(2);
+  expect(cluster.state(0).decisions.get(1)?.step).toBe(2);
 });

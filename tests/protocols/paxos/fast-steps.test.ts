@@ -77,7 +77,7 @@ describe('an acceptor', () => {
     bench.receive(2, accept(2, 1, [], { anyFrom: 3 }));
     expect(bench.receive(2, propose(one)).effects).toEqual([]);
     bench.receive(0, { type: 'Vote', vote: one });
-    expect(bench.state.tallies.size).toBe(0);
+    expect(bench.state.fastVoteTallies.size).toBe(0);
   });
 
   test('[FP1] casts no fast vote unless the coordinator of its promise has allowed that', () => {
@@ -98,7 +98,7 @@ describe('an acceptor', () => {
     expect(bench.receive(3, propose(vote(1, 2, Y))).sent).toEqual([
       { type: 'Decided', votes: [], decidedUpTo: 1, to: [3] },
     ]);
-    expect(bench.state.tallies.size).toBe(0);
+    expect(bench.state.fastVoteTallies.size).toBe(0);
   });
 
   test('[FP3] counts distinct acceptors, and forgets their votes with a new ballot', () => {
@@ -193,7 +193,7 @@ describe('the coordinator', () => {
     expect(votes(bench, [Y, X, ownValue, Y]).of('Accept')).toMatchObject([
       { slot: 1, values: [X], to: all },
     ]);
-    expect(bench.state.accepted.get(1)).toEqual(vote(1, 1, X, 1));
+    expect(bench.state.acceptedVotes.get(1)).toEqual(vote(1, 1, X, 1));
   });
 
   test('[MP8] goes on leading when a fast step decides a value that it has not proposed', () => {

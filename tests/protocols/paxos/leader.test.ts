@@ -266,7 +266,7 @@ describe('[MP8] a follower', () => {
   ])('fetches %s', (_, slot, news) => {
     const bench = followerBench();
     bench.receive(2, accept(2, slot, [X]));
-    expect([bench.receive(2, news).names, bench.state.decided.size]).toEqual([['Fetch'], 0]);
+    expect([bench.receive(2, news).names, bench.state.decisions.size]).toEqual([['Fetch'], 0]);
   });
 
   test('takes news only from the owner of their ballot', () => {

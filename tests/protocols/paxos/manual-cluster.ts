@@ -56,8 +56,8 @@ export class ManualPaxosCluster {
 
   /** The values of the slots that `i` has executed; `-` is a no-op. */
   log(i: number): string {
-    const { decided, decidedUpTo } = this.state(i);
-    const votes = decided.entries().flatMap(([slot, vote]) => (slot <= decidedUpTo ? vote : []));
+    const { decisions, decidedUpTo } = this.state(i);
+    const votes = decisions.entries().flatMap(([slot, vote]) => (slot <= decidedUpTo ? vote : []));
     const texts = votes
       .sort((a, b) => a.slot - b.slot)
       .map(({ value }) =>

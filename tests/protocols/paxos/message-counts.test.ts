@@ -14,8 +14,8 @@ function measured(cluster: ManualPaxosCluster, decide: () => void) {
 }
 
 describe.each([3, 5, 7])('with %i replicas', (n) => {
-  const formula = ({ counts }: PaxosProtocol, which = 0) =>
-    sumCounts([counts?.formulas[which]?.perDecision(n) ?? {}, decisions]);
+  const formula = ({ messageCounts }: PaxosProtocol, which = 0) =>
+    sumCounts([messageCounts?.formulas[which]?.perDecision(n) ?? {}, decisions]);
   const decide = (cluster: ManualPaxosCluster, contact: number) => () => {
     cluster.write(contact, 'x');
     cluster.deliverAll();

@@ -36,7 +36,7 @@ test('[MPS2] [MP7] a chosen slot above a gap is neither executed nor answered', 
   cluster.drop();
   cluster.write(0, 'b');
   cluster.deliverAll();
-  expect([cluster.state(0).decided.has(2), cluster.log(0), cluster.replies]).toEqual([
+  expect([cluster.state(0).decisions.has(2), cluster.log(0), cluster.replies]).toEqual([
     true,
     '',
     [],
@@ -70,7 +70,7 @@ test('[MP8] a leader that learns another value for its slot announces nothing mo
   cluster.deliverAll([2, 3, 4]);
   const votes = cluster
     .state(2)
-    .decided.entries()
+    .decisions.entries()
     .map(([, vote]) => vote);
   cluster.deliver({
     from: 2,
@@ -130,7 +130,7 @@ test('[MPS6] a command that is chosen and sent again has two slots, and executes
 test('[MPS7] [MP5] a full window waits, and a new leader proposes all of it in one message', () => {
   const cluster = led();
   for (let i = 0; i <= limits.appendsInFlightMax; i++) cluster.write(0, 'x');
-  expect(cluster.state(0).queues.size).toBe(1);
+  expect(cluster.state(0).requestQueues.size).toBe(1);
   cluster.delay([0, 1]);
   cluster.crash(0);
   cluster.sent.length = 0;

@@ -246,7 +246,7 @@ describe('[SP11] turns and quotas', () => {
       { type: 'refused', reason: 'overloaded', seq: ofOneMember + 1 },
     ]);
     expect(bench.write().effects).toEqual([]);
-    expect(bench.state.unanswered.size).toBe(ofOneMember + 1);
+    expect(bench.state.unansweredRequests.size).toBe(ofOneMember + 1);
   });
 
   test('[K11] a replica that forwards for many members fills only its own quota', () => {
@@ -298,7 +298,7 @@ describe('[MP16] a contact', () => {
     const bench = followerBench();
     bench.write();
     bench.timeout(timers.election);
-    expect(bench.state.queues.size).toBe(0);
+    expect(bench.state.requestQueues.size).toBe(0);
     expect(bench.receive(2, accept(2, 1, [])).of('ForwardRequests')).toHaveLength(1);
   });
 
@@ -327,10 +327,9 @@ describe('[MP16] a contact', () => {
     const bench = new PaxosTestBench(multiPaxos);
     bench.stand();
     bench.receive(0, forwarded(X));
-    expect([bench.receive(2, accept(2, 1, [])).names, bench.state.unanswered.size]).toEqual([
-      ['Accepted'],
-      0,
-    ]);
+    expect([bench.receive(2, accept(2, 1, [])).names, bench.state.unansweredRequests.size]).toEqual(
+      [['Accepted'], 0],
+    );
   });
 
   test('forwards a flood a few messages ahead, so that a word is among the next', () => {
@@ -361,9 +360,9 @@ describe('[MP16] a contact', () => {
       bench.write(words(1_024, 10 + client));
       bench.timeout(timers.forward);
     }
-    expect(bench.state.unanswered.size).toBe(limits.requestsWaitingMax);
+    expect(bench.state.unansweredRequests.size).toBe(limits.requestsWaitingMax);
     bench.write();
-    const kept = [...bench.state.unanswered.values()];
+    const kept = [...bench.state.unansweredRequests.values()];
     expect([kept.length, kept.at(-1)]).toEqual([
       limits.requestsWaitingMax / 2,
       ownValue.requests[0],

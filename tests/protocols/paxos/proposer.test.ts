@@ -147,7 +147,7 @@ describe('[SP7] a lost ballot', () => {
     ['without a higher promise', refused(1, 1)],
   ])('a refusal %s changes nothing', (_, message) => {
     const bench = preparing();
-    expect([bench.receive(0, message).effects, bench.state.highestSeen]).toEqual([[], 0]);
+    expect([bench.receive(0, message).effects, bench.state.highestSeenBallot]).toEqual([[], 0]);
   });
 
   test('a ballot of another begins the wait again; one for a later slot does not', () => {

@@ -88,15 +88,15 @@ test.each([
   if (restarts) cluster.restart(0);
   cluster.pass('Accept', 1, 0);
   expect(cluster.take('Refused', 0, 1).message).toMatchObject({ ballot: 1, promised: 2 });
-  expect(cluster.state(0).accepted.size).toBe(0);
+  expect(cluster.state(0).acceptedVotes.size).toBe(0);
 });
 
 test('[SP2] an acceptor accepts a ballot whose Prepare it has not seen, and promises it', () => {
   const cluster = proposedX();
   cluster.pass('Accept', 1, 2);
-  expect([cluster.state(2).accepted.get(1)?.ballot, cluster.state(2).promises.get(1)]).toEqual([
-    1, 1,
-  ]);
+  expect([cluster.state(2).acceptedVotes.get(1)?.ballot, cluster.state(2).promises.get(1)]).toEqual(
+    [1, 1],
+  );
 });
 
 test('[SPS8] [SP3] [SP6] a repeated promise or acceptance counts once', () => {
@@ -167,6 +167,6 @@ test('a replica with a damaged disk does not vote', () => {
   cluster.disks[0]?.set('promise/0000000000000001', 'one');
   cluster.restart(0);
   cluster.pass('Accept', 1, 0);
-  expect(cluster.state(0).stopped).toContain('promise/');
+  expect(cluster.state(0).stopReason).toContain('promise/');
   expect(cluster.inFlight.filter(({ from }) => from === 0)).toEqual([]);
 });

@@ -160,10 +160,10 @@ describe('the summary of a replica', () => {
     expect(details(bench)?.deeds.map(({ slot }) => slot)).toEqual(
       Array.from({ length: ballotActionsMax }, (_, i) => 101 - ballotActionsMax + i),
     );
-    expect([details(bench)?.steps, bench.state.actions.length <= 2 * ballotActionsMax]).toEqual([
-      2,
-      true,
-    ]);
+    expect([
+      details(bench)?.steps,
+      bench.state.ballotActions.length <= 2 * ballotActionsMax,
+    ]).toEqual([2, true]);
     expect(v.parse(fastPaxos.detail ?? v.never(), detail)).toEqual(detail);
   });
 
@@ -229,7 +229,11 @@ describe('messages', () => {
   test.each(messages)('%# on screens and in counts', (message, summary, kinds) => {
     const { name, term, shape, heavy } = summarizeMessage(message);
     expect(`${name} ${term} ${shape} ${heavy ? 'heavy' : 'light'}`).toBe(summary);
-    expect(forms.map(({ counts }) => counts?.sorter().sort(r(0), message)).join(' ')).toBe(kinds);
+    expect(
+      forms
+        .map(({ messageCounts }) => messageCounts?.createClassifier().classify(r(0), message))
+        .join(' '),
+    ).toBe(kinds);
   });
 
   test.each(messages)('%# comes back from its binary form as it was', (message) => {
@@ -241,32 +245,32 @@ describe('messages', () => {
   });
 
   test('the formulas of the three forms', () => {
-    expect(forms.map(({ counts }) => counts?.formulas.map(({ text }) => text))).toEqual([
-      ['5(n − 1)'],
-      ['3(n − 1)', '2(n − 1)'],
-      ['(n − 1)(n + 1)'],
-    ]);
+    expect(
+      forms.map(({ messageCounts }) => messageCounts?.formulas.map(({ text }) => text)),
+    ).toEqual([['5(n − 1)'], ['3(n − 1)', '2(n − 1)'], ['(n − 1)(n + 1)']]);
   });
 
   test('a Decided belongs to its decision only if an acceptance caused it', () => {
-    const sorter = paxos.counts?.sorter();
+    const sorter = paxos.messageCounts?.createClassifier();
     const kinds = [accepted(2, 1), prepare(2), null].map((message) => {
-      sorter?.begin(message && { from: r(0), message });
-      return sorter?.sort(r(0), decided(one));
+      sorter?.beginStep(message && { from: r(0), message });
+      return sorter?.classify(r(0), decided(one));
     });
     expect(kinds).toEqual(['Decided', 'fetch', 'fetch']);
   });
 
   test('each form lists the kinds that it counts, and counts slots as decisions', () => {
-    const ids = forms.map(({ counts }) =>
-      [counts?.kinds, counts?.apart].map((list) => list?.map(({ id }) => id).join(' ')),
+    const ids = forms.map(({ messageCounts }) =>
+      [messageCounts?.kinds, messageCounts?.overheadKinds].map((list) =>
+        list?.map(({ id }) => id).join(' '),
+      ),
     );
     expect(ids).toEqual([
       ['Prepare Promise Accept Accepted Decided', 'ballot heartbeat fetch client'],
       ['Accept Accepted Commit', 'ballot heartbeat fetch client'],
       ['Propose Vote', 'ballot heartbeat classic fetch client'],
     ]);
-    expect(paxos.counts?.decided({ ...shown(leaderBench()), commitIndex: 7 })).toBe(7);
+    expect(paxos.messageCounts?.decisionCount({ ...shown(leaderBench()), commitIndex: 7 })).toBe(7);
   });
 
   test.each(messages)('[K7] %# passes the schema, but not with a field more or less', (message) => {
@@ -302,9 +306,9 @@ test('the three forms: unsigned, one answer is enough, and only Multi-Paxos read
       accountability: null,
       operations: [],
       votersMin: 1,
-      form: { of: 'Paxos' },
+      variant: { familyTitle: 'Paxos' },
     });
-    expect([form.repliesNeeded(5, []), form.quorum(5), form.reads([])]).toEqual([
+    expect([form.repliesNeeded(5, []), form.quorum(5), form.readModes([])]).toEqual([
       1,
       3,
       readsOutside ? ['index', 'lease', 'local'] : [],
@@ -314,7 +318,7 @@ test('the three forms: unsigned, one answer is enough, and only Multi-Paxos read
       readsOutside,
     ]);
   }
-  expect(forms.map(({ form }) => form?.title)).toEqual([
+  expect(forms.map(({ variant }) => variant?.title)).toEqual([
     'Single-decree',
     'Multi-Paxos',
     'Fast Paxos',
@@ -360,6 +364,6 @@ test.each<[PaxosNote, string]>([
   [{ note: 'operationRefused', operation: 'toss' }, 'warning null null'],
 ])('the event %j has a whole sentence, a tone, a decision and a topic', (note, expected) => {
   const told = paxosEvents.describe(note, { who: r(1), nameOf: () => 'Ana', waited: '' });
-  expect(`${told?.tone} ${told?.decision} ${told?.topic}`).toBe(expected);
+  expect(`${told?.tone} ${told?.decisionKey} ${told?.dedupeKey}`).toBe(expected);
   expect(present(told).text).not.toMatch(/[{}]|undefined/);
 });

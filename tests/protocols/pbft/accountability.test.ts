@@ -27,7 +27,7 @@ const verification = verificationContextOf(4);
 const [a, b] = ['a', 'b'].map((name) => shortDigest(digest(name)));
 
 const convicts = (id: string, parts: readonly Part[]): string | null | undefined =>
-  accountability.kinds.find((kind) => kind.id === id)?.convicts(parts, verification);
+  accountability.kinds.find((kind) => kind.id === id)?.provenClaim(parts, verification);
 
 const seen = certificate(0, 1, 'a');
 const V = [0, 1, 2].map((i) => signedBy(i, viewChange(1)));
@@ -141,7 +141,12 @@ test('proposals and votes have a subject, and only COMMITs decide', () => {
     null,
     null,
   ]);
-  expect(bodies.map(accountability.decidedBy)).toEqual([null, `2 1 ${digest('a')}`, null, null]);
+  expect(bodies.map(accountability.decisionKeyOf)).toEqual([
+    null,
+    `2 1 ${digest('a')}`,
+    null,
+    null,
+  ]);
 });
 
 test('a summary lists the proposals whose batch is known', () => {
@@ -166,7 +171,7 @@ describe('certificates', () => {
 
   test('of a decision are the COMMITs of its slot', () => {
     const all = [[], prepares, of(commit(0, 2, 'a')), decided];
-    expect(accountability.decisionOf(all, { n: 1, digest: digest('a') })).toEqual([decided]);
+    expect(accountability.certificatesFor(all, { n: 1, digest: digest('a') })).toEqual([decided]);
   });
 
   test.each([commit(1, 1, 'a'), commit(0, 2, 'a'), commit(0, 1, 'b'), prepare(0, 1, 'a')])(
@@ -188,16 +193,16 @@ describe('certificates', () => {
       [decided, other],
       [other, decided],
     ] as const) {
-      expect(accountability.conflictOf(...pair)).toBeNull();
+      expect(accountability.conflictingSlotOf(...pair)).toBeNull();
       expect(accountability.findCulprits(pair, [], verification)).toMatchObject({
         evidence: [],
-        because: expect.stringMatching(/^the(se| two)/),
+        explanation: expect.stringMatching(/^the(se| two)/),
       });
     }
   });
 
   test('[PI1] conflict if they have two digests for one slot, in any views', () => {
-    expect(accountability.conflictOf(decided, of(commit(3, 1, 'b')))).toBe('slot 1');
+    expect(accountability.conflictingSlotOf(decided, of(commit(3, 1, 'b')))).toBe('slot 1');
   });
 
   describe('[V2] of views 1 and 3', () => {
@@ -220,7 +225,7 @@ describe('certificates', () => {
       expect(verdictWith(dropping(1), dropping(4), keeping)).toEqual({
         verdict: 'cannot tell',
         evidence: [],
-        because: expect.stringContaining('no NEW-VIEW'),
+        explanation: expect.stringContaining('no NEW-VIEW'),
       });
     });
   });

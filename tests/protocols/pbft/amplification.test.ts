@@ -79,7 +79,7 @@ test('[K11] [P22] a late view change is answered with the NEW-VIEW only a few ti
   const bench = new PbftTestBench();
   const V = [0, 1, 2].map((i) => viewChange(r(i), 1));
   bench.receive(messageWith(newView(1, V)), r(1));
-  expect([bench.state.view, bench.state.active]).toEqual([1, true]);
+  expect([bench.state.view, bench.state.isViewActive]).toEqual([1, true]);
   const late = messageWith(viewChange(r(3), 1));
   expect(brought(bench, late, 100, 2)).toBe(limits.newViewsAnsweredMax);
 });

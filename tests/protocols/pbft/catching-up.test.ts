@@ -111,11 +111,13 @@ if (isFullSize) {
   test('[K11] old states are kept only while a replica is away, and no more than two stretches', () => {
     const cluster = new PbftTestCluster(4, { network, checkers: 'off' });
     cluster.writeOn(100);
-    expect(cluster.state(0).past.map(({ decided }) => decided.size)).toEqual([0]);
+    expect(cluster.state(0).historySegments.map(({ decisions }) => decisions.size)).toEqual([0]);
     cluster.cutOff(3);
     cluster.writeOn(300);
-    const { past } = cluster.state(0);
-    expect(past.length).toBe(2);
-    expect(past.reduce((sum, { decided }) => sum + decided.size, 0)).toBeLessThan(150);
+    const { historySegments } = cluster.state(0);
+    expect(historySegments.length).toBe(2);
+    expect(historySegments.reduce((sum, { decisions }) => sum + decisions.size, 0)).toBeLessThan(
+      150,
+    );
   });
 }

@@ -67,7 +67,7 @@ describe('a checkpoint', () => {
       const effects = bench.receive({ type: 'STABLE', checkpoints });
       expect(noteEffectsOf(effects)).toEqual([{ note: 'proofRefused', from: r(3) }]);
     }
-    expect(bench.state.proven).toBeNull();
+    expect(bench.state.provenCheckpoint).toBeNull();
   });
 
   test('[P2] covers the client table, the last use of each session, the end of the epoch and the number of commands', () => {
@@ -106,7 +106,7 @@ describe('a checkpoint', () => {
   test('stops this replica if a quorum has another digest', () => {
     const bench = executed(2);
     for (const i of [0, 2, 3]) bench.receive(messageWith(checkpoint(r(i), 2, 'f'.repeat(64))));
-    expect(bench.state.stopped).not.toBeNull();
+    expect(bench.state.stopReason).not.toBeNull();
     expect(sentOfType(bench.decide(3, batch(3)), 'PREPARE')).toEqual([]);
   });
 });
@@ -216,7 +216,7 @@ describe('after a crash', () => {
     expect(sentOfType(again.startEffects, 'VIEW-CHANGE')[0]?.statement.body).toEqual(
       present(said).statement.body,
     );
-    expect(again.state.active).toBe(false);
+    expect(again.state.isViewActive).toBe(false);
   });
 
   test('[P22] a new primary sends the same NEW-VIEW again, whatever it has received since', () => {
@@ -243,9 +243,9 @@ describe('after a crash', () => {
     bench.step({ type: 'request', requests: batch(9) });
     bench.timeout('request');
     for (const i of [2, 3]) bench.receive(messageWith(viewChange(r(i), 1, ahead)), r(i));
-    expect(bench.state.lastProposed).toBe(33);
+    expect(bench.state.lastProposedSlot).toBe(33);
     expect(bench.disk.has('pre/0000000000000033')).toBe(false);
-    expect(new PbftTestBench({ disk: bench.disk }).state.lastProposed).toBe(33);
+    expect(new PbftTestBench({ disk: bench.disk }).state.lastProposedSlot).toBe(33);
   });
 
   test('[P11] it continues from its stable checkpoint', () => {
@@ -264,7 +264,7 @@ describe('after a crash', () => {
     const { disk } = executed(3);
     disk.set('view', 'one');
     const { startEffects, state } = new PbftTestBench({ disk });
-    expect(state.stopped).toContain('disk');
+    expect(state.stopReason).toContain('disk');
     expect(startEffects.some(({ type }) => type === 'send')).toBe(false);
   });
 

@@ -36,7 +36,7 @@ describe('[P24] a complaint', () => {
     const effects = bench.timeout('request');
     expect(sentOfType(effects, 'COMPLAINT')).toHaveLength(1);
     expect(effects).toContainEqual(expect.objectContaining({ type: 'setTimer', timer: 'request' }));
-    expect(bench.state).toMatchObject({ view: 0, active: true });
+    expect(bench.state).toMatchObject({ view: 0, isViewActive: true });
   });
 
   test('[K11] of one liar moves nobody and takes one place, however many it sends', () => {
@@ -61,7 +61,7 @@ describe('[P24] a complaint', () => {
       { statement: { body: { view: 3 } } },
     ]);
     bench.receive(messageWith(newView(2, viewChanges)));
-    expect(bench.state).toMatchObject({ view: 2, active: true, overdueWait: null });
+    expect(bench.state).toMatchObject({ view: 2, isViewActive: true, overdueWait: null });
   });
 });
 

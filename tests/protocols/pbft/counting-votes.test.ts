@@ -138,9 +138,9 @@ test('[P17] the highest checkpoint of the view changes counts, in any order', ()
   const V = [32, 16].map((stable, i) =>
     viewChange(r(i), 1, { stable, checkpoints: checkpointProof(stable) }),
   );
-  expect([V, V.toReversed()].map((all) => rules.newViewPrePrepares(all).minStable?.n)).toEqual([
-    32, 32,
-  ]);
+  expect(
+    [V, V.toReversed()].map((all) => rules.newViewPrePrepares(all).stableCheckpoint?.n),
+  ).toEqual([32, 32]);
 });
 
 test('[P22] a primary that crashed before its NEW-VIEW came back makes no second one', () => {
@@ -159,13 +159,16 @@ test('[P22] a primary that crashed before its NEW-VIEW came back makes no second
 test('[P22] [K4] after a restart the own pre-prepare counts only with its signature, and an old view change not at all', () => {
   const bench = benchInView(1, {}, benchInViewChange());
   const { state } = new PbftTestBench({ disk: bench.disk });
-  expect([state.slots.get(1)?.prePrepare?.signature.length, state.viewChange]).toEqual([128, null]);
+  expect([state.slots.get(1)?.prePrepare?.signature.length, state.ownViewChange]).toEqual([
+    128,
+    null,
+  ]);
 });
 
 test('[P3] a backup queues nothing', () => {
   const bench = new PbftTestBench();
   bench.request(1);
-  expect(bench.state.queue.size).toBe(0);
+  expect(bench.state.proposalQueue.size).toBe(0);
 });
 
 test('a STATUS that asks all wants a STATUS back, and only a CHECKPOINT tells a checkpoint', () => {
@@ -184,15 +187,15 @@ describe('[P7] the PREPAREs that are still wanted', () => {
     const bench = new PbftTestBench({ self: r(0) });
     bench.prepare([2], 0, 1, batch(2));
     expect(relevance(bench, 0)).toEqual({
-      countsFor: `PREPARE 0 1 ${digestOf(batch(1))}`,
-      wanted: 2,
+      tallyKey: `PREPARE 0 1 ${digestOf(batch(1))}`,
+      votesNeeded: 2,
     });
   });
 
   test('do not include its own while the batch is missing', () => {
     expect(relevance(benchInView(2, { prepared: [certificate(0, 1, batch(1))] }), 2)).toMatchObject(
       {
-        wanted: 2,
+        votesNeeded: 2,
       },
     );
   });
@@ -241,28 +244,28 @@ test('[PS1] the formulas for seven replicas', () => {
     { CHECKPOINT: 42 },
     { 'VIEW-CHANGE': 36, 'NEW-VIEW': 6 },
   ]);
-  expect(counts.decided(pbft.summarize(benchStableAtTwo(3).state))).toBe(3);
+  expect(counts.decisionCount(pbft.summarize(benchStableAtTwo(3).state))).toBe(3);
 });
 
 test('[P19] the forecast is one timeout for each absent primary in a row', () => {
   const outage = {
     voters: roster(7),
-    absent: new Set([r(0), r(1)]),
+    failedVoters: new Set([r(0), r(1)]),
     leader: r(0),
     timing: profiles.fast,
     switches: [],
   };
-  expect(pbft.waitTicks?.(outage)).toBe(2 * profiles.fast.electionTicksMax);
+  expect(pbft.outageDelayTicks?.(outage)).toBe(2 * profiles.fast.electionTicksMax);
 });
 
 test.each([
   [
     { note: 'prepared', view: 2, n: 5, agreeing: 3 },
-    { topic: 'prepared 2 5', decision: '2 5' },
+    { dedupeKey: 'prepared 2 5', decisionKey: '2 5' },
   ],
   [
     { note: 'proposed', view: 2, n: 5, content: 'none', batch: {} },
-    { topic: null, decision: '2 5' },
+    { dedupeKey: null, decisionKey: '2 5' },
   ],
 ] as const)(
   'screens tell %j with its decision, and once if all replicas report it',

@@ -78,7 +78,7 @@ test('[P13] a replica that left a view alone still learns its decisions, and sen
   const bench = new PbftTestBench();
   bench.step({ type: 'request', requests: batch(9) });
   bench.timeout('request');
-  expect([bench.state.view, bench.state.active]).toEqual([1, false]);
+  expect([bench.state.view, bench.state.isViewActive]).toEqual([1, false]);
   const heard = [
     ...bench.prePrepare(0, 1, batch(1)),
     ...bench.prepare([2, 3], 0, 1, batch(1)),

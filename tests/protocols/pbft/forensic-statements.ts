@@ -42,8 +42,8 @@ export function verificationContextOf(n: number): VerificationContext {
     domain: signingDomain,
     voters: roster(n),
     switches: [],
-    isSigned,
-    falseShares: () => [],
+    hasValidSignature: isSigned,
+    findFalseShares: () => [],
   };
 }
 

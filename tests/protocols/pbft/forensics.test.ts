@@ -138,7 +138,7 @@ describe('in two views', () => {
     const given = signedBy(2, newView(2, V));
     const verdict = judge([before, commits([1, 2, 3], commit(2, 1, 'b'))], [refused, given]);
     expect(named(verdict)).toEqual(['E4 1', 'E7 2', 'E7 3']);
-    expect(verdict.because).toContain('the NEW-VIEW of view 2 gives up slot 1');
+    expect(verdict.explanation).toContain('the NEW-VIEW of view 2 gives up slot 1');
   });
 
   test('[E2, V2] replicas that prepared the rival and signed the commit are named by the two certificates', () => {
@@ -167,7 +167,7 @@ describe('cannot tell', () => {
   test('[V2] without the new view', () => {
     const verdict = judge([before, commits([1, 2, 3], commit(1, 1, 'b'))], []);
     expect(verdict).toMatchObject({ verdict: 'cannot tell', evidence: [] });
-    expect(verdict.because).toContain('no NEW-VIEW after view 0');
+    expect(verdict.explanation).toContain('no NEW-VIEW after view 0');
   });
 
   test('[V2] three of four lie: a quorum of liars can forge a certificate of a view that never existed', () => {
@@ -183,7 +183,7 @@ describe('cannot tell', () => {
   test('certificates that agree', () => {
     const verdict = judge([before, commits([1, 2, 3], commit(1, 1, 'a'))], []);
     expect(verdict).toMatchObject({ verdict: 'cannot tell', evidence: [] });
-    expect(verdict.because).toContain('do not contradict');
+    expect(verdict.explanation).toContain('do not contradict');
   });
 
   test('a new view whose checkpoint covers the slot accuses nobody', () => {

@@ -107,7 +107,7 @@ describe('a backup', () => {
     const bench = new PbftTestBench();
     bench.prepare([2, 3], 0, 1, batch(1));
     bench.prePrepare(0, 1, batch(1));
-    expect(bench.state.slots.get(1)?.prepared?.prepares).toHaveLength(2);
+    expect(bench.state.slots.get(1)?.preparedCertificate?.prepares).toHaveLength(2);
   });
 
   test('[P14] waits for the requests of a proposed batch, unless they have executed', () => {
@@ -341,7 +341,7 @@ describe('a view change', () => {
     expect(noteLines(effects)).toEqual([
       'viewChangeStarted late=0 primary=1 reason=request-late view=1',
     ]);
-    expect(bench.state.viewChange).toMatchObject({
+    expect(bench.state.ownViewChange).toMatchObject({
       stable: 2,
       prepared: [{ prePrepare: { body: { n: 3 } } }],
     });
@@ -398,7 +398,7 @@ describe('a view change', () => {
     bench.receive(
       messageWith(viewChange(r(3), 1, { stable: 16, checkpoints: checkpointProof(16) })),
     );
-    expect(bench.state.proven?.n).toBe(16);
+    expect(bench.state.provenCheckpoint?.n).toBe(16);
   });
 
   test('[P22] to an earlier view brings its signer the NEW-VIEW, unless the replica has left that view', () => {
@@ -496,10 +496,10 @@ describe('a NEW-VIEW', () => {
   test('[P19] is no progress by itself; a waiting request that executes in its view is', () => {
     const bench = benchInView(2, {}, benchInViewChange());
     bench.receive(decided(1));
-    expect(bench.state.failedViewChanges).toBe(1);
+    expect(bench.state.failedViewCount).toBe(1);
     const commits = [0, 2, 3].map((i) => commit(r(i), 2, 2, batch(99)));
     bench.receive({ type: 'DECIDED', batch: batch(99), commits });
-    expect(bench.state.failedViewChanges).toBe(0);
+    expect(bench.state.failedViewCount).toBe(0);
   });
 
   test.each([
@@ -508,10 +508,10 @@ describe('a NEW-VIEW', () => {
     [4, 99, 64],
   ])(
     '[P19] n = %i: after %i failed view changes a timer runs %i times as long',
-    (n, failedViewChanges, factor) => {
+    (n, failedViewCount, factor) => {
       expect(
         rules.backoffFactor({
-          failedViewChanges,
+          failedViewCount,
           setting: settingOf(roster(n), {}),
         } as PbftState),
       ).toBe(factor);
@@ -552,7 +552,7 @@ describe('a read', () => {
   });
 
   test('[P1] is offered, and needs a quorum of answers for writes too, only with the switch', () => {
-    const rooms = [[], setup.switches].map((on) => [pbft.reads(on), pbft.repliesNeeded(7, on)]);
+    const rooms = [[], setup.switches].map((on) => [pbft.readModes(on), pbft.repliesNeeded(7, on)]);
     expect(rooms).toEqual([
       [[], 3],
       [['quorum'], 5],

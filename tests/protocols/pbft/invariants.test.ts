@@ -121,7 +121,7 @@ test('[P14, PS31] the timer runs only for requests that have not executed', () =
   const state = replica(1);
   state.awaitedRequest = signedRequest(7);
   expect(check(state)).toEqual([]);
-  state.index = 1;
+  state.executedCount = 1;
   const result = { ok: true, value: null } as const;
   const reply = { type: 'done', seq: 7, index: 1, result, leader: r(0) } as const;
   const effects: Effect<never, never>[] = [{ type: 'reply', to: c(0), reply }];

@@ -82,12 +82,12 @@ test('a batch of many requests costs as much as a single request', () => {
 describe('messages by purpose', () => {
   /** All sent messages, by the kinds that screens count. */
   function sorted(cluster: PbftTestCluster): Record<string, number> {
-    const sorters = new Map<string, ReturnType<typeof counting.sorter>>();
+    const sorters = new Map<string, ReturnType<typeof counting.createClassifier>>();
     const totals: Record<string, number> = {};
     for (const { from, to, message } of cluster.sent.splice(0)) {
-      const sorter = sorters.get(from) ?? counting.sorter();
+      const sorter = sorters.get(from) ?? counting.createClassifier();
       sorters.set(from, sorter);
-      const kind = sorter.sort(to, message);
+      const kind = sorter.classify(to, message);
       totals[kind] = (totals[kind] ?? 0) + 1;
     }
     return totals;

@@ -54,8 +54,8 @@ describe('[P17] the new primary', () => {
       viewChange(r(2), 1, { stable: 16, checkpoints: stableCheckpointProof(16) }),
       viewChange(r(3), 1),
     ];
-    const { minStable, slots } = newViewPrePrepares(list);
-    expect(minStable?.n).toBe(16);
+    const { stableCheckpoint, slots } = newViewPrePrepares(list);
+    expect(stableCheckpoint?.n).toBe(16);
     expect(slots).toEqual([{ n: 17, digest: digestOf(batch(2)) }]);
   });
 
@@ -71,7 +71,7 @@ describe('[P17] the new primary', () => {
       r(2),
       r(3),
     ]);
-    expect(bench.state.active).toBe(true);
+    expect(bench.state.isViewActive).toBe(true);
   });
 
   test('[P22] sends only one NEW-VIEW, however many view changes follow; a late one is answered with it', () => {
@@ -227,7 +227,7 @@ describe('[P18] [PS11] a new view', () => {
     bench.prepare([0, 2], 1, 1, batch(1));
     expect(appliedIndices(bench.commit([0, 1, 2], 1, 1, batch(1)))).toEqual([]);
     expect(appliedIndices(bench.receive(decided))).toEqual([]);
-    expect(bench.state.index).toBe(1);
+    expect(bench.state.executedCount).toBe(1);
   });
 
   test('[P15] a certificate of an earlier view is shown again, even if the next view did not prepare the slot', () => {
@@ -266,7 +266,12 @@ describe('[P17] at or below the checkpoint of a new view', () => {
   test('a replica that lacks its state prepares nothing, even after a restart', () => {
     const bench = new PbftTestBench();
     bench.receive(messageWith(began(2)));
-    expect(bench.state).toMatchObject({ view: 2, active: true, stable: { n: 0 }, minStable: 16 });
+    expect(bench.state).toMatchObject({
+      view: 2,
+      isViewActive: true,
+      stable: { n: 0 },
+      newViewStableSlot: 16,
+    });
     expect(noteReasonsOf(bench.prePrepare(2, 16, batch(1)))).toEqual(['outside-window']);
     const again = new PbftTestBench({ disk: bench.disk });
     expect(noteReasonsOf(again.prePrepare(2, 1, batch(1)))).toEqual(['outside-window']);
@@ -278,7 +283,7 @@ describe('[P17] at or below the checkpoint of a new view', () => {
     first.receive(messageWith(began(1)));
     for (const bench of [first, new PbftTestBench({ disk: first.disk })]) {
       const effects = bench.step({ type: 'request', requests: batch(1) });
-      expect(bench.state.queue.size).toBe(1);
+      expect(bench.state.proposalQueue.size).toBe(1);
       expect(sentOfType(effects, 'PRE-PREPARE')).toEqual([]);
     }
   });

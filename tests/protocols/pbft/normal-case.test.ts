@@ -93,7 +93,7 @@ describe('prepared', () => {
     const bench = new PbftTestBench();
     bench.prePrepare(0, 1, batch(1));
     // Its own prepare is one of the two.
-    expect(bench.state.slots.get(1)?.prepared).toBeNull();
+    expect(bench.state.slots.get(1)?.preparedCertificate).toBeNull();
     const effects = bench.prepare([2], 0, 1, batch(1));
     expect(types(effects).slice(0, 2)).toEqual(['persist', 'send']);
     expect(types(sentMessages(effects))).toEqual(['COMMIT']);
@@ -104,7 +104,7 @@ describe('prepared', () => {
     bench.prePrepare(0, 1, batch(1));
     const effects = bench.receive(messageWith(prepare(r(0), 0, 1, batch(1))));
     expect(noteReasonsOf(effects)).toEqual(['of-primary']);
-    expect(bench.state.slots.get(1)?.prepared).toBeNull();
+    expect(bench.state.slots.get(1)?.preparedCertificate).toBeNull();
   });
 
   test('[K10] a repeated prepare counts once, and one for another digest not at all', () => {
@@ -114,9 +114,9 @@ describe('prepared', () => {
     expect(noteReasonsOf(bench.prepare([2], 0, 1, batch(2)))).toEqual(['second-digest']);
     bench.prepare([3], 0, 1, batch(2));
     bench.prepare([4], 0, 1, batch(1));
-    expect(bench.state.slots.get(1)?.prepared).toBeNull();
+    expect(bench.state.slots.get(1)?.preparedCertificate).toBeNull();
     bench.prepare([5], 0, 1, batch(1));
-    expect(bench.state.slots.get(1)?.prepared?.prepares).toHaveLength(4);
+    expect(bench.state.slots.get(1)?.preparedCertificate?.prepares).toHaveLength(4);
   });
 
   test('[K9] a vote of a stranger is ignored', () => {
@@ -191,12 +191,12 @@ describe('the primary', () => {
   test('[PS7] [P4] [P11] stops at the end of its window and goes on when a checkpoint is stable', () => {
     const bench = new PbftTestBench({ self: r(0), options: { checkpointEvery: 2 } });
     for (let seq = 1; seq <= 6; seq++) bench.step({ type: 'request', requests: batch(seq) });
-    expect(bench.state.lastProposed).toBe(4);
+    expect(bench.state.lastProposedSlot).toBe(4);
     for (let n = 1; n <= 2; n++) {
       bench.prepare([1, 2], 0, n, batch(n));
       bench.commit([1, 2], 0, n, batch(n));
     }
-    expect(bench.state.lastProposed).toBe(4);
+    expect(bench.state.lastProposedSlot).toBe(4);
     const digest = bench.state.snapshots.get(2)?.digest ?? '';
     for (const by of [r(1), r(2)]) {
       const body = { kind: 'CHECKPOINT', n: 2, digest } as const;
@@ -204,7 +204,7 @@ describe('the primary', () => {
     }
     expect(bench.state.stable.n).toBe(2);
     // The two waiting requests form one batch.
-    expect(bench.state.lastProposed).toBe(5);
+    expect(bench.state.lastProposedSlot).toBe(5);
     expect(bench.state.slots.get(5)?.batches.size).toBe(1);
   });
 

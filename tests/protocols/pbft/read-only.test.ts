@@ -43,7 +43,7 @@ describe('a read is answered', () => {
     const effects = ask(on, 1);
     expect(reads(effects)).toEqual(['1 1 1']);
     expect(sentMessages(effects)).toEqual([]);
-    expect(on.state.index).toBe(1);
+    expect(on.state.executedCount).toBe(1);
   });
 
   test('not from an older state than its client has seen', () => {
@@ -60,14 +60,14 @@ describe('a read is answered', () => {
     prepared(on, 2);
     // Slot 2 is executed tentatively in the same step.
     expect(reads(on.commit([2, 3], 0, 1, batch(1)))).toEqual(['1 1 1']);
-    expect(on.state.tentative?.n).toBe(2);
+    expect(on.state.tentativeSlot?.n).toBe(2);
   });
 
   test('never while a slot is executed tentatively, whatever the read waits for', () => {
     const on = bench(both);
     prepared(on, 1);
     const query = { client: c(0), query: 1, key: 'x', read: 'quorum', minIndex: 0 } as const;
-    expect(on.state.tentative?.n).toBe(1);
+    expect(on.state.tentativeSlot?.n).toBe(1);
     expect(mayAnswerRead({ minSlot: 0, query }, on.state)).toBe(false);
     on.commit([2, 3], 0, 1, batch(1));
     expect(mayAnswerRead({ minSlot: 0, query }, on.state)).toBe(true);
@@ -77,7 +77,7 @@ describe('a read is answered', () => {
     const on = bench(both);
     prepared(on, 1);
     for (const i of [2, 3]) on.receive(messageWith(viewChange(r(i), 1)), r(i));
-    expect(on.state.tentative).toBeNull();
+    expect(on.state.tentativeSlot).toBeNull();
     expect(reads(ask(on, 1))).toEqual([]);
   });
 
@@ -153,7 +153,7 @@ describe('[PS33] [PB14] the trap of Berger, Reiser and Bessani', () => {
     expect([1, 2, 3].map((i) => cluster.state(i).executed)).toEqual([2, 2, 0]);
     // The read was ordered after a while, in vain. The replica left out asks for a new view, but f are not f + 1.
     expect([1, 2].map((i) => cluster.state(i).view)).toEqual([0, 0]);
-    expect(cluster.state(3).active).toBe(false);
+    expect(cluster.state(3).isViewActive).toBe(false);
   });
 
   test('with read-only requests off, f + 1 answers are enough', () => {

@@ -43,10 +43,10 @@ describe('[P22] after a crash a replica', () => {
     bench.decide(2, batch(2));
     const restarted = again(benchInView(2, { prepared: [certificate(0, 1, batch(1))] }, bench));
     expect(sendLines(restarted.startEffects)).toEqual([asking]);
-    expect(restarted.state).toMatchObject({ view: 2, active: true, viewChange: null });
+    expect(restarted.state).toMatchObject({ view: 2, isViewActive: true, ownViewChange: null });
     expect(restarted.state.slots.get(2)).toMatchObject({
       prePrepare: null,
-      prepared: { prePrepare: { body: { view: 0 } } },
+      preparedCertificate: { prePrepare: { body: { view: 0 } } },
     });
   });
 
@@ -65,12 +65,12 @@ describe('[P22] after a crash a replica', () => {
     const { state } = again(
       benchInViewChange(benchInView(2, {}, new PbftTestBench(narrowWindowOptions))),
     );
-    expect(state).toMatchObject({ view: 3, active: false, viewChange: { view: 3 } });
+    expect(state).toMatchObject({ view: 3, isViewActive: false, ownViewChange: { view: 3 } });
   });
 
   test('stays stopped', () => {
     const { startEffects, state } = again(stoppedBench());
-    expect([sendLines(startEffects), state.stopped]).toEqual([
+    expect([sendLines(startEffects), state.stopReason]).toEqual([
       [],
       expect.stringContaining('another state'),
     ]);
@@ -95,7 +95,7 @@ describe('[P22] after a crash a replica', () => {
       ...narrowWindowOptions,
       disk: new Map(benchStableAtTwo().disk).set(key, value),
     });
-    expect([sendLines(startEffects), state.stopped]).toEqual([
+    expect([sendLines(startEffects), state.stopReason]).toEqual([
       [],
       expect.stringContaining('the disk'),
     ]);

@@ -37,7 +37,7 @@ test('[PS10] [PS24] a prepared batch survives the view change, even if a liar hi
     message.type === 'COMMIT' && message.statement.body.view === 0;
   cluster.write();
   cluster.run(10);
-  const digest = cluster.state(1).slots.get(1)?.prepared?.prePrepare.body.digest;
+  const digest = cluster.state(1).slots.get(1)?.preparedCertificate?.prePrepare.body.digest;
   expect(digest).toBeDefined();
   cluster.crash(0);
   cluster.run(10_000);
@@ -59,7 +59,7 @@ test('[PS16] [PS17] f silent primaries in a row, n = 7: progress in view f', () 
   // View f makes progress, and the timers are back at their first length.
   cluster.writeEach(2);
   expect(cluster.state(2).view).toBe(2);
-  expect(cluster.state(3).failedViewChanges).toBe(0);
+  expect(cluster.state(3).failedViewCount).toBe(0);
 });
 
 test('[PS17] [P19] f dead primaries in a row, n = 13, cost one timeout each', () => {
@@ -90,7 +90,7 @@ test('[PS19] one replica alone prepares a slot and is cut off: when it returns, 
   cluster.stop = (_from, to, { type }) => type === 'COMMIT' || (type === 'PREPARE' && to !== r(2));
   cluster.write();
   cluster.run(10);
-  expect(cluster.states().filter(({ slots }) => slots.get(1)?.prepared)).toHaveLength(1);
+  expect(cluster.states().filter(({ slots }) => slots.get(1)?.preparedCertificate)).toHaveLength(1);
   cluster.cutOff(2);
   cluster.stop = () => false;
   cluster.run(8_000);
@@ -118,7 +118,7 @@ test('[PS29] a request repeated after a view change executes once and has one an
   cluster.stop = () => false;
   cluster.run(10_000);
   expect(cluster.settled.size).toBe(1);
-  expect(nonEmpty(cluster.states()).every(({ index }) => index === 1)).toBe(true);
+  expect(nonEmpty(cluster.states()).every(({ executedCount }) => executedCount === 1)).toBe(true);
   expectAgreement(cluster);
 });
 
@@ -154,7 +154,7 @@ test('[PI10] [P21] a replica that leaves a view alone cannot move the others, le
   cluster.deliver(3, [...(cluster.state(0).slots.get(1)?.batches.values() ?? [])].flat());
   cluster.run(1_500);
   expect(cluster.state(3).view).toBe(1);
-  expect(cluster.state(3).active).toBe(false);
+  expect(cluster.state(3).isViewActive).toBe(false);
   cluster.stop = () => false;
   cluster.writeEach(3);
   cluster.run(5_000);

@@ -167,11 +167,11 @@ test('[K9] a position moves only forward, and only for another voter', () => {
     [1, 3],
   ].map(([view = 0, executed = 0]) => {
     for (const from of [1, 3, 9]) bench.receive(statusMessage({ view, executed }), r(from));
-    return bench.state.peerProgress.get(r(3))?.n;
+    return bench.state.peerProgress.get(r(3))?.slot;
   });
   expect([told, bench.state.peerProgress.size]).toEqual([[5, 2, 2, 2, 3], 1]);
   bench.receive(messageWith(viewChange(r(0), 4)), r(2));
-  expect(bench.state.peerProgress.get(r(0))).toEqual({ view: 4, n: 0 });
+  expect(bench.state.peerProgress.get(r(0))).toEqual({ view: 4, slot: 0 });
 });
 
 test('an unverified message counts for nothing; a CHECKPOINT shows how far its sender is', () => {

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { logTailMax } from '#protocols/shared/contract/display/summary.ts';
-import { emptyHistory } from '#protocols/shared/slots/execution.ts';
+import { emptyHistoryDigest } from '#protocols/shared/slots/execution.ts';
 import type { PbftMessage } from '#protocols/pbft/messages.ts';
 import { digestOf } from '#protocols/shared/slots/messages.ts';
 import { counts, detailOf, detailSchema } from '#protocols/pbft/summary.ts';
@@ -123,7 +123,7 @@ describe('the summary of', () => {
       snapshotIndex: 0,
       configuration: { voters: roster(4), votersOld: [], learners: [] },
       assumptionBroken: null,
-      executed: { n: 0, history: emptyHistory },
+      executed: { n: 0, history: emptyHistoryDigest },
       detail: { quorum: 3, slots: [] },
     });
   });
@@ -253,15 +253,15 @@ test.each<[PbftMessage, number | null, string, boolean, string]>([
 ])('screens draw and count $type', (message, ...expected) => {
   const [term, shape, heavy, counted] = expected;
   expect(pbft.summarizeMessage(message)).toEqual({ name: message.type, term, shape, heavy });
-  expect(counts.sorter().sort(r(1), message)).toBe(counted);
-  expect([...counts.kinds, ...counts.apart]).toContainEqual({
+  expect(counts.createClassifier().classify(r(1), message)).toBe(counted);
+  expect([...counts.kinds, ...counts.overheadKinds]).toContainEqual({
     id: counted,
     title: expect.stringMatching(/./),
   });
 });
 
 test('a vote counts once for each kind, receiver and slot, and then as repeated', () => {
-  const sorter = counts.sorter();
+  const sorter = counts.createClassifier();
   const votes = [
     [1, prepare, 40],
     [2, prepare, 40],
@@ -270,17 +270,17 @@ test('a vote counts once for each kind, receiver and slot, and then as repeated'
     [1, prepare, 40],
   ] as const;
   const sorted = votes.map(([to, vote, n]) =>
-    sorter.sort(r(to), messageWith(vote(r(0), 0, n, []))),
+    sorter.classify(r(to), messageWith(vote(r(0), 0, n, []))),
   );
   expect(sorted).toEqual(['PREPARE', 'PREPARE', 'COMMIT', 'PREPARE', 'again']);
-  expect(counts.apart.map(({ id }) => id)).toContain('again');
+  expect(counts.overheadKinds.map(({ id }) => id)).toContain('again');
 });
 
 test('a proposal that is passed on in answer to a STATUS counts as repeated', () => {
-  const sorter = counts.sorter();
+  const sorter = counts.createClassifier();
   const proposal = { type: 'PRE-PREPARE', statement: prePrepare(0, 1, []), batch: [] } as const;
-  sorter.begin({ from: r(1), message: statusMessage({ view: 0 }) });
-  expect(sorter.sort(r(1), proposal)).toBe('again');
-  sorter.begin(null);
-  expect(sorter.sort(r(2), proposal)).toBe('PRE-PREPARE');
+  sorter.beginStep({ from: r(1), message: statusMessage({ view: 0 }) });
+  expect(sorter.classify(r(1), proposal)).toBe('again');
+  sorter.beginStep(null);
+  expect(sorter.classify(r(2), proposal)).toBe('PRE-PREPARE');
 });

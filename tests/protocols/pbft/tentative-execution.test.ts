@@ -46,7 +46,7 @@ describe('a slot is executed before it is committed', () => {
     const effects = prepared(on, 1);
     expect(replies(effects)).toEqual(['1 1 tentative in 0']);
     expect(appliedIndices(effects)).toEqual([]);
-    expect(on.state).toMatchObject({ executed: 0, index: 0, tentative: { n: 1 } });
+    expect(on.state).toMatchObject({ executed: 0, executedCount: 0, tentativeSlot: { n: 1 } });
     const [row] = detailOf(pbft.summarize(on.state))?.slots ?? [];
     expect(row).toMatchObject({ executed: false, tentative: true });
     const written = effects.findLastIndex(({ type }) => type === 'persist');
@@ -60,7 +60,7 @@ describe('a slot is executed before it is committed', () => {
     const effects = on.commit([2, 3], 0, 1, batch(1));
     expect(appliedIndices(effects)).toEqual([1]);
     expect(replies(effects)).toEqual([]);
-    expect(on.state).toMatchObject({ executed: 1, index: 1, tentative: null });
+    expect(on.state).toMatchObject({ executed: 1, executedCount: 1, tentativeSlot: null });
     expect(replies(on.step({ type: 'request', requests: batch(1) }))).toEqual(['1 1']);
   });
 
@@ -110,7 +110,7 @@ describe('[PS34] a view change rolls it back', () => {
     const committed = on.service.digest();
     on.prePrepare(0, 5, batch(5));
     on.prepare([1], 0, 5, batch(5));
-    expect(on.state.tentative?.n).toBe(5);
+    expect(on.state.tentativeSlot?.n).toBe(5);
     expect(on.service.digest()).not.toBe(committed);
     // The view changes that begin view 1 show no certificate for slot 5, but one for slot 6.
     const shown = [1, 2, 3, 4, 6].map((n) => certificate(0, n, batch(n)));
@@ -127,7 +127,7 @@ describe('[PS34] a view change rolls it back', () => {
     expect(on.state.slots.get(5)?.prePrepare?.body.digest).toBe(nullDigest);
     const effects = [...on.prepare([2], 1, 5, []), ...on.commit([1, 2], 1, 5, [])];
     expect(replies(effects)).toEqual([]);
-    expect(on.state).toMatchObject({ executed: 5, index: 4 });
+    expect(on.state).toMatchObject({ executed: 5, executedCount: 4 });
     expect(on.service.digest()).toBe(committed);
   });
 
@@ -146,7 +146,7 @@ describe('[PS34] a view change rolls it back', () => {
     prepared(on, 1);
     const V = [0, 2, 3].map((i) => viewChange(r(i), 2));
     on.receive(messageWith(newView(2, V)), r(2));
-    expect(on.state).toMatchObject({ view: 2, active: true, tentative: null });
+    expect(on.state).toMatchObject({ view: 2, isViewActive: true, tentativeSlot: null });
     expect(on.service.digest()).toBe(before);
   });
 
@@ -158,7 +158,7 @@ describe('[PS34] a view change rolls it back', () => {
     const effects = on.receive({ type: 'DECIDED', batch: other, commits });
     expect(replies(effects)).toEqual(['7 7']);
     expect(on.service.outcomeOf(signedRequest(1))).toBeNull();
-    expect(on.state.index).toBe(1);
+    expect(on.state.executedCount).toBe(1);
   });
 
   test('if it prepares again in the new view, it is executed again, as tentative in that view', () => {
@@ -179,7 +179,7 @@ describe('[PS34] a view change rolls it back', () => {
       type === 'COMMIT' || (type === 'PREPARE' && to !== r(2));
     cluster.write();
     cluster.run(10);
-    expect(cluster.state(2).tentative?.n).toBe(1);
+    expect(cluster.state(2).tentativeSlot?.n).toBe(1);
     expect(cluster.settled.size).toBe(0);
     cluster.cutOff(2);
     cluster.stop = () => false;
@@ -187,7 +187,7 @@ describe('[PS34] a view change rolls it back', () => {
     cluster.write();
     cluster.run(8_000);
     expect(cluster.settled.size).toBe(2);
-    expect(cluster.state(2).tentative?.n ?? 0).toBeLessThanOrEqual(1);
+    expect(cluster.state(2).tentativeSlot?.n ?? 0).toBeLessThanOrEqual(1);
     cluster.mend();
     cluster.writeEach(2);
     cluster.run(8_000);

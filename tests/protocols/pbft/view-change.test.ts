@@ -34,7 +34,7 @@ describe('leaving a view', () => {
     expect(effects.findIndex(({ type }) => type === 'persist')).toBeLessThan(
       effects.findIndex(({ type }) => type === 'send'),
     );
-    expect(bench.state.active).toBe(false);
+    expect(bench.state.isViewActive).toBe(false);
   });
 
   test('[P14] a timer for a request that has executed changes nothing', () => {
@@ -52,9 +52,9 @@ describe('leaving a view', () => {
     bench.timeout('request');
     expect(sentMessages(bench.prePrepare(0, 2, batch(2)))).toEqual([]);
     bench.prepare([2, 3], 0, 1, batch(1));
-    expect(bench.state.slots.get(1)?.prepared).toBeNull();
+    expect(bench.state.slots.get(1)?.preparedCertificate).toBeNull();
     for (const each of stableCheckpointProof(1, [0, 2, 3])) bench.receive(messageWith(each));
-    expect(bench.state.proven?.n).toBe(1);
+    expect(bench.state.provenCheckpoint?.n).toBe(1);
   });
 
   test('[PS14] [P20] after f + 1 view changes to later views, it joins the lowest at once', () => {

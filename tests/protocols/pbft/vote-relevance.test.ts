@@ -15,7 +15,7 @@ function use(
   message: PbftMessage,
 ): Exclude<MessageRelevance, object> | number {
   const found = relevanceOf(bench.state, message);
-  return typeof found === 'object' ? found.wanted : found;
+  return typeof found === 'object' ? found.votesNeeded : found;
 }
 /** By default in slot 1 of view 0, for batch 1. */
 interface Said {
@@ -42,7 +42,7 @@ describe('[P7] a prepare', () => {
     bench.prePrepare(0, 1, batch(1));
     expect(ofPrepare(bench, 2)).toBe(1);
     bench.prepare([2], 0, 1, batch(1));
-    expect(present(bench.state.slots.get(1)).prepared).not.toBeNull();
+    expect(present(bench.state.slots.get(1)).preparedCertificate).not.toBeNull();
     expect(ofPrepare(bench, 3)).toBe('settled');
   });
 
@@ -93,7 +93,7 @@ describe('[P9] a commit', () => {
     const bench = new PbftTestBench();
     bench.prePrepare(0, 1, batch(1));
     bench.timeout('request');
-    expect([bench.state.view, bench.state.active]).toEqual([1, false]);
+    expect([bench.state.view, bench.state.isViewActive]).toEqual([1, false]);
     expect(ofCommit(bench, 2)).toBe('needed');
     expect(ofCommit(bench, 2, { view: 1 })).toBe('needed');
   });
@@ -125,5 +125,5 @@ test('an unverified vote does not count, but shows how far its sender is', () =>
   });
   expect(sentMessages(effects)).toEqual([]);
   expect(bench.state.slots.get(1)?.commits.has(r(0))).toBe(false);
-  expect(bench.state.peerProgress.get(r(0))).toEqual({ view: 0, n: 1 });
+  expect(bench.state.peerProgress.get(r(0))).toEqual({ view: 0, slot: 1 });
 });

@@ -150,11 +150,11 @@ export class Comeback {
       return answers.some((one) => decisions.includes(typeOf(one))) ? answers : [];
     };
 
-    return ({ createTwin, durable }) => {
+    return ({ createTwin, readDisk }) => {
       let frozen: Replica<unknown, unknown, unknown> | null = null;
       if (frozenAfter !== undefined) {
         frozen = createTwin();
-        frozen.step({ type: 'start', durable: new Map(durable()), incarnation: 1 });
+        frozen.step({ type: 'start', durable: new Map(readDisk()), incarnation: 1 });
       }
       const held: Send[] = [];
       /** Returns what is sent now. Offers and proofs pass at once, so that the victim counts on the liar. */

@@ -131,7 +131,7 @@ describe.each(protocolsForLiars)('%s', (name) => {
     provokeBursts(cluster, 2);
     expect(answersIn(cluster)).toEqual(['epoch-ended', 'ok']);
     const lie = harnessOf(name).behaviours.find(({ id }) => id === 'G23');
-    expect(lie?.forecast({ n: 4, f: 1, liars: 2 })).toContain('the epoch ends');
+    expect(lie?.forecast({ n: 4, f: 1, liarCount: 2 })).toContain('the epoch ends');
   });
 });
 

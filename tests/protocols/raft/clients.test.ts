@@ -45,7 +45,7 @@ test('[R13] a write that was removed from the log and sent again is noted as suc
   bench.receive(ben, { ...taken, entries: [...taken.entries, again] });
   const effects = bench.receive(ben, append(2, [3, 2], [], 3));
   expect(noteEffectsOf(effects)).toEqual([{ note: 'askedAgain', index: 3, before: 2 }]);
-  expect(bench.state.removed.size).toBe(0);
+  expect(bench.state.truncatedRequests.size).toBe(0);
 });
 
 test('without a leader it refuses and says so', () => {
@@ -93,7 +93,7 @@ test('the leader answers each contact’s requests in one message', () => {
   expect(effects.filter(({ type }) => type === 'reply')).toMatchObject([{ to: c(0) }]);
   const replies = messagesSentTo(effects, eva).filter(({ type }) => type === 'ForwardReplies');
   // Answered requests are forgotten.
-  expect(bench.state.open).toMatchObject({ inFlight: { size: 0 }, bytesInFlight: 0 });
+  expect(bench.state.openRequests).toMatchObject({ inFlight: { size: 0 }, bytesInFlight: 0 });
   expect(replies).toMatchObject([
     {
       replies: [

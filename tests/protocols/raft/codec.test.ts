@@ -52,7 +52,7 @@ function bytesOf(message: RaftMessage): Uint8Array {
 function decode(bytes: Uint8Array) {
   const from = new Reader(bytes);
   const value = codec.read(from);
-  return { value, error: from.error, left: from.left };
+  return { value, error: from.error, left: from.bytesLeft };
 }
 const whole = (value: RaftMessage) => ({ value, error: null, left: 0 });
 

@@ -77,7 +77,7 @@ describe('disruption', () => {
       for (const { self: id } of cluster.states()) cluster.endTimer(id, 'election');
       cluster.run(3_000);
       const stood = cluster.notes.filter(({ note }) => note.note === 'electionStarted');
-      const first = cluster.invariants.committed[0]?.term ?? 0;
+      const first = cluster.invariants.committedEntries[0]?.term ?? 0;
       expect(cluster.leader().currentTerm).toBeLessThanOrEqual(first + stood.length);
     }
   });

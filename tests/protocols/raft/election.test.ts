@@ -274,7 +274,7 @@ describe('winning', () => {
       cluster.run(2_000);
       cluster.writeAs(0, 3);
       cluster.run(2_000);
-      const committed = cluster.invariants.committed.length;
+      const committed = cluster.invariants.committedEntries.length;
       expect(committed).toBeGreaterThan(3);
       cluster.mend();
       cluster.notes.length = 0;
@@ -283,7 +283,7 @@ describe('winning', () => {
       const elected = cluster.notes.filter(({ note }) => note.note === 'becameLeader');
       expect(elected.map(({ self }) => self)).not.toContain(eva);
       expect(elected.length).toBeGreaterThan(0);
-      expect(cluster.invariants.committed.length).toBeGreaterThan(committed);
+      expect(cluster.invariants.committedEntries.length).toBeGreaterThan(committed);
     }
   });
 });

@@ -17,8 +17,8 @@ const verification: VerificationContext = {
   domain: { protocol: 'raft', version: 1, cluster: 'c1'.repeat(32), epoch: 1 },
   voters: roster(3),
   switches: [],
-  isSigned: () => true,
-  falseShares: () => [],
+  hasValidSignature: () => true,
+  findFalseShares: () => [],
 };
 const by = (i: number, body: RaftStatement): Signed<RaftStatement> => {
   return { body, signer: r(i), signature: 'ab'.repeat(64) };

@@ -39,23 +39,27 @@ describe('leader', () => {
     const effects = bench.receive(ben, appendRefusal(1, 17, [1, 1]));
     expect(lastAppendTo(effects, ben)).toMatchObject({ prevLogIndex: 1, entries: { length: 20 } });
     // One at a time, until the leader knows where the logs agree.
-    expect(progressOf(bench, ben)).toMatchObject({ mode: 'probe', nextIndex: 2, inFlight: [21] });
+    expect(progressOf(bench, ben)).toMatchObject({
+      mode: 'probe',
+      nextIndex: 2,
+      appendsInFlight: [21],
+    });
     expect(messagesSentTo(bench.request(), ben)).toEqual([]);
     expect(lastAppendTo(bench.receive(ben, appendAck(1, 21)), ben).entries).toHaveLength(1);
-    expect(progressOf(bench, ben)).toMatchObject({ mode: 'replicate', inFlight: [22] });
+    expect(progressOf(bench, ben)).toMatchObject({ mode: 'replicate', appendsInFlight: [22] });
   });
 
   test('[R21] a lost probe is sent again when a heartbeat shows that the logs agree', () => {
     const bench = new RaftTestBench();
     bench.lead();
-    expect(progressOf(bench, ben)).toMatchObject({ mode: 'probe', inFlight: [1] });
+    expect(progressOf(bench, ben)).toMatchObject({ mode: 'probe', appendsInFlight: [1] });
     // The answer to a heartbeat: the logs agree where the probe would have begun.
     const effects = bench.receive(ben, appendAck(1, 0));
     expect(lastAppendTo(effects, ben)).toMatchObject({
       prevLogIndex: 0,
       entries: [{ kind: 'noop' }],
     });
-    expect(progressOf(bench, ben)).toMatchObject({ mode: 'replicate', inFlight: [1] });
+    expect(progressOf(bench, ben)).toMatchObject({ mode: 'replicate', appendsInFlight: [1] });
   });
 
   test('[R21] one answer settles all appends before it, if theirs were lost', () => {
@@ -65,7 +69,7 @@ describe('leader', () => {
     for (let i = 0; i < 20; i++) bench.request();
     const effects = bench.receive(ben, appendAck(1, 17));
     expect(lastAppendTo(effects, ben)).toMatchObject({ prevLogIndex: 17, entries: { length: 4 } });
-    expect(progressOf(bench, ben).inFlight).toEqual([21]);
+    expect(progressOf(bench, ben).appendsInFlight).toEqual([21]);
   });
 
   test('[R21] the uncommitted tail is bounded: later requests wait for a commit', () => {

@@ -223,7 +223,7 @@ describe('an election', () => {
     const woken = bench.step({ type: 'wake', elapsedTicks: bench.timing.electionTicksMin - 1 });
     expect(timersIn(woken, 'setTimer')).toEqual(['election', 'leader heard']);
     bench.step({ type: 'wake', elapsedTicks: bench.timing.electionTicksMin });
-    expect(bench.state.heardLeader).toBe(false);
+    expect(bench.state.hasHeardLeader).toBe(false);
   });
 });
 
@@ -282,10 +282,10 @@ describe('a leader', () => {
     bench.timeout('commit news');
     bench.loopback(bench.request());
     bench.receive(ben, appendAck(1, 3));
-    progressOf(bench, ben).commitSent = 3;
+    progressOf(bench, ben).sentCommitIndex = 3;
     expect(bench.receive(ben, appendAck(1, 3))).toEqual([]);
     bench.loopback(bench.request());
-    progressOf(bench, ben).commitSent = 4;
+    progressOf(bench, ben).sentCommitIndex = 4;
     expect(timersIn(bench.receive(ben, appendAck(1, 4)), 'setTimer')).toEqual(['commit news']);
   });
 
@@ -298,16 +298,16 @@ describe('a leader', () => {
     const bench = new RaftTestBench({ term: 1, terms: [1, 1, 1] });
     bench.lead();
     expect(bench.receive(ben, appendAck(2, 1))).toEqual([]);
-    expect(progressOf(bench, ben)).toMatchObject({ mode: 'probe', inFlight: [4] });
+    expect(progressOf(bench, ben)).toMatchObject({ mode: 'probe', appendsInFlight: [4] });
   });
 
   test('[R21] an acknowledgement settles only the appends up to its index', () => {
     const bench = leaderBench();
     for (let i = 0; i < 3; i++) bench.request();
     bench.receive(ben, appendAck(1, 4));
-    expect(progressOf(bench, ben).inFlight).toEqual([5]);
+    expect(progressOf(bench, ben).appendsInFlight).toEqual([5]);
     bench.receive(ben, appendAck(1, 5));
-    expect(progressOf(bench, ben).inFlight).toEqual([]);
+    expect(progressOf(bench, ben).appendsInFlight).toEqual([]);
   });
 
   test('[R39] begins a lease with the round that a lease read waits for, and not with a heartbeat', () => {
@@ -410,7 +410,7 @@ describe('a follower that is sent a snapshot', () => {
     const effects = bench.receive(from, message);
     expect(noteEffectsOf(effects)).toEqual([{ note: 'snapshotRefused', from, term: 2, reason }]);
     expect(messagesSentTo(effects, from)).toHaveLength(answers);
-    expect(bench.state).toMatchObject({ incoming: null, leaderId: ben });
+    expect(bench.state).toMatchObject({ incomingSnapshot: null, leaderId: ben });
   });
 
   test.each<[string, Partial<InstallSnapshot>, number]>([
@@ -430,7 +430,7 @@ describe('a follower that is sent a snapshot', () => {
     const bench = new RaftTestBench();
     bench.receive(ben, piece());
     bench.receive(eva, piece({ term: 3, lastIncludedIndex: 5 }));
-    expect(bench.state.incoming).toMatchObject({ from: eva, position: { index: 5 } });
+    expect(bench.state.incomingSnapshot).toMatchObject({ from: eva, position: { index: 5 } });
   });
 
   test.each([
@@ -441,7 +441,7 @@ describe('a follower that is sent a snapshot', () => {
     bench.receive(ben, piece({ lastIncludedIndex: 2 }));
     bench.receive(ben, append(2, [0, 0], [1, 1], commit));
     bench.receive(ben, piece({ lastIncludedIndex: 1 }));
-    expect(bench.state.incoming !== null).toBe(isKept);
+    expect(bench.state.incomingSnapshot !== null).toBe(isKept);
   });
 
   test('[K2] writes it before it answers, and reports where it came from', () => {

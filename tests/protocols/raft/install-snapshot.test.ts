@@ -143,7 +143,7 @@ describe('follower', () => {
     const bench = new RaftTestBench({ term: 2 });
     answers(bench, first);
     expect(answers(bench, pieces(3, 8)[0] as InstallSnapshot)).toMatchObject({ offset: 0 });
-    expect(bench.state.incoming?.position.index).toBe(10);
+    expect(bench.state.incomingSnapshot?.position.index).toBe(10);
   });
 
   test('the log is kept if it holds the last included entry, and dropped otherwise', () => {
@@ -161,7 +161,7 @@ describe('follower', () => {
   test('[R1, R2] a snapshot brings its leader’s term, and never lowers it', () => {
     const bench = new RaftTestBench({ term: 5 });
     expect(messagesSentTo(bench.receive(ben, first), ben)).toEqual([staleTerm(5)]);
-    expect(bench.state).toMatchObject({ currentTerm: 5, incoming: null, leaderId: null });
+    expect(bench.state).toMatchObject({ currentTerm: 5, incomingSnapshot: null, leaderId: null });
     for (const piece of pieces(6, 10)) bench.receive(ben, piece);
     expect(bench.state).toMatchObject({ currentTerm: 6, leaderId: ben, log: { baseTerm: 1 } });
   });
@@ -176,7 +176,7 @@ describe('follower', () => {
       note: 'snapshotRefused',
       reason: 'impossible',
     });
-    expect(bench.state).toMatchObject({ lastApplied: 0, snapshot: null, incoming: null });
+    expect(bench.state).toMatchObject({ lastApplied: 0, snapshot: null, incomingSnapshot: null });
   });
 
   test('[K11] a replica keeps a liar’s pieces only up to a bound', () => {
@@ -186,7 +186,7 @@ describe('follower', () => {
     for (let i = 0; i < count + 5; i++) {
       bench.receive(ben, { ...first, offset: i * data.length, data, done: false });
     }
-    expect(bench.state.incoming?.data.length).toBe(limits.snapshotCharactersMax);
+    expect(bench.state.incomingSnapshot?.data.length).toBe(limits.snapshotCharactersMax);
   });
 
   test('a stop within the epoch survives its snapshot', () => {

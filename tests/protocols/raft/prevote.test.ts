@@ -180,7 +180,7 @@ describe('stickiness', () => {
     ] as const) {
       const bench = following();
       bench.step({ type: 'wake', elapsedTicks });
-      expect(bench.state.heardLeader).toBe(sticky);
+      expect(bench.state.hasHeardLeader).toBe(sticky);
     }
   });
 });

@@ -125,7 +125,7 @@ describe('disks', () => {
     }
     cluster.run(1_000);
     expect(cluster.state(alone)).toMatchObject({ currentTerm: 1, role: { name: 'leader' } });
-    expect(cluster.invariants.committed.length).toBeGreaterThan(1);
+    expect(cluster.invariants.committedEntries.length).toBeGreaterThan(1);
   });
 
   test('[K3, RS35] an acknowledgement does not count once its write was overwritten', () => {
@@ -175,8 +175,8 @@ describe('disks', () => {
     expect(cluster.answers).toHaveLength(1);
     expect(cluster.historyProblem()).toBeNull();
     // The log holds it twice: once as the crashed leader sent it, once as the client sent it again.
-    const { committed } = cluster.invariants;
-    expect(committed.filter(({ kind }) => kind === 'command')).toHaveLength(2);
+    const { committedEntries } = cluster.invariants;
+    expect(committedEntries.filter(({ kind }) => kind === 'command')).toHaveLength(2);
   });
 });
 

@@ -39,13 +39,16 @@ const context = { incarnation: 1, number: 1 };
 
 test('Raft tells the registry what clients and people can rely on', () => {
   expect([raft.name, raft.signed, raft.repliesNeeded(5, [])]).toEqual(['raft', false, 1]);
-  expect(raft.reads([])).toEqual(['index', 'lease', 'local']);
+  expect(raft.readModes([])).toEqual(['index', 'lease', 'local']);
   expect(raft.operations).toEqual(['transferLeadership', 'changeMembership']);
 });
 
 test('[R39] by hand, no timer that allows an election can end before a lease', () => {
   const { [timers.election]: election, [timers.leaderHeard]: heard } = raft.terms.timers;
-  expect([election?.after, heard?.after]).toEqual([['lease', 'leader heard'], ['lease']]);
+  expect([election?.precedingTimers, heard?.precedingTimers]).toEqual([
+    ['lease', 'leader heard'],
+    ['lease'],
+  ]);
 });
 
 describe('a replica', () => {
@@ -114,7 +117,9 @@ test('each message of an election or of replication has its own words', () => {
     appendRefusal(1, 1, [0, 0]),
     staleTerm(1),
   ];
-  const words = messages.map((message) => raft.terms.says?.(raft.summarizeMessage(message)) ?? '');
+  const words = messages.map(
+    (message) => raft.terms.describeMessage?.(raft.summarizeMessage(message)) ?? '',
+  );
   expect(new Set([...words, '']).size).toBe(messages.length + 1);
   const refusals = words.filter((text) => /refuses|not/.test(text));
   expect(refusals).toEqual([6, 7, 9, 10].map((i) => words[i]));
@@ -137,19 +142,22 @@ describe('the purpose of a message', () => {
   ];
 
   test('of an append follows from those before it, for each receiver', () => {
-    const sorter = counts.sorter();
+    const sorter = counts.createClassifier();
     for (const [message, purpose] of stream) {
-      expect([sorter.sort(ben, message), sorter.sort(eva, message)]).toEqual([purpose, purpose]);
+      expect([sorter.classify(ben, message), sorter.classify(eva, message)]).toEqual([
+        purpose,
+        purpose,
+      ]);
     }
   });
 
   test('of an answer is that of its append', () => {
-    const sorter = counts.sorter();
+    const sorter = counts.createClassifier();
     for (const [message, , purpose] of stream) {
-      sorter.begin({ from: ben, message });
-      sorter.begin({ from: ben, message: requestVote(9) });
-      sorter.begin(null);
-      expect(sorter.sort(ben, appendAck(1, 0))).toBe(purpose);
+      sorter.beginStep({ from: ben, message });
+      sorter.beginStep({ from: ben, message: requestVote(9) });
+      sorter.beginStep(null);
+      expect(sorter.classify(ben, appendAck(1, 0))).toBe(purpose);
     }
   });
 
@@ -169,13 +177,13 @@ describe('the purpose of a message', () => {
 
   test.each(others)('is %s by its kind alone', (purpose, messages) => {
     for (const message of nonEmpty(messages))
-      expect(counts.sorter().sort(ben, message)).toBe(purpose);
+      expect(counts.createClassifier().classify(ben, message)).toBe(purpose);
   });
 
   test('has a title on the screens, and no title is without a message', () => {
     const purposes = [...stream.flatMap(([, ...both]) => both), ...others.map(([one]) => one)];
-    const titled = [...counts.kinds, ...counts.apart].map(({ id }) => id);
-    for (const { title } of nonEmpty([...counts.kinds, ...counts.apart]))
+    const titled = [...counts.kinds, ...counts.overheadKinds].map(({ id }) => id);
+    for (const { title } of nonEmpty([...counts.kinds, ...counts.overheadKinds]))
       expect(title).not.toBe('');
     expect(new Set(titled)).toEqual(new Set(purposes));
   });
@@ -185,7 +193,7 @@ describe('the purpose of a message', () => {
       { append: 4, answer: 4, news: 4, newsAnswer: 4 },
       { append: 4, answer: 4 },
     ]);
-    expect(counts.decided(raft.summarize(leaderBench().state))).toBe(2);
+    expect(counts.decisionCount(raft.summarize(leaderBench().state))).toBe(2);
   });
 });
 
@@ -216,7 +224,7 @@ describe('a person’s request to the leader', () => {
     [{ type: 'toss' }, { note: 'becameLeader' }, null, null],
   ])('%j after %j: %s, %s', (operation, note, ofAsked, ofOther) => {
     const turns = [ana, ben].map((from) =>
-      raft.requestProgressOf?.(note as RaftNote, from, { of: ana, operation }),
+      raft.requestProgressOf?.(note as RaftNote, from, { requester: ana, operation }),
     );
     expect(turns).toEqual([ofAsked, ofOther]);
   });

@@ -314,13 +314,13 @@ class SmallReplica implements Replica<Message, State, Note> {
       const index = ++state.chosen;
       state.tallies.delete(index);
       const request = state.accepted.get(index)?.value ?? null;
-      const wasStopped = service.stopped;
+      const wasStopped = service.isStopped;
       const { result, index: at } = request
         ? service.execute(request, index)
         : { result: { ok: true, value: null } as const, index };
       const command = request?.command ?? null;
       this.#effects.push({ type: 'apply', index, command, result });
-      if (service.stopped && !wasStopped) {
+      if (service.isStopped && !wasStopped) {
         const note = { note: 'epochEnded', index, digest: service.digest() } as const;
         this.#effects.push({ type: 'note', note });
       }
@@ -405,12 +405,12 @@ export const small: Protocol<Message, State, Note> = {
   name: 'small',
   title: 'Small protocol',
   tagline: 'Multi-Paxos in one file',
-  promise: 'Whoever promises a ballot answers no lower one.',
+  whenToChoose: 'Whoever promises a ballot answers no lower one.',
   terms: {
     ...crashTerms,
     era: 'ballot',
     eras: 'ballots',
-    onDisk: 'its promise and what it accepted',
+    durableStateText: 'its promise and what it accepted',
   },
   version: 1,
   message: messageSchema,
@@ -423,7 +423,7 @@ export const small: Protocol<Message, State, Note> = {
   quorum: majority,
   switches: [],
   repliesNeeded: () => 1,
-  reads: () => [],
+  readModes: () => [],
   operations: [],
   create: (context) => new SmallReplica(context),
   guide: () => Promise.resolve(guide),
@@ -438,7 +438,8 @@ export const small: Protocol<Message, State, Note> = {
 };
 
 const guide: Guide = {
-  idea: 'A voter that has the promises of a majority leads its ballot. It first proposes again whatever any of them has accepted, and then the commands of its clients. A value is chosen once a majority has accepted it.',
+  overview:
+    'A voter that has the promises of a majority leads its ballot. It first proposes again whatever any of them has accepted, and then the commands of its clients. A value is chosen once a majority has accepted it.',
   paper: {
     title: 'Paxos Made Simple',
     authors: 'Lamport',
@@ -451,7 +452,7 @@ const guide: Guide = {
     Accept: 'the leader proposes a value',
     Accepted: 'a voter has stored it',
   },
-  uses: [],
+  realWorldUses: [],
   usesRemark: 'Only tests run it.',
 };
 

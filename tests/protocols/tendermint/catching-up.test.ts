@@ -80,11 +80,11 @@ describe('positions', () => {
       emptyStatusMessage,
     ];
     for (const message of messages) bench.step({ type: 'unverified', from: r(1), message });
-    const { peerHeights, peerCheckpoints, current } = bench.state;
+    const { peerHeights, peerCheckpoints, currentHeight } = bench.state;
     expect([
       [...peerHeights],
       [...peerCheckpoints],
-      current.rounds.get(0)?.precommits.size,
+      currentHeight.rounds.get(0)?.precommits.size,
     ]).toEqual([[[r(1), 1]], [[r(1), 16]], 0]);
   });
 });
@@ -100,7 +100,7 @@ describe('a replica asks', () => {
     bench.expire('status');
     expect(sentLines(bench.receive(1, precommitted(1, 7)))).toEqual([]);
     bench.receive(1, precommitted(1, 10 ** 9));
-    expect(bench.state.requestedBelow).toBe(3 + limits.slotsInWindowMax);
+    expect(bench.state.catchUpHeight).toBe(3 + limits.slotsInWindowMax);
   });
 
   test('all others if f + 1 are ahead, but not if f are', () => {
@@ -278,7 +278,9 @@ describe('a replica that is asked', () => {
   test('[K11] counts the precommits too when it keeps old decisions for others', () => {
     const bench = new TendermintTestBench().decideUpTo(16, () => []);
     bench.confirm(16);
-    expect(bench.state.past[0]?.bytes).toBe(16 * (bytesOfBatch([]) + 3 * statementBytesMax));
+    expect(bench.state.historySegments[0]?.sizeBytes).toBe(
+      16 * (bytesOfBatch([]) + 3 * statementBytesMax),
+    );
   });
 
   test('gives a batch of its height or a decision, each once in a period [K11]', () => {
@@ -358,11 +360,11 @@ describe('[TM18] the disk', () => {
     bench.decideUpTo(17).confirm(16);
     expect([...bench.disk.keys()].filter((key) => /^(batch|decision)/.test(key))).toHaveLength(2);
     const again = bench.restarted();
-    expect([again.state.stopped, again.state.current.n, again.state.previous?.n]).toEqual([
-      null,
-      18,
-      17,
-    ]);
+    expect([
+      again.state.stopReason,
+      again.state.currentHeight.n,
+      again.state.previousHeight?.n,
+    ]).toEqual([null, 18, 17]);
     expect(again.service.digest()).toBe(bench.service.digest());
   });
 
@@ -377,14 +379,14 @@ describe('[TM18] the disk', () => {
     const bench = new TendermintTestBench(1).decideUpTo(1);
     bench.request(B);
     for (const key of bench.disk.keys()) if (key.startsWith('decision/')) bench.disk.delete(key);
-    expect(bench.restarted().state.stopped).toContain('decision');
+    expect(bench.restarted().state.stopReason).toContain('decision');
   });
 
   test('a replica stops if its state is not that of its stable checkpoint', () => {
     const bench = new TendermintTestBench().decideUpTo(16);
     bench.confirm(16);
     for (const [key, value] of bench.disk) if (typeof value === 'string') bench.disk.set(key, '{}');
-    expect(bench.restarted().state.stopped).toContain('stable');
+    expect(bench.restarted().state.stopReason).toContain('stable');
   });
 
   test('a replica that has stopped cancels its timers, refuses requests, and signs nothing, also after a restart', () => {
@@ -412,20 +414,23 @@ describe('[TM18] the disk', () => {
     bench.request(batch(17));
     bench.receive(1, { type: 'STABLE', checkpoints: stableCheckpoints(16) });
     const effects = bench.receive(1, decision(16));
-    expect([bench.state.stopped, sentLines(effects)]).toEqual([expect.any(String), ['CHECKPOINT']]);
+    expect([bench.state.stopReason, sentLines(effects)]).toEqual([
+      expect.any(String),
+      ['CHECKPOINT'],
+    ]);
   });
 
   test('a replica stops if a decision has no precommits', () => {
     const bench = new TendermintTestBench().decideUpTo(1);
     for (const key of bench.disk.keys()) if (key.startsWith('decision/')) bench.disk.set(key, []);
-    expect(bench.restarted().state.stopped).toContain('batch');
+    expect(bench.restarted().state.stopReason).toContain('batch');
   });
 
   test('after a restart from a checkpoint, screens get no earlier height', () => {
     const bench = new TendermintTestBench().decideUpTo(16);
     bench.confirm(16);
-    const { previous, current, next } = bench.restarted().state;
-    expect([previous, current.n, next.n]).toEqual([null, 17, 18]);
+    const { previousHeight, currentHeight, nextHeight } = bench.restarted().state;
+    expect([previousHeight, currentHeight.n, nextHeight.n]).toEqual([null, 17, 18]);
   });
 
   test('a person cannot choose the proposer', () => {

@@ -62,7 +62,7 @@ test.each<[string, Parts]>([
 test('vr is part of the signed bytes', () => {
   const vote = prevote(1, 2, B, 1);
   expect(
-    verification.isSigned({
+    verification.hasValidSignature({
       ...vote,
       body: { ...vote.body, validRound: null } as typeof vote.body,
     }),
@@ -125,7 +125,7 @@ describe('after a fork: replica 0 has decided A in round 0, and replica 1 has de
 
 describe('evidence that another replica shows', () => {
   const claim = (id: string, parts: Parts) =>
-    rules.kinds.find((kind) => kind.id === id)?.convicts(parts, verification);
+    rules.kinds.find((kind) => kind.id === id)?.provenClaim(parts, verification);
   const stable = signedBy(1, checkpoint(16, 'state'));
 
   test.each<[string, string, Parts]>([
@@ -207,13 +207,13 @@ describe('certificates', () => {
 
   test('two conflict if they decide different values in one height', () => {
     const others = [certificate(B, 1, 3), certificate(A, 1, 3), certificate(B, 2), proofOf(0, B)];
-    expect(others.map((other) => rules.conflictOf(certificate(A), other))).toEqual([
+    expect(others.map((other) => rules.conflictingSlotOf(certificate(A), other))).toEqual([
       'height 1',
       null,
       null,
       null,
     ]);
-    expect(rules.decisionOf(others, { n: 2, digest: null })).toEqual([certificate(B, 2)]);
+    expect(rules.certificatesFor(others, { n: 2, digest: null })).toEqual([certificate(B, 2)]);
   });
 
   test('two that do not conflict name nobody', () => {
@@ -240,7 +240,7 @@ describe('certificates', () => {
       grounds: proofOf(0, A, [1, 2, 0]),
     });
     expect(judge(1, proofOf(0, A, [0, 1])).grounds).toEqual([]);
-    expect(judge(0, []).because).toContain('both certificates');
+    expect(judge(0, []).explanation).toContain('both certificates');
     const mixed = judge(1, [
       prevote(0, 1, B),
       prevote(0, 0, A),
@@ -250,10 +250,10 @@ describe('certificates', () => {
     ]);
     expect(mixed).toMatchObject({
       evidence: [{ kind: 'E14' }, { kind: 'E2' }],
-      because: expect.stringContaining('locked'),
+      explanation: expect.stringContaining('locked'),
     });
     expect(mixed.grounds?.map(({ body }) => body.kind)).toEqual(Array(3).fill('PREVOTE'));
-    expect(judge(1, [...proofOf(0, A), ...proofOf(0, B)]).because).toContain('two values');
+    expect(judge(1, [...proofOf(0, A), ...proofOf(0, B)]).explanation).toContain('two values');
   });
 
   test('double prevotes of another height or round are not part of the fork', () => {

@@ -102,7 +102,7 @@ describe('proposing and prevoting', () => {
     bench.prevotes([0, 1, 2], 1, A);
     bench.drawInto(4);
     expect(noteReasonsIn(bench.offer(4, A, proofOf(1, A)))).toEqual(['older-proof']);
-    expect([bench.lockedOn, bench.state.current.valid?.round]).toEqual([[2, B], 2]);
+    expect([bench.lockedOn, bench.state.currentHeight.valid?.round]).toEqual([[2, B], 2]);
   });
 
   test.each([
@@ -163,9 +163,9 @@ describe('locking and precommitting', () => {
     expect(sentLines(bench.expire('propose'))).toEqual(['PREVOTE 0 nil', 'FETCH-BATCH']);
     bench.expire('prevote');
     bench.receive(2, { type: 'BATCH', batch: B });
-    expect(bench.state.current.valid).toBeNull();
+    expect(bench.state.currentHeight.valid).toBeNull();
     bench.receive(2, { type: 'BATCH', batch: A });
-    expect([bench.lockedOn, bench.state.current.valid?.digest]).toEqual([null, digestOf(A)]);
+    expect([bench.lockedOn, bench.state.currentHeight.valid?.digest]).toEqual([null, digestOf(A)]);
   });
 
   test('[TM6] [TM8] [TM10] [TM15] [TMS2] without a proposal: nil, nil, a wait, and the next round', () => {
@@ -175,7 +175,7 @@ describe('locking and precommitting', () => {
     expect(sentLines(bench.prevotes([1, 2], 0, null))).toEqual(['PRECOMMIT 0 nil']);
     expect(timersIn(bench.precommits([1, 2], 0, null))).toEqual(['precommit 150']);
     expect(timersIn(bench.precommits([0], 0, null))).toEqual([]);
-    expect(bench.state.current.round).toBe(0);
+    expect(bench.state.currentHeight.round).toBe(0);
     expect(timersIn(bench.expire('precommit'))).toEqual(['propose 300']);
     bench.offer(1, A);
     bench.prevotes([1, 2], 1, A);
@@ -208,7 +208,7 @@ describe('locking and precommitting', () => {
     expect(messagesIn(again.startEffects).slice(0, 3)).toEqual(messagesIn(before));
     expect(sentLines(again.request(A))).toEqual(['REQUEST']);
     expect(again.lockedOn).toEqual([1, B]);
-    const { said } = again.state.current;
+    const { said } = again.state.currentHeight;
     expect([B, null].map((value) => maySign(precommit(1, 1, value).body, said))).toEqual([
       true,
       false,
@@ -221,7 +221,7 @@ describe('locking and precommitting', () => {
       const bench = new TendermintTestBench().lock(0, A);
       bench.precommits([0, 1], 0, A);
       for (const key of bench.disk.keys()) if (key.startsWith(name)) bench.disk.set(key, 7);
-      expect(bench.restarted().state.stopped).toContain('the disk does not hold');
+      expect(bench.restarted().state.stopReason).toContain('the disk does not hold');
     },
   );
 });
@@ -234,8 +234,8 @@ describe('deciding, and later rounds', () => {
     expect(bench.precommits([1], 0, A)).toContainEqual(
       expect.objectContaining({ type: 'apply', index: 1 }),
     );
-    expect(bench.state.current).toMatchObject({ n: 2, round: 0, locked: null, valid: null });
-    expect(bench.restarted().state.current.n).toBe(2);
+    expect(bench.state.currentHeight).toMatchObject({ n: 2, round: 0, locked: null, valid: null });
+    expect(bench.restarted().state.currentHeight.n).toBe(2);
   });
 
   test.each([6, 500])(
@@ -244,9 +244,9 @@ describe('deciding, and later rounds', () => {
       const bench = new TendermintTestBench();
       bench.prevotes([0], round, null);
       expect(timersIn(bench.precommits([0], round, null))).toEqual([]);
-      expect(bench.state.current.round).toBe(0);
+      expect(bench.state.currentHeight.round).toBe(0);
       const effects = bench.precommits([2], round, null);
-      expect([bench.state.current.round, sentLines(effects), timersIn(effects)]).toEqual([
+      expect([bench.state.currentHeight.round, sentLines(effects), timersIn(effects)]).toEqual([
         round,
         [],
         [`propose ${300 + 150 * round}`],
@@ -267,7 +267,7 @@ describe('deciding, and later rounds', () => {
       bench.offer(4 * i + 1, batch(i));
       bench.receive(1, { type: 'PRECOMMIT', statement: precommit(1, i, B, i), proof: [] });
     }
-    const sizes = [bench.state.current, bench.state.next].map(
+    const sizes = [bench.state.currentHeight, bench.state.nextHeight].map(
       ({ rounds, futureVotes, batches }) => [rounds.size, futureVotes.size, batches.size],
     );
     expect(sizes).toEqual([
@@ -318,7 +318,7 @@ describe('deciding, and later rounds', () => {
     bench.offer(0, A);
     const of = (round: number, value: typeof A | null) =>
       relevanceOf(bench.state, { type: 'PREVOTE', statement: prevote(2, round, value) });
-    expect(of(0, A)).toMatchObject({ wanted: 2 });
+    expect(of(0, A)).toMatchObject({ votesNeeded: 2 });
     bench.prevotes([0, 1], 0, A);
     expect([of(0, A), of(0, null), of(1, A)]).toEqual(['settled', 'needed', 'needed']);
   });
@@ -341,7 +341,7 @@ describe('[TM14] a replica that is stuck', () => {
     for (const message of messagesIn(ahead.restarted().receive(3, emptyStatusMessage)))
       behind.receive(2, message);
     behind.expire('precommit');
-    expect(behind.state.current.round).toBe(1);
+    expect(behind.state.currentHeight.round).toBe(1);
   });
 
   test('gets the proposal, the proof and the votes of a round far ahead', () => {

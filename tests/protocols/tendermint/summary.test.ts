@@ -136,7 +136,7 @@ describe('the summary of a replica', () => {
       { n: 1, decided: { round: 0, value: 'a' } },
       { n: 2, decided: null },
     ]);
-    expect(counts.decided(summary)).toBe(1);
+    expect(counts.decisionCount(summary)).toBe(1);
   });
 
   test('has only the newest heights, and none below the stable checkpoint', () => {
@@ -187,7 +187,7 @@ describe('messages', () => {
     ],
   ])('%# on screens and in counts', (message, expected) => {
     const { name, term, shape, heavy } = summarizeMessage(message);
-    const kind = counts.sorter().sort(r(1), message);
+    const kind = counts.createClassifier().classify(r(1), message);
     expect([name, `${term} ${shape} ${heavy ? 'heavy' : 'light'} ${kind}`]).toEqual([
       message.type,
       expected,
@@ -195,11 +195,11 @@ describe('messages', () => {
   });
 
   test('a vote counts for its decision once for each receiver, and not as the answer to a STATUS', () => {
-    const sorter = counts.sorter();
-    sorter.begin({ from: r(1), message: emptyStatusMessage });
-    expect(sorter.sort(r(1), voted)).toBe('help');
-    sorter.begin(null);
-    expect([1, 2, 1].map((to) => sorter.sort(r(to), voted))).toEqual([
+    const sorter = counts.createClassifier();
+    sorter.beginStep({ from: r(1), message: emptyStatusMessage });
+    expect(sorter.classify(r(1), voted)).toBe('help');
+    sorter.beginStep(null);
+    expect([1, 2, 1].map((to) => sorter.classify(r(to), voted))).toEqual([
       'PREVOTE',
       'PREVOTE',
       'again',
@@ -207,7 +207,7 @@ describe('messages', () => {
   });
 
   test('the counts list all kinds, and the formula of a decision', () => {
-    expect([...counts.kinds, ...counts.apart].map(({ id }) => id).join(' ')).toBe(
+    expect([...counts.kinds, ...counts.overheadKinds].map(({ id }) => id).join(' ')).toBe(
       'PROPOSAL PREVOTE PRECOMMIT nil again checkpoint help client',
     );
     expect(counts.formulas.map((formula) => formula.perDecision(4))).toEqual([
@@ -232,7 +232,7 @@ describe('statements', () => {
   });
 
   test('only precommits for a value decide', () => {
-    expect(bodies.map((body) => accountability.decidedBy(body))).toEqual([
+    expect(bodies.map((body) => accountability.decisionKeyOf(body))).toEqual([
       null,
       null,
       `1 2 ${digestOf(A)}`,
@@ -269,7 +269,7 @@ test('Tendermint signs, needs f + 1 answers, and has no switches, operations or 
     switches: [],
     operations: [],
   });
-  expect([tendermint.repliesNeeded(7, []), tendermint.reads([])]).toEqual([3, []]);
+  expect([tendermint.repliesNeeded(7, []), tendermint.readModes([])]).toEqual([3, []]);
 });
 
 const place = { height: 4, round: 2 };
@@ -293,6 +293,6 @@ test.each<[TendermintNote, string]>([
   [{ note: 'recovered', ...place, lockedRound: null }, 'plain null'],
 ])('the event %j has a whole sentence, a tone and a decision', (note, expected) => {
   const told = tendermint.events.describe(note, { who: r(1), nameOf: () => 'Ana', waited: '' });
-  expect(`${told?.tone} ${told?.decision}`).toBe(expected);
+  expect(`${told?.tone} ${told?.decisionKey}`).toBe(expected);
   expect(present(told).text).not.toMatch(/[{}]|undefined/);
 });

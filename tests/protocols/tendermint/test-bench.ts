@@ -201,7 +201,7 @@ export class TendermintTestBench extends ReplicaTestBench<
   }
 
   get lockedOn(): [round: number, value: Value] | null {
-    const { locked, batches } = this.state.current;
+    const { locked, batches } = this.state.currentHeight;
     return locked && [locked.round, batches.get(locked.digest) ?? null];
   }
 }

@@ -80,7 +80,10 @@ describe('rules', () => {
     bench.drawInto(1);
     bench.offer(1, A);
     const locks = (round: number) =>
-      mayLock({ round, digest: digestOf(A), prevotes: proofOf(round, A) }, bench.state.current);
+      mayLock(
+        { round, digest: digestOf(A), prevotes: proofOf(round, A) },
+        bench.state.currentHeight,
+      );
     expect([0, 1, 2].map(locks)).toEqual([false, true, false]);
     bench.prevotes([0, 1, 2], 1, null);
     expect(locks(1)).toBe(false);
@@ -88,9 +91,9 @@ describe('rules', () => {
 
   test('[TM15] the forecast counts one round for each absent proposer in a row', () => {
     const waitFor = (...absent: number[]) =>
-      tendermint.waitTicks?.({
+      tendermint.outageDelayTicks?.({
         voters: roster(7),
-        absent: new Set(absent.map(r)),
+        failedVoters: new Set(absent.map(r)),
         leader: null,
         timing: profiles.fast,
         switches: [],
@@ -125,7 +128,7 @@ describe('[TM2] proposals', () => {
     const bench = new TendermintTestBench();
     bench.offer(1, A);
     bench.offer(1, A, proofOf(0, A));
-    expect(bench.state.current.rounds.get(1)?.proposal?.body.validRound).toBeNull();
+    expect(bench.state.currentHeight.rounds.get(1)?.proposal?.body.validRound).toBeNull();
   });
 
   test('a second proposal brings the batch that a proof lacks', () => {
@@ -165,7 +168,7 @@ describe('[TM2] proposals', () => {
     for (const bench of [new TendermintTestBench().lock(0, A), new TendermintTestBench()]) {
       bench.drawInto(2);
       expect(noteEffectsIn(bench.offer(2, A, proofOf(1, A)))).toEqual([]);
-      expect(bench.state.current.valid?.round).toBe(1);
+      expect(bench.state.currentHeight.valid?.round).toBe(1);
     }
   });
 
@@ -252,7 +255,7 @@ describe('[TM16] votes', () => {
     const bench = new TendermintTestBench();
     bench.offer(1, A);
     bench.prevotes([0, 1, 2], 0, A);
-    expect([bench.lockedOn, bench.state.current.valid]).toEqual([null, null]);
+    expect([bench.lockedOn, bench.state.currentHeight.valid]).toEqual([null, null]);
     expect(sentLines(bench.expire('propose'))).toEqual(['PREVOTE 0 nil', 'PRECOMMIT 0 A']);
   });
 
@@ -261,7 +264,7 @@ describe('[TM16] votes', () => {
     bench.offer(0, A);
     bench.precommits([0, 1], 0, A);
     bench.precommits([2], 0, B);
-    expect([bench.state.current.precommits, bench.state.executed]).toEqual([null, 0]);
+    expect([bench.state.currentHeight.decidingPrecommits, bench.state.executed]).toEqual([null, 0]);
   });
 
   test('[K11] beyond eight rounds it keeps the highest vote of each signer, and counts it when the round comes near', () => {
@@ -269,7 +272,7 @@ describe('[TM16] votes', () => {
     for (const round of [8, 9, 11, 10]) bench.prevotes([0], round, null);
     bench.precommits([0], 11, null);
     bench.prevotes([1], 30, null);
-    const { rounds, futureVotes } = bench.state.current;
+    const { rounds, futureVotes } = bench.state.currentHeight;
     expect([[...rounds.keys()], [...futureVotes.values()]]).toEqual([
       [0, 8],
       [prevote(0, 11, null), prevote(1, 30, null)],
@@ -286,9 +289,11 @@ describe('[TM16] votes', () => {
   ])('[TM13] a proof %s is not kept', (_, proof) => {
     const bench = new TendermintTestBench();
     bench.precommits([0], 0, null, proof);
-    const { current, next } = bench.state;
+    const { currentHeight, nextHeight } = bench.state;
     expect(
-      [...current.rounds.values(), ...next.rounds.values()].filter((round) => round.proof),
+      [...currentHeight.rounds.values(), ...nextHeight.rounds.values()].filter(
+        (round) => round.proofOfLock,
+      ),
     ).toEqual([]);
   });
 
@@ -297,7 +302,7 @@ describe('[TM16] votes', () => {
     bench.precommits([0], 0, null, proofOf(0, A));
     bench.precommits([1], 0, null, proofOf(0, B));
     bench.prevotes([0, 1, 2], 0, B);
-    expect(bench.state.current.rounds.get(0)?.proof?.digest).toBe(digestOf(A));
+    expect(bench.state.currentHeight.rounds.get(0)?.proofOfLock?.digest).toBe(digestOf(A));
   });
 
   test('[TM13] a relayed proof counts as a whole; a relayed proposal is no vote', () => {
@@ -309,7 +314,7 @@ describe('[TM16] votes', () => {
     bench.receive(2, relay(proposal(0, A)));
     expect([
       bench.receive(2, relay()),
-      [...(bench.state.current.rounds.get(0)?.precommits.keys() ?? [])],
+      [...(bench.state.currentHeight.rounds.get(0)?.precommits.keys() ?? [])],
     ]).toEqual([[], [r(3)]]);
   });
 });
@@ -323,14 +328,14 @@ describe('[TM12] later rounds', () => {
   ])('a relay with %s moves nobody', (_, statements) => {
     const bench = new TendermintTestBench();
     bench.receive(0, relay(...statements));
-    expect(bench.state.current.round).toBe(0);
+    expect(bench.state.currentHeight.round).toBe(0);
   });
 
   test('f + 1 in one far round move it, although another replica is in another far round', () => {
     const bench = new TendermintTestBench();
     bench.prevotes([0], 20, null);
     bench.prevotes([1, 2], 30, null);
-    expect(bench.state.current.round).toBe(30);
+    expect(bench.state.currentHeight.round).toBe(30);
   });
 
   test('a proof of a later round moves it there; the round is on the disk, and never begins again', () => {
@@ -338,7 +343,7 @@ describe('[TM12] later rounds', () => {
     expect(noteEffectsIn(bench.precommits([0], 2, A, proofOf(2, A)))).toEqual([
       { note: 'roundBegan', height: 1, round: 2, proposer: r(2), reason: 'others-ahead' },
     ]);
-    expect(bench.restarted().state.current.round).toBe(2);
+    expect(bench.restarted().state.currentHeight.round).toBe(2);
     for (const round of [1, 2])
       expect(noteEffectsIn(bench.receive(0, relay(...proofOf(round, A))))).toEqual([]);
   });
@@ -397,7 +402,7 @@ describe('timers', () => {
 describe('missing batches', () => {
   test('[TM7] are those of newer proofs, each once; or only that of the decision', () => {
     const bench = new TendermintTestBench().lock(1, A);
-    const missing = () => missingBatches(bench.state.current);
+    const missing = () => missingBatches(bench.state.currentHeight);
     bench.receive(0, relay(...proofOf(0, batch(3))));
     expect(missing()).toEqual([]);
     for (const [round, value] of [
@@ -416,7 +421,7 @@ describe('missing batches', () => {
     bench.receive(0, { type: 'BATCH', batch: A });
     bench.prevotes([0, 1, 2], 0, B);
     bench.receive(0, { type: 'BATCH', batch: A });
-    expect(bench.state.current.batches.size).toBe(0);
+    expect(bench.state.currentHeight.batches.size).toBe(0);
   });
 });
 
@@ -426,20 +431,20 @@ describe('which votes are verified', () => {
 
   test('as many equal precommits as the quorum lacks; its own counts once', () => {
     const bench = new TendermintTestBench();
-    expect(of(bench, precommit(0, 0, A))).toMatchObject({ wanted: 3 });
+    expect(of(bench, precommit(0, 0, A))).toMatchObject({ votesNeeded: 3 });
     bench.lock(0, A);
     bench.precommits([0], 0, A);
     bench.precommits([1], 0, B);
     expect([A, B].map((value) => of(bench, precommit(2, 0, value)))).toMatchObject([
-      { wanted: 1 },
-      { wanted: 2 },
+      { votesNeeded: 1 },
+      { votesNeeded: 2 },
     ]);
   });
 
   test('a vote of round 0 counts also in a later round', () => {
     const bench = new TendermintTestBench();
     bench.drawInto(1);
-    expect(of(bench, precommit(0, 0, A))).toMatchObject({ wanted: 3 });
+    expect(of(bench, precommit(0, 0, A))).toMatchObject({ votesNeeded: 3 });
   });
 
   test('votes count for one thing only if they match', () => {
@@ -461,7 +466,7 @@ describe('which votes are verified', () => {
     expect(relevanceOf(bench.state, decision(1))).toBe('needed');
     expect(
       relevanceOf(bench.state, { type: 'CHECKPOINT', statement: signedBy(0, checkpoint(16, 's')) }),
-    ).toMatchObject({ wanted: 3 });
+    ).toMatchObject({ votesNeeded: 3 });
   });
 });
 

@@ -48,8 +48,8 @@ describe.each<[VrMessage, string, number | null, string, boolean]>([
 
   test(`is drawn as a ${shape}, and counted as ${kind}`, () => {
     expect(vr.summarizeMessage(message)).toEqual({ name: message.type, term, shape, heavy });
-    expect(counts.sorter().sort(r(0), message)).toBe(kind);
-    expect([...counts.kinds, ...counts.apart].map(({ id }) => id)).toContain(kind);
+    expect(counts.createClassifier().classify(r(0), message)).toBe(kind);
+    expect([...counts.kinds, ...counts.overheadKinds].map(({ id }) => id)).toContain(kind);
   });
 });
 
@@ -58,13 +58,13 @@ test.each<[VrMessage, string]>([
   [heartbeat(1, 1), 'heartbeat'],
   [startView(1, log), 'viewChange'],
 ])('an acknowledgement of a $type is counted with it', (message, kind) => {
-  const sorter = counts.sorter();
-  sorter.begin({ from: r(0), message });
-  expect(sorter.sort(r(0), prepareOk(1, 1))).toBe(kind);
-  expect([...counts.kinds, ...counts.apart].map(({ id }) => id)).toContain(kind);
-  expect(sorter.sort(r(0), getState(1, 0))).toBe(kind === 'viewChange' ? kind : 'transfer');
-  sorter.begin(null);
-  expect(sorter.sort(r(0), prepareOk(1, 1))).toBe('transfer');
+  const sorter = counts.createClassifier();
+  sorter.beginStep({ from: r(0), message });
+  expect(sorter.classify(r(0), prepareOk(1, 1))).toBe(kind);
+  expect([...counts.kinds, ...counts.overheadKinds].map(({ id }) => id)).toContain(kind);
+  expect(sorter.classify(r(0), getState(1, 0))).toBe(kind === 'viewChange' ? kind : 'transfer');
+  sorter.beginStep(null);
+  expect(sorter.classify(r(0), prepareOk(1, 1))).toBe('transfer');
 });
 
 test('a request takes 3(n − 1) messages by itself, and 2(n − 1) in a stream', () => {
@@ -91,7 +91,7 @@ test('a client may write and read, but not by a lease, and believes one answer',
     v.is(vr.clientMessage, one),
   );
   expect(accepted).toEqual([true, true, true, false]);
-  expect([vr.repliesNeeded(5, []), vr.reads([]), vr.signed]).toEqual([
+  expect([vr.repliesNeeded(5, []), vr.readModes([]), vr.signed]).toEqual([
     1,
     ['index', 'local'],
     false,
@@ -114,7 +114,7 @@ describe('the summary', () => {
     });
     expect(bench.summary.match).toEqual({});
     expect(bench.summary).not.toHaveProperty('isRecovering');
-    expect(counts.decided(bench.summary)).toBe(1);
+    expect(counts.decisionCount(bench.summary)).toBe(1);
     bench.timeout('patience');
     expect(bench.summary).toMatchObject({ role: 'candidate', votes: [r(3), r(0)] });
   });
@@ -159,5 +159,5 @@ test.each([
   ['viewWanted', 0, null],
 ])('for a request to seat 0, the event %s of seat %i means: %s', (note, from, turn) => {
   const operation = { type: 'transferLeadership', to: r(1) } as const;
-  expect(requestProgressOf({ note } as VrNote, r(from), { of: r(0), operation })).toBe(turn);
+  expect(requestProgressOf({ note } as VrNote, r(from), { requester: r(0), operation })).toBe(turn);
 });

@@ -39,7 +39,7 @@ describe('with a disk', () => {
       order: [],
       notes: [{ note: 'recovered', view: 4, op: 2 }],
     });
-    expect(bench.state).toMatchObject({ currentTerm: 4, lastNormal: 4, leaderId: r(1) });
+    expect(bench.state).toMatchObject({ currentTerm: 4, lastNormalView: 4, leaderId: r(1) });
     expect(bench.terms).toEqual([1, 4]);
   });
 
@@ -126,7 +126,7 @@ describe('without a disk', () => {
     const result = bench.receive(2, recoveryResponse(0));
     expect(result).toMatchObject({ order: ['PrepareOk'], sent: [{ ...prepareOk(1, 2), to: [1] }] });
     expect(result.notes).toEqual([{ note: 'memoryRecovered', view: 1, primary: r(1) }]);
-    expect(bench.state).toMatchObject({ lastNormal: 1, lastApplied: 1, leaderId: r(1) });
+    expect(bench.state).toMatchObject({ lastNormalView: 1, lastApplied: 1, leaderId: r(1) });
     bench.ignores(1, recoveryResponse(4, catchUpPart(0, [])));
   });
 

@@ -49,7 +49,7 @@ class World extends TestCluster<VrMessage, VrState, VrNote> {
       const values = log.map(
         ({ batch, index }) => putValueOf(batch) + (index <= commitIndex ? '!' : ''),
       );
-      return [`${state.currentTerm}/${state.lastNormal}`, ...values].join(' ');
+      return [`${state.currentTerm}/${state.lastNormalView}`, ...values].join(' ');
     });
   }
 

@@ -85,7 +85,7 @@ describe('leaving a view', () => {
         { ...doViewChange(2, 1, catchUpPart(1, [1], { commit: 1 }), [1, 0, 0]), to: [2] },
       ]);
       expect(result.notes).toEqual([changes(2, 'others-left')]);
-      expect([...bench.state.nextViewVotes]).toEqual(message.entered ? [] : [r(1)]);
+      expect([...bench.state.nextViewVoters]).toEqual(message.entered ? [] : [r(1)]);
       expect(bench.timeout('repeat')).toMatchObject({ sent: result.sent, armed: ['repeat'] });
       bench.ignores(1, prepare(1, 3));
     },

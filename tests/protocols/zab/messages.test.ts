@@ -53,8 +53,8 @@ describe.each<[ZabMessage, string, number | null, string, boolean]>([
 
   test(`is drawn as a ${shape}, and counted as ${kind}`, () => {
     expect(zab.summarizeMessage(message)).toEqual({ name: message.type, term, shape, heavy });
-    expect(counts.sorter().sort(r(0), message)).toBe(kind);
-    expect([...counts.kinds, ...counts.apart].map(({ id }) => id)).toContain(kind);
+    expect(counts.createClassifier().classify(r(0), message)).toBe(kind);
+    expect([...counts.kinds, ...counts.overheadKinds].map(({ id }) => id)).toContain(kind);
   });
 });
 
@@ -68,7 +68,7 @@ test('a client may write and read, but not by a lease, and believes one answer',
     v.is(zab.clientMessage, one),
   );
   expect(accepted).toEqual([true, true, true, false]);
-  expect([zab.repliesNeeded(5, []), zab.reads([]), zab.signed]).toEqual([
+  expect([zab.repliesNeeded(5, []), zab.readModes([]), zab.signed]).toEqual([
     1,
     ['index', 'local'],
     false,
@@ -100,7 +100,7 @@ describe('the summary', () => {
     const { summary } = bench();
     expect(summary).toMatchObject({ role, detail: { phase, label } });
     expect(summary.match).toEqual(role === 'leader' ? { [r(0)]: 2 } : {});
-    expect(counts.decided(summary)).toBe(role === 'leader' ? 2 : 0);
+    expect(counts.decisionCount(summary)).toBe(role === 'leader' ? 2 : 0);
     expectStrictSchema(detailSchema, summary.detail);
   });
 });

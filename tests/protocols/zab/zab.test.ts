@@ -31,7 +31,7 @@ const withoutS3 = [
   deliverAll,
   fireTimer('quiet', 0, 1),
 ];
-const after = (...moves: schedules.Move[]) =>
+const after = (...moves: schedules.TickActions[]) =>
   ending(manualScript('a test', 3, [...begun, ...moves]));
 
 describe('scenarios', () => {
@@ -92,7 +92,7 @@ describe('scenarios', () => {
   });
 
   test('[ZB7] an acknowledgement of an older epoch does not count', async () => {
-    expect((await ending(schedules.lateAck)).logs).toBe('down: pizza | - | pizza');
+    expect((await ending(schedules.oldEpochAckScript)).logs).toBe('down: pizza | - | pizza');
   });
 
   test('[ZB6] a follower that misses a proposal fetches it', async () => {
@@ -176,7 +176,7 @@ test.each([3, 5, 7])(
     while (!next.done) next = work.next();
     const { alone, streamed, extra } = next.value;
     const each = { Propose: nodes - 1, Ack: nodes - 1, Commit: nodes - 1 };
-    expect(harness.protocol.counts?.formulas[0]?.perDecision(nodes)).toEqual(each);
+    expect(harness.protocol.messageCounts?.formulas[0]?.perDecision(nodes)).toEqual(each);
     expect([alone.byName, streamed.byName]).toEqual([each, each]);
     expect([alone.firstTicks, alone.allTicks]).toEqual([200, 300]);
     const { Vote, ...others } = extra.byName;
@@ -190,7 +190,7 @@ test.each(simulationModes)('a single replica decides under random faults in mode
 });
 
 describe('one liar is enough', () => {
-  const turn = (machine: number, what: string): schedules.Move => ({
+  const turn = (machine: number, what: string): schedules.TickActions => ({
     type: 'turn',
     machine,
     behaviour: { what, to: null, with: [], when: null },

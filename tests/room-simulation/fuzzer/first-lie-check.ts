@@ -56,7 +56,8 @@ export function startFirstLie({ view, screen }: Person) {
   const own = view?.forensics?.liar;
   if (!view || !screen || !own || own.refusedBecause !== null) return null;
   const isLeader = view.seats.some((seat) => seat.mine && isLeading(seat));
-  const [lie] = menus.get(view.header.protocol)?.({ n: own.n, f: own.f, liars: 1, isLeader }) ?? [];
+  const [lie] =
+    menus.get(view.header.protocol)?.({ n: own.n, f: own.f, liarCount: 1, isLeader }) ?? [];
   if (!lie) return null;
   screen.session.controls.perform({ type: 'behave', behaviours: lyingWith(own, lie) });
   return lie;

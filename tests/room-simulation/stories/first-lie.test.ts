@@ -48,7 +48,7 @@ const convictedMsMax = 4_000;
 function startFirstLie(liar: Person, isLeader = isLeading(present(seatOn(liar, liar)))): void {
   const own = ownLiarViewOn(liar);
   const menu = present(menus.get(viewOf(liar).header.protocol as ProtocolName));
-  const [first] = menu({ n: own.n, f: own.f, liars: 1, isLeader });
+  const [first] = menu({ n: own.n, f: own.f, liarCount: 1, isLeader });
   performAction(liar, { type: 'behave', behaviours: lyingWith(own, present(first)) });
 }
 

@@ -1,5 +1,6 @@
 /** What the headline says on each screen, and that it is true: fuzzer/headline-check.ts reads the cores, and writes. */
 import { describe, expect, test } from 'vitest';
+import { pbftLie } from '#protocols/pbft/faults/lie-ids.ts';
 import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { leadershipOf } from '#ui/cluster/headline/claims.ts';
 import { titleText } from '#ui/cluster/headline/line.ts';
@@ -187,6 +188,15 @@ test('a convicted primary is replaced by a timeout, and stays named when the quo
 
     for (const person of [cleo, dan]) performAction(person, { type: 'crash' });
     await expectText(room, () => wordsOn(ben), /^Nobody can commit.* Ana is convicted.$/);
+  }));
+
+test('a backup that withheld its votes is told that the lie waits once it leads', () =>
+  inOrderedRoom({ protocol: 'pbft' }, async (room, [ana, ben, cleo]) => {
+    await startLying(room, ben, { what: pbftLie.withholdPrepare });
+    await writeKey(room, cleo, 'first', 15_000);
+    performAction(ana, { type: 'crash' });
+    await writeKey(room, cleo, 'second', 30_000);
+    await expectText(room, () => wordsOn(ben), /^Your lie waits while you lead\./);
   }));
 
 test('under Raft the headline names the harm, and the same people go on under PBFT', () =>

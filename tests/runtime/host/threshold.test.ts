@@ -143,7 +143,7 @@ test('anybody with the genesis can tell a false share from a true one', async ()
   const [ana, ben] = real as [Signer, Signer];
   const good = await Promise.all([coin(1), label(0)].map((body) => ana.sign(body, notYetSigned)));
   const copied = await Promise.all(good.map(({ body, share }) => ben.sign(body, share)));
-  expect(verificationContextOf(genesis).falseShares([...good, ...copied])).toEqual(copied);
+  expect(verificationContextOf(genesis).findFalseShares([...good, ...copied])).toEqual(copied);
 });
 
 test('a seat makes no share from a part that is another’s, or that does not match the public keys', async () => {

@@ -63,8 +63,8 @@ class QuorumFixture {
       relevanceOf: (message) => {
         const { on } = (message as Message).vote.body;
         if (on === 'anything') return 'needed';
-        const wanted = this.quorum - (this.counted.get(on)?.size ?? 0);
-        return wanted > 0 ? { countsFor: on, wanted } : 'settled';
+        const votesNeeded = this.quorum - (this.counted.get(on)?.size ?? 0);
+        return votesNeeded > 0 ? { tallyKey: on, votesNeeded } : 'settled';
       },
       onStatement: (statement, status) => this.heard.push([statement.signer, status]),
     });

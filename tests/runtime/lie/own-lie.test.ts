@@ -1,6 +1,6 @@
 /** What a written lie may send, what the liar's key signs, and how a lie fails. */
 import { describe, expect, test } from 'vitest';
-import { falseSignature } from '#protocols/shared/byzantine/mutator.ts';
+import { invalidSignature } from '#protocols/shared/byzantine/mutator.ts';
 import { declaredLies, ownLieId } from '#protocols/shared/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
@@ -42,7 +42,7 @@ function liarWith(source: string) {
     failed: (_, failure) => failures.push(failure),
   }).begin(
     { ...behaviour, source },
-    { ...setting, state: createTwin().state, createTwin, durable: () => new Map() },
+    { ...setting, state: createTwin().state, createTwin, readDisk: () => new Map() },
   );
   function send(message: unknown, to: readonly ReplicaId[] = [second]) {
     const honest: Effect<unknown, unknown> = { type: 'send', to, message };
@@ -67,7 +67,7 @@ describe('signatures', () => {
     const [sent] = sentFor(commit, 'message.statement.signer = signerOf(3)');
     expect(sent).toEqual({
       ...commit,
-      statement: { body, signer: third, signature: falseSignature },
+      statement: { body, signer: third, signature: invalidSignature },
     });
   });
 
@@ -80,7 +80,7 @@ describe('signatures', () => {
     const checkpoint = `{ body: { kind: 'CHECKPOINT', n: 8, digest: digestOf('') }, signer: signerOf(me), signature: '' }`;
     const inner = `{ kind: 'VIEW-CHANGE', view: 1, stable: 8, checkpoints: [${checkpoint}], prepared: [] }`;
     const edit = `message = { type: 'VIEW-CHANGE', statement: { body: ${inner}, signer: signerOf(2), signature: '' } }`;
-    const signature = falseSignature;
+    const signature = invalidSignature;
     expect(sentFor(commit, edit)).toMatchObject([
       { statement: { signature, body: { checkpoints: [{ signer: self, signature }] } } },
     ]);

@@ -225,7 +225,7 @@ async function lyingIncarnation(
         voters,
         timing,
         createTwin: create,
-        durable: () => recorder.read(disk),
+        readDisk: () => recorder.read(disk),
       };
       const behaviours = [{ what, to: null, with: [], when: null }];
       const tell = () => undefined;

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { ExecutedSlot } from '#protocols/shared/contract/protocol.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
-import { emptyHistory } from '#protocols/shared/slots/execution.ts';
+import { emptyHistoryDigest } from '#protocols/shared/slots/execution.ts';
 import {
   DivergenceDetector,
   rememberedOwnSlotsMax,
@@ -15,7 +15,7 @@ import { present } from '../../setup/present.ts';
 /** Slots 1 to `until`. Slot `forkedAt` has a command that only `branch` has. */
 function ledger(until: number, forkedAt = 0, branch = ''): ExecutedSlot[] {
   const slots: ExecutedSlot[] = [];
-  let history = emptyHistory;
+  let history = emptyHistoryDigest;
   for (let n = 1; n <= until; n++) {
     const digest = sha256Hex(n === forkedAt ? `${n} ${branch}` : `${n}`);
     history = sha256Hex(`${history} ${digest}`);

@@ -11,7 +11,7 @@ export const testFileSetting: FileSetting = {
   others: [2, 3],
   timing: { heartbeat: 50, electionMin: 150, electionMax: 300 },
   seed: 1,
-  records: new Map(),
+  diskRecords: new Map(),
   isTraced: true,
 };
 

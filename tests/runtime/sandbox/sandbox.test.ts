@@ -22,7 +22,7 @@ const runtime: FileRuntime = {
 const compiled = (source: string) => sandbox.compile(source, runtime);
 
 function answerOf(source: string, seed = 1): string {
-  const instance = compiled(source).open(seed);
+  const instance = compiled(source).startIncarnation(seed);
   const answer = instance.call('');
   instance.close();
   return answer;
@@ -46,8 +46,8 @@ describe('an instance of a file', () => {
     const file = compiled(
       'let n = 0; function main() { Object.prototype.seen ??= n; return [++n, {}.seen]; }',
     );
-    const first = file.open(1);
-    const second = file.open(1);
+    const first = file.startIncarnation(1);
+    const second = file.startIncarnation(1);
     expect([first.call(''), first.call(''), second.call('')]).toEqual(['[1,0]', '[2,0]', '[1,0]']);
   });
 
@@ -59,14 +59,16 @@ describe('an instance of a file', () => {
   });
 
   test('exchanges any text with the host', () => {
-    const instance = compiled('const main = (text) => ask(text + "ß") + "😀"').open(1);
+    const instance = compiled('const main = (text) => ask(text + "ß") + "😀"').startIncarnation(1);
     expect(instance.call('é', (text) => `<${text}>`)).toBe('<éß>😀');
   });
 
   test('cannot catch the refusal of the host', () => {
-    const instance = compiled('function main() {\n  try { ask(""); } catch {}\n}').open(1);
+    const instance = compiled('function main() {\n  try { ask(""); } catch {}\n}').startIncarnation(
+      1,
+    );
     const refuse = () => {
-      throw new FileError('No.', instance.line());
+      throw new FileError('No.', instance.currentLine());
     };
     expect(() => instance.call('', refuse)).toThrow(new FileError('No.', 2));
     expect(() => instance.call('')).toThrow('this incarnation has ended');
@@ -85,9 +87,9 @@ describe('an instance of a file', () => {
         'function main() { for (let i = 0; ; i++) if (i % 1000 === 0) ask(`${i}`); }',
       );
       const lastHeard = (isReading: boolean) => {
-        const instance = file.open(1);
+        const instance = file.startIncarnation(1);
         let last = '';
-        const host = (text: string) => void (isReading && instance.lines(), (last = text));
+        const host = (text: string) => void (isReading && instance.executedLines(), (last = text));
         expect(() => instance.call('', host)).toThrow('does not end');
         return Number(last);
       };
@@ -99,7 +101,7 @@ describe('an instance of a file', () => {
     test('may work hard in one call, but not in every call', () => {
       const instance = compiled(
         'function main() { for (let i = 0; i < 1e6; i++); return 1; }',
-      ).open(1);
+      ).startIncarnation(1);
       expect(instance.call('')).toBe('1');
       expect(() => Array.from({ length: 100 }, () => instance.call(''))).toThrow('too much work');
     });
@@ -123,27 +125,29 @@ function half(n: number) {
 }`;
 
   test('are those that ran in the last call, also below types', () => {
-    const instance = compiled(source).open(1);
+    const instance = compiled(source).startIncarnation(1);
     instance.call('a');
-    expect(instance.lines()).toEqual([5, 6, 13]);
+    expect(instance.executedLines()).toEqual([5, 6, 13]);
     instance.call('b');
-    expect(instance.lines()).toEqual([5, 8, 9, 13]);
+    expect(instance.executedLines()).toEqual([5, 8, 9, 13]);
   });
 
   test('have a probe for each part that runs only sometimes', () => {
     const file = compiled(
       'let n = 0;\nfunction main(t: string) { if (t === "a") n++; t === "b" && [].push(t ? 1 : 2); }',
     );
-    const instance = file.open(1);
+    const instance = file.startIncarnation(1);
     const ranFor = (text: string) => {
       instance.call(text);
-      return instance.probes().map(({ kind, isWriting }) => (isWriting ? `writing ${kind}` : kind));
+      return instance
+        .executedProbes()
+        .map(({ kind, isWriting }) => (isWriting ? `writing ${kind}` : kind));
     };
     ranFor('');
     expect(ranFor('c')).toEqual(['statement', 'statement']);
     expect(ranFor('a')).toEqual(['statement', 'writing statement', 'statement']);
     expect(ranFor('b')).toEqual(['statement', 'statement', 'writing operand', 'operand']);
-    expect(instance.lines()).toEqual([2]);
+    expect(instance.executedLines()).toEqual([2]);
   });
 
   test('that write to a name are known', () => {
@@ -233,7 +237,7 @@ describe('a snapshot', () => {
   test('starts copies that go on as the incarnation itself does, and do not touch each other', () => {
     const instance = compiled(
       'const seen: string[] = [];\nfunction main(t: string) { seen.push(t); return seen.join() + Math.random(); }',
-    ).open(1);
+    ).startIncarnation(1);
     instance.call('a');
     const open = present(instance.save());
     const expected = instance.call('b');
@@ -248,7 +252,7 @@ describe('a snapshot', () => {
   ])('is refused for %s, and the incarnation goes on', (_, code) => {
     const instance = compiled(
       `let kept: any;\nfunction main(t: string) { if (t) { ${code} } return String(kept.byteLength); }`,
-    ).open(1);
+    ).startIncarnation(1);
     const size = instance.call('fill');
     expect(instance.save()).toBeNull();
     expect(instance.call('')).toBe(size);

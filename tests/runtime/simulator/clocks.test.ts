@@ -70,7 +70,9 @@ function read(timeline: SimulationTimeline, client: number, way: 'lease' | 'inde
   return call.result?.value ?? null;
 }
 
-const withLeases = protocolNames.filter((name) => protocolNamed(name).reads([]).includes('lease'));
+const withLeases = protocolNames.filter((name) =>
+  protocolNamed(name).readModes([]).includes('lease'),
+);
 
 describe.each(withLeases)('a lease of %s', (name) => {
   /** The leader sets its clock, takes a lease and cuts its links. The others write. Then 10 s are over. */

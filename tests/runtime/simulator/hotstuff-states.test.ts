@@ -44,7 +44,7 @@ describe.each(bySuiteSize({ quick: variants.slice(0, 1), full: [...variants] }))
     function isSimultaneous(world: HotStuffTestCluster): void {
       expect(installed(world).length).toBeGreaterThan(0);
       expect(new Set(world.digests()).size).toBe(1);
-      expect(new Set(world.states().map(({ index }) => index)).size).toBe(1);
+      expect(new Set(world.states().map(({ executedCount }) => executedCount)).size).toBe(1);
     }
 
     test('[C15] fetches a state and the later blocks', () => {
@@ -58,8 +58,8 @@ describe.each(bySuiteSize({ quick: variants.slice(0, 1), full: [...variants] }))
     test('[C14] [K11] the others store a limited number of blocks meanwhile, in memory and on disk', () => {
       const { world, disk } = left();
       for (const i of [0, 1, 2]) {
-        const { nodes, committed } = world.state(i);
-        expect(committed.height).toBeGreaterThan(50);
+        const { nodes, lastCommitted } = world.state(i);
+        expect(lastCommitted.height).toBeGreaterThan(50);
         expect(nodes.size).toBeLessThan(5 * every);
         expect([...disk(i).keys()].length).toBeLessThan(4 * every);
       }
@@ -97,7 +97,7 @@ describe.each(bySuiteSize({ quick: variants.slice(0, 1), full: [...variants] }))
       const own = world.states().filter(({ self }) => self !== from);
       expect(world.simulation.liars.lies['G14']).toBeGreaterThan(0);
       expect(installed(world).length).toBeGreaterThan(0);
-      expect(new Set(own.map(({ index }) => index)).size).toBe(1);
+      expect(new Set(own.map(({ executedCount }) => executedCount)).size).toBe(1);
     });
   },
 );

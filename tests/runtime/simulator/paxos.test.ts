@@ -4,11 +4,11 @@ import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import {
   manualSteps,
   chosenButNotLearned,
-  deliver,
+  deliverFrom,
   deliverAll,
   deliverTo,
   scriptOf,
-  write,
+  clientWrite,
 } from '#protocols/paxos/faults/schedules.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import { runScriptExpectingLies, startLieStep } from './checked-runs.ts';
@@ -23,15 +23,15 @@ describe('one liar is enough', () => {
 
   test('[SB1] a broken promise lets two proposers decide', () => {
     const steps = manualSteps(
-      write(1, 'x'),
-      deliver(1, 0),
+      clientWrite(1, 'x'),
+      deliverFrom(1, 0),
       deliverTo(1, 0),
-      write(2, 'y'),
-      deliver(2, 0),
+      clientWrite(2, 'y'),
+      deliverFrom(2, 0),
       deliverTo(2, 0),
-      deliver(2, 0),
+      deliverFrom(2, 0),
       deliverTo(2, 0),
-      deliver(1, 0),
+      deliverFrom(1, 0),
       deliverTo(1, 0),
     );
     expect(run('SB1', 0, steps).violation?.id).toBe('MPI1');
@@ -39,15 +39,15 @@ describe('one liar is enough', () => {
 
   test('[SB2] a hidden vote lets the next proposer overwrite a decision', () => {
     const steps = manualSteps(
-      write(1, 'x'),
-      deliver(1, 0),
+      clientWrite(1, 'x'),
+      deliverFrom(1, 0),
       deliverTo(1, 0),
-      deliver(1, 0),
+      deliverFrom(1, 0),
       deliverTo(1, 0),
-      write(2, 'y'),
-      deliver(2, 0),
+      clientWrite(2, 'y'),
+      deliverFrom(2, 0),
       deliverTo(2, 0),
-      deliver(2, 0),
+      deliverFrom(2, 0),
       deliverTo(2, 0),
     );
     expect(run('SB2', 0, steps).violation?.id).toBe('MPI1');
@@ -55,10 +55,10 @@ describe('one liar is enough', () => {
 
   test('[SB3] a command that nobody sent gets a slot', () => {
     const steps = manualSteps(
-      write(1, 'x'),
-      deliver(1, 0),
+      clientWrite(1, 'x'),
+      deliverFrom(1, 0),
       deliverTo(1, 0),
-      deliver(1, 0),
+      deliverFrom(1, 0),
       deliverTo(1, 0),
     );
     expect(run('SB3', 0, steps)).toMatchObject({ commits: 1, lies: { SB3: expect.any(Number) } });

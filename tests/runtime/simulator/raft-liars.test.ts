@@ -244,6 +244,6 @@ test('every lie on the menu has a forecast', () => {
   expect(new Set(behaviours.map(({ id }) => id)).size).toBe(behaviours.length);
   for (const { title, forecast } of nonEmpty(behaviours)) {
     expect(title.length).toBeGreaterThan(4);
-    expect(forecast({ n: 5, f: 0, liars: 1 })).toMatch(/\.$/);
+    expect(forecast({ n: 5, f: 0, liarCount: 1 })).toMatch(/\.$/);
   }
 });

@@ -42,7 +42,7 @@ async function turn(behaviours: readonly Behaviour[], step: AnyReplica['step'] =
     voters,
     timing: profiles.fast,
     createTwin: () => honest,
-    durable: () => new Map(),
+    readDisk: () => new Map(),
   };
   const tell = (lie: LieReport) => lies.push(lie);
   const order = { protocol: 'pbft', behaviours, tools, tell } as const;

@@ -22,12 +22,12 @@
  * to order them.
  */
 import type { Result } from '#protocols/shared/contract/service/client.ts';
-import { type Command, textsIn } from '#protocols/shared/contract/service/commands.ts';
+import { type Command, commandTexts } from '#protocols/shared/contract/service/commands.ts';
 import { StepBudget } from './budget.ts';
 import { modelStepsOf, isRegisterCommand } from './model.ts';
 import { replayKey, replayedWitness } from './replay.ts';
 import { searchOrder } from './search.ts';
-import { smallestWitness, violationIn, type ViolationWitness } from './witness.ts';
+import { smallestWitness, findViolatingSteps, type ViolationWitness } from './witness.ts';
 
 /** One line of a history. All times are from one clock; `answeredAt >= calledAt`. */
 export interface HistoryOperation {
@@ -48,7 +48,7 @@ export interface CheckOptions {
   /** Search steps for all keys together, plus half as many to show a violation. Ten million take about a second. */
   readonly stepsMax?: number;
   /** The content of the store before the first operation. */
-  readonly initial?: ReadonlyMap<string, string>;
+  readonly initialStore?: ReadonlyMap<string, string>;
 }
 
 const stepsMaxDefault = 20_000_000;
@@ -56,7 +56,7 @@ const stepsMaxDefault = 20_000_000;
 /** Checks each key's history. Returns the first violation, or else the first undecided key, or else `ok`. */
 export function checkLinearizability(
   history: readonly HistoryOperation[],
-  { stepsMax = stepsMaxDefault, initial = new Map() }: CheckOptions = {},
+  { stepsMax = stepsMaxDefault, initialStore = new Map() }: CheckOptions = {},
 ): HistoryVerdict {
   const byKey = operationsByKey(history);
   const budget = new StepBudget(stepsMax);
@@ -64,23 +64,23 @@ export function checkLinearizability(
   let keysLeft = byKey.size;
   for (const [key, operations] of byKey) {
     // Each key gets an equal part of the remaining budget, so easy keys leave more for the others.
-    const slice = budget.slice(keysLeft--);
+    const keyBudget = budget.subBudget(keysLeft--);
     const isRegister = operations.every(({ command }) => isRegisterCommand(command));
     const check = isRegister ? checkRegister : checkByReplay;
-    const outcome = check(key, operations, { initial, slice, stepsMax });
+    const outcome = check(key, operations, { initialStore, keyBudget, stepsMax });
     if (typeof outcome === 'object') return { verdict: 'violation', ...outcome };
     if (outcome === 'open') {
-      const why = `${operations.length} operations, no answer within ${Math.ceil(slice.spent)} steps`;
+      const why = `${operations.length} operations, no answer within ${Math.ceil(keyBudget.stepsSpent)} steps`;
       undecided ??= { verdict: 'unknown', key, why };
     }
-    budget.spend(slice.spent);
+    budget.spend(keyBudget.stepsSpent);
   }
   return undecided ?? { verdict: 'ok' };
 }
 
 interface KeyCheckOptions extends Required<CheckOptions> {
   /** The budget for the search of this key. Shrinking a witness has its own budget. */
-  readonly slice: StepBudget;
+  readonly keyBudget: StepBudget;
 }
 
 /** The result for one key: `some` if a linearization exists, `open` if the budget ran out, or else a violation. */
@@ -89,13 +89,13 @@ type KeyVerdict = 'some' | 'open' | ViolationWitness;
 function checkRegister(
   key: string,
   operations: readonly HistoryOperation[],
-  { initial, slice, stepsMax }: KeyCheckOptions,
+  { initialStore, keyBudget, stepsMax }: KeyCheckOptions,
 ): KeyVerdict {
-  const steps = modelStepsOf(operations, initial.get(key) ?? null);
+  const steps = modelStepsOf(operations, initialStore.get(key) ?? null);
   // A short search finds most linearizations, and most violations that involve one value. So it runs first.
-  for (const attemptBudget of [slice.slice(16), slice]) {
+  for (const attemptBudget of [keyBudget.subBudget(16), keyBudget]) {
     const outcome = searchOrder(steps, attemptBudget);
-    const part = violationIn(steps, outcome, slice.slice(8));
+    const part = findViolatingSteps(steps, outcome, keyBudget.subBudget(8));
     if (part) return smallestWitness(key, part, new StepBudget(stepsMax / 2));
     if (outcome.order === 'some') return 'some';
   }
@@ -105,9 +105,9 @@ function checkRegister(
 function checkByReplay(
   key: string,
   operations: readonly HistoryOperation[],
-  { initial, slice, stepsMax }: KeyCheckOptions,
+  { initialStore: initial, keyBudget, stepsMax }: KeyCheckOptions,
 ): KeyVerdict {
-  const outcome = replayKey(operations, initial, slice);
+  const outcome = replayKey(operations, initial, keyBudget);
   if (outcome.order !== 'none') return outcome.order;
   const budget = new StepBudget(stepsMax / 2);
   return { key, ...replayedWitness(operations, outcome.unexplained, { initial, budget }) };
@@ -125,7 +125,7 @@ export function operationsByKey(
   for (const operation of [...history].sort((a, b) => a.calledAt - b.calledAt)) {
     const { command, calledAt, answeredAt } = operation;
     if (answeredAt !== null && answeredAt < calledAt) throw new Error('answered before the call');
-    const [first] = textsIn(command, 'key');
+    const [first] = commandTexts(command, 'key');
     if (first === undefined) continue;
     const key = listKeyOf(first);
     const list = byKey.get(key);
@@ -144,7 +144,7 @@ function unionFindOfKeys(history: readonly HistoryOperation[]): (key: string) =>
     return root;
   };
   for (const { command } of history) {
-    const [first = '', ...others] = textsIn(command, 'key').map(rootOf);
+    const [first = '', ...others] = commandTexts(command, 'key').map(rootOf);
     for (const other of others) if (other !== first) parents.set(other, first);
   }
   return rootOf;

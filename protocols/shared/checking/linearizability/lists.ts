@@ -5,7 +5,7 @@ import { anyValue, type ModelStep } from './model.ts';
 /** A linked list of the items 0 to n - 1; n marks the end. Restore items in the reverse order of their removal. */
 export interface LinkedList {
   readonly first: number;
-  after(item: number): number;
+  nextOf(item: number): number;
   remove(item: number): void;
   restore(item: number): void;
 }
@@ -25,7 +25,7 @@ export function linkedList(order: readonly number[]): LinkedList {
     get first() {
       return next[end] as number;
     },
-    after: (item) => next[item] as number,
+    nextOf: (item) => next[item] as number,
     remove(item) {
       next[previous[item] as number] = next[item] as number;
       previous[next[item] as number] = previous[item] as number;
@@ -39,10 +39,10 @@ export function linkedList(order: readonly number[]): LinkedList {
 
 /** A group of identical unanswered operations. The earliest is used first, since it fits wherever the others fit. */
 interface MoveGroup {
-  readonly reads: number;
-  readonly writes: number;
-  readonly calledAt: number[];
-  used: number;
+  readonly readValue: number;
+  readonly writtenValue: number;
+  readonly callTimes: number[];
+  usedCount: number;
 }
 
 export class UnansweredMoves {
@@ -62,27 +62,33 @@ export class UnansweredMoves {
     this.#readerCounts = new Int32Array(values);
     this.#writerCounts = new Int32Array(values);
     const numbers = new Map<string, number>();
-    for (const { reads, writes, calledAt } of optional) {
+    for (const { readValue: reads, writtenValue: writes, calledAt } of optional) {
       const name = `${reads} ${writes}`;
       let number = numbers.get(name);
       if (number === undefined) {
-        number = this.#moveGroups.push({ reads, writes, calledAt: [], used: 0 }) - 1;
+        number =
+          this.#moveGroups.push({
+            readValue: reads,
+            writtenValue: writes,
+            callTimes: [],
+            usedCount: 0,
+          }) - 1;
         numbers.set(name, number);
         const list = this.#writersByValue.get(writes);
         if (list) list.push(number);
         else this.#writersByValue.set(writes, [number]);
       }
       const kind = this.#groupAt(number);
-      kind.calledAt.push(calledAt);
+      kind.callTimes.push(calledAt);
       this.#adjustCounts(kind, 1);
     }
   }
 
   /** Identifies the set of used moves: equal sets have equal keys. */
-  get key(): number {
+  get usedSetKey(): number {
     if (this.#usedSetId !== null) return this.#usedSetId;
     const text = this.#moveGroups
-      .map(({ used }, kind) => (used > 0 ? `${kind}:${used} ` : ''))
+      .map(({ usedCount }, kind) => (usedCount > 0 ? `${kind}:${usedCount} ` : ''))
       .join('');
     const key = this.#usedSetIds.get(text) ?? this.#usedSetIds.size;
     this.#usedSetIds.set(text, key);
@@ -100,43 +106,48 @@ export class UnansweredMoves {
     return Boolean(this.#writerCounts[value]);
   }
 
-  use(number: number): void {
+  markUsed(number: number): void {
     const kind = this.#groupAt(number);
-    kind.used++;
+    kind.usedCount++;
     this.#adjustCounts(kind, -1);
     this.#usedSetId = null;
   }
 
-  release(number: number): void {
+  markUnused(number: number): void {
     const kind = this.#groupAt(number);
-    kind.used--;
+    kind.usedCount--;
     this.#adjustCounts(kind, 1);
     this.#usedSetId = null;
   }
 
   /** Whether `chain` begins with a move that does not depend on the current value. */
-  overwrites(chain: readonly number[]): boolean {
+  startsWithBlindWrite(chain: readonly number[]): boolean {
     const first = chain[0];
-    return first !== undefined && this.#groupAt(first).reads === anyValue;
+    return first !== undefined && this.#groupAt(first).readValue === anyValue;
   }
 
   valuesWrittenBy(chain: readonly number[]): number[] {
-    return chain.map((kind) => this.#groupAt(kind).writes);
+    return chain.map((kind) => this.#groupAt(kind).writtenValue);
   }
 
   /** The shortest chains of unused moves that lead from value `from` to `to`, all invoked no later than `horizon`. */
-  chains(from: number, to: number, horizon: number, visited: readonly number[] = [to]): number[][] {
+  chainsBetween(
+    from: number,
+    to: number,
+    horizon: number,
+    visited: readonly number[] = [to],
+  ): number[][] {
     const chains: number[][] = [];
     this.#budget.spend(1);
     // Chains are rare, but a liar could cause many. Running out of budget here ends the whole search.
     if (this.#budget.isSpent) return chains;
     for (const number of this.#writersByValue.get(to) ?? []) {
-      const { reads, calledAt, used } = this.#groupAt(number);
-      if ((calledAt[used] ?? Infinity) > horizon) continue;
-      if (reads === anyValue || reads === from) {
+      const { readValue, callTimes, usedCount } = this.#groupAt(number);
+      if ((callTimes[usedCount] ?? Infinity) > horizon) continue;
+      if (readValue === anyValue || readValue === from) {
         chains.push([number]);
-      } else if (!visited.includes(reads)) {
-        const before = this.chains(from, reads, horizon, [...visited, reads]);
+      } else if (!visited.includes(readValue)) {
+        const before = this.chainsBetween(from, readValue, horizon, [...visited, readValue]);
         chains.push(...before.map((chain) => [...chain, number]));
       }
     }
@@ -147,8 +158,9 @@ export class UnansweredMoves {
     return this.#moveGroups[number] as MoveGroup;
   }
 
-  #adjustCounts({ reads, writes }: MoveGroup, delta: 1 | -1): void {
-    if (reads >= 0) this.#readerCounts[reads] = (this.#readerCounts[reads] ?? 0) + delta;
-    this.#writerCounts[writes] = (this.#writerCounts[writes] ?? 0) + delta;
+  #adjustCounts({ readValue, writtenValue }: MoveGroup, delta: 1 | -1): void {
+    if (readValue >= 0)
+      this.#readerCounts[readValue] = (this.#readerCounts[readValue] ?? 0) + delta;
+    this.#writerCounts[writtenValue] = (this.#writerCounts[writtenValue] ?? 0) + delta;
   }
 }

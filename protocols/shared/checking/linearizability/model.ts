@@ -20,11 +20,11 @@ export interface ModelStep {
   /** The operation of this step; the last one if it stands for several. */
   readonly operation: HistoryOperation;
   /** How many equal operations are merged into this step. Each ran between `calledAt` and `answeredAt`. */
-  readonly times: number;
+  readonly mergedCount: number;
   /** The value that the register held before the step, or {@link anyValue}. */
-  readonly reads: number;
+  readonly readValue: number;
   /** The value that the register holds after the step. If it equals `readValue`, the step only read. */
-  readonly writes: number;
+  readonly writtenValue: number;
   readonly calledAt: number;
   /** When the answer arrived. `null` if none did: the step may have executed at any time after the call, or never. */
   readonly answeredAt: number | null;
@@ -41,7 +41,10 @@ export const isRegisterCommand = (command: Command): command is RegisterCommand 
   registerOps.some((op) => op === command.op);
 
 /** The value that an operation finds, and the value it leaves. `readValue` is `undefined` if any value will do. */
-type RegisterEffect = { readonly reads: KeyContent | undefined; readonly writes: KeyContent };
+type RegisterEffect = {
+  readonly readValue: KeyContent | undefined;
+  readonly writtenValue: KeyContent;
+};
 
 /** Converts the `operations` of one key, in order of calls. Leaves out those without any effect that can be seen. */
 export function modelStepsOf(
@@ -60,12 +63,12 @@ export function modelStepsOf(
     const answer = answerOf(operation);
     if (!answer && (command.op === 'get' || neverExecutes(result))) return [];
     const effect = answer ? observedEffect(command, answer.result) : effectOf(command);
-    const reads = effect?.reads === undefined ? anyValue : numberOf(effect.reads);
+    const reads = effect?.readValue === undefined ? anyValue : numberOf(effect.readValue);
     return {
       operation,
-      times: 1,
-      reads: effect ? reads : impossibleValue,
-      writes: effect ? numberOf(effect.writes) : impossibleValue,
+      mergedCount: 1,
+      readValue: effect ? reads : impossibleValue,
+      writtenValue: effect ? numberOf(effect.writtenValue) : impossibleValue,
       calledAt,
       answeredAt: answer?.at ?? null,
     };
@@ -88,13 +91,13 @@ function observedEffect(command: RegisterCommand, result: Result): RegisterEffec
     if (command.op !== 'put' && command.op !== 'cas') return null;
     const matched = command.op === 'put' || command.expected === value;
     const mayRefuse = result.error === (matched ? 'state-full' : 'cas-mismatch');
-    return mayRefuse ? { reads: value, writes: value } : null;
+    return mayRefuse ? { readValue: value, writtenValue: value } : null;
   }
   switch (command.op) {
     case 'get':
-      return { reads: value, writes: value };
+      return { readValue: value, writtenValue: value };
     case 'delete':
-      return { reads: value, writes: null };
+      return { readValue: value, writtenValue: null };
     case 'put':
     case 'cas':
       return value === command.value ? effectOf(command) : null;
@@ -105,12 +108,12 @@ function observedEffect(command: RegisterCommand, result: Result): RegisterEffec
 function effectOf(command: RegisterCommand): RegisterEffect {
   switch (command.op) {
     case 'cas':
-      return { reads: command.expected, writes: command.value };
+      return { readValue: command.expected, writtenValue: command.value };
     case 'put':
-      return { reads: undefined, writes: command.value };
+      return { readValue: undefined, writtenValue: command.value };
     case 'get':
     case 'delete':
-      return { reads: undefined, writes: null };
+      return { readValue: undefined, writtenValue: null };
   }
 }
 
@@ -120,18 +123,18 @@ function effectOf(command: RegisterCommand): RegisterEffect {
  */
 export function expandSteps(steps: readonly ModelStep[]): readonly ModelStep[] {
   return steps.flatMap((step) => {
-    if (step.times === 1) return step;
+    if (step.mergedCount === 1) return step;
     const last = step.answeredAt ?? Infinity;
     const readers = steps.filter(
-      ({ reads, calledAt }) => reads === step.writes && calledAt <= last,
+      ({ readValue, calledAt }) => readValue === step.writtenValue && calledAt <= last,
     );
-    return Array.from({ length: Math.min(step.times, readers.length + 1) }, () => step);
+    return Array.from({ length: Math.min(step.mergedCount, readers.length + 1) }, () => step);
   });
 }
 
 /** Whether the step only read. */
-export function isReadStep({ reads, writes }: ModelStep): boolean {
-  return reads === writes;
+export function isReadStep({ readValue, writtenValue }: ModelStep): boolean {
+  return readValue === writtenValue;
 }
 
 export function isAnsweredStep(step: ModelStep): step is AnsweredStep {
@@ -144,12 +147,13 @@ export function isAnsweredStep(step: ModelStep): step is AnsweredStep {
  */
 export function pruneUnanswered(steps: readonly ModelStep[]): ModelStep[] {
   const unknown = steps.filter((step) => !isAnsweredStep(step) && !isReadStep(step));
-  const needed = new Set(steps.filter(isAnsweredStep).map(({ reads }) => reads));
+  const needed = new Set(steps.filter(isAnsweredStep).map(({ readValue }) => readValue));
   for (let before = -1; before < needed.size;) {
     before = needed.size;
-    for (const { reads, writes } of unknown) if (needed.has(writes)) needed.add(reads);
+    for (const { readValue, writtenValue } of unknown)
+      if (needed.has(writtenValue)) needed.add(readValue);
   }
   return steps.filter(
-    (step) => isAnsweredStep(step) || (!isReadStep(step) && needed.has(step.writes)),
+    (step) => isAnsweredStep(step) || (!isReadStep(step) && needed.has(step.writtenValue)),
   );
 }

@@ -4,9 +4,9 @@
  */
 import {
   commandSpecOf,
-  executionOf,
+  evaluateCommand,
   type StoreCommand,
-  textsIn,
+  commandTexts,
 } from '#protocols/shared/contract/service/commands.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { StepBudget } from './budget.ts';
@@ -19,8 +19,8 @@ type ValuesByKey = ReadonlyMap<string, string | null>;
 
 /** A point of the search: all operations before `nextIndex` have executed, except those in `pendingIndices`. */
 interface SearchState {
-  readonly next: number;
-  readonly pending: readonly number[];
+  readonly nextIndex: number;
+  readonly pendingIndices: readonly number[];
   readonly values: ValuesByKey;
 }
 
@@ -34,7 +34,7 @@ const charactersPerStep = 64;
 
 const commandOf = ({ command }: HistoryOperation) => command as StoreCommand;
 const isReadOnly = (operation: HistoryOperation): boolean =>
-  commandSpecOf(commandOf(operation).op).onlyReads === true;
+  commandSpecOf(commandOf(operation).op).isReadOnly === true;
 /** The latest time at which an operation can take effect. Without a useful answer, it may do so at any time, or never. */
 const deadlineOf = (operation: HistoryOperation): number => answerOf(operation)?.at ?? Infinity;
 
@@ -44,16 +44,16 @@ export function replayKey(
   initial: ReadonlyMap<string, string>,
   budget: StepBudget,
 ): KeyReplayResult {
-  const operations = history.filter(isRelevant);
+  const operations = history.filter(affectsLinearization);
   const deadlines = operations.map(deadlineOf);
-  const keys = new Set(operations.flatMap(({ command }) => textsIn(command, 'key')));
+  const keys = new Set(operations.flatMap(({ command }) => commandTexts(command, 'key')));
   const first = new Map([...keys].map((key) => [key, initial.get(key) ?? null]));
-  const stack: SearchState[] = [{ next: 0, pending: [], values: first }];
+  const stack: SearchState[] = [{ nextIndex: 0, pendingIndices: [], values: first }];
   const seen = new Set<string>();
   let furthest: HistoryOperation | null = null;
   for (let top = stack.pop(); top; top = stack.pop()) {
     if (budget.isSpent) return { order: 'open' };
-    const { next, pending, horizon } = admitCalls(top, operations, deadlines);
+    const { next, pending, horizon } = addPendingCalls(top, operations, deadlines);
     if (horizon === Infinity) return { order: 'some' };
     const name = `${next} ${pending.join()} ${JSON.stringify([...top.values.values()])}`;
     budget.spend(pending.length + name.length / charactersPerStep);
@@ -62,7 +62,10 @@ export function replayKey(
     if (!furthest || horizon > deadlineOf(furthest)) {
       furthest = operations[pending.find((i) => deadlines[i] === horizon) as number] ?? null;
     }
-    const moves = successorsOf({ next, pending, values: top.values }, operations);
+    const moves = successorsOf(
+      { nextIndex: next, pendingIndices: pending, values: top.values },
+      operations,
+    );
     budget.spend(moves.length * pending.length);
     stack.push(...moves.reverse());
   }
@@ -70,20 +73,20 @@ export function replayKey(
 }
 
 /** Whether an order must explain the operation, or may need it to explain another one. */
-function isRelevant(operation: HistoryOperation): boolean {
+function affectsLinearization(operation: HistoryOperation): boolean {
   if (answerOf(operation)) return true;
   return !isReadOnly(operation) && !neverExecutes(operation.result);
 }
 
 /** Marks as pending the operations that were invoked no later than the earliest response not yet linearized. */
-function admitCalls(
+function addPendingCalls(
   from: SearchState,
   operations: readonly HistoryOperation[],
   deadlines: readonly number[],
 ) {
-  const pending = [...from.pending];
+  const pending = [...from.pendingIndices];
   let horizon = pending.reduce((min, i) => Math.min(min, deadlines[i] as number), Infinity);
-  let { next } = from;
+  let { nextIndex: next } = from;
   for (; next < operations.length; next++) {
     if ((operations[next] as HistoryOperation).calledAt > horizon) break;
     pending.push(next);
@@ -94,16 +97,20 @@ function admitCalls(
 
 /** The configurations after each pending operation that can execute now; those with an answer first. */
 function successorsOf(
-  { next, pending, values }: SearchState,
+  { nextIndex, pendingIndices, values }: SearchState,
   operations: readonly HistoryOperation[],
 ): SearchState[] {
   const answered: SearchState[] = [];
   const unanswered: SearchState[] = [];
-  for (const i of pending) {
+  for (const i of pendingIndices) {
     const operation = operations[i] as HistoryOperation;
     const after = valuesAfter(operation, values);
     if (!after) continue;
-    const move = { next, pending: pending.filter((other) => other !== i), values: after };
+    const move = {
+      nextIndex,
+      pendingIndices: pendingIndices.filter((other) => other !== i),
+      values: after,
+    };
     // A read that matches the current value is linearized at once, since delaying it never helps.
     if (isReadOnly(operation)) return [move];
     (answerOf(operation) ? answered : unanswered).push(move);
@@ -114,7 +121,7 @@ function successorsOf(
 /** The values after `operation` executes; `null` if its result would differ from the recorded answer. */
 function valuesAfter(operation: HistoryOperation, values: ValuesByKey): ValuesByKey | null {
   const read = (key: string): string | null => values.get(key) ?? null;
-  const { result, writes } = executionOf(commandOf(operation), read);
+  const { result, writes } = evaluateCommand(commandOf(operation), read);
   const observed = answerOf(operation)?.result;
   // Whether the store is full depends on all other keys too, so any write may get this answer.
   if (observed && !observed.ok && observed.error === 'state-full') {
@@ -136,7 +143,9 @@ export function replayedWitness(
   }: { readonly initial: ReadonlyMap<string, string>; readonly budget: StepBudget },
 ): Omit<ViolationWitness, 'key'> {
   const end = deadlineOf(unexplained);
-  let remaining = history.filter((operation) => isRelevant(operation) && operation.calledAt <= end);
+  let remaining = history.filter(
+    (operation) => affectsLinearization(operation) && operation.calledAt <= end,
+  );
   for (const read of remaining
     .filter((other) => isReadOnly(other) && other !== unexplained)
     .reverse()) {

@@ -25,7 +25,7 @@ export interface OrderSearchResult {
   /** Whether some order explains every answer; `open`: the budget ran out first. */
   readonly order: 'some' | 'none' | 'open';
   /** Values that were needed but absent. For each, the time up to which all answers could be explained without it. */
-  readonly missing: ReadonlyMap<number, number>;
+  readonly missingValues: ReadonlyMap<number, number>;
 }
 
 /** Searches an order for the `steps` of one key, given in order of calls. */
@@ -39,15 +39,15 @@ interface StackFrame {
   readonly chains: readonly (readonly number[])[];
   readonly chainIndex: number;
   /** The answered moves that this frame linearized, in order: overwritten puts, the move itself, and the reads after it. */
-  readonly linearized: number[];
-  readonly stateBefore: number;
+  readonly linearizedMoves: number[];
+  readonly valueBefore: number;
 }
 
 const emptyChainOnly: readonly (readonly number[])[] = [[]];
 
 class OrderSearch {
   readonly #answeredSteps: readonly AnsweredStep[];
-  readonly #optionalMoves: UnansweredMoves;
+  readonly #unansweredMoves: UnansweredMoves;
   readonly #budget: StepBudget;
   /** The required moves that are not linearized yet, sorted by call time and by response time. */
   readonly #movesByCall: LinkedList;
@@ -67,9 +67,11 @@ class OrderSearch {
   constructor(steps: readonly ModelStep[], budget: StepBudget) {
     const required = steps.filter(isAnsweredStep);
     const optional = pruneUnanswered(steps).filter((step) => !isAnsweredStep(step));
-    const values = 1 + steps.reduce((max, { reads, writes }) => Math.max(max, reads, writes), 0);
+    const values =
+      1 +
+      steps.reduce((max, { readValue, writtenValue }) => Math.max(max, readValue, writtenValue), 0);
     this.#answeredSteps = required;
-    this.#optionalMoves = new UnansweredMoves(optional, values, budget);
+    this.#unansweredMoves = new UnansweredMoves(optional, values, budget);
     this.#budget = budget;
     const byAnswer = required
       .map(({ answeredAt }, move) => ({ answeredAt, move }))
@@ -84,7 +86,7 @@ class OrderSearch {
   }
 
   run(): OrderSearchResult {
-    return { order: this.#findOrder(), missing: this.#missingValues };
+    return { order: this.#findOrder(), missingValues: this.#missingValues };
   }
 
   #findOrder(): OrderSearchResult['order'] {
@@ -107,7 +109,7 @@ class OrderSearch {
       }
       chains ??= this.#chainsTo(move);
       if (chainIndex >= chains.length) {
-        move = this.#movesByCall.after(move);
+        move = this.#movesByCall.nextOf(move);
         chains = null;
         chainIndex = 0;
         continue;
@@ -137,38 +139,39 @@ class OrderSearch {
 
   /** The chains of unanswered moves that produce the value that `move` needs; an empty chain if it is already there. */
   #chainsTo(move: number): readonly (readonly number[])[] {
-    const { reads } = this.#stepOf(move);
+    const { readValue } = this.#stepOf(move);
     const before = this.#previousEqualWrite[move] as number;
     if (before >= 0 && !this.#isLinearized(before)) return [];
-    if (reads === anyValue || reads === this.#currentValue) return emptyChainOnly;
-    return this.#optionalMoves.chains(this.#currentValue, reads, this.#nextAnswerAt);
+    if (readValue === anyValue || readValue === this.#currentValue) return emptyChainOnly;
+    return this.#unansweredMoves.chainsBetween(this.#currentValue, readValue, this.#nextAnswerAt);
   }
 
   /** Linearizes `move` after one of its `chains`. Returns `null` and changes nothing if that gives no new configuration. */
   #tryMove(move: number, chains: StackFrame['chains'], chainIndex: number): StackFrame | null {
-    const linearized: number[] = [];
+    const linearizedMoves: number[] = [];
     const frame: StackFrame = {
       move,
       chains,
       chainIndex,
-      linearized,
-      stateBefore: this.#currentValue,
+      linearizedMoves,
+      valueBefore: this.#currentValue,
     };
     const chain = chains[chainIndex] as readonly number[];
-    const { reads, writes } = this.#stepOf(move);
-    const overwrites = this.#optionalMoves.overwrites(chain) || (chain.length === 0 && reads < 0);
-    if (overwrites) this.#linearizeOverwritten(move, linearized);
-    for (const kind of chain) this.#optionalMoves.use(kind);
-    this.#applyMove(move, linearized);
-    this.#currentValue = writes;
-    const left = [frame.stateBefore, ...this.#optionalMoves.valuesWrittenBy(chain)];
-    const lost = left.find((value) => value !== writes && this.#isValueLost(value));
+    const { readValue, writtenValue } = this.#stepOf(move);
+    const overwrites =
+      this.#unansweredMoves.startsWithBlindWrite(chain) || (chain.length === 0 && readValue < 0);
+    if (overwrites) this.#linearizeOverwritten(move, linearizedMoves);
+    for (const kind of chain) this.#unansweredMoves.markUsed(kind);
+    this.#applyMove(move, linearizedMoves);
+    this.#currentValue = writtenValue;
+    const left = [frame.valueBefore, ...this.#unansweredMoves.valuesWrittenBy(chain)];
+    const lost = left.find((value) => value !== writtenValue && this.#isValueLost(value));
     if (lost !== undefined) {
-      this.#recordMissing(lost);
+      this.#recordMissingValue(lost);
       this.#undo(frame);
       return null;
     }
-    this.#linearizeReads(linearized);
+    this.#linearizeReads(linearizedMoves);
     const key = this.#stateKey();
     if (this.#visitedStates.has(key)) {
       this.#undo(frame);
@@ -176,26 +179,27 @@ class OrderSearch {
     }
     this.#visitedStates.add(key);
     const due = this.#movesByAnswer.first;
-    if (due !== this.#answeredSteps.length) this.#recordMissing(this.#stepOf(due).reads);
+    if (due !== this.#answeredSteps.length) this.#recordMissingValue(this.#stepOf(due).readValue);
     return frame;
   }
 
-  #recordMissing(value: number): void {
+  #recordMissingValue(value: number): void {
     if (value < 0) return;
     const before = this.#missingValues.get(value) ?? 0;
     this.#missingValues.set(value, Math.max(before, this.#nextAnswerAt));
   }
 
-  #undo({ chains, chainIndex, linearized, stateBefore }: StackFrame): void {
-    for (let last = linearized.pop(); last !== undefined; last = linearized.pop()) {
+  #undo({ chains, chainIndex, linearizedMoves, valueBefore }: StackFrame): void {
+    for (let last = linearizedMoves.pop(); last !== undefined; last = linearizedMoves.pop()) {
       this.#movesByCall.restore(last);
       this.#movesByAnswer.restore(last);
       this.#adjustCounts(last, 1);
       this.#linearizedBits[last >> 5] = this.#bitsetWord(last >> 5) & ~(1 << (last & 31));
       this.#linearizedCount--;
     }
-    for (const kind of chains[chainIndex] as readonly number[]) this.#optionalMoves.release(kind);
-    this.#currentValue = stateBefore;
+    for (const kind of chains[chainIndex] as readonly number[])
+      this.#unansweredMoves.markUnused(kind);
+    this.#currentValue = valueBefore;
   }
 
   #applyMove(move: number, linearized: number[]): void {
@@ -208,10 +212,11 @@ class OrderSearch {
   }
 
   #adjustCounts(move: number, delta: 1 | -1): void {
-    const { reads, writes } = this.#stepOf(move);
-    if (reads >= 0) this.#readerCounts[reads] = (this.#readerCounts[reads] ?? 0) + delta;
-    if (writes >= 0 && writes !== reads)
-      this.#writerCounts[writes] = (this.#writerCounts[writes] ?? 0) + delta;
+    const { readValue, writtenValue } = this.#stepOf(move);
+    if (readValue >= 0)
+      this.#readerCounts[readValue] = (this.#readerCounts[readValue] ?? 0) + delta;
+    if (writtenValue >= 0 && writtenValue !== readValue)
+      this.#writerCounts[writtenValue] = (this.#writerCounts[writtenValue] ?? 0) + delta;
   }
 
   /** Linearizes the reads that match the register's current value. */
@@ -222,10 +227,11 @@ class OrderSearch {
       move !== end && this.#readerCounts[this.#currentValue];
     ) {
       this.#budget.spend(1);
-      const { reads, writes, calledAt } = this.#stepOf(move);
+      const { readValue, writtenValue, calledAt } = this.#stepOf(move);
       if (calledAt > this.#nextAnswerAt) return;
-      const next = this.#movesByCall.after(move);
-      if (reads === this.#currentValue && writes === reads) this.#applyMove(move, linearized);
+      const next = this.#movesByCall.nextOf(move);
+      if (readValue === this.#currentValue && writtenValue === readValue)
+        this.#applyMove(move, linearized);
       move = next;
     }
   }
@@ -241,35 +247,38 @@ class OrderSearch {
     for (
       let other = this.#movesByCall.first;
       other !== end;
-      other = this.#movesByCall.after(other)
+      other = this.#movesByCall.nextOf(other)
     ) {
       this.#budget.spend(1);
-      const { reads, writes, calledAt } = this.#stepOf(other);
+      const { readValue, writtenValue, calledAt } = this.#stepOf(other);
       if (calledAt > this.#nextAnswerAt) break;
       if (other === move) continue;
-      if (reads === anyValue) puts.push(other);
-      else if (reads === writes)
-        readsByValue.set(reads, [...(readsByValue.get(reads) ?? []), other]);
+      if (readValue === anyValue) puts.push(other);
+      else if (readValue === writtenValue)
+        readsByValue.set(readValue, [...(readsByValue.get(readValue) ?? []), other]);
     }
     for (const put of puts) {
-      const { writes } = this.#stepOf(put);
-      const seenBy = readsByValue.get(writes) ?? [];
-      if (this.#readerCounts[writes] !== seenBy.length || this.#optionalMoves.isNeeded(writes))
+      const { writtenValue } = this.#stepOf(put);
+      const seenBy = readsByValue.get(writtenValue) ?? [];
+      if (
+        this.#readerCounts[writtenValue] !== seenBy.length ||
+        this.#unansweredMoves.isNeeded(writtenValue)
+      )
         continue;
       this.#applyMove(put, linearized);
       for (const read of seenBy) this.#applyMove(read, linearized);
-      readsByValue.delete(writes);
+      readsByValue.delete(writtenValue);
     }
   }
 
   #isUnread(value: number): boolean {
-    return !this.#readerCounts[value] && !this.#optionalMoves.isNeeded(value);
+    return !this.#readerCounts[value] && !this.#unansweredMoves.isNeeded(value);
   }
 
   /** Whether `value` is still needed but no remaining move can restore it. */
   #isValueLost(value: number): boolean {
     if (!this.#readerCounts[value]) return false;
-    return !this.#writerCounts[value] && !this.#optionalMoves.isWritten(value);
+    return !this.#writerCounts[value] && !this.#unansweredMoves.isWritten(value);
   }
 
   #isLinearized(move: number): boolean {
@@ -284,7 +293,7 @@ class OrderSearch {
   #stateKey(): string {
     const state = this.#isUnread(this.#currentValue) ? anyValue : this.#currentValue;
     const first = this.#movesByCall.first >> 5;
-    let key = `${state} ${this.#optionalMoves.key} ${first}`;
+    let key = `${state} ${this.#unansweredMoves.usedSetKey} ${first}`;
     // The words of the bitset before `first` have all bits set, so the key leaves them out.
     let left = this.#linearizedCount - (first << 5);
     for (let index = first; left > 0; index++) {
@@ -300,9 +309,9 @@ function previousEqualWrites(required: readonly AnsweredStep[]): Int32Array {
   const before = new Int32Array(required.length).fill(-1);
   /** For each group of equal writes, the writes that overlap in time with the group's latest write. */
   const open = new Map<string, { readonly move: number; readonly answeredAt: number }[]>();
-  for (const [move, { reads, writes, calledAt, answeredAt }] of required.entries()) {
-    if (reads === writes) continue;
-    const kind = `${reads} ${writes}`;
+  for (const [move, { readValue, writtenValue, calledAt, answeredAt }] of required.entries()) {
+    if (readValue === writtenValue) continue;
+    const kind = `${readValue} ${writtenValue}`;
     const same = (open.get(kind) ?? []).filter((other) => other.answeredAt >= calledAt);
     before[move] = same.findLast((other) => other.answeredAt <= answeredAt)?.move ?? -1;
     open.set(kind, [...same, { move, answeredAt }]);

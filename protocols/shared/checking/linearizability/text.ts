@@ -3,11 +3,11 @@ import { type Result, wasExecuted } from '#protocols/shared/contract/service/cli
 import { describeCommand } from '#protocols/shared/contract/service/command-text.ts';
 import {
   type Command,
-  commandFieldIn,
+  commandFieldValue,
   fieldsOf,
   isStoreError,
   storeErrors,
-  textsIn,
+  commandTexts,
 } from '#protocols/shared/contract/service/commands.ts';
 import type { HistoryOperation } from './index.ts';
 import type { ViolationWitness } from './witness.ts';
@@ -95,10 +95,10 @@ function formatEffect({ command, result }: HistoryOperation): string {
 
 /** The command without its key, which the title names. A command with several keys is shown in full. */
 function formatCommand(command: Command): string {
-  if (textsIn(command, 'key').length > 1) return describeCommand(command);
+  if (commandTexts(command, 'key').length > 1) return describeCommand(command);
   const values = fieldsOf(command.op)
-    .filter(({ holds }) => holds === 'value')
-    .map(({ name }) => quote(commandFieldIn(command, name)));
+    .filter(({ kind }) => kind === 'value')
+    .map(({ name }) => quote(commandFieldValue(command, name)));
   return `${command.op} ${values.join(' to ')}`.trimEnd();
 }
 

@@ -27,17 +27,17 @@ export const witnessRowsMax = 20;
  * Given `steps` that have no valid order, finds a part that has none either; `null` if it finds none. Usually one value
  * was read after it was overwritten, so this case is tried first.
  */
-export function violationIn(
+export function findViolatingSteps(
   steps: readonly ModelStep[],
-  { order, missing }: OrderSearchResult,
+  { order, missingValues }: OrderSearchResult,
   budget: StepBudget,
 ): readonly ModelStep[] | null {
   if (order === 'some') return null;
-  const latest = [...missing].sort(([, a], [, b]) => b - a);
+  const latest = [...missingValues].sort(([, a], [, b]) => b - a);
   for (const [value, time] of latest) {
     const part = projectOnValue(steps, value);
     if (!isViolation(part, budget)) continue;
-    const readers = part.filter(({ reads }) => reads === value);
+    const readers = part.filter(({ readValue }) => readValue === value);
     const at = readers.find((step) => endTimeOf(step) >= time)?.calledAt;
     return violationNear(part, at ?? time, budget) ?? part;
   }
@@ -53,7 +53,7 @@ export function smallestWitness(
 ): ViolationWitness {
   let remaining = shortestPrefix(steps, budget);
   for (let size = remaining.length; size >= 1; size = size > 1 ? Math.ceil(size / 2) : 0) {
-    remaining = summarizeRuns(remaining, size, budget);
+    remaining = shrinkByChunks(remaining, size, budget);
   }
   const last = remaining
     .filter(isAnsweredStep)
@@ -64,8 +64,8 @@ export function smallestWitness(
   return {
     key,
     witness: shownRows.map(({ operation }) => operation),
-    times: shownRows.map(({ times }) => times),
-    others: rows.reduce((sum, { times }) => sum + times, 0),
+    times: shownRows.map(({ mergedCount }) => mergedCount),
+    others: rows.reduce((sum, { mergedCount }) => sum + mergedCount, 0),
     unexplained: last.operation,
   };
 }
@@ -73,9 +73,9 @@ export function smallestWitness(
 /** Whether `steps` are certainly not linearizable. Also `false` if the search runs out of budget. */
 function isViolation(steps: readonly ModelStep[], budget: StepBudget): boolean {
   if (budget.isSpent) return false;
-  const slice = budget.slice(16);
+  const slice = budget.subBudget(16);
   const { order } = searchOrder(steps, slice);
-  budget.spend(slice.spent + steps.length);
+  budget.spend(slice.stepsSpent + steps.length);
   return order === 'none';
 }
 
@@ -89,7 +89,7 @@ function violationNear(
   for (let radius = 1; radius < steps.length; radius *= 2) {
     const nearPrefix = prefixUntil(steps, steps[position + radius]?.calledAt ?? Infinity);
     const begin = steps[position - radius]?.calledAt ?? 0;
-    const part = summarizeRange(
+    const part = collapseRange(
       nearPrefix,
       0,
       nearPrefix.filter(({ calledAt }) => calledAt < begin).length,
@@ -114,14 +114,14 @@ function shortestPrefix(steps: readonly ModelStep[], budget: StepBudget): readon
 }
 
 /** Shortens the witness: applies {@link collapseRange} to `size` steps at a time, wherever the violation remains. */
-function summarizeRuns(
+function shrinkByChunks(
   steps: readonly ModelStep[],
   size: number,
   budget: StepBudget,
 ): readonly ModelStep[] {
   let remaining = steps;
   for (let end = remaining.length; end > 0 && !budget.isSpent; end -= size) {
-    const reduced = summarizeRange(remaining, Math.max(0, end - size), end);
+    const reduced = collapseRange(remaining, Math.max(0, end - size), end);
     const isReduced =
       reduced.length < remaining.length ||
       reduced.some((step, i) => !isSameStep(step, remaining[i]));
@@ -133,7 +133,9 @@ function summarizeRuns(
 }
 
 function isSameStep(a: ModelStep, b: ModelStep | undefined): boolean {
-  return a.operation === b?.operation && a.reads === b.reads && a.times === b.times;
+  return (
+    a.operation === b?.operation && a.readValue === b.readValue && a.mergedCount === b.mergedCount
+  );
 }
 
 /** The prefix of the history up to `time`. Reads not answered by then are left out. */
@@ -148,23 +150,23 @@ function prefixUntil(steps: readonly ModelStep[], time: number): ModelStep[] {
 
 /** Keeps the steps that read `value`, and reduces all others to their writes. */
 function projectOnValue(steps: readonly ModelStep[], value: number): ModelStep[] {
-  return steps.flatMap((step) => (step.reads === value ? step : asBlindWrite(step)));
+  return steps.flatMap((step) => (step.readValue === value ? step : asBlindWrite(step)));
 }
 
 function asBlindWrite(step: ModelStep): ModelStep | [] {
-  return isReadStep(step) ? [] : { ...step, reads: anyValue };
+  return isReadStep(step) ? [] : { ...step, readValue: anyValue };
 }
 
 /**
  * Replaces the steps from `start` to before `end` by counts. For each value that another step may have read, it keeps
  * how often and in which period the value was written.
  */
-function summarizeRange(steps: readonly ModelStep[], start: number, end: number): ModelStep[] {
+function collapseRange(steps: readonly ModelStep[], start: number, end: number): ModelStep[] {
   const before = steps.slice(0, start);
   const after = steps.slice(end);
-  const readValues = new Set([...before, ...after].map(({ reads }) => reads));
+  const readValues = new Set([...before, ...after].map(({ readValue }) => readValue));
   const writes = mergeEqualSteps(steps.slice(start, end).flatMap(asBlindWrite));
-  const observedWrites = writes.filter(({ writes }) => readValues.has(writes));
+  const observedWrites = writes.filter(({ writtenValue }) => readValues.has(writtenValue));
   return pruneUnanswered(
     [...before, ...observedWrites, ...after].sort((a, b) => a.calledAt - b.calledAt),
   );
@@ -174,12 +176,16 @@ function summarizeRange(steps: readonly ModelStep[], start: number, end: number)
 function mergeEqualSteps(steps: readonly ModelStep[]): ModelStep[] {
   const kinds = new Map<string, ModelStep>();
   for (const step of steps) {
-    const { operation, reads, writes, calledAt, times } = step;
-    const kind = `${reads} ${writes} ${isAnsweredStep(step)} ${operation.result?.ok}`;
+    const { operation, readValue, writtenValue, calledAt, mergedCount } = step;
+    const kind = `${readValue} ${writtenValue} ${isAnsweredStep(step)} ${operation.result?.ok}`;
     const others = kinds.get(kind);
     const last = others && endTimeOf(others) > endTimeOf(step) ? others : step;
     const since = Math.min(others?.calledAt ?? calledAt, calledAt);
-    kinds.set(kind, { ...last, calledAt: since, times: times + (others?.times ?? 0) });
+    kinds.set(kind, {
+      ...last,
+      calledAt: since,
+      mergedCount: mergedCount + (others?.mergedCount ?? 0),
+    });
   }
   return [...kinds.values()];
 }

@@ -36,26 +36,26 @@ export interface CausingMessage<M> {
 /** Assigns kinds to messages. It sees everything that one replica receives and sends, in order. */
 export interface MessageClassifier<M> {
   /** A step begins, caused by this message, or by something else (`null`). */
-  begin(cause: CausingMessage<M> | null): void;
+  beginStep(cause: CausingMessage<M> | null): void;
   /** Classifies a message to another replica, and returns the id of its kind. */
-  sort(to: ReplicaId, message: M): string;
+  classify(to: ReplicaId, message: M): string;
 }
 
 export interface MessageCountSpec<M> {
   /** Set if a decision takes a random number of phases or rounds. All counts are then per phase or round. */
-  readonly per?: 'phase' | 'round';
+  readonly countedPer?: 'phase' | 'round';
   /** Kinds that make up decisions, in the order they are sent. A round has n − 1 messages of the first kind. */
   readonly kinds: readonly CountedKind[];
   /** Kinds that belong to no decision, and retransmissions. */
-  readonly apart: readonly CountedKind[];
+  readonly overheadKinds: readonly CountedKind[];
   /** The theoretical message counts, the most expensive case first. There is at least one. */
   readonly formulas: readonly CountFormula[];
   /** How many decisions a replica has reached since the start of the epoch. */
-  decided(summary: ReplicaSummary): number;
-  sorter(): MessageClassifier<M>;
+  decisionCount(summary: ReplicaSummary): number;
+  createClassifier(): MessageClassifier<M>;
 }
 
 /** The ids of all kinds that a protocol counts; none if it has no `messageCounts`. */
 export const countedKindIds = (
-  counts: Pick<MessageCountSpec<unknown>, 'kinds' | 'apart'> | undefined,
-): string[] => (counts ? [...counts.kinds, ...counts.apart].map(({ id }) => id) : []);
+  counts: Pick<MessageCountSpec<unknown>, 'kinds' | 'overheadKinds'> | undefined,
+): string[] => (counts ? [...counts.kinds, ...counts.overheadKinds].map(({ id }) => id) : []);

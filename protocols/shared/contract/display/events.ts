@@ -9,7 +9,7 @@
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '../service/client.ts';
 import { describeCommand, shortCommand } from '../service/command-text.ts';
-import { withTexts } from '../service/commands.ts';
+import { mapCommandTexts } from '../service/commands.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
 import { untrustedText } from './untrusted-text.ts';
 import type { ReplicaId } from '../ids.ts';
@@ -56,19 +56,19 @@ type RationaleKey<N> = N extends { readonly note: infer Name extends string }
 
 interface EventOptions<F> {
   /** Several replicas report the same event: for each combination of these fields, screens show only the first. */
-  readonly once?: readonly F[];
+  readonly dedupeFields?: readonly F[];
   /** The event comes with every decision, which these fields identify. Busy clusters send screens only a sample. */
-  readonly decision?: readonly F[];
+  readonly decisionFields?: readonly F[];
   /** The id of the rule in the protocol's README that caused the event, such as `R4`. */
   readonly rule?: TextByValue;
   /**
    * The larger activity that the event belongs to, such as `election {term}`. A list shows the event until another one
    * names that activity in `groupLabel`.
    */
-  readonly stepOf?: TextByValue;
+  readonly activity?: TextByValue;
   readonly groupLabel?: string;
   /** The replica says that it leads the term or view in this field. Screens check that against the other replicas. */
-  readonly leads?: F;
+  readonly ledTermField?: F;
 }
 
 interface EventKind<F extends EventFields> extends EventOptions<string> {
@@ -134,7 +134,7 @@ export function commandsField(none: Phrase = ''): EventField<CommandsSummary> {
     schema: commandsSummarySchema,
     format(batch) {
       if (!batch.command) return none;
-      const command = withTexts(batch.command, sanitizeInline);
+      const command = mapCommandTexts(batch.command, sanitizeInline);
       // Sentences use a command's short form, but with spaces around `=`, as people type it.
       const isAssignment = command.op === 'put' || command.op === 'append';
       const text = isAssignment ? describeCommand(command) : shortCommand(command);
@@ -209,12 +209,12 @@ export const repeated = event(
   'plain',
   { index: number, first: number },
   'The command at {index} repeats the one at {first}: it changes nothing',
-  { once: ['index'], decision: ['index', 'first'] },
+  { dedupeFields: ['index'], decisionFields: ['index', 'first'] },
 );
 
 /** What a person asked a leader to do, through the replica `requester`. */
 export interface LeaderRequest {
-  readonly of: ReplicaId;
+  readonly requester: ReplicaId;
   readonly operation: OperatorRequest;
 }
 
@@ -224,13 +224,13 @@ export type RequestProgress = 'goes on' | 'over';
 /** The data with which the event list collapses similar events into one line. */
 export interface EventGrouping {
   /** The name of the replica. */
-  readonly who: string;
+  readonly replicaName: string;
   /**
    * The sentence without the replica's name, used to group equal events; `null` if it describes no action of the
    * replica.
    */
-  readonly action: string | null;
-  readonly stepOf: string | null;
+  readonly actionText: string | null;
+  readonly activity: string | null;
   readonly groupLabel: string | null;
 }
 
@@ -239,17 +239,17 @@ export interface EventSentence {
   readonly text: string;
   readonly tone: Tone;
   /** Screens show only the first line of each topic; `null`: always show this line. */
-  readonly topic: string | null;
+  readonly dedupeKey: string | null;
   /** Identifies the decision that this line belongs to; `null` unless the event occurs with every decision. */
-  readonly decision: string | null;
+  readonly decisionKey: string | null;
   /** The id of the rule in the protocol's README that caused the event; `null` if none is named. */
   readonly rule: string | null;
-  readonly why: Rationale | null;
+  readonly rationale: Rationale | null;
   /** Whether the sentence is about the whole cluster. A screen then does not trust the report of a single replica. */
-  readonly isOfCluster: boolean;
+  readonly isClusterWide: boolean;
   /** The term or view that the replica says it leads; `null` for other events. */
-  readonly leads: number | null;
-  readonly folding: EventGrouping;
+  readonly ledTerm: number | null;
+  readonly grouping: EventGrouping;
 }
 
 export interface EventTable<N> {
@@ -297,7 +297,7 @@ export function eventTable<K extends EventKinds>(
 
   function describe(note: NoteOf<K>, context: EventContext): EventSentence | null {
     const kind = kinds[note.note] as EventKind<EventFields>;
-    const { tone, sentence, once, decision } = kind;
+    const { tone, sentence, dedupeFields, decisionFields } = kind;
     const { fill, isShown } = formatterOf(note, context);
     if (sentence === null || !isShown) return null;
     const valueOf = (name: string): unknown => note[name as keyof typeof note];
@@ -318,16 +318,16 @@ export function eventTable<K extends EventKinds>(
     return {
       text: fill(sentence),
       tone,
-      topic: once ? keyOf(['note', ...once]) : null,
-      decision: decision ? keyOf(decision) : null,
+      dedupeKey: dedupeFields ? keyOf(['note', ...dedupeFields]) : null,
+      decisionKey: decisionFields ? keyOf(decisionFields) : null,
       rule: textFor(kind.rule),
-      why: reasons[`${note.note} ${String(valueOf('reason'))}`] ?? reasons[note.note] ?? null,
-      isOfCluster: !sentence.includes('{who}'),
-      leads: kind.leads === undefined ? null : Number(valueOf(kind.leads)),
-      folding: {
-        who: context.nameOf(context.who),
-        action: fillPhrase(action, formatterOf(note, { ...context, waited: '' }).fill),
-        stepOf: textFor(kind.stepOf),
+      rationale: reasons[`${note.note} ${String(valueOf('reason'))}`] ?? reasons[note.note] ?? null,
+      isClusterWide: !sentence.includes('{who}'),
+      ledTerm: kind.ledTermField === undefined ? null : Number(valueOf(kind.ledTermField)),
+      grouping: {
+        replicaName: context.nameOf(context.who),
+        actionText: fillPhrase(action, formatterOf(note, { ...context, waited: '' }).fill),
+        activity: textFor(kind.activity),
         groupLabel: textFor(kind.groupLabel),
       },
     };
@@ -337,9 +337,11 @@ export function eventTable<K extends EventKinds>(
     schema: v.variant('note', noteSchemasOf(kinds) as never),
     describe,
     isRoutine: (note) => {
-      const { decision, sentence } = kinds[note.note] as EventKind<EventFields>;
+      const { decisionFields, sentence } = kinds[note.note] as EventKind<EventFields>;
       return (
-        decision !== undefined || sentence === null || !formatterOf(note, emptyContext).isShown
+        decisionFields !== undefined ||
+        sentence === null ||
+        !formatterOf(note, emptyContext).isShown
       );
     },
   };

@@ -27,14 +27,14 @@ export interface RuleSelection {
   /** The folder of `protocols/` that has the README. */
   readonly folder: string;
   /** Matches the ids of the rules that hold for this protocol, such as `R17`. */
-  readonly ids: RegExp;
+  readonly idPattern: RegExp;
   /** The ids of the rules to read first. */
-  readonly first: readonly string[];
+  readonly keyRuleIds: readonly string[];
 }
 
 export interface Guide {
   /** How the protocol works, in one paragraph for somebody who has not read the paper. */
-  readonly idea: string;
+  readonly overview: string;
   readonly paper: Paper;
   /** Where the protocol was first published, if we follow a later paper. */
   readonly firstPaper?: Paper;
@@ -48,7 +48,7 @@ export interface Guide {
   /** Overrides the “Quorum” entry on the protocol's page, if `Protocol.quorum` alone would mislead. */
   readonly quorum?: { readonly value: string; readonly remark: string };
   readonly rules?: RuleSelection;
-  readonly uses: readonly RealWorldUse[];
+  readonly realWorldUses: readonly RealWorldUse[];
   /** A remark that is shown with `realWorldUses`. If no system uses the protocol, the remark says so. */
   readonly usesRemark?: string;
 }

@@ -6,7 +6,7 @@ export interface Outage {
   /** The voting replicas, in roster order. */
   readonly voters: readonly ReplicaId[];
   /** The voters that have failed. The remaining ones still form a quorum. */
-  readonly absent: ReadonlySet<ReplicaId>;
+  readonly failedVoters: ReadonlySet<ReplicaId>;
   /** The present leader, if there is one. */
   readonly leader: ReplicaId | null;
   readonly timing: Timing;
@@ -14,12 +14,15 @@ export interface Outage {
 }
 
 /** Counts the consecutive absent voters from `first` on, wrapping around at the end of the roster. */
-export function countAbsentInARow({ voters, absent }: Outage, first: ReplicaId | null): number {
+export function countAbsentInARow(
+  { voters, failedVoters }: Outage,
+  first: ReplicaId | null,
+): number {
   if (first === null) return 0;
   const start = voters.indexOf(first);
   const rotated = [...voters.slice(start), ...voters.slice(0, start)];
   return Math.max(
     0,
-    rotated.findIndex((id) => !absent.has(id)),
+    rotated.findIndex((id) => !failedVoters.has(id)),
   );
 }

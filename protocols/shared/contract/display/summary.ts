@@ -40,7 +40,7 @@ export const voterIndicesSchema = v.pipe(v.array(integerSchema), v.maxLength(lim
 export const idsSchema = v.pipe(v.array(replicaIdSchema), v.maxLength(2 * limits.votersMax));
 
 /** The schema of a map from replica ids to values, large enough for both voter sets of a joint configuration. */
-export const byReplicaSchema = <T>(value: v.GenericSchema<unknown, T>) =>
+export const replicaMapSchema = <T>(value: v.GenericSchema<unknown, T>) =>
   v.pipe(
     v.record(replicaIdSchema as v.GenericSchema<string>, value),
     v.maxEntries(2 * limits.votersMax),
@@ -121,7 +121,7 @@ const commonFieldSchemas = {
   /** The newest entries, oldest first. */
   log: v.pipe(v.array(entrySchema), v.maxLength(logTailMax)),
   /** A leader's match index for each other member; empty for other roles. */
-  match: byReplicaSchema(integerSchema),
+  match: replicaMapSchema(integerSchema),
   /** The last index that the snapshot covers; 0 before the first snapshot. */
   snapshotIndex: integerSchema,
   /** The configuration known to this replica. */

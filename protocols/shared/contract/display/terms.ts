@@ -9,7 +9,7 @@ import type { Timing } from '../timing.ts';
 import { seconds } from './words.ts';
 
 /** The faults that a cluster of `n` seats tolerates, in figures and in words. */
-export interface ToleranceView {
+export interface FaultToleranceInfo {
   readonly figures: readonly {
     /** The symbol as in papers: `n`, `f`, `quorum`. */
     readonly symbol: string;
@@ -23,7 +23,7 @@ export interface ToleranceView {
 /** A kind of message that has letters on its dot, for the legend. */
 export interface LetterMeaning {
   /** The `type` of the message. */
-  readonly message: string;
+  readonly messageType: string;
   readonly letters: string;
   readonly name: string;
   readonly meaning: string;
@@ -39,7 +39,7 @@ export interface TimerMeaning {
   /** The text for the action that the replica takes when the timer expires: `Stand for election`. */
   readonly actionText: string;
   /** The shorter timers that would expire on all replicas before this one does, in this order. */
-  readonly after?: readonly string[];
+  readonly precedingTimers?: readonly string[];
 }
 
 export interface Terms {
@@ -50,17 +50,17 @@ export interface Terms {
   /** The first term or view that can have a leader. */
   readonly firstEra: number;
   /** The short label of a term or view on a node of the ring: `3`, `v3`. */
-  readonly eraMark: (era: number) => string;
+  readonly eraLabel: (era: number) => string;
   /** The sentence for the current leader: `Ana leads term 3`. */
-  readonly leads: (name: string, era: number) => string;
+  readonly leaderText: (name: string, era: number) => string;
   /** The sentence for a stale leader: `Ana still believes it leads term 2`. `null` if the leader rotates with each decision. */
   readonly staleLeaderText: ((name: string, era: number) => string) | null;
   /** The vote count shown for a candidate or the next leader: `2 votes, 3 needed`. */
-  readonly votes: (votes: number, quorum: number) => string;
+  readonly voteCountText: (votes: number, quorum: number) => string;
   /** Labels on a replica's sheet; `null` for what the protocol does not have. */
-  readonly leaderKnown: string;
-  readonly votedFor: string | null;
-  readonly votesFor: string;
+  readonly knownLeaderLabel: string;
+  readonly votedForLabel: string | null;
+  readonly votesReceivedLabel: string;
   /** The protocol's words for the log and its entries: `Logs`, `log`, `entry`. */
   readonly logs: string;
   readonly log: string;
@@ -68,44 +68,44 @@ export interface Terms {
   readonly anEntry: string;
   readonly entries: string;
   /** The word for entries that the replica's state includes: `committed`. */
-  readonly done: string;
+  readonly committedWord: string;
   /** The word for a `commit` in a protocol without a log. */
   readonly decision?: string;
   readonly noop: string;
-  readonly emptyLog: string;
+  readonly emptyLogText: string;
   /** The position of a client's command: `entry 5`. */
-  readonly position: (index: number) => string;
+  readonly positionText: (index: number) => string;
   /** The line for one executed command: `Committed at 5: put x = 1`. */
-  readonly executed: (index: number, command: string) => string;
+  readonly executedOneText: (index: number, command: string) => string;
   /** The line for many executed commands: `12 entries are committed, up to 17`. */
   readonly executedText: (count: number, upTo: number) => string;
   /** The name for leader changes, as an event filter and in front of one such event. */
-  readonly changes: string;
-  readonly change: string;
+  readonly leaderChangesLabel: string;
+  readonly leaderChangeLabel: string;
   /** The text that lists the state which a replica recovers from its disk. */
-  readonly onDisk: string;
+  readonly durableStateText: string;
   /**
    * The text that says what happens within `withinMs` (`Protocol.outageDelayTicks`) after a current or future leader
    * fails.
    */
-  readonly withoutLeader: (withinMs: number) => string;
+  readonly leaderFailureText: (withinMs: number) => string;
   /** The timeouts of a pace, in words. */
-  readonly pace: (timing: Timing) => string;
+  readonly timeoutsText: (timing: Timing) => string;
   /** Describes the fault tolerance of `n` replicas when the switches `enabled` are on. */
-  readonly size: (n: number, enabled?: readonly string[]) => ToleranceView;
+  readonly faultTolerance: (n: number, enabled?: readonly string[]) => FaultToleranceInfo;
   /** How many more of `n` voters may fail when `alive` are left; never below 0. */
   readonly faultsLeft: (alive: number, n: number, enabled?: readonly string[]) => number;
   /** The verb for the tolerated faults: `fail`, or `fail or lie`. */
   readonly faultVerb: string;
   /** The legend's entries for messages with letters, and for those without. */
   readonly letters: readonly LetterMeaning[];
-  readonly dots: readonly DotMeaning[];
+  readonly dotLegend: readonly DotMeaning[];
   /** The legend's text for each role; `null` for a role that the protocol does not have. */
-  readonly legend: Readonly<Record<'leader' | 'candidate' | 'follower', string | null>>;
+  readonly roleLegend: Readonly<Record<'leader' | 'candidate' | 'follower', string | null>>;
   /** The timers with which a replica waits for a leader. The arc around its node shows them. */
   readonly leaderTimers: readonly string[];
   /** Describes a message to its receiver: `asks for your vote`. Without a description, screens show its name. */
-  readonly says?: (message: MessageSummary) => string | undefined;
+  readonly describeMessage?: (message: MessageSummary) => string | undefined;
   /** The descriptions of timers, by name. Screens show the bare name of any other timer. */
   readonly timers: Readonly<Record<string, TimerMeaning>>;
   /**
@@ -127,36 +127,36 @@ export const crashTerms: Terms = {
   era: 'term',
   eras: 'terms',
   firstEra: 1,
-  eraMark: (term) => `${term}`,
-  leads: (name, term) => `${name} leads term ${term}`,
+  eraLabel: (term) => `${term}`,
+  leaderText: (name, term) => `${name} leads term ${term}`,
   staleLeaderText: (name, term) => `${name} still believes it leads term ${term}`,
-  votes: (votes, quorum) => `${pluralize(votes, 'vote')}, ${quorum} needed`,
-  leaderKnown: 'Leader it knows',
-  votedFor: 'Voted for',
-  votesFor: 'Votes for it',
+  voteCountText: (votes, quorum) => `${pluralize(votes, 'vote')}, ${quorum} needed`,
+  knownLeaderLabel: 'Leader it knows',
+  votedForLabel: 'Voted for',
+  votesReceivedLabel: 'Votes for it',
   logs: 'Logs',
   log: 'log',
   entry: 'entry',
   anEntry: 'an entry',
   entries: 'entries',
-  done: 'committed',
+  committedWord: 'committed',
   noop: 'no-op',
-  emptyLog: 'No entry yet.',
-  position: (index) => `entry ${index}`,
-  executed: (index, command) => `Committed at ${index}: ${command}`,
+  emptyLogText: 'No entry yet.',
+  positionText: (index) => `entry ${index}`,
+  executedOneText: (index, command) => `Committed at ${index}: ${command}`,
   executedText: (count, upTo) =>
     `${count === 1 ? '1 entry is' : `${count} entries are`} committed, up to ${upTo}`,
-  changes: 'Elections',
-  change: 'election',
-  onDisk: 'its term, vote and log',
-  withoutLeader: (withinMs) => `A new leader within about ${seconds(withinMs)}.`,
-  pace: ({ heartbeatTicks, electionTicksMin, electionTicksMax }) =>
+  leaderChangesLabel: 'Elections',
+  leaderChangeLabel: 'election',
+  durableStateText: 'its term, vote and log',
+  leaderFailureText: (withinMs) => `A new leader within about ${seconds(withinMs)}.`,
+  timeoutsText: ({ heartbeatTicks, electionTicksMin, electionTicksMax }) =>
     `Heartbeat ${heartbeatTicks} ms, election after ${seconds(electionTicksMin)} to ${seconds(electionTicksMax)}.`,
-  size: crashTolerance,
+  faultTolerance: crashTolerance,
   faultsLeft: (alive, n) => Math.max(0, alive - majority(n)),
   faultVerb: 'fail',
   letters: [],
-  dots: [
+  dotLegend: [
     { shape: 'request', heavy: false, meaning: 'Heartbeat, in the colour of its term' },
     {
       shape: 'request',
@@ -166,7 +166,7 @@ export const crashTerms: Terms = {
     { shape: 'granted', heavy: false, meaning: 'Answer: yes' },
     { shape: 'refused', heavy: false, meaning: 'Answer: no' },
   ],
-  legend: {
+  roleLegend: {
     leader: 'Leader, with its term',
     candidate: 'Candidate: 2 votes of 5, the tick is the majority',
     follower: 'Follower; the arc is its election timer running down',
@@ -176,7 +176,7 @@ export const crashTerms: Terms = {
   countsCommands: true,
 };
 
-function crashTolerance(n: number): ToleranceView {
+function crashTolerance(n: number): FaultToleranceInfo {
   const crashes = crashesTolerated(n);
   const needed = majority(n);
   const evenSizeRemark = n > 2 && n % 2 === 0 ? ' The last replica adds no fault tolerance.' : '';
@@ -208,7 +208,7 @@ function byzantineFaultsLeft(alive: number, n: number): number {
   return Math.max(0, faultsTolerated(n) - (n - alive));
 }
 
-function byzantineTolerance(n: number): ToleranceView {
+function byzantineTolerance(n: number): FaultToleranceInfo {
   const f = faultsTolerated(n);
   const quorum = byzantineQuorum(n);
   return {
@@ -254,10 +254,10 @@ function surplusSeatsText(
 
 /** Terms for protocols that tolerate f Byzantine replicas among 3f + 1 replicas. */
 export const byzantineTerms = {
-  size: byzantineTolerance,
+  faultTolerance: byzantineTolerance,
   faultsLeft: byzantineFaultsLeft,
   faultVerb: 'fail or lie',
-  dots: unletteredDots,
+  dotLegend: unletteredDots,
   countsCommands: false,
 } as const satisfies Partial<Terms>;
 
@@ -272,14 +272,14 @@ export const viewTerms = {
   era: 'view',
   eras: 'views',
   firstEra: 0,
-  eraMark: (view) => `v${view}`,
-  leads: (name, view) => `${name} is the primary of view ${view}`,
+  eraLabel: (view) => `v${view}`,
+  leaderText: (name, view) => `${name} is the primary of view ${view}`,
   staleLeaderText: (name, view) => `${name} still believes it is the primary of view ${view}`,
-  leaderKnown: 'Primary it follows',
-  votedFor: null,
-  votesFor: 'Who asks for this view',
-  changes: 'Views',
-  change: 'view',
-  pace: ({ electionTicksMin, electionTicksMax }) =>
+  knownLeaderLabel: 'Primary it follows',
+  votedForLabel: null,
+  votesReceivedLabel: 'Who asks for this view',
+  leaderChangesLabel: 'Views',
+  leaderChangeLabel: 'view',
+  timeoutsText: ({ electionTicksMin, electionTicksMax }) =>
     `A backup’s patience: ${seconds(electionTicksMin)} to ${seconds(electionTicksMax)}.`,
 } as const satisfies Partial<Terms>;

@@ -178,9 +178,9 @@ export const commandSchema = v.variant(
     v.strictObject({
       op: v.literal(op),
       ...Object.fromEntries(
-        fieldsOf(op).map(({ name, holds, schema }) => [
+        fieldsOf(op).map(({ name, kind, schema }) => [
           name,
-          holds === 'member' ? schema : untrustedText(holds, schema),
+          kind === 'member' ? schema : untrustedText(kind, schema),
         ]),
       ),
     }),

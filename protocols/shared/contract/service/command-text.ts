@@ -1,5 +1,5 @@
 /** Commands as text, by the wording in their table (`commands.ts`). */
-import { type Command, commandFieldIn, templatesOf, withTexts } from './commands.ts';
+import { type Command, commandFieldValue, templatesOf, mapCommandTexts } from './commands.ts';
 import { entryCharactersMax, shorten } from '../display/words.ts';
 
 /** A parsed template: `put {key}={value}` has the head `put `, the field `key` followed by `=`, and the field `value`. */
@@ -28,7 +28,7 @@ function fillTemplate(wording: string, command: Command, absent: string): string
   const { head, fields } = parseTemplate(wording);
   let text = head;
   for (const { name, after } of fields)
-    text += String(commandFieldIn(command, name) ?? absent) + after;
+    text += String(commandFieldValue(command, name) ?? absent) + after;
   return text;
 }
 
@@ -45,8 +45,8 @@ export function describeCommand(command: Command): string {
 /** A copy whose keys and values are cut off so that its short text about fits into a table cell. */
 export function shortenCommand(command: Command): Command {
   if (shortCommand(command).length <= entryCharactersMax) return command;
-  let charactersLeft = entryCharactersMax - shortCommand(withTexts(command, () => '')).length;
-  return withTexts(command, (text) => {
+  let charactersLeft = entryCharactersMax - shortCommand(mapCommandTexts(command, () => '')).length;
+  return mapCommandTexts(command, (text) => {
     const shortened = shorten(text, Math.max(1, charactersLeft));
     charactersLeft -= shortened.length;
     return shortened;

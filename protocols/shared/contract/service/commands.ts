@@ -65,7 +65,7 @@ type TextKind = 'key' | 'value';
 
 export interface CommandField<T = unknown> {
   /** The kind of data in this field. A command may read and write only the keys that its fields name. */
-  readonly holds: TextKind | 'member';
+  readonly kind: TextKind | 'member';
   readonly schema: v.GenericSchema<unknown, T>;
   readonly codec: Codec<T>;
   /** The label of its input in the form. */
@@ -82,7 +82,7 @@ export const unicodeCheck = v.check(
 );
 
 export const keyField: CommandField<string> = {
-  holds: 'key',
+  kind: 'key',
   schema: v.pipe(v.string(), v.minLength(1), v.maxLength(limits.keyCharactersMax), unicodeCheck),
   codec: textCodec,
   label: 'Key',
@@ -90,7 +90,7 @@ export const keyField: CommandField<string> = {
 };
 
 export const valueField: CommandField<string> = {
-  holds: 'value',
+  kind: 'value',
   schema: v.pipe(v.string(), v.maxLength(limits.valueCharactersMax), unicodeCheck),
   codec: textCodec,
   label: 'New value',
@@ -99,7 +99,7 @@ export const valueField: CommandField<string> = {
 
 /** The value that a `cas` expects. `null` means that the key must be absent. */
 const oldValueField: CommandField<string | null> = {
-  holds: 'value',
+  kind: 'value',
   schema: v.nullable(valueField.schema),
   codec: nullableCodec(textCodec),
   label: 'Old value (empty: no key)',
@@ -108,7 +108,7 @@ const oldValueField: CommandField<string | null> = {
 };
 
 const memberField: CommandField<MemberId> = {
-  holds: 'member',
+  kind: 'member',
   schema: v.pipe(v.string(), v.regex(memberIdPattern)) as v.GenericSchema as v.GenericSchema<
     unknown,
     MemberId
@@ -153,11 +153,11 @@ interface StoreCommandSpec<C> extends CommandSpec<C> {
   /** One sentence that the command bar shows while somebody types the command. */
   readonly help?: string;
   /** Set if the command never writes to the store. */
-  readonly onlyReads?: true;
+  readonly isReadOnly?: true;
   /** Computes the result and the writes, as a pure function. The size limits of values and store are checked later. */
   readonly execute: (command: C, read: KeyReader) => CommandOutcome;
   /** The text that the sender sees after success, given the result's `value`; empty if there is nothing to add. */
-  readonly answer: (value: string | null) => string;
+  readonly successText: (value: string | null) => string;
 }
 
 type CommandSpecs = { readonly [C in StoreCommand as C['op']]: StoreCommandSpec<C> } & {
@@ -182,16 +182,16 @@ const commandSpecs: CommandSpecs = {
     short: 'put {key}={value}',
     long: 'put {key} = {value}',
     execute: ({ key, value }) => writeKey(key, value),
-    answer: () => '',
+    successText: () => '',
   },
   get: {
     fields: { key: keyField },
     syntax: 'get {key}',
     short: 'get {key}',
     long: 'get {key}',
-    onlyReads: true,
+    isReadOnly: true,
     execute: ({ key }, read) => ({ result: { ok: true, value: read(key) }, writes: [] }),
-    answer: (value) => (value === null ? 'absent' : `= ${value}`),
+    successText: (value) => (value === null ? 'absent' : `= ${value}`),
   },
   cas: {
     fields: {
@@ -208,7 +208,7 @@ const commandSpecs: CommandSpecs = {
       const current = read(key);
       return current === expected ? writeKey(key, value) : refuse('cas-mismatch', current);
     },
-    answer: () => 'swapped',
+    successText: () => 'swapped',
   },
   delete: {
     fields: { key: keyField },
@@ -219,10 +219,10 @@ const commandSpecs: CommandSpecs = {
       result: { ok: true, value: read(key) },
       writes: [{ key, value: null }],
     }),
-    answer: (value) => (value === null ? 'was absent' : 'deleted'),
+    successText: (value) => (value === null ? 'was absent' : 'deleted'),
   },
   stop: {
-    fields: { successor: { ...keyField, holds: 'value' } },
+    fields: { successor: { ...keyField, kind: 'value' } },
     short: 'stop → {successor}',
     long: 'request to end the epoch ({successor})',
   },
@@ -233,7 +233,7 @@ const commandSpecs: CommandSpecs = {
     long: 'append {key} = {value}',
     help: 'append adds the text to the end of the value.',
     execute: ({ key, value }, read) => writeKey(key, (read(key) ?? '') + value),
-    answer: () => 'appended',
+    successText: () => 'appended',
   },
   grant: {
     fields: { member: memberField },
@@ -276,25 +276,25 @@ const fieldsByOp = Object.fromEntries(
 /** All fields of a command except `op`, in the order in which they are encoded. */
 export const fieldsOf = (op: Command['op']): readonly NamedField[] => fieldsByOp[op];
 
-export function commandFieldIn(command: Command, name: string): unknown {
+export function commandFieldValue(command: Command, name: string): unknown {
   return (command as Readonly<Record<string, unknown>>)[name];
 }
 
 /** The keys or the values that `command` names. */
-export function textsIn(command: Command, textKind: TextKind): string[] {
+export function commandTexts(command: Command, textKind: TextKind): string[] {
   return fieldsOf(command.op)
-    .filter((field) => field.holds === textKind)
-    .map(({ name }) => commandFieldIn(command, name))
+    .filter((field) => field.kind === textKind)
+    .map(({ name }) => commandFieldValue(command, name))
     .filter((text) => typeof text === 'string');
 }
 
 /** A copy of `command` in which each key and value is replaced, in the order of the fields. */
-export function withTexts<C extends Command>(
+export function mapCommandTexts<C extends Command>(
   command: C,
   replace: (text: string, textKind: TextKind) => string,
 ): C {
   const copy: Record<string, unknown> = { ...command };
-  for (const { name, holds: textKind } of fieldsOf(command.op)) {
+  for (const { name, kind: textKind } of fieldsOf(command.op)) {
     const text = copy[name];
     if (textKind !== 'member' && typeof text === 'string') copy[name] = replace(text, textKind);
   }
@@ -302,7 +302,7 @@ export function withTexts<C extends Command>(
 }
 
 /** Computes the result and the writes of `command`, assuming that the store has room for them. */
-export function executionOf(command: StoreCommand, read: KeyReader): CommandOutcome {
+export function evaluateCommand(command: StoreCommand, read: KeyReader): CommandOutcome {
   const execution = commandSpecOf(command.op).execute(command, read);
   // Hot path: an indexed loop, because `for … of` or `find` would make a put 20% slower.
   for (let i = 0; i < execution.writes.length; i++) {

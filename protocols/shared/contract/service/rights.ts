@@ -85,7 +85,7 @@ export class Rights {
   }
 
   /** The number of members with a grant. */
-  get grants(): number {
+  get grantCount(): number {
     return this.#grantedMembers.size;
   }
 

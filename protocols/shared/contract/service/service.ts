@@ -49,7 +49,7 @@ export class Service {
   /** Set by the host while somebody watches keys. No core reads it. */
   onChange: ((change: StoreChange) => void) | null = null;
   /** The index of the last command that executed since the store was loaded; 0 for none. */
-  executedAt = 0;
+  lastExecutedIndex = 0;
   readonly #rights: Rights;
   readonly #sessions: Sessions;
   #stoppedAt: number | null = null;
@@ -66,7 +66,7 @@ export class Service {
   }
 
   /** Whether a `stop` executed. After it nothing executes. */
-  get stopped(): boolean {
+  get isStopped(): boolean {
     return this.#stoppedAt !== null;
   }
 
@@ -89,7 +89,7 @@ export class Service {
     const { seq, command, ackedBelow } = request;
     const recorded = this.outcomeOf(request);
     if (recorded) return recorded;
-    if (this.stopped) return refuse(index, 'epoch-ended');
+    if (this.isStopped) return refuse(index, 'epoch-ended');
     const session = this.#sessions.open(request.client);
     if (!session) return refuse(index, 'too-many-clients');
     this.#sessions.forgetBelow(session, Math.min(ackedBelow, seq));
@@ -101,7 +101,7 @@ export class Service {
       return refuse(index, 'too-many-clients');
     }
     const outcome = { index, result };
-    this.#sessions.keep(session, seq, outcome);
+    this.#sessions.recordOutcome(session, seq, outcome);
     // This comes last, because a withdrawal may close the sender's own session.
     if (result.ok && (command.op === 'grant' || command.op === 'withdraw')) {
       this.#sessions.updateQuota(command.member);
@@ -129,7 +129,7 @@ export class Service {
 
   /** Reads without executing anything. Refused after a `stop`, since the next epoch may already have newer values. */
   query(key: string): Result {
-    if (this.stopped) return errorResult('epoch-ended');
+    if (this.isStopped) return errorResult('epoch-ended');
     return { ok: true, value: this.store.read(key) };
   }
 
@@ -144,12 +144,12 @@ export class Service {
   }
 
   /** Loads `checkpoint` of the same epoch. */
-  resume(checkpoint: ServiceCheckpoint): void {
+  restoreCheckpoint(checkpoint: ServiceCheckpoint): void {
     this.store.restore(checkpoint);
     this.#rights.restore(checkpoint.rights);
     this.#sessions.restore(checkpoint);
     this.#stoppedAt = checkpoint.stoppedAt;
-    this.executedAt = 0;
+    this.lastExecutedIndex = 0;
     this.onChange?.({ type: 'load' });
   }
 
@@ -161,7 +161,7 @@ export class Service {
 
   #runCommand(command: Command, { member, quota }: Sender, index: number): Result {
     const { onChange } = this;
-    this.executedAt = index;
+    this.lastExecutedIndex = index;
     if (isAdminCommand(command)) return this.#runAdmin(command, member, index);
     if (!onChange) return this.store.apply(command, quota);
     return this.store.apply(command, quota, (write) =>
@@ -178,8 +178,9 @@ export class Service {
     }
     if (command.op === 'withdraw') rights.withdraw(command.member);
     else if (rights.quotaOf(command.member) === commonQuota) {
-      const { grants } = rights;
-      const isFull = grants >= limits.grantsMax || grants + this.#sessions.members >= membersMax;
+      const { grantCount } = rights;
+      const isFull =
+        grantCount >= limits.grantsMax || grantCount + this.#sessions.memberCount >= membersMax;
       if (isFull) return errorResult('too-many-clients');
       rights.grant(command.member);
     }
@@ -188,7 +189,7 @@ export class Service {
 }
 
 /** Whether the request at `index` got the outcome of its earlier execution. */
-export const isRepeat = (outcome: RequestOutcome, index: number): boolean =>
+export const isDuplicateRequest = (outcome: RequestOutcome, index: number): boolean =>
   outcome.index > 0 && outcome.index < index;
 
 const errorResult = (error: ResultError): Result => ({ ok: false, error, value: null });

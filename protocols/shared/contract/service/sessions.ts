@@ -54,7 +54,7 @@ interface MemberRecord {
   /** The member's open sessions by ascending id, so the oldest comes first. */
   readonly sessions: Session[];
   /** The member's newest closed session. Neither it nor any older session can be reopened. */
-  closed: ClientId | null;
+  lastClosedSession: ClientId | null;
   resultBytes: number;
 }
 
@@ -92,7 +92,7 @@ export class Sessions {
   }
 
   /** The number of members that have had a session. */
-  get members(): number {
+  get memberCount(): number {
     return this.#memberRecords.size;
   }
 
@@ -120,7 +120,7 @@ export class Sessions {
     if (session) {
       return session.results.get(seq) ?? (seq < session.forgottenBelow ? forgottenOutcome : null);
     }
-    const closed = this.#memberRecords.get(ownerOf(client))?.closed ?? null;
+    const closed = this.#memberRecords.get(ownerOf(client))?.lastClosedSession ?? null;
     return closed !== null && client <= closed ? forgottenOutcome : null;
   }
 
@@ -128,7 +128,7 @@ export class Sessions {
   open(client: ClientId): Session | null {
     const known = this.#sessions.get(client);
     if (known) return known;
-    if (!this.#hasPlaceFor(ownerOf(client))) return null;
+    if (!this.#canAdmitMember(ownerOf(client))) return null;
     if (this.quotaOf(client) === commonQuota) this.#trimCommonSessions();
     if (this.#sessions.size >= limits.clientSessionsMax) {
       const heaviest = this.#heaviestUser(olderSessionCount);
@@ -164,15 +164,17 @@ export class Sessions {
     return null;
   }
 
-  keep(session: Session, seq: number, outcome: RequestOutcome): void {
+  recordOutcome(session: Session, seq: number, outcome: RequestOutcome): void {
     session.results.set(seq, outcome);
-    this.#addBytes(session.owner, bytesOf(outcome));
+    this.#addBytes(session.owner, outcomeBytes(outcome));
   }
 
   /** The client table for a checkpoint. It is sorted, so that equal tables serialise to the same text. */
   snapshot(): SessionTable {
     const sessions = [...this.#sessions.values()].sort(byClientId);
-    const closed = [...this.#memberRecords.values()].flatMap((owner) => owner.closed ?? []);
+    const closed = [...this.#memberRecords.values()].flatMap(
+      (owner) => owner.lastClosedSession ?? [],
+    );
     return {
       sessions: sessions.map(({ client, forgottenBelow, results }) => [
         client,
@@ -189,10 +191,11 @@ export class Sessions {
     this.#memberRecords.clear();
     this.#resultBytes = 0;
     this.#commonResultBytes = 0;
-    for (const client of closed) this.#memberRecordOf(client).closed = client;
+    for (const client of closed) this.#memberRecordOf(client).lastClosedSession = client;
     for (const [client, forgottenBelow, results] of sessions) {
       const session = this.#addSession(client, forgottenBelow);
-      for (const [seq, index, result] of results) this.keep(session, seq, { index, result });
+      for (const [seq, index, result] of results)
+        this.recordOutcome(session, seq, { index, result });
     }
   }
 
@@ -210,7 +213,13 @@ export class Sessions {
     const known = this.#memberRecords.get(member);
     if (known) return known;
     const quota = this.#rights.quotaOf(member);
-    const owner: MemberRecord = { member, quota, sessions: [], closed: null, resultBytes: 0 };
+    const owner: MemberRecord = {
+      member,
+      quota,
+      sessions: [],
+      lastClosedSession: null,
+      resultBytes: 0,
+    };
     this.#memberRecords.set(member, owner);
     return owner;
   }
@@ -220,7 +229,8 @@ export class Sessions {
     if (!oldest) return;
     this.forgetBelow(oldest, Infinity);
     this.#sessions.delete(oldest.client);
-    if (owner.closed === null || owner.closed < oldest.client) owner.closed = oldest.client;
+    if (owner.lastClosedSession === null || owner.lastClosedSession < oldest.client)
+      owner.lastClosedSession = oldest.client;
   }
 
   /** Closes old sessions of the common quota until it has room for one more. */
@@ -255,7 +265,7 @@ export class Sessions {
     return [...this.#memberRecords.values()].reduce((sum, owner) => sum + usage(owner), 0);
   }
 
-  #hasPlaceFor(member: MemberId): boolean {
+  #canAdmitMember(member: MemberId): boolean {
     if (this.#memberRecords.has(member) || this.#rights.quotaOf(member) !== commonQuota)
       return true;
     const others = [...this.#memberRecords.values()].filter(({ quota }) => quota === commonQuota);
@@ -288,7 +298,7 @@ export class Sessions {
   #forgetResult({ owner, results }: Session, seq: number): void {
     const outcome = results.get(seq);
     if (!outcome) return;
-    this.#addBytes(owner, -bytesOf(outcome));
+    this.#addBytes(owner, -outcomeBytes(outcome));
     results.delete(seq);
   }
 
@@ -303,7 +313,7 @@ function byClientId(a: Pick<Session, 'client'>, b: Pick<Session, 'client'>): num
   return a.client < b.client ? -1 : 1;
 }
 
-function bytesOf({ result }: RequestOutcome): number {
+function outcomeBytes({ result }: RequestOutcome): number {
   const errorBytes = result.ok ? 0 : errorOverheadBytes + result.error.length;
   return resultOverheadBytes + errorBytes + textBytesOf(result.value ?? '');
 }

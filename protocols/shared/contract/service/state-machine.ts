@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema, type Result } from './client.ts';
-import { executionOf, type StoreCommand, type StoreWrite } from './commands.ts';
+import { evaluateCommand, type StoreCommand, type StoreWrite } from './commands.ts';
 import { DigestedMap } from '#protocols/shared/kit/encoding/digest.ts';
 import { limits } from '../limits.ts';
 import { type QuotaId, commonQuota } from './rights.ts';
@@ -74,7 +74,7 @@ export class KeyValueStore {
    * @param onChange gets each write that makes a difference
    */
   apply(command: StoreCommand, quota: QuotaId, onChange?: (write: StoreWrite) => void): Result {
-    const { result, writes } = executionOf(command, this.read);
+    const { result, writes } = evaluateCommand(command, this.read);
     if (writes[0] && !this.#hasRoomFor(writes, quota)) {
       return { ok: false, error: 'state-full', value: this.read(writes[0].key) };
     }
@@ -94,7 +94,7 @@ export class KeyValueStore {
 
   /** The content, sorted by key. */
   entries(): [key: string, value: string][] {
-    return this.#valuesByKey.sorted();
+    return this.#valuesByKey.sortedEntries();
   }
 
   snapshot(): StoreSnapshot {

@@ -23,7 +23,7 @@ import {
 import type { Rules } from './rules.ts';
 
 /** The replica that runs agreements. */
-export interface Party {
+export interface AgreementReplica {
   readonly self: ReplicaId;
   readonly voters: readonly ReplicaId[];
   readonly rules: Rules;
@@ -42,7 +42,7 @@ export interface AgreementRound {
   /** The signers of a BVAL for 0, and those of a BVAL for 1. A signer may be in both. */
   readonly bvals: readonly [Set<ReplicaId>, Set<ReplicaId>];
   /** The accepted values, in the order of their acceptance. It only grows. */
-  readonly bin: Bit[];
+  readonly binValues: Bit[];
   /** The value of each signer's AUX, as a list of one, so that AUX and CONF are counted alike. */
   readonly auxes: Map<ReplicaId, readonly Bit[]>;
   /** The values of each signer's CONF. */
@@ -50,7 +50,7 @@ export interface AgreementRound {
   /** The coin share of each signer; `null` if it proved invalid. */
   readonly shares: Map<ReplicaId, Signed<CoinName> | null>;
   /** U: the values that n − f replicas support in this round. It is fixed before this replica reveals its coin share (CC6). */
-  union: readonly Bit[] | null;
+  supportedValues: readonly Bit[] | null;
   /** The round's coin; `asked` while the host combines the shares. Once it is a bit, the round has ended. */
   coin: Bit | 'asked' | null;
 }
@@ -63,11 +63,11 @@ export interface Agreement {
   /** The state of each round, up to `limits.roundsAheadMax` rounds beyond `round`. */
   readonly rounds: Map<number, AgreementRound>;
   /** This replica's statements, persisted before they are sent (K2). After it halts, only its decision remains. */
-  sent: readonly AgreementStatement[];
+  sentStatements: readonly AgreementStatement[];
   /** The first DECIDED of each signer. */
   readonly decisions: Map<ReplicaId, Decided>;
   /** The decision of this agreement; `null` until there is one. Once set, it never changes. */
-  decided: Decided | null;
+  ownDecision: Decided | null;
   /** Whether this replica has stopped taking part. It only resends its DECIDED if that was lost. */
   isHalted: boolean;
 }
@@ -77,18 +77,18 @@ export function newAgreement(instance: number): Agreement {
     instance,
     round: 1,
     rounds: new Map(),
-    sent: [],
+    sentStatements: [],
     decisions: new Map(),
-    decided: null,
+    ownDecision: null,
     isHalted: false,
   };
 }
 
 /** Whether the replica has an estimate: its own input, or a value that it relayed before it had an input. */
-const hasInput = ({ sent }: Agreement): boolean => sent.length > 0;
+const hasInput = ({ sentStatements }: Agreement): boolean => sentStatements.length > 0;
 
 /** Begins round 1 with `value` as the estimate (MMR, Figure 2; CC1). Only the first input counts. */
-export function giveInput(party: Party, agreement: Agreement, value: Bit): void {
+export function giveInput(party: AgreementReplica, agreement: Agreement, value: Bit): void {
   if (!hasInput(agreement)) beginRound(party, agreement, 1, value);
 }
 
@@ -97,7 +97,7 @@ export function giveInput(party: Party, agreement: Agreement, value: Bit): void 
  * message counts for its signer, whoever has brought it.
  */
 export function onAgreementMessage(
-  party: Party,
+  party: AgreementReplica,
   agreement: Agreement,
   message: AgreementMessage,
 ): void {
@@ -134,12 +134,12 @@ export function coinNameIn(answer: JobResult): CoinName | null {
  * Ends the round with the coin that the host has opened (MMR, Figure 2; CC7). If some shares were false, the replica
  * tries again without them.
  */
-export function onCoin(party: Party, agreement: Agreement, answer: JobResult): void {
+export function onCoin(party: AgreementReplica, agreement: Agreement, answer: JobResult): void {
   const { instance, round: number } = agreement;
   if (agreement.isHalted) return;
   if (coinNameIn(answer)?.round !== number) return;
   const round = agreement.rounds.get(number);
-  if (!round?.union || round.coin !== 'asked') return;
+  if (!round?.supportedValues || round.coin !== 'asked') return;
 
   if (answer.type === 'falseShares') {
     for (const signer of answer.signers) round.shares.set(signer, null);
@@ -148,55 +148,62 @@ export function onCoin(party: Party, agreement: Agreement, answer: JobResult): v
     advanceRound(party, agreement, number);
   } else if (answer.type === 'coin') {
     note(party, { note: 'coinOpened', instance, round: number, coin: answer.coin });
-    endRound(party, agreement, round.union, answer.coin);
+    endRound(party, agreement, round.supportedValues, answer.coin);
   }
 }
 
 /** Sends all own statements again, unchanged. Past rounds are among them: others may still have to pass a value on. */
 export function repeatStatements(
-  party: Party,
+  party: AgreementReplica,
   agreement: Agreement,
   to: readonly ReplicaId[],
 ): void {
-  for (const body of agreement.sent) {
+  for (const body of agreement.sentStatements) {
     party.emit({ type: 'send', to, message: messageOf(party.self, body) });
   }
 }
 
 /** Begins a round with a BVAL for the estimate (MMR, Figure 2; CC1). */
-function beginRound(party: Party, agreement: Agreement, round: number, value: Bit): void {
+function beginRound(
+  party: AgreementReplica,
+  agreement: Agreement,
+  round: number,
+  value: Bit,
+): void {
   agreement.round = round;
   persistAndSend(party, agreement, { kind: 'BVAL', instance: agreement.instance, round, value });
   advanceRound(party, agreement, round);
 }
 
 /** Takes every step that the messages of a round allow (CC2 to CC7). Only BVALs matter outside the present round. */
-function advanceRound(party: Party, agreement: Agreement, number: number): void {
+function advanceRound(party: AgreementReplica, agreement: Agreement, number: number): void {
   const { rules, voters } = party;
   const round = roundOf(party, agreement, number);
   countBvals(party, agreement, number);
   if (number !== agreement.round) return;
 
   sendAux(party, agreement, round);
-  if (!round.union) {
-    const values = rules.unionOf(round.auxes.values(), round.bin, voters.length);
+  if (!round.supportedValues) {
+    const values = rules.unionOf(round.auxes.values(), round.binValues, voters.length);
     if (!values) return;
     const fixedCoin = party.usesFixedCoins ? rules.fixedCoin(number) : null;
     if (fixedCoin !== null) return endRound(party, agreement, values, fixedCoin);
-    round.union = party.hasConfPhase ? confirmValues(party, agreement, round, values) : values;
-    if (!round.union) return;
-    releaseShare(party, agreement, round.union);
+    round.supportedValues = party.hasConfPhase
+      ? confirmValues(party, agreement, round, values)
+      : values;
+    if (!round.supportedValues) return;
+    releaseShare(party, agreement, round.supportedValues);
   }
   askForCoin(party, agreement, round);
 }
 
 /** Accepts a value at 2f + 1 BVALs, and passes it on at f + 1 (MMR, Figure 1; CC2, CC3). */
-function countBvals(party: Party, agreement: Agreement, number: number): void {
+function countBvals(party: AgreementReplica, agreement: Agreement, number: number): void {
   const { rules, voters } = party;
-  const { bvals, bin } = roundOf(party, agreement, number);
+  const { bvals, binValues } = roundOf(party, agreement, number);
   for (const value of [0, 1] as const) {
     const count = bvals[value].size;
-    if (rules.accepts(count, voters.length) && !bin.includes(value)) bin.push(value);
+    if (rules.accepts(count, voters.length) && !binValues.includes(value)) binValues.push(value);
     if (number > agreement.round) continue;
     if (!rules.relaysBval(count, voters.length)) continue;
     if (hasSent(agreement, number, 'BVAL', value)) continue;
@@ -210,9 +217,9 @@ function countBvals(party: Party, agreement: Agreement, number: number): void {
 }
 
 /** Sends an AUX with the first accepted value of the present round (MMR, Figure 2; CC4). */
-function sendAux(party: Party, agreement: Agreement, round: AgreementRound): void {
+function sendAux(party: AgreementReplica, agreement: Agreement, round: AgreementRound): void {
   const { instance, round: number } = agreement;
-  for (const value of round.bin) {
+  for (const value of round.binValues) {
     if (hasSent(agreement, number, 'AUX', value)) continue;
     const sentInRound = hasSent(agreement, number, 'AUX') ? 1 : 0;
     if (!party.rules.sendsAux(sentInRound)) continue;
@@ -225,7 +232,7 @@ function sendAux(party: Party, agreement: Agreement, round: AgreementRound): voi
  * not in the paper: HoneyBadgerBFT added it against the attack on the coin (CC6).
  */
 function confirmValues(
-  party: Party,
+  party: AgreementReplica,
   agreement: Agreement,
   round: AgreementRound,
   values: readonly Bit[],
@@ -234,11 +241,11 @@ function confirmValues(
   if (!hasSent(agreement, number, 'CONF')) {
     persistAndSend(party, agreement, { kind: 'CONF', instance, round: number, values });
   }
-  return party.rules.unionOf(round.confs.values(), round.bin, party.voters.length);
+  return party.rules.unionOf(round.confs.values(), round.binValues, party.voters.length);
 }
 
 /** Sends its own share of the coin. U is fixed, so knowing the coin no longer helps a Byzantine replica (CC7). */
-function releaseShare(party: Party, agreement: Agreement, union: readonly Bit[]): void {
+function releaseShare(party: AgreementReplica, agreement: Agreement, union: readonly Bit[]): void {
   const { instance, round } = agreement;
   note(party, { note: 'valuesFixed', instance, round, values: union });
   if (!hasSent(agreement, round, 'COIN'))
@@ -246,7 +253,7 @@ function releaseShare(party: Party, agreement: Agreement, union: readonly Bit[])
 }
 
 /** Asks the host to combine f + 1 shares into the coin (CC7). {@link onCoin} gets the answer. */
-function askForCoin(party: Party, agreement: Agreement, round: AgreementRound): void {
+function askForCoin(party: AgreementReplica, agreement: Agreement, round: AgreementRound): void {
   if (round.coin !== null) return;
   if (isLastRound(party, agreement)) return;
   const needed = sharesNeeded(party.voters.length);
@@ -264,17 +271,22 @@ function hasSent(
   kind: AgreementStatement['kind'],
   value?: Bit,
 ): boolean {
-  return agreement.sent.some((body) => {
+  return agreement.sentStatements.some((body) => {
     if (body.round !== round || body.kind !== kind) return false;
     return value === undefined || ('value' in body && body.value === value);
   });
 }
 
 /** Decides if the coin shows the only value of U, and begins the next round (MMR, Figure 2; CC8). */
-function endRound(party: Party, agreement: Agreement, union: readonly Bit[], coin: Bit): void {
+function endRound(
+  party: AgreementReplica,
+  agreement: Agreement,
+  union: readonly Bit[],
+  coin: Bit,
+): void {
   const { instance, round } = agreement;
   const ended = roundOf(party, agreement, round);
-  ended.union = union;
+  ended.supportedValues = union;
   ended.coin = coin;
   const value = party.rules.nextEstimate(union, coin);
   if (party.rules.decides(union, coin)) {
@@ -290,7 +302,12 @@ function endRound(party: Party, agreement: Agreement, union: readonly Bit[], coi
  * A replica that is only told the decision goes on until the latest round that those f + 1 have named. An honest
  * replica has decided by then, so in later rounds no honest replica says anything else than its DECIDED does.
  */
-function onDecided(party: Party, agreement: Agreement, signer: ReplicaId, body: Decided): void {
+function onDecided(
+  party: AgreementReplica,
+  agreement: Agreement,
+  signer: ReplicaId,
+  body: Decided,
+): void {
   const { rules, voters } = party;
   if (agreement.decisions.has(signer)) return;
   agreement.decisions.set(signer, body);
@@ -299,9 +316,9 @@ function onDecided(party: Party, agreement: Agreement, signer: ReplicaId, body: 
     const round = Math.max(agreement.round, ...matching.map((decision) => decision.round));
     decide(party, agreement, { ...body, round });
   }
-  if (agreement.decided && rules.halts(matching.length, voters.length)) {
+  if (agreement.ownDecision && rules.halts(matching.length, voters.length)) {
     agreement.isHalted = true;
-    agreement.sent = [agreement.decided];
+    agreement.sentStatements = [agreement.ownDecision];
     return persistAgreement(party, agreement);
   }
   for (const [number, round] of agreement.rounds) {
@@ -311,9 +328,9 @@ function onDecided(party: Party, agreement: Agreement, signer: ReplicaId, body: 
 }
 
 /** Fixes the output, and tells all replicas (CC9). */
-function decide(party: Party, agreement: Agreement, body: Decided): void {
-  if (agreement.decided) return;
-  agreement.decided = body;
+function decide(party: AgreementReplica, agreement: Agreement, body: Decided): void {
+  if (agreement.ownDecision) return;
+  agreement.ownDecision = body;
   persistAndSend(party, agreement, body);
 }
 
@@ -322,26 +339,27 @@ function decide(party: Party, agreement: Agreement, body: Decided): void {
  * comes, so the replica also stops when the coin matches its only value for the second time. After the first match all
  * honest estimates are equal, so every honest replica decides at the second (CC8, CC9, K11).
  */
-function isLastRound(party: Party, agreement: Agreement): boolean {
-  if (agreement.decided === null) return false;
-  if (agreement.round >= agreement.decided.round) return true;
+function isLastRound(party: AgreementReplica, agreement: Agreement): boolean {
+  if (agreement.ownDecision === null) return false;
+  if (agreement.round >= agreement.ownDecision.round) return true;
   const decidingRounds = [...agreement.rounds.values()].filter(
-    ({ union, coin }) => union && typeof coin === 'number' && party.rules.decides(union, coin),
+    ({ supportedValues, coin }) =>
+      supportedValues && typeof coin === 'number' && party.rules.decides(supportedValues, coin),
   );
   return decidingRounds.length >= 2;
 }
 
 /** Returns the round, and creates it if it is missing. A new round begins with the votes that DECIDEDs stand for. */
-function roundOf(party: Party, agreement: Agreement, number: number): AgreementRound {
+function roundOf(party: AgreementReplica, agreement: Agreement, number: number): AgreementRound {
   const known = agreement.rounds.get(number);
   if (known) return known;
   const round: AgreementRound = {
     bvals: [new Set(), new Set()],
-    bin: [],
+    binValues: [],
     auxes: new Map(),
     confs: new Map(),
     shares: new Map(),
-    union: null,
+    supportedValues: null,
     coin: null,
   };
   for (const [signer, body] of agreement.decisions) {
@@ -363,21 +381,29 @@ function keepFirstVote<T>(votes: Map<ReplicaId, T>, signer: ReplicaId, value: T)
 }
 
 /** Persists a statement, and broadcasts it. The sender counts it only when its own copy arrives (K2, K4). */
-function persistAndSend(party: Party, agreement: Agreement, body: AgreementStatement): void {
-  agreement.sent = [...agreement.sent, body];
+function persistAndSend(
+  party: AgreementReplica,
+  agreement: Agreement,
+  body: AgreementStatement,
+): void {
+  agreement.sentStatements = [...agreement.sentStatements, body];
   persistAgreement(party, agreement);
   party.emit({ type: 'send', to: party.voters, message: messageOf(party.self, body) });
 }
 
-const note = ({ emit }: Party, note: AgreementNote): void => emit({ type: 'note', note });
+const note = ({ emit }: AgreementReplica, note: AgreementNote): void =>
+  emit({ type: 'note', note });
 
 const keyPrefix = 'agreement/';
 /** The key of an agreement's record. Keys are in the order of instances, so a range deletes old ones. */
 export const agreementKey = (instance: number): string =>
   keyPrefix + String(instance).padStart(16, '0');
 
-function persistAgreement({ emit }: Party, { instance, sent, isHalted }: Agreement): void {
-  const value = { said: sent, isHalted } as unknown as Json;
+function persistAgreement(
+  { emit }: AgreementReplica,
+  { instance, sentStatements, isHalted }: Agreement,
+): void {
+  const value = { said: sentStatements, isHalted } as unknown as Json;
   emit({ type: 'persist', writes: [{ type: 'put', key: agreementKey(instance), value }] });
 }
 
@@ -393,13 +419,16 @@ export function recoverAgreements(durable: DurableState): Agreement[] | null {
   for (const [key, record] of durable) {
     if (!key.startsWith(keyPrefix)) continue;
     if (!v.is(recordSchema, record)) return null;
-    const { said: sent, isHalted } = record as v.InferOutput<typeof recordSchema>;
+    const { said: sentStatements, isHalted } = record as v.InferOutput<typeof recordSchema>;
     const instance = Number(key.slice(keyPrefix.length));
-    const decided = sent.find((body) => body.kind === 'DECIDED') ?? null;
-    if (sent.some((body) => body.instance !== instance)) return null;
-    if (isHalted && !decided) return null;
-    const round = Math.max(1, ...sent.map((body) => (body.kind === 'BVAL' ? body.round : 0)));
-    agreements.push({ ...newAgreement(instance), round, sent, decided, isHalted });
+    const ownDecision = sentStatements.find((body) => body.kind === 'DECIDED') ?? null;
+    if (sentStatements.some((body) => body.instance !== instance)) return null;
+    if (isHalted && !ownDecision) return null;
+    const round = Math.max(
+      1,
+      ...sentStatements.map((body) => (body.kind === 'BVAL' ? body.round : 0)),
+    );
+    agreements.push({ ...newAgreement(instance), round, sentStatements, ownDecision, isHalted });
   }
   return agreements;
 }

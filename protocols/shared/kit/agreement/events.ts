@@ -29,7 +29,7 @@ export function agreementEvents(valueNames: InstanceSpec['values']) {
       'election',
       { ...inRound, coin },
       'The coin of round {round} is open: it shows {coin}',
-      { rule: 'CC10', once: ['instance', 'round'] },
+      { rule: 'CC10', dedupeFields: ['instance', 'round'] },
     ),
     sharesRefused: event(
       'warning',

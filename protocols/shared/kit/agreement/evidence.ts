@@ -21,7 +21,7 @@ export function topicOf(body: AgreementStatement): string {
 export const doubleVote: EvidenceKind<Statement> = {
   id: 'E2',
   title: 'two votes in one step',
-  convicts(parts) {
+  provenClaim(parts) {
     const [a, b] = parts.map(({ body }) => body);
     if (!a || !b) return null;
     if (!isAgreementBody(a) || !isAgreementBody(b)) return null;
@@ -38,10 +38,10 @@ export const doubleVote: EvidenceKind<Statement> = {
 export const falseShare: EvidenceKind<Statement> = {
   id: 'E17',
   title: 'a false share',
-  convicts(parts, { falseShares }) {
+  provenClaim(parts, { findFalseShares }) {
     const [part] = parts;
     if (parts.length !== 1 || part?.share === undefined) return null;
-    if (falseShares([part]).length === 0) return null;
+    if (findFalseShares([part]).length === 0) return null;
     return `signed a ${part.body.kind} message with a share that is none of its key`;
   },
 };

@@ -9,7 +9,7 @@ export class Deduplicator {
   }
 
   /** Whether `n` is new. */
-  admit(n: number): boolean {
+  addIfNew(n: number): boolean {
     if (this.#seenNumbers.has(n)) return false;
     this.#seenNumbers.add(n);
     this.#seenNumbers.delete(n - this.#windowSize);

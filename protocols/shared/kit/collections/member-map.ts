@@ -14,7 +14,7 @@ export class MemberMap<V> extends BoundedMap<MemberId, V> {
   }
 
   /** The entry of `member`, which `create` makes if there is none. */
-  ensure(member: MemberId, create: () => V): V {
+  getOrCreate(member: MemberId, create: () => V): V {
     const known = this.get(member);
     if (known !== undefined) return known;
     const value = create();

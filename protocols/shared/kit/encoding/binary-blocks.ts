@@ -30,7 +30,7 @@ export const varintCodec: Codec<number> = {
     let byte = 0x80;
     for (let unit = 1; byte >= 0x80; unit *= 0x80) {
       if (unit > Number.MAX_SAFE_INTEGER) from.fail('an integer too large');
-      byte = from.byte();
+      byte = from.readByte();
       value += (byte & 0x7f) * unit;
     }
     return value;
@@ -38,8 +38,8 @@ export const varintCodec: Codec<number> = {
 };
 
 const booleanCodec: Codec<boolean> = {
-  write: (out, value) => out.byte(value ? 1 : 0),
-  read: (from) => from.byte() !== 0,
+  write: (out, value) => out.writeByte(value ? 1 : 0),
+  read: (from) => from.readByte() !== 0,
 };
 
 /** The number of UTF-8 bytes, then the bytes. */
@@ -115,8 +115,8 @@ export const clientIdCodec: Codec<ClientId> = {
     out.client = value;
   },
   read(from) {
-    if (booleanCodec.read(from)) from.client = textCodec.read(from) as ClientId;
-    return from.client ?? ('' as ClientId);
+    if (booleanCodec.read(from)) from.lastClient = textCodec.read(from) as ClientId;
+    return from.lastClient ?? ('' as ClientId);
   },
 };
 
@@ -198,12 +198,12 @@ export function variantCodec<T extends object, Tag extends keyof T>(
   return {
     write(out, value) {
       const caseIndex = cases.findIndex(([name]) => name === value[tag]);
-      out.byte(caseIndex);
+      out.writeByte(caseIndex);
       if (caseIndex < 0) out.hasFailed = true;
       else cases[caseIndex]?.[1].write(out, value);
     },
     read(from) {
-      const found = cases[from.byte()];
+      const found = cases[from.readByte()];
       if (found) return found[1].read(from);
       from.fail('an unknown kind');
       return {} as T;

@@ -23,7 +23,7 @@ export class Writer {
     this.bytes = larger;
   }
 
-  byte(value: number): void {
+  writeByte(value: number): void {
     this.reserve(1);
     this.bytes[this.length++] = value;
   }
@@ -58,17 +58,17 @@ export class Reader {
   position = 0;
   /** The first error. */
   error: string | null = null;
-  client: ClientId | null = null;
+  lastClient: ClientId | null = null;
 
   constructor(bytes: Uint8Array) {
     this.bytes = bytes;
   }
 
-  get left(): number {
+  get bytesLeft(): number {
     return this.bytes.length - this.position;
   }
 
-  byte(): number {
+  readByte(): number {
     const value = this.bytes[this.position++];
     if (value !== undefined) return value;
     this.fail('cut short');
@@ -77,7 +77,7 @@ export class Reader {
 
   /** The next `count` bytes; none if fewer are left. */
   nextBytes(count: number): Uint8Array {
-    if (count > this.left) this.fail('cut short');
+    if (count > this.bytesLeft) this.fail('cut short');
     const start = this.position;
     if (this.error === null) this.position += count;
     return this.bytes.subarray(start, this.position);

@@ -22,7 +22,7 @@ const scratchBuffer = new Writer();
 
 /** The bare compression function of SHA-256. Creating a full hasher would cost as much as hashing two blocks. */
 class Sha256Compressor extends _SHA256 {
-  readonly initial = this.S.slice();
+  readonly initialState = this.S.slice();
   #scratchView = new DataView(scratchBuffer.bytes.buffer);
 
   /**
@@ -47,7 +47,7 @@ export function sha256Hex(message: string): string {
   scratchBuffer.length = 0;
   scratchBuffer.reserve(bytesPerUnitMax * message.length);
   scratchBuffer.length = encoder.encodeInto(message, scratchBuffer.bytes).written;
-  return digestOfScratch(compressor.initial, 0);
+  return digestOfScratch(compressor.initialState, 0);
 }
 
 /**
@@ -63,7 +63,7 @@ export function taggedHasher<Value extends readonly unknown[]>(
   scratchBuffer.length = 0;
   scratchBuffer.append(tagHash);
   scratchBuffer.append(tagHash);
-  const midstate = compressor.compress(compressor.initial).slice();
+  const midstate = compressor.compress(compressor.initialState).slice();
   return (...value) => {
     scratchBuffer.length = 0;
     write(scratchBuffer, ...value);
@@ -159,7 +159,7 @@ export class DigestedMap {
   }
 
   /** All entries, sorted by the code units of their keys: the same on every replica. */
-  sorted(): [key: string, value: string][] {
+  sortedEntries(): [key: string, value: string][] {
     this.#sortedKeys ??= [...this.#entries.keys()].sort();
     return this.#sortedKeys.map((key) => [key, this.get(key) ?? '']);
   }

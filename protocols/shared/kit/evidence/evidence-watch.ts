@@ -13,7 +13,7 @@ import type { Signed, Statement } from '../signatures/signed.ts';
 
 /** What a watch needs to know about a protocol's statements. */
 export interface WatchRules<S extends Statement> {
-  readonly kinds: readonly EvidenceKind<S>[];
+  readonly evidenceKinds: readonly EvidenceKind<S>[];
   statementsIn(statement: Signed<S>): Iterable<Signed<S>>;
   /**
    * The topic of a statement. An honest replica makes only one statement per topic, so two by one signer are compared.
@@ -22,7 +22,7 @@ export interface WatchRules<S extends Statement> {
   /** Whether the statement may be as large as a whole message. */
   isLarge(body: S): boolean;
   /** Which of the signer's statements on other topics may contradict this one: the small ones, the large ones, or none. */
-  conflictsAmong(body: S): 'small' | 'large' | 'none';
+  conflictScopeOf(body: S): 'small' | 'large' | 'none';
   /** Whether a kept and a new statement may convict together: a cheap check of their bodies alone. */
   mayConflict(stored: S, seen: S): boolean;
 }
@@ -32,9 +32,9 @@ interface SignerRecord<S extends Statement> {
   readonly small: BoundedMap<string, Signed<S>>;
   readonly large: BoundedMap<string, Signed<S>>;
   /** By topic: unverified statements, on topics without a verified one. */
-  readonly unverified: BoundedMap<string, Signed<S>>;
+  readonly unverifiedByTopic: BoundedMap<string, Signed<S>>;
   /** The pairs of evidence kind and topic that were already reported against this signer. */
-  readonly reported: Set<string>;
+  readonly reportedFaults: Set<string>;
 }
 
 export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
@@ -50,8 +50,8 @@ export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
       this.#signerRecords.set(voter, {
         small: new BoundedMap(limits.statementsWatchedMax),
         large: new BoundedMap(limits.largeStatementsWatchedMax),
-        unverified: new BoundedMap(limits.statementsWatchedMax),
-        reported: new Set(),
+        unverifiedByTopic: new BoundedMap(limits.statementsWatchedMax),
+        reportedFaults: new Set(),
       });
     }
   }
@@ -74,10 +74,10 @@ export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
         this.#suspectStatements.push(statement);
       return;
     }
-    const other = record.unverified.get(topic);
+    const other = record.unverifiedByTopic.get(topic);
     if (other) {
       if (this.#couldConvict(record, [other, statement], topic)) {
-        record.unverified.delete(topic);
+        record.unverifiedByTopic.delete(topic);
         this.#suspectStatements.push(other, statement);
       }
       return;
@@ -87,7 +87,7 @@ export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
       this.#suspectStatements.push(statement);
       return;
     }
-    record.unverified.set(topic, statement);
+    record.unverifiedByTopic.set(topic, statement);
   }
 
   takeSuspects(): readonly Signed<S>[] {
@@ -97,7 +97,7 @@ export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
   }
 
   #checkStatement(statement: Signed<S>, found: Evidence<S>[]): void {
-    const { topicOf, isLarge, mayConflict, conflictsAmong } = this.#rules;
+    const { topicOf, isLarge, mayConflict, conflictScopeOf } = this.#rules;
     const record = this.#signerRecords.get(statement.signer);
     if (!record) return;
     const { body } = statement;
@@ -113,7 +113,7 @@ export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
     }
     stored.set(topic, statement);
     this.#tryToConvict(record, [statement], topic, found);
-    const sizeClass = conflictsAmong(body);
+    const sizeClass = conflictScopeOf(body);
     if (sizeClass === 'none') return;
     for (const other of record[sizeClass].values()) {
       if (mayConflict(other.body, body))
@@ -123,17 +123,17 @@ export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
 
   /** Compares the newly verified `statement` with the unverified ones. */
   #reviewUnverified(record: SignerRecord<S>, topic: string, statement: Signed<S>): void {
-    const { unverified } = record;
-    if (unverified.size === 0) return;
-    const same = unverified.get(topic);
+    const { unverifiedByTopic } = record;
+    if (unverifiedByTopic.size === 0) return;
+    const same = unverifiedByTopic.get(topic);
     if (same) {
-      unverified.delete(topic);
+      unverifiedByTopic.delete(topic);
       if (this.#couldConvict(record, [statement, same], topic)) this.#suspectStatements.push(same);
     }
     if (!this.#rules.isLarge(statement.body)) return;
-    for (const [other, stored] of unverified) {
+    for (const [other, stored] of unverifiedByTopic) {
       if (!this.#areConflicting(record, statement, stored)) continue;
-      unverified.delete(other);
+      unverifiedByTopic.delete(other);
       this.#suspectStatements.push(stored);
     }
   }
@@ -146,29 +146,32 @@ export class StatementWatch<S extends Statement> implements EvidenceWatch<S> {
 
   /** Whether `parts` would prove a fault that is not yet reported, if all their signatures were valid. */
   #couldConvict(
-    { reported }: SignerRecord<S>,
+    { reportedFaults }: SignerRecord<S>,
     parts: readonly Signed<S>[],
     topic: string,
   ): boolean {
-    return this.#rules.kinds.some((kind) => {
-      if (reported.size >= limits.evidencePerMemberMax || reported.has(`${kind.id} ${topic}`))
+    return this.#rules.evidenceKinds.some((kind) => {
+      if (
+        reportedFaults.size >= limits.evidencePerMemberMax ||
+        reportedFaults.has(`${kind.id} ${topic}`)
+      )
         return false;
-      return kind.convicts(parts, this.#verification) !== null;
+      return kind.provenClaim(parts, this.#verification) !== null;
     });
   }
 
   #tryToConvict(
-    { reported }: SignerRecord<S>,
+    { reportedFaults }: SignerRecord<S>,
     parts: readonly Signed<S>[],
     topic: string,
     found: Evidence<S>[],
   ): void {
-    for (const kind of this.#rules.kinds) {
+    for (const kind of this.#rules.evidenceKinds) {
       const key = `${kind.id} ${topic}`;
-      if (reported.size >= limits.evidencePerMemberMax || reported.has(key)) continue;
+      if (reportedFaults.size >= limits.evidencePerMemberMax || reportedFaults.has(key)) continue;
       const evidence = buildEvidence(kind, parts, this.#verification);
       if (!evidence) continue;
-      reported.add(key);
+      reportedFaults.add(key);
       found.push(evidence);
     }
   }
@@ -185,14 +188,14 @@ export function simpleAccountability<S extends Statement>(
 ): Accountability<S> {
   const statementsIn = (statement: Signed<S>) => [statement];
   const rules: WatchRules<S> = {
-    kinds: watched,
+    evidenceKinds: watched,
     statementsIn,
     topicOf: protocol.topicOf,
     isLarge: () => false,
-    conflictsAmong: () => 'none',
+    conflictScopeOf: () => 'none',
     mayConflict: () => false,
   };
-  const because = 'this protocol has no certificates';
+  const explanation = 'this protocol has no certificates';
   return {
     statement: protocol.statement,
     kinds: protocol.kinds,
@@ -200,10 +203,10 @@ export function simpleAccountability<S extends Statement>(
     subjectOf: () => null,
     proposalsIn: () => [],
     createWatch: (verification) => new StatementWatch(rules, verification),
-    decidedBy: () => null,
-    decisionOf: () => [],
-    certificateProblem: () => because,
-    conflictOf: () => null,
-    findCulprits: () => ({ verdict: 'cannot tell', evidence: [], because }),
+    decisionKeyOf: () => null,
+    certificatesFor: () => [],
+    certificateProblem: () => explanation,
+    conflictingSlotOf: () => null,
+    findCulprits: () => ({ verdict: 'cannot tell', evidence: [], explanation }),
   };
 }

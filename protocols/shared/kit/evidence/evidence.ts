@@ -18,9 +18,9 @@ export interface VerificationContext {
   /** The names of the switches that are on. */
   readonly switches: readonly string[];
   /** Whether the statement's signature is valid for its signer and body in this domain. */
-  readonly isSigned: (statement: Signed) => boolean;
+  readonly hasValidSignature: (statement: Signed) => boolean;
   /** Those of `statements` whose share of an aggregate is not valid for their signer and body. Slow. */
-  readonly falseShares: (statements: readonly Signed[]) => readonly Signed[];
+  readonly findFalseShares: (statements: readonly Signed[]) => readonly Signed[];
 }
 
 export interface Evidence<S extends Statement = Statement> {
@@ -45,7 +45,7 @@ export interface EvidenceKind<S extends Statement> {
   /** The displayed name: `double vote`. */
   readonly title: string;
   /** The claim that `parts` prove against their signer, or `null`. The caller has checked the outer signatures. */
-  convicts(parts: readonly Signed<S>[], verification: VerificationContext): string | null;
+  provenClaim(parts: readonly Signed<S>[], verification: VerificationContext): string | null;
 }
 
 /** Receives every verified statement, nested ones too, and keeps a limited number that may convict later. */
@@ -63,7 +63,7 @@ export type ForkVerdict<S extends Statement = Statement> =
   | {
       readonly verdict: 'liars';
       readonly evidence: readonly Evidence<S>[];
-      readonly because: string;
+      readonly explanation: string;
       /** The statements that others need, in addition to the certificates, to reach the same verdict. */
       readonly grounds?: readonly Signed<S>[];
     }
@@ -71,7 +71,7 @@ export type ForkVerdict<S extends Statement = Statement> =
   | {
       readonly verdict: 'cannot tell';
       readonly evidence: readonly Evidence<S>[];
-      readonly because: string;
+      readonly explanation: string;
       /** Statements that may let another replica reach a verdict, together with its own. */
       readonly grounds?: readonly Signed<S>[];
     };
@@ -118,9 +118,9 @@ export interface Accountability<S extends Statement = Statement> {
   proposalsIn(summary: ReplicaSummary): readonly HeldProposal[];
   createWatch(verification: VerificationContext): EvidenceWatch<S>;
   /** A key for the decision that this vote supports, equal for all matching votes; `null` if it is not a final vote. */
-  decidedBy(body: S): string | null;
+  decisionKeyOf(body: S): string | null;
   /** The certificates that prove `slot` decided for a replica that executed it. */
-  decisionOf(
+  certificatesFor(
     certificates: readonly DecisionCertificate<S>[],
     slot: SlotDigest,
   ): readonly DecisionCertificate<S>[];
@@ -130,7 +130,7 @@ export interface Accountability<S extends Statement = Statement> {
     verification: VerificationContext,
   ): string | null;
   /** The slot for which two certificates decide different things, or `null`. */
-  conflictOf(first: DecisionCertificate<S>, second: DecisionCertificate<S>): string | null;
+  conflictingSlotOf(first: DecisionCertificate<S>, second: DecisionCertificate<S>): string | null;
   /** Finds the culprits from two conflicting certificates and an honest replica's statements. Never accuses falsely. */
   findCulprits(
     certificates: readonly [DecisionCertificate<S>, DecisionCertificate<S>],
@@ -158,7 +158,9 @@ export function evidenceSchema<S extends Statement>(
 }
 
 /** The two bodies if `parts` are exactly two statements of one signer; otherwise `null`. */
-export function twoByOneSigner<S extends Statement>(parts: readonly Signed<S>[]): [S, S] | null {
+export function bodyPairOfOneSigner<S extends Statement>(
+  parts: readonly Signed<S>[],
+): [S, S] | null {
   const [first, second] = parts;
   if (parts.length !== 2 || !first || !second) return null;
   return first.signer === second.signer ? [first.body, second.body] : null;
@@ -171,7 +173,7 @@ export function buildEvidence<S extends Statement>(
   verification: VerificationContext,
 ): Evidence<S> | null {
   const [first] = parts;
-  const claim = kind.convicts(parts, verification);
+  const claim = kind.provenClaim(parts, verification);
   if (!first || claim === null) return null;
   const { cluster, epoch } = verification.domain;
   return { kind: kind.id, cluster, epoch, accused: first.signer, parts, claim };
@@ -183,7 +185,7 @@ export function proveFalseShare<S extends Statement>(
   statement: Signed<S>,
   verification: VerificationContext,
 ): readonly Evidence<S>[] {
-  const found = { ...verification, falseShares: () => [statement] };
+  const found = { ...verification, findFalseShares: () => [statement] };
   return kinds.flatMap((kind) => buildEvidence(kind, [statement], found) ?? []);
 }
 
@@ -194,14 +196,14 @@ export function evidenceProblem<S extends Statement>(
   verification: VerificationContext,
 ): string | null {
   const { kind: id, cluster, epoch, accused, parts, claim } = evidence;
-  const { domain, voters, isSigned } = verification;
+  const { domain, voters, hasValidSignature } = verification;
   if (cluster !== domain.cluster || epoch !== domain.epoch) return 'it is about another epoch';
   const kind = kinds.find((candidate) => candidate.id === id);
   if (!kind) return `there is no evidence of kind ${id} here`;
   if (!voters.includes(accused)) return 'the accused is not on the roster';
   if (parts.some(({ signer }) => signer !== accused)) return 'a part is not signed by the accused';
-  if (!parts.every(isSigned)) return 'a part has a false signature';
-  const proved = kind.convicts(parts, verification);
+  if (!parts.every(hasValidSignature)) return 'a part has a false signature';
+  const proved = kind.provenClaim(parts, verification);
   if (proved === null) return `its parts are not ${kind.title}`;
   return proved === claim ? null : 'its parts do not prove its claim';
 }

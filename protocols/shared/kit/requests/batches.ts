@@ -7,7 +7,7 @@ import {
   type ClientMessage,
   type ClientReply,
 } from '#protocols/shared/contract/service/client.ts';
-import { commandFieldIn, fieldsOf } from '#protocols/shared/contract/service/commands.ts';
+import { commandFieldValue, fieldsOf } from '#protocols/shared/contract/service/commands.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 
 /** The most bytes that JSON text uses for one UTF-16 code unit, as in `\u0001`. */
@@ -31,7 +31,7 @@ export function sumOverTexts(message: ClientMessage, sizeOf: (text: string) => n
   const { command } = message;
   let size = 0;
   for (const { name } of fieldsOf(command.op)) {
-    const text = commandFieldIn(command, name);
+    const text = commandFieldValue(command, name);
     if (typeof text === 'string') size += sizeOf(text);
   }
   return size;

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { listBytesMax, requestBytes, sumOverTexts } from './batches.ts';
 import {
   type Command,
-  commandFieldIn,
+  commandFieldValue,
   fieldsOf,
 } from '#protocols/shared/contract/service/commands.ts';
 import type { Writer } from '../encoding/binary.ts';
@@ -92,6 +92,6 @@ export function writeBatch(out: Writer, batch: Batch): void {
 function writeCommand(out: Writer, command: Command): void {
   textCodec.write(out, command.op);
   for (const { name, codec } of fieldsOf(command.op)) {
-    codec.write(out, commandFieldIn(command, name));
+    codec.write(out, commandFieldValue(command, name));
   }
 }

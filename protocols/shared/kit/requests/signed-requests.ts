@@ -7,7 +7,7 @@ import {
 import type { epochEnded, NoteOf, repeated } from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
-import { isRepeat, type Service } from '#protocols/shared/contract/service/service.ts';
+import { isDuplicateRequest, type Service } from '#protocols/shared/contract/service/service.ts';
 import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import { writerOf } from '#protocols/shared/contract/display/summary.ts';
 import { firstBatch, type Batch } from './signed-batch.ts';
@@ -25,7 +25,7 @@ interface ForwardingReplica {
 }
 
 /** Sends requests to other replicas, in as many messages as they need. */
-export function forwardTo(
+export function forwardRequests(
   replica: ForwardingReplica,
   to: readonly ReplicaId[],
   requests: Batch,
@@ -42,12 +42,12 @@ export function forwardTo(
  * Sends the first of the waiting requests again: a replica that missed them does not know that there is work. All
  * replicas may do this at the same time, so each sends only a little (K25).
  */
-export function resendWaiting(
+export function resendWaitingRequests(
   replica: ForwardingReplica,
   others: readonly ReplicaId[],
   waiting: Iterable<SignedRequest>,
 ): void {
-  forwardTo(replica, others, firstBatch(waiting, (others.length + 1) * others.length));
+  forwardRequests(replica, others, firstBatch(waiting, (others.length + 1) * others.length));
 }
 
 type AppliedNote = NoteOf<{ repeated: typeof repeated; epochEnded: typeof epochEnded }>;
@@ -55,7 +55,7 @@ type AppliedNote = NoteOf<{ repeated: typeof repeated; epochEnded: typeof epochE
 /** The parts of a replica that are needed to apply a request. */
 interface ExecutingReplica {
   /** `index` is the number of commands executed so far. */
-  readonly state: { index: number };
+  readonly state: { executedCount: number };
   readonly context: { readonly service: Service };
   readonly effects: { push(effect: Effect<never, AppliedNote>): unknown };
 }
@@ -73,8 +73,8 @@ export function applyRequest(
 ): RequestOutcome {
   const { state, effects } = replica;
   const { service } = replica.context;
-  const wasStopped = service.stopped;
-  const index = ++state.index;
+  const wasStopped = service.isStopped;
+  const index = ++state.executedCount;
   const outcome = execute(index);
   effects.push({
     type: 'apply',
@@ -83,10 +83,10 @@ export function applyRequest(
     result: outcome.result,
     ...writerOf([request]),
   });
-  if (isRepeat(outcome, index)) {
+  if (isDuplicateRequest(outcome, index)) {
     effects.push({ type: 'note', note: { note: 'repeated', index, first: outcome.index } });
   }
-  if (service.stopped && !wasStopped) {
+  if (service.isStopped && !wasStopped) {
     effects.push({ type: 'note', note: { note: 'epochEnded', index, digest: service.digest() } });
   }
   return outcome;

@@ -85,8 +85,9 @@ export class EnvelopeCodec<M> {
 function write<M>(codec: Codec<M>, envelope: Envelope<M>): Uint8Array<ArrayBuffer> {
   const { cluster, incarnation, lamport, clock, steps, messages } = envelope;
   const out = new Writer();
-  out.byte(binaryEnvelopeMarker);
-  for (let i = 0; i < clusterBytes; i++) out.byte(parseInt(cluster.slice(2 * i, 2 * i + 2), 16));
+  out.writeByte(binaryEnvelopeMarker);
+  for (let i = 0; i < clusterBytes; i++)
+    out.writeByte(parseInt(cluster.slice(2 * i, 2 * i + 2), 16));
   const counts = [
     incarnation,
     lamport,
@@ -98,7 +99,7 @@ function write<M>(codec: Codec<M>, envelope: Envelope<M>): Uint8Array<ArrayBuffe
   ];
   for (const count of counts) varintCodec.write(out, count);
   for (const message of messages) {
-    out.byte(1);
+    out.writeByte(1);
     if (out.tryWrite(codec, message)) continue;
     out.bytes[out.length - 1] = 0;
     const bytes = bytesOfJson(message);
@@ -112,19 +113,19 @@ function write<M>(codec: Codec<M>, envelope: Envelope<M>): Uint8Array<ArrayBuffe
 function read(codec: Codec<unknown>, bytes: Uint8Array): DecodeResult<unknown> {
   const from = new Reader(bytes.subarray(1));
   let cluster = '';
-  for (let i = 0; i < clusterBytes; i++) cluster += from.byte().toString(16).padStart(2, '0');
+  for (let i = 0; i < clusterBytes; i++) cluster += from.readByte().toString(16).padStart(2, '0');
   const incarnation = varintCodec.read(from);
   const lamport = varintCodec.read(from);
   const clock = repeat(from, () => varintCodec.read(from));
   const steps = repeat(from, () => varintCodec.read(from));
   const messages = repeat(from, () => readMessage(codec, from));
-  if (from.error === null && from.left > 0) from.fail('bytes after the envelope');
+  if (from.error === null && from.bytesLeft > 0) from.fail('bytes after the envelope');
   if (from.error !== null) return { ok: false, error: from.error };
   return ok({ cluster, incarnation, lamport, clock, steps, messages });
 }
 
 function readMessage(codec: Codec<unknown>, from: Reader): unknown {
-  if (from.byte() === 1) return codec.read(from);
+  if (from.readByte() === 1) return codec.read(from);
   const message = parseJsonBytes(from.nextBytes(varintCodec.read(from)));
   if (message.ok) return message.value;
   from.fail(message.error);

@@ -103,7 +103,7 @@ export class InboundVerifier<M> {
       else if (relevance === 'settled')
         settled.push({ message, statement, countsFor: '', envelope, place });
       else {
-        const vote = { message, statement, countsFor: relevance.countsFor, envelope, place };
+        const vote = { message, statement, countsFor: relevance.tallyKey, envelope, place };
         const isBusy = (this.#voting.get(from) ?? 0) + votes.length >= limits.verifyingAtOnceMax;
         const admission = isBusy ? 'needed' : this.#voteQueue.admit(from, vote, relevance);
         if (admission === 'verify') votes.push(vote);

@@ -17,7 +17,7 @@ export class MessageTally<M> {
   readonly #totals: Record<string, number> = {};
 
   constructor(counts: MessageCountSpec<M> | undefined) {
-    this.#sorter = counts?.sorter() ?? null;
+    this.#sorter = counts?.createClassifier() ?? null;
     this.#kinds = new Set(countedKindIds(counts));
   }
 
@@ -28,7 +28,7 @@ export class MessageTally<M> {
   add({ replica, cause, effects }: TraceEvent<M, unknown>): void {
     const sorter = this.#sorter;
     if (!sorter) return;
-    sorter.begin(cause.type === 'receive' ? cause : null);
+    sorter.beginStep(cause.type === 'receive' ? cause : null);
     for (const effect of effects) {
       if (effect.type !== 'send') continue;
       for (const to of effect.to) {
@@ -44,7 +44,7 @@ export class MessageTally<M> {
 /** The kind under which `message` is counted; `null` for a liar's malformed message (G6). */
 function kindOf<M>(message: M, to: ReplicaId, sorter: MessageClassifier<M>): string | null {
   try {
-    return sorter.sort(to, message);
+    return sorter.classify(to, message);
   } catch {
     // The protocol's classifier may throw on a message that does not pass its schema.
     return null;

@@ -2,14 +2,14 @@
 import type { StoreSnapshot } from '#protocols/shared/contract/service/state-machine.ts';
 import {
   cutIntoChunks,
-  withDigests,
+  chunkedStateOf,
   type ChunkedState,
 } from '#protocols/shared/kit/certified-state.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 
 /** Splits a snapshot into chunks with their digests. Equal stores give equal chunks. */
 export const storePiecesOf = ({ store, shares, holders }: StoreSnapshot): ChunkedState =>
-  withDigests(cutIntoChunks({ store, shares, holders }));
+  chunkedStateOf(cutIntoChunks({ store, shares, holders }));
 
 /** The digest that identifies a store's contents in a genesis, as 64 lowercase hex digits. */
 export const storeDigestOf = ({ chunkDigests }: Pick<ChunkedState, 'chunkDigests'>): string =>

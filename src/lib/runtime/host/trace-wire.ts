@@ -17,7 +17,7 @@ import {
 import { countedKindIds } from '#protocols/shared/contract/display/counts.ts';
 import { bitSchema } from '#protocols/shared/contract/instances.ts';
 import {
-  byReplicaSchema,
+  replicaMapSchema,
   idsSchema,
   messageSummarySchema,
   summarySchema,
@@ -59,7 +59,7 @@ const isNamed = (timer: string, { timers, leaderTimers }: Terms): boolean =>
 
 type Outline<N> = Pick<
   ProtocolOutline<unknown, unknown, N>,
-  'events' | 'detail' | 'terms' | 'counts'
+  'events' | 'detail' | 'terms' | 'messageCounts'
 >;
 
 export const replicaStepIdSchema: v.GenericSchema<unknown, ReplicaStepId> = v.strictTuple([
@@ -134,14 +134,14 @@ export const wireEffectSchema = <N>({ terms, events }: Outline<N>) =>
 
 /** The form of {@link TraceBatch} with one protocol's notes and details. It marks all untrusted text in a trace. */
 export function traceBatchSchema<N>(protocol: Outline<N>): v.GenericSchema<unknown, TraceBatch<N>> {
-  const counted = countedKindIds(protocol.counts);
+  const counted = countedKindIds(protocol.messageCounts);
   return v.strictObject({
     type: v.literal('steps'),
     cluster: clusterIdSchema,
     incarnation: integerSchema,
     at: integerSchema,
     lamport: integerSchema,
-    heard: byReplicaSchema(v.strictTuple([integerSchema, integerSchema])),
+    heard: replicaMapSchema(v.strictTuple([integerSchema, integerSchema])),
     summary: summarySchema(protocol.detail),
     sent: v.pipe(v.record(v.picklist(counted), integerSchema), v.maxEntries(counted.length)),
     digests: v.exactOptional(

@@ -34,10 +34,10 @@ const noEvent = { type: 'timeout', timer: '' } as const;
  */
 function secondProposal(value: unknown, harness: AnyHarness, liar: AnyLiarContext): unknown {
   const message = validateLieMessage(value, harness.protocol, 'The argument of secondProposal');
-  const { behaviours, cards } = harness;
+  const { behaviours, featuredLies } = harness;
   const kind =
     behaviours.find(({ waitsFor }) => waitsFor === 'leading') ??
-    behaviours.find(({ id }) => id === cards[0]);
+    behaviours.find(({ id }) => id === featuredLies[0]);
   const victim = liar.voters.find((id) => id !== liar.self);
   if (!kind || victim === undefined) return message;
   const to = [liar.voters.indexOf(victim)];

@@ -42,7 +42,7 @@ export class LieFile {
     const me = voters.indexOf(self) + 1;
     this.#harness = harness;
     this.#liar = liar;
-    this.#instance = sandbox.compile(source, lieSandboxRuntime).open(me);
+    this.#instance = sandbox.compile(source, lieSandboxRuntime).startIncarnation(me);
     this.#guarded(() => {
       if (this.#call(JSON.stringify({ me, voters })) === 'true') return;
       throw new FileError('The file declares no function lie(to, message).', 1);
@@ -60,7 +60,13 @@ export class LieFile {
       const answer = this.#call(`[${to},${text}]`);
       const sent =
         answer === `[${text}]` ? [honest] : this.#messagesIn(answer, honest, text.length);
-      return { to, honest, sent, lines: this.#instance.lines(), prints: this.#prints.splice(0) };
+      return {
+        to,
+        honest,
+        sent,
+        lines: this.#instance.executedLines(),
+        prints: this.#prints.splice(0),
+      };
     });
   }
 
@@ -111,7 +117,7 @@ export class LieFile {
       this.#instance.close();
       const known = error instanceof FileError ? error.failure : null;
       const text = known?.text ?? 'The replica cannot use this value.';
-      throw new FileError(text, known?.line ?? this.#instance.line());
+      throw new FileError(text, known?.line ?? this.#instance.currentLine());
     }
   }
 }

@@ -3,7 +3,7 @@
  * but statements of this protocol in the liar's own name.
  */
 import * as v from 'valibot';
-import { falseSignature } from '#protocols/shared/byzantine/mutator.ts';
+import { invalidSignature } from '#protocols/shared/byzantine/mutator.ts';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { FileError } from '#protocols/shared/contract/sandbox.ts';
@@ -69,7 +69,7 @@ function withFalseSignatures(value: unknown): unknown {
   return mapStatements(value, ({ body, signature, share, signer }) => ({
     body: withFalseSignatures(body),
     signer,
-    signature: signature === notYetSigned ? falseSignature : signature,
+    signature: signature === notYetSigned ? invalidSignature : signature,
     ...(share !== undefined && { share: share === notYetSigned ? falseShare : share }),
   }));
 }

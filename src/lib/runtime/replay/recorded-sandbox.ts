@@ -23,7 +23,7 @@ export type SandboxLog = Entry[];
  * Stubs for probes and snapshots. Only the judge's search uses them, and they never affect a run, so they are not
  * logged.
  */
-const withoutSearch = { probes: () => [], save: () => null };
+const withoutSearch = { executedProbes: () => [], save: () => null };
 
 /**
  * Wraps `sandbox` so that every result is appended to `log`.
@@ -63,12 +63,12 @@ export function recordingSandbox(
       return {
         probes: [],
         linesWriting: (name) => recorded(() => file.linesWriting(name)),
-        open(seed) {
-          const instance = file.open(seed);
+        startIncarnation(seed) {
+          const instance = file.startIncarnation(seed);
           return {
             call: (text, host) => recorded(() => instance.call(text, recordingHost(host))),
-            line: () => recorded(() => instance.line()),
-            lines: () => recorded(() => instance.lines()),
+            currentLine: () => recorded(() => instance.currentLine()),
+            executedLines: () => recorded(() => instance.executedLines()),
             ...withoutSearch,
             close: () => instance.close(),
           };
@@ -100,15 +100,15 @@ export function replayingSandbox(log: Readonly<SandboxLog>): Sandbox {
   }
   const instance = {
     call: (_text: string, host?: HostCallHandler) => next<string>(host),
-    line: () => next<number | null>(),
-    lines: () => next<number[]>(),
+    currentLine: () => next<number | null>(),
+    executedLines: () => next<number[]>(),
     ...withoutSearch,
     close: () => undefined,
   };
   return {
     compile() {
       next();
-      return { probes: [], open: () => instance, linesWriting: () => next() };
+      return { probes: [], startIncarnation: () => instance, linesWriting: () => next() };
     },
   };
 }

@@ -253,7 +253,7 @@ export class ReplayedIncarnation implements IncarnationSteps {
     const { member: self, genesis } = this.head;
     const { voters, timing, protocol } = epochSettingOf(genesis);
     const createTwin = (): AnyReplica => create().core;
-    const tools = { self, voters, timing, createTwin, durable: () => this.#disk };
+    const tools = { self, voters, timing, createTwin, readDisk: () => this.#disk };
     const tell = () => undefined;
     const sandbox = () => this.#loadSandbox();
     const declared = declaredLies(behaviours, { hasLied: true });

@@ -68,7 +68,8 @@ class FileInstance implements FileIncarnation {
     let characters = 0;
     const counted = (output: string): string => {
       characters += output.length;
-      if (characters > outputCharactersMax) throw new FileError(tooMuchOutputText, this.line());
+      if (characters > outputCharactersMax)
+        throw new FileError(tooMuchOutputText, this.currentLine());
       return output;
     };
     engine.host = (output) => {
@@ -84,21 +85,21 @@ class FileInstance implements FileIncarnation {
       const description =
         error instanceof FileError ? null : describeSandboxError(error, engine.fuel.value);
       this.close();
-      throw description === null ? error : new FileError(description, this.line());
+      throw description === null ? error : new FileError(description, this.currentLine());
     }
   }
 
-  line(): number | null {
+  currentLine(): number | null {
     const line = this.#marks[0] ?? 0;
     return line >= 1 && line <= this.#template.lineCount ? line : null;
   }
 
-  lines(): number[] {
-    const statements = this.probes().filter(({ kind }) => kind === 'statement');
+  executedLines(): number[] {
+    const statements = this.executedProbes().filter(({ kind }) => kind === 'statement');
     return [...new Set(statements.map(({ line }) => line))];
   }
 
-  probes(): CoverageProbe[] {
+  executedProbes(): CoverageProbe[] {
     return this.#template.probes.filter((_, i) => this.#marks[i + 1] !== 0);
   }
 
@@ -147,7 +148,7 @@ class QuickJsSandbox implements Sandbox, EnginePool {
     const template = this.#templateOf(file, runtime);
     return {
       probes: file.probes,
-      open: (seed) => new FileInstance(this, template, seed),
+      startIncarnation: (seed) => new FileInstance(this, template, seed),
       linesWriting: (name) => [...(file.writers.get(name) ?? [])],
     };
   }

@@ -155,7 +155,7 @@ export class SimulatedClients {
     const mode = reads.includes(read) ? read : reads[0];
     if (mode === undefined) return this.ask(i, { op: 'get', key });
     const { core, queried } = seat;
-    const seq = core.nextQuery;
+    const seq = core.nextQueryId;
     const command = { op: 'get', key } as const;
     queried.set(seq, this.#record(seat, { seq, command, served: mode }));
     this.#perform(i, seat, core.query(key, mode));
@@ -286,7 +286,7 @@ export class SimulatedClients {
       ...this.#context,
       self,
       replicas: preferred,
-      own: replicas[i] ?? null,
+      ownReplica: replicas[i] ?? null,
     });
     const signing = signerOf && new RequestSigner(signerOf(member));
     return { id: self, core, signing, asked: new Map(), queried: new Map(), timer: 0, dueAt: 0 };

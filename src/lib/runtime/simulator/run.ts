@@ -2,7 +2,7 @@
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { Script, ScriptStep, ScriptWorld } from '#protocols/shared/checking/schedule.ts';
-import { type AnyHarness, messageNamesWith } from '#protocols/shared/checking/harness.ts';
+import { type AnyHarness, enabledMessageNames } from '#protocols/shared/checking/harness.ts';
 import { RandomFaultSource } from './faults/random-faults.ts';
 import { drawLiarPlan } from './faults/liar-plan.ts';
 import type { FaultCounts } from './faults/counts.ts';
@@ -118,7 +118,7 @@ export function playbackOfSeed(
   const { liars, turns } = drawLiarPlan(harness, { seed, nodes, count, switches });
   const faultsMax = harness.faultsTolerated(nodes, switches);
   const mayLose = Math.max(0, faultsMax - liars.length);
-  const names = messageNamesWith(harness, switches);
+  const names = enabledMessageNames(harness, switches);
   const { convergence } = harness;
   // A replica that forgets its state needs a majority of the others to recover, so all machines must be healed.
   const crashLosesState = harness.crashLosesState(switches);

@@ -152,7 +152,7 @@ export class Simulation {
       flightTicks: timing.flightTicks,
       backupsWatchRequests: protocol.backupsWatchRequests ?? false,
       repeatPerMille: world.clientRepeatPerMille,
-      reads: protocol.reads(world.switches),
+      reads: protocol.readModes(world.switches),
       signerOf: this.#keys && this.#keys.signerOf.bind(this.#keys),
       timeOfDayAt: protocol.isUnordered ? (client) => this.#timeOfDayAt(client) : null,
       queue,
@@ -175,11 +175,17 @@ export class Simulation {
   get verification(): VerificationContext | null {
     const keys = this.#keys;
     if (!keys) return null;
-    const isSigned = (statement: Signed): boolean => keys.verify(statement);
-    const falseShares: VerificationContext['falseShares'] = (statements) =>
+    const hasValidSignature = (statement: Signed): boolean => keys.verify(statement);
+    const findFalseShares: VerificationContext['findFalseShares'] = (statements) =>
       falseSharesAmong(keys.aggregates, statements);
     const { switches } = this.options.world;
-    return { domain: this.#domain, voters: this.#replicas, switches, isSigned, falseShares };
+    return {
+      domain: this.#domain,
+      voters: this.#replicas,
+      switches,
+      hasValidSignature,
+      findFalseShares,
+    };
   }
 
   /** Whether a replica has ever lied, or lost acknowledged writes. Evidence may convict only such a replica. */
@@ -298,8 +304,8 @@ export class Simulation {
         const setting = { self, voters, timing, switches };
         const honest = create({ ...setting, service }, snapshots);
         const createTwin = () => create({ ...setting, service: createService() }, snapshots);
-        const durable = () => recordsInKeyOrder(disk.records);
-        const tools = { self, voters, timing, createTwin, durable };
+        const readDisk = () => recordsInKeyOrder(disk.records);
+        const tools = { self, voters, timing, createTwin, readDisk };
         const replica = this.monitor.over(self, this.liars.over(honest, tools));
         if (!recorded) return replica;
         return withRecordedPast(replica, recorded, {

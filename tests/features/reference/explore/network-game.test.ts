@@ -88,7 +88,8 @@ test.each(['on', 'off'] as const)('coin %s: real replicas do what the game shows
     for (const { values, moves } of nonEmpty(game.phases)) {
       expect(run.decisions.size).toBe(0);
       expect(run.votes).toEqual(values);
-      for (const first of [0, 3]) run.exchange((to) => [moves[first + to]?.from ?? (to + 1) % 3]);
+      for (const first of [0, 3])
+        run.exchangeVotes((to) => [moves[first + to]?.from ?? (to + 1) % 3]);
     }
     const { to, value } = decidingMoveOf(game) as NetworkGameMove;
     expect(run.decisions.get(to)).toMatchObject({ value, phase: game.phases.length });

@@ -15,13 +15,13 @@ test('every family of protocols has one card', () => {
 
 describe.each(protocolNames)('%s', (name) => {
   test('has an idea, a paper, and uses with sources, or says that it has none', async () => {
-    const { idea, paper, uses, usesRemark = '' } = await protocolNamed(name).guide();
-    expect(idea.split(' ').length).toBeGreaterThan(30);
-    expect(idea.split(' ').length).toBeLessThan(100);
-    for (const { url } of nonEmpty([paper, ...uses.flatMap(({ sources }) => sources)])) {
+    const { overview, paper, realWorldUses, usesRemark = '' } = await protocolNamed(name).guide();
+    expect(overview.split(' ').length).toBeGreaterThan(30);
+    expect(overview.split(' ').length).toBeLessThan(100);
+    for (const { url } of nonEmpty([paper, ...realWorldUses.flatMap(({ sources }) => sources)])) {
       expect(new URL(url).protocol).toBe('https:');
     }
-    expect(uses.length > 0 || usesRemark !== '').toBe(true);
+    expect(realWorldUses.length > 0 || usesRemark !== '').toBe(true);
   });
 
   test('lists all its scenarios, lies and mistakes, and each mistake opens with its bug', async () => {
@@ -94,8 +94,8 @@ test.each([
   ['tendermint', 'CometBFT'],
   ['hotstuff', 'Diem'],
 ] as const)('the page of %s names %s', async (name, system) => {
-  const { uses } = await protocolNamed(name).guide();
-  expect(uses.map((use) => use.system).join()).toContain(system);
+  const { realWorldUses } = await protocolNamed(name).guide();
+  expect(realWorldUses.map((use) => use.system).join()).toContain(system);
 });
 
 test('a lie goes to a replica that has the role for it', async () => {

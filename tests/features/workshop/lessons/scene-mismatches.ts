@@ -1,7 +1,7 @@
 /** Compares the picture of a result, as screens draw it, with its sentence. It knows no lesson, so it checks new ones too. */
 import { render } from 'svelte/server';
 import * as v from 'valibot';
-import { textsIn } from '#protocols/shared/contract/service/commands.ts';
+import { commandTexts } from '#protocols/shared/contract/service/commands.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { emptyLessonProgress } from '#features/workshop/lessons/runner/lesson-runner.ts';
 import { lessons } from '#features/workshop/lessons/content/index.ts';
@@ -64,7 +64,9 @@ const values = new RegExp(`\\b(${valueWords().join('|')})\\b`, 'gi');
 function valueWords(): readonly string[] {
   return lessons.flatMap((lesson) => {
     const sent = lessonActionsOf(lesson).flatMap((one) => ('send' in one ? one.send : []));
-    const written = [...sent, ...(lesson.commands ?? [])].flatMap((one) => textsIn(one, 'value'));
+    const written = [...sent, ...(lesson.commands ?? [])].flatMap((one) =>
+      commandTexts(one, 'value'),
+    );
     const decided = lesson.steps.flatMap(({ cluster }) =>
       cluster ? (protocolNamed(cluster.protocol).instances?.values ?? []) : [],
     );

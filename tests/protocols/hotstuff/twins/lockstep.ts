@@ -170,9 +170,9 @@ export class TwinsRun {
     let conflict = false;
     for (const { id, replica } of this.#instances) {
       if (id === r(this.#scenario.twinned)) continue;
-      const { committed, stopped } = replica.state;
+      const { lastCommitted, stopped } = replica.state;
       conflict ||= stopped !== null;
-      for (let node: Node | null = committed; node; node = node.parent) {
+      for (let node: Node | null = lastCommitted; node; node = node.parent) {
         const digest = byHeight.get(node.height) ?? node.digest;
         byHeight.set(node.height, digest);
         conflict ||= digest !== node.digest;

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { ReplyCollector, type ReplyResult } from '#protocols/shared/client/answers.ts';
 import { r } from '../../fixtures/ids.ts';
 
-const needed = { replies: 2, quorum: 3 };
+const needed = { finalRepliesNeeded: 2, quorum: 3 };
 const final = (value = 'x', index = 7): ReplyResult => ({ index, result: { ok: true, value } });
 const tentative = (view: number, value = 'x', index = 7): ReplyResult => {
   return { ...final(value, index), tentative: view };
@@ -50,7 +50,7 @@ test('[K11] only the last answer per replica is kept, so a replica that changes 
 
 test('if no replica lies, one final answer suffices, but not a tentative one', () => {
   const answer = { index: 1, result: { ok: true, value: null } } as const;
-  const needed = { replies: 1, quorum: 2 };
+  const needed = { finalRepliesNeeded: 1, quorum: 2 };
   expect(new ReplyCollector().add(r(0), answer, needed)).toBe('final');
   expect(new ReplyCollector().add(r(0), { ...answer, tentative: 0 }, needed)).toBeNull();
 });

@@ -6,7 +6,7 @@ import { c, r, roster } from '../../fixtures/ids.ts';
 export const clientOptionsFor = (n: number): ClientOptions => ({
   self: c(0),
   replicas: roster(n),
-  own: r(0),
+  ownReplica: r(0),
   repliesNeeded: 1,
   quorum: 1,
   retryTicks: 600,

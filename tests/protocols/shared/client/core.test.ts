@@ -84,7 +84,7 @@ describe('submitting', () => {
     expect(requestsOf(it.onReply(r(0), [done(2)]))).toEqual([]);
     const next = requestsOf(it.onReply(r(0), [done(1)]));
     expect(next.map(({ seq }) => seq)).toEqual([1_025, 1_026]);
-    expect(it.unanswered()).toHaveLength(limits.resultsPerClientMax + 3);
+    expect(it.unansweredCommands()).toHaveLength(limits.resultsPerClientMax + 3);
   });
 });
 
@@ -110,7 +110,7 @@ describe('retrying', () => {
     const it = client();
     it.submit([put('x', '1')]);
     for (let i = 0; i < 100; i++) it.onTimer();
-    expect(it.unanswered()).toEqual([{ seq: 1, command: put('x', '1') }]);
+    expect(it.unansweredCommands()).toEqual([{ seq: 1, command: put('x', '1') }]);
   });
 
   test('after a refusal that names the leader, the requests go there at once, together, and only once', () => {
@@ -142,7 +142,7 @@ describe('retrying', () => {
     it.submit([put('x', '1')]);
     expect(sends(it.onReply(r(0), [refused(1, r(77))]))).toEqual([]);
     expect(it.onReply(r(77), [done(1)])).toEqual([]);
-    expect(it.unanswered()).toHaveLength(1);
+    expect(it.unansweredCommands()).toHaveLength(1);
   });
 
   test('if its own replica crashes, the client switches at once, and returns when the replica does', () => {
@@ -158,7 +158,7 @@ describe('retrying', () => {
 
 describe('silence', () => {
   const watcher = (n = 3, other: Partial<ClientOptions> = {}) =>
-    client(1, n, { own: null, ...other });
+    client(1, n, { ownReplica: null, ...other });
   const learns = (it: Client, leader: ReplicaId) => it.onReply(r(0), [refused(99, leader)]);
   const write = (it: Client) => sends(it.submit([put('x', '1')]));
 
@@ -282,7 +282,7 @@ describe('replicas that are away', () => {
   });
 
   test('the next replica is the one after it in the list, and never the same again', () => {
-    const it = client(1, 3, { own: null });
+    const it = client(1, 3, { ownReplica: null });
     it.submit([put('x', '1')]);
     expect([1, 2, 3].map(() => sends(it.retry())[0]?.[0])).toEqual([r(1), r(2), r(0)]);
     timers(it, 6);
@@ -335,7 +335,7 @@ describe('repeating', () => {
     const it = client();
     it.submit([{ op: 'get', key: 'x' }]);
     it.query('x', 'index');
-    expect(it.nextQuery).toBe(2);
+    expect(it.nextQueryId).toBe(2);
     expect(it.onTimer().at(-1)?.type).toBe('setTimer');
     expect(settled(it.onReply(r(0), [done(1)]))).toEqual([1]);
   });
@@ -417,7 +417,7 @@ describe('queries', () => {
 
   test('queries are numbered separately from commands', () => {
     const it = client();
-    expect(it.nextQuery).toBe(1);
+    expect(it.nextQueryId).toBe(1);
     const effects = it.query('x', 'index');
     const query = { client: c(0), query: 1, key: 'x', read: 'index', minIndex: 0 };
     expect(effects).toContainEqual({ type: 'send', to: r(0), requests: [query] });

@@ -79,8 +79,8 @@ describe('the check of linearizability', () => {
       chat += ` ${i}`;
       return answeredOp(`guest ${i % 30}`, [i - (i % 30), i + 30], append(` ${i}`), ok(chat));
     });
-    const initial = new Map([[registerKey, 'hello']]);
-    expect(checkLinearizability(history.reverse(), { initial })).toEqual({ verdict: 'ok' });
+    const initialStore = new Map([[registerKey, 'hello']]);
+    expect(checkLinearizability(history.reverse(), { initialStore })).toEqual({ verdict: 'ok' });
   });
 });
 

@@ -17,13 +17,13 @@ import {
   type Command,
   commandOps,
   commandSpecOf,
-  executionOf,
-  commandFieldIn,
+  evaluateCommand,
+  commandFieldValue,
   fieldsOf,
   type StoreCommand,
   storeOps,
-  textsIn,
-  withTexts,
+  commandTexts,
+  mapCommandTexts,
   templatesOf,
 } from '#protocols/shared/contract/service/commands.ts';
 import { memberIdLength } from '#protocols/shared/contract/ids.ts';
@@ -41,9 +41,9 @@ import { commonQuota } from '#protocols/shared/contract/service/rights.ts';
 
 /** The command whose field number `i` was typed as `textFor(i)`. Digits suit keys, values and numbers alike. */
 function commandOf<Op extends Command['op']>(op: Op, textFor = (i: number) => `1${i}`) {
-  const fields = fieldsOf(op).map(({ name, holds, fromText }, i) => [
+  const fields = fieldsOf(op).map(({ name, kind, fromText }, i) => [
     name,
-    fromText(holds === 'member' ? textFor(i).padStart(memberIdLength, '0') : textFor(i)),
+    fromText(kind === 'member' ? textFor(i).padStart(memberIdLength, '0') : textFor(i)),
   ]);
   return { op, ...Object.fromEntries(fields) } as Extract<Command, { op: Op }>;
 }
@@ -63,7 +63,7 @@ describe.each(commandOps)('%s', (op) => {
   const command = commandOf(op);
   const names = fieldsOf(op).map(({ name }) => name);
   /** A member's id says nothing to people. */
-  const textNames = fieldsOf(op).flatMap(({ name, holds }) => (holds === 'member' ? [] : name));
+  const textNames = fieldsOf(op).flatMap(({ name, kind }) => (kind === 'member' ? [] : name));
 
   test('passes the schema, but not with a field less or a field more', () => {
     expect(v.parse(commandSchema, command)).toEqual(command);
@@ -81,15 +81,15 @@ describe.each(commandOps)('%s', (op) => {
   });
 
   test('comes back from its bytes', () => {
-    for (const sent of [command, withTexts(command, (text) => `${text} 🙂`)]) {
+    for (const sent of [command, mapCommandTexts(command, (text) => `${text} 🙂`)]) {
       const from = new Reader(onWire(sent));
       expect(requestCodec.read(from)).toEqual(requestOf(sent));
-      expect([from.error, from.left]).toEqual([null, 0]);
+      expect([from.error, from.bytesLeft]).toEqual([null, 0]);
     }
   });
 
   test('its largest log entry stays below the bound of its size', () => {
-    const longest = withTexts(command, () => '\u0001'.repeat(limits.keyCharactersMax));
+    const longest = mapCommandTexts(command, () => '\u0001'.repeat(limits.keyCharactersMax));
     const { integerMax } = limits;
     const request = { ...requestOf(longest), seq: integerMax, ackedBelow: integerMax };
     const entry = JSON.stringify({ kind: 'command', term: integerMax, request });
@@ -97,7 +97,7 @@ describe.each(commandOps)('%s', (op) => {
   });
 
   test('a summary accepts it only once its long texts are cut off', () => {
-    const long = withTexts(command, () => '1'.repeat(limits.keyCharactersMax));
+    const long = mapCommandTexts(command, () => '1'.repeat(limits.keyCharactersMax));
     expect(v.is(batchSummarySchema, { command: long })).toBe(textNames.length === 0);
     expect(v.is(batchSummarySchema, summarizeBatch([{ command: long }]))).toBe(true);
   });
@@ -122,7 +122,7 @@ describe.each(storeOps)('%s in the store', (op) => {
 
   test('can be typed', () => {
     const line = commandSpecOf(op).syntax.replace(/\{(\w+)\}/g, (_, name: string) =>
-      String(commandFieldIn(command, name)),
+      String(commandFieldValue(command, name)),
     );
     expect(parseCommand(line, ['log'])).toMatchObject({ ok: true, command });
   });
@@ -130,11 +130,11 @@ describe.each(storeOps)('%s in the store', (op) => {
   test('touches only the keys in its fields, and writes none of them twice', () => {
     const touches = (one: StoreCommand, held: string | null): void => {
       const read: string[] = [];
-      const { result, writes } = executionOf(one, (key) => (read.push(key), held));
+      const { result, writes } = evaluateCommand(one, (key) => (read.push(key), held));
       const written = writes.map(({ key }) => key);
-      expect(textsIn(one, 'key')).toEqual(expect.arrayContaining([...read, ...written]));
+      expect(commandTexts(one, 'key')).toEqual(expect.arrayContaining([...read, ...written]));
       expect(written).toEqual([...new Set(written)]);
-      if (!result.ok || commandSpecOf(op).onlyReads) expect(writes).toEqual([]);
+      if (!result.ok || commandSpecOf(op).isReadOnly) expect(writes).toEqual([]);
     };
     fc.assert(fc.property(drawn(op), fc.constantFrom(null, '1', 'text'), touches));
   });

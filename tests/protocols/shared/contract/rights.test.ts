@@ -59,7 +59,7 @@ class Log {
   restart(): void {
     const text = JSON.stringify(this.service.checkpoint());
     this.service = new Service(this.#rights);
-    this.service.resume(v.parse(serviceCheckpointSchema, JSON.parse(text)));
+    this.service.restoreCheckpoint(v.parse(serviceCheckpointSchema, JSON.parse(text)));
   }
 }
 
@@ -68,7 +68,7 @@ describe('[T10] an order', () => {
     const log = new Log();
     expect([log.send(founder, grant(latecomer)), log.hasGrant(latecomer)]).toEqual(['ok', true]);
     expect([log.send(founder, withdraw(watcher)), log.hasGrant(watcher)]).toEqual(['ok', false]);
-    expect([log.send(founder, stop), log.service.stopped]).toEqual(['ok', true]);
+    expect([log.send(founder, stop), log.service.isStopped]).toEqual(['ok', true]);
   });
 
   test('of watchers and strangers has no effect, however many send it', () => {
@@ -99,7 +99,7 @@ describe('[T10] an order', () => {
       }
       expect(log.send(r(needed - 1), order)).toBe('ok');
     }
-    expect(log.service.stopped).toBe(true);
+    expect(log.service.isStopped).toBe(true);
   });
 
   test('does not count an old word of a seat', () => {

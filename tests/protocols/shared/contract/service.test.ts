@@ -72,7 +72,7 @@ describe('execution', () => {
     const service = testService();
     const first = service.execute(request(1), 1);
     service.execute(request(2, { op: 'stop', successor: 'pbft' }), 2);
-    expect(service.stopped).toBe(true);
+    expect(service.isStopped).toBe(true);
     expect(service.execute(request(3), 3).result).toMatchObject({ error: 'epoch-ended' });
     expect(service.execute(request(1), 4)).toEqual(first);
   });
@@ -99,7 +99,7 @@ describe('snapshot and digest', () => {
           JSON.parse(JSON.stringify(one.checkpoint())),
         );
         const other = testService();
-        other.resume(snapshot);
+        other.restoreCheckpoint(snapshot);
         expect(other.digest()).toBe(one.digest());
         after.forEach((req, i) => {
           expect(other.execute(req, 100 + i)).toEqual(one.execute(req, 100 + i));

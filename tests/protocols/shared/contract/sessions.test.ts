@@ -30,7 +30,7 @@ class Log {
   restart(): void {
     const text = JSON.stringify(this.service.checkpoint());
     this.service = testService();
-    this.service.resume(v.parse(serviceCheckpointSchema, JSON.parse(text)));
+    this.service.restoreCheckpoint(v.parse(serviceCheckpointSchema, JSON.parse(text)));
   }
 }
 

@@ -212,7 +212,7 @@ describe('screens', () => {
   });
 
   test('use the protocol’s word for a phase, and a dash before the first', () => {
-    const { era, eras, eraMark } = instanceTerms('round');
-    expect([era, eras, eraMark(0), eraMark(2)]).toEqual(['round', 'rounds', '–', '2']);
+    const { era, eras, eraLabel } = instanceTerms('round');
+    expect([era, eras, eraLabel(0), eraLabel(2)]).toEqual(['round', 'rounds', '–', '2']);
   });
 });

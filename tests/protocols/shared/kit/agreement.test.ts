@@ -14,7 +14,7 @@ import {
   onAgreementMessage,
   recoverAgreements,
   repeatStatements,
-  type Party,
+  type AgreementReplica,
 } from '#protocols/shared/kit/agreement/agreement.ts';
 import { type AgreementNote, agreementEvents } from '#protocols/shared/kit/agreement/events.ts';
 import { doubleVote, falseShare } from '#protocols/shared/kit/agreement/evidence.ts';
@@ -48,11 +48,11 @@ class Bench {
   readonly notes: AgreementNote[] = [];
   /** The signers of the shares in each job. */
   readonly jobs: number[][] = [];
-  readonly party: Party;
+  readonly party: AgreementReplica;
   #said: AgreementStatement[] = [];
 
   constructor({ n = 4, hasConfPhase = true, usesFixedCoins = false } = {}) {
-    const emit: Party['emit'] = (effect) => {
+    const emit: AgreementReplica['emit'] = (effect) => {
       if (effect.type === 'persist') applyWrites(this.disk, effect.writes);
       if (effect.type === 'note') this.notes.push(effect.note);
       if (effect.type === 'ask' && effect.job.type === 'coin') {
@@ -60,7 +60,7 @@ class Bench {
       }
       if (effect.type !== 'send') return;
       const { body } = effect.message.statement;
-      expect(this.recovered().sent, '[K2] it is on the disk').toContainEqual(body);
+      expect(this.recovered().sentStatements, '[K2] it is on the disk').toContainEqual(body);
       this.#said.push(body);
     };
     this.party = { self: r(0), voters: roster(n), rules, hasConfPhase, usesFixedCoins, emit };
@@ -155,7 +155,7 @@ describe('a round', () => {
     bench.receive([1, 2], bval(1, 0), bval(1, 1));
     expect(bench.receive([3], bval(1, 1))).toEqual([aux(1, 1)]);
     expect(bench.receive([3, 0], bval(1, 0))).toEqual([]);
-    expect(bench.agreement.rounds.get(1)?.bin).toEqual([1, 0]);
+    expect(bench.agreement.rounds.get(1)?.binValues).toEqual([1, 0]);
   });
 
   test('[CC5] an AUX counts once its value is accepted, and only the first of a signer', () => {
@@ -279,7 +279,7 @@ describe('[CC9] DECIDED', () => {
     bench.receive([3], decided(1, 0));
     expect(bench.receive([1, 1, 3, 9], decided(1, 1))).toEqual([]);
     expect(bench.receive([2], decided(1, 1))).toEqual([decided(1, 1)]);
-    expect(bench.agreement).toMatchObject({ decided: decided(1, 1), isHalted: false });
+    expect(bench.agreement).toMatchObject({ ownDecision: decided(1, 1), isHalted: false });
   });
 
   test('names the latest round: of those with that value, or its own', () => {
@@ -297,7 +297,7 @@ describe('[CC9] DECIDED', () => {
     const bench = new Bench();
     bench.input(1);
     bench.receive(others, decided(1, 1));
-    const halted = { sent: [decided(1, 1)], decided: decided(1, 1), isHalted: true };
+    const halted = { sentStatements: [decided(1, 1)], ownDecision: decided(1, 1), isHalted: true };
     expect([bench.agreement, bench.recovered()]).toMatchObject([halted, halted]);
     expect(bench.receive(others, bval(1, 0))).toEqual([]);
   });
@@ -346,7 +346,7 @@ describe('[CC9] DECIDED', () => {
     bench.reachCoin(1, [1]);
     expect(bench.coin(1, 1)).toEqual([bval(2, 1)]);
     bench.reachCoin(2, [1]);
-    expect([bench.agreement.sent.at(-1), bench.jobs.length]).toEqual([share(2), 1]);
+    expect([bench.agreement.sentStatements.at(-1), bench.jobs.length]).toEqual([share(2), 1]);
   });
 
   test('[K11] if a liar names a round that never comes, it stops when CC8 decides for the second time', () => {
@@ -368,18 +368,23 @@ describe('[CC12] a restart', () => {
     bench.reachCoin(1, [1]);
     bench.coin(1, 0);
     bench.reachCoin(2, [1]);
-    const { sent } = bench.agreement;
+    const { sentStatements } = bench.agreement;
     bench.agreement = bench.recovered();
-    expect(bench.agreement).toMatchObject({ instance, round: 2, decided: null, isHalted: false });
+    expect(bench.agreement).toMatchObject({
+      instance,
+      round: 2,
+      ownDecision: null,
+      isHalted: false,
+    });
     repeatStatements(bench.party, bench.agreement, [r(1)]);
-    expect(bench.said()).toEqual(sent);
+    expect(bench.said()).toEqual(sentStatements);
     expect(bench.receive(others, bval(2, 0), aux(2, 0), conf(2, 0))).toEqual([bval(2, 0)]);
   });
 
   test('does not take the round that a decision names for its own', () => {
     const bench = new Bench();
     bench.receive([1, 2], decided(5, 1));
-    expect(bench.recovered()).toMatchObject({ round: 1, decided: decided(5, 1) });
+    expect(bench.recovered()).toMatchObject({ round: 1, ownDecision: decided(5, 1) });
   });
 
   test('[CC4] gives no AUX in a past round', () => {
@@ -430,7 +435,7 @@ describe('[K7] the schemas', () => {
 describe('evidence', () => {
   const signedBy1 = (bodies: readonly Statement[]) => bodies.map((body) => signed(r(1), body));
   const claim = (...bodies: Statement[]) =>
-    doubleVote.convicts(signedBy1(bodies), {} as VerificationContext);
+    doubleVote.provenClaim(signedBy1(bodies), {} as VerificationContext);
 
   test('[E2] two different AUX or CONF in a round, or two DECIDED, convict', () => {
     expect([doubleVote.id, claim(aux(2, 0), aux(2, 1))]).toEqual([
@@ -458,8 +463,8 @@ describe('evidence', () => {
 
   test('[E17] one statement with a share convicts, if that share is false', () => {
     const withShare = from(1, share(1)).statement;
-    const convicts = (parts: Signed[], falseShares: VerificationContext['falseShares']) =>
-      falseShare.convicts(parts, { falseShares } as VerificationContext);
+    const convicts = (parts: Signed[], findFalseShares: VerificationContext['findFalseShares']) =>
+      falseShare.provenClaim(parts, { findFalseShares } as VerificationContext);
     const all = (parts: readonly Signed[]) => parts;
     expect([falseShare.id, convicts([withShare], all)]).toEqual([
       'E17',
@@ -484,6 +489,6 @@ test('its events name the values, and each coin is told once', () => {
   expect(tell({ note: 'sharesRefused', ...at, of: [r(1)] })?.text).toContain('from Ana');
   expect(tell({ note: 'coinOpened', ...at, coin: 0 })).toMatchObject({
     text: expect.stringContaining('tea'),
-    topic: 'coinOpened 7 2',
+    dedupeKey: 'coinOpened 7 2',
   });
 });

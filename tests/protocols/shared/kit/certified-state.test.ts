@@ -15,7 +15,7 @@ test('[K11] different questions bring each asker a limited number of bytes in a 
   function given(by: number): number {
     serveChunks(
       giver,
-      { by: r(by), checkpoint: 1, wanted: [0, 1, 2, 3, 4, 5] },
+      { requester: r(by), checkpoint: 1, chunkIndices: [0, 1, 2, 3, 4, 5] },
       held,
       (_, data) => data,
     );

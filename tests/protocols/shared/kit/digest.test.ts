@@ -46,11 +46,11 @@ describe('a digested map', () => {
   test('lists its entries in the order of their keys, whatever was added or deleted', () => {
     const map = new DigestedMap();
     for (const key of ['b', 'a10', 'a2']) map.set(key, key);
-    expect(map.sorted().map(([key]) => key)).toEqual(['a10', 'a2', 'b']);
+    expect(map.sortedEntries().map(([key]) => key)).toEqual(['a10', 'a2', 'b']);
     map.set('b', 'again');
     map.delete('a2');
     map.set('a', 'new');
-    expect(map.sorted()).toEqual([
+    expect(map.sortedEntries()).toEqual([
       ['a', 'new'],
       ['a10', 'a10'],
       ['b', 'again'],

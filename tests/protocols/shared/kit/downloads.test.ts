@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import {
   isValidChunk,
   type ChunkedState,
-  withDigests,
+  chunkedStateOf,
 } from '#protocols/shared/kit/certified-state.ts';
 import {
   admitOffer,
@@ -12,7 +12,7 @@ import {
   dropDownloadsUpTo,
   fastestSource,
   isFetching,
-  noDownloads,
+  emptyDownloads,
   type ChunkRequest,
   acceptOffer,
   acceptChunk,
@@ -21,25 +21,25 @@ import { r, roster } from '../../fixtures/ids.ts';
 
 const voters = roster(4);
 const stateOf = (count: number, prefix = ''): ChunkedState =>
-  withDigests(Array.from({ length: count }, (_, i) => `${prefix}${i}`));
+  chunkedStateOf(Array.from({ length: count }, (_, i) => `${prefix}${i}`));
 
 /** `2: 4 5` */
 const lines = (requests: readonly ChunkRequest[]): string[] =>
   requests.map(({ to, chunks }) => `${voters.indexOf(to)}: ${chunks.join(' ')}`);
 
 class Asker {
-  readonly downloads = noDownloads<null>();
+  readonly downloads = emptyDownloads<null>();
   whole: ChunkedState | null = null;
 
   offer(
     from: number,
     checkpoint: number,
     { chunkDigests }: ChunkedState,
-    own: ChunkedState | null = null,
+    ownState: ChunkedState | null = null,
   ) {
     const offer = { checkpoint, proof: null, chunkDigests };
     return lines(
-      acceptOffer(this.downloads, { from: r(from), offer, others: voters.slice(1), own }),
+      acceptOffer(this.downloads, { from: r(from), offer, otherVoters: voters.slice(1), ownState }),
     );
   }
 
@@ -104,8 +104,8 @@ describe('the pieces of a state', () => {
   test('are not asked for if another state has them, whole or in part, at any place', () => {
     const asker = fetching(6);
     asker.give(1, 1);
-    const wanted = withDigests(['1', 'a', 'b', 'c']);
-    expect(asker.offer(2, 16, wanted, withDigests(['b']))).toEqual(['2: 1 3']);
+    const wanted = chunkedStateOf(['1', 'a', 'b', 'c']);
+    expect(asker.offer(2, 16, wanted, chunkedStateOf(['b']))).toEqual(['2: 1 3']);
   });
 
   test('count for nothing from a replica that has sent a false one; others are asked for its share', () => {
@@ -158,13 +158,13 @@ test('the pieces of f replicas are no progress, and make none of them the fastes
 });
 
 test('[K24] of many replicas only three are asked for duplicates, and three others after each timeout', () => {
-  const downloads = noDownloads<null>();
+  const downloads = emptyDownloads<null>();
   const offer = { checkpoint: 8, proof: null, chunkDigests: stateOf(1).chunkDigests };
   const first = acceptOffer(downloads, {
     from: r(1),
     offer,
-    others: roster(25).slice(1),
-    own: null,
+    otherVoters: roster(25).slice(1),
+    ownState: null,
   });
   const asked = [first, retryChunks(downloads), retryChunks(downloads)];
   expect(asked.map(({ length }) => length)).toEqual([4, 3, 3]);

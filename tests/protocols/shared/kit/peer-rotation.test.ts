@@ -29,8 +29,8 @@ const newReplica = () => ({
 test('[K24] a question asks for what the turn has brought so far, up to a message', () => {
   const turns = initialRotation();
   const sizes = Array.from({ length: 7 }, () => {
-    recordAnswerSize(turns, turns.size);
-    return turns.size;
+    recordAnswerSize(turns, turns.requestedSize);
+    return turns.requestedSize;
   });
   expect(sizes).toEqual([
     20_000,
@@ -49,9 +49,9 @@ test('[K24] the next turn asks for half as much again and has two timeouts; afte
   recordAnswerSize(turns, 40_000);
   extendTurn(asker, turns);
   recordAnswerSize(turns, 40_000);
-  expect(turns.size).toBe(60_000);
+  expect(turns.requestedSize).toBe(60_000);
   startTurn(asker, turns);
-  expect([extendTurn(asker, turns), extendTurn(asker, turns), turns.size]).toEqual([
+  expect([extendTurn(asker, turns), extendTurn(asker, turns), turns.requestedSize]).toEqual([
     true,
     false,
     30_000,
@@ -71,7 +71,7 @@ test('[K24] the next transfer begins with short timeouts, and a size that fits t
   backOff(asker, turns);
   recordAnswerSize(turns, 100_000);
   endRotation(asker, turns);
-  expect(turns).toMatchObject({ timeoutPeriods: 1, size: 50_000 });
+  expect(turns).toMatchObject({ timeoutPeriods: 1, requestedSize: 50_000 });
 });
 
 test('[K24] only the helper can say that an answer is lost, and only for the open question', () => {

@@ -8,7 +8,7 @@ import {
   beginCopy,
   compactIfDue,
   type LogCopy,
-  isComplete,
+  isCopyComplete,
   bufferEntries,
   type CatchUpPart,
   serveLogPart,
@@ -223,19 +223,19 @@ describe('a copy', () => {
 
   test('grows by what is new, and ends where the log ended at its first part', () => {
     const copy = beginCopy(r(1), 1);
-    expect([isComplete(copy), copy.commit]).toEqual([false, 0]);
+    expect([isCopyComplete(copy), copy.commitIndex]).toEqual([false, 0]);
     const first = catchUpPart(0, [1, 1], { last: 4, commit: 2 });
     const added = [first, first, catchUpPart(3, [1]), catchUpPart(2, [1], { last: 9 })].map((one) =>
       addPart(copy, one),
     );
     expect(added).toEqual([true, false, false, true]);
-    expect([nextPartRequest(copy), isComplete(copy), copy.commit]).toEqual([
+    expect([nextPartRequest(copy), isCopyComplete(copy), copy.commitIndex]).toEqual([
       catchUpWantedAfter(3, 80_000),
       false,
       2,
     ]);
     addPart(copy, catchUpPart(3, [1], { last: 9 }));
-    expect([isComplete(copy), copy.entries]).toEqual([true, entriesAfter(1, [1, 1, 1])]);
+    expect([isCopyComplete(copy), copy.entries]).toEqual([true, entriesAfter(1, [1, 1, 1])]);
   });
 
   test.each([catchUpPart(2, []), catchUpPart(3, [], { last: 2 }), { ...half(2, 0), last: 2 }])(
@@ -270,7 +270,7 @@ describe('a copy', () => {
     addPart(copy, catchUpPart(0, [1], { last: 3 }));
     expect(nextPartRequest(copy)).toEqual(catchUpWantedAfter(1, 40_000));
     addPart(copy, catchUpPart(1, [1], { last: 3 }));
-    expect([isComplete(copy), copy.entries]).toEqual([true, entriesAfter(0, [1, 1, 1, 1])]);
+    expect([isCopyComplete(copy), copy.entries]).toEqual([true, entriesAfter(0, [1, 1, 1, 1])]);
   });
 
   test('takes them in after its snapshot, and drops them for a newer snapshot', () => {
@@ -279,12 +279,12 @@ describe('a copy', () => {
     addPart(copy, half(5, 0));
     addPart(copy, half(7, 0));
     addPart(copy, half(7, 2, true));
-    expect(copy).toMatchObject({ after: 7, entries: [logEntry(2, 8)] });
+    expect(copy).toMatchObject({ baseIndex: 7, entries: [logEntry(2, 8)] });
   });
 
   test('is not complete with a part of a snapshot, and begins again with a newer one', () => {
     const copy = copyOf(0, { ...half(5, 0), last: 5 });
-    expect(isComplete(copy)).toBe(false);
+    expect(isCopyComplete(copy)).toBe(false);
     addPart(copy, half(8, 0));
     expect(nextPartRequest(copy)).toEqual({ after: 0, snapshot: 8, offset: 2, size: 80_000 });
   });
@@ -302,7 +302,7 @@ describe('a copy', () => {
     expect(more).toEqual([true, false]);
     bufferEntries(copy, 0, copy.entries.slice(1));
     for (const index of [length, length + 1]) bufferEntries(copy, index, [logEntry(1, 1)]);
-    expect(copy.ahead.size).toBe(length + 1);
+    expect(copy.bufferedEntries.size).toBe(length + 1);
   });
 
   const noop = (term: number): LogEntry => ({ kind: 'noop', term });

@@ -21,7 +21,7 @@ import {
   entriesFrom,
   entryAt,
   lastPositionOf,
-  lastPositionWithin,
+  lastPositionAtMost,
   latestConfiguration,
   type LogEntry,
   configurationAt,
@@ -109,7 +109,7 @@ describe('the log', () => {
     'within index %i and term %i, its last position is %i of term %i',
     (upTo, atMost, index, term) => {
       const { log } = new TestFollower([1, 1, 3, 3, 5, 5]).snapshot(1).state;
-      expect(lastPositionWithin(log, upTo, atMost)).toEqual({ index, term });
+      expect(lastPositionAtMost(log, upTo, atMost)).toEqual({ index, term });
     },
   );
 

@@ -87,7 +87,7 @@ function owing(to: ReplicaId): RaftTestBench {
   const bench = leaderBench();
   const { context, read } = question(0);
   const pendingReads = Array.from({ length: limits.pendingReadsMax / 2 - 1 }, () => {
-    return { to, context, read, index: null, after: 0 };
+    return { to, context, read, index: null, startRound: 0 };
   });
   leaderRoleOf(bench.state)?.pendingReads.push(...pendingReads);
   return bench;

@@ -145,7 +145,7 @@ describe('a follower', () => {
     const bench = new RaftTestBench({ disk: [['term', 'damaged']] });
     expect(answers(take(bench, request(1)))).toEqual(['1 stopped-voting']);
     expect(answers(handIn(bench, eva, request(2)), eva)).toEqual(['2 stopped-voting']);
-    expect(bench.state.open.queued.size).toBe(0);
+    expect(bench.state.openRequests.queued.size).toBe(0);
   });
 });
 

@@ -51,7 +51,7 @@ test('[WT2] a tentative change is told only if it commits', () => {
   execute(1, put('w', 'first'));
   execute(2, put('w', 'undone'));
   fed.afterStep([apply(1)]);
-  service.resume(checkpoint);
+  service.restoreCheckpoint(checkpoint);
   execute(1, put('w', 'first'));
   execute(2, put('w', 'second'), 3);
   fed.afterStep([{ type: 'restore', index: 1 }]);

@@ -5,14 +5,14 @@ import { listBytesMax } from '#protocols/shared/kit/requests/batches.ts';
 import { tryRecover } from '#protocols/shared/kit/corruption.ts';
 import {
   awaitsCheckpoint,
-  learnProof,
+  acceptCheckpointProof,
   relevanceOfCheckpoint,
 } from '#protocols/shared/slots/checkpoints.ts';
 import { batchWrite, deleteBatchWrite, readStoredSlots } from '#protocols/shared/slots/durable.ts';
-import { historyDigestOf, snapshotFrom } from '#protocols/shared/slots/execution.ts';
+import { historyDigestOf, snapshotFromChunks } from '#protocols/shared/slots/execution.ts';
 import { loadStableCheckpoint, resumeSigning } from '#protocols/shared/slots/replica.ts';
 import * as rules from '#protocols/shared/slots/rules.ts';
-import { sendMissing } from '#protocols/shared/slots/serving.ts';
+import { sendMissingHistory } from '#protocols/shared/slots/serving.ts';
 import { applyWrites } from '#runtime/host/storage.ts';
 import {
   diskKeysOf,
@@ -83,9 +83,9 @@ describe('[P11] a checkpoint', () => {
   test('that was proven before is stable as soon as its slot has executed', () => {
     const layer = executed(1);
     layer.signed([0, 2, 3], 2, digestAt(2));
-    expect([layer.state.proven?.n, layer.state.stable.n]).toEqual([2, 0]);
+    expect([layer.state.provenCheckpoint?.n, layer.state.stable.n]).toEqual([2, 0]);
     layer.decide();
-    expect([layer.state.proven, layer.state.stable.n]).toEqual([null, 2]);
+    expect([layer.state.provenCheckpoint, layer.state.stable.n]).toEqual([null, 2]);
   });
 
   test('is stable with its own signatures although a later one is proven, and that proof stays', () => {
@@ -93,18 +93,18 @@ describe('[P11] a checkpoint', () => {
     layer.signed([0, 2, 3], 6);
     layer.signed([0, 2, 3], 2, digestAt(2));
     layer.decide();
-    expect(layer.state.proven?.n).toBe(6);
+    expect(layer.state.provenCheckpoint?.n).toBe(6);
     layer.decide();
-    expect([layer.state.proven?.n, layer.state.stable.n]).toEqual([6, 2]);
+    expect([layer.state.provenCheckpoint?.n, layer.state.stable.n]).toEqual([6, 2]);
   });
 
   test('that a view change has proven is stable as soon as its slot has executed', () => {
     const layer = executed(1);
     const { checkpoints } = stableMessage(2, digestAt(2));
-    layer.step((core) => learnProof(core, { n: 2, digest: digestAt(2), checkpoints }));
+    layer.step((core) => acceptCheckpointProof(core, { n: 2, digest: digestAt(2), checkpoints }));
     layer.decide();
     expect(layer.state.stable.n).toBe(2);
-    expect(layer.step((core) => learnProof(core, layer.state.stable))).toEqual([]);
+    expect(layer.step((core) => acceptCheckpointProof(core, layer.state.stable))).toEqual([]);
   });
 
   test('of a quorum with another state stops the replica, also on its disk', () => {
@@ -113,7 +113,7 @@ describe('[P11] a checkpoint', () => {
     expect(noteLines(layer.signed([0, 2, 3], 2, unknownDigest))).toEqual([
       `assumptionBroken text=${why}`,
     ]);
-    expect([layer.state.stopped, layer.disk.get('stopped'), layer.calls]).toEqual([
+    expect([layer.state.stopReason, layer.disk.get('stopped'), layer.calls]).toEqual([
       why,
       why,
       ['stopped'],
@@ -159,7 +159,7 @@ test.each([
   expect(noteLines(layer.receive(2, { type: 'STABLE', checkpoints }))).toEqual([
     'proofRefused from=2',
   ]);
-  expect(layer.state.proven).toBeNull();
+  expect(layer.state.provenCheckpoint).toBeNull();
 });
 
 test('[PS22] the proof of the stable checkpoint changes nothing, and starts no transfer', () => {
@@ -176,7 +176,7 @@ test.each([
   const layer = new SlotTestBench().goOn(3);
   layer.decide();
   const sentBy = (one: SlotTestBench) =>
-    sendLines(one.step((core) => sendMissing(core, r(3), { stable: theirs, executed: 4 })));
+    sendLines(one.step((core) => sendMissingHistory(core, r(3), { stable: theirs, executed: 4 })));
   expect(sentBy(layer)).toEqual(types.map((type) => `${type} to 3`));
   expect(sentBy(new SlotTestBench())).toEqual([]);
 });
@@ -209,15 +209,21 @@ test('[P11] a CHECKPOINT is verified only while it can count', () => {
     'settled',
     'needed',
   ]);
-  expect([relevance(3, 4), relevance(3, 6)]).toMatchObject([{ wanted: 2 }, { wanted: 3 }]);
+  expect([relevance(3, 4), relevance(3, 6)]).toMatchObject([
+    { votesNeeded: 2 },
+    { votesNeeded: 3 },
+  ]);
   layer.signed([0], 4);
   layer.signed([2], 4, unknownDigest);
-  expect(relevance(3, 4)).toEqual({ countsFor: `CHECKPOINT 4 ${digest}`, wanted: 1 });
+  expect(relevance(3, 4)).toEqual({ tallyKey: `CHECKPOINT 4 ${digest}`, votesNeeded: 1 });
 });
 
 describe('[P12] the past, for a replica that is away', () => {
   const pastOf = ({ state }: SlotTestBench) =>
-    state.past.map(({ start, decided }) => [start.n, decided.size]);
+    state.historySegments.map(({ baseCheckpoint, decisions }) => [
+      baseCheckpoint.n,
+      decisions.size,
+    ]);
 
   function withDecisionsOf(bytes: number): SlotTestBench {
     const layer = new SlotTestBench();
@@ -271,10 +277,10 @@ describe('[P22] after a crash', () => {
     const { stable, stableSnapshot } = before.state;
     expect(layer.state).toMatchObject({
       executed: 2,
-      index: 2,
+      executedCount: 2,
       stable,
       stableSnapshot,
-      past: [{ start: stable }],
+      historySegments: [{ baseCheckpoint: stable }],
     });
     expect([layer.service.digest(), historyDigestOf(layer.state)]).toEqual([digest, history]);
     expect(effects).toContainEqual({ type: 'restore', index: 2 });
@@ -300,7 +306,7 @@ describe('[P22] after a crash', () => {
     const { layer, effects, results } = restarted(
       new Map([...executed(2).disk, ['stopped', 'why']]),
     );
-    expect([results[1], layer.state.stopped, sendLines(effects)]).toEqual([false, 'why', []]);
+    expect([results[1], layer.state.stopReason, sendLines(effects)]).toEqual([false, 'why', []]);
     expect(noteLines(effects)).toEqual(['assumptionBroken text=why']);
   });
 
@@ -317,7 +323,7 @@ describe('[P22] after a crash', () => {
     const { disk } = new SlotTestBench().goOn(2);
     const key = `stable/${'0'.repeat(16)}`;
     expect(restarted(new Map(disk).set(key, `${disk.get(key) as string} `)).results[0]).toBe(false);
-    const { digest } = snapshotFrom(2, ['{}'], rules);
+    const { digest } = snapshotFromChunks(2, ['{}'], rules);
     const header = { ...(disk.get('stable') as object), digest };
     expect(restarted(new Map(disk).set(key, '{}').set('stable', header)).results[0]).toBe(false);
   });

@@ -5,10 +5,10 @@ import { quietWorld } from '#protocols/shared/checking/schedule.ts';
 import type { ClientMessage } from '#protocols/shared/contract/service/client.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
-import { replyToClient, takeRequests } from '#protocols/shared/slots/clients.ts';
+import { replyToClient, acceptClientRequests } from '#protocols/shared/slots/clients.ts';
 import { doubleCheckpoint } from '#protocols/shared/slots/evidence.ts';
 import {
-  emptyHistory,
+  emptyHistoryDigest,
   executedAbove,
   executeSlot,
   historyDigestOf,
@@ -26,12 +26,12 @@ import { c, put, r, request } from '../../fixtures/ids.ts';
 import { batch, checkpoint, prepare, signedRequest } from '../../pbft/statements.ts';
 import { verificationContextOf } from '../../pbft/forensic-statements.ts';
 import { toySlotEvents, SlotTestBench, messagesIn, unknownDigest } from './test-bench.ts';
-import { forwardTo } from '#protocols/shared/kit/requests/signed-requests.ts';
+import { forwardRequests } from '#protocols/shared/kit/requests/signed-requests.ts';
 
 function take(layer: SlotTestBench, messages: readonly ClientMessage[]) {
   let waiting: number[] = [];
   const effects = layer.step((core) => {
-    waiting = takeRequests(core, messages).map(({ seq }) => seq);
+    waiting = acceptClientRequests(core, messages).map(({ seq }) => seq);
   });
   return { effects, waiting };
 }
@@ -93,10 +93,10 @@ test('[K7] requests are forwarded in as many messages as they need, and none in 
   const texts = Array.from({ length: 12 }, (_, i) =>
     signedRequest(i + 1, put('k', 'x'.repeat(16_000))),
   );
-  const effects = new SlotTestBench().step((core) => forwardTo(core, [r(0)], texts));
+  const effects = new SlotTestBench().step((core) => forwardRequests(core, [r(0)], texts));
   expect(sendLines(effects)).toEqual(['REQUEST to 0', 'REQUEST to 0']);
   expect(messagesIn(effects).flatMap((m) => ('requests' in m ? m.requests : []))).toEqual(texts);
-  expect(new SlotTestBench().step((core) => forwardTo(core, [r(0)], []))).toEqual([]);
+  expect(new SlotTestBench().step((core) => forwardRequests(core, [r(0)], []))).toEqual([]);
 });
 
 describe('[P10] a decided slot', () => {
@@ -158,7 +158,7 @@ describe('[PI8] the history', () => {
   }
 
   test('is empty before slot 1, and differs after any one slot that differs', () => {
-    expect(historyDigestOf(after().state)).toBe(emptyHistory);
+    expect(historyDigestOf(after().state)).toBe(emptyHistoryDigest);
     const orders = [
       [1],
       [9],
@@ -206,7 +206,7 @@ describe('[E3] two checkpoints', () => {
 
   test('of one signer and slot with different digests convict', () => {
     expect(doubleCheckpoint.id).toBe('E3');
-    expect(doubleCheckpoint.convicts([first, checkpoint(r(2), 4, b)], verification)).toContain(
+    expect(doubleCheckpoint.provenClaim([first, checkpoint(r(2), 4, b)], verification)).toContain(
       'slot 4',
     );
   });
@@ -221,7 +221,7 @@ describe('[E3] two checkpoints', () => {
     ['that are both missing', []],
     ['with a third', [first, checkpoint(r(2), 4, b), first]],
   ])('%s do not', (_what, parts) => {
-    expect(doubleCheckpoint.convicts(parts, verification)).toBeNull();
+    expect(doubleCheckpoint.provenClaim(parts, verification)).toBeNull();
   });
 });
 

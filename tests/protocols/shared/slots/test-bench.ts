@@ -32,7 +32,7 @@ interface Decided {
 export type Effects = Effect<SlotMessage | Decided, SlotNote>[];
 
 export const toySlotEvents = eventTable(
-  slotEvents({ title: 'Toy', slot: 'slot', checkpoints: 'P11', transfer: 'P12' }),
+  slotEvents({ title: 'Toy', slotNoun: 'slot', checkpointRule: 'P11', transferRule: 'P12' }),
 );
 const decidedSchema = v.object({ type: v.literal('DECIDED') });
 const wire = {
@@ -65,9 +65,9 @@ export class SlotTestBench {
       ordering: {
         slotKeyPrefixes: ['batch/'],
         leader: () => r(0),
-        decided: (slot) => this.#decided.get(slot) ?? null,
-        bytesOf: () => this.decisionBytes,
-        forget: (upTo) => {
+        decisionAt: (slot) => this.#decided.get(slot) ?? null,
+        decisionBytes: () => this.decisionBytes,
+        discardUpTo: (upTo) => {
           for (const slot of this.#decided.keys()) if (slot <= upTo) this.#decided.delete(slot);
         },
         onRestored: () => this.calls.push('restored'),

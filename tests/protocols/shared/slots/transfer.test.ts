@@ -1,7 +1,7 @@
 /** P12 in the slot layer: what a replica that is behind asks and accepts, and what the others answer. */
 import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { takeRequests } from '#protocols/shared/slots/clients.ts';
+import { acceptClientRequests } from '#protocols/shared/slots/clients.ts';
 import { executedAbove, historyDigestOf } from '#protocols/shared/slots/execution.ts';
 import type { SlotMessage } from '#protocols/shared/slots/messages.ts';
 import { catchUp, peerIfLagging, onFetchTimeout } from '#protocols/shared/slots/transfer.ts';
@@ -236,7 +236,7 @@ describe('a piece', () => {
 
   test('that is the last installs the state, its history and h at once; the fastest source is asked for the later decisions', () => {
     const layer = fetching(new SlotTestBench().goOn(1));
-    layer.step((core) => takeRequests(core, [...batch(5), ...batch(50)]));
+    layer.step((core) => acceptClientRequests(core, [...batch(5), ...batch(50)]));
     for (let i = 1; i < pieces.length; i++) layer.receive(0, piece(i));
     expect(layer.state.executed).toBe(1);
     const effects = layer.receive(3, piece(0));
@@ -250,7 +250,7 @@ describe('a piece', () => {
       { n: 10, digest: null, history: historyDigestOf(giver.state) },
     ]);
     expect(diskKeysOf(layer.disk)).toEqual(diskKeysOf(giver.disk));
-    expect(layer.state.past.map(({ start }) => start.n)).toEqual([10]);
+    expect(layer.state.historySegments.map(({ baseCheckpoint }) => baseCheckpoint.n)).toEqual([10]);
     expect([layer.calls.slice(-2), layer.state.requests.size]).toEqual([
       ['restored', 'executeReady'],
       1,

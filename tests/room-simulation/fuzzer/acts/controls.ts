@@ -49,7 +49,7 @@ function lie(context: ScreenFuzzContext): ReplicaAction | null {
   const { header, seats } = context.view;
   const isLeader = seats.some((seat) => seat.mine && isLeading(seat));
   // The sizes only change the forecasts.
-  const room = { n: seats.length, f: 0, liars: 1, isLeader };
+  const room = { n: seats.length, f: 0, liarCount: 1, isLeader };
   const menu = menus.get(header.protocol)?.(room) ?? [];
   if (menu.length === 0 || !mayLie(context)) return null;
   // Many people take the first line.

@@ -4,7 +4,7 @@ import type { Json } from '#protocols/shared/contract/replica.ts';
 import { Service } from '#protocols/shared/contract/service/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { OwnEntry, OwnMessage } from '#protocols/own/messages.ts';
-import { logIn } from '#protocols/own/records.ts';
+import { readStoredLog } from '#protocols/own/records.ts';
 import { RoomReplica } from '#protocols/own/room-replica.ts';
 import { sampleSource } from '#protocols/own/sample.ts';
 import { codeSkeletonOf } from '#features/own-code/ui/code/course/skeleton.ts';
@@ -22,8 +22,8 @@ function start(source: string, disk: Map<string, Json>) {
   const self = numberedMemberId(0);
   const context = { self, voters, timing: profiles.fast, service: new Service() };
   const errors: string[] = [];
-  const failed = ({ text }: { text: string }) => errors.push(text);
-  const replica = new RoomReplica(context, { sandbox, source }, { failed });
+  const reportFailure = ({ text }: { text: string }) => errors.push(text);
+  const replica = new RoomReplica(context, { sandbox, source }, { reportFailure });
   const step: RoomReplica['step'] = (event) => storeWrites(disk, replica.step(event));
   step({ type: 'start', durable: new Map(disk), incarnation: 1 });
   step({ type: 'answer', answer: { type: 'flipped', value: 1 } });
@@ -54,7 +54,7 @@ test.each(files)('$name, the sample and $name again keep the log, and never vote
     log.push(entryOf(term));
     const append = { type: 'Append', term, ...before, entries: log.slice(-1) } as const;
     expect(tell(1, { ...append, leaderCommit: 0 })).toMatchObject({ matchIndex: log.length });
-    expect([logIn(disk), errors, state.breach]).toEqual([log, [], null]);
+    expect([readStoredLog(disk), errors, state.breach]).toEqual([log, [], null]);
   }
 });
 
@@ -66,7 +66,7 @@ test('the same file keeps its term, and one without a log or with an error loses
   expect(start(sampleSource, disk).state.term).toBe(3);
   expect(start(codeSkeletonOf(1), disk).errors).toEqual([]);
   expect(start(sampleSource, disk).state.term).toBe(4);
-  expect(logIn(disk)).toEqual([entryOf(3)]);
+  expect(readStoredLog(disk)).toEqual([entryOf(3)]);
 });
 
 test('[T4] an impossible Append does not reach the file', () => {

@@ -95,7 +95,7 @@ export class StudentFileCluster {
   }
 
   get commitIndex(): number {
-    return Math.max(...this.incarnations.map(({ core }) => core.state.committed.length));
+    return Math.max(...this.incarnations.map(({ core }) => core.state.committedCommands.length));
   }
 
   run(ms: number, isDone = () => false): this {

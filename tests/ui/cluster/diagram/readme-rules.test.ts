@@ -35,7 +35,7 @@ test.each(documented)('the page of %s finds its rules, each once', async (name) 
   const choice = present((await protocolNamed(name).guide()).rules);
   const rules = chosenRules(choice);
   const ids = rules.map(({ id }) => id);
-  expect(ids.slice(0, choice.first.length)).toEqual(choice.first);
+  expect(ids.slice(0, choice.keyRuleIds.length)).toEqual(choice.keyRuleIds);
   expect(ids).toEqual([...new Set(ids)]);
   expect(ids.length).toBeGreaterThan(8);
   for (const { id, text } of nonEmpty(rules)) {

@@ -10,7 +10,7 @@ import { nonEmpty, present } from '../../../setup/present.ts';
 import { startLieStep } from '../../../runtime/simulator/checked-runs.ts';
 
 const machines = [0, 1, 2, 3];
-const room = { n: machines.length, f: 1, liars: 1 };
+const room = { n: machines.length, f: 1, liarCount: 1 };
 
 /** The machines that tell the lie `what` if they alone begin it, with one command or input and no fault. */
 function tellers(name: ProtocolName, what: string): number[] {

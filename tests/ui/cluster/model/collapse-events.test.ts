@@ -42,7 +42,10 @@ test('a command that its client sent again is logged as a repeat; equal words al
     const twice = findDuplicateCommand(
       last.replicas.map(({ summary }, i) => seatFixture(i, { summary })),
     );
-    return [twice, run.events.find(({ text }) => text.includes('repeats the one'))?.why?.lesson];
+    return [
+      twice,
+      run.events.find(({ text }) => text.includes('repeats the one'))?.rationale?.lesson,
+    ];
   };
   expect(await run(600, 'tea')).toEqual(['put x = tea', 'no-answer-yet']);
   expect(await run(20, 'tea', 'tea')).toEqual(['put x = tea', undefined]);

@@ -299,7 +299,7 @@ describe('events about lies', () => {
       { replica: id(2), votes: [] },
     ] as const;
     const fork = { what: 'slot 3', sides };
-    const verdict = { evidence, because: '' };
+    const verdict = { evidence, explanation: '' };
     expect(
       describeEvents(
         { type: 'forked', fork: { ...fork, verdict: { ...verdict, verdict: 'liars' } } },

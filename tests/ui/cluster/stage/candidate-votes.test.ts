@@ -50,7 +50,7 @@ test('no candidate has “0 of 3”, and one that has voted for itself counts th
   const withCandidates = protocolNames.filter((name) => !harnessOf(name).protocol.instances);
   const counted = withCandidates.flatMap((name) =>
     candidatesOf(name).map(({ summary, lacksOwnVote }) => {
-      const none = protocolUiOf(name).terms.votes(0, quorum);
+      const none = protocolUiOf(name).terms.voteCountText(0, quorum);
       const zeros = textsOf(name, summary).filter(
         (text) => text === '0 of 3' || text.includes(none),
       );

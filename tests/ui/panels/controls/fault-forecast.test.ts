@@ -11,7 +11,7 @@ import { harnessOf } from '../../../protocols/fixtures/harnesses.ts';
 import { put, r, roster } from '../../../protocols/fixtures/ids.ts';
 
 const nodes = 7;
-const inTurn = protocolNames.filter((name) => protocolNamed(name).waitTicks);
+const inTurn = protocolNames.filter((name) => protocolNamed(name).outageDelayTicks);
 
 /** Crashes the seats `gone`, and returns the forecast of the last crash and the longest wait of the next commands. */
 function crash(protocol: ProtocolName, gone: readonly number[], switches: string[] = []) {

@@ -165,6 +165,6 @@ function stateOf(seats: readonly SeatView[], quorum: number): DemoClusterView['s
   const termOf = ({ summary }: SeatView): number => summary?.term ?? 0;
   const [leader] = seats.filter(isLeading).sort((a, b) => termOf(b) - termOf(a));
   if (!leader) return { text: 'No leader. Who takes over?', tone: 'unknown' };
-  const { leads } = protocolNamed(demoProtocol).terms;
-  return { text: `${leads(leader.name, termOf(leader))}.`, tone: 'ok' };
+  const { leaderText } = protocolNamed(demoProtocol).terms;
+  return { text: `${leaderText(leader.name, termOf(leader))}.`, tone: 'ok' };
 }

@@ -160,8 +160,8 @@ class CountedFiles implements JudgedFiles {
     return [...new Set(missed?.map(({ line }) => line))];
   }
 
-  readonly onCall = (_id: number, { probes }: FileStep): void => {
-    for (const probe of probes) this.#ran.add(probe);
+  readonly onCall = (_id: number, { probesHit }: FileStep): void => {
+    for (const probe of probesHit) this.#ran.add(probe);
     if (++this.calls % callsPerHeartbeat === 0) this.#onHeartbeat();
   };
 }

@@ -36,7 +36,7 @@ function longestWaitOf(protocol: AnyOutline, cluster: Cluster): Ticks {
   // After a timeout, a client tries the next replica. Under a BFT protocol, it then tries all of them at once.
   const unansweredTries = protocol.repliesNeeded(voters.length, switches) > 1 ? 1 : down;
   const leaderWaits = worstOutagesOf(cluster, down).map(
-    (outage) => protocol.waitTicks?.(outage) ?? timing.electionTicksMax,
+    (outage) => protocol.outageDelayTicks?.(outage) ?? timing.electionTicksMax,
   );
   return (
     unansweredTries * silenceOf(timing) +
@@ -55,7 +55,7 @@ const silenceOf = ({ clientRetryTicks, flightTicks }: Timing): Ticks =>
  */
 function worstOutagesOf({ voters, timing, switches }: Cluster, down: number): Outage[] {
   return [1, 2, 3].map((step) => {
-    const absent = new Set(voters.filter((_, place) => place % step === 0).slice(0, down));
-    return { voters, absent, leader: voters[0] ?? null, timing, switches };
+    const failedVoters = new Set(voters.filter((_, place) => place % step === 0).slice(0, down));
+    return { voters, failedVoters, leader: voters[0] ?? null, timing, switches };
   });
 }

@@ -9,7 +9,7 @@
   /** The body of a protocol's page: everything below its title. */
   const { article }: { article: ProtocolArticleData } = $props();
   const { harness, guide, keyFigures } = $derived(article);
-  const { paper, firstPaper, uses, usesRemark } = $derived(guide);
+  const { paper, firstPaper, realWorldUses, usesRemark } = $derived(guide);
 </script>
 
 {#snippet source({ title, url }: { title: string; url: string })}
@@ -21,7 +21,7 @@
     {@render source(one)} <span translate="no">· {one.authors}, {one.year}</span>
   </p>
 {/each}
-<p class="idea"><Explained text={guide.idea} /></p>
+<p class="idea"><Explained text={guide.overview} /></p>
 
 <MessageFlowFigure {harness} {guide} />
 
@@ -54,9 +54,9 @@
 {/if}
 
 <h2>Where it is used</h2>
-{#if uses.length > 0}
+{#if realWorldUses.length > 0}
   <ul class="uses">
-    {#each uses as { system, usage, sources } (system)}
+    {#each realWorldUses as { system, usage, sources } (system)}
       <li>
         <h3 translate="no">{system}</h3>
         <p class="soft"><Text value={usage} /></p>

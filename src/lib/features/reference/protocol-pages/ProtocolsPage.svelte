@@ -15,7 +15,10 @@
   async function usesOfAll() {
     const guides = await Promise.all(protocolNames.map((name) => protocolNamed(name).guide()));
     return protocolNames
-      .map((name, i) => ({ name, systems: guides[i]?.uses.map(({ system }) => system) ?? [] }))
+      .map((name, i) => ({
+        name,
+        systems: guides[i]?.realWorldUses.map(({ system }) => system) ?? [],
+      }))
       .filter(({ systems }) => systems.length > 0);
   }
 </script>

@@ -82,7 +82,7 @@ async function lieLinks(name: ProtocolName): Promise<ArticleLink[]> {
     protocolNamed(name).harness(),
   ]);
   const n = familyOf(name).demoSeats;
-  const room = { n, f: harness.liarsTolerated(n, []), liars: 1, isLeader: true };
+  const room = { n, f: harness.liarsTolerated(n, []), liarCount: 1, isLeader: true };
   return choicesIn(room).map((lie) => ({
     href: `#/alone/${name}/lie/${lie.id}`,
     title: lie.title,

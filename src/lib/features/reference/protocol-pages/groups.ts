@@ -37,7 +37,7 @@ export function clusterSketchOf(family: ProtocolFamily): ClusterSketchData {
   return {
     seats: family.demoSeats,
     colours: [place % 6],
-    leaders: terms.legend.leader === null ? [] : [0],
+    leaders: terms.roleLegend.leader === null ? [] : [0],
     liars: family.signed ? [1 + (place % 3)] : [],
   };
 }

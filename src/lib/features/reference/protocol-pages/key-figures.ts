@@ -47,10 +47,10 @@ export function protocolKeyFiguresOf(harness: AnyHarness, guide: Guide): Protoco
 }
 
 /** The message complexity. The value is the formula of the cheapest case, and the remark lists the other cases. */
-function messagesOf({ counts, instances, terms }: AnyProtocol): ProtocolKeyFigure[] {
-  const [cheapest, ...others] = counts?.formulas.toReversed() ?? [];
+function messagesOf({ messageCounts, instances, terms }: AnyProtocol): ProtocolKeyFigure[] {
+  const [cheapest, ...others] = messageCounts?.formulas.toReversed() ?? [];
   if (!cheapest) return [];
-  const unit = counts?.per ?? (instances ? 'decision' : terms.entry);
+  const unit = messageCounts?.countedPer ?? (instances ? 'decision' : terms.entry);
   const cases = [cheapest.title, ...others.map(({ text, title }) => `${text} ${title}`)];
   return [{ title: `Messages per ${unit}`, value: cheapest.text, remark: cases.join('; ') }];
 }

@@ -41,7 +41,7 @@ export function messageMeaningsIn(
   const meaningOf = ({ name, kind }: FlowMessage): string =>
     written[kind ?? name] ??
     written[name] ??
-    terms.letters.find(({ message }) => message === name)?.meaning ??
+    terms.letters.find(({ messageType }) => messageType === name)?.meaning ??
     sharedMeanings[name] ??
     '';
   const all = steps.flatMap(({ messages }) => messages);

@@ -60,7 +60,9 @@ export interface MessageFlow {
 
 /** The faults that the diagram offers. A leader crash is offered only with a log: other protocols elect no new leader. */
 export const flowFaultsOf = ({ terms, instances }: AnyProtocol): readonly FlowFault[] =>
-  terms.legend.leader === null || instances ? ['none', 'follower'] : ['none', 'follower', 'leader'];
+  terms.roleLegend.leader === null || instances
+    ? ['none', 'follower']
+    : ['none', 'follower', 'leader'];
 
 /**
  * Records one decision in the smallest cluster that tolerates one fault. With a log, a warm-up command first
@@ -93,7 +95,7 @@ export function recordMessageFlow(
 
   return {
     names,
-    leader: terms.legend.leader === null ? null : first,
+    leader: terms.roleLegend.leader === null ? null : first,
     crashed,
     steps: stepsOf(run.sent, run.decided),
     script: { ...run.script, until },
@@ -229,7 +231,7 @@ class FlowRecorder {
   }
 
   #noteStep({ replica, cause, effects }: TraceEvent<unknown, unknown>): void {
-    const { counts, instances } = this.#protocol;
+    const { messageCounts, instances } = this.#protocol;
     const at = this.simulation.queue.now;
     const from = this.#machineOf(replica);
     const decides = instances
@@ -237,15 +239,15 @@ class FlowRecorder {
       : effects.some((one) => one.type === 'take' || (one.type === 'apply' && one.command));
     if (decides && !this.decided.has(from)) this.decided.set(from, at);
 
-    if (cause.type === 'start') this.#sorters.set(replica, counts?.sorter());
+    if (cause.type === 'start') this.#sorters.set(replica, messageCounts?.createClassifier());
     const sorter = this.#sorters.get(replica);
-    sorter?.begin(cause.type === 'receive' ? cause : null);
+    sorter?.beginStep(cause.type === 'receive' ? cause : null);
     for (const effect of effects) {
       if (effect.type !== 'send') continue;
       const { name } = this.#protocol.summarizeMessage(effect.message);
       for (const to of effect.to.filter((id) => id !== replica)) {
-        const sorted = sorter?.sort(to, effect.message);
-        const kind = counts?.kinds.find(({ id }) => id === sorted)?.id ?? null;
+        const sorted = sorter?.classify(to, effect.message);
+        const kind = messageCounts?.kinds.find(({ id }) => id === sorted)?.id ?? null;
         if (kind === null && this.#heartbeats.includes(name)) continue;
         this.sent.push({ at, from, to: this.#machineOf(to), name, kind });
       }

@@ -40,17 +40,17 @@ export class VoteVerificationQueue<T> {
   admit(
     signer: MemberId,
     vote: T,
-    { countsFor, wanted }: CountedVote,
+    { tallyKey, votesNeeded }: CountedVote,
   ): 'verify' | 'wait' | 'needed' {
-    let quorum = this.#quorums.get(countsFor);
+    let quorum = this.#quorums.get(tallyKey);
     // A repeated vote is not counted twice.
     if (quorum?.inFlight.has(signer) || quorum?.waiting.has(signer)) return 'needed';
     if (this.#waiting >= limits.votesWaitingMax) return 'needed';
     if (!quorum) {
       quorum = { inFlight: new Set(), waiting: new Map() };
-      this.#quorums.set(countsFor, quorum);
+      this.#quorums.set(tallyKey, quorum);
     }
-    if (quorum.inFlight.size < wanted) {
+    if (quorum.inFlight.size < votesNeeded) {
       quorum.inFlight.add(signer);
       return 'verify';
     }
@@ -91,7 +91,7 @@ export class VoteVerificationQueue<T> {
     for (const [signer, vote] of quorum.waiting) {
       const relevance = this.#context.relevanceOf(vote);
       const isVote = typeof relevance === 'object';
-      if (isVote && quorum.inFlight.size >= relevance.wanted) return;
+      if (isVote && quorum.inFlight.size >= relevance.votesNeeded) return;
       quorum.waiting.delete(signer);
       this.#waiting--;
       if (isVote) quorum.inFlight.add(signer);

@@ -32,6 +32,6 @@ export class OfferRateLimiter {
     const { burst, everyMs } = rates[what];
     // Allows exactly `burst` uses at once: before the last one, `burst - 1` intervals are already spent.
     const create = (): RateLimiter => new RateLimiter((burst - 1) * everyMs + 1);
-    return this.#limiters[what].ensure(from, create).trySpend(everyMs, this.clock.now());
+    return this.#limiters[what].getOrCreate(from, create).trySpend(everyMs, this.clock.now());
   }
 }

@@ -152,9 +152,9 @@ class TranscriptChecker {
     this.#verification = {
       ...verification,
       // One line may hold thousands of signatures, so the caller may abort before each one.
-      isSigned: (statement) => {
+      hasValidSignature: (statement) => {
         spend();
-        return verification.isSigned(statement);
+        return verification.hasValidSignature(statement);
       },
     };
     this.#schema = transcriptLineSchema(rules);
@@ -208,11 +208,11 @@ class TranscriptChecker {
       if (batch.push(statement) < limits.votersMax) continue;
       batches.delete(body);
       this.#spend();
-      yield* this.#verification.falseShares(batch);
+      yield* this.#verification.findFalseShares(batch);
     }
     for (const batch of batches.values()) {
       this.#spend();
-      yield* this.#verification.falseShares(batch);
+      yield* this.#verification.findFalseShares(batch);
     }
   }
 
@@ -238,10 +238,10 @@ class TranscriptChecker {
   }
 
   #statementProblem(statement: Signed): string | null {
-    const { isSigned } = this.#verification;
-    if (!isSigned(statement)) return 'a false signature';
+    const { hasValidSignature } = this.#verification;
+    if (!hasValidSignature(statement)) return 'a false signature';
     for (const inner of this.#rules.statementsIn(statement)) {
-      if (isSigned(inner)) continue;
+      if (hasValidSignature(inner)) continue;
       // The inner signature is forged. The outer signature covers it, so only the outer signer can be convicted.
       for (const kind of this.#rules.kinds) {
         const evidence = buildEvidence(kind, [statement], this.#verification);
@@ -254,7 +254,9 @@ class TranscriptChecker {
   }
 
   #signaturesProblem(votes: DecisionCertificate): string | null {
-    return votes.every((vote) => this.#verification.isSigned(vote)) ? null : 'a false signature';
+    return votes.every((vote) => this.#verification.hasValidSignature(vote))
+      ? null
+      : 'a false signature';
   }
 
   #convict(evidence: Evidence): void {
@@ -270,7 +272,9 @@ class TranscriptChecker {
     // Also use the statements inside evidence, which may appear nowhere else. Skip those with invalid signatures.
     const parts = [...this.#convictions.values()]
       .flatMap((evidence) => evidence.parts)
-      .filter((part) => [...this.#rules.statementsIn(part)].every(this.#verification.isSigned));
+      .filter((part) =>
+        [...this.#rules.statementsIn(part)].every(this.#verification.hasValidSignature),
+      );
     const atHand = [...this.#statements, ...parts];
     // Deduplicate first: all pairs are compared, and an attacker can copy a certificate at no cost.
     const bodies = new Set<string>();
@@ -281,7 +285,7 @@ class TranscriptChecker {
     for (const [i, later] of distinct.entries()) {
       for (const earlier of distinct.slice(0, i)) {
         this.#spend();
-        const what = this.#rules.conflictOf(earlier.votes, later.votes);
+        const what = this.#rules.conflictingSlotOf(earlier.votes, later.votes);
         if (what === null || reported.has(what)) continue;
         reported.add(what);
         const pair = [earlier.votes, later.votes] as const;

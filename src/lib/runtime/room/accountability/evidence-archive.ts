@@ -200,14 +200,14 @@ export class EvidenceArchive {
     if (!read.ok) return read.error;
     const { rules } = this.#options;
     const [first] = read.votes;
-    const decided = first && rules.decidedBy(first.body);
+    const decided = first && rules.decisionKeyOf(first.body);
     const key = `${from} ${decided}`;
     if (typeof decided !== 'string' || offered.has(key)) return null;
     const side = { replica: from, votes: read.votes };
     for (const other of offered.values()) {
       // One replica may show both certificates. A fork needs the ledgers of two replicas.
       if (other.replica === from) continue;
-      if (rules.conflictOf(other.votes, side.votes) === null) continue;
+      if (rules.conflictingSlotOf(other.votes, side.votes) === null) continue;
       this.#recordFork([other, side]);
       return null;
     }
@@ -242,7 +242,7 @@ export class EvidenceArchive {
     if (!first.ok) return first.error;
     const second = this.#readVotes(from, other.votes);
     if (!second.ok) return second.error;
-    if (this.#options.rules.conflictOf(first.votes, second.votes) === null) {
+    if (this.#options.rules.conflictingSlotOf(first.votes, second.votes) === null) {
       return this.#refuse(from, 'two certificates that do not contradict each other');
     }
     return [
@@ -253,11 +253,11 @@ export class EvidenceArchive {
 
   #recordFork(sides: ProvedFork['sides']): void {
     const [first, second] = sides;
-    const what = this.#options.rules.conflictOf(first.votes, second.votes) ?? '';
+    const what = this.#options.rules.conflictingSlotOf(first.votes, second.votes) ?? '';
     const nothing = {
       verdict: 'cannot tell',
       evidence: [],
-      because: 'statements are still being collected',
+      explanation: 'statements are still being collected',
     } as const;
     this.#fork = { what, sides, verdict: nothing };
     this.#decisions.clear();
@@ -307,7 +307,7 @@ export class EvidenceArchive {
     const verification = verificationContextOf(genesis);
     const problem = rules.certificateProblem(votes, verification);
     if (problem !== null) return refuse(problem);
-    if (!votes.every(verification.isSigned)) return refuse('a false signature');
+    if (!votes.every(verification.hasValidSignature)) return refuse('a false signature');
     return { ok: true, votes };
   }
 
@@ -317,10 +317,10 @@ export class EvidenceArchive {
     const { rules, genesis } = this.#options;
     const parsed = v.safeParse(this.#groundsSchema, value, { abortEarly: true });
     if (!parsed.success) return this.#refuse(from, 'malformed grounds');
-    const { isSigned } = verificationContextOf(genesis);
+    const { hasValidSignature } = verificationContextOf(genesis);
     for (const statement of parsed.output) {
       for (const inner of rules.statementsIn(statement)) {
-        if (!isSigned(inner)) return this.#refuse(from, 'a false signature');
+        if (!hasValidSignature(inner)) return this.#refuse(from, 'a false signature');
       }
     }
     return parsed.output;

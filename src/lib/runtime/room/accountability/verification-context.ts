@@ -26,9 +26,9 @@ export function verificationContextOf(genesis: Genesis): VerificationContext {
     domain,
     voters,
     switches,
-    falseShares: (statements) =>
+    findFalseShares: (statements) =>
       dealt?.falseShares(statements) ?? falseSharesAmong(scheme, statements),
-    isSigned(statement: Signed) {
+    hasValidSignature(statement: Signed) {
       const { body, signer, signature, share } = statement;
       const key = keys.get(signer);
       if (!key) return false;

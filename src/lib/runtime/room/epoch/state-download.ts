@@ -15,7 +15,7 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { isValidChunk, type ChunkedState } from '#protocols/shared/kit/certified-state.ts';
 import {
   retryChunks,
-  noDownloads,
+  emptyDownloads,
   receivedChunkCount,
   acceptOffer,
   acceptChunk,
@@ -65,7 +65,7 @@ export class StateDownload {
   progress = 0;
   readonly #state: string;
   readonly #send: SendStateMessages;
-  readonly #downloads = noDownloads<null>();
+  readonly #downloads = emptyDownloads<null>();
   /** The linked members that were asked. */
   #asked: readonly MemberId[] = [];
   /** The asked members that have answered. One that then sends a bad chunk stays here, so it is not asked again. */
@@ -126,7 +126,9 @@ export class StateDownload {
     this.#holders = [...this.#holders, from];
     this.#isQuiet = false;
     const offer = { checkpoint, proof: null, chunkDigests: this.#chunkDigests };
-    this.#askForPieces(acceptOffer(this.#downloads, { from, offer, others: [], own: null }));
+    this.#askForPieces(
+      acceptOffer(this.#downloads, { from, offer, otherVoters: [], ownState: null }),
+    );
     return null;
   }
 

@@ -304,7 +304,7 @@ export class MessageGuard {
   }
 
   #senderOf(member: MemberId): Sender {
-    return this.#senders.ensure(member, () => ({ lanes: { link: {}, relay: {} }, asked: {} }));
+    return this.#senders.getOrCreate(member, () => ({ lanes: { link: {}, relay: {} }, asked: {} }));
   }
 }
 

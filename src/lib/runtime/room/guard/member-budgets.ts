@@ -130,7 +130,7 @@ export class MemberBudgets {
   }
 
   #accountOf(member: MemberId): Account {
-    return this.#accounts.ensure(member, () => ({
+    return this.#accounts.getOrCreate(member, () => ({
       budget: new RateLimiter(memberBudgetMs),
       silentMs: 0,
       excusedMs: {},

@@ -31,7 +31,7 @@ const hostTypes =
 
 /** Fields that hold what people wrote, even if it looks like a digest. */
 const written = new Set([
-  ...commandOps.flatMap(fieldsOf).flatMap(({ name, holds }) => (holds === 'member' ? [] : name)),
+  ...commandOps.flatMap(fieldsOf).flatMap(({ name, kind }) => (kind === 'member' ? [] : name)),
   'store',
   'data',
 ]);

@@ -277,7 +277,7 @@ export class RoomMessenger {
   }
 
   #limitersOf(peer: MemberId): Record<'relayed' | 'relayedTrace', RateLimiter> {
-    return this.#limiters.ensure(peer, () => ({
+    return this.#limiters.getOrCreate(peer, () => ({
       relayed: new RateLimiter(guardBurstMs),
       relayedTrace: new RateLimiter(guardBurstMs),
     }));

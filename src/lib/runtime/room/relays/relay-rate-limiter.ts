@@ -31,7 +31,7 @@ export class RelayRateLimiter {
       shares: new MemberMap(),
     });
     const costMs = relayCostMsOf(message);
-    const share = shares.ensure(to, () => new RateLimiter(guardBurstMs));
+    const share = shares.getOrCreate(to, () => new RateLimiter(guardBurstMs));
     const isInShare = share.trySpend(costMs * signalingLimits.membersPerRoomMax, nowMs);
     if (!(isInShare ? whole : open).isOpen(nowMs)) return false;
     whole.spend(costMs, nowMs);

@@ -17,7 +17,7 @@ export class AnswerLatencyCheck {
     this.#simulation = simulation;
     this.#healedAt = simulation.queue.now;
     this.#timeoutsMax =
-      harness.answerTimeoutsMax(world.nodes - core) + (harness.backsOff ? faultsLasted : 0);
+      harness.answerTimeoutsMax(world.nodes - core) + (harness.hasBackoff ? faultsLasted : 0);
   }
 
   check(): Violation | null {

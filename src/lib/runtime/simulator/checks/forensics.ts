@@ -69,7 +69,7 @@ export function forensicRecordOf(forensics: SimulatedForensics | null): Forensic
       what: fork.what,
       isAcross: fork.isAcross,
       verdict: fork.verdict.verdict,
-      because: fork.verdict.because,
+      because: fork.verdict.explanation,
     },
   };
 }
@@ -119,7 +119,7 @@ export class SimulatedForensics {
 
   /** `self` found a false signature share in `statement`. */
   refuseShare(self: ReplicaId, statement: Signed): void {
-    if (this.isLiar(self) || !this.#verification.isSigned(statement)) return;
+    if (this.isLiar(self) || !this.#verification.hasValidSignature(statement)) return;
     this.evidence.push(...proveFalseShare(this.#rules, statement, this.#verification));
   }
 
@@ -152,12 +152,12 @@ export class SimulatedForensics {
 
   #verifySuspects(): void {
     for (const suspect of this.#watch.takeSuspects()) {
-      if (this.#verification.isSigned(suspect)) this.#see(suspect);
+      if (this.#verification.hasValidSignature(suspect)) this.#see(suspect);
     }
   }
 
   #count(self: ReplicaId, { votes }: Transcript, statement: Signed): void {
-    const key = this.#rules.decidedBy(statement.body);
+    const key = this.#rules.decisionKeyOf(statement.body);
     if (key === null) return;
     let same = votes.get(key);
     if (!same) votes.set(key, (same = new Map()));
@@ -171,7 +171,7 @@ export class SimulatedForensics {
   #decide(key: string, decision: Decision): void {
     for (const earlier of this.#decisions.values()) {
       if (this.fork) break;
-      const what = this.#rules.conflictOf(earlier.votes, decision.votes);
+      const what = this.#rules.conflictingSlotOf(earlier.votes, decision.votes);
       if (what === null) continue;
       const isAcross = viewOf(earlier.votes) !== viewOf(decision.votes);
       this.fork = {
@@ -192,7 +192,7 @@ export class SimulatedForensics {
     const verdictsWith = (shown: readonly Signed[]): ForkVerdict[] =>
       [...this.#transcripts.values()].map(({ archive }) => {
         for (const held of archive.takeUnverified()) {
-          if (this.#verification.isSigned(held)) archive.addVerified(held);
+          if (this.#verification.hasValidSignature(held)) archive.addVerified(held);
         }
         const atHand = [...archive.statements(), ...shown];
         return this.#rules.findCulprits([earlier.votes, later.votes], atHand, this.#verification);

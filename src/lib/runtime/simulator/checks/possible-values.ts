@@ -1,9 +1,9 @@
 /** Derives the possible values of the store at each index from the executed commands. */
 import {
   isAdminCommand,
-  executionOf,
+  evaluateCommand,
   type StoreCommand,
-  textsIn,
+  commandTexts,
 } from '#protocols/shared/contract/service/commands.ts';
 import type { AppliedEntry } from './invariant-monitor.ts';
 
@@ -42,7 +42,7 @@ export class PossibleValuesCheck {
     this.#executed.add(text);
     const after = new Map<string, Set<Value>>();
     for (const before of this.#statesFor(command)) {
-      const { result, writes } = executionOf(command, (key) => before.get(key) ?? null);
+      const { result, writes } = evaluateCommand(command, (key) => before.get(key) ?? null);
       if (!result.ok || result.value !== entry.result.value) continue;
       for (const [key, value] of before) {
         const write = writes.find((one) => one.key === key);
@@ -56,7 +56,7 @@ export class PossibleValuesCheck {
   /** All combinations of the possible values of the keys of `command`. */
   #statesFor(command: StoreCommand): Values[] {
     let states: Values[] = [new Map()];
-    for (const key of textsIn(command, 'key')) {
+    for (const key of commandTexts(command, 'key')) {
       const values = [...this.#possibleOf(key)];
       states = states.flatMap((state) => values.map((value) => new Map(state).set(key, value)));
     }

@@ -20,13 +20,13 @@ export class ReplyMatchesRequestCheck {
   ): Violation | null {
     for (const rule of this.#rules) {
       if (event.type === 'receive') {
-        for (const numbers of rule.inRequest(event.message)) {
+        for (const numbers of rule.requestKeys(event.message)) {
           this.#askedBy(self, event.from).add(numbers);
         }
       }
       for (const effect of effects) {
         if (effect.type !== 'send') continue;
-        const numbers = rule.inReply(effect.message);
+        const numbers = rule.replyKey(effect.message);
         if (numbers === null) continue;
         const asker = effect.to.find((to) => to !== self && !this.#askedBy(self, to).has(numbers));
         if (asker === undefined) continue;

@@ -11,7 +11,7 @@
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { Result } from '#protocols/shared/contract/service/client.ts';
 import {
-  executionOf,
+  evaluateCommand,
   isAdminCommand,
   type AdminCommand,
   type StoreCommand,
@@ -88,7 +88,7 @@ export class RightsCheck {
 
   #problemOfWrite(command: StoreCommand, writer: MemberId, result: Result): string | null {
     const quota = this.#granted.has(writer) ? writer : commonQuota;
-    const { writes } = executionOf(command, (key) => this.#store.get(key)?.value ?? null);
+    const { writes } = evaluateCommand(command, (key) => this.#store.get(key)?.value ?? null);
     if (!result.ok) {
       const isForOthers =
         result.error === 'too-many-clients' ||

@@ -2,7 +2,7 @@
 import {
   isAdminCommand,
   type Command,
-  withTexts,
+  mapCommandTexts,
 } from '#protocols/shared/contract/service/commands.ts';
 import type { ScriptWorld } from '#protocols/shared/checking/schedule.ts';
 import { SeededRandom } from '../random.ts';
@@ -25,7 +25,9 @@ export class LongValueGenerator {
   /** Returns the command with its short values padded to their full length. */
   commandOf(command: Command): Command {
     if (this.#charactersMax === 0 || isAdminCommand(command)) return command;
-    return withTexts(command, (text, holds) => (holds === 'value' ? this.#textOf(text) : text));
+    return mapCommandTexts(command, (text, holds) =>
+      holds === 'value' ? this.#textOf(text) : text,
+    );
   }
 
   /** Returns the next `put` with a value of maximum length. */

@@ -164,7 +164,7 @@ export class ClientProcess {
     const client = this.#client;
     if (!client) return;
     const historyIndex = this.#history.called({ op: 'get', key }, read);
-    this.#queried.set(client.nextQuery, { id, at: this.#clock.now(), historyIndex, sends: 0 });
+    this.#queried.set(client.nextQueryId, { id, at: this.#clock.now(), historyIndex, sends: 0 });
     this.#perform(client.query(key, read));
   }
 
@@ -186,7 +186,7 @@ export class ClientProcess {
     this.#client = new Client({
       self,
       replicas: isSeated ? [own, ...rotated] : rotated,
-      own: isSeated ? own : null,
+      ownReplica: isSeated ? own : null,
       backupsWatchRequests: boot.backupsWatchRequests,
       flightTicks: epoch.timing.flightTicks,
       repliesNeeded,

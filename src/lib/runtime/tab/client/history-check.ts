@@ -18,7 +18,7 @@ export function checkHistory(
   let checked = 0;
   // Keys are independent (locality), so each is checked alone.
   for (const operations of byKey.values()) {
-    const verdict = checkLinearizability(operations, { stepsMax, initial: data.initial });
+    const verdict = checkLinearizability(operations, { stepsMax, initialStore: data.initial });
     if (verdict.verdict === 'violation')
       return post({ type: 'verdict', verdict, keys: byKey.size });
     if (verdict.verdict === 'unknown') open ??= verdict;

@@ -42,7 +42,7 @@ export class EvidencePool {
     this.#rules = rules;
     this.#options = options;
     // Skip signature checks: the evidence watch gets only statements that are verified, including nested ones.
-    const noChecks = { isSigned: () => true, falseShares: () => [] };
+    const noChecks = { hasValidSignature: () => true, findFalseShares: () => [] };
     const { voters, switches } = epoch;
     this.#verification = { domain: signingDomainOf(epoch), voters, switches, ...noChecks };
     this.#watch = rules.createWatch(this.#verification);
@@ -95,7 +95,7 @@ export class EvidencePool {
     }
     const statements = [...this.#archive.statements()];
     const all = this.#certificates(statements);
-    const certificates = slot === null ? all : this.#rules.decisionOf(all, slot);
+    const certificates = slot === null ? all : this.#rules.certificatesFor(all, slot);
     return { slot, statements: slot === null ? statements : [], certificates };
   }
 
@@ -116,7 +116,7 @@ export class EvidencePool {
   #certificates(statements: readonly Signed[]): DecisionCertificate[] {
     const votes = new Map<string, Map<ReplicaId, Signed>>();
     for (const statement of statements) {
-      const key = this.#rules.decidedBy(statement.body);
+      const key = this.#rules.decisionKeyOf(statement.body);
       if (key === null) continue;
       const same = votes.get(key) ?? new Map<ReplicaId, Signed>();
       votes.set(key, same.set(statement.signer, statement));

@@ -1,5 +1,5 @@
 /** Lies of this tab's own replica. Loaded only when its owner chooses a lie. */
-import { withLie, isObservable, type Tampering } from '#protocols/shared/byzantine/liar.ts';
+import { withLie, hasChangedContent, type Tampering } from '#protocols/shared/byzantine/liar.ts';
 import {
   ownLieId,
   type Behaviour,
@@ -77,7 +77,7 @@ export async function makeLiar(
       context: tools,
       viewOf: (state) => protocol.summarize(state).term,
       onTamper: (lie) => {
-        if (isObservable(lie)) tell(describeLie(protocol, kind.id, lie));
+        if (hasChangedContent(lie)) tell(describeLie(protocol, kind.id, lie));
       },
     });
   }, honest);
@@ -87,8 +87,10 @@ export async function makeLiar(
 export function describeLie(protocol: AnyProtocol, what: string, lie: AnyTampering): LieReport {
   return {
     what,
-    instead: lie.withheld.slice(0, lieReportsMax).map((effect) => describeSent(protocol, effect)),
-    sent: lie.sent.slice(0, lieReportsMax).map((effect) => describeSent(protocol, effect)),
+    instead: lie.withheldEffects
+      .slice(0, lieReportsMax)
+      .map((effect) => describeSent(protocol, effect)),
+    sent: lie.addedEffects.slice(0, lieReportsMax).map((effect) => describeSent(protocol, effect)),
     heard: lie.received.map((received) => describeReceived(protocol, received)),
     taken: lie.substituted
       .slice(0, lieReportsMax)
@@ -98,7 +100,7 @@ export function describeLie(protocol: AnyProtocol, what: string, lie: AnyTamperi
 
 function describeSent(
   protocol: AnyProtocol,
-  effect: AnyTampering['sent'][number],
+  effect: AnyTampering['addedEffects'][number],
 ): LieReportMessage {
   if (effect.type === 'reply') {
     const { to, reply } = effect;

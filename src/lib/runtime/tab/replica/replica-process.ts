@@ -145,7 +145,7 @@ export class ReplicaProcess {
     const { self, epoch } = this.#boot;
     const { core, service } = this.#running;
     const summary = protocolNamed(epoch.protocol).summarize(core.state);
-    const { executedAt, store } = service;
+    const { lastExecutedIndex: executedAt, store } = service;
     return { id: self, cluster: epoch.cluster, summary, executedAt, read: store.read };
   }
 
@@ -174,8 +174,8 @@ export class ReplicaProcess {
     const create = await loadCoreFactory(boot, {
       sandbox: this.#sandbox,
       load: platform.load,
-      printed: (line) => this.#print(line),
-      failed: (failure) => this.#stopFor(failure),
+      printLine: (line) => this.#print(line),
+      reportFailure: (failure) => this.#stopFor(failure),
     });
     const { signed } = protocolNamed(boot.epoch.protocol);
     const verifier = signed ? verifierForEpoch(boot.epoch, platform) : null;
@@ -351,7 +351,8 @@ export class ReplicaProcess {
       case 'deliver':
         return gate.pass(message.ids);
       case 'expire': {
-        const before = protocolNamed(epoch.protocol).terms.timers[message.timer]?.after ?? [];
+        const before =
+          protocolNamed(epoch.protocol).terms.timers[message.timer]?.precedingTimers ?? [];
         return host.expire([...before, message.timer]);
       }
       default:
@@ -393,7 +394,7 @@ export class ReplicaProcess {
         platform.load(() => import('./make-liar.ts')),
         readDurableState(platform, self, cluster),
       ]);
-      const tools = { self, voters, timing, createTwin, durable: () => recorder.read(durable) };
+      const tools = { self, voters, timing, createTwin, readDisk: () => recorder.read(durable) };
       const tell = (lie: LieReport): void => {
         this.#liesTold++;
         this.#lies = [...this.#lies.slice(1 - lieReportsMax), lie];

@@ -4,7 +4,7 @@ import type { Result } from '#protocols/shared/contract/service/client.ts';
 import {
   isAdminCommand,
   commandSpecOf,
-  textsIn,
+  commandTexts,
   type StoreCommand,
 } from '#protocols/shared/contract/service/commands.ts';
 import type { Service } from '#protocols/shared/contract/service/service.ts';
@@ -60,10 +60,10 @@ export class StorePublisher {
         continue;
       }
       const { command } = effect;
-      if (!command || isAdminCommand(command) || commandSpecOf(command.op).onlyReads) continue;
-      for (const key of textsIn(command, 'key')) {
+      if (!command || isAdminCommand(command) || commandSpecOf(command.op).isReadOnly) continue;
+      for (const key of commandTexts(command, 'key')) {
         if (this.#service.store.read(key) === null) continue;
-        this.#noteWrite(key, textsIn(command, 'value'), effect.result, effect.writer ?? null);
+        this.#noteWrite(key, commandTexts(command, 'value'), effect.result, effect.writer ?? null);
       }
     }
   }

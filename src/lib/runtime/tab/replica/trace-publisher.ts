@@ -66,7 +66,7 @@ export class TracePublisher<M, S, N> {
     this.#cluster = cluster;
     this.#voters = voters.length;
     this.#incarnation = incarnation;
-    this.#tally = new MessageTally(protocol.counts);
+    this.#tally = new MessageTally(protocol.messageCounts);
   }
 
   /** Time from the last batch until the next is due, in ms. */

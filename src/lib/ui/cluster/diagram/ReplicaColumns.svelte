@@ -108,7 +108,7 @@
     />
     {#if isNewEra && point.era !== null}
       <text translate="no" x={x(point.seat) - 9} y={y(point.row) + 13}>
-        {room.screen.terms.eraMark(point.era)}
+        {room.screen.terms.eraLabel(point.era)}
       </text>
     {/if}
   {/each}

@@ -28,10 +28,11 @@
   const rules = $derived(new Set(sentences.flatMap(({ rule }) => rule ?? [])));
 
   const meaning = (message: MessageSummary) =>
-    room.screen.terms.letters.find((one) => one.message === context.filterText(message.name))
+    room.screen.terms.letters.find((one) => one.messageType === context.filterText(message.name))
       ?.meaning ??
-    room.screen.terms.dots.find((dot) => dot.shape === message.shape && dot.heavy === message.heavy)
-      ?.meaning ??
+    room.screen.terms.dotLegend.find(
+      (dot) => dot.shape === message.shape && dot.heavy === message.heavy,
+    )?.meaning ??
     '';
   const about = ({ name, term }: MessageSummary) =>
     context.filterText(term === null ? name : `${name}, ${room.screen.terms.era} ${term}`);

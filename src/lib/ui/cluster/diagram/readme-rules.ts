@@ -26,7 +26,10 @@ export function findRuleText(readmes: readonly string[], rule: string): string {
 }
 
 /** Returns the README's rules that match `ids`. Those listed in `first` come before the others. */
-export function selectReadmeRules(readme: string, { ids, first }: RuleSelection): ReadmeRule[] {
-  const rules = rulesIn(readme).filter(({ id }) => ids.test(id));
-  return [...new Set([...rules.filter(({ id }) => first.includes(id)), ...rules])];
+export function selectReadmeRules(
+  readme: string,
+  { idPattern, keyRuleIds }: RuleSelection,
+): ReadmeRule[] {
+  const rules = rulesIn(readme).filter(({ id }) => idPattern.test(id));
+  return [...new Set([...rules.filter(({ id }) => keyRuleIds.includes(id)), ...rules])];
 }

@@ -50,7 +50,7 @@ export function describeStep(
   const done: StepSentence[] =
     index === null
       ? []
-      : [{ text: `${name} has executed up to ${terms.position(index)}`, tone: 'commit' }];
+      : [{ text: `${name} has executed up to ${terms.positionText(index)}`, tone: 'commit' }];
   const all = [...noteSentences, ...done];
   return context.filterText(
     all.length > 0 ? all : [{ text: messagesOf(point, context), tone: 'plain' }],

@@ -35,7 +35,7 @@ export interface ClusterClaims {
 
 /** A `stable` leader stays until it fails; a `rotating` one leads a single view or round. */
 export function leadershipOf({ terms, instances }: AnyOutline): 'stable' | 'rotating' | 'none' {
-  if (instances || terms.legend.leader === null) return 'none';
+  if (instances || terms.roleLegend.leader === null) return 'none';
   return terms.staleLeaderText ? 'stable' : 'rotating';
 }
 

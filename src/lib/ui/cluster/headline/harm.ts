@@ -39,7 +39,7 @@ export function harmIn(picture: ClusterPicture): Harm | null {
     const others = otherSides.flat();
     const other = others.find((id) => id !== one) ?? others[0];
     const { terms } = protocolNamed(header.protocol);
-    const place = describeForkPosition(fork, terms.position(fork.index));
+    const place = describeForkPosition(fork, terms.positionText(fork.index));
     const index = terms.countsCommands ? fork.index : null;
     const of = isForkOfLogs(fork) ? 'logs' : 'copies';
     if (one && other) return { type: 'disagreement', of, place, index, reporters: [one, other] };

@@ -131,11 +131,11 @@ export function progressSentence(situation: Situation): string {
 /** Says what must happen before the cluster has a leader. */
 export function electionSentence(situation: Situation): string {
   const { protocol, up, room, picture, voters } = situation;
-  const { votedFor, roles } = protocol.terms;
+  const { votedForLabel, roles } = protocol.terms;
   const needed = `${picture.header.quorum} of ${voters.length}`;
   const candidates = up.filter(({ summary }) => summary?.role === 'candidate');
   if (candidates.length > 0) {
-    const what = votedFor === null ? `for a new ${roles.leader}` : 'for votes';
+    const what = votedForLabel === null ? `for a new ${roles.leader}` : 'for votes';
     return `${clause(situation, candidates, [`asks ${what}`, `ask ${what}`])}. ${needed} must agree.`;
   }
   if (!protocol.backupsWatchRequests) {
@@ -147,9 +147,9 @@ export function electionSentence(situation: Situation): string {
 
 /** How a new leader came to lead. */
 export function successionSentence(situation: Situation, leader: SeatView): string {
-  const { votedFor, era } = situation.protocol.terms;
+  const { votedForLabel, era } = situation.protocol.terms;
   const term = `${era} ${leader.summary?.term}`;
-  return votedFor === null
+  return votedForLabel === null
     ? `After a timeout, it was ${possessive(situation, leader)} turn in ${term}.`
     : `A majority elected ${namesOf(situation, [leader])} for ${term}.`;
 }

@@ -21,7 +21,7 @@
 
   // The cards keep their order if the leader changes while somebody reads them.
   const role = { isLeader: untrack(() => isLeader) };
-  const lies = $derived(menu({ n: liar.n, f: liar.f, liars: liar.otherLiars + 1, ...role }));
+  const lies = $derived(menu({ n: liar.n, f: liar.f, liarCount: liar.otherLiars + 1, ...role }));
   let what = $state(untrack(() => lies[0]?.id ?? ''));
   let showsAll = $state(false);
   const shown = $derived(lies.filter(({ id }, i) => showsAll || i < 3 || id === what));

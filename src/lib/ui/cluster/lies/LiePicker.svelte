@@ -30,7 +30,7 @@
 {#await loading}
   <p class="small soft" role="status">Loading the lies…</p>
 {:then menu}
-  {#if menu({ n: liar.n, f: liar.f, liars: 1, isLeader }).length > 0}
+  {#if menu({ n: liar.n, f: liar.f, liarCount: 1, isLeader }).length > 0}
     <LieCards {menu} {liar} {isLeader} {note} {onBehave} {onWrite} />
   {:else}
     <p class="small"><Text value="Nobody has written a lie for {title} yet." /></p>

@@ -40,10 +40,15 @@ export type LieMenu = (
 
 export async function loadLieMenu(protocol: RoomProtocolName): Promise<LieMenu> {
   if (!isBuiltIn(protocol)) return () => [];
-  const { behaviours, cards, firstLies, protocol: rules } = await protocolNamed(protocol).harness();
+  const {
+    behaviours,
+    featuredLies,
+    defaultLies,
+    protocol: rules,
+  } = await protocolNamed(protocol).harness();
   const offered = behaviours.filter(({ needsSignatures }) => rules.signed || !needsSignatures);
   return (room) => {
-    const ids = [firstLies?.[room.isLeader ? 'leader' : 'other'], ...cards];
+    const ids = [defaultLies?.[room.isLeader ? 'leader' : 'other'], ...featuredLies];
     const first = ids.flatMap((card) => offered.filter(({ id }) => id === card));
     return [...new Set([...first, ...offered])].map((kind) => {
       const { id, title, waitsFor, convictedBy, targetsHalf = false } = kind;

@@ -101,7 +101,7 @@ export class MessageMeter {
     const since = this.#since();
     const decisions = decided - since.decided;
     const sent = (id: string): number => (totals[id] ?? 0) - (since.totals[id] ?? 0);
-    const { kinds, apart, formulas, per = null } = this.#counts;
+    const { kinds, overheadKinds, formulas, countedPer: per = null } = this.#counts;
     const all = kinds.reduce((sum, { id }) => sum + sent(id), 0);
     const rounds = n > 1 ? sent(kinds[0]?.id ?? '') / (n - 1) : 0;
     const theory = formulas.map(({ title, text, perDecision }) => {
@@ -117,7 +117,10 @@ export class MessageMeter {
       perRound: rounds === 0 ? 0 : decisions / rounds,
       kinds: kinds.map(({ title, id }): MessageKindCount => ({ title, count: sent(id) })),
       theory,
-      apart: apart.map(({ title, id }): MessageKindCount => ({ title, count: totals[id] ?? 0 })),
+      apart: overheadKinds.map(({ title, id }): MessageKindCount => ({
+        title,
+        count: totals[id] ?? 0,
+      })),
     };
   }
 

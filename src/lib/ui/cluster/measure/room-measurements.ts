@@ -69,16 +69,16 @@ export interface LinearizabilityCheckOptions {
 export class RoomMeasurements {
   linearizability: LinearizabilityView = { state: 'idle' };
   #protocol: RoomProtocolName = defaultProtocol;
-  #decided: MessageCountSpec<unknown>['decided'] = () => 0;
+  #decided: MessageCountSpec<unknown>['decisionCount'] = () => 0;
   #meter: MessageMeter | null = null;
   #checkNumber = 0;
 
   /** Starts again for a new epoch. */
   begin({ protocol, timing }: Pick<EpochConfig, 'protocol' | 'timing'>): void {
-    const { counts } = protocolNamed(protocol);
+    const { messageCounts } = protocolNamed(protocol);
     this.#protocol = protocol;
-    this.#decided = counts?.decided ?? (() => 0);
-    this.#meter = counts ? new MessageMeter(counts, timing.flightTicks) : null;
+    this.#decided = messageCounts?.decisionCount ?? (() => 0);
+    this.#meter = messageCounts ? new MessageMeter(messageCounts, timing.flightTicks) : null;
     this.#checkNumber++;
     this.linearizability = { state: 'idle' };
   }
@@ -103,14 +103,14 @@ export class RoomMeasurements {
    */
   async startLinearizabilityCheck(
     linearizability: Pick<LinearizabilityCheck, 'ask'> | null,
-    { local, onProgress: operations, name, tagged }: LinearizabilityCheckOptions,
+    { local, onProgress, name, tagged }: LinearizabilityCheckOptions,
   ): Promise<void> {
     if (!linearizability || this.linearizability.state === 'working') return;
     const mine = ++this.#checkNumber;
     const show = (view: LinearizabilityView): void => {
       if (mine !== this.#checkNumber) return;
       this.linearizability = view;
-      operations();
+      onProgress();
     };
     show({ state: 'working', text: 'Asking', share: 0 });
     try {
@@ -130,8 +130,8 @@ export class RoomMeasurements {
 function elsewhere(own: RoomProtocolName, n: number): MessageCountsView['elsewhere'] {
   return protocolNames.flatMap((name) => {
     const protocol = protocolNamed(name);
-    const { title, counts, votersMin } = protocol;
-    const [formula] = counts?.formulas ?? [];
+    const { title, messageCounts, votersMin } = protocol;
+    const [formula] = messageCounts?.formulas ?? [];
     if (name === own || !formula || !hasLog(protocol) || n < votersMin) return [];
     const all = Object.values(formula.perDecision(n)).reduce((sum, count) => sum + count, 0);
     return [{ title, text: formula.text, all }];

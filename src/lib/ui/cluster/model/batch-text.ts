@@ -1,6 +1,6 @@
 /** Formats the commands of an entry or proposal. Keys and values may be tags of untrusted text, or filtered text. */
 import { describeCommand } from '#protocols/shared/contract/service/command-text.ts';
-import { type Command, withTexts } from '#protocols/shared/contract/service/commands.ts';
+import { type Command, mapCommandTexts } from '#protocols/shared/contract/service/commands.ts';
 import { type BatchSummary, andMoreSuffix } from '#protocols/shared/contract/display/summary.ts';
 import { sanitizeInline } from '#protocols/shared/contract/display/words.ts';
 import { markCommandVerbatim } from './untrusted/mark-verbatim.ts';
@@ -17,7 +17,7 @@ export function batchText(batch: BatchSummary): string {
 
 /** Formats a command as people type it: `put x = 1`. */
 export const typedCommandText = (command: Command): string =>
-  describeCommand(withTexts(command, sanitizeInline));
+  describeCommand(mapCommandTexts(command, sanitizeInline));
 
 /**
  * A short label for a batch: only the value, such as `soup` for `put lunch = soup`. `null` unless it starts with a

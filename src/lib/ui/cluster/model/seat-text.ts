@@ -104,10 +104,15 @@ export function describeDiskChange(disk: DiskFault): string {
 }
 
 /** Says how far a replica's log reaches: `log to 7, committed to 5`. */
-export function describeLogProgress(summary: ReplicaSummary, { log, done, entry }: Terms): string {
+export function describeLogProgress(
+  summary: ReplicaSummary,
+  { log, committedWord, entry }: Terms,
+): string {
   const { lastIndex, commitIndex, instances, keys } = summary;
   if (keys !== undefined) return keys === 1 ? '1 key' : `${keys} keys`;
   if (instances)
-    return commitIndex === 0 ? `nothing ${done}` : `${done} up to ${entry} ${commitIndex}`;
-  return `${log} to ${lastIndex}, ${done} to ${commitIndex}`;
+    return commitIndex === 0
+      ? `nothing ${committedWord}`
+      : `${committedWord} up to ${entry} ${commitIndex}`;
+  return `${log} to ${lastIndex}, ${committedWord} to ${commitIndex}`;
 }

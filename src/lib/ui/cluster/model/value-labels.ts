@@ -2,7 +2,7 @@
  * Values that a picture must tell apart, such as two proposals for one slot. Each gets a colour and a short name. The
  * colour follows from the value alone, so it is the same in every picture and on every screen.
  */
-import { commandFieldIn, fieldsOf } from '#protocols/shared/contract/service/commands.ts';
+import { commandFieldValue, fieldsOf } from '#protocols/shared/contract/service/commands.ts';
 import type { BatchSummary } from '#protocols/shared/contract/display/summary.ts';
 import { valueColour } from '#ui/base/kit/graphics/colours.ts';
 import { batchText } from './batch-text.ts';
@@ -66,7 +66,7 @@ export function valueLabelsOf(
 export function colouredValueIn({ command }: BatchSummary): string | null {
   if (!command) return null;
   const writes = fieldsOf(command.op).some(({ name }) => name === 'value');
-  return writes ? String(commandFieldIn(command, 'value')) : batchText({ command });
+  return writes ? String(commandFieldValue(command, 'value')) : batchText({ command });
 }
 
 /** A short label for a batch: `soup` for `put lunch = soup`, or `soup +2` if two more commands follow. */

@@ -25,16 +25,18 @@ export function summaryFieldsOf(
   const facts: (SummaryField | null)[] = [
     { label: 'Role', value: terms.roles[role] },
     { label: capital(terms.era), value: `${term}`, era: term },
-    summary.instances ? null : { label: terms.leaderKnown, value: name(summary.leader) },
-    terms.votedFor === null ? null : { label: terms.votedFor, value: name(summary.votedFor) },
+    summary.instances ? null : { label: terms.knownLeaderLabel, value: name(summary.leader) },
+    terms.votedForLabel === null
+      ? null
+      : { label: terms.votedForLabel, value: name(summary.votedFor) },
     !isCountingVotes(summary)
       ? null
       : {
-          label: terms.votesFor,
-          value: `${terms.votes(votes.length, quorum)}: ${formatShortList(votes.map(nameOf), 31)}`,
+          label: terms.votesReceivedLabel,
+          value: `${terms.voteCountText(votes.length, quorum)}: ${formatShortList(votes.map(nameOf), 31)}`,
         },
     summary.instances ? null : { label: terms.logs, value: `to ${terms.entry} ${lastIndex}` },
-    { label: capital(terms.done), value: `to ${terms.entry} ${commitIndex}` },
+    { label: capital(terms.committedWord), value: `to ${terms.entry} ${commitIndex}` },
   ];
   const works = progress(summary);
   return [

@@ -23,7 +23,7 @@
     room.screen.isUnordered
       ? [{ tone: 'commit', label: 'Writes' }]
       : [
-          { tone: 'election', label: room.screen.terms.changes },
+          { tone: 'election', label: room.screen.terms.leaderChangesLabel },
           { tone: 'commit', label: room.screen.instances ? 'Decisions' : 'Commits' },
         ],
   );

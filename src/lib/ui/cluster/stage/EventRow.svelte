@@ -32,7 +32,7 @@
   <span>
     {#if word !== ''}<i class="small"><Text value={word} /></i>{/if}
     <Explained text={line.text} />
-    {#if line.why}<WhyButton about={line.text} why={line.why} />{/if}
+    {#if line.rationale}<WhyButton about={line.text} why={line.rationale} />{/if}
   </span>
 </p>
 

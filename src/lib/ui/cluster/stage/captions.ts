@@ -15,13 +15,16 @@ import {
 } from '#ui/cluster/model/seat-text.ts';
 
 /** States the commit index: `committed to entry 5`. If too few seats confirm it, names the seat that reports it. */
-export function committedSentence(seats: readonly SeatView[], { done, entry }: Terms): string {
+export function committedSentence(
+  seats: readonly SeatView[],
+  { committedWord, entry }: Terms,
+): string {
   const indexOf = ({ summary }: SeatView): number | undefined => summary?.commitIndex;
   const index = highestPlausibleNumber(seats, indexOf, 0);
   const speaker = seats.find((seat) => indexOf(seat) === index);
-  if (!speaker) return `${done} to ${entry} 0`;
+  if (!speaker) return `${committedWord} to ${entry} 0`;
   const says = index > clusterCommitIndex(seats) ? `, says ${speaker.name}` : '';
-  return `${done} to ${entry} ${index}${says}`;
+  return `${committedWord} to ${entry} ${index}${says}`;
 }
 
 /** Everything that the sign of a replica shows, as text for screen readers. */
@@ -35,7 +38,7 @@ export function seatSentence(seat: SeatView, quorum: number, screen: ProtocolUi)
   if (seat.waiting) parts.push(`${seat.waiting} waiting`);
   if (summary !== null) {
     if (!screen.isUnordered) parts.push(`${words.era} ${eraOf(summary)}`);
-    if (isCountingVotes(summary)) parts.push(words.votes(summary.votes.length, quorum));
+    if (isCountingVotes(summary)) parts.push(words.voteCountText(summary.votes.length, quorum));
     const under = progress(summary)?.text;
     if (under !== undefined) parts.push(under);
     parts.push(describeLogProgress(summary, words));

@@ -120,7 +120,7 @@ export function roomHeaderOf(
     nextEpoch,
     protocol: name,
     protocolTitle: protocol.title,
-    readModes: ['log', ...protocol.reads(switches)],
+    readModes: ['log', ...protocol.readModes(switches)],
     bug: run?.genesis.bug ?? null,
     switches,
     profile: run?.genesis.profile ?? roomConfig?.profile ?? 'wifi',

@@ -184,7 +184,7 @@ export function timelineLabelsOf(
       ({ id }) => id === about,
     )?.name;
     const word = tone === 'room' ? 'new setting' : eventToneLabel(tone, terms);
-    const whole = !name ? word : era === null ? `${name}: ${word}` : terms.leads(name, era);
+    const whole = !name ? word : era === null ? `${name}: ${word}` : terms.leaderText(name, era);
     const x = timeToX(frame, moment);
     const text = [faultText ?? whole, whole, name ?? ''].find(
       (text) => x + 14 + 6.2 * text.length <= free,

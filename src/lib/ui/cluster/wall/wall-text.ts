@@ -37,7 +37,7 @@ function roleOf(seat: SeatView, seats: readonly SeatView[], screen: ProtocolUi):
     return terms.staleLeaderText && isReplaced ? 'thinks it leads' : 'leads';
   }
   if (summary.role === 'candidate') {
-    return terms.votedFor === null && terms.era === 'view'
+    return terms.votedForLabel === null && terms.era === 'view'
       ? 'wants a new leader'
       : 'asks for votes';
   }

@@ -113,10 +113,10 @@ export function outageWaitMs(
   const protocol = protocolNamed(name);
   const timing = clusterTiming(profile, protocol, voters.length);
   const leads = summary?.role === 'leader';
-  if (!protocol.waitTicks) return leads ? timing.electionTicksMax : 0;
-  const absent = new Set(voters.filter((id) => id === self || !present.includes(id)));
+  if (!protocol.outageDelayTicks) return leads ? timing.electionTicksMax : 0;
+  const failedVoters = new Set(voters.filter((id) => id === self || !present.includes(id)));
   const leader = leads ? self : (summary?.leader ?? null);
-  const ticks = protocol.waitTicks({ voters, absent, leader, timing, switches });
+  const ticks = protocol.outageDelayTicks({ voters, failedVoters, leader, timing, switches });
   if (ticks === 0 || !protocol.signed) return ticks;
   // Add the client's retry time: in BFT protocols no timer starts until a replica has the request, and the client may
   // have sent it to the failed replica.

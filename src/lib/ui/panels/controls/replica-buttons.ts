@@ -200,7 +200,7 @@ function stateLineOf(state: ReplicaPanelState): DockLine | null {
 }
 
 function memoryOf({ unstoredWrites: lost, terms }: ReplicaPanelState): string {
-  if (lost === 0) return `It comes back with ${terms.onDisk}.`;
+  if (lost === 0) return `It comes back with ${terms.durableStateText}.`;
   return `It comes back without ${pluralize(lost, 'write')}, and counts as faulty.`;
 }
 
@@ -226,7 +226,7 @@ function forecastOf(state: ReplicaPanelState): DockLine {
   const { others, liars, quorum, canCommit, waitMs, farSide, terms } = state;
   const leaderless: DockLine = {
     main: 'Without you:',
-    after: terms.withoutLeader(waitMs),
+    after: terms.leaderFailureText(waitMs),
     tone: 'plain',
   };
   if (state.hasEnded) return { main: 'This cluster has ended.', tone: 'plain' };

@@ -138,11 +138,15 @@
             {
               name: 'carried',
               title: 'Carried over',
-              why: next.instances
+              description: next.instances
                 ? 'All keys and values wait for a later cluster that uses them.'
                 : 'It begins with every key and value.',
             },
-            { name: 'empty', title: 'Started empty', why: 'It needs nothing from this cluster.' },
+            {
+              name: 'empty',
+              title: 'Started empty',
+              description: 'It needs nothing from this cluster.',
+            },
           ]}
           chosen={plan.state}
           onChoose={(state) => (plan.state = state)}

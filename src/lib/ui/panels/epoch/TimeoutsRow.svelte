@@ -30,7 +30,7 @@
           {
             name: 'measured' as const,
             title: 'Measured',
-            why: `Fits these devices. Based on their slowest round trip, ${trip.tripMs} ms, and the time to write to disk.`,
+            description: `Fits these devices. Based on their slowest round trip, ${trip.tripMs} ms, and the time to write to disk.`,
           },
         ],
   );
@@ -47,7 +47,7 @@
     {#snippet detail()}
       <span class="soft number">
         <Text
-          value={protocolUiOf(protocol).terms.pace(
+          value={protocolUiOf(protocol).terms.timeoutsText(
             clusterTiming(chosen, protocolNamed(protocol), seats),
           )}
         />

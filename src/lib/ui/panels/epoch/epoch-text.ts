@@ -16,11 +16,20 @@ export const taglines: Partial<Record<RoomProtocolName, string>> = {
   hotstuff: 'Replicas may lie. Votes go to the leader.',
 };
 
-export const timeoutProfiles: readonly { name: ProfileName; title: string; why: string }[] = [
-  { name: 'lecture', title: profileTitles.lecture, why: 'Slow enough to follow every message.' },
-  { name: 'wifi', title: profileTitles.wifi, why: 'For phones in a room; still easy to watch.' },
-  { name: 'fast', title: profileTitles.fast, why: 'As fast as the links allow.' },
-];
+export const timeoutProfiles: readonly { name: ProfileName; title: string; description: string }[] =
+  [
+    {
+      name: 'lecture',
+      title: profileTitles.lecture,
+      description: 'Slow enough to follow every message.',
+    },
+    {
+      name: 'wifi',
+      title: profileTitles.wifi,
+      description: 'For phones in a room; still easy to watch.',
+    },
+    { name: 'fast', title: profileTitles.fast, description: 'As fast as the links allow.' },
+  ];
 
 export const timeoutsTitle = (profile: PaceChoice): string =>
   typeof profile === 'string' ? profileTitles[profile] : 'Measured';
@@ -41,7 +50,7 @@ export function describeTolerance(
 ): string {
   const outline = protocolNamed(protocol);
   // Skip the first figure, which is the cluster's size. The second is the number of tolerated faults.
-  const [, faults] = protocolUiOf(protocol).terms.size(size, switches).figures;
+  const [, faults] = protocolUiOf(protocol).terms.faultTolerance(size, switches).figures;
   if (!faults) return '';
   if (!hasLog(outline)) return `${faults.value || 'None'} of ${size} ${faults.meaning}.`;
   const quorum = outline.quorum(size, switches);

@@ -92,7 +92,7 @@ function headerOf(
     epoch,
     profile,
     voters,
-    readModes: ['log', ...protocolNamed(protocol).reads(switches)],
+    readModes: ['log', ...protocolNamed(protocol).readModes(switches)],
     unseatedBecause: '',
     lies: true,
     writing: writer?.isOn ? 'on' : 'off',

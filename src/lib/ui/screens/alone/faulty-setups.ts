@@ -55,7 +55,7 @@ export async function setupWithLie(
   const machine = liar < 0 ? n - 1 : liar;
   const intro = [
     `${simulatedMemberNames[machine]} has the lie “${lie.title}”.`,
-    lie.forecast({ n, f: harness.liarsTolerated(n, []), liars: 1 }),
+    lie.forecast({ n, f: harness.liarsTolerated(n, []), liarCount: 1 }),
     liar < 0 && 'It may need a fault to show: crash another replica, or cut it off.',
   ];
   const scenario = {

@@ -230,7 +230,7 @@ export function timerExpiryActions(
   nodes: number,
   expiry: { readonly machine: number; readonly timer: string },
 ): readonly ScriptAction[] {
-  const earlier = (terms.timers[expiry.timer]?.after ?? []).flatMap((timer) =>
+  const earlier = (terms.timers[expiry.timer]?.precedingTimers ?? []).flatMap((timer) =>
     Array.from({ length: nodes }, (_, machine) => ({ machine, timer })),
   );
   return [...earlier, expiry].map((one) => ({ type: 'ring', ...one }));

@@ -153,7 +153,7 @@ export class ReplicaFrameBuilder {
     const { service } = this.#machine;
     if (event.cause.type === 'start' && service) {
       this.#store = new StorePublisher(service, 0);
-      this.#tallies.push(new MessageTally(this.#protocol.counts));
+      this.#tallies.push(new MessageTally(this.#protocol.messageCounts));
     }
     this.#store?.add(event);
     this.#tallies.at(-1)?.add(event);

@@ -38,7 +38,7 @@
   const notes = $derived(deviceWarnings(members));
   const worst = $derived(worstPairsFirst(pairs).slice(0, worstShown));
   const proposal = $derived(proposedTimingProfile(pairs));
-  const describeTiming = $derived(protocolUiOf(header.protocol).terms.pace);
+  const describeTiming = $derived(protocolUiOf(header.protocol).terms.timeoutsText);
   const adopted = $derived(
     typeof header.profile !== 'string' && header.profile.tripMs === proposal?.tripMs,
   );

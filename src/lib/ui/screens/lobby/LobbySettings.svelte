@@ -27,24 +27,24 @@
     {
       name: 'seat',
       title: 'Take a seat.',
-      why: 'This tab is a replica: it keeps a copy of the data.',
+      description: 'This tab is a replica: it keeps a copy of the data.',
     },
     {
       name: 'wall',
       title: 'Be a screen.',
-      why: 'It shows the room in large type, for a projector.',
+      description: 'It shows the room in large type, for a projector.',
     },
   ] as const;
   const roomOptions = $derived([
     {
       title: 'Keep writing',
-      why: 'The room writes by itself, slowly enough to follow.',
+      description: 'The room writes by itself, slowly enough to follow.',
       isOn: header.writing !== 'off',
       set: actions.keepWriting,
     },
     {
       title: 'Record',
-      why: 'The tabs keep what all replicas do, to play the run again later.',
+      description: 'The tabs keep what all replicas do, to play the run again later.',
       isOn: header.recorded,
       set: actions.record,
     },

@@ -89,8 +89,8 @@ describe('[I16] linearizable histories', () => {
 
   test('the state left by the previous epoch can be read', () => {
     const history = [answeredOp('a', [1, 2], get, ok('1'))];
-    const initial = new Map([['x', '1']]);
-    expect(checkLinearizability(history, { initial }).verdict).toBe('ok');
+    const initialStore = new Map([['x', '1']]);
+    expect(checkLinearizability(history, { initialStore }).verdict).toBe('ok');
     expect(checkLinearizability(history).verdict).toBe('violation');
   });
 

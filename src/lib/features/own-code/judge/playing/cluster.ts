@@ -203,7 +203,7 @@ export class JudgedCluster {
       others: this.ids.filter((other) => other !== id),
       timing: { heartbeat, electionMin, electionMax },
       seed: replica.random.next(),
-      records: replica.records,
+      diskRecords: replica.records,
       // A trace shows only lines of the student's file.
       isTraced: this.#watch !== null && !isNeighbour,
     });
@@ -287,11 +287,11 @@ export class JudgedCluster {
       input.type === 'restart' ? { type: 'start' } : input,
     );
     this.#judged.onCall(id, step);
-    this.lastCall = { id, role: before.role, probes: step.probes };
+    this.lastCall = { id, role: before.role, probes: step.probesHit };
     const { sent, timers, commits, hasRestartedTimer } = this.#perform(replica, step);
     const log = this.#store(replica, step);
     const committed = commits.at(-1)?.index ?? (input.type === 'restart' ? 0 : before.committed);
-    this.#characters += step.characters;
+    this.#characters += step.ioCharacterCount;
     const { role, term, leader } = step.failure ? before : step.status;
     const isSame = role === before.role && term === before.term && leader === before.leader;
     if (!isSame || log !== before.log || committed !== before.committed) {
@@ -319,7 +319,8 @@ export class JudgedCluster {
     let { log } = replica.observed;
     if (writes.length === 0) return log;
     applyWrites(replica.records, writes);
-    for (const { kept, added } of logChanges) log = log.slice(0, kept).concat(added);
+    for (const { keptCount, addedEntries } of logChanges)
+      log = log.slice(0, keptCount).concat(addedEntries);
     // Charge the budget for the whole log, because a trace keeps a copy of it after each change.
     if (logChanges.length > 0) this.#characters += referenceSize * log.length;
     return log;

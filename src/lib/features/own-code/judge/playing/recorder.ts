@@ -268,7 +268,7 @@ function stepsOf(groups: readonly CallGroup[], starts: number): RunTraceStep[] {
       cause: cause ?? causeOf(recordedCalls, messageOf),
       replica,
       at,
-      lines: [...new Set(recordedCalls.flatMap(({ step }) => step.lines))].sort((a, b) => a - b),
+      lines: [...new Set(recordedCalls.flatMap(({ step }) => step.linesRun))].sort((a, b) => a - b),
       calls: all.length,
       variableChanges: null,
       prints: actions.flatMap((action) => (action.type === 'print' ? action.text : [])),

@@ -34,8 +34,8 @@ export class CallCache {
   wrap(open: OpenFile): OpenFile {
     const starts = new Map<string, IncarnationNode>();
     return (setting) => {
-      const fixed = { ...setting, records: new Map(setting.records) };
-      const key = JSON.stringify({ ...setting, records: [...setting.records] });
+      const fixed = { ...setting, diskRecords: new Map(setting.diskRecords) };
+      const key = JSON.stringify({ ...setting, diskRecords: [...setting.diskRecords] });
       const start = starts.get(key) ?? { origin: () => open(fixed), next: new Map() };
       starts.set(key, start);
       return new CachedFile(this, start);

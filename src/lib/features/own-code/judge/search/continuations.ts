@@ -67,14 +67,14 @@ export function searchContinuations(
   return { extent: { ...extent, continuations: search.continuations }, failed: search.failed };
 }
 
-const canHaveWritten = ({ probes, actions }: FileStep): boolean =>
-  probes.some(({ isWriting }) => isWriting) ||
+const canHaveWritten = ({ probesHit, actions }: FileStep): boolean =>
+  probesHit.some(({ isWriting }) => isWriting) ||
   actions.some(({ type }) => type === 'setTimer' || type === 'cancelTimer');
 
 /** A key for deduplicating moves. It is equal if they ran the same lines and left the same observable state. */
 const effectOf = (steps: readonly FileStep[], observed: ReplicaObservation): string =>
   JSON.stringify([
-    steps.map(({ probes }) => probes.map(({ line }) => line)),
+    steps.map(({ probesHit }) => probesHit.map(({ line }) => line)),
     { ...observed, log: observed.log.map(({ term }) => term) },
   ]);
 
@@ -118,8 +118,8 @@ class ContinuationSearch {
 
   #withCache(states: StartStates): PlayedFiles {
     const { files, neighbour, onCall } = this.#judged;
-    const cache = new CallCache(({ characters }) => {
-      this.#used += Math.max(1, characters / charactersPerCall);
+    const cache = new CallCache(({ ioCharacterCount }) => {
+      this.#used += Math.max(1, ioCharacterCount / charactersPerCall);
     });
     return {
       files: files.map((open) => cache.wrap(open)),

@@ -102,16 +102,16 @@ export class InspectedIncarnation implements FileIncarnation {
     });
   }
 
-  line(): number | null {
-    return this.#incarnation.line();
+  currentLine(): number | null {
+    return this.#incarnation.currentLine();
   }
 
-  lines(): number[] {
-    return this.#incarnation.lines();
+  executedLines(): number[] {
+    return this.#incarnation.executedLines();
   }
 
-  probes(): CoverageProbe[] {
-    return this.#incarnation.probes();
+  executedProbes(): CoverageProbe[] {
+    return this.#incarnation.executedProbes();
   }
 
   save(): null {
@@ -135,7 +135,8 @@ export function inspectingSandbox(
       const compiled = sandbox.compile(file.script, inspectingRuntime(runtime));
       return {
         ...compiled,
-        open: (seed) => new InspectedIncarnation(compiled.open(seed), file, onCall),
+        startIncarnation: (seed) =>
+          new InspectedIncarnation(compiled.startIncarnation(seed), file, onCall),
       };
     },
   };

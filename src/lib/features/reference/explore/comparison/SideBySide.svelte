@@ -30,7 +30,7 @@
   const { fault, nodes, protocols } = $derived(comparison);
   const titles = $derived(protocols.map((name) => protocolNamed(name).title));
   const leaderless = $derived(
-    protocols.map(protocolNamed).filter(({ terms }) => !terms.legend.leader),
+    protocols.map(protocolNamed).filter(({ terms }) => !terms.roleLegend.leader),
   );
   const sizes = $derived(comparableClusterSizes(protocols));
   const change = (part: Partial<ComparisonConfig>) => onChange({ ...comparison, ...part });

@@ -335,11 +335,11 @@ class ComparisonRun {
   }
 
   #note({ replica, cause, effects }: TraceEvent<unknown, unknown>): void {
-    const { counts } = this.#protocol;
+    const { messageCounts } = this.#protocol;
     const at = this.simulation.queue.now;
-    if (cause.type === 'start') this.#sorters.set(replica, counts?.sorter());
+    if (cause.type === 'start') this.#sorters.set(replica, messageCounts?.createClassifier());
     const sorter = this.#sorters.get(replica);
-    sorter?.begin(cause.type === 'receive' ? cause : null);
+    sorter?.beginStep(cause.type === 'receive' ? cause : null);
     for (const effect of effects) {
       if (effect.type === 'apply' && effect.command) {
         this.executed.push({ at, isFirst: effect.index > this.#reached });
@@ -352,8 +352,8 @@ class ComparisonRun {
       if (effect.type !== 'send') continue;
       const { name, shape } = this.#protocol.summarizeMessage(effect.message);
       for (const to of effect.to.filter((id) => id !== replica)) {
-        const purpose = sorter?.sort(to, effect.message);
-        const isForDecision = counts?.kinds.some(({ id }) => id === purpose) ?? true;
+        const purpose = sorter?.classify(to, effect.message);
+        const isForDecision = messageCounts?.kinds.some(({ id }) => id === purpose) ?? true;
         this.sent.push({ at, name, kind: `${name} ${shape}`, isForDecision });
       }
     }

@@ -54,13 +54,14 @@ export function generalsCasesOf(
     rules: setup === 'three' && answer === 'attack' ? following((own) => own) : {},
   } as const;
   const situations: LockstepSetup[] = [
-    { ...base, liars: [ben], lie: () => [retreat] },
-    { ...base, liars: [commander], lie: ({ to }) => [to === ben ? retreat : attack] },
+    { ...base, liars: [ben], traitorOrders: () => [retreat] },
+    { ...base, liars: [commander], traitorOrders: ({ to }) => [to === ben ? retreat : attack] },
   ];
   return situations.map((situation) => {
     const result = playLockstep(situation);
-    const { messages, forged } = result;
-    const isForged = (path: string) => forged.some((one) => one.path === path && one.to === you);
+    const { messages, forgedOrders } = result;
+    const isForged = (path: string) =>
+      forgedOrders.some((one) => one.path === path && one.to === you);
     return {
       liar: generalNames[situation.liars[0] ?? 0] ?? '',
       hidden: messages
@@ -69,7 +70,7 @@ export function generalsCasesOf(
       seen: messages
         .filter(({ to }) => to === you)
         .map(({ path, order }) => ({ path, order, isForged: isForged(path) })),
-      isRight: result.violated === null,
+      isRight: result.violation === null,
       ...verdictOn(situation, result),
     };
   });
@@ -77,7 +78,7 @@ export function generalsCasesOf(
 
 function verdictOn(
   { liars, switches = [] }: LockstepSetup,
-  { decisions, violated, forged }: LockstepResult,
+  { decisions, violation, forgedOrders }: LockstepResult,
 ) {
   const own = decisions[you] ?? retreat;
   const honest = decisions.flatMap((_, i) => (i === commander || liars.includes(i) ? [] : i));
@@ -85,10 +86,10 @@ function verdictOn(
     .filter((i) => i !== you && decisions[i] === own)
     .map((i) => generalNames[i] ?? '');
   const does = `${joinNames(['You', ...others])} ${orderName(own)}`;
-  if (violated === 'IC1') {
+  if (violation === 'IC1') {
     return { outcome: `${does} alone.`, why: 'Ben follows the same rule, and does the opposite.' };
   }
-  if (violated === 'IC2') {
+  if (violation === 'IC2') {
     return { outcome: `${does}, and Ana attacks alone.`, why: 'She was honest. You did not obey.' };
   }
   const isSigned = switches.length > 0;
@@ -96,7 +97,7 @@ function verdictOn(
     ? isSigned
       ? 'Ana signed both orders. That convicts her, and you both know it.'
       : 'Ana lied, but all honest generals do the same.'
-    : forged.length > 0
+    : forgedOrders.length > 0
       ? 'Ben cannot make Ana’s signature, so his report does not count.'
       : 'Ana was honest, and her order is obeyed.';
   return { outcome: `${does}.`, why };
@@ -127,7 +128,7 @@ export function tryAllLieutenantRules(): readonly LieutenantRuleResult[] {
     const situations = [1, 2, commander].flatMap((liar) => [
       ...lockstepSetups({ n: 3, liars: [liar], rules: following(rule) }, [[retreat], [attack]]),
     ]);
-    const failed = situations.filter((one) => playLockstep(one).violated !== null);
+    const failed = situations.filter((one) => playLockstep(one).violation !== null);
     const [first] = failed;
     const how = !first
       ? ''
@@ -153,14 +154,14 @@ export function oralMessagesCostOf(m: number): OralMessagesCost {
   const n = 3 * m + 1;
   const liars = [ben, 4, 5].slice(0, m);
   const rules = { relayDepthFor: () => m };
-  const { messages, heard, decisions } = playLockstep({
+  const { messages, receivedOrders, decisions } = playLockstep({
     n,
     order: attack,
     liars,
-    lie: () => [retreat],
+    traitorOrders: () => [retreat],
     rules,
   });
-  const own = (heard[you] ?? []).toSorted((a, b) => a.path.localeCompare(b.path));
+  const own = (receivedOrders[you] ?? []).toSorted((a, b) => a.path.localeCompare(b.path));
   return {
     n,
     messages: messages.length,

@@ -427,7 +427,7 @@ export class LessonParticipant {
 
   #sent({ sent }: LessonReplicaState): number {
     const kinds =
-      protocolNamed(lessonClusterOf(this.#lesson, this.#run).protocol).counts?.kinds ?? [];
+      protocolNamed(lessonClusterOf(this.#lesson, this.#run).protocol).messageCounts?.kinds ?? [];
     return kinds.reduce((sum, { id }) => sum + (sent[id] ?? 0), 0);
   }
 

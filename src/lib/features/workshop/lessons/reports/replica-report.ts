@@ -5,7 +5,7 @@
 import { callsRandom, dieFaceCount, withDieRoll } from '#protocols/shared/checking/dice.ts';
 import { isMemberId, type MemberId } from '#protocols/shared/contract/ids.ts';
 import type { EntrySummary, ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
-import { textsIn } from '#protocols/shared/contract/service/commands.ts';
+import { commandTexts } from '#protocols/shared/contract/service/commands.ts';
 import { shortCommand } from '#protocols/shared/contract/service/command-text.ts';
 import type { StoreDetail } from '#protocols/noconsensus/summary.ts';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
@@ -41,11 +41,11 @@ export class LessonStringTable {
         Array.from({ length: dieFaceCount }, (_, random) => withDieRoll(one, random)),
       );
     const commands = [...sent, ...(lesson.commands ?? []), ...rolled];
-    const values = commands.flatMap((one) => textsIn(one, 'value'));
+    const values = commands.flatMap((one) => commandTexts(one, 'value'));
     const decisions = lesson.steps.flatMap(({ cluster }) =>
       cluster ? (protocolNamed(cluster.protocol).instances?.values ?? []) : [],
     );
-    this.keys = [...new Set(commands.flatMap((one) => textsIn(one, 'key')))];
+    this.keys = [...new Set(commands.flatMap((one) => commandTexts(one, 'key')))];
     const entries = commands.map(shortCommand);
     this.#all = [
       unknownStringPlaceholder,
@@ -87,7 +87,7 @@ function clockFault(rate: number): ReplicaReport['clock'] {
 
 function stampsOf({ detail }: ReplicaSummary, strings: LessonStringTable): ReplicaReport['stamps'] {
   return ((detail as StoreDetail | undefined)?.newest ?? []).flatMap(({ command, time }) =>
-    textsIn(command, 'key')
+    commandTexts(command, 'key')
       .filter((key) => strings.keys.includes(key))
       .map((key) => [strings.numberOf(key), time % lessonLimits.countMax] as const),
   );

@@ -1,5 +1,5 @@
 /** Tactics that cause elections, and interrupt them. */
-import { messageNamesWith } from '#protocols/shared/checking/harness.ts';
+import { enabledMessageNames } from '#protocols/shared/checking/harness.ts';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { Simulation } from '../../simulation.ts';
@@ -25,7 +25,7 @@ export function electionChurnTactic(context: TacticContext): void {
   const lasts = random.pick([15, 30, 60, 120]);
   const gap = random.pick([1, 8, 14, 14]);
   const crashPerMille = random.pick([0, 0, 200, 500]);
-  const { proposals } = simulation.options.harness;
+  const { proposalMessages } = simulation.options.harness;
   context.repeat(0, (at) => {
     const end = at + 20 + gap * (machines.length - 2) + random.exponential(lasts);
     const deposed = random.chance(800) ? context.leaders().slice(0, 1) : [];
@@ -49,7 +49,7 @@ export function electionChurnTactic(context: TacticContext): void {
         at: begin,
         from,
         to,
-        messages: [...proposals],
+        messages: [...proposalMessages],
         ticks: end - begin,
       });
     }
@@ -110,7 +110,7 @@ export function powerLossTactic(context: TacticContext): void {
 export function failAfterSendTactic(context: TacticContext): void {
   const { random, timeout, planner, simulation } = context;
   const { harness, world } = simulation.options;
-  const messageNames = messageNamesWith(harness, world.switches);
+  const messageNames = enabledMessageNames(harness, world.switches);
   const chosen = messageNames.filter(() => random.chance(600));
   const crashPerMille = random.pick([0, 300, 700]);
   const pause = random.pick([0, timeout / 4, timeout]);

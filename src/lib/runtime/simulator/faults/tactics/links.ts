@@ -1,5 +1,5 @@
 /** Tactics that decide which messages pass between which replicas. */
-import { messageNamesWith } from '#protocols/shared/checking/harness.ts';
+import { enabledMessageNames } from '#protocols/shared/checking/harness.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { delayBoundOf } from '#protocols/shared/contract/timing.ts';
 import type { TacticContext } from './tactic-context.ts';
@@ -11,7 +11,7 @@ import type { TacticContext } from './tactic-context.ts';
 export function blockMessageKindsTactic(context: TacticContext): void {
   const { random, timeout, machines, planner, simulation } = context;
   const { harness, world } = simulation.options;
-  const messageNames = messageNamesWith(harness, world.switches);
+  const messageNames = enabledMessageNames(harness, world.switches);
   const lasts = random.pick([timeout / 10, timeout / 2, timeout, 2 * timeout]);
   const blockedPerMille = random.pick([150, 300, 500]);
   const some = (): number[] =>
@@ -49,16 +49,16 @@ export function slowLinksTactic(context: TacticContext): void {
 export function minorityLockTactic(context: TacticContext): void {
   const { random, timeout, machines, planner, simulation } = context;
   const { harness, world } = simulation.options;
-  const messageNames = messageNamesWith(harness, world.switches);
-  const { proposals } = harness;
-  const votes = messageNames.filter((name) => !proposals.includes(name));
+  const messageNames = enabledMessageNames(harness, world.switches);
+  const { proposalMessages } = harness;
+  const votes = messageNames.filter((name) => !proposalMessages.includes(name));
   const all = [...machines];
   const hitPerMille = random.pick([500, 800, 950]);
   let readyAt = 0;
   let lockHolders: number[] = [];
   context.onSend(({ name }, proposer) => {
     const at = simulation.queue.now + 1;
-    if (at < readyAt || !proposals.includes(name)) return;
+    if (at < readyAt || !proposalMessages.includes(name)) return;
     readyAt = at + timeout / 10;
     planner.add({ type: 'unfilter', at });
     const last = lockHolders;
@@ -73,7 +73,7 @@ export function minorityLockTactic(context: TacticContext): void {
     lockHolders = context.dispensable([...order].filter((machine) => !excluded.includes(machine)));
     const block = { type: 'block', at, ticks: random.between(timeout, 4 * timeout) } as const;
     if (random.chance(850))
-      planner.add({ ...block, from: all, to: excluded, messages: [...proposals] });
+      planner.add({ ...block, from: all, to: excluded, messages: [...proposalMessages] });
     planner.add({ ...block, from: lockHolders, to: all, messages: votes });
   });
 }

@@ -107,20 +107,20 @@ export function usableTactics(tactics: readonly TacticName[], run: Run): TacticN
 }
 
 function isUseful(tactic: TacticName, { harness, switches, isHealed }: Run): boolean {
-  const { protocol, timing, proposals, behaviours } = harness;
+  const { protocol, timing, proposalMessages, behaviours } = harness;
   if (tactic === 'versatile') return behaviours.length > 0;
   if (timing === 'synchronous') return tactic === 'lag' || tactic === 'quiet';
   switch (tactic) {
     case 'sentry':
-      return protocol.reads(switches).length > 0;
+      return protocol.readModes(switches).length > 0;
     case 'lease':
-      return protocol.reads(switches).includes('lease');
+      return protocol.readModes(switches).includes('lease');
     case 'witness':
-      return protocol.signed && proposals.length > 0;
+      return protocol.signed && proposalMessages.length > 0;
     case 'haste':
     case 'churn':
       // Timeouts that double after each early expiry would grow far beyond the length of the run.
-      return !(isHealed && harness.backsOff);
+      return !(isHealed && harness.hasBackoff);
     case 'visit':
     case 'collide':
       return !protocol.instances;

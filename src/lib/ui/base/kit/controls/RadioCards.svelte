@@ -8,7 +8,7 @@
     readonly choices: readonly {
       readonly name: Name;
       readonly title: string;
-      readonly why: string;
+      readonly description: string;
     }[];
     readonly chosen: Name;
     readonly onChoose: (name: Name) => void;
@@ -26,7 +26,7 @@
 
 <fieldset class="cards">
   <legend><Text value={legend} /></legend>
-  {#each shown as { name, title, why } (name)}
+  {#each shown as { name, title, description } (name)}
     <label class:chosen={name === chosen}>
       {#if !fixed}<input
           type="radio"
@@ -37,7 +37,7 @@
         />{/if}
       <span>
         <strong><Text value={title} /></strong>
-        <Text value={why} />
+        <Text value={description} />
         {#if name === chosen}{@render detail?.()}{/if}
       </span>
     </label>

@@ -9,7 +9,7 @@ const namedMax = 4;
 export function collapseEvents(lines: readonly EventLogLine[]): EventLogLine[] {
   const stretches: EventLogLine[][] = [[]];
   for (const line of lines) {
-    if (line.folding) stretches.at(-1)?.push(line);
+    if (line.grouping) stretches.at(-1)?.push(line);
     else stretches.push([line]);
   }
   return stretches.flatMap(foldStretch);
@@ -17,14 +17,14 @@ export function collapseEvents(lines: readonly EventLogLine[]): EventLogLine[] {
 
 /** Leaves out the steps that another line sums up. Replicas that do the same share one line. */
 function foldStretch(lines: readonly EventLogLine[]): EventLogLine[] {
-  const summed = new Set(lines.map(({ folding }) => folding?.groupLabel));
+  const summed = new Set(lines.map(({ grouping }) => grouping?.groupLabel));
   const groups = new Map<string | number, { first: EventLogLine; names: Set<string> }>();
   for (const line of lines) {
-    const { who = '', action, stepOf } = line.folding ?? {};
-    if (stepOf && summed.has(stepOf)) continue;
-    const group = groups.get(action ?? line.id) ?? { first: line, names: new Set() };
-    groups.set(action ?? line.id, group);
-    group.names.add(who);
+    const { replicaName = '', actionText, activity } = line.grouping ?? {};
+    if (activity && summed.has(activity)) continue;
+    const group = groups.get(actionText ?? line.id) ?? { first: line, names: new Set() };
+    groups.set(actionText ?? line.id, group);
+    group.names.add(replicaName);
   }
   return [...groups.values()].map(({ first, names: [, ...others] }) => {
     if (others.length === 0) return first;

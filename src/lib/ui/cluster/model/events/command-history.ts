@@ -41,7 +41,9 @@ const costs: Readonly<Record<ServedReadMode, string>> = {
 };
 
 function outcomeOf(command: ClientCommand, result: Result): string {
-  return result.ok ? commandSpecOf(command.op).answer(result.value) : describeCommandError(result);
+  return result.ok
+    ? commandSpecOf(command.op).successText(result.value)
+    : describeCommandError(result);
 }
 
 function stateOf(result: Result): CommandHistoryEntry['state'] {

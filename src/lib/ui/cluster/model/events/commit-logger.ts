@@ -104,7 +104,7 @@ export class CommitLogger {
     if (entries.length === count) {
       for (const [i, { command, from, at }] of entries.entries()) {
         if (command) markCommandVerbatim(command);
-        const text = command && terms.executed(first + i, describeCommand(command));
+        const text = command && terms.executedOneText(first + i, describeCommand(command));
         if (text) this.#eventLog.add(text, 'commit', [from], at);
       }
       return true;

@@ -5,7 +5,7 @@ import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import { wallClockOf } from '#ui/base/kit/text/durations.ts';
 
 /** One line of the plain-words list: "Ana heard nothing for 1.9 s and stands for election in term 3". */
-export interface EventLogLine extends Partial<Pick<EventSentence, 'why' | 'folding'>> {
+export interface EventLogLine extends Partial<Pick<EventSentence, 'rationale' | 'grouping'>> {
   readonly id: number;
   /** Wall clock, ms since 1970. */
   readonly at: number;
@@ -54,7 +54,7 @@ export class EventLog {
    * tab sees itself.
    */
   add(
-    content: string | Pick<EventLogLine, 'text' | 'why' | 'folding' | 'reportedBy'>,
+    content: string | Pick<EventLogLine, 'text' | 'rationale' | 'grouping' | 'reportedBy'>,
     tone: EventLogLine['tone'],
     about: readonly ReplicaId[],
     at = this.now(),
@@ -106,5 +106,7 @@ export class EventLog {
 }
 
 /** The label of an event's kind, shown before its text and on the time bar. Empty for plain events. */
-export const eventToneLabel = (tone: EventLogLine['tone'], { change, decision }: Terms): string =>
-  ({ plain: '', election: change, commit: decision })[tone as string] ?? tone;
+export const eventToneLabel = (
+  tone: EventLogLine['tone'],
+  { leaderChangeLabel, decision }: Terms,
+): string => ({ plain: '', election: leaderChangeLabel, commit: decision })[tone as string] ?? tone;

@@ -31,11 +31,11 @@ export class EventSampler {
   #recent: readonly Decision[] = [];
 
   /** Whether to log an event of the replica `from` that happened at `at`, in ms. */
-  select({ topic, decision }: EventSentence, from: ReplicaId, at: number): boolean {
-    if (decision !== null && !this.#isChosen(decision, { from, at })) return false;
-    if (topic === null) return true;
-    const isFirst = !this.#known.has(topic);
-    this.#known.set(topic, true);
+  select({ dedupeKey, decisionKey }: EventSentence, from: ReplicaId, at: number): boolean {
+    if (decisionKey !== null && !this.#isChosen(decisionKey, { from, at })) return false;
+    if (dedupeKey === null) return true;
+    const isFirst = !this.#known.has(dedupeKey);
+    this.#known.set(dedupeKey, true);
     return isFirst;
   }
 

@@ -163,7 +163,7 @@ export function forkViewOf(
     what,
     ledgers: [sideViewOf(sides[0]), sideViewOf(sides[1])],
     liars: verdict.verdict === 'liars' ? accused.map(name) : [],
-    because: verdict.because,
+    because: verdict.explanation,
   };
 }
 

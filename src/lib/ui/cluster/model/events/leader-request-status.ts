@@ -27,7 +27,7 @@ export class LeaderRequestStatus {
     for (const step of steps) {
       const { from, event } = step;
       if (event.cause.type === 'operate' && this.#isOurs(from)) {
-        this.#open = { of: from, operation: event.cause.operation };
+        this.#open = { requester: from, operation: event.cause.operation };
         this.text = 'Not done yet.';
       }
       for (const effect of event.effects) {
@@ -41,7 +41,7 @@ export class LeaderRequestStatus {
     }
     const open = this.#open;
     const update = updates.findLast(
-      ({ update }) => update.type === 'steps' && update.from === open?.of,
+      ({ update }) => update.type === 'steps' && update.from === open?.requester,
     )?.update;
     // Also check the replica's log: if it was cut off, it emitted no note about the request's outcome.
     if (open && update?.type === 'steps' && isCommitted(open.operation, update.batch.summary)) {

@@ -55,7 +55,7 @@ export class ReplicaNoteLogger {
       const text = this.#confirmed(claim);
       if (text === undefined) continue;
       // A line about leadership stays attributed to its reporter: the others confirm only who leads, not the details.
-      const reportedBy = claim.sentence.leads === null ? null : claim.from;
+      const reportedBy = claim.sentence.ledTerm === null ? null : claim.from;
       this.#eventLog.amend(claim.line, { text, reportedBy });
       this.#claims.delete(key);
     }
@@ -68,15 +68,20 @@ export class ReplicaNoteLogger {
 
   #tell(sentence: EventSentence, { from, event: { at }, isLate }: TracedStep): void {
     const sources = this.#sources;
-    const key = sentence.topic ?? sentence.text;
+    const key = sentence.dedupeKey ?? sentence.text;
     this.#claims.get(key)?.texts.set(from, sentence.text);
     if (!this.#selection.select(sentence, from, at) || !sources.mayLog(from)) return;
     const isClaim =
-      (sentence.isOfCluster || sentence.leads !== null) &&
+      (sentence.isClusterWide || sentence.ledTerm !== null) &&
       !isCorroborated([sources.claimSource(from)]);
     const attributed = isClaim ? `${sources.name(from)} says: ${sentence.text}` : sentence.text;
     const text = isLate ? `${attributed} (heard late)` : attributed;
-    const content = { text, why: sentence.why, folding: sentence.folding, reportedBy: from };
+    const content = {
+      text,
+      rationale: sentence.rationale,
+      grouping: sentence.grouping,
+      reportedBy: from,
+    };
     const line = this.#eventLog.add(content, sentence.tone, [from], at);
     if (!isClaim) return;
     this.#claims.set(key, { line, from, sentence, texts: new Map([[from, sentence.text]]) });
@@ -85,8 +90,8 @@ export class ReplicaNoteLogger {
   /** The sentence that enough seats support, if there is one. */
   #confirmed({ from, sentence, texts }: Claim): string | undefined {
     const { claimSource } = this.#sources;
-    if (sentence.leads !== null) {
-      if (this.#summaries.get(from)?.term !== sentence.leads) return undefined;
+    if (sentence.ledTerm !== null) {
+      if (this.#summaries.get(from)?.term !== sentence.ledTerm) return undefined;
       const seats = [...this.#summaries].map(([id, summary]) => ({
         id,
         summary,

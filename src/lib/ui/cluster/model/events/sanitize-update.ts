@@ -60,7 +60,7 @@ function confinedSummary(
 ): ReplicaSummary {
   const { instances, keys = 0, ...rest } = summary;
   const isFixed = !protocol.operations.includes('changeMembership');
-  const isLeaderless = protocol.terms.legend.leader === null;
+  const isLeaderless = protocol.terms.roleLegend.leader === null;
   return {
     ...rest,
     ...(protocol.instances && instances && { instances }),

@@ -1,5 +1,5 @@
 /** Marks the keys and values that a browser's translator must leave as they are. */
-import { textsIn, type Command } from '#protocols/shared/contract/service/commands.ts';
+import { commandTexts, type Command } from '#protocols/shared/contract/service/commands.ts';
 import { sanitizeInline } from '#protocols/shared/contract/display/words.ts';
 import { addVerbatimValue } from '#ui/base/translation/verbatim.ts';
 import { hasUntrustedTextTags } from './text-tags.ts';
@@ -12,5 +12,6 @@ export function markVerbatim(text: string): void {
 }
 
 export function markCommandVerbatim(command: Command): void {
-  for (const text of [...textsIn(command, 'key'), ...textsIn(command, 'value')]) markVerbatim(text);
+  for (const text of [...commandTexts(command, 'key'), ...commandTexts(command, 'value')])
+    markVerbatim(text);
 }

@@ -68,7 +68,7 @@ export function phaseDistributionOf(
     const [latest = 0, second = 0] = phases;
     const last = second > 0 ? Math.min(latest, second + 1) : Math.min(latest, phasesCalculated);
     // Skip an instance that too few replicas report. The others have not reported it yet, or have forgotten it.
-    if (zeros + ones < thresholds.wait || last === 0) return [];
+    if (zeros + ones < thresholds.votesToAwait || last === 0) return [];
     const key = `${n} ${model} ${zeros} ${ones}`;
     const chances =
       calculated.get(key) ?? lastPhaseChances(thresholds, [zeros, ones], phasesCalculated);

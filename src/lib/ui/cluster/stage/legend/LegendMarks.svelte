@@ -13,12 +13,12 @@
 
 {#snippet entry(decision: string | null | undefined, border: 'solid' | 'dashed')}
   <span class="entry {border}" class:filled={!instances} style:--era={eraColour(3, terms.firstEra)}>
-    <b><Text value={terms.eraMark(3)} /></b><Text value={decision} />
+    <b><Text value={terms.eraLabel(3)} /></b><Text value={decision} />
   </span>
 {/snippet}
 
 <ul>
-  {#each terms.dots as dot (dot.meaning)}
+  {#each terms.dotLegend as dot (dot.meaning)}
     <li>
       <svg viewBox="-12 -12 24 24" class="dot {dot.shape}" aria-hidden="true">
         {#if dot.heavy}<rect
@@ -66,11 +66,13 @@
   </li>
   {#if !isUnordered}<li>
       {@render entry(instances?.values[1], 'solid')}
-      <span><span class="word"><Text value={terms.done} /></span>, as this replica reports</span>
+      <span>
+        <span class="word"><Text value={terms.committedWord} /></span>, as this replica reports
+      </span>
     </li>
     <li>
       {@render entry(instances && 'open', 'dashed')}
-      <Text value="{instances ? 'Begun' : `In the ${terms.log}`}, not yet {terms.done}" />
+      <Text value="{instances ? 'Begun' : `In the ${terms.log}`}, not yet {terms.committedWord}" />
     </li>
     <li>
       <span class="terms">

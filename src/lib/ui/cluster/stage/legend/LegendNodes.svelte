@@ -43,9 +43,9 @@
   const clock = { at: 1_000, since: 0, rate: 0 };
   const follower = seat('follower');
   const nodes: readonly { seat: SeatView; words: string | null; isCutOff?: boolean }[] = $derived([
-    { seat: seat('leader'), words: words.legend.leader },
-    { seat: seat('candidate'), words: words.legend.candidate },
-    { seat: { ...follower, timer: { setAt: 0, ticks: 3_000 } }, words: words.legend.follower },
+    { seat: seat('leader'), words: words.roleLegend.leader },
+    { seat: seat('candidate'), words: words.roleLegend.candidate },
+    { seat: { ...follower, timer: { setAt: 0, ticks: 3_000 } }, words: words.roleLegend.follower },
     {
       seat: { ...follower, stale: true },
       words: 'No news: this is its last known state. “Slow, not dead”: its device still answers',

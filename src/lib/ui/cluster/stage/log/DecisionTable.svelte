@@ -41,7 +41,7 @@
                 <span class="cell" class:decided={decision !== null}>
                   <b class="number" style:background={eraColour(phase, terms.firstEra)}>
                     <span class="unseen"><Text value={terms.era} /></span>
-                    <Text value={terms.eraMark(phase)} />
+                    <Text value={terms.eraLabel(phase)} />
                   </b>
                   <span class="word">
                     <Text value={decision === null ? 'open' : instances.values[decision]} />
@@ -55,7 +55,9 @@
           {/each}
         </tr>
       {:else}
-        <tr><td class="soft" colspan={seats.length + 1}><Text value={terms.emptyLog} /></td></tr>
+        <tr>
+          <td class="soft" colspan={seats.length + 1}><Text value={terms.emptyLogText} /></td>
+        </tr>
       {/each}
     </ReplicaTable>
   </ScrollRegion>

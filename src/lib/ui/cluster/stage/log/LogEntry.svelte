@@ -43,18 +43,22 @@
     onmousedown={(event) => event.preventDefault()}
     onclick={() => show(cell.entry)}
   >
-    <b class="number" translate="no">{terms.eraMark(cell.entry.term)}</b>
+    <b class="number" translate="no">{terms.eraLabel(cell.entry.term)}</b>
     {#if value}<span class="value" translate="no" style:background={value.colour}>
         {value.name}
       </span>{/if}
-    <span class="unseen"><Text value={cell.committed ? terms.done : `not ${terms.done}`} /></span>
+    <span class="unseen">
+      <Text value={cell.committed ? terms.committedWord : `not ${terms.committedWord}`} />
+    </span>
   </button>
   {#if removedAfterMs !== undefined}
     <span class="later"><Text value="removed {formatDuration(removedAfterMs)} later" /></span>
   {/if}
 {:else if cell.kind === 'older'}
   <span class="entry older" class:committed={cell.committed} class:unstored={notStored !== null}>
-    <span class="unseen"><Text value={cell.committed ? terms.done : `not ${terms.done}`} /></span>
+    <span class="unseen">
+      <Text value={cell.committed ? terms.committedWord : `not ${terms.committedWord}`} />
+    </span>
   </span>
 {/if}
 {#if notStored !== null}

@@ -39,7 +39,7 @@
       },
     ),
   );
-  const emptyText = $derived(ui.instances ? ui.terms.emptyLog : 'No command yet.');
+  const emptyText = $derived(ui.instances ? ui.terms.emptyLogText : 'No command yet.');
 </script>
 
 <section

@@ -40,12 +40,12 @@
   let width = $state(0);
   const names = $derived(seats.map(({ name }) => name));
   const { indexPx, commandPx, cellPx, isUpright, isStacked, charactersMax } = $derived(
-    logColumns(width, names, { index: newest, mark: terms.eraMark(highestTermIn(rows)) }),
+    logColumns(width, names, { index: newest, mark: terms.eraLabel(highestTermIn(rows)) }),
   );
 
   function title(seat: SeatView, index: number, cell: LogCell): string {
     if (cell.kind === 'none') return `${seat.name} holds nothing in ${terms.entry} ${index}`;
-    const done = cell.committed ? terms.done : `not ${terms.done}`;
+    const done = cell.committed ? terms.committedWord : `not ${terms.committedWord}`;
     const notStored = notStoredReasonAt(seat, index);
     const state = notStored ? `${done}, ${notStored}` : done;
     if (cell.kind === 'older')
@@ -117,7 +117,9 @@
           </tr>
         {:else}
           <tr>
-            <td class="empty soft" colspan={seats.length + 2}><Text value={terms.emptyLog} /></td>
+            <td class="empty soft" colspan={seats.length + 2}>
+              <Text value={terms.emptyLogText} />
+            </td>
           </tr>
         {/each}
       </tbody>

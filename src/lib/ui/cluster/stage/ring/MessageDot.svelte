@@ -27,7 +27,7 @@
   const { message, startedAt, durationMs, lost = false } = $derived(flight);
   const room = getRoomProtocol();
   const meanings = $derived(isBare ? [] : room.screen.terms.letters);
-  const letters = $derived(meanings.find((one) => one.message === message.name)?.letters ?? '');
+  const letters = $derived(meanings.find((one) => one.messageType === message.name)?.letters ?? '');
   const x0 = $derived(from.x);
   const y0 = $derived(from.y);
   const x1 = $derived(to.x);

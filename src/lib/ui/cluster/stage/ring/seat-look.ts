@@ -54,7 +54,7 @@ function conditionSymbolOf(seat: SeatView): SignSymbol | undefined {
 function eraTextOf({ summary }: SeatView, { terms }: ProtocolUi): string {
   if (!summary) return '?';
   const era = `${eraOf(summary)}`;
-  if (!/\d/.test(terms.eraMark(eraOf(summary)))) return '';
+  if (!/\d/.test(terms.eraLabel(eraOf(summary)))) return '';
   return era.length > eraDigitsMax ? `…${era.slice(-3)}` : era;
 }
 

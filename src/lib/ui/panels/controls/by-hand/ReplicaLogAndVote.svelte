@@ -26,12 +26,12 @@
       title={batchText(batch)}
       aria-hidden="true"
     >
-      <Text value={terms.eraMark(term)} />
+      <Text value={terms.eraLabel(term)} />
     </b>
   {/each}
   <Text value={describeLogProgress(summary, terms)} />
 </p>
-{#if terms.votedFor !== null}
+{#if terms.votedForLabel !== null}
   <p class="small soft number">
     <Text value="Vote in {terms.era} {summary.term}:" /> <strong><Text value={vote} /></strong>
   </p>

@@ -58,7 +58,9 @@ export function describePendingMessages(
   sender: string,
   messages: readonly DescribedMessage[],
 ): PendingMessageText {
-  const verbs = messages.map(({ summary }) => terms.says?.(summary) ?? `sends ${summary.name}`);
+  const verbs = messages.map(
+    ({ summary }) => terms.describeMessage?.(summary) ?? `sends ${summary.name}`,
+  );
   const texts = messages.map(({ summary: { name, term }, fields }) => {
     if (fields !== '') return `${name}: ${fields}`;
     return term === null ? name : `${name}: ${terms.era} ${term}`;

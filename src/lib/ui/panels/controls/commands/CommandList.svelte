@@ -63,7 +63,7 @@
         </span>
         <span class="small soft number where">
           {#if command.index !== null}<Text
-              value={room.screen.terms.position(command.index)}
+              value={room.screen.terms.positionText(command.index)}
             />{/if}
           {#if command.latencyMs !== null}<b>
               <Text value={formatLatency(command.latencyMs)} />

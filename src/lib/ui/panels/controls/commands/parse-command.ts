@@ -4,11 +4,11 @@ import type { ServedReadMode } from '#protocols/shared/contract/service/client.t
 import { parseTemplate } from '#protocols/shared/contract/service/command-text.ts';
 import {
   commandSpecOf,
-  commandFieldIn,
+  commandFieldValue,
   fieldsOf,
   type StoreCommand,
   storeOps,
-  textsIn,
+  commandTexts,
 } from '#protocols/shared/contract/service/commands.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { ClientCommand } from '#runtime/controls/actions.ts';
@@ -98,8 +98,8 @@ export function commandFromFields(
 
 /** Checks a command against the limits of the replicas before it is sent. */
 export function validateCommand(command: ClientCommand): ParsedCommand {
-  const keys = textsIn(command, 'key');
-  const values = textsIn(command, 'value');
+  const keys = commandTexts(command, 'key');
+  const values = commandTexts(command, 'value');
   if (keys.includes('')) return fail('Enter a key.');
   if (keys.some((key) => key.length > limits.keyCharactersMax)) {
     return fail(`A key has at most ${limits.keyCharactersMax} characters.`);
@@ -111,7 +111,7 @@ export function validateCommand(command: ClientCommand): ParsedCommand {
     return fail('This text contains a broken character.');
   }
   const invalid = fieldsOf(command.op).find(
-    ({ name, schema }) => !v.is(schema, commandFieldIn(command, name)),
+    ({ name, schema }) => !v.is(schema, commandFieldValue(command, name)),
   );
   return invalid ? fail(`“${invalid.label}” is not valid.`) : { ok: true, command };
 }

@@ -82,7 +82,7 @@ function whyWaiting({ header, seats }: WriteView): string {
     if (!isApart) return 'too few replicas are reachable.';
     return side.length === 1 ? 'you are cut off.' : 'your side has too few replicas.';
   }
-  if (terms.legend.leader === null || present.some(isLeading)) return '';
+  if (terms.roleLegend.leader === null || present.some(isLeading)) return '';
   return `${isApart ? 'your side has' : 'there is'} no ${terms.roles.leader}.`;
 }
 

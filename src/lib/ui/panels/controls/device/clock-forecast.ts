@@ -46,7 +46,7 @@ function effectOf(rate: ClockRate, { timing, terms, signed }: AnyOutline): strin
   if (timing === 'synchronous') return `${timers}, so you stop waiting for an order too ${when}.`;
   if (timing === 'asynchronous')
     return `${timers}, but this protocol waits for messages, not for time.`;
-  if (terms.legend.leader === null) return `${timers}, so you try again too ${when}.`;
+  if (terms.roleLegend.leader === null) return `${timers}, so you try again too ${when}.`;
   if (!isSlow) return `${timers}, so you may give up on a good leader.`;
   // In BFT protocols the backups time out on requests, not on the leader's heartbeats.
   if (signed || rate === 0.5) return `${timers}, so you notice a failed leader late.`;
@@ -58,7 +58,7 @@ function dangerOf(rate: ClockRate, protocol: AnyOutline, on: readonly string[]):
   if (protocol.timing === 'synchronous') {
     return 'This protocol trusts clocks: with one liar, the honest may now disagree.';
   }
-  if (!protocol.reads(on).includes('lease')) return null;
+  if (!protocol.readModes(on).includes('lease')) return null;
   return rate < 1
     ? 'Writes stay safe, but a lease of yours lasts too long: a read by lease may be stale.'
     : 'Writes stay safe, but you may vote during a lease: a read by lease may be stale.';

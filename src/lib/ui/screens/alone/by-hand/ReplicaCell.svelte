@@ -64,7 +64,7 @@
     onclick={() => onOpen(seat.id)}
   >
     {#if isLeading(seat)}<Icon name="crown" size={14} />{/if}
-    <Text value={summary ? terms.eraMark(eraOf(summary)) : '–'} />
+    <Text value={summary ? terms.eraLabel(eraOf(summary)) : '–'} />
   </button>
   <p>
     <strong translate="no">{seat.name}</strong>

@@ -93,7 +93,7 @@ export function defaultRoomSwitches(name: RoomProtocolName): string[] {
   return protocolNamed(name).switches.flatMap((option) => (option.isOnInRooms ? option.name : []));
 }
 
-export interface ProtocolChoice<Name = ProtocolName> extends Omit<ProtocolVariant, 'of'> {
+export interface ProtocolChoice<Name = ProtocolName> extends Omit<ProtocolVariant, 'familyTitle'> {
   readonly name: Name;
 }
 

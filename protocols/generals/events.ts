@@ -15,7 +15,7 @@ import { reasons } from './reasons.ts';
 import type { Order } from './rules.ts';
 
 export const instances: InstanceSpec = { values: ['retreat', 'attack'], inputs: 'first' };
-export const orderName = (orderField: Order): string => instances.values[orderField];
+export const orderName = (order: Order): string => instances.values[order];
 
 const orderField = valueField(instances);
 const orderFields = {

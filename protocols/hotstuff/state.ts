@@ -81,7 +81,7 @@ export interface HotStuffState {
   highQCBlock: Node | null;
   /** Durable. The highest commit certificate. Only basic HotStuff has these. */
   decided: Certificate | null;
-  /** Durable. The timeout certificate of the previous view; `null` if a certificate ended that view or a later one. */
+  /** Durable. The timeout certificate of the previous view; `null` if a QC ended that view or a later one. */
   highTC: TimeoutCertificate | null;
   /** Durable. The replica votes for no further block in this view or an earlier one (C3, C9). */
   lastVotedView: number;

@@ -38,7 +38,7 @@ export const tcsShownMax = 4;
 export const leadersShownMax = 4;
 
 /** The phase of a vote. The chained variants have only `generic` votes. */
-const phase = v.picklist(['generic', 'prepare', 'pre-commit', 'commit']);
+const phaseSchema = v.picklist(['generic', 'prepare', 'pre-commit', 'commit']);
 
 const blockRefFields = { view: integerSchema, block: shortDigestSchema };
 const blockRefSchema = v.strictObject(blockRefFields);
@@ -46,7 +46,7 @@ const blockRefSchema = v.strictObject(blockRefFields);
 export type BlockRef = DeepReadonly<v.InferOutput<typeof blockRefSchema>>;
 
 const votesSummarySchema = v.strictObject({
-  phase,
+  phase: phaseSchema,
   ...blockRefFields,
   signers: voterIndicesSchema,
 });
@@ -66,7 +66,7 @@ const blockSummarySchema = v.strictObject({
   /** The block's commands, in short. */
   batch: batchSummarySchema,
   /** The block's certificate of the latest phase that this replica holds; `null` if it holds none. */
-  certificate: v.nullable(v.strictObject({ phase, signers: voterIndicesSchema })),
+  certificate: v.nullable(v.strictObject({ phase: phaseSchema, signers: voterIndicesSchema })),
   /** Whether this replica has committed and executed the block. */
   committed: v.boolean(),
   /** Set if the block came with its signed proposal, and was not fetched. */
@@ -99,7 +99,7 @@ export const detailSchema = v.strictObject({
   /** The last block that the replica has committed. */
   committed: blockRefSchema,
   /** The replica's last vote; `null` if it has not voted yet. */
-  vote: v.nullable(v.strictObject({ phase, ...blockRefFields })),
+  vote: v.nullable(v.strictObject({ phase: phaseSchema, ...blockRefFields })),
   /** The newest votes that the replica has collected and that form no certificate yet; `null` if there are none. */
   collected: v.nullable(votesSummarySchema),
   /** The timeouts of the highest view for which the replica holds any. That view may be over. */
@@ -264,11 +264,11 @@ function upcomingLeaders(state: ReplicaState): number[] {
 // ── Blocks ──────────────────────────────────────────────────────────────────────────────────────────────────────────
 
 function summarizeBlocks(state: ReplicaState): BlockSummary[] {
-  const { lastCommitted, newestBlocks, highQC, decided: highestBlockHeight } = state;
+  const { lastCommitted, newestBlocks, highQC, decided } = state;
   const certificates = new Map<string, Certificate>();
   for (const { block } of newestBlocks)
     if (block) certificates.set(block.justify.block, block.justify);
-  for (const qc of [highQC, highestBlockHeight]) if (qc) certificates.set(qc.block, qc);
+  for (const qc of [highQC, decided]) if (qc) certificates.set(qc.block, qc);
   // Collects the newest committed blocks. The summary leaves out all that lies below them.
   const committedNodes = new Set<Node>();
   let lowest: Node = lastCommitted;
@@ -328,11 +328,8 @@ function pendingVotes(state: ReplicaState): VotesSummary | null {
 }
 
 /** Whether the replica knows a certificate of the vote's phase, for the vote's view or a later one. */
-function isCertified(
-  { phase, view }: Vote,
-  { highQC, lock, decided: highestBlockHeight }: ReplicaState,
-): boolean {
-  if (phase === 'commit') return highestBlockHeight !== null && highestBlockHeight.view >= view;
+function isCertified({ phase, view }: Vote, { highQC, lock, decided }: ReplicaState): boolean {
+  if (phase === 'commit') return decided !== null && decided.view >= view;
   return (phase === 'pre-commit' ? lock : highQC).view >= view;
 }
 

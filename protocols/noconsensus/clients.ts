@@ -6,7 +6,7 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { mergeVersion } from './merging.ts';
 import type { MessageOf, Version } from './messages.ts';
-import { ancestorsAfter, compareStamps, hasRoomForClient } from './rules.ts';
+import { ancestorsOfNextVersion, compareStamps, hasRoomForClient } from './rules.ts';
 import { requestIdOf, send, type QuorumOperation, type StoreStep } from './state.ts';
 
 /** Begins a request, or a retry of it. Every command but `put` reads its key first (Dynamo §4.5; NC4, NC6). */
@@ -72,7 +72,7 @@ function execute(step: StoreStep, request: StampedRequest, found: Version | unde
   }
   const { result, writes } = evaluateCommand(command, () => found?.value ?? null);
   if (!writes[0]) return replyToClient(step, request, result);
-  const version = { ...writes[0], time, client, seq, ancestors: ancestorsAfter(found) };
+  const version = { ...writes[0], time, client, seq, ancestors: ancestorsOfNextVersion(found) };
   const { totalBytes, bytesByWriter, byKey } = step.state.versions;
   const used = { total: totalBytes, ofWriter: bytesByWriter.get(ownerOf(client)) ?? 0 };
   if (!hasRoomForClient(used, version, byKey.get(version.key))) {

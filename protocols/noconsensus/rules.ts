@@ -64,7 +64,7 @@ export function hasRoomForClient(used: UsedBytes, version: Version, stored?: Ver
 export const mergedBytesMax = (n: number): number => 2 * n * limits.stateBytesMax;
 
 /** The ancestors of a new version that follows `found` (NC9). */
-export function ancestorsAfter(found: Version | undefined): readonly Stamp[] {
+export function ancestorsOfNextVersion(found: Version | undefined): readonly Stamp[] {
   if (!found) return [];
   const { time, client, seq, ancestors } = found;
   return [{ time, client, seq }, ...ancestors].slice(0, ancestorsMax);

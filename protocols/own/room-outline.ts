@@ -27,7 +27,7 @@ const breachSchema = v.strictObject({
   term: integerSchema,
   /** The index of the entry; 0 if the rule is about none. */
   index: integerSchema,
-  /** The candidates that got the votes, by their places in the roster. */
+  /** The roster indices of the candidates that the replica voted for, if the breach is about votes. */
   candidates: voterIndicesSchema,
 });
 export type RuleBreach = v.InferOutput<typeof breachSchema>;

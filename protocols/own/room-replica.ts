@@ -20,7 +20,7 @@ import type { AuditedState } from './room-outline.ts';
 type Effects = readonly Effect<OwnMessage, OwnNote>[];
 
 /** Receives console output and failures, which only the file's author may see. */
-export interface FileWatcher {
+export interface AuthorOutput {
   readonly printLine?: (line: string) => void;
   /** Called when the file fails. The replica then halts. */
   readonly reportFailure?: (failure: FileFailure) => void;
@@ -50,14 +50,14 @@ export class RoomReplica implements Replica<OwnMessage, AuditedState, OwnNote> {
   readonly #audit: SafetyAudit;
   readonly #livenessMonitor: LivenessMonitor;
   readonly #fileChangeTracker: FileChangeTracker;
-  readonly #watcher: FileWatcher;
+  readonly #authorOutput: AuthorOutput;
   /** The file's calls in the current step; none if it has failed. */
   #fileCalls: (readonly [FileCall, FileStep])[] = [];
 
   constructor(
     context: ReplicaContext,
     { sandbox, source }: { readonly sandbox: Sandbox; readonly source: string },
-    watcher: FileWatcher,
+    authorOutput: AuthorOutput,
   ) {
     this.#replica = new OwnReplica(context, {
       // Compile inside a step, so that a syntax error is reported like any other failure of the file.
@@ -65,7 +65,7 @@ export class RoomReplica implements Replica<OwnMessage, AuditedState, OwnNote> {
       onStep: (call, step) => {
         this.#fileCalls.push([call, step]);
         for (const action of step.actions) {
-          if (action.type === 'print') watcher.printLine?.(action.text);
+          if (action.type === 'print') authorOutput.printLine?.(action.text);
         }
       },
     });
@@ -73,7 +73,7 @@ export class RoomReplica implements Replica<OwnMessage, AuditedState, OwnNote> {
     this.#audit = new SafetyAudit(this.state);
     this.#livenessMonitor = new LivenessMonitor(this.state, context.timing);
     this.#fileChangeTracker = new FileChangeTracker(source);
-    this.#watcher = watcher;
+    this.#authorOutput = authorOutput;
   }
 
   step(event: Event<OwnMessage>): Effects {
@@ -113,7 +113,7 @@ export class RoomReplica implements Replica<OwnMessage, AuditedState, OwnNote> {
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
       this.#fileCalls = [];
-      this.#watcher.reportFailure?.(error.failure);
+      this.#authorOutput.reportFailure?.(error.failure);
       return [];
     }
   }

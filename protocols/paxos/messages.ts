@@ -25,7 +25,7 @@ const boundedListSchema = <T>(item: v.GenericSchema<unknown, T>, countMax: numbe
     v.array(item),
   );
 
-const value = v.strictObject({
+const valueSchema = v.strictObject({
   /**
    * The roster index of the contact replica, which received these requests and answers their clients once it has
    * executed them. Read it with `contactOf`.
@@ -34,12 +34,12 @@ const value = v.strictObject({
   requests: boundedListSchema(clientRequestSchema, limits.requestsPerMessageMax),
 });
 /** The value of one slot: a batch of client requests, and their contact replica. */
-export type Value = DeepReadonly<v.InferOutput<typeof value>>;
+export type Value = DeepReadonly<v.InferOutput<typeof valueSchema>>;
 /** The empty value with which a new leader fills a gap in the log (MP4). */
 export const noop: Value = { taker: 0, requests: [] };
 
 /** An acceptor's vote for a value in one slot and ballot. `step` is 0 unless the ballot has fast steps (FP1). */
-export const voteSchema = v.strictObject({ slot: int, ballot: int, step: int, value });
+export const voteSchema = v.strictObject({ slot: int, ballot: int, step: int, value: valueSchema });
 export type Vote = DeepReadonly<v.InferOutput<typeof voteSchema>>;
 const votes = boundedListSchema(voteSchema, limits.slotsUndecidedMax);
 
@@ -73,7 +73,7 @@ export const messageSchema = v.variant('type', [
   messageSchemaOf('Accept', {
     ballot: int,
     slot: int,
-    values: boundedListSchema(value, limits.slotsUndecidedMax),
+    values: boundedListSchema(valueSchema, limits.slotsUndecidedMax),
     decidedUpTo: int,
     round: int,
     anyFrom: int,
@@ -96,7 +96,7 @@ export const messageSchema = v.variant('type', [
     ...chunkFieldSchemas,
   }),
   /** `value` has lost `slot` (SP10). Asks the receiver to propose it before its own next value. */
-  messageSchemaOf('Help', { slot: int, value }),
+  messageSchemaOf('Help', { slot: int, value: valueSchema }),
   /** A pre-vote asks whether the receiver would promise this ballot. Only a receiver that would do so responds (MP10). */
   messageSchemaOf('PreVote', { ballot: int }),
   messageSchemaOf('PreVoteResponse', { ballot: int, promised: int }),

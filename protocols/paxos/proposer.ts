@@ -106,7 +106,7 @@ export function proposeIfPromised(paxos: Paxos, proposer: Proposer): void {
   const vote = voteFor(slot, ballot, value);
   proposer.phase = 'proposing';
   proposer.promiseReports.clear();
-  proposer.proposal = { vote, acceptors: [] };
+  proposer.proposal = { vote, acceptedBy: [] };
   send(paxos, state.voters, acceptFor(vote, state.decidedUpTo));
   armPhaseTimeout(paxos);
 }
@@ -122,10 +122,10 @@ export function onAccepted(
   const { slot, proposal } = proposer;
   if (!proposal || !acknowledgesSlot(answer, slot)) return;
   if (!rules.mayCountAccepted(proposer.ballot, answer.ballot)) return;
-  if (proposal.acceptors.includes(from)) return;
+  if (proposal.acceptedBy.includes(from)) return;
 
-  proposal.acceptors.push(from);
-  if (proposal.acceptors.length < rules.classicQuorum(state.voters.length)) return;
+  proposal.acceptedBy.push(from);
+  if (proposal.acceptedBy.length < rules.classicQuorum(state.voters.length)) return;
   const { vote } = proposal;
   note(paxos, { note: 'chosen', slot, ballot: answer.ballot, value: summarizeValue(vote.value) });
   send(paxos, otherVoters(state), { type: 'Decided', votes: [vote], decidedUpTo: slot });

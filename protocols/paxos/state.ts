@@ -33,7 +33,7 @@ export interface PromiseReport {
 /** A value that was proposed in phase 2, and the distinct acceptors that have accepted it. */
 export interface Proposal {
   readonly vote: Vote;
-  readonly acceptors: ReplicaId[];
+  readonly acceptedBy: ReplicaId[];
 }
 
 export interface LeaderProposal extends Proposal {

@@ -117,11 +117,11 @@ function roleOf(state: Readonly<PaxosState>): 'leader' | 'candidate' | 'follower
 
 /** The replicas that support this replica's ballot in its current phase: by pre-vote, promise or acceptance. */
 function supportersOf({ proposer, multiProposer }: Readonly<PaxosState>): ReplicaId[] {
-  if (proposer) return [...(proposer.proposal?.acceptors ?? proposer.promiseReports.keys())];
+  if (proposer) return [...(proposer.proposal?.acceptedBy ?? proposer.promiseReports.keys())];
   if (!multiProposer) return [];
   if (multiProposer.phase === 'preparing') return [...multiProposer.promiseReports.keys()];
   return [
-    ...(multiProposer.proposals.get(multiProposer.slot)?.acceptors ?? multiProposer.responders),
+    ...(multiProposer.proposals.get(multiProposer.slot)?.acceptedBy ?? multiProposer.responders),
   ];
 }
 

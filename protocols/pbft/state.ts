@@ -61,7 +61,7 @@ export interface EarlyPrePrepare {
   readonly batch: Batch;
 }
 
-/** A slot that is executed but not committed: the service includes it, `executed` and `index` do not. */
+/** A slot that is executed but not committed: the service includes it, `executed` and `executedCount` do not. */
 export interface TentativeSlot {
   readonly n: number;
   readonly digest: string;

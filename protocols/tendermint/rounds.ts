@@ -356,14 +356,14 @@ export function onDecision(tm: Tendermint, decision: Decision): boolean {
 }
 
 function recordDecision(tm: Tendermint, decision: Decision): void {
-  const { height, digest } = decidedValueOf(decision);
+  const { height, digest } = decidedProposalIdOf(decision);
   tm.state.decisions.set(height, decision);
   storeBatch(tm, height, digest, decision.batch);
   storeDecision(tm, height, decision);
 }
 
 /** The value that a decision is for, and where it was decided. */
-export function decidedValueOf(decision: Decision): {
+export function decidedProposalIdOf(decision: Decision): {
   height: number;
   round: number;
   digest: string;
@@ -380,7 +380,7 @@ export function executeReady(tm: Tendermint): void {
   while (state.stopReason === null && rules.isInWindow(state.executed + 1, state)) {
     const decision = state.decisions.get(state.executed + 1);
     if (!decision) return;
-    const { digest } = decidedValueOf(decision);
+    const { digest } = decidedProposalIdOf(decision);
     state.currentHeight.decidingPrecommits = decision.precommits;
     state.currentHeight.batches.set(digest, decision.batch);
     executeSlot(tm, digest, decision.batch);

@@ -8,7 +8,7 @@ import type { WebSocket } from 'ws';
 export const outboxLimits = {
   /** Queued bytes per sender. An honest tab has at most 48 KiB of frames in flight to a peer, and a few signals. */
   senderBytesMax: 256 * 1_024,
-  /** The quota for all senders together, against Sybil floods. It is three times the signals of a full room. */
+  /** The limit on queued bytes from all senders, against Sybil floods: three times the signals of a full room. */
   forwardedBytesMax: 4 * 1_048_576,
   /**
    * A separate quota for the hall, large enough for one frame per guest. Each guest can always queue one frame, so a

@@ -2,8 +2,8 @@ import { momentQuery } from '#signaling/rules/moment-query.ts';
 import type { LayoutLoad } from './$types';
 
 /**
- * Reloads all routes except the moment page without `momentQuery`, because that query lets a third-party opener keep a
- * handle to this tab.
+ * Removes `momentQuery` from the URL by a reload, on every route except the moment page. That query lets a third-party
+ * opener keep a handle to this tab.
  */
 export const load: LayoutLoad = async ({ route, url }) => {
   if (location.search !== momentQuery || route.id === '/moment/[at]') return;

@@ -28,7 +28,7 @@ export interface SyntaxPath {
 }
 
 /** The functions of `contract/display/events.ts` whose texts are parts of a sentence. */
-const sayers = new Set(['event', 'count', 'flag', 'optional', 'replicas']);
+const sayers = new Set(['event', 'countField', 'booleanField', 'optionalField', 'replicasField']);
 const eventLabels = new Set(['rule', 'activity', 'groupLabel']);
 
 export function isWordingNode({ node, parent, hub }: SyntaxPath): boolean {

@@ -18,7 +18,7 @@ import { benOrLie } from './lie-ids.ts';
 import { scenarios } from './scenarios.ts';
 
 export const benOrHarness = harnessOf<BenOrMessage, BenOrState, BenOrNote>(benOr, {
-  fetchMessages: ['STATUS'],
+  fetchMessageNames: ['STATUS'],
   deepStates,
   bugs,
   variants,

@@ -17,7 +17,7 @@ import { scenarios } from './scenarios.ts';
 import { coinLie } from './lie-ids.ts';
 
 export const coinHarness = harnessOf<CoinMessage, CoinState, CoinNote>(commonCoin, {
-  fetchMessages: ['AGAIN'],
+  fetchMessageNames: ['AGAIN'],
   deepStates,
   bugs,
   scenarios,

@@ -17,8 +17,8 @@ import { badgerLie } from './lie-ids.ts';
 
 export const badgerHarness = harnessOf(honeyBadger, {
   create: (context, snapshots) => createReplica(context, rules, checkpointSetting(snapshots)),
-  proposalMessages: ['VAL'],
-  fetchMessages: ['FETCH', 'FETCH-BATCH', 'FETCH-DECIDED'],
+  proposalMessageNames: ['VAL'],
+  fetchMessageNames: ['FETCH', 'FETCH-BATCH', 'FETCH-DECIDED'],
   deepStates,
   replyMatchRules: [chunkReplyRule],
   bugs,

@@ -57,8 +57,8 @@ function variantHarness(
 ): HotStuffHarness {
   return harnessOf(protocol, {
     create: (context, snapshots) => createReplica(context, rules, checkpointOptions(snapshots)),
-    proposalMessages: ['PROPOSAL'],
-    fetchMessages: ['FETCH', 'FETCH-STATE'],
+    proposalMessageNames: ['PROPOSAL'],
+    fetchMessageNames: ['FETCH', 'FETCH-STATE'],
     deepStates,
     replyMatchRules,
     bugs,

@@ -25,8 +25,8 @@ export function paxosHarness(protocol: PaxosProtocol) {
     create: (context, snapshots) =>
       createReplica(context, settingOf(name, context), withCompaction(rules, snapshots)),
     messageNames: [...messageTypesIn(messageSchema), 'Heartbeat', 'HeartbeatResponse'],
-    proposalMessages: ['Accept', 'Propose'],
-    fetchMessages: ['Fetch'],
+    proposalMessageNames: ['Accept', 'Propose'],
+    fetchMessageNames: ['Fetch'],
     replyMatchRules,
     deepStates: deepStatesOf(name),
     bugs: bugsOf(name),

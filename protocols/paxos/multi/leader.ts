@@ -114,12 +114,12 @@ function resendOverdueSlots(paxos: Paxos, leader: MultiProposer): void {
  * be in flight, and a copy would only delay it.
  */
 function resendIfLost(paxos: Paxos, leader: MultiProposer, proposal: LeaderProposal): void {
-  const { vote, acceptors, sentInRound } = proposal;
+  const { vote, acceptedBy, sentInRound } = proposal;
   const resentInRound = (proposal.resentInRound ??= new Map<ReplicaId, number>());
   const hasAnsweredLater = (id: ReplicaId): boolean =>
     (leader.ackedRounds.get(id) ?? 0) > (resentInRound.get(id) ?? sentInRound);
   const targets = paxos.state.voters.filter(
-    (id) => !acceptors.includes(id) && hasAnsweredLater(id),
+    (id) => !acceptedBy.includes(id) && hasAnsweredLater(id),
   );
   if (targets.length === 0) return;
   for (const id of targets) resentInRound.set(id, leader.round);

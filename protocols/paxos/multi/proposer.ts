@@ -128,7 +128,7 @@ export function propose(
     send(paxos, state.voters, buildAccept(paxos, leader, slot, batch));
     for (const value of batch) {
       const vote = { slot, ballot, step, value };
-      leader.proposals.set(slot, { vote, acceptors: [], sentInRound: leader.round });
+      leader.proposals.set(slot, { vote, acceptedBy: [], sentInRound: leader.round });
       leader.lastSlot = Math.max(leader.lastSlot, slot);
       slot++;
     }
@@ -205,9 +205,9 @@ function countAcceptances(
     const slot = answer.slot + i;
     const proposal = leader.proposals.get(slot);
     if (!proposal || state.decisions.has(slot)) continue;
-    if (proposal.acceptors.includes(from)) continue;
-    proposal.acceptors.push(from);
-    if (proposal.acceptors.length >= quorum) chosen.push(proposal.vote);
+    if (proposal.acceptedBy.includes(from)) continue;
+    proposal.acceptedBy.push(from);
+    if (proposal.acceptedBy.length >= quorum) chosen.push(proposal.vote);
   }
   return chosen;
 }

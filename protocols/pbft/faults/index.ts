@@ -18,8 +18,8 @@ import { pbftLie } from './lie-ids.ts';
 
 export const pbftHarness = harnessOf(pbft, {
   create: (context, snapshots) => createReplica(context, rules, checkpointSetting(snapshots)),
-  proposalMessages: ['PRE-PREPARE', 'NEW-VIEW'],
-  fetchMessages: ['FETCH', 'FETCH-BATCH', 'FETCH-DECIDED'],
+  proposalMessageNames: ['PRE-PREPARE', 'NEW-VIEW'],
+  fetchMessageNames: ['FETCH', 'FETCH-BATCH', 'FETCH-DECIDED'],
   deepStates,
   replyMatchRules: [chunkReplyRule],
   bugs,

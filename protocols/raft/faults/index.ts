@@ -18,8 +18,8 @@ export const raftHarness = harnessOf(raft, {
   create: (context, snapshots) => createReplica(context, withSnapshotInterval(rules, snapshots)),
   // Screens and scripts name pre-votes separately, although they travel as RequestVote.
   messageNames: [...messageTypesIn(messageSchema), 'PreVote', 'PreVoteResponse'],
-  proposalMessages: ['AppendEntries'],
-  fetchMessages: ['InstallSnapshot'],
+  proposalMessageNames: ['AppendEntries'],
+  fetchMessageNames: ['InstallSnapshot'],
   deepStates,
   replyMatchRules,
   bugs,

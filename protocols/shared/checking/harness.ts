@@ -54,9 +54,9 @@ export interface TestHarness<M, S, N> {
   /** The names of all the protocol's messages, for network faults that filter by name. */
   readonly messageNames: readonly string[];
   /** The names of the messages that request missing data. Only a timer may resend them, never a reply. */
-  readonly fetchMessages: readonly string[];
+  readonly fetchMessageNames: readonly string[];
   /** The names of the messages that propose a value and begin a phase of votes. */
-  readonly proposalMessages: readonly string[];
+  readonly proposalMessageNames: readonly string[];
   /** The fields that a reply must echo from its request: rounds, offsets and nonces. */
   readonly replyMatchRules: readonly ReplyMatchRule<NoInfer<M>>[];
   readonly deepStates: readonly DeepState<S, N>[];
@@ -149,8 +149,8 @@ export function harnessOf<M, S, N>(
     protocol,
     create: (context) => protocol.create(context),
     messageNames: messageTypesIn(protocol.message),
-    fetchMessages: [],
-    proposalMessages: [],
+    fetchMessageNames: [],
+    proposalMessageNames: [],
     replyMatchRules: [],
     deepStates: [],
     bugs: [],

@@ -80,7 +80,7 @@ export const partSchema: v.GenericSchema<unknown, CatchUpPart> = v.strictObject(
   commit: integerSchema,
 });
 
-/** Starts a copy of the log of `from`. Both logs must match up to `after`, as they do up to the commit index. */
+/** Starts a copy of the log of `from`. Both logs must match up to `baseIndex`, as they do up to the commit index. */
 export function beginCopy(from: ReplicaId, baseIndex: number): LogCopy {
   return {
     from,

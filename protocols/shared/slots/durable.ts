@@ -76,7 +76,7 @@ const stableCheckpointSchema = v.strictObject({
 
 export interface StoredSlotState {
   readonly stableCheckpoint: CheckpointProof | null;
-  /** The chunks of the state at `stable`. */
+  /** The chunks of the state at `stableCheckpoint`. */
   readonly chunks: readonly string[];
   readonly ownCheckpoints: readonly Checkpoint[];
   /** The reason why the replica had stopped signing before it crashed; `null` if it had not. */

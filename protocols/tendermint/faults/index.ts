@@ -18,8 +18,8 @@ import { tendermintLie } from './lie-ids.ts';
 
 export const tendermintHarness = harnessOf(tendermint, {
   create: (context, snapshots) => createReplica(context, rules, checkpointSetting(snapshots)),
-  proposalMessages: ['PROPOSAL'],
-  fetchMessages: ['FETCH', 'FETCH-BATCH', 'FETCH-DECIDED'],
+  proposalMessageNames: ['PROPOSAL'],
+  fetchMessageNames: ['FETCH', 'FETCH-BATCH', 'FETCH-DECIDED'],
   deepStates,
   replyMatchRules: [chunkReplyRule],
   bugs,

@@ -9,7 +9,7 @@ import { quorumOf, weakQuorumOf } from '#protocols/shared/slots/setting.ts';
 import { differsFromFirst, SlotInvariants } from '#protocols/shared/slots/faults.ts';
 import type { TendermintNote } from '../events.ts';
 import type { RoundStatement, Prevote, TendermintMessage } from '../messages.ts';
-import { decidedValueOf } from '../rounds.ts';
+import { decidedProposalIdOf } from '../rounds.ts';
 import { isCertificate, isInWindow, isProven, keepsRound } from '../rules.ts';
 import {
   type Height,
@@ -176,7 +176,7 @@ export class ClusterInvariants implements Checker<
       if (!decision) continue;
       if (!isCertificate(decision.precommits, setting))
         this.#violations.fail('TM11', `${self} decided height ${n} without a quorum`);
-      const decided = decidedValueOf(decision);
+      const decided = decidedProposalIdOf(decision);
       const record = this.#recordOf(n);
       if (record.earliestDecision && record.earliestDecision.digest !== decided.digest)
         this.#violations.fail('TMI1', `two values are decided in height ${n}`);

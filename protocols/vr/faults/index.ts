@@ -15,8 +15,8 @@ import { scenarios } from './scenarios.ts';
 
 export const vrHarness = harnessOf(vr, {
   create: (context, snapshots) => createReplica(context, withSnapshotInterval(rules, snapshots)),
-  proposalMessages: ['Prepare', 'StartView'],
-  fetchMessages: ['GetState', 'Recovery'],
+  proposalMessageNames: ['Prepare', 'StartView'],
+  fetchMessageNames: ['GetState', 'Recovery'],
   deepStates,
   replyMatchRules,
   bugs,

@@ -14,8 +14,8 @@ import { scenarios } from './scenarios.ts';
 
 export const zabHarness = harnessOf(zab, {
   create: (context, snapshots) => createReplica(context, withSnapshotInterval(rules, snapshots)),
-  proposalMessages: ['Propose', 'NewLeader'],
-  fetchMessages: ['GetHistory'],
+  proposalMessageNames: ['Propose', 'NewLeader'],
+  fetchMessageNames: ['GetHistory'],
   deepStates,
   replyMatchRules,
   bugs,

@@ -1,4 +1,4 @@
-/** Statements of HotStuff for tests of forensics, with signatures that `isSigned` of a test's verification accepts. */
+/** Statements of HotStuff for tests of forensics, with signatures that a test's `hasValidSignature` accepts. */
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import type { Proposal, Timeout, Vote } from '#protocols/hotstuff/messages.ts';
 import { signedBy, digest } from '../pbft/forensic-statements.ts';

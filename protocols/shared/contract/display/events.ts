@@ -256,7 +256,7 @@ export interface EventTable<N> {
   readonly schema: v.GenericSchema<unknown, N>;
   /** Builds the line that the event list shows for `note`; `null` if the event is not shown. */
   describe(note: N, context: EventContext): EventSentence | null;
-  /** Whether the event comes with every decision or is not shown: screens need only a sample of these. */
+  /** True for events that occur with every decision, and for hidden events. Screens need only a sample of these. */
   isRoutine(note: N): boolean;
 }
 
@@ -271,34 +271,39 @@ function noteSchemasOf(kinds: EventKinds) {
   });
 }
 
+/** Puts the fields of `note` into words. */
+function formatterOf<K extends EventKinds>(
+  kinds: K,
+  note: NoteOf<K>,
+  { who, nameOf, waited }: EventContext,
+) {
+  const { fields } = kinds[note.note] as EventKind<EventFields>;
+  const format = (name: string): Phrase => {
+    if (name === 'who') return nameOf(who);
+    if (name === 'waited') return waited;
+    const field = fields[name];
+    return field ? field.format(note[name as keyof typeof note], nameOf, fill) : `{${name}}`;
+  };
+  const fill = (wording: string): string =>
+    wording.replace(placeholderPattern, (_, part: string | undefined, name: string) => {
+      if (part === undefined) return format(name) ?? '';
+      const isComplete = [...part.matchAll(placeholderPattern)].every(([, , fieldName]) =>
+        format(fieldName ?? ''),
+      );
+      return isComplete ? fill(part) : '';
+    });
+  return { fill, isShown: Object.keys(fields).every((name) => format(name) !== null) };
+}
+
+/** Builds a protocol's event schema and sentences from its `kinds`. `reasons` is keyed by `note` or by `note reason`. */
 export function eventTable<K extends EventKinds>(
   kinds: K,
   reasons: Readonly<Partial<Record<string, Rationale>>> = {},
 ): EventTable<NoteOf<K>> {
-  /** Puts the fields of `note` into words. */
-  function formatterOf(note: NoteOf<K>, { who, nameOf, waited }: EventContext) {
-    const { fields } = kinds[note.note] as EventKind<EventFields>;
-    const format = (name: string): Phrase => {
-      if (name === 'who') return nameOf(who);
-      if (name === 'waited') return waited;
-      const field = fields[name];
-      return field ? field.format(note[name as keyof typeof note], nameOf, fill) : `{${name}}`;
-    };
-    const fill = (wording: string): string =>
-      wording.replace(placeholderPattern, (_, part: string | undefined, name: string) => {
-        if (part === undefined) return format(name) ?? '';
-        const isComplete = [...part.matchAll(placeholderPattern)].every(([, , fieldName]) =>
-          format(fieldName ?? ''),
-        );
-        return isComplete ? fill(part) : '';
-      });
-    return { fill, isShown: Object.keys(fields).every((name) => format(name) !== null) };
-  }
-
   function describe(note: NoteOf<K>, context: EventContext): EventSentence | null {
     const kind = kinds[note.note] as EventKind<EventFields>;
     const { tone, sentence, dedupeFields, decisionFields } = kind;
-    const { fill, isShown } = formatterOf(note, context);
+    const { fill, isShown } = formatterOf(kinds, note, context);
     if (sentence === null || !isShown) return null;
     const valueOf = (name: string): unknown => note[name as keyof typeof note];
     const keyOf = (names: readonly string[]): string =>
@@ -326,7 +331,7 @@ export function eventTable<K extends EventKinds>(
       ledTerm: kind.ledTermField === undefined ? null : Number(valueOf(kind.ledTermField)),
       grouping: {
         replicaName: context.nameOf(context.who),
-        actionText: fillPhrase(action, formatterOf(note, { ...context, waited: '' }).fill),
+        actionText: fillPhrase(action, formatterOf(kinds, note, { ...context, waited: '' }).fill),
         activity: textFor(kind.activity),
         groupLabel: textFor(kind.groupLabel),
       },
@@ -341,7 +346,7 @@ export function eventTable<K extends EventKinds>(
       return (
         decisionFields !== undefined ||
         sentence === null ||
-        !formatterOf(note, emptyContext).isShown
+        !formatterOf(kinds, note, emptyContext).isShown
       );
     },
   };

@@ -54,7 +54,7 @@ type AppliedNote = NoteOf<{ repeated: typeof repeated; epochEnded: typeof epochE
 
 /** The parts of a replica that are needed to apply a request. */
 interface ExecutingReplica {
-  /** `index` is the number of commands executed so far. */
+  /** `executedCount` is the number of commands executed so far. */
   readonly state: { executedCount: number };
   readonly context: { readonly service: Service };
   readonly effects: { push(effect: Effect<never, AppliedNote>): unknown };

@@ -273,7 +273,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     });
   }
 
-  /** Leaves a room whose facilitators are gone for a new one, and invites its people. */
+  /** Moves to a new room because this room's facilitators are gone, and invites this room's people there. */
   async openNewRoom(): Promise<void> {
     const connection = this.#connection;
     const [handle] = this.#rooms;

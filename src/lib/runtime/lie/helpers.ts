@@ -29,7 +29,7 @@ const noEvent = { type: 'timeout', timer: '' } as const;
 
 /**
  * Returns a conflicting version of the proposal `value`. It reuses the protocol's built-in equivocation: the first lie
- * that needs a leader, or else the lie `harness.cards[0]`. That lie runs for one step, in which the replica sends the
+ * that needs a leader, or else its first featured lie. That lie runs for one step, in which the replica sends the
  * proposal to a victim. The result is the version that the victim would get.
  */
 function secondProposal(value: unknown, harness: AnyHarness, liar: AnyLiarContext): unknown {

@@ -6,7 +6,7 @@ import type { TracedCause, TracedEffect, TraceEvent } from '#runtime/host/trace.
 
 type Effect = TracedEffect<unknown, unknown>;
 
-/** Shortens ids: `r0` for replica 0, `c1.2` for client number 2, which is in seat 1. */
+/** Shortens ids: `r0` for replica 0, `c1.2` for the second client created in the run, which is in seat 1. */
 export function shortenSimulatedIds(text: string): string {
   return text
     .replace(/c000([0-9a-f]{28})\/([0-9a-f]{8})/g, (_, seat: string, incarnation: string) => {

@@ -39,7 +39,7 @@ export function* decideTransfer<Output = never>(
   return rules.standingDecision(decodeTransferRecord(value), wanted);
 }
 
-/** Applies `decision` and removes the hold (SH11). Returns a later state of the account; `null` if damaged. */
+/** Applies `decision` and removes the hold (SH11). Returns the account without it; `null` if its data is damaged. */
 export function* settleHold(
   number: number,
   held: Account,

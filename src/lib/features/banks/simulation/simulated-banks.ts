@@ -40,7 +40,7 @@ export interface SimulatedBanksOptions {
 }
 
 const linkTicks = 10;
-/** An unused client number, under which the monitor's timers run in the first cluster. It belongs to neither bank. */
+/** The monitor belongs to neither bank. Its timers run in the first cluster, under this unused client number. */
 const monitorClient = 1_000;
 
 /** The number of an account's client in its bank, and of its machine if it has one. */

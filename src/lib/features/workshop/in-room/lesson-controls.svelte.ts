@@ -48,7 +48,7 @@ export class LessonControls {
   #announcedAt = -Infinity;
   #lastId: number;
 
-  /** @param changed shows a change of the workshop at once */
+  /** @param changed a callback that refreshes the screen after the workshop's state has changed */
   constructor(handle: WorkshopRoom, changed: () => void) {
     const { clock, storage } = handle.room;
     this.#handle = handle;

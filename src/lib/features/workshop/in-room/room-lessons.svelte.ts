@@ -390,7 +390,7 @@ export class RoomLessons implements LessonActions {
     if (room.isFacilitator) this.#showHall(view, topScores);
   }
 
-  /** Shows the lesson or its summary in the hall. `lesson` holds only public data, so no secret role leaks. */
+  /** Shows the hall the lesson or the workshop's summary. `lesson` holds only public data, so no secret role leaks. */
   #showHall(lesson: PublicLessonView | null, topScores: TopScores | null): void {
     const isOver = this.workshop?.run === null && !lesson;
     const verdicts = this.past.map(verdictSummaryOf);

@@ -38,7 +38,7 @@ const written = new Set([
 /** Ids of members and of their clients, keys, digests and signatures. */
 const digits = /^[0-9a-f]{32,512}(?:\/[0-9a-f]{1,32})?$/;
 
-/** The field names and words that one protocol declares. The anonymizer keeps only these texts. */
+/** The field names and words that one protocol declares. The anonymizer leaves them unchanged. */
 interface Vocabulary {
   /** Its field names, each with the words that the field may hold. */
   readonly fields: ReadonlyMap<string, ReadonlySet<unknown>>;

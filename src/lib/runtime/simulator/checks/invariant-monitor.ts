@@ -43,12 +43,12 @@ export class InvariantMonitor {
 
   constructor(
     checker: Checker<unknown, unknown, unknown> | null,
-    { milestoneOf, fetchMessages, replyMatchRules, deepStates }: AnyHarness,
+    { milestoneOf, fetchMessageNames, replyMatchRules, deepStates }: AnyHarness,
     rights: InitialRights,
   ) {
     this.#checker = checker;
     this.#milestoneOf = milestoneOf;
-    this.#questions = new RequestLoopCheck(fetchMessages);
+    this.#questions = new RequestLoopCheck(fetchMessageNames);
     this.#replies = new ReplyMatchesRequestCheck(replyMatchRules);
     this.#rights = new RightsCheck(rights);
     this.#unreached = deepStates;

@@ -84,7 +84,7 @@ export class ClientMachine {
     return id;
   }
 
-  /** Reads `key` without a log entry, in one of the protocol's `reads` modes. Answered like a command. */
+  /** Reads `key` without a log entry, in one of the protocol's `readModes`. Answered like a command. */
   query(key: string, read: ReadMode): number {
     const id = this.#nextId++;
     this.#post({ type: 'query', id, key, read });

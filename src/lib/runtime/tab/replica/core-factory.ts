@@ -4,7 +4,7 @@ import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import { Service } from '#protocols/shared/contract/service/service.ts';
 import type { StoreSnapshot } from '#protocols/shared/contract/service/state-machine.ts';
 import type { Sandbox } from '#protocols/shared/contract/sandbox.ts';
-import type { FileWatcher } from '#protocols/own/room-replica.ts';
+import type { AuthorOutput } from '#protocols/own/room-replica.ts';
 import { isBuiltIn, protocolNamed } from '#protocols/registry.ts';
 import type { AnyReplica } from './switchable-replica.ts';
 import type { EpochConfig } from '../worker-messages.ts';
@@ -24,7 +24,7 @@ export interface ReplicaCoreSpec {
 }
 
 /** Where a student's file runs. This module also runs in pages, so it loads no sandbox itself. */
-export interface StudentFileEnvironment extends FileWatcher {
+export interface StudentFileEnvironment extends AuthorOutput {
   readonly sandbox: () => Promise<Sandbox>;
   /** Loads other code; a plain `import()` if absent. */
   readonly load?: Platform['load'];

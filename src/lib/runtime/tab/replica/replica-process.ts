@@ -96,7 +96,7 @@ export interface InspectedReplica {
   readonly id: MemberId;
   readonly cluster: string;
   readonly summary: ReplicaSummary;
-  /** The value of `Service.executedAt`. It can differ from `commitIndex`, which may count slots or blocks. */
+  /** The value of `Service.lastExecutedIndex`. It can differ from `commitIndex`, which may count slots or blocks. */
   readonly executedAt: number;
   /** Reads `key` from the replica's store; returns `null` if the key does not exist. */
   readonly read: (key: string) => string | null;

@@ -25,7 +25,7 @@ export function findRuleText(readmes: readonly string[], rule: string): string {
   return readmes.flatMap(rulesIn).find(({ id }) => id === rule)?.text ?? '';
 }
 
-/** Returns the README's rules that match `ids`. Those listed in `first` come before the others. */
+/** Returns the README's rules that match `idPattern`. Those listed in `keyRuleIds` come before the others. */
 export function selectReadmeRules(
   readme: string,
   { idPattern, keyRuleIds }: RuleSelection,

@@ -41,7 +41,10 @@ const boundsOf = ({ heartbeat, electionMin, electionMax }: RunTiming) => ({
 });
 /** The number of election timeouts that the judge samples before it checks their spread. */
 export const timeoutsForSpread = 24;
-/** After this many identical election timeouts, a file counts as not randomizing them, even if it counts in ticks. */
+/**
+ * After this many identical election timeouts, a file counts as not randomizing them, even if it measures time in whole
+ * heartbeats.
+ */
 const equalTimeouts = { first: 5, later: 8 } as const;
 
 /** An event after which a replica should restart its election timer. */

@@ -21,7 +21,7 @@
   import Scoreboard from './Scoreboard.svelte';
   import ReplicaTriangle from './ReplicaTriangle.svelte';
 
-  /** The FLP impossibility result as a game. It also shows how a random coin (Ben-Or) circumvents the result. */
+  /** The impossibility result of Fischer, Lynch and Paterson as a game, and how a coin (Ben-Or) circumvents it. */
   const coins: readonly CoinMode[] = ['off', 'on'];
   const flip = () => (Math.random() < 0.5 ? 0 : 1);
   const movesOf = ({ phases }: NetworkGameState) => phases.flatMap(({ moves }) => moves);

@@ -229,7 +229,10 @@ export class LessonRunner {
     });
   }
 
-  /** Starts the countdown that closes the vote after `lessonTimeoutsMs.vote`. A second call does not restart it. */
+  /**
+   * Starts the countdown that closes the vote after `lessonTimeoutsMs.vote`. A freeze pauses it, and a second call does
+   * not restart it.
+   */
   startCountdown(): void {
     if (this.run.phase === 'ask') this.#closesAt ??= this.#elapsed + lessonTimeoutsMs.vote;
   }

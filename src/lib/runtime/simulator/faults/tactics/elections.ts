@@ -25,7 +25,7 @@ export function electionChurnTactic(context: TacticContext): void {
   const lasts = random.pick([15, 30, 60, 120]);
   const gap = random.pick([1, 8, 14, 14]);
   const crashPerMille = random.pick([0, 0, 200, 500]);
-  const { proposalMessages } = simulation.options.harness;
+  const { proposalMessageNames } = simulation.options.harness;
   context.repeat(0, (at) => {
     const end = at + 20 + gap * (machines.length - 2) + random.exponential(lasts);
     const deposed = random.chance(800) ? context.leaders().slice(0, 1) : [];
@@ -49,7 +49,7 @@ export function electionChurnTactic(context: TacticContext): void {
         at: begin,
         from,
         to,
-        messages: [...proposalMessages],
+        messages: [...proposalMessageNames],
         ticks: end - begin,
       });
     }

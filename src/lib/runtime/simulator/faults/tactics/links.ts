@@ -50,15 +50,15 @@ export function minorityLockTactic(context: TacticContext): void {
   const { random, timeout, machines, planner, simulation } = context;
   const { harness, world } = simulation.options;
   const messageNames = enabledMessageNames(harness, world.switches);
-  const { proposalMessages } = harness;
-  const votes = messageNames.filter((name) => !proposalMessages.includes(name));
+  const { proposalMessageNames } = harness;
+  const votes = messageNames.filter((name) => !proposalMessageNames.includes(name));
   const all = [...machines];
   const hitPerMille = random.pick([500, 800, 950]);
   let readyAt = 0;
   let lockHolders: number[] = [];
   context.onSend(({ name }, proposer) => {
     const at = simulation.queue.now + 1;
-    if (at < readyAt || !proposalMessages.includes(name)) return;
+    if (at < readyAt || !proposalMessageNames.includes(name)) return;
     readyAt = at + timeout / 10;
     planner.add({ type: 'unfilter', at });
     const last = lockHolders;
@@ -73,7 +73,7 @@ export function minorityLockTactic(context: TacticContext): void {
     lockHolders = context.dispensable([...order].filter((machine) => !excluded.includes(machine)));
     const block = { type: 'block', at, ticks: random.between(timeout, 4 * timeout) } as const;
     if (random.chance(850))
-      planner.add({ ...block, from: all, to: excluded, messages: [...proposalMessages] });
+      planner.add({ ...block, from: all, to: excluded, messages: [...proposalMessageNames] });
     planner.add({ ...block, from: lockHolders, to: all, messages: votes });
   });
 }

@@ -107,7 +107,7 @@ export function usableTactics(tactics: readonly TacticName[], run: Run): TacticN
 }
 
 function isUseful(tactic: TacticName, { harness, switches, isHealed }: Run): boolean {
-  const { protocol, timing, proposalMessages, behaviours } = harness;
+  const { protocol, timing, proposalMessageNames, behaviours } = harness;
   if (tactic === 'versatile') return behaviours.length > 0;
   if (timing === 'synchronous') return tactic === 'lag' || tactic === 'quiet';
   switch (tactic) {
@@ -116,7 +116,7 @@ function isUseful(tactic: TacticName, { harness, switches, isHealed }: Run): boo
     case 'lease':
       return protocol.readModes(switches).includes('lease');
     case 'witness':
-      return protocol.signed && proposalMessages.length > 0;
+      return protocol.signed && proposalMessageNames.length > 0;
     case 'haste':
     case 'churn':
       // Timeouts that double after each early expiry would grow far beyond the length of the run.

@@ -28,7 +28,7 @@ import { linkPathLabels } from '../link-text.ts';
 import { describeClockChange, describeDiskChange } from '../seat-text.ts';
 import { describeLagChange } from '../slowness.ts';
 
-/** The debounce time for logging changes of a replica's link delay or loss, in ms. */
+/** After logging a change of a replica's link delay or loss, further changes are skipped for this long, in ms. */
 const oneChangeMs = 1_000;
 
 const conditions: Readonly<Record<ReplicaCondition, string | null>> = {

@@ -8,13 +8,14 @@ import { FaultyMesh } from '#runtime/mesh/faults.ts';
 import { MemberReplicaControls } from '#runtime/room/member-replica-controls.ts';
 import { MemberStorage } from '#runtime/room/seats/member-storage.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
-import { tabStorage } from '#runtime/tab/storage/site-data.ts';
-import { browserPagePlatform } from '#runtime/platform/browser.ts';
 import { FakeMeshTransport } from '../mesh/fake-mesh-transport.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
 import { present } from '../../setup/present.ts';
+import { memoryStorage } from './memory-storage.ts';
 
+const tabStorage = memoryStorage();
+const platform = { tabStorage, browserStorage: memoryStorage() };
 const code = 'AAAAAA';
 const self = r(0);
 const ana = r(1);
@@ -30,7 +31,7 @@ function tab() {
   const seat = { id: self, get: vi.fn(), put: vi.fn() };
   const session = {
     id: self,
-    storage: new MemberStorage({ platform: browserPagePlatform, seat, code }),
+    storage: new MemberStorage({ platform, seat, code }),
     mesh,
     run,
     roomConfig: { lies: true },

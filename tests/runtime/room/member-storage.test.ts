@@ -1,26 +1,11 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import type { Json } from '#protocols/shared/contract/replica.ts';
-import type { KeyValueStorage } from '#runtime/platform/platform.ts';
 import { MemberStorage } from '#runtime/room/seats/member-storage.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
+import { memoryStorage } from './memory-storage.ts';
 
-/** Refuses texts of more than 50 characters, as a full storage does. */
-function smallStorage(): KeyValueStorage {
-  const texts = new Map<string, string>();
-  return {
-    get: (key) => texts.get(key) ?? null,
-    set(key, text) {
-      if (text.length > 50) return false;
-      texts.set(key, text);
-      return true;
-    },
-    drop: (key) => void texts.delete(key),
-    keys: () => [...texts.keys()],
-  };
-}
-
-const newTab = () => ({ tabStorage: smallStorage(), browserStorage: smallStorage() });
+const newTab = () => ({ tabStorage: memoryStorage(50), browserStorage: memoryStorage(50) });
 
 function storageOf(member: number, platform = newTab(), code = 'AAAAAA'): MemberStorage {
   const disk = new Map<string, Json>();

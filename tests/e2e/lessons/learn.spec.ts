@@ -93,3 +93,9 @@ test('a chapter leads to its protocol, and that page to its scenarios and to a l
   await expect(steps).toContainText(['REPORT', 'PROPOSAL', 'DECIDED']);
   await expect(page.getByText('We know no system in production')).toBeVisible();
 });
+
+test('a preset of the comparison brings its own fault', async ({ page }) => {
+  await page.goto('/#/protocols');
+  await page.getByRole('link', { name: /^With and without consensus/ }).click();
+  await expect(page).toHaveURL(/#\/compare\/last-car\//);
+});

@@ -6,7 +6,7 @@ import { describeGoneBots } from '#ui/cluster/status/status-text.ts';
 import { lobbyPlacesOf } from '#ui/screens/lobby/lobby-places.ts';
 import { present } from '../../setup/present.ts';
 import type { Person } from '../person.ts';
-import { press, writeKey } from './helpers/actions.ts';
+import { press, requestEpoch, writeKey } from './helpers/actions.ts';
 import {
   epochOn,
   sessionOf,
@@ -51,6 +51,27 @@ test('a latecomer gets the seat of a bot in the next epoch', () =>
     expect(seats).toEqual(['Ana', 'Ben', 'a bot', 'Cleo']);
     await expectOnScreens(room, [ana], ({ sessions }) => sessions.length, 2);
   }, twoWithBots));
+
+test.each(['raft', 'pbft', 'hotstuff'] as const)(
+  'under %s, bots that alone have the carried store hand it over before they go',
+  (protocol) =>
+    inRoom(
+      async (room, [ana]) => {
+        await writeKey(room, ana, 'before', 15_000);
+        await press(room, ana, 'Crash');
+        const latecomers = plainDevices(4).map((device) => room.invite(device));
+        await expectOnScreens(room, latecomers, epochOn, 1);
+        present(ana.screen).seatChoice.choose(false);
+        await room.pass(3_000);
+        requestEpoch(ana, { seats: latecomers.map((person) => sessionOf(person).id) });
+        await expectOnScreens(room, room.people, epochOn, 2);
+        await writeKey(room, ana, 'after', 15_000);
+        await expectOnScreens(room, latecomers, storeKeysOn, ['after', 'before']);
+        await expectOnScreens(room, [ana], ({ sessions }) => sessions.length, 1);
+      },
+      { protocol, people: plainDevices(1), bots: 3 },
+    ),
+);
 
 test.each([
   [

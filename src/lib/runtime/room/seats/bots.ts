@@ -14,6 +14,7 @@ import { MemberMultiplexer } from '#runtime/mesh/member-multiplexer.ts';
 import { botsMax, type RoomConfig } from '../config/room-config.ts';
 import type { RoomConfigUpdate } from '../config/config-store.ts';
 import { isSeatHeld } from '../entry/seat-claim.ts';
+import type { EpochRun } from '../epoch/epoch-run.ts';
 import { openConnectedMember, type ConnectedMember } from '../connected-member.ts';
 import type { TabLagReport } from '../messages.ts';
 import { createSeat, forgetSeat, hasBotSeat, openSeat, type Seat } from './seats.ts';
@@ -31,6 +32,8 @@ const checkEveryMs = 1_000;
 const takeOverAfterMs = 2_000;
 /** If a bot is still missing after this long, in ms, no tab has restarted it. */
 const goneAfterMs = 10_000;
+/** If the carried store's download stalls for this long, in ms, the bots without a seat stay until the next epoch. */
+const handOverMsMax = 10_000;
 
 type ConfiguredBot = RoomConfig['bots'][number];
 
@@ -294,10 +297,24 @@ export class Bots {
       this.#proposeInputs();
     }
     if (event.type === 'roomConfig') this.#onRoomConfig(event);
-    // A new epoch removes the bots without a seat, except during lessons: the next step may need them.
-    if (event.type !== 'epoch' || this.#person?.session.presenter) return;
-    const { voters } = event.run.setting;
-    for (const id of this.#ids()) if (!voters.includes(id)) void this.remove(id);
+    if (event.type === 'epoch') void this.#removeUnseated(event.run);
+  }
+
+  /**
+   * Removes the bots that have no seat in a new epoch, except during lessons: the next step may need them. The bots may
+   * hold the only copies of the carried store, so they stay until the tab's person has one too.
+   */
+  async #removeUnseated(run: EpochRun): Promise<void> {
+    const session = this.#person?.session;
+    const unseated = this.#ids().filter((id) => !run.setting.voters.includes(id));
+    if (!session || session.presenter || unseated.length === 0) return;
+    const { carried } = run.genesis;
+    if (carried) {
+      const store = await session.baseStates.obtain(carried.state, { waitMs: handOverMsMax });
+      // A lesson or another epoch may have begun to count on the bots meanwhile.
+      if (!store || session.presenter || session.run !== run || session.roomConfig?.next) return;
+    }
+    for (const id of unseated) if (!run.membership.members.includes(id)) void this.remove(id);
   }
 
   #onRoomConfig({ roomConfig, before, policy }: RoomConfigUpdate): void {

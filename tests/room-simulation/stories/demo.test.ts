@@ -145,6 +145,11 @@ test('a stranger with the code gets no seat and no right, and a guessed or used 
     const refused = [elsewhere, loadTab(room, ana, 'guess'), loadTab(room, ana, 'Ben')];
     await expectOnScreens(room, refused, ({ tab }) => tab.invited?.state, 'unknown');
     expect(refused.map(({ place }) => place?.at)).toEqual(['home', 'home', 'home']);
+    const channel = present(present(ana.tab.page).platform.openChannel('synod-tabs'));
+    for (const ticket of ['guess', 'Ben'])
+      channel.postMessage({ type: 'entering', ticket, code, member: stranger.memberId });
+    await room.pass(3_000);
+    expect(seatsOn(ana)).toEqual(['Ana', 'Ben', 'Bot 1']);
     expect(sessionOf(ana).facilitators).toHaveLength(2);
   }));
 

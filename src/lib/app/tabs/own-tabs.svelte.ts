@@ -76,6 +76,8 @@ const fileAnswerMsMax = 700;
 const demoKey = 'synod-demo';
 const standInsKey = 'synod-demo-bots';
 const noPathKey = 'synod-demo-no-path';
+/** A fourth such list: the unused tickets for which any tab has given an invitation, each with its room's code. */
+const ticketsKey = 'synod-tickets';
 const listedMax = 32;
 
 export class OwnTabs {
@@ -199,6 +201,14 @@ export class OwnTabs {
     );
   }
 
+  /** Removes `entry` from a list, and returns whether it was there. */
+  #takeFromList(key: string, entry: string): boolean {
+    const list = this.#list(key);
+    if (!list.includes(entry)) return false;
+    this.#platform.browserStorage.set(key, list.filter((one) => one !== entry).join());
+    return true;
+  }
+
   #expect(ticket: string, host: SeatingHost | null, seat: ExpectedTab['seat']): void {
     this.#expected.set(ticket, { host, seat, state: 'coming', name: '', member: null });
   }
@@ -282,10 +292,15 @@ export class OwnTabs {
     this.#channel.send({ type: 'fileTaken', code: session.code });
   }
 
+  /** `null` for an unknown or used ticket. A ticket is valid until its tab has linked, so an earlier reload can reuse it. */
+  #awaitedTab(ticket: string): ExpectedTab | null {
+    const tab = this.#expected.get(ticket) ?? null;
+    return tab?.member && tab.host?.session.links.hasProvedKey(tab.member) ? null : tab;
+  }
+
   #answer(ticket: string): void {
-    const tab = this.#expected.get(ticket);
-    // Ignore unknown and used tickets. A ticket is valid until its tab has linked, so an earlier reload can reuse it.
-    if (!tab || (tab.host && tab.member && tab.host.session.links.hasProvedKey(tab.member))) return;
+    const tab = this.#awaitedTab(ticket);
+    if (!tab) return;
     if (tab.state === 'noPath') this.#channel.send({ type: 'noPath', ticket });
     else if (!tab.host) {
       const problem = this.#entryProblem;
@@ -294,6 +309,7 @@ export class OwnTabs {
       const { code, founder } = tab.host.session;
       tab.name ||= this.#freeName(tab.host);
       const address = roomHash({ code, founder }, this.#app.rendezvous.place);
+      this.#addToList(ticketsKey, [`${code} ${ticket}`]);
       this.#channel.send({ type: 'invitation', ticket, address, name: tab.name });
     }
   }
@@ -301,9 +317,11 @@ export class OwnTabs {
   #onEntering({ ticket, code, member }: Extract<OwnTabMessage, { type: 'entering' }>): void {
     const host = this.#host;
     if (host?.session.code !== code) return;
-    // Make the new member a deputy. Only the founder's tab can, and it does so even if a deputy opened the new tab.
-    void host.facilitatorActions.delegate(member);
-    const tab = this.#expected.get(ticket);
+    // Only the founder's tab can make a deputy, and it does so also if a deputy has issued the ticket (T1).
+    const isFounder = host.session.id === host.session.founder;
+    if (isFounder && this.#takeFromList(ticketsKey, `${code} ${ticket}`))
+      void host.facilitatorActions.delegate(member);
+    const tab = this.#awaitedTab(ticket);
     if (tab?.host !== host) return;
     tab.member = member;
     if (tab.seat !== 'first cluster')

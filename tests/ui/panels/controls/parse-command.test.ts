@@ -17,6 +17,18 @@ const command = (line: string, readModes = every) => {
 };
 
 describe('the command line', () => {
+  it.each([
+    ['lunch = soup', 'put lunch = soup'],
+    [' lunch=pea soup', 'put lunch = pea soup'],
+    ['cas lunch: soup → rice', 'cas lunch = soup -> rice'],
+  ])('reads “%s”, as the log shows it', (shown, typed) => {
+    expect(parseCommand(shown, every)).toEqual({ ok: true, command: command(typed) });
+  });
+
+  it('does not take a mistyped command for a key', () => {
+    expect(command('apend lunch = soup')).toMatch(/^Start with put/);
+  });
+
   it('reads the four operations', () => {
     expect(command('put colour = teal')).toEqual({ op: 'put', key: 'colour', value: 'teal' });
     expect(command('  GET colour ')).toEqual({ op: 'get', key: 'colour', read: 'log' });

@@ -43,15 +43,17 @@ export function commandHelpFor(line: string): string | undefined {
 
 /**
  * Parses a typed command, such as `cas colour = teal -> plum`, using the syntax in the command table. A `get` may end
- * with its read mode: `get colour by index`.
+ * with its read mode: `get colour by index`. The forms that the log shows work too, such as `lunch = soup`.
  * @param readModes the read modes that the room's protocol supports
  */
 export function parseCommand(line: string, readModes: readonly ServedReadMode[]): ParsedCommand {
   const [, name = '', rest = ''] = /^\s*(\S+)(?:\s+(.*\S))?\s*$/s.exec(line) ?? [];
   const op = storeOps.find((known) => known.toLowerCase() === name.toLowerCase());
+  if (!op && /^\s*[^\s=]+\s*=/.test(line)) return parseCommand(`put ${line}`, readModes);
   if (!op) return fail(`Start with ${alternatives.format(storeOps)}.`);
   if (op === 'get') return parseGet(rest, readModes);
-  const texts = fieldTexts(op, rest);
+  const { syntax, long } = commandSpecOf(op);
+  const texts = fieldTexts(syntax, rest) ?? fieldTexts(long, rest);
   return texts
     ? validateCommand(commandFromFields(op, texts))
     : fail(`Write it as: ${commandUsageOf(op)}`);
@@ -66,10 +68,10 @@ function parseGet(rest: string, readModes: readonly ServedReadMode[]): ParsedCom
 }
 
 /** Splits the operands into fields, at the first occurrence of each separator; `null` if a separator is missing. */
-function fieldTexts(op: StoreCommand['op'], operands: string): CommandFieldValues | null {
+function fieldTexts(template: string, operands: string): CommandFieldValues | null {
   const texts: Record<string, string> = {};
   let rest = operands;
-  for (const { name, after } of parseTemplate(commandSpecOf(op).syntax).fields) {
+  for (const { name, after } of parseTemplate(template).fields) {
     // A sign such as `=` needs no spaces around it, but a word does.
     const separator = /^ [^\w ]+ $/.test(after) ? after.trim() : after;
     const end = separator === '' ? rest.length : rest.indexOf(separator);

@@ -96,14 +96,16 @@ test(
     const note = ben.getByRole('status', { name: 'Blocked tabs' });
     await expect(note).toContainText('The browser blocked a tab');
     await expectSurvival(strict, ben);
+
+    // The bot still has its seat, and its note must not hide this one.
+    const closed = ben.getByRole('status', { name: 'Closed tabs' });
+    await expect(closed).toContainText(/Ana.? has left/);
     const opening = ben.context().waitForEvent('page');
     await note.getByRole('button', { name: 'Open in a tab' }).click();
     await waitForFirstCommit(await opening);
     await expect.poll(() => seatsOn(ben)).toEqual(['Ana', 'Ben', 'Eva']);
     await expect(note).toBeHidden();
 
-    const closed = ben.getByRole('status', { name: 'Closed tabs' });
-    await expect(closed).toContainText(/Ana.? has left/);
     const reopening = ben.context().waitForEvent('page');
     await closed.getByRole('button', { name: 'Reopen a tab' }).click();
     const ana = await reopening;

@@ -104,10 +104,9 @@
     {#if backTo?.type === 'lesson' && workshop.view?.caption}
       <Note text={workshop.view.caption} label="In the lesson" icon="book" tone="ok" />
     {/if}
-    {#if blockedTabs}
-      <Note {...blockedTabs} label="Blocked tabs" icon="bot" tone="ok" />
-    {:else if closedTabs}
-      <!-- Reopening a tab saves the cluster, so the offer of a new room must not hide this note. -->
+    {#if blockedTabs}<Note {...blockedTabs} label="Blocked tabs" icon="bot" tone="ok" />{/if}
+    {#if closedTabs}
+      <!-- Reopening a tab saves the cluster, so no other offer may hide this note. -->
       <div class="always"><Note {...closedTabs} label="Closed tabs" icon="disk" tone="ok" /></div>
     {/if}
     {#if tabs.hasNoPath(view.header.code) && view.bots.bots.length > 0}

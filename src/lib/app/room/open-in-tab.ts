@@ -51,7 +51,10 @@ export function blockedTabsNoteOf(app: App, view: RoomView): TabNote | null {
 }
 
 /** The note that offers to reopen a demo's closed tab, and so restart its replica. `null` if none is closed. */
-export function closedTabsNoteOf(app: App, { header, seats, members }: RoomView): TabNote | null {
+export function closedTabsNoteOf(
+  app: Pick<App, 'tabs' | 'platform'>,
+  { header, seats, members }: RoomView,
+): TabNote | null {
   if (!app.tabs.isDemo(header.code)) return null;
   const gone = seats.filter(
     ({ id, bot, stale, condition }) =>

@@ -302,7 +302,7 @@ export function onVote(hotStuff: HotStuff, vote: Signed<Vote>): void {
   const { body, signer } = vote;
   if (!rules.mayCountVote(vote, state)) return;
   relayIfConflicting(hotStuff, body);
-  if (!rules.replacesVote(vote, state.votes.get(signer))) return;
+  if (!rules.replacesVote(vote, state.votes.get(signer), state.view)) return;
   state.votes.set(signer, vote);
   certifyIfQuorum(hotStuff, vote);
 }
@@ -337,8 +337,8 @@ export function onAggregateResult(hotStuff: HotStuff, answer: JobResult): void {
 }
 
 /**
- * Ignores the signers of false shares from now on. The other votes may still be a quorum, now or with the next vote.
- * Our addition: shares are checked only together.
+ * Ignores the signers of false shares until a view times out. The other votes may still be a quorum, now or with the
+ * next vote. Our addition: shares are checked only together.
  */
 function onFalseShares(hotStuff: HotStuff, vote: Vote, signers: readonly ReplicaId[]): void {
   const { state } = hotStuff;
@@ -409,7 +409,7 @@ function relevanceOfVote(state: Readonly<HotStuffState>, vote: Signed<Vote>): Me
   const isStale = body.phase === 'generic' ? body.view < (known?.view ?? 0) : body.view < view;
   if (isStale) return 'settled';
   const existing = state.votes.get(signer);
-  if (!replacesVote(vote, existing)) {
+  if (!replacesVote(vote, existing, view)) {
     return existing && votesMatch(existing.body, body) ? 'settled' : 'needed';
   }
   let votesNeeded = quorumOf(setting);

@@ -90,6 +90,13 @@ export function outageWaitTicks(
   );
 }
 
+/** A write needs a chain of certified blocks, and one more block that shows the last certificate (C19). */
+export function turnsPerWrite(switches: readonly string[], chain: CommitRule): number | null {
+  const rotation = leaderRotationOf(switches);
+  if (rotation.type !== 'round-robin' || rotation.views > 1) return null;
+  return chain.chainLength > 1 ? chain.chainLength + 1 : 1;
+}
+
 function hasPendingWork(hotStuff: HotStuff): boolean {
   return (
     hotStuff.state.blockFetch !== null ||
@@ -149,6 +156,8 @@ function timeOutView(hotStuff: HotStuff, reason: 'late' | 'others'): void {
   state.lastTimeout = timeout;
   state.lastVotedView = Math.max(state.lastVotedView, view);
   state.failedViewCount++;
+  // The quorum may need a voter that once signed a false share. So each gets another chance.
+  state.badShareSigners.clear();
   effects.push({ type: 'persist', writes: [safetyWrite(state)] });
   note(hotStuff, { note: 'timedOut', view, leader: knownLeader(state), reason });
   sendTimeout(hotStuff, timeout);
@@ -187,7 +196,7 @@ export function onTimeoutMessage(
   answerSync(hotStuff, from, { sync, view: statement.body.view });
   const { signer } = statement;
   const existing = state.timeouts.get(signer);
-  if (rules.replacesTimeout(statement, existing)) state.timeouts.set(signer, statement);
+  if (rules.replacesTimeout(statement, existing, state.view)) state.timeouts.set(signer, statement);
 }
 
 /**

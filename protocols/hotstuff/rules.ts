@@ -10,6 +10,7 @@ import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import type { Service } from '#protocols/shared/contract/service/service.ts';
 import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import { supersedesView } from '#protocols/shared/kit/far-views.ts';
 import {
   commonVote,
   hasValidVoteForm,
@@ -131,17 +132,27 @@ export function quorumMatching(
   return matching.slice(0, quorum);
 }
 
-/** A replica keeps one timeout of each voter: the first one of the voter's highest view (K10, K11). */
+/**
+ * A replica keeps one timeout of each voter: the first one of the voter's highest view (K10, K11). An honest timeout comes
+ * with the proof that its view has begun (C23). So one above the current view is false, and gives way to one for it.
+ */
 export function replacesTimeout(
   { body }: Signed<Timeout>,
   existing: Signed<Timeout> | undefined,
+  currentView: number,
 ): boolean {
-  return existing === undefined || body.view > existing.body.view;
+  if (existing === undefined || body.view > existing.body.view) return true;
+  return body.view === currentView && existing.body.view > currentView;
 }
 
-/** A replica keeps one vote of each voter: the first one of the voter's highest view and phase (K10, K11). */
-export function replacesVote({ body }: Signed<Vote>, existing: Signed<Vote> | undefined): boolean {
-  if (existing === undefined || body.view > existing.body.view) return true;
+/** A replica keeps one vote of each voter: the first of its highest view and phase, unless that is far ahead (K10, K11). */
+export function replacesVote(
+  { body }: Signed<Vote>,
+  existing: Signed<Vote> | undefined,
+  currentView: number,
+): boolean {
+  if (existing === undefined || supersedesView(body.view, existing.body.view, currentView))
+    return true;
   return body.view === existing.body.view && isLaterPhase(body.phase, existing.body.phase);
 }
 

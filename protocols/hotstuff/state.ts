@@ -131,13 +131,13 @@ export interface HotStuffState {
   newViewSentFor: number;
   /** In basic HotStuff: the last view that each voter said it has entered. */
   readonly newViews: Map<ReplicaId, number>;
-  /** Each voter's vote of its highest view. Keeping only one bounds the memory (K11). */
+  /** One vote of each voter, chosen by `replacesVote`. Keeping only one bounds the memory (K11). */
   readonly votes: Map<ReplicaId, Signed<Vote>>;
   /** The vote whose shares the host is combining; `null` if there is none. */
   voteBeingAggregated: Vote | null;
-  /** Voters that signed a false share. No honest voter does, so their votes no longer count here. */
+  /** Voters that signed a false share. Their votes do not count here until this replica gives up a view. */
   readonly badShareSigners: Set<ReplicaId>;
-  /** Each voter's first timeout of its highest view (K11). */
+  /** One timeout of each voter, chosen by `replacesTimeout` (K11). */
   readonly timeouts: Map<ReplicaId, Signed<Timeout>>;
 
   /** Requests known and not executed. Those of abandoned branches are among them (C18). */

@@ -24,6 +24,7 @@ import {
 import { relevanceOfCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
 import { primaryOf } from './setting.ts';
 import { quorumOf } from '#protocols/shared/slots/setting.ts';
+import { supersedesView } from '#protocols/shared/kit/far-views.ts';
 
 /** Limits the votes that all batches in progress can put into the network at once. */
 const votesInFlightMax = 256;
@@ -133,12 +134,13 @@ function keepOldViewBatch(pbft: Pbft, body: PrePrepare, batch: Batch): void {
   learnDecision(pbft, body, slot);
 }
 
-/** Buffers an early pre-prepare. To bound memory, it keeps one per signer and slot: the first of the highest view. */
+/** Buffers an early pre-prepare. To bound memory, it keeps one per signer and slot. */
 function bufferPrePrepare({ state }: Pbft, proposal: EarlyPrePrepare): void {
   const { signer, body } = proposal.statement;
   const key = `${signer} ${body.n}`;
   const existing = state.earlyPrePrepares.get(key)?.statement.body;
-  if (!existing || existing.view < body.view) state.earlyPrePrepares.set(key, proposal);
+  if (!existing || supersedesView(body.view, existing.view, state.view))
+    state.earlyPrePrepares.set(key, proposal);
 }
 
 /** Handles the buffered pre-prepares whose view and window this replica has now reached. Called after every step. */
@@ -237,7 +239,8 @@ export function onPrepare(pbft: Pbft, prepare: Signed<Prepare>): void {
   if (!rules.mayCountPrepare(prepare, state)) return noteIgnoredVote(pbft, prepare);
   const slot = ensureSlot(state, prepare.body.n);
   const existing = slot.prepares.get(prepare.signer);
-  if (!rules.replacesVote(prepare, existing)) return noteSecondVote(pbft, prepare, existing);
+  if (!rules.replacesVote(prepare, existing, state.view))
+    return noteSecondVote(pbft, prepare, existing);
   slot.prepares.set(prepare.signer, prepare);
   relayProposal(pbft, slot, prepare);
   advanceSlot(pbft, slot);
@@ -265,7 +268,8 @@ export function onCommit(pbft: Pbft, commit: Signed<Commit>): void {
   if (!rules.mayCountCommit(commit, state)) return noteIgnoredVote(pbft, commit);
   const slot = ensureSlot(state, commit.body.n);
   const existing = slot.commits.get(commit.signer);
-  if (!rules.replacesVote(commit, existing)) return noteSecondVote(pbft, commit, existing);
+  if (!rules.replacesVote(commit, existing, state.view))
+    return noteSecondVote(pbft, commit, existing);
   slot.commits.set(commit.signer, commit);
   if (rules.isFromLeftView(commit.body, state)) learnDecision(pbft, commit.body, slot);
   else advanceSlot(pbft, slot);

@@ -35,6 +35,7 @@ import { digestOf } from '#protocols/shared/slots/messages.ts';
 import { isInWindow, isNear, stableProof } from '#protocols/shared/slots/rules.ts';
 import { quorumOf, weakQuorumOf } from '#protocols/shared/slots/setting.ts';
 import type { CheckpointProof } from '#protocols/shared/slots/state.ts';
+import { supersedesView } from '#protocols/shared/kit/far-views.ts';
 
 // The rules of the window, of execution and of checkpoints (§4.3).
 export * from '#protocols/shared/slots/rules.ts';
@@ -103,12 +104,13 @@ export function isFromLeftView({ view }: PrePrepare | Commit, state: PbftState):
   return !state.isViewActive && view < state.view;
 }
 
-/** A replica keeps one vote of each signer: the first one of the signer's highest view (K10, K11). */
+/** A replica keeps one vote of each signer: the first of its highest view, unless that is far ahead (K10, K11). */
 export function replacesVote(
   vote: Signed<Prepare | Commit>,
   existing: Signed<Prepare | Commit> | undefined,
+  currentView: number,
 ): boolean {
-  return existing === undefined || vote.body.view > existing.body.view;
+  return !existing || supersedesView(vote.body.view, existing.body.view, currentView);
 }
 
 /**
@@ -252,12 +254,13 @@ export function isPreparedCertificate(
   return signers.size >= quorumOf(setting) - 1;
 }
 
-/** A replica keeps one VIEW-CHANGE of each signer: the first one for the signer's highest view (K11). */
+/** A replica keeps one VIEW-CHANGE of each signer: the first for its highest view, unless that is far ahead (K11). */
 export function replacesViewChange(
   viewChange: Signed<ViewChange>,
   existing: Signed<ViewChange> | undefined,
+  currentView: number,
 ): boolean {
-  return existing === undefined || viewChange.body.view > existing.body.view;
+  return !existing || supersedesView(viewChange.body.view, existing.body.view, currentView);
 }
 
 /**
@@ -417,7 +420,9 @@ export function mayCountComplaint(
 ): boolean {
   if (!setting.complaints || signer !== from || !setting.voters.includes(signer)) return false;
   if (signer === self && overdueWait === null) return false;
-  return body.view > Math.max(view, complaints.get(signer)?.body.view ?? 0);
+  return (
+    body.view > view && supersedesView(body.view, complaints.get(signer)?.body.view ?? 0, view)
+  );
 }
 
 /**

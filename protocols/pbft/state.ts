@@ -43,9 +43,9 @@ export interface Slot {
   prePrepare: Signed<PrePrepare> | null;
   /** The known batches of the pre-prepare, the prepared certificate and the decision, by digest. */
   readonly batches: Map<string, Batch>;
-  /** Each signer's PREPARE of its highest view. Votes of views before the current one are dropped (K4, K11). */
+  /** One PREPARE of each signer. Votes of views before the current one are dropped (K4, K11). */
   readonly prepares: Map<ReplicaId, Signed<Prepare>>;
-  /** Each signer's COMMIT of its highest view. Votes of an earlier view stay until the next view begins (P13). */
+  /** One COMMIT of each signer. Votes of an earlier view stay until the next view begins (P13). */
   readonly commits: Map<ReplicaId, Signed<Commit>>;
   /** Durable. The certificate of the highest view in which the slot prepared here; later views keep it (P15). */
   preparedCertificate: PreparedCertificate | null;
@@ -102,12 +102,12 @@ export interface PbftState extends SlotState<DecidedMessage> {
   newViewSentFor: number;
   /** How often each other voter has shown that it lacks a NEW-VIEW. */
   readonly newViewRequestCounts: Map<ReplicaId, number>;
-  /** Each signer's VIEW-CHANGE for its highest view. Keeping only one bounds the memory (K11). */
+  /** One VIEW-CHANGE of each signer, chosen by `replacesViewChange`. Keeping only one bounds the memory (K11). */
   readonly viewChanges: Map<ReplicaId, Signed<ViewChange>>;
 
   /** The wait that this replica currently complains about; `null` if there is none (P24). */
   overdueWait: OverdueWait | null;
-  /** Each signer's highest complaint, until it is withdrawn. Only complaints for views above `view` count (P26). */
+  /** One complaint of each signer, until it is withdrawn. Only complaints for views above `view` count (P26). */
   readonly complaints: Map<ReplicaId, Signed<Complaint>>;
   /** Durable. The f + 1 complaints that led to `ownViewChange` (P25); `null` if there is none, or it had another reason. */
   complaintCertificate: readonly Signed<Complaint>[] | null;

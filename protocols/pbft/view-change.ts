@@ -130,7 +130,7 @@ export function onViewChange(pbft: Pbft, viewChange: Signed<ViewChange>): void {
     if (signer !== state.self) relayNewView(pbft, signer);
     return;
   }
-  if (!rules.replacesViewChange(viewChange, state.viewChanges.get(signer))) return;
+  if (!rules.replacesViewChange(viewChange, state.viewChanges.get(signer), state.view)) return;
   const reason = rules.reasonToRefuseViewChange(viewChange, state.setting);
   if (reason !== null) {
     const note = { note: 'viewChangeRefused', from: signer, view, reason } as const;

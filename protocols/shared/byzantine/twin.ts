@@ -140,17 +140,37 @@ function createReorderer(): (requests: readonly ClientMessage[]) => readonly Cli
   };
 }
 
+const freshTimerPrefix = 'fresh ';
+
+/**
+ * A fresh replica runs in place of the honest one, which takes over again when the lie ends. So each has its own timers,
+ * and those of the honest one are postponed until then. Otherwise it would wait for ever for a timer that has gone.
+ */
 function runWithEmptyDisk(liar: AnyLiarContext): Lie<unknown, unknown> {
   const fresh = liar.createTwin();
+  const ticks = liar.timing.electionTicksMin;
   let hasStarted = false;
+  const stepFresh = (event: Event<unknown>): Effects =>
+    fresh
+      .step(event)
+      .filter(({ type }) => type !== 'persist' && type !== 'apply')
+      .map((effect) =>
+        'timer' in effect ? { ...effect, timer: freshTimerPrefix + effect.timer } : effect,
+      );
+  const routeTimeout = (timer: string): Effects =>
+    timer.startsWith(freshTimerPrefix)
+      ? stepFresh({ type: 'timeout', timer: timer.slice(freshTimerPrefix.length) })
+      : [{ type: 'setTimer', timer, ticksMin: ticks, ticksMax: ticks }];
   return (event, step) => {
-    // Start the honest replica too, because it takes over again when the lie ends.
-    if (event.type === 'start') step(event);
-    const effects: Effect<unknown, unknown>[] = [];
+    const setsAllTimers = event.type === 'start' || event.type === 'wake';
+    const effects: Effect<unknown, unknown>[] = setsAllTimers
+      ? step(event).filter((effect) => !isSend(effect))
+      : [];
     if (!hasStarted)
-      effects.push(...fresh.step({ type: 'start', durable: new Map(), incarnation: 1 }));
+      effects.push(...stepFresh({ type: 'start', durable: new Map(), incarnation: 1 }));
     hasStarted = true;
-    if (event.type !== 'start') effects.push(...fresh.step(event));
-    return effects.filter(({ type }) => type !== 'persist' && type !== 'apply');
+    if (event.type === 'timeout') effects.push(...routeTimeout(event.timer));
+    else if (event.type !== 'start') effects.push(...stepFresh(event));
+    return effects;
   };
 }

@@ -9,9 +9,8 @@ import { isSend } from './liar.ts';
 export const fakeDigest = (digest: string): string => sha256Hex(`not ${digest}`);
 
 /**
- * Sends a second vote after each true one. The true one counts, so the cluster goes on. Nobody passes votes on, so both
- * go to the same replicas. If the vote is for no victim, as when a leader of HotStuff collects its own, the first victim
- * gets both.
+ * Sends a second vote after each true one. The true one counts, so the cluster goes on. Nobody passes votes on, so
+ * every victim gets both. That holds also where a vote has one collector, who may be down, or be the liar itself.
  *
  * @param otherVote the same vote for something else; `null` unless `message` is the liar's vote for a command. People
  * could not tell two votes about an empty block apart
@@ -35,10 +34,8 @@ export function doubleVoteLie<M, S, N>(
         step(event).flatMap((effect) => {
           const other = isSend(effect) ? otherVote(effect.message, liar) : null;
           if (!isSend(effect) || other === null) return [effect];
-          const receivers = victims.filter((victim) => effect.to.includes(victim));
-          const witnesses = receivers.length > 0 ? receivers : victims.slice(0, 1);
-          const to = [...new Set([...effect.to, ...witnesses])];
-          return [{ ...effect, to }, ...send<M, N>(witnesses, other)];
+          const to = [...new Set([...effect.to, ...victims])];
+          return [{ ...effect, to }, ...send<M, N>(victims, other)];
         });
     },
   };
@@ -79,7 +76,7 @@ export function equivocateOrVoteTwice<M, S, N>(
 ): BehaviourKind<M, S, N> {
   return {
     id,
-    title: 'Tell two halves two different things',
+    title: 'Tell the others two different things',
     waitsFor: 'command',
     needsOwnVote: true,
     forecast: (room) =>

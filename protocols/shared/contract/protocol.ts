@@ -114,6 +114,8 @@ export interface ProtocolOutline<M, S, N> {
    * failed leader is replaced within the longest election timeout.
    */
   outageDelayTicks?(outage: Outage): Ticks;
+  /** How many replicas lead, in the order of the roster, until a single write is committed; `null` if that varies. */
+  readonly turnsPerWrite?: (switches: readonly string[]) => number | null;
   /**
    * For protocols whose latency under load is random even without faults: a time that few commands exceed. Absent: a
    * command takes a fixed number of messages.

@@ -55,7 +55,7 @@ test.each<[number, Phase, boolean]>([
   '[K11] a vote of view %i to %s replaces one of view 2 to pre-commit: %s',
   (view, phase, replaces) => {
     const held = vote(0, block2, { phase: 'pre-commit' });
-    expect(rules.replacesVote(vote(0, block2, { view, phase }), held)).toBe(replaces);
+    expect(rules.replacesVote(vote(0, block2, { view, phase }), held, 2)).toBe(replaces);
   },
 );
 

@@ -76,11 +76,17 @@ describe('[C23] sync info', () => {
       timeoutMessage(0, 2),
       timeoutMessage(0, 3),
       higher,
-      timeoutMessage(0, 2),
+      timeoutMessage(0, 1),
       timeoutMessage(9, 3),
     ])
       bench.receive(message);
     expect([...bench.state.timeouts.values()]).toEqual([timeout(0, 3)]);
+  });
+
+  test('[K11] a timeout for a view that has not begun gives way to one for the current view', () => {
+    const bench = new HotStuffTestBench();
+    for (const view of [2, 1]) bench.receive(timeoutMessage(0, view));
+    expect([...bench.state.timeouts.values()]).toEqual([timeout(0, 1)]);
   });
 
   test('[E11] a timeout that names a certificate of a later view than its own is refused', () => {

@@ -190,11 +190,11 @@ describe('a vote that does not count', () => {
     '[K10] a second %s is reported if it has the same view and another digest',
     (kind) => {
       const bench = new PbftTestBench();
-      bench[kind]([3], 4, 1, batch(1));
-      expect([...bench[kind]([3], 4, 1, batch(1)), ...bench[kind]([3], 0, 1, batch(2))]).toEqual(
+      bench[kind]([3], 2, 1, batch(1));
+      expect([...bench[kind]([3], 2, 1, batch(1)), ...bench[kind]([3], 0, 1, batch(2))]).toEqual(
         [],
       );
-      expect(noteLines(bench[kind]([3], 4, 1, batch(2)))).toEqual([
+      expect(noteLines(bench[kind]([3], 2, 1, batch(2)))).toEqual([
         `voteIgnored from=3 kind=${kind.toUpperCase()} n=1 reason=second-digest`,
       ]);
     },
@@ -380,17 +380,26 @@ describe('a view change', () => {
 
   test('[K11] is kept once for each signer: the first to its highest view, until that view has begun', () => {
     const bench = new PbftTestBench();
-    const first = viewChange(r(3), 3);
+    const first = viewChange(r(3), 2);
     for (const one of [
-      viewChange(r(3), 2),
+      viewChange(r(3), 1),
       first,
-      viewChange(r(3), 3, { prepared: [certificate(0, 1, [])] }),
+      viewChange(r(3), 2, { prepared: [certificate(0, 1, [])] }),
       viewChange(r(3), 1),
     ]) {
       bench.receive(messageWith(one));
     }
-    expect([...benchInView(2, {}, bench).state.viewChanges.values()]).toEqual([first]);
-    expect(benchInView(3, {}, bench).state.viewChanges.size).toBe(0);
+    expect([...benchInView(1, {}, bench).state.viewChanges.values()]).toEqual([first]);
+    expect(benchInView(2, {}, bench).state.viewChanges.size).toBe(0);
+  });
+
+  test('[K11] to a far view gives way to one to a near view, and to no other', () => {
+    const bench = new PbftTestBench();
+    const keptAfter = (view: number) => {
+      bench.receive(messageWith(viewChange(r(3), view)));
+      return bench.state.viewChanges.get(r(3))?.body.view;
+    };
+    expect([1_000, 3, 2].map(keptAfter)).toEqual([1_000, 1_000, 2]);
   });
 
   test('[P12] of another replica proves its checkpoint here too', () => {

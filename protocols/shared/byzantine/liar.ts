@@ -7,6 +7,7 @@ import type {
 } from '#protocols/shared/checking/behaviour.ts';
 import type { Effect, Event, Replica } from '#protocols/shared/contract/replica.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
+import { type MemberId, ownerOf } from '#protocols/shared/contract/ids.ts';
 
 type SendEffect<M, N> = Extract<Effect<M, N>, { type: 'send' }>;
 /** Effects that leave the machine. */
@@ -102,7 +103,7 @@ function reportTampering<M, N>(
 
 /** One message or reply for one receiver. */
 interface Delivery {
-  readonly to: string;
+  readonly to: MemberId;
   readonly content: unknown;
 }
 
@@ -110,34 +111,44 @@ function deliveriesOf<M, N>(effects: readonly OutgoingEffect<M, N>[]): Delivery[
   return effects.flatMap((effect): Delivery[] =>
     effect.type === 'send'
       ? effect.to.map((to) => ({ to, content: effect.message }))
-      : [{ to: effect.to, content: effect.reply }],
+      : [{ to: ownerOf(effect.to), content: effect.reply }],
   );
 }
 
-/**
- * How many messages a lie changed, added or withheld. One that it only passed on in a new effect does not count.
- *
- * @param areEqual by default, a copy of a message counts as changed
- */
-export function countChanges<M, N>(
-  { withheldEffects, addedEffects, received }: Tampering<M, N>,
-  areEqual: (expected: unknown, sent: unknown) => boolean = Object.is,
-): number {
-  const unmatched = deliveriesOf(withheldEffects);
-  let added = 0;
-  for (const { to, content } of deliveriesOf(addedEffects)) {
-    const matchIndex = unmatched.findIndex(
-      (expected) => expected.to === to && areEqual(expected.content, content),
+/** The deliveries in which a lie differs from the honest step. One that it only passed on in a new effect is in neither list. */
+function changedDeliveries<M, N>(
+  { withheldEffects, addedEffects }: Tampering<M, N>,
+  areEqual: (expected: unknown, sent: unknown) => boolean,
+): { readonly withheld: Delivery[]; readonly added: Delivery[] } {
+  const withheld = deliveriesOf(withheldEffects);
+  const added: Delivery[] = [];
+  for (const sent of deliveriesOf(addedEffects)) {
+    const matchIndex = withheld.findIndex(
+      ({ to, content }) => to === sent.to && areEqual(content, sent.content),
     );
-    if (matchIndex === -1) added++;
-    else unmatched.splice(matchIndex, 1);
+    if (matchIndex === -1) added.push(sent);
+    else withheld.splice(matchIndex, 1);
   }
-  return Math.max(unmatched.length, added) + received.length;
+  return { withheld, added };
 }
 
-/** Whether the lie changed the content of any message. Many lies rebuild each heartbeat without changing it. */
-export const hasChangedContent = <M, N>(tampering: Tampering<M, N>): boolean =>
-  countChanges(tampering, isSame) > 0;
+/** How many messages a lie changed, added or withheld. A copy of a message counts as changed. */
+export function countChanges<M, N>(tampering: Tampering<M, N>): number {
+  const { withheld, added } = changedDeliveries(tampering, Object.is);
+  return Math.max(withheld.length, added.length) + tampering.received.length;
+}
+
+/**
+ * The members for whose replica or client the lie changed the content of a message, in either direction. It may be empty,
+ * because many lies rebuild each heartbeat without changing it.
+ */
+export function affectedMembers<M, N>(tampering: Tampering<M, N>): MemberId[] {
+  const { withheld, added } = changedDeliveries(tampering, isSame);
+  const senders = tampering.received.flatMap((event) =>
+    event.type === 'receive' ? event.from : event.requests.map(({ client }) => ownerOf(client)),
+  );
+  return [...new Set([...withheld, ...added].map(({ to }) => to).concat(senders))];
+}
 
 function isSameEvent<M>(event: IncomingEvent<M>, inputs: Event<M> | undefined): boolean {
   if (event === inputs) return true;

@@ -45,7 +45,7 @@ test('[NCS1] [NCS2] both sides sell the car: the screen shows the lost write and
   await expectAccessible(page);
 
   await press(buttonNamed(page, 'Find out'));
-  await expect(detailsPanel(page)).toContainText('Violation.');
+  await expect(detailsPanel(page).getByText('Violation.')).toBeInViewport();
   await expect(page.getByRole('list', { name: /no order explains/ })).toContainText('cas "free"');
 
   await pressInRoomMenu(page, 'Wall screen');

@@ -15,7 +15,7 @@ test('a screen reader gets the sentence, and commits do not make it speak again'
   page,
 }) => {
   await startWithBots(page, 4, { protocol: 'hotstuff', keepWriting: true });
-  await expect(headline(page)).toContainText('The leader rotates, and all four agree.');
+  await expect(headline(page)).toContainText('Leaders take turns, and all four agree.');
   await expect(headline(page)).toHaveRole('status');
   await expectAccessible(page);
   await headline(page).evaluate((region) => {
@@ -51,7 +51,10 @@ test('it fits small windows at one height, and its offers lead from harm to a pr
     await performActionAtSeat(page, place, { type: 'behave', behaviours: [lie('RB5')] });
   }
   await expect(headline(page)).toContainText('nobody can prove who did it');
-  await expect(block(page).locator('button:visible')).toHaveText(['Try it under PBFT']);
+  await expect(block(page).locator('button:visible')).toHaveText([
+    'Start an empty cluster',
+    'Try it under PBFT',
+  ]);
   expect((await block(page).boundingBox())?.height).toBe(height);
   await expect.poll(() => isClipped(page)).toBe(false);
   await page.setViewportSize({ width: 683, height: 300 });
@@ -63,4 +66,9 @@ test('it fits small windows at one height, and its offers lead from harm to a pr
   await expect(headline(page)).toContainText('convicted');
   await press(buttonNamed(page, 'See the proof'));
   await expect(page.getByRole('tab', { name: /^Lies/ })).toHaveAttribute('aria-selected', 'true');
+
+  await page.keyboard.press('Escape');
+  await performActionAtSeat(page, 2, { type: 'behave', behaviours: [lie('PB23')] });
+  await press(buttonNamed(page, 'Start an empty cluster'));
+  await expect(headline(page)).toContainText('all four agree');
 });

@@ -319,6 +319,11 @@ export class RoomScreen {
       case 'settled':
         this.#commands.answered(event, this.#platform.clock.now());
         break;
+      case 'changed':
+        this.#lies?.update(() =>
+          liveSeatViewsOf(this.session, this.#seatTrackers, this.#platform.clock.now()),
+        );
+        break;
       case 'declared':
         if (event.declaration.behaviours.length > 0) this.#cluster?.forks.distrust(event.from);
         this.#eventLogger.forensics(event);

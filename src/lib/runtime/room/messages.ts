@@ -59,6 +59,8 @@ const behavioursSchema = v.pipe(
 export interface FaultDeclaration {
   /** The replica's Byzantine behaviours; empty if it is honest. */
   readonly behaviours: v.InferOutput<typeof behavioursSchema>;
+  /** Whether `behaviours` has had an entry at any time in this epoch. */
+  readonly hasLied: boolean;
   /** Whether the replica's disk was deleted. Its seat stays empty: with the old key, it could vote twice. */
   readonly lostDisk: boolean;
   /**
@@ -70,6 +72,7 @@ export interface FaultDeclaration {
 
 export const emptyFaultDeclaration: FaultDeclaration = {
   behaviours: [],
+  hasLied: false,
   lostDisk: false,
   lostWrites: false,
 };
@@ -114,6 +117,8 @@ export const roomMessageSchema = v.variant('type', [
     behaviours: behavioursSchema,
     /** Whether the sender's disk has lost acknowledged writes. Once true, it stays true for the epoch. */
     lostWrites: v.boolean(),
+    /** Whether the sender has lied in this epoch. That stays true too. */
+    hasLied: v.boolean(),
   }),
   diskLostSchema,
   floodReportSchema,

@@ -258,6 +258,7 @@ export class RoomSession implements RoomHandle {
     return new RoomForensics({
       ...this.#sharedOptions(),
       signer: this.seat.signer,
+      storage: this.storage,
       broadcast: (message) => {
         if (!this.#isSecret) this.router.broadcast(message);
       },

@@ -150,6 +150,8 @@ export type LieReportMessage = DeepReadonly<v.InferOutput<typeof lieReportMessag
 export const lieReportSchema = v.strictObject({
   /** The id of this kind of lie in the protocol's menu. */
   what: untrustedText('words', v.string()),
+  /** The members for whom something has changed. A receiver of only the honest version is none. */
+  victims: v.array(replicaIdSchema),
   /** Messages that an honest replica would have sent in this step, and that were not sent. */
   instead: v.array(lieReportMessageSchema),
   sent: v.array(lieReportMessageSchema),
@@ -162,16 +164,6 @@ export type LieReport = DeepReadonly<v.InferOutput<typeof lieReportSchema>>;
 export interface NumberedLie extends LieReport {
   /** The sequence number of this lie, from 1. */
   readonly number: number;
-}
-
-/** Returns the earliest report of each active lie in `lying`, if any. `known` holds older reports than `fresh`. */
-export function firstLiesOf(
-  lying: readonly Behaviour[],
-  known: readonly NumberedLie[],
-  fresh: readonly NumberedLie[] = [],
-): readonly NumberedLie[] {
-  const all = [...known, ...fresh];
-  return [...new Set(lying.flatMap(({ what }) => all.find((lie) => lie.what === what) ?? []))];
 }
 
 /** Reports the effects of a lie that this tab's user has programmed. */
@@ -190,10 +182,10 @@ export type FromReplicaWorker =
   | { readonly type: 'evidence'; readonly evidence: Evidence }
   | ({ readonly type: 'testimony' } & WitnessedStatements)
   /**
-   * Reports the newest lies since the last report, at most {@link lieReportsMax}. `total` counts all lies of this
-   * incarnation.
+   * Reports the newest lies since the last report, at most {@link lieReportsMax}. `count` includes those that are
+   * left out.
    */
-  | { readonly type: 'lies'; readonly lies: readonly LieReport[]; readonly total: number }
+  | { readonly type: 'lies'; readonly lies: readonly LieReport[]; readonly count: number }
   /** The messages and timers that wait in a frozen room, sent at each change; `null` when the freeze has ended. */
   | { readonly type: 'waiting'; readonly waiting: WaitingInput | null }
   /**

@@ -88,7 +88,7 @@ describe('a calm cluster', () => {
     ],
     [
       'hotstuff',
-      'The leader rotates, and all four agree. | A commit needs 3 of 4 replicas, so 1 may fail or lie.',
+      'Leaders take turns, and all four agree. | A commit needs 3 of 4 replicas, so 1 may fail or lie. The replica after the crown proposes each write, and 4 turns later the crown is back.',
     ],
     [
       'honeybadger',

@@ -17,6 +17,8 @@ const headline = (topic: HeadlineTopic, reason = ''): Headline => ({
   tone: 'plain',
   why: { lesson: '', text: '' },
   offer: null,
+  needsNewCluster: false,
+  faultsKey: '',
   claims: { leader: null, canCommit: [], cannotCommit: [], convicted: [] },
 });
 

@@ -21,6 +21,7 @@ import { playTimeline, putAction } from '../../screens/alone/timeline-helpers.ts
 
 const silence: NumberedLie = {
   what: 'G1',
+  victims: [r(1)],
   number: 1,
   instead: [{ with: [r(3)], name: 'COMMIT', description: { type: 'message', fields: [] } }],
   sent: [],

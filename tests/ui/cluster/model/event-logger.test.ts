@@ -36,6 +36,7 @@ const lies = (...kinds: readonly string[]): FaultDeclaration => ({
   behaviours: kinds.map((what) => ({ what, to: null, with: [], when: null })),
   lostDisk: false,
   lostWrites: false,
+  hasLied: false,
 });
 const note = (note: RaftNote) => ({ type: 'note', note }) as const;
 const apply = (index: number) =>

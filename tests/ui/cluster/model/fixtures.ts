@@ -40,6 +40,7 @@ export function seatFixture(n: number, over: Partial<SeatView> = {}): SeatView {
     silence: null,
     heardLaterMs: 0,
     liar: null,
+    hasLied: false,
     slow: null,
     lag: null,
     summary: summaryFixture(),

@@ -2,6 +2,7 @@
  * Tracks Byzantine behaviour in the running epoch: what people declare about their own replicas, what evidence proves,
  * and the lies that this tab's replica is set to tell. Only evidence convicts a replica, whatever was declared.
  */
+import * as v from 'valibot';
 import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { declaredLies, ownLieId, type Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -12,7 +13,6 @@ import { protocolNamed } from '#protocols/registry.ts';
 import type { MaybePromise } from '#runtime/host/crypto/signer.ts';
 import type { HelloSigner } from '#runtime/mesh/hello.ts';
 import {
-  firstLiesOf,
   lieReportsMax,
   type NumberedLie,
   type OwnLieReport,
@@ -35,6 +35,7 @@ import {
   type FaultDeclaration,
   type RoomMessage,
 } from '../messages.ts';
+import type { DiskValue, MemberStorage } from '../seats/member-storage.ts';
 import type { SessionEvent } from '../session-events.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 import { storedFormats } from '#runtime/version/formats.ts';
@@ -55,6 +56,7 @@ export interface ForensicsOptions {
   readonly self: MemberId;
   readonly signer: HelloSigner;
   readonly platform: Pick<PagePlatform, 'crypto' | 'browserStorage'>;
+  readonly storage: MemberStorage;
   readonly send: (to: MemberId, message: RoomMessage) => void;
   readonly broadcast: (message: RoomMessage) => void;
   readonly emit: (event: SessionEvent) => void;
@@ -65,13 +67,13 @@ export class RoomForensics {
   archive: EvidenceArchive | null = null;
   /** Lies of this tab's replica, the newest last. */
   lies: readonly NumberedLie[] = [];
-  /** The first lie that the replica has told for each behaviour in `lying`. */
-  firstLies: readonly NumberedLie[] = [];
   /** The lies that this tab's replica is set to tell. Other members see only what `declaredLies` reveals. */
   lying: readonly Behaviour[] = [];
   /** The last custom lie that this tab's user has written in this epoch, even if it is no longer active. */
   ownLie: OwnLieReport | null = null;
   readonly #options: ForensicsOptions;
+  /** The last cluster in which this replica has lied. The harm of a lie outlasts a closed tab, so the record does too. */
+  readonly #liedIn: DiskValue<string>;
   readonly #declared = new Map<MemberId, FaultDeclaration>();
   #lostDisks: readonly DiskLostMessage[] = [];
   #divergence = new DivergenceDetector();
@@ -80,6 +82,7 @@ export class RoomForensics {
 
   constructor(options: ForensicsOptions) {
     this.#options = options;
+    this.#liedIn = options.storage.onDisk('lied-in', v.string());
   }
 
   /** Starts a new epoch: everybody counts as honest until a declaration or evidence says otherwise. */
@@ -88,7 +91,6 @@ export class RoomForensics {
     this.#declared.clear();
     this.#lostDisks = [];
     this.lies = [];
-    this.firstLies = [];
     this.lying = [];
     this.ownLie = null;
     this.#divergence = new DivergenceDetector();
@@ -109,6 +111,9 @@ export class RoomForensics {
         forked: (fork) => emit({ type: 'forked', fork }),
       });
     this.#declare({});
+    void this.#liedIn.load().then((cluster) => {
+      if (cluster === this.#run?.setting.cluster) this.#declare({ hasLied: true });
+    });
     for (const lost of loadLostDisks(this.#options.platform.browserStorage)) {
       if (lost.cluster === run.setting.cluster) void this.#onLostDisk(lost);
     }
@@ -133,10 +138,10 @@ export class RoomForensics {
       case 'ownLie':
         return this.#onOwnLie(event);
       case 'lies': {
-        const first = event.total - event.lies.length + 1;
+        const total = (this.lies.at(-1)?.number ?? 0) + event.count;
+        const first = total - event.lies.length + 1;
         const numbered = event.lies.map((lie, i) => ({ ...lie, number: first + i }));
         this.lies = [...this.lies, ...numbered].slice(-liesMax);
-        this.firstLies = firstLiesOf(this.lying, this.firstLies, numbered);
         return this.#options.emit({ type: 'changed' });
       }
     }
@@ -160,7 +165,6 @@ export class RoomForensics {
       this.ownLie = { source, sent: [], failure: null };
     }
     this.lying = behaviours;
-    this.firstLies = firstLiesOf(behaviours, this.firstLies);
     this.#declareLies();
   }
 
@@ -185,7 +189,9 @@ export class RoomForensics {
 
   #declareLies(): void {
     const hasLied = (this.ownLie?.sent.length ?? 0) > 0;
-    this.#declare({ behaviours: declaredLies(this.lying, { hasLied }) });
+    const behaviours = declaredLies(this.lying, { hasLied });
+    if (behaviours.length > 0 && this.#run) void this.#liedIn.save(this.#run.setting.cluster);
+    this.#declare({ behaviours });
     this.#options.emit({ type: 'changed' });
   }
 
@@ -217,8 +223,8 @@ export class RoomForensics {
     }
     switch (message.type) {
       case 'declared': {
-        const { behaviours, lostWrites } = message;
-        this.#note(from, { behaviours, ...(lostWrites && { lostWrites }) });
+        const { behaviours, lostWrites, hasLied } = message;
+        this.#note(from, { behaviours, hasLied, ...(lostWrites && { lostWrites }) });
         return null;
       }
       case 'diskLost':
@@ -326,8 +332,8 @@ export class RoomForensics {
   }
 
   #ownDeclaration({ setting: { cluster } }: EpochRun): RoomMessage {
-    const { behaviours, lostWrites } = this.declarationOf(this.#options.self);
-    return { type: 'declared', cluster, behaviours, lostWrites };
+    const { behaviours, lostWrites, hasLied } = this.declarationOf(this.#options.self);
+    return { type: 'declared', cluster, behaviours, lostWrites, hasLied };
   }
 
   /** Verifies, records and forwards a member's notice that its disk is lost. Resolves to an error message or `null`. */
@@ -348,6 +354,7 @@ export class RoomForensics {
   #note(from: MemberId, change: Partial<FaultDeclaration>): void {
     const before = this.declarationOf(from);
     const declaration = { ...before, ...change };
+    declaration.hasLied ||= before.hasLied || declaration.behaviours.length > 0;
     this.#declared.set(from, declaration);
     if (JSON.stringify(before) === JSON.stringify(declaration)) return;
     this.#options.emit({ type: 'declared', from, before, declaration });

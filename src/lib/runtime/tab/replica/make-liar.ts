@@ -1,5 +1,5 @@
 /** Lies of this tab's own replica. Loaded only when its owner chooses a lie. */
-import { withLie, hasChangedContent, type Tampering } from '#protocols/shared/byzantine/liar.ts';
+import { withLie, affectedMembers, type Tampering } from '#protocols/shared/byzantine/liar.ts';
 import {
   ownLieId,
   type Behaviour,
@@ -77,16 +77,24 @@ export async function makeLiar(
       context: tools,
       viewOf: (state) => protocol.summarize(state).term,
       onTamper: (lie) => {
-        if (hasChangedContent(lie)) tell(describeLie(protocol, kind.id, lie));
+        const report = describeLie(protocol, kind.id, lie);
+        if (report) tell(report);
       },
     });
   }, honest);
 }
 
-/** A lie of the kind `what`, for the liar's own screen. */
-export function describeLie(protocol: AnyProtocol, what: string, lie: AnyTampering): LieReport {
+/** A lie of the kind `what`, for the liar's own screen; `null` if it has changed nothing. */
+export function describeLie(
+  protocol: AnyProtocol,
+  what: string,
+  lie: AnyTampering,
+): LieReport | null {
+  const victims = affectedMembers(lie);
+  if (victims.length === 0) return null;
   return {
     what,
+    victims,
     instead: lie.withheldEffects
       .slice(0, lieReportsMax)
       .map((effect) => describeSent(protocol, effect)),

@@ -444,7 +444,8 @@ export class ReplicaProcess {
     if (this.#ownLie) this.#post({ type: 'ownLie', ...this.#ownLie });
     this.#ownLie = null;
     if (this.#lies.length > 0) {
-      this.#post({ type: 'lies', lies: this.#lies, total: this.#liesTold });
+      this.#post({ type: 'lies', lies: this.#lies, count: this.#liesTold });
+      this.#liesTold = 0;
       this.#lies = [];
     }
     if (this.#unreportedSlots.length > 0) {

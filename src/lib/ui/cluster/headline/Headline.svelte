@@ -33,6 +33,8 @@
     readonly onProof?: (() => void) | undefined;
     /** Handles the button *Try it under PBFT*. In a room, only a facilitator sees the button. */
     readonly onPbft?: (() => void) | undefined;
+    /** Handles the button *Start an empty cluster*. Without this callback, the button is hidden. */
+    readonly onNewCluster?: (() => void) | undefined;
     /** Returns the buttons to offer when the headline blames the student code of the replicas in `blamed`. */
     readonly remediesFor?: (blamed: readonly ReplicaId[]) => readonly HeadlineRemedy[];
   }
@@ -44,6 +46,7 @@
     isWall = false,
     onProof,
     onPbft,
+    onNewCluster,
     remediesFor,
   }: Props = $props();
   const timeTravel = getTimeTravel();
@@ -81,7 +84,13 @@
     if (shown.offer !== 'pbft' || !onPbft || isLookingBack) return null;
     return { label: 'Try it under PBFT', onclick: onPbft };
   });
-  const remedies = $derived((!isLookingBack && shown.blamed && remediesFor?.(shown.blamed)) || []);
+  const remedies = $derived.by((): readonly HeadlineRemedy[] => {
+    if (isLookingBack) return [];
+    if (shown.needsNewCluster && onNewCluster) {
+      return [{ label: 'Start an empty cluster', onPress: onNewCluster }];
+    }
+    return (shown.blamed && remediesFor?.(shown.blamed)) ?? [];
+  });
 </script>
 
 <div class="headline" class:wall={isWall} {@attach !isWall && fitToHeight}>

@@ -1,6 +1,6 @@
 /** The headline of a cluster without faults. */
 import { botsOnlyInputHint } from '#ui/cluster/model/consensus-instances.ts';
-import { followersOf, leadershipOf } from './claims.ts';
+import { followersOf, hasTooManyLiars, leadershipOf } from './claims.ts';
 import { quorumWhy } from './fault-lines.ts';
 import { disagreementsIn } from './harm.ts';
 import type { HeadlineLine } from './line.ts';
@@ -28,12 +28,19 @@ export function calmLine(situation: Situation): HeadlineLine {
     topic: 'calm',
     title: [title],
     reason: sentences(
-      remark || (!isResting && marginSentence(situation)),
+      remark || (!isResting && sentences(marginSentence(situation), crownSentence(situation))),
       isResting && 'The room rests, and writes again when somebody does something.',
     ),
     tone: 'plain',
     why: quorumWhy(situation),
   };
+}
+
+/** Explains a crown that seems to stand still, because each write moves it exactly once round the ring. */
+function crownSentence({ protocol, picture, voters }: Situation): string {
+  const turns = protocol.turnsPerWrite?.(picture.header.switches);
+  if (turns !== voters.length) return '';
+  return `The replica after the crown proposes each write, and ${turns} turns later the crown is back.`;
 }
 
 function calmWordsOf(situation: Situation): { title: string; remark?: string } {
@@ -46,7 +53,7 @@ function calmWordsOf(situation: Situation): { title: string; remark?: string } {
     const remark = 'The copies may differ for a while. The last write wins.';
     return { title: 'Nobody leads, and every replica takes writes.', remark };
   }
-  const leaderless = leadershipOf(protocol) === 'none' ? 'Nobody leads' : 'The leader rotates';
+  const leaderless = leadershipOf(protocol) === 'none' ? 'Nobody leads' : 'Leaders take turns';
   const who = leader ? leads(situation, leader) : leaderless;
   if (voters.length === 1) {
     return { title: `${who}, alone.`, remark: 'A single replica tolerates no fault.' };
@@ -57,6 +64,8 @@ function calmWordsOf(situation: Situation): { title: string; remark?: string } {
     const report = clause(situation, reporters, ['reports', 'report']);
     return { title: `${who}.`, remark: `${report} different commands for ${disagreement.place}.` };
   }
+  // The logs may differ in an entry that this screen has never seen.
+  if (hasTooManyLiars(picture)) return { title: `${who}.`, remark: 'The logs may differ.' };
   const followers = leader ? followersOf(leader, situation) : voters;
   const rest = voters.filter((seat) => !followers.includes(seat));
   if (rest.length === 0) return { title: `${who}, and ${allOf(voters.length)} agree.` };

@@ -42,9 +42,21 @@ export function leadershipOf({ terms, instances }: AnyOutline): 'stable' | 'rota
 export const liarsToleratedIn = ({ header, seats }: ClaimBasis): number =>
   liarsTolerated(header, seats.filter(isVotingSeat).length);
 
-/** Whether the replica lies, has lied, or has lost writes that it had persisted. */
+/** Whether the replica lies, is convicted, or has lost writes that it had persisted. */
 export const isUntrusted = ({ liar, hasLostWrites }: SeatView): boolean =>
   liar !== null || hasLostWrites;
+
+/**
+ * Whether a quorum cannot rely on this replica because of a lie. A former liar counts again, except where no change of
+ * leader retries the slot that its lie may have spoilt (K26).
+ */
+export const countsAsLiar = ({ liar, hasLied }: SeatView, protocol: AnyOutline): boolean =>
+  liar !== null || (hasLied && leadershipOf(protocol) === 'none');
+
+/** Whether more replicas have lied in this epoch than the protocol tolerates. It then promises nothing any more. */
+export const hasTooManyLiars = (picture: ClaimBasis): boolean =>
+  picture.seats.filter((seat) => seat.hasLied || isUntrusted(seat)).length >
+  liarsToleratedIn(picture);
 
 /** Whether `seat` is a voter that follows `leader` in its term, or is `leader` itself. */
 export function follows(seat: SeatView, leader: SeatView): boolean {
@@ -90,7 +102,7 @@ function leaderOf({ header }: ClaimBasis, reach: Reach): SeatView | undefined {
 /** Whether one quorum of voters is both necessary and sufficient for a commit. */
 function isQuorumDecisive(picture: ClaimBasis, { absences, sides }: Reach): boolean {
   const { seats, header } = picture;
-  if (seats.filter(isUntrusted).length > liarsToleratedIn(picture)) return false;
+  if (hasTooManyLiars(picture)) return false;
   if (absences.size === 0 && sides.length === 1) return true;
   // Two exceptions: a joint configuration needs two majorities, and a synchronous round ends on time without a quorum.
   const isJoint = seats.some(({ membership }) => membership === 'leaving');
@@ -103,10 +115,15 @@ function committersOf(
   { header }: ClaimBasis,
   { up, faultyLinks }: Reach,
 ): readonly SeatView[] {
+  const protocol = protocolNamed(header.protocol);
   const isSound = (seat: SeatView): boolean =>
-    !isUntrusted(seat) && !seat.slow && seat.clock.rate === 1 && seat.disk?.type !== 'slow';
+    !countsAsLiar(seat, protocol) &&
+    !seat.hasLostWrites &&
+    !seat.slow &&
+    seat.clock.rate === 1 &&
+    seat.disk?.type !== 'slow';
   const here = side.filter((seat) => up.includes(seat));
-  const isRotating = leadershipOf(protocolNamed(header.protocol)) === 'rotating';
+  const isRotating = leadershipOf(protocol) === 'rotating';
   const hasBadLeader =
     !isRotating && here.some((seat) => seat.summary?.role === 'leader' && !isSound(seat));
   const hasBadLink = faultyLinks.some(({ a }) => side.some(({ id }) => id === a));

@@ -29,6 +29,7 @@ import {
   successionSentence,
   whyAway,
 } from './phrases.ts';
+import { mayTakePart } from './reach.ts';
 import { laggardsOf, leftAloneOf, type Situation } from './situation.ts';
 import { whys } from './whys.ts';
 
@@ -48,7 +49,10 @@ function othersOf(situation: Situation, away: readonly SeatView[]) {
   }
   if (isStalled(situation))
     return { outcome: `Nobody can ${goalOf(situation).verb}.`, reason: need };
-  if (!reachesQuorum(situation)) return { outcome: 'Too few are reachable.', reason: need };
+  if (!reachesQuorum(situation)) {
+    const isAnySilent = [...situation.absences.values()].some(mayTakePart);
+    return { outcome: isAnySilent ? 'Too few are reachable.' : 'Too few take part.', reason: need };
+  }
   if (needsLeader(situation)) {
     const outcome = `The others need a new ${protocol.terms.roles.leader}.`;
     return { outcome, reason: electionSentence(situation) };
@@ -129,15 +133,25 @@ function partitionOutcomeOf(situation: Situation, able: readonly Side[], open: r
     const reason = `${need} No side has so many that take part.`;
     return { consequence: `${sides.length === 2 ? 'Neither' : 'No'} side can ${verb}.`, reason };
   }
-  const unseen = sides.some((one) => !one.some((seat) => up.includes(seat)));
-  const blind = unseen && 'This screen gets no news from across the cut.';
+  const seen = sides.filter((one) => one.some((seat) => up.includes(seat)));
+  const blind = seen.length < sides.length && 'This screen gets no news from across the cut.';
   const drift = protocol.isUnordered && 'Their copies drift apart until the cut is healed.';
   if (able.length === sides.length) {
     return { consequence: `Each side can ${verb}.`, reason: sentences(drift) };
   }
   if (!side) {
     const mustWait = you && claims.cannotCommit.includes(you.id);
-    return { consequence: mustWait ? 'Your side must wait.' : '', reason: sentences(need, blind) };
+    const isShort = (one: Side) =>
+      one.filter((seat) => up.includes(seat)).length < situation.picture.header.quorum;
+    const shortage = seen.every(isShort) ? 'Too few are reachable.' : '';
+    const [absence] = absenceSentences(
+      situation,
+      seen.flat().filter((seat) => !up.includes(seat)),
+    );
+    return {
+      consequence: mustWait ? 'Your side must wait.' : shortage,
+      reason: sentences(absence, need, blind),
+    };
   }
   const named = [you, leader, ...side].find((seat) => seat && side.includes(seat)) as SeatView;
   const consequence =

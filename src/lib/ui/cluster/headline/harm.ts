@@ -5,7 +5,7 @@ import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { describeForkPosition, isForkOfLogs } from '#ui/cluster/model/fork-detector.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
-import { type ClusterPicture, isUntrusted, liarsToleratedIn } from './claims.ts';
+import { type ClusterPicture, hasTooManyLiars } from './claims.ts';
 
 export interface Disagreement {
   readonly type: 'disagreement';
@@ -44,7 +44,7 @@ export function harmIn(picture: ClusterPicture): Harm | null {
     const of = isForkOfLogs(fork) ? 'logs' : 'copies';
     if (one && other) return { type: 'disagreement', of, place, index, reporters: [one, other] };
   }
-  if (seats.filter(isUntrusted).length <= liarsToleratedIn(picture)) return null;
+  if (!hasTooManyLiars(picture)) return null;
   const stopped = seats.find(({ summary }) => summary?.assumptionBroken);
   return (
     disagreementsIn(picture)[0] ?? (stopped ? { type: 'stop', reporters: [stopped.id] } : null)

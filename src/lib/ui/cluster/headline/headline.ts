@@ -5,6 +5,7 @@
  */
 import { isCorroborated } from '#runtime/room/corroboration.ts';
 import { describeClusterChange, describeFreeze } from '#ui/cluster/status/status-text.ts';
+import { deviceFaults } from '#ui/cluster/model/seat-text.ts';
 import { calmLine } from './calm-line.ts';
 import type { ClusterClaims, ClusterPicture } from './claims.ts';
 import {
@@ -26,11 +27,14 @@ import {
   declaredLieLine,
   harmLine,
   isHarmedByLiar,
+  lieWaitSentence,
+  needsNewCluster,
+  newClusterSentence,
   newlyConvicted,
   ownLieLine,
 } from './lie-lines.ts';
 import { type HeadlineLine, type HeadlineOffer, titleText } from './line.ts';
-import { sentences } from './phrases.ts';
+import { dependenceSentence, sentences, whyAway } from './phrases.ts';
 import {
   type HeadlineContext,
   type HeadlinePicture,
@@ -41,7 +45,11 @@ import { whys } from './whys.ts';
 
 export interface Headline extends HeadlineLine {
   readonly offer: HeadlineOffer | null;
+  /** Whether the way back to a healthy cluster is a new, empty one. */
+  readonly needsNewCluster: boolean;
   readonly claims: ClusterClaims;
+  /** Changes when a fault begins or ends. The ring shows that at once, so the headline must follow soon. */
+  readonly faultsKey: string;
 }
 
 /**
@@ -78,8 +86,15 @@ export function headlineOf(picture: HeadlinePicture, context: HeadlineContext = 
   const situation = situationOf(picture, context);
   const ofCluster = clusterLine(situation);
   const line = roomLine(situation, ofCluster) ?? ofCluster;
-  const reason = sentences(line.reason, reminderOf(situation, ofCluster));
-  return { ...line, reason, offer: offerOf(situation), claims: situation.claims };
+  const reason = withReminder(line.reason, reminderOf(situation, ofCluster));
+  return {
+    ...line,
+    reason,
+    offer: offerOf(situation),
+    needsNewCluster: needsNewCluster(situation),
+    claims: situation.claims,
+    faultsKey: faultsKeyOf(situation),
+  };
 }
 
 /** A one-line caption for a small picture of a cluster. It never says "you". */
@@ -116,14 +131,36 @@ function roomLine(situation: Situation, ofCluster: HeadlineLine): HeadlineLine |
   return { topic: 'frozen', title: [note.title], reason, tone: 'plain', why: whys.frozen };
 }
 
-/** Repeats an earlier safety violation or conviction, which still holds after the headline has changed its topic. */
+/** A phone has room for a reason of so many characters. */
+const reasonCharactersMax = 150;
+
+/** Joins both. The reminder matters more, so the reason gives up its last sentences if there is no room. */
+function withReminder(reason: string, reminder: string): string {
+  const joined = sentences(reason, reminder);
+  if (reason === '' || reminder === '' || joined.length <= reasonCharactersMax) return joined;
+  return withReminder(reason.slice(0, reason.lastIndexOf('. ') + 1), reminder);
+}
+
+/** Says what still holds while the headline has another topic: harm, a conviction, a lie that waits, and the way back. */
 function reminderOf(situation: Situation, { topic }: HeadlineLine): string {
   const { harm, picture, claims } = situation;
   const differing = picture.isForked ? 'logs' : harm?.type === 'disagreement' && harm.of;
   return sentences(
     topic !== 'harm' && differing && `The ${differing} differ.`,
     topic !== 'conviction' && claims.convicted.length > 0 && `${convictedClause(situation)}.`,
+    topic !== 'own lie' && lieWaitSentence(situation),
+    newClusterSentence(situation, topic) || dependenceSentence(situation),
   );
+}
+
+function faultsKeyOf(situation: Situation): string {
+  const { picture, faultyLinks, liar } = situation;
+  const ofSeats = picture.seats.map((seat) => [
+    whyAway(situation, seat),
+    seat.liar,
+    deviceFaults(seat),
+  ]);
+  return JSON.stringify([ofSeats, faultyLinks, liar?.doing, liar?.waitsFor]);
 }
 
 function offerOf(situation: Situation): HeadlineOffer | null {

@@ -6,10 +6,11 @@ import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import type { DrawnLie } from '#ui/cluster/lies/drawn-lie.ts';
 import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
 import { explainFaultTolerance } from '#ui/cluster/model/explanations.ts';
-import { isUntrusted, liarsToleratedIn } from './claims.ts';
+import { hasTooManyLiars, liarsToleratedIn } from './claims.ts';
 import type { Harm } from './harm.ts';
-import type { HeadlineLine } from './line.ts';
+import type { HeadlineLine, HeadlineTopic } from './line.ts';
 import {
+  absenceSentences,
   clause,
   goalOf,
   isStalled,
@@ -51,7 +52,7 @@ const consequences = {
 } as const;
 
 export function harmLine(situation: Situation): HeadlineLine | null {
-  const { harm, picture, protocol, room, isPublic } = situation;
+  const { harm, picture, protocol } = situation;
   const line = { topic: 'harm', tone: 'fail' } as const;
   if (picture.isForked) {
     const title = ['The log has forked:', 'two commands are committed in one place.'] as const;
@@ -69,14 +70,38 @@ export function harmLine(situation: Situation): HeadlineLine | null {
     const why = mayBeChance ? whys.determinism : whys.fork;
     return { ...line, title, reason: sentences(loss, cause), why };
   }
-  const isGuest = room && !room.facilitator && !isPublic;
-  const facilitator = sanitizeInline(room?.facilitatorName || 'The facilitator');
-  const reason = sentences(
-    loss,
-    'Nothing is signed, so nobody can prove who did it.',
-    isGuest && `${facilitator} can switch to PBFT.`,
-  );
+  const reason = sentences(loss, 'Nothing is signed, so nobody can prove who did it.');
   return { ...line, title, reason, why: explainFaultTolerance(0) };
+}
+
+/**
+ * Whether the headline offers a new cluster: this one is broken, or its lies have ended and may have broken it unseen.
+ * A planted bug and a student's file would break the next one too.
+ */
+export function needsNewCluster({ picture, harm, room }: Situation): boolean {
+  if (room?.bug || !isBuiltIn(picture.header.protocol)) return false;
+  if (harm || picture.isForked) return true;
+  return (
+    hasTooManyLiars(picture) &&
+    !picture.seats.some(({ liar, stale }) => liar === 'declared' && !stale)
+  );
+}
+
+/** Says why a new cluster is needed, and to a guest who can start it. Empty if none is needed. */
+export function newClusterSentence(situation: Situation, topic: HeadlineTopic): string {
+  const { harm, picture, protocol, room, isPublic } = situation;
+  if (!needsNewCluster(situation)) return '';
+  const isBroken = harm !== null || picture.isForked;
+  const isExplained = isBroken || ['conviction', 'own lie'].includes(topic);
+  const isGuest = room && !room.facilitator && !room.group && !isPublic;
+  const facilitator = sanitizeInline(room?.facilitatorName || 'The facilitator');
+  const orPbft = isHarmedByLiar(situation) ? ', or switch to PBFT' : '';
+  return sentences(
+    !isExplained && `More replicas have lied than ${protocol.title} tolerates.`,
+    isGuest
+      ? `${facilitator} can start a new cluster${orPbft}.`
+      : isBroken && 'Only a new cluster repairs this.',
+  );
 }
 
 /** The replicas that were first convicted within the last `newsMs`. */
@@ -141,7 +166,7 @@ function aftermathSentence(situation: Situation): string {
 /** Warns that there are more liars than the protocol tolerates. Empty if there are not. */
 function excessSentence({ picture, protocol }: Situation): string {
   const tolerated = liarsToleratedIn(picture);
-  if (picture.seats.filter(isUntrusted).length <= tolerated) return '';
+  if (!hasTooManyLiars(picture)) return '';
   const liars = tolerated === 0 ? 'no liar' : `only ${pluralize(tolerated, 'liar')}`;
   return `${protocol.title} tolerates ${liars}${protocol.signed ? ' here' : ''}: errors are now possible.`;
 }
@@ -156,26 +181,34 @@ function versionsSentence(situation: Situation, { versions }: DrawnLie): string 
   return sentences(...parts);
 }
 
+/** Says what this replica's lie waits for. Empty if it waits for nothing, or has had its effect. */
+export function lieWaitSentence({ you, liar, harm }: Situation): string {
+  if (!you || !liar?.waitsFor) return '';
+  const hasHadEffect = liar.isTold && (you.liar === 'convicted' || harm !== null);
+  return hasHadEffect ? '' : `Your lie waits for ${liar.waitsFor}.`;
+}
+
 /** The headline for a lie of this screen's replica. Only this screen knows the details. */
 export function ownLieLine(situation: Situation): HeadlineLine | null {
   const { you, liar, picture, protocol, room } = situation;
   if (!you || !(liar ? liar.lying.length > 0 : you.liar)) return null;
   const why = explainFaultTolerance(liarsToleratedIn(picture));
   const line = { topic: 'own lie', tone: 'fail', why } as const;
-  if (liar?.waitsFor) {
+  if (liar?.doing === '') return { ...line, title: ['Your lie is loading…'], reason: '' };
+  const wait = lieWaitSentence(situation);
+  if (liar && wait) {
     const isAlone = leftAloneOf(situation).includes(you);
     const reason = sentences(
       liar.doing.replace(/^You/, 'Then you'),
+      absenceSentences(situation, situation.voters)[0],
       isAlone && 'You left this view alone, and vote again when the others leave it too.',
       room?.writing === 'off' && 'The room does not write by itself now.',
     );
-    const title = [`Your lie waits for ${liar.waitsFor}.`] as const;
-    return { ...line, title, reason, why: isAlone ? whys.leftAlone : why };
+    return { ...line, title: [wait], reason, why: isAlone ? whys.leftAlone : why };
   }
   if (you.liar === 'convicted') return null;
   const proof = protocol.signed ? 'Nobody has a proof yet.' : excessSentence(situation);
   const told = picture.lie?.liar === you.id ? picture.lie : null;
-  if (!told && liar?.isSuspended) return { ...line, title: [liar.doing], reason: sentences(proof) };
   const versions = told ? versionsSentence(situation, told) : '';
   const title = told?.about ? `You lie about ${told.about}.` : 'You are lying.';
   return { ...line, title: [title], reason: sentences(versions || liar?.doing, proof) };

@@ -40,7 +40,7 @@ export interface HeadlineLine {
   readonly blamed?: readonly ReplicaId[];
 }
 
-/** A button that offers a remedy when the headline blames a student's code. */
+/** A button that offers a remedy for a broken cluster, or for a student's code that the headline blames. */
 export interface HeadlineRemedy {
   readonly label: string;
   readonly onPress: () => void;

@@ -4,7 +4,7 @@ import { bidiIsolate } from '#protocols/shared/contract/display/words.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { instanceSentence } from '#ui/cluster/model/consensus-instances.ts';
 import { isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
-import { isUntrusted, leadershipOf } from './claims.ts';
+import { countsAsLiar, isUntrusted, leadershipOf } from './claims.ts';
 import type { Absence } from './reach.ts';
 import type { Situation } from './situation.ts';
 
@@ -115,6 +115,20 @@ export function marginSentence(situation: Situation): string {
   const left = sound < voters.length ? `${spare || 'no'} more` : spare || 'none';
   const needed = `A ${goalOf(situation).noun} needs ${quorum} of ${voters.length} replicas`;
   return `${needed}, so ${left} may ${protocol.terms.faultVerb}.`;
+}
+
+/** Warns if the honest replicas that take part are a quorum only together with a liar; otherwise empty. */
+export function dependenceSentence(situation: Situation): string {
+  const { picture, sides, protocol } = situation;
+  const { quorum } = picture.header;
+  if (protocol.isUnordered || protocol.timing === 'synchronous') return '';
+  const isDependent = sides.some((side) => {
+    const present = side.filter((seat) => isVotingSeat(seat) && !whyAway(situation, seat));
+    const honest = present.filter((seat) => !countsAsLiar(seat, protocol));
+    return present.length >= quorum && honest.length < quorum;
+  });
+  if (!isDependent) return '';
+  return `Each ${goalOf(situation).noun} now needs the vote of a liar.`;
 }
 
 /** Says briefly whether the cluster makes progress; empty if the screen cannot tell. */

@@ -20,9 +20,15 @@ const urgent: readonly HeadlineTopic[] = [...pressed, 'harm', 'conviction', 'no 
 const fleeting: readonly HeadlineTopic[] = ['starting', 'calm'];
 
 const wordsOf = (headline: Headline): string => `${titleText(headline)} ${headline.reason}`;
+const buttonsOf = ({ offer, needsNewCluster, blamed = [] }: Headline) => [
+  offer,
+  needsNewCluster,
+  blamed,
+];
 
 /** The total time for which the headline `shown` stays on screen before `next` may replace it, in ms. */
 export function holdMsOf(shown: Headline, next: Headline): number {
+  if (shown.faultsKey !== next.faultsKey) return glanceMs;
   const isOtherTopic = shown.topic !== next.topic;
   const isOtherCase = isOtherTopic || !isSame(shown.claims.canCommit, next.claims.canCommit);
   if (isOtherCase && (urgent.includes(next.topic) || pressed.includes(shown.topic)))
@@ -56,8 +62,7 @@ export class HeadlineHolder {
     const now = this.#clock.now();
     if (shown?.scene === scene) {
       const isSameWords = wordsOf(shown.headline) === wordsOf(newest);
-      const { offer, blamed = [] } = shown.headline;
-      if (isSameWords && offer === newest.offer && isSame(blamed, newest.blamed ?? [])) return;
+      if (isSameWords && isSame(buttonsOf(shown.headline), buttonsOf(newest))) return;
       const leftMs = shown.since + holdMsOf(shown.headline, newest) - now;
       if (leftMs > 0) {
         this.#timer = this.#clock.setTimeout(() => this.#replace(newest, scene), leftMs);

@@ -144,7 +144,7 @@ export function lastingHarmOf(past: Past): Situation['harm'] {
   let isNew = past.history !== null;
   for (const { picture, agoMs } of backwardsFrom(past, harmSearch)) {
     const harm = cachedHarmIn(picture);
-    hadLiar ||= picture.seats.some(isUntrusted);
+    hadLiar ||= picture.seats.some((seat) => seat.hasLied || isUntrusted(seat));
     if (!harm || removed.some(({ id }) => harm.reporters.includes(id))) continue;
     oldest = harm;
     if (agoMs >= newsMs) isNew = false;

@@ -30,13 +30,9 @@ import {
   isVotingSeat,
   type SeatView,
 } from '#ui/cluster/model/seat-view.ts';
-import {
-  type LieDescription,
-  lieInPresentTense,
-  lieWaitText,
-  suspendedLieText,
-} from './lie-text.ts';
+import { type LieDescription, lieInPresentTense, lieWaitText } from './lie-text.ts';
 import { type LieVersion, reportedVersionsOf } from './lie-versions.ts';
+import { toldLiesOf, unreachedFrom } from './told-lies.ts';
 
 /** How many replicas may lie, how many may be away, and which have declared a fault. */
 export interface FaultBudgetView {
@@ -85,13 +81,13 @@ export interface LiarView {
   readonly isLoading: boolean;
   /** The titles of the lies in `lying`. A title is empty while the menu of lies is loading. */
   readonly titles: readonly string[];
-  /** Describes the newest active lie (`You sign two different votes.`), or why it is suspended. Empty if there is none. */
+  /** Describes the newest active lie: `You sign two different votes.` Empty if there is none, or the menu is loading. */
   readonly doing: string;
-  /** Whether the newest lie was told, but needs a role that the replica has lost since. */
-  readonly isSuspended?: boolean;
+  /** Whether the newest lie has reached a victim at least once. */
+  readonly isTold: boolean;
   /**
    * Completes "It waits for …" for the newest lie: `the next command`, `your turn to lead`. `null` if the lie has been
-   * told, or the replica is honest.
+   * told and can go on, or the replica is honest.
    */
   readonly waitsFor: string | null;
   /** The versions of a recent lie, each with the names of its receivers. */
@@ -110,7 +106,7 @@ export interface LiarView {
   }[];
   readonly n: number;
   readonly f: number;
-  /** How many of the others have declared that they lie, or have lost writes. */
+  /** How many of the others have declared a lie in this epoch, or have lost writes. */
   readonly otherLiars: number;
 }
 
@@ -158,8 +154,7 @@ export function isEpochUnsafe({ run, forensics }: ScreenSession): boolean {
   return mayBeWrong || faulty.length > liarsTolerated(genesis, voters.length);
 }
 
-const isFaulty = ({ behaviours, lostWrites }: FaultDeclaration): boolean =>
-  behaviours.length > 0 || lostWrites;
+const isFaulty = ({ hasLied, lostWrites }: FaultDeclaration): boolean => hasLied || lostWrites;
 
 export function forensicsOf(input: ForensicsInput): ForensicsView {
   return {
@@ -204,6 +199,8 @@ function liarOf(input: ForensicsInput): LiarView | null {
     });
   const ownSide = partitionSideWith(self, input.seats) ?? input.seats;
   const lying = input.secrets?.lying ?? declarationOf(self).behaviours;
+  const told =
+    input.lies.length > 0 ? toldLiesOf(input.lies, unreachedFrom(self, input.seats)) : [];
   return {
     refusedBecause: whyNotLie(input),
     name: name(self),
@@ -212,7 +209,7 @@ function liarOf(input: ForensicsInput): LiarView | null {
     isDeclared: lies(self),
     own: input.secrets?.own ?? null,
     isLoading: input.isLoadingLies,
-    receivers: recentVersionsOf(input.lies, self).map((version) => ({
+    receivers: recentVersionsOf(told, self).map((version) => ({
       ...version,
       names: formatShortList(version.to.map(name), receiversNamedMax),
     })),
@@ -260,25 +257,22 @@ function describeLying(
   lying: readonly Behaviour[],
   self: MemberId,
   { menu, firstLies, seats, genesis }: ForensicsInput,
-): Pick<LiarView, 'titles' | 'doing' | 'isSuspended' | 'waitsFor'> {
+): Pick<LiarView, 'titles' | 'doing' | 'isTold' | 'waitsFor'> {
   const kinds = lying.map(({ what }) => [...menu, ownLie].find(({ id }) => id === what));
   const titles = kinds.map((kind) => kind?.title ?? '');
   const newest = kinds.at(-1);
-  if (!newest) return { titles, doing: lying.length > 0 ? 'You lie.' : '', waitsFor: null };
+  if (!newest) return { titles, doing: '', isTold: false, waitsFor: null };
   const doing = lieInPresentTense(newest.title);
   const seat = seats.find(({ id }) => id === self);
   const protocol = protocolNamed(genesis.protocol);
-  if (firstLies.some(({ what }) => what === newest.id)) {
-    const suspended = seat && suspendedLieText(newest, seat, protocol);
-    return { titles, doing: suspended ?? doing, isSuspended: Boolean(suspended), waitsFor: null };
-  }
-  if (!seat) return { titles, doing, waitsFor: 'a seat in the cluster' };
+  const isTold = firstLies.some(({ what }) => what === newest.id);
+  if (!seat) return { titles, doing, isTold, waitsFor: 'a seat in the cluster' };
   const places = lying.at(-1)?.to;
   const aimedAt = genesis.roster.filter((_, place) => places?.includes(place) ?? true);
   const victims = seats.filter((one) => one !== seat && aimedAt.some(({ id }) => id === one.id));
   const quorum = protocol.quorum(seats.filter(isVotingSeat).length, genesis.switches);
-  const waitsFor = lieWaitText(newest, { seat, seats, victims, protocol, quorum });
-  return { titles, doing, waitsFor };
+  const waitsFor = lieWaitText(newest, { seat, seats, victims, protocol, quorum, isTold });
+  return { titles, doing, isTold, waitsFor };
 }
 
 function whyNotLie({ genesis, mayLie, isRunning }: ForensicsInput): string | null {

@@ -3,6 +3,8 @@ import type { BehaviourKind, LieTrigger } from '#protocols/shared/checking/behav
 import type { AnyOutline } from '#protocols/registry.ts';
 import { partitionSideWith } from '#ui/cluster/model/partition.ts';
 import { isLeading, isVotingNow, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { bidiIsolate } from '#protocols/shared/contract/display/words.ts';
+import { unreachedFrom } from './told-lies.ts';
 
 /** What screens need to know of a lie on a protocol's menu. */
 export type LieDescription = Pick<
@@ -25,6 +27,8 @@ export interface LiarSituation {
   readonly protocol: AnyOutline;
   /** How many replicas a decision needs. */
   readonly quorum: number;
+  /** Whether the lie has reached a victim before. */
+  readonly isTold: boolean;
 }
 
 /** Completes the sentence "It waits for …"; `null` if the lie waits for nothing. */
@@ -35,24 +39,21 @@ export function lieWaitText(lie: LieDescription, situation: LiarSituation): stri
   if (obstacle) return obstacle;
   // Say "may need a quorum", because some lies need only a proposal, and others a vote or a commit.
   const hasQuorum = sideOf(situation).filter(isVotingNow).length >= situation.quorum;
+  if (situation.isTold && goesOn(lie, situation, hasQuorum)) return null;
   return hasQuorum ? occasion : `${occasion}, and may need a quorum`;
 }
 
-/**
- * Returns a sentence if a lie is suspended because its replica no longer has the role that the lie needs; otherwise
- * `null`. With rotating leaders the role soon returns, so a lie is never suspended.
- */
-export function suspendedLieText(
+/** Whether a lie that was told has further occasions. With rotating leaders, the role that it needs soon returns. */
+function goesOn(
   { waitsFor }: LieDescription,
-  { summary }: SeatView,
-  { terms }: AnyOutline,
-): string | null {
-  if (!summary || !terms.staleLeaderText) return null;
-  if (summary.role === 'leader')
-    return waitsFor === 'following' ? 'Your lie waits while you lead.' : null;
-  return waitsFor === 'leading' || waitsFor === 'taking over'
-    ? 'Your lie waits until you lead again.'
-    : null;
+  { seat, protocol }: LiarSituation,
+  hasQuorum: boolean,
+): boolean {
+  if (!hasQuorum) return waitsFor === 'message';
+  if (!protocol.terms.staleLeaderText) return true;
+  return isLeading(seat)
+    ? waitsFor !== 'following'
+    : waitsFor !== 'leading' && waitsFor !== 'taking over';
 }
 
 /** The seats on the liar's side of any partition, including the liar. */
@@ -74,11 +75,19 @@ function obstacleText({ needsOwnVote }: LieDescription, situation: LiarSituation
 /** Names the victim that the lie still lacks; `null` if it has one, or needs none because it targets clients. */
 function missingVictimText(
   lie: LieDescription,
-  { victims, protocol }: LiarSituation,
+  { seat, seats, victims, protocol }: LiarSituation,
 ): string | null {
-  if (lie.targetsFollowers && victims.every(isLeading)) return 'a follower to lie to';
+  const unreached = unreachedFrom(seat.id, seats);
+  const isAway = ({ id }: SeatView): boolean => unreached.includes(id);
+  // A replica that is away may still be shown as the leader that it was.
+  const possible = victims.filter((one) => !lie.targetsFollowers || isAway(one) || !isLeading(one));
+  if (!possible.every(isAway)) return null;
+  const [first, ...more] = possible;
+  if (first)
+    return `${bidiIsolate(first.name)}${more.length > 0 ? ' or another victim' : ''} to come back`;
+  if (lie.targetsFollowers) return 'a follower to lie to';
   const isForReplicas = lie.targetsHalf || lie.waitsFor === 'leading' || protocol.instances;
-  return isForReplicas && victims.length === 0 ? 'a replica to lie to' : null;
+  return isForReplicas ? 'a replica to lie to' : null;
 }
 
 function occasionText(occasion: LieTrigger, { seat, protocol }: LiarSituation): string | null {

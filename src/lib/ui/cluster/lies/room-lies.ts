@@ -19,6 +19,7 @@ import {
 import { forensicsOf, type ForensicsView } from './forensics.ts';
 import { loadLieDescriptions } from './lie-and-bug-menus.ts';
 import type { LieDescription } from './lie-text.ts';
+import { firstLiesOf, toldLiesOf, unreachedFrom, withoutAbsentReceivers } from './told-lies.ts';
 
 export class RoomLies {
   readonly #session: ScreenSession;
@@ -27,6 +28,10 @@ export class RoomLies {
   readonly #onLoaded: () => void;
   readonly #tagger: UntrustedTextTagger;
   #schedule = emptyLieSchedule;
+  /** For each active lie, the first report that has reached a victim. */
+  #firstLies: readonly NumberedLie[] = [];
+  /** The number of the last report that {@link update} has read. */
+  #lastRead = 0;
   /** The descriptions of the protocol's lies. They are loaded only once this tab's replica lies; `null` until then. */
   #menu: readonly LieDescription[] | null = null;
 
@@ -44,6 +49,15 @@ export class RoomLies {
     this.#tagger = new UntrustedTextTagger(session.moderation);
   }
 
+  /** Reads the replica's new reports. Call it as they arrive, because the seats say who could get them just then. */
+  update(currentSeats: () => readonly SeatView[]): void {
+    const { id, forensics } = this.#session;
+    const fresh = forensics.lies.filter(({ number }) => number > this.#lastRead);
+    this.#lastRead = fresh.at(-1)?.number ?? this.#lastRead;
+    const told = fresh.length > 0 ? toldLiesOf(fresh, unreachedFrom(id, currentSeats())) : [];
+    this.#firstLies = firstLiesOf(forensics.lying, [...this.#firstLies, ...told]);
+  }
+
   at(now: number, seats: readonly SeatView[]): { forensics: ForensicsView; lie: DrawnLie | null } {
     const { id, isSecret, forensics: known } = this.#session;
     if (known.isLying && !this.#menu) this.#loadMenu(this.#run.genesis.protocol);
@@ -51,14 +65,15 @@ export class RoomLies {
     // While lies are secret, draw none: a neighbour could see the screen. The drawing waits for the reveal.
     if (isSecret) return { forensics, lie: null };
     const { convictions } = forensics;
-    const told = known.firstLies.map((lie) => reportedLie(id, this.#tagged(lie)));
+    const told = this.#firstLies.map((lie) => reportedLie(id, this.#tagged(lie)));
     this.#schedule = nextLieSchedule(this.#schedule, [...convictions.map(provenLie), ...told], now);
-    return { forensics, lie: drawnLieOf(this.#schedule, convictions, now) };
+    const lie = drawnLieOf(this.#schedule, convictions, now);
+    return { forensics, lie: withoutAbsentReceivers(lie, seats) };
   }
 
   #forensics(seats: readonly SeatView[]): ForensicsView {
     const { id, forensics, roomConfig, machine } = this.#session;
-    const { archive, ownLie, lying, firstLies } = forensics;
+    const { archive, ownLie, lying } = forensics;
     const { convictions = [], fork = null } = archive ?? {};
     const run = this.#run;
     const own = ownLie && {
@@ -76,7 +91,7 @@ export class RoomLies {
       fork,
       reports: this.#proposals.about(convictions, fork),
       lies: run.seated ? forensics.lies.map((lie) => this.#tagged(lie)) : null,
-      firstLies,
+      firstLies: this.#firstLies,
       menu: this.#menu ?? [],
       seats,
       secrets: { lying, own },

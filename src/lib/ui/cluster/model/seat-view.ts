@@ -53,6 +53,8 @@ export interface SeatView extends ClaimSource, ReplicaSettings {
   readonly condition: ReplicaCondition;
   /** Whether the replica lies: `declared` by its owner, or `convicted` by evidence from this epoch; otherwise `null`. */
   readonly liar: 'declared' | 'convicted' | null;
+  /** Whether the owner has declared a lie at any time in this epoch. Its harm may outlast *Stop lying*. */
+  readonly hasLied: boolean;
   /** The writes that a lying disk has acknowledged without an fsync. After a crash, the writes that it lost. */
   readonly unstored: UnstoredWrites | null;
   /** Whether the replica's owner reports that its disk has lost acknowledged writes in this epoch. */
@@ -92,6 +94,7 @@ export function seatView(known: SeatViewInput, membership: Membership): SeatView
     mine: false,
     bot: '',
     liar: null,
+    hasLied: false,
     unstored: null,
     hasLostWrites: false,
     fork: null,

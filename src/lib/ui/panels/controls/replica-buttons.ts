@@ -192,10 +192,9 @@ function stateLineOf(state: ReplicaPanelState): DockLine | null {
   if (machine.condition === 'paused') return awayLine('Paused.', state);
   if (isCutOff(state)) return awayLine('Cut off.', state);
   if (liar.lying.length === 0) return null;
-  if (liar.isDeclared && liar.waitsFor === null) return { main: liar.doing, tone: 'fail' };
-  const main = liar.isDeclared
-    ? 'Everybody sees that you lie.'
-    : 'Your lie has changed nothing yet.';
+  if (!liar.isDeclared || liar.doing === '')
+    return { main: 'Your lie has changed nothing yet.', tone: 'fail' };
+  const main = liar.waitsFor === null ? liar.doing : `Your lie waits for ${liar.waitsFor}.`;
   return { main, tone: 'fail' };
 }
 

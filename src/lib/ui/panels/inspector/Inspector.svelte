@@ -20,13 +20,15 @@
   const { inspector, convicted, children, onClose }: Props = $props();
   const id = $props.id();
   let tabList: HTMLElement;
+  let tabPanel = $state<HTMLElement>();
 
   setStageCover(() => {
     if (matchMedia(media.phone).matches) onClose();
   });
 
-  /** Moves the focus to the chosen tab. */
+  /** Moves the focus to the chosen tab, and shows the top of its panel. */
   export function focus() {
+    tabPanel?.scrollTo(0, 0);
     tabList.querySelectorAll('button')[inspectorTabs.indexOf(inspector.tab)]?.focus();
   }
 
@@ -79,7 +81,13 @@
     </button>
   </div>
   {#key inspector.tab}
-    <div id="{id}-panel" role="tabpanel" aria-labelledby="{id}-{inspector.tab}" tabindex="0">
+    <div
+      id="{id}-panel"
+      bind:this={tabPanel}
+      role="tabpanel"
+      aria-labelledby="{id}-{inspector.tab}"
+      tabindex="0"
+    >
       <h2 class="unseen"><Text value={inspector.tab} /></h2>
       <ErrorBoundary>{@render children()}</ErrorBoundary>
     </div>

@@ -41,7 +41,7 @@
   /** The last linearizability result, with the timeline that was checked, so that other branches do not show it. */
   let check = $state.raw<{ readonly of: object; readonly view: LinearizabilityView } | null>(null);
 
-  function checkAnswers(local: boolean) {
+  export function checkAnswers(local: boolean) {
     const of = timeline;
     timeTravel.show(timeTravel.position);
     checkTimelineLinearizability(of, local, (view) => (check = { of, view }));
@@ -71,6 +71,14 @@
   />
 {:else}
   {@const counts = messageCountsAt(timeline, frame)}
+  {#if !harness.protocol.instances}
+    <LinearizabilityPanel
+      linearizability={check?.of === timeline ? check.view : { state: 'idle' }}
+      hasLocalReads={view.header.readModes.includes('local')}
+      onCheck={checkAnswers}
+      onShow={showMoment}
+    />
+  {/if}
   <ClusterFacts {picture} profile={genesis.profile}>
     <dt>Simulated</dt>
     <dd>
@@ -85,12 +93,4 @@
     {/if}
   </ClusterFacts>
   {#if counts}<MessageCounts {counts} />{/if}
-  {#if !harness.protocol.instances}
-    <LinearizabilityPanel
-      linearizability={check?.of === timeline ? check.view : { state: 'idle' }}
-      hasLocalReads={view.header.readModes.includes('local')}
-      onCheck={checkAnswers}
-      onShow={showMoment}
-    />
-  {/if}
 {/if}

@@ -3,7 +3,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import Headline from '#ui/cluster/headline/Headline.svelte';
   import type { LiarView } from '#ui/cluster/lies/forensics.ts';
-  import { sameRunUnderPbft } from './next-cluster.ts';
+  import { sameClusterAnew, sameRunUnderPbft } from './next-cluster.ts';
   import { scenarioCaptionOf } from './scenario-caption.ts';
   import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
 
@@ -30,6 +30,7 @@
       {liar}
       isSubjective={cluster.isSubjective}
       {onProof}
+      onNewCluster={() => cluster.open(sameClusterAnew(cluster))}
       onPbft={() => cluster.open(sameRunUnderPbft(cluster))}
     />
   {/if}

@@ -41,6 +41,7 @@
     if (matchMedia(media.wide).matches) timeTravel.openBar();
   });
 
+  let detailsPanel = $state<SimulationDetails>();
   let layout: RoomLayout;
   let replicaDock = $state<Dock>();
   let sheet = $state<SimulationSheet | null>(null);
@@ -133,7 +134,10 @@
     <SimulationNotices
       {cluster}
       onWhy={() => onSheet('decided')}
-      onCheck={() => layout.inspect('Measured')}
+      onCheck={() => {
+        layout.inspect('Measured');
+        detailsPanel?.checkAnswers(false);
+      }}
     />
   {/snippet}
   {#snippet ring()}
@@ -147,6 +151,7 @@
   {/snippet}
   {#snippet details()}
     <SimulationDetails
+      bind:this={detailsPanel}
       {inspector}
       {cluster}
       {view}

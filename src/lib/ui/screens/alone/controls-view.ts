@@ -102,6 +102,7 @@ function headerOf(
 
 const declarationOf = (replica: ReplicaFrame | undefined) => ({
   behaviours: [...(replica?.lying ?? [])],
+  hasLied: replica?.hasLied ?? false,
   lostDisk: replica?.condition === 'wiped',
   lostWrites: replica?.hasLostWrites ?? false,
 });

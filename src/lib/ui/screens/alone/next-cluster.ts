@@ -18,3 +18,11 @@ export function sameRunUnderPbft(cluster: SimulatedCluster): SimulationSetup {
   const machine = Math.min(cluster.machine, nodes - 1);
   return { ...nextClusterSetup(cluster, 'pbft', { profile, nodes }), machine };
 }
+
+/** Sets up an empty cluster with the same protocol and size, and without a planted bug. */
+export function sameClusterAnew(cluster: SimulatedCluster): SimulationSetup {
+  const { protocol, profile, switches, roster } = cluster.timeline.genesis;
+  const nodes = roster.length;
+  const machine = Math.min(cluster.machine, nodes - 1);
+  return { ...nextClusterSetup(cluster, protocol, { profile, switches, nodes }), machine };
+}

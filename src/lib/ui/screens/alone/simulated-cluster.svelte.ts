@@ -22,6 +22,7 @@ import type { StoreView } from '#ui/cluster/model/store-view.ts';
 import { drawnLieOf } from '#ui/cluster/lies/drawn-lie.ts';
 import { TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
 import type { PastStagePicture } from '#ui/cluster/time/stage-history.ts';
+import { withoutAbsentReceivers } from '#ui/cluster/lies/told-lies.ts';
 import { partitionActions, scriptActionsOf } from './script-actions.ts';
 import { divergenceTickOf, type SimulationBranch } from './branches/branch-tree.ts';
 import type { TimelineFrame } from './timeline-frame.ts';
@@ -110,7 +111,8 @@ export class SimulatedCluster {
     const { timeline, timeTravel, frame, viewContext, isSubjective } = this;
     const flights = inFlightMessagesAt(timeline, timeTravel.position, timeTravel.clock.rate);
     const picture = simulatedPicture(frame, viewContext, this.machines);
-    const lie = drawnLieOf(frame.lieSchedule, picture.convictions, timeTravel.position);
+    const scheduled = drawnLieOf(frame.lieSchedule, picture.convictions, timeTravel.position);
+    const lie = withoutAbsentReceivers(scheduled, picture.seats);
     return {
       ...picture,
       header: { ...picture.header, partition: isSubjective ? null : this.partition },

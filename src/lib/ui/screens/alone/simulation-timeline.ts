@@ -3,7 +3,6 @@
  * simulation. During a freeze, one manual step and all its effects are one frame; “Deliver all” has one frame per round
  * of messages.
  */
-import { hasChangedContent } from '#protocols/shared/byzantine/liar.ts';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import { stepsAt, type ScriptAction, type Script } from '#protocols/shared/checking/schedule.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -98,8 +97,8 @@ export class SimulationTimeline {
         this.onEvent?.(event);
       },
       lied: (self, what, lie) => {
-        if (hasChangedContent(lie))
-          this.#replicas.get(self)?.lied(describeLie(protocol, what, lie));
+        const report = describeLie(protocol, what, lie);
+        if (report) this.#replicas.get(self)?.lied(report);
       },
       arrived: (one) => {
         const { isUp, paused } = simulation.machines[one.to] ?? {};

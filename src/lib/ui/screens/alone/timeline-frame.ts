@@ -17,12 +17,7 @@ import type { SimulatedMachine } from '#runtime/simulator/machine.ts';
 import type { PacketInTransit } from '#runtime/simulator/packets.ts';
 import type { Simulation } from '#runtime/simulator/simulation.ts';
 import { StorePublisher } from '#runtime/tab/replica/store-publisher.ts';
-import {
-  firstLiesOf,
-  lieReportsMax,
-  type LieReport,
-  type NumberedLie,
-} from '#runtime/tab/worker-messages.ts';
+import { lieReportsMax, type LieReport, type NumberedLie } from '#runtime/tab/worker-messages.ts';
 import {
   emptyLieSchedule,
   type LieSchedule,
@@ -35,6 +30,7 @@ import type { StoreView } from '#ui/cluster/model/store-view.ts';
 import type { ProposalReports } from '#ui/cluster/model/events/proposal-index.ts';
 import { ObjectInterner } from '#ui/cluster/time/object-interner.ts';
 import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-history.ts';
+import { firstLiesOf, toldLiesOf } from '#ui/cluster/lies/told-lies.ts';
 
 export interface ReplicaFrame extends ReplicaSettings {
   readonly id: ReplicaId;
@@ -54,6 +50,8 @@ export interface ReplicaFrame extends ReplicaSettings {
   readonly lies: readonly NumberedLie[];
   /** The first report of each lie in `lying` that the replica has actually told. */
   readonly firstLies: readonly NumberedLie[];
+  /** Whether `lying` has had an entry at any time so far. */
+  readonly hasLied: boolean;
   /** Counts the messages that the replica has sent, over all its incarnations. */
   readonly sent: MessageTotals;
 }
@@ -165,7 +163,16 @@ export class ReplicaFrameBuilder {
     const numbered = { ...lie, number };
     this.#lies = [...this.#lies.slice(1 - lieReportsMax), numbered];
     const lying = this.#simulation.liars.of(this.#machine.self);
-    this.#firstLies = firstLiesOf(lying, this.#firstLies, [numbered]);
+    const { machines, network } = this.#simulation;
+    const unreached = machines.filter(
+      (machine, index) =>
+        machineConditionOf(machine) !== 'running' || network.faultsOf(this.#index, index).cut,
+    );
+    const told = toldLiesOf(
+      [numbered],
+      unreached.map(({ self }) => self),
+    );
+    this.#firstLies = firstLiesOf(lying, [...this.#firstLies, ...told]);
   }
 
   /**
@@ -197,6 +204,7 @@ export class ReplicaFrameBuilder {
       unstored,
       hasLostWrites,
       lying,
+      hasLied: lying.length > 0 || (before?.hasLied ?? false),
       lies: this.#lies,
       firstLies: this.#firstLies,
       sent: sumMessageTotals(this.#tallies.map(({ totals }) => totals)),

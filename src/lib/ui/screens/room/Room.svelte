@@ -135,11 +135,20 @@
       liar={view.forensics?.liar}
       onProof={() => layout.inspect('Lies')}
       onPbft={actions.switchToPbft}
+      onNewCluster={mayOrder && !isPlain
+        ? () => actions.changeCluster({ state: 'empty' })
+        : undefined}
       remediesFor={(blamed) => fileRemediesOf(view, blamed, actions, () => (isEditingFile = true))}
     />
   {/snippet}
   {#snippet notices()}
-    <RoomNotices {view} {actions} {inspector} children={moreNotices} />
+    <RoomNotices
+      {view}
+      {actions}
+      {inspector}
+      onInspect={(tab) => layout.inspect(tab)}
+      children={moreNotices}
+    />
   {/snippet}
   {#snippet ring()}
     <Ring

@@ -62,13 +62,6 @@
   />
 {:else}
   <ProtocolScope protocol={header.protocol}>
-    <ClusterFacts picture={view} profile={header.profile}>
-      {#if header.bug !== null}
-        <dt>Lab</dt>
-        <dd><Text value="Every replica makes the mistake “{header.bug}”." /></dd>
-      {/if}
-    </ClusterFacts>
-    {#if view.counts}<MessageCounts counts={view.counts} />{/if}
     {#if !protocolNamed(header.protocol).instances}
       <LinearizabilityPanel
         linearizability={view.linearizability}
@@ -77,6 +70,13 @@
         onShow={showMoment}
       />
     {/if}
+    <ClusterFacts picture={view} profile={header.profile}>
+      {#if header.bug !== null}
+        <dt>Lab</dt>
+        <dd><Text value="Every replica makes the mistake “{header.bug}”." /></dd>
+      {/if}
+    </ClusterFacts>
+    {#if view.counts}<MessageCounts counts={view.counts} />{/if}
     <InspectorSection title="Health of this tab">
       <TabHealthReport vitals={view.vitals} seats={view.seats} signaling={header.signaling} />
     </InspectorSection>

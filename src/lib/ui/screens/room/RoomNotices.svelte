@@ -3,7 +3,10 @@
   import Note from '#ui/base/kit/Note.svelte';
   import LinearizabilityCheckOffer from '#ui/cluster/measure/LinearizabilityCheckOffer.svelte';
   import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';
-  import type { InspectorState } from '#ui/panels/inspector/inspector-state.svelte.ts';
+  import type {
+    InspectorState,
+    InspectorTab,
+  } from '#ui/panels/inspector/inspector-state.svelte.ts';
   import type { RoomActions, RoomView } from './room-view.ts';
 
   /** The notices below the headline of a live room, the most urgent first. */
@@ -11,10 +14,12 @@
     readonly view: RoomView;
     readonly actions: RoomActions;
     readonly inspector: InspectorState;
+    /** Opens a tab of the inspector at its top, and moves the focus there. */
+    readonly onInspect: (tab: InspectorTab) => void;
     /** Further notices from the page, which are shown last. */
     readonly children: Snippet;
   }
-  const { view, actions, inspector, children }: Props = $props();
+  const { view, actions, inspector, onInspect, children }: Props = $props();
   const { header, files } = $derived(view);
   const isFileOffered = $derived(
     header.protocol === 'own' &&
@@ -25,7 +30,7 @@
 
   function showFile() {
     inspector.seat = null;
-    inspector.open('Replica');
+    onInspect('Replica');
   }
 </script>
 
@@ -43,7 +48,7 @@
   <LinearizabilityCheckOffer
     seats={view.seats}
     onCheck={() => {
-      inspector.open('Measured');
+      onInspect('Measured');
       actions.startLinearizabilityCheck(false);
     }}
   />

@@ -30,6 +30,9 @@
       picture={timeTravel().picture ?? view}
       room={header}
       isWall
+      onNewCluster={header.facilitator
+        ? () => actions.changeCluster({ state: 'empty' })
+        : undefined}
       remediesFor={(blamed) => fileRemediesOf(view, blamed, actions, null)}
     />
   {/snippet}

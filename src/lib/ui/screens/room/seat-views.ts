@@ -55,6 +55,7 @@ export function liveSeatViewsOf(
       bot: describeBotHost(session, id),
       condition,
       liar: liarStatusOf(id, declared, forensics.archive?.convictions),
+      hasLied: condition !== 'removed' && forensics.declarationOf(id).hasLied,
       unstored: tracker.unstored,
       hasLostWrites: forensics.declarationOf(id).lostWrites,
       fork,

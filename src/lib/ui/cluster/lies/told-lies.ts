@@ -1,0 +1,60 @@
+/**
+ * A liar's replica reports all that it sends, also to replicas that are down or cut off. A lie counts as *told* only if a
+ * victim could get it. Until then, screens say what it waits for, and draw nothing.
+ */
+import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { LieReportMessage, NumberedLie } from '#runtime/tab/worker-messages.ts';
+import { faultyLinksOf } from '#ui/cluster/model/link-faults.ts';
+import { isSeatAlive, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { DrawnLie } from './drawn-lie.ts';
+
+/** The replicas that get no message from `sender` now, as far as this screen knows. */
+export function unreachedFrom(sender: MemberId, seats: readonly SeatView[]): readonly MemberId[] {
+  const behindCuts = faultyLinksOf(seats).flatMap(({ a, b, cutAtoB, cutBtoA }) => {
+    if (a === sender && cutAtoB) return b;
+    return b === sender && cutBtoA ? a : [];
+  });
+  const isUnreached = (seat: SeatView): boolean =>
+    !isSeatAlive(seat) || seat.link?.state === 'down' || behindCuts.includes(seat.id);
+  return seats.flatMap((seat) => (seat.id !== sender && isUnreached(seat) ? seat.id : []));
+}
+
+/** The `reports` that had a victim outside `unreached`, each without these receivers. */
+export function toldLiesOf(
+  reports: readonly NumberedLie[],
+  unreached: readonly MemberId[],
+): readonly NumberedLie[] {
+  const isReached = (id: MemberId): boolean => !unreached.includes(id);
+  const narrow = (message: LieReportMessage) => ({
+    ...message,
+    with: message.with.filter(isReached),
+  });
+  return reports
+    .filter(({ victims }) => victims.some(isReached))
+    .map((lie) => ({ ...lie, sent: lie.sent.map(narrow), instead: lie.instead.map(narrow) }));
+}
+
+/** The earliest of `told` for each lie in `lying`, if it has one. */
+export function firstLiesOf(
+  lying: readonly Behaviour[],
+  told: readonly NumberedLie[],
+): readonly NumberedLie[] {
+  return [...new Set(lying.flatMap(({ what }) => told.find((lie) => lie.what === what) ?? []))];
+}
+
+/**
+ * Takes the replicas that are away out of an unproven lie; `null` if none is left. A screen notices a dead tab only after
+ * seconds, so these replicas may never have got the lie.
+ */
+export function withoutAbsentReceivers(
+  lie: DrawnLie | null,
+  seats: readonly SeatView[],
+): DrawnLie | null {
+  if (!lie || lie.isProven) return lie;
+  const unreached = unreachedFrom(lie.liar, seats);
+  const versions = lie.versions
+    .map((version) => ({ ...version, to: version.to.filter((id) => !unreached.includes(id)) }))
+    .filter(({ to }) => to.length > 0);
+  return versions.length > 0 ? { ...lie, versions } : null;
+}

@@ -8,6 +8,7 @@ export const labProgram = async () =>
     (await import('../stress/stress-command.ts')).stressCommand(),
     (await import('./search/search-command.ts')).searchCommand(),
     (await import('../room-simulation/fuzz-rooms-command.ts')).fuzzRoomsCommand(),
+    (await import('../room-simulation/pairs/play-pairs-command.ts')).playPairsCommand(),
     (await import('../room-simulation/lectures/play-lessons-command.ts')).playLessonsCommand(),
     (await import('../room-simulation/file-trials/judge-mutants-command.ts')).judgeMutantsCommand(),
     (await import('../features/printer/fuzz-command.ts')).fuzzPrinterCommand(),

@@ -4,6 +4,7 @@ import { parseChoiceOption, type SeedRange } from '#cli/options.ts';
 import { runInProcessPool } from '#cli/simulation/process-pool.ts';
 import { roomProtocolNames } from '#protocols/registry.ts';
 import {
+  excusesText,
   failureLines,
   progressLine,
   campaignReportOf,
@@ -31,9 +32,8 @@ interface FuzzRoomsOptions {
 
 function reportRun(run: FuzzRunResult): number {
   if (run.failure) failureLines(run).forEach(printLine);
-  if (run.excusedBy)
-    printLine(`After ${run.excusedBy}, the run was excused until the final check.`);
-  printLine(`run ${run.digest}: ${run.failure ? 'FAILED' : 'the room has kept its promises'}`);
+  const verdict = run.failure ? 'FAILED' : 'the room has kept its promises';
+  printLine(`run ${run.digest}: ${verdict}${excusesText(run)}`);
   return run.failure ? 1 : 0;
 }
 

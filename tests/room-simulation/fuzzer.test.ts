@@ -153,13 +153,17 @@ if (isFullSize) {
     );
   });
 
-  test('a room whose quorum needs a former liar goes on in an empty epoch', async () => {
+  test('a room whose quorum needs a former liar goes on without an excuse', async () => {
     const plan = parseFuzzPlan(
       '907383437 hotstuff wifi writing slow reputation; ' +
         'Ana stops, Ben isolated insecure, Cleo isolated stops, Dan insecure 1500, Eva stops 1500; ' +
         'lie as the leader 52 554 3000 twice, latecomer 47 647 1000, latecomer 50 61 1000, wipe 22 41 50',
     );
-    expect((await playFuzzPlan(plan)).failure).toBeNull();
+    expect(await playFuzzPlan(plan)).toMatchObject({
+      failure: null,
+      excusedBy: null,
+      excusedStates: [],
+    });
   });
 
   test('a removal that the ballots do not follow fails, and is shrunk to the fewest keys', async () => {

@@ -123,6 +123,6 @@ export class TrialPeople {
 
   #act(act: FuzzActionName, person: Person): boolean {
     const context = { room: this.#room, oracle: this.#oracle, random: this.#random };
-    return fuzzActions[act].run({ ...context, person });
+    return fuzzActions[act].run({ ...context, person, choice: 0 });
   }
 }

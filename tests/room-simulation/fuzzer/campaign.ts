@@ -10,7 +10,10 @@ import { withNpmPrefix } from '#cli/shell-command.ts';
 /** A smaller campaign may miss a rare state by chance. */
 const seedsForCoverage = 300;
 
-export interface SeedOutcome extends Pick<FuzzRunResult, 'recovered' | 'excusedBy' | 'digest'> {
+export interface SeedOutcome extends Pick<
+  FuzzRunResult,
+  'recovered' | 'excusedBy' | 'excusedStates' | 'digest'
+> {
   readonly seed: number;
   readonly protocol: string;
   readonly venue: string;
@@ -28,12 +31,24 @@ export interface CampaignOptions extends FuzzSeedOptions {
 
 export async function seedOutcomeOf(seed: number, options: CampaignOptions): Promise<SeedOutcome> {
   const { happened, ...run } = await playFuzzSeed(seed, options);
-  const { recovered, excusedBy, digest, reached, plan } = run;
+  const { recovered, excusedBy, excusedStates, digest, reached, plan } = run;
   const failure = run.failure && failureLines(options.shrinks ? await shrinkPlan(run) : run);
   const acts = happened.map(({ act }) => act);
   const { protocol, venue } = plan.setup;
   const keys = plan.script?.keys ?? null;
-  return { seed, protocol, venue, keys, acts, reached, recovered, excusedBy, digest, failure };
+  return {
+    seed,
+    protocol,
+    venue,
+    keys,
+    acts,
+    reached,
+    recovered,
+    excusedBy,
+    excusedStates,
+    digest,
+    failure,
+  };
 }
 
 export function failureLines({ failure, plan }: FuzzRunResult): readonly string[] {
@@ -45,17 +60,19 @@ export function failureLines({ failure, plan }: FuzzRunResult): readonly string[
 
 const seconds = (ms: number): string => `${(ms / 1_000).toFixed(1)} s`;
 
-export function progressLine({
-  seed,
-  protocol,
-  venue,
-  keys,
-  digest,
-  recovered,
-}: SeedOutcome): string {
+type Excused = Pick<FuzzRunResult, 'excusedBy' | 'excusedStates'>;
+
+/** What a run has excused, for the end of its line; empty if nothing. */
+export function excusesText({ excusedBy, excusedStates }: Excused): string {
+  const excuses = [...(excusedBy ? [excusedBy] : []), ...excusedStates];
+  return excuses.length > 0 ? ` (excused: ${excuses.join(', ')})` : '';
+}
+
+export function progressLine(outcome: SeedOutcome): string {
+  const { seed, protocol, venue, keys, digest, recovered } = outcome;
   const result = recovered ? `back after ${seconds(recovered.tookMs)}` : 'FAILED';
   const script = keys === null ? '' : `, a script with ${keys} keys`;
-  return `seed ${seed}, ${protocol}, ${venue}${script}, run ${digest}: ${result}`;
+  return `seed ${seed}, ${protocol}, ${venue}${script}, run ${digest}: ${result}${excusesText(outcome)}`;
 }
 
 /** The report, and whether the campaign has passed. */
@@ -70,7 +87,7 @@ export function campaignReportOf(outcomes: readonly SeedOutcome[]) {
   const states = [
     ...counts(screenStateNames, (one) => one.reached),
     [
-      'too few disks for a quorum',
+      'too few fit voters for a quorum',
       outcomes.filter(({ recovered }) => recovered?.hadNoQuorum).length,
     ] as const,
   ];
@@ -95,7 +112,7 @@ export function campaignReportOf(outcomes: readonly SeedOutcome[]) {
     ),
     '',
     `From the end of the faults to the last answer, in virtual time: median ${at(0.5)}, 99 % ${at(0.99)}, longest ${at(1)}.`,
-    excusedLine(outcomes),
+    ...excusedLines(outcomes),
     verdictsLine(outcomes),
     ...(missed.length > 0 ? [`No run reached: ${missed.join(', ')}.`] : []),
     ...(failed.length > 0 ? [`Failed seeds: ${failed.join(', ')}.`] : []),
@@ -105,10 +122,17 @@ export function campaignReportOf(outcomes: readonly SeedOutcome[]) {
   return { lines, hasPassed: failed.length === 0 && !isShallow };
 }
 
-function excusedLine(outcomes: readonly SeedOutcome[]): string {
+export function excusedLines(outcomes: readonly Excused[]): readonly string[] {
   const harms = outcomes.flatMap(({ excusedBy }) => excusedBy ?? []);
   const lessons = harms.filter((harm) => harm === 'a lesson').length;
-  return `${harms.length} of ${outcomes.length} runs were excused from a harm until the final check: ${lessons} after a lesson, ${harms.length - lessons} after too many lies.`;
+  const states = outcomes.flatMap(({ excusedStates }) => excusedStates);
+  const counts = [...new Set(states)].map(
+    (state) => `${states.filter((one) => one === state).length} ${state}`,
+  );
+  return [
+    `${harms.length} of ${outcomes.length} runs were excused from a harm until the final check: ${lessons} after a lesson, ${harms.length - lessons} after too many lies.`,
+    `Runs in which a voter's state excused a missing answer: ${counts.join(', ') || 'none'}.`,
+  ];
 }
 
 /** The verdict on a history with faults. `null` if the final check had to begin an empty epoch, whose history has none. */

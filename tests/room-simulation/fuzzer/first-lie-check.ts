@@ -1,5 +1,5 @@
 /**
- * Somebody presses *Lie…* and *Start lying* in a room without faults, while people write. The lie must happen, or its
+ * Somebody presses *Lie…* and *Start lying*, with or without other faults in the room. The lie must happen, or its
  * sentence must name what it really waits for. That is judged by the cores in their workers, and not by a screen.
  */
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
@@ -8,11 +8,24 @@ import type { RoomSession } from '#runtime/room/session.ts';
 import { redrawDelayMsMax } from '#ui/base/kit/redraw-scheduler.ts';
 import { type LieMenu, loadLieMenu, lyingWith } from '#ui/cluster/lies/lie-and-bug-menus.ts';
 import { isLeading } from '#ui/cluster/model/seat-view.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Person } from '../person.ts';
 import { RoomFailure, sendPut, type SimulatedRoom } from '../simulated-room.ts';
+import { forecastOn } from './forecast-check.ts';
+import {
+  expectSoon,
+  headlineOn,
+  headlineTextOn,
+  readingsIn,
+  withoutIsolates,
+} from './headline-check.ts';
+import { type Core, hasStoppedVoting, quorumOf, reaches, runningCoresOf } from './true-cluster.ts';
 
 /** A lie that waits for a command gets so many, each after this pause in ms. */
 const rounds = { count: 12, pauseMs: 2_500 } as const;
+
+/** A headline has these words after a lie has broken the cluster. */
+const harmWords = /Only a new cluster repairs this|(logs|copies) differ|stopped voting/;
 
 const menus = new Map<string, LieMenu>(
   await Promise.all(protocolNames.map(async (name) => [name, await loadLieMenu(name)] as const)),
@@ -22,45 +35,124 @@ interface Cores {
   readonly own: ReplicaSummary;
   readonly all: readonly ReplicaSummary[];
   readonly isVoter: boolean;
-  /** The other voters that a lie can name: those of the epoch's first roster. */
-  readonly victims: readonly string[];
+  /** The other voters that the lie is aimed at. It can name only those of the epoch's first roster. */
+  readonly victims: readonly MemberId[];
+  /** The other replicas that run, and get the liar's messages. */
+  readonly reached: readonly Core[];
+  readonly quorum: number;
 }
 
-function coresOf({ world }: SimulatedRoom, { id, run }: RoomSession): Cores | null {
-  const replicas = world
-    .inspectReplicas()
-    .filter(({ cluster }) => cluster === run?.setting.cluster);
-  const own = replicas.find((replica) => replica.id === id)?.summary;
-  if (!own) return null;
-  const all = replicas.map(({ summary }) => summary);
-  const { voters } = own.configuration;
-  const roster = run?.genesis.roster.map((seat) => seat.id) ?? [];
-  const victims = voters.filter((voter) => voter !== id && roster.includes(voter));
-  return { own, all, isVoter: voters.includes(id), victims };
+/** `null` unless the replica of this session runs. */
+function coresOf(room: SimulatedRoom, { id, run, forensics }: RoomSession): Cores | null {
+  const cores = run ? runningCoresOf(room, run) : [];
+  const liar = cores.find((core) => core.id === id);
+  if (!run || !liar) return null;
+  const { voters } = liar.summary.configuration;
+  const places = forensics.lying.at(-1)?.to;
+  const aimedAt = run.genesis.roster.filter((_, place) => places?.includes(place) ?? true);
+  return {
+    own: liar.summary,
+    all: cores.map(({ summary }) => summary),
+    isVoter: voters.includes(id),
+    victims: voters.filter((voter) => voter !== id && aimedAt.some((seat) => seat.id === voter)),
+    reached: cores.filter((core) => core !== liar && reaches(liar, core)),
+    quorum: quorumOf(run),
+  };
 }
 
 const hasLeftAlone = ({ own, all }: Cores): boolean =>
   own.role === 'candidate' && all.some(({ role, term }) => role === 'leader' && term < own.term);
 
-/** What a first lie may wait for although people write, and whether that is really missing. */
-const excuses: Readonly<Record<string, (cores: Cores) => boolean>> = {
-  'the next view': hasLeftAlone,
-  'a replica to lie to': ({ victims }) => victims.length === 0,
-  'a follower to lie to': ({ own, victims }) => victims.every((id) => id === own.leader),
-  'your turn to lead': ({ own }) => own.role !== 'leader',
-  'another replica to lead': ({ own }) => own.role === 'leader',
-};
+const lacksQuorum = ({ reached, quorum }: Cores): boolean =>
+  1 + reached.filter((core) => !hasStoppedVoting(core)).length < quorum;
 
-/** Returns the lie; `null` if the screen of `liar` offers none. */
-export function startFirstLie({ view, screen }: Person) {
+/** Whether a victim is away, and no victim but a leader is here. */
+function lacksVictim({ victims, reached }: Cores): boolean {
+  const here = reached.filter(({ id }) => victims.includes(id));
+  return here.length < victims.length && here.every(({ summary }) => summary.role === 'leader');
+}
+
+/** What a first lie may wait for although people write, and whether that is really missing. */
+const obstacles: readonly (readonly [RegExp, (cores: Cores) => boolean])[] = [
+  [/^the next view$/, (cores) => hasLeftAlone(cores) || lacksQuorum(cores)],
+  [/^a replica to lie to$/, ({ victims }) => victims.length === 0],
+  [/^a follower to lie to$/, ({ own, victims }) => victims.every((id) => id === own.leader)],
+  [/^your turn to lead$/, ({ own }) => own.role !== 'leader'],
+  [/^another replica to lead$/, ({ own }) => own.role === 'leader'],
+  [/^your replica to vote again$/, ({ own }) => own.assumptionBroken !== null],
+  [/^a link to the others$/, ({ reached }) => reached.length === 0],
+  [/ to come back$/, lacksVictim],
+  [/may need a quorum$/, lacksQuorum],
+];
+
+function isReallyMissing(awaited: string, cores: Cores | null): boolean {
+  if (!cores) return awaited === 'your replica to run';
+  return obstacles.some(([words, isMissing]) => words.test(awaited) && isMissing(cores));
+}
+
+/** Starts the lie at this `place` of the menu, from 0. Returns it; `null` if the screen of `liar` does not offer it. */
+export function startMenuLie({ view, screen }: Person, place = 0) {
   const own = view?.forensics?.liar;
   if (!view || !screen || !own || own.refusedBecause !== null) return null;
   const isLeader = view.seats.some((seat) => seat.mine && isLeading(seat));
-  const [lie] =
-    menus.get(view.header.protocol)?.({ n: own.n, f: own.f, liarCount: 1, isLeader }) ?? [];
+  const lie = menus.get(view.header.protocol)?.({ n: own.n, f: own.f, liarCount: 1, isLeader })[
+    place
+  ];
   if (!lie) return null;
   screen.session.controls.perform({ type: 'behave', behaviours: lyingWith(own, lie) });
   return lie;
+}
+
+/** The number of lies on a protocol's menu. */
+export const menuLengthOf = (protocol: string): number =>
+  menus.get(protocol)?.({ n: 4, f: 1, liarCount: 1, isLeader: false }).length ?? 0;
+
+/** @throws RoomFailure if a screen draws an unproven lie to a replica that cannot get it */
+export function checkDrawnLies(room: SimulatedRoom): void {
+  for (const { viewer, session } of readingsIn(room)) {
+    const lie = viewer.view?.lie;
+    const cores = lie && !lie.isProven && coresOf(room, session);
+    if (!lie || !cores) continue;
+    const receivers = lie.versions.flatMap(({ to }) => to);
+    const absent = receivers.find((id) => !cores.reached.some((core) => core.id === id));
+    if (absent)
+      throw new RoomFailure(
+        'drawn lie',
+        `${viewer.name} sees that ${session.nameOf(absent)} gets a lie`,
+      );
+  }
+}
+
+/** What is untrue about the first lie of `liar` on its screen; `null` if it has had its effect, or rightly waits. */
+function standingLieProblem(
+  room: SimulatedRoom,
+  liar: Person,
+  session: RoomSession,
+): string | null {
+  const cores = coresOf(room, session);
+  const headline = headlineTextOn(liar);
+  const dock = withoutIsolates(forecastOn(liar));
+  const awaitedIn = (text: string) => /Your lie waits for ([^.]*)\./.exec(text)?.[1];
+  const isTrue = [headline, dock]
+    .flatMap((text) => awaitedIn(text) ?? [])
+    .every((awaited) => isReallyMissing(awaited, cores));
+  const isActiveAlone = dock.startsWith('You ') && !cores?.reached.length;
+  const hasEffect =
+    headlineOn(liar)?.claims.convicted.includes(session.id) || harmWords.test(headline);
+  if (isTrue && !isActiveAlone && (hasEffect || awaitedIn(headline))) return null;
+  return `${liar.name} reads “${headline}” and “${dock}”`;
+}
+
+/**
+ * For a room that writes by itself, and whose lies are the first on offer.
+ *
+ * @throws RoomFailure unless each lie convicts or does harm, or its headline names what it really waits for
+ */
+export async function checkStandingLies(room: SimulatedRoom): Promise<void> {
+  for (const { viewer, session } of readingsIn(room)) {
+    if (session.forensics.isLying)
+      await expectSoon(room, 'lie', () => standingLieProblem(room, viewer, session));
+  }
 }
 
 /** Each person writes. Without a log, each replica gets an input, also that of a bot. */
@@ -85,18 +177,17 @@ function giveWork(room: SimulatedRoom, round: number): void {
  */
 export async function expectFirstLie(room: SimulatedRoom, liar: Person): Promise<string | null> {
   const session = liar.screen?.session;
-  const lie = startFirstLie(liar);
+  const lie = startMenuLie(liar);
   if (!session || !lie) return null;
-  const isTold = () => session.forensics.firstLies.some(({ what }) => what === lie.id);
+  const isTold = () => liar.view?.forensics?.liar?.isTold;
   const waitsFor = () => liar.view?.forensics?.liar?.waitsFor ?? null;
   for (let round = 0; round < rounds.count; round++) {
     giveWork(room, round);
-    if (await room.until(rounds.pauseMs, () => isTold() && waitsFor() === null)) return 'told';
+    if (await room.until(rounds.pauseMs, isTold)) return 'told';
   }
   const awaited = waitsFor() ?? 'nothing';
-  const cores = coresOf(room, session);
-  if (!isTold() && cores && excuses[awaited]?.(cores)) return awaited;
-  const truth = `${isTold() ? 'told' : 'not told'} after ${rounds.count} rounds of commands`;
+  if (isReallyMissing(awaited, coresOf(room, session))) return awaited;
+  const truth = `not told after ${rounds.count} rounds of commands`;
   throw new RoomFailure(
     'first lie',
     `${liar.name}’s ${lie.id} is ${truth}, and waits for ${awaited}`,

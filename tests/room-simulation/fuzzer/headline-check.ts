@@ -8,6 +8,7 @@ import type { RoomSession } from '#runtime/room/session.ts';
 import type { InspectedReplica } from '#runtime/tab/replica/replica-process.ts';
 import type { ClusterClaims } from '#ui/cluster/headline/claims.ts';
 import { type Headline, headlineOf } from '#ui/cluster/headline/headline.ts';
+import { titleText } from '#ui/cluster/headline/line.ts';
 import type { Person } from '../person.ts';
 import { RoomFailure, type Put, type SimulatedRoom } from '../simulated-room.ts';
 import type { FuzzOracle } from './oracle.ts';
@@ -30,6 +31,25 @@ export function headlineOn({ view, screen }: Person): Headline | null {
   const { run } = screen.timeTravel;
   const history = { run, now: run.moments.at(-1)?.at ?? 0 };
   return headlineOf(view, { history, room: view.header, liar: view.forensics?.liar ?? null });
+}
+
+/** The headline's title and reason, without the marks that isolate names. */
+export function headlineTextOn(viewer: Person): string {
+  const headline = headlineOn(viewer);
+  return headline ? withoutIsolates(`${titleText(headline)} ${headline.reason}`) : '';
+}
+
+export const withoutIsolates = (text: string): string => text.replaceAll(/[\u2068\u2069]/g, '');
+
+/** @throws RoomFailure of this `kind` if `problemOf` still finds something when elections have had their time */
+export async function expectSoon(
+  room: SimulatedRoom,
+  kind: string,
+  problemOf: () => string | null,
+): Promise<void> {
+  await room.until(deadlines.leaderMs, () => problemOf() === null);
+  const problem = problemOf();
+  if (problem) throw new RoomFailure(kind, problem);
 }
 
 interface Reading {
@@ -79,7 +99,7 @@ export function falseClaimIn(room: SimulatedRoom, oracle: FuzzOracle): string | 
     if (claims.leader && !reallyLeads(room, claims.leader, reading)) {
       return says(claims.leader, 'leads');
     }
-    const honest = claims.convicted.find((id) => id !== oracle.liar && !oracle.isHarmed);
+    const honest = claims.convicted.find((id) => !oracle.hasLied({ id }) && !oracle.hadLesson);
     if (honest) return says(honest, 'is convicted');
     const proven = session.forensics.archive?.convictions.map(({ accused }) => accused) ?? [];
     const missed = proven.find((id) => !claims.convicted.includes(id));
@@ -154,14 +174,13 @@ export interface CheckedWrites {
 export async function checkHeadlines(
   room: SimulatedRoom,
   oracle: FuzzOracle,
+  { settleMs }: { readonly settleMs: number } = deadlines,
 ): Promise<CheckedWrites> {
-  await room.pass(deadlines.settleMs);
-  await room.until(deadlines.leaderMs, () => falseClaimIn(room, oracle) === null);
-  const problem = falseClaimIn(room, oracle);
-  if (problem) throw new RoomFailure('headline', problem);
-  // The claims hold while time runs. A lesson's faults may be secret, and a liar's harm may not show.
+  await room.pass(settleMs);
+  await expectSoon(room, 'headline', () => falseClaimIn(room, oracle));
+  // The claims hold while time runs. A lesson's faults may be secret.
   const isFrozen = room.people.some(({ view }) => view?.header.frozen);
-  return isFrozen || oracle.isHarmed ? { committed: [], waiting: [] } : checkWrites(room, oracle);
+  return isFrozen || oracle.hadLesson ? { committed: [], waiting: [] } : checkWrites(room, oracle);
 }
 
 async function checkWrites(room: SimulatedRoom, oracle: FuzzOracle): Promise<CheckedWrites> {

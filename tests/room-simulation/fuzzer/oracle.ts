@@ -7,12 +7,15 @@ import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { redrawDelayMsMax } from '#ui/base/kit/redraw-scheduler.ts';
 import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
+import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
+import { liarsTolerated } from '#ui/cluster/lies/fault-budget.ts';
 import { RoomFailure, type SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
 import { nameOnBoard } from './groups/true-group.ts';
 import type { Script } from './script/script.ts';
 import { checkFiles } from './student-files.ts';
 import { WriteLedger } from './write-ledger.ts';
+import type { UnfitState } from './true-cluster.ts';
 
 /** An order for a new epoch that its screen has not drawn yet. */
 interface PendingOrder {
@@ -34,6 +37,9 @@ export class FuzzOracle {
   harm: Harm | null = null;
   /** The one member who may lie without harm. */
   liar: MemberId | null = null;
+  hadLesson = false;
+  /** The states of voters that have excused a missing answer. */
+  readonly excusedStates = new Set<UnfitState>();
   /** `null` in a room without one, and before its lobby. */
   script: Script | null = null;
   readonly writes: WriteLedger;
@@ -41,6 +47,8 @@ export class FuzzOracle {
   readonly truePictures: GroupPicture[] = [];
   /** By key: the names of all who have chosen to lie. */
   readonly #liars = new Map<MemberId, string>();
+  /** By cluster: all whose replicas were seen with a lie on. */
+  readonly #liarsByCluster = new Map<string, Set<MemberId>>();
   readonly #room: SimulatedRoom;
   readonly #known = new WeakSet<Genesis>();
   /** The epochs whose end a facilitator has ordered, by room and number. */
@@ -65,8 +73,17 @@ export class FuzzOracle {
     return run !== null && toleratesLiar(run.genesis) && (this.liar ?? id) === id;
   }
 
-  hasLied({ id }: RoomSession): boolean {
+  hasLied({ id }: Pick<RoomSession, 'id'>): boolean {
     return this.#liars.has(id);
+  }
+
+  /** Whether more replicas have lied in this cluster than it tolerates. With `among`, only these members count. */
+  hasTooManyLiars(
+    { setting, genesis, membership }: EpochRun,
+    among: readonly MemberId[] = membership.members,
+  ): boolean {
+    const liars = among.filter((id) => this.#liarsByCluster.get(setting.cluster)?.has(id));
+    return liars.length > liarsTolerated(genesis, membership.voters.length);
   }
 
   noteLiar(session: RoomSession): void {
@@ -78,6 +95,7 @@ export class FuzzOracle {
   /** Lessons plant bugs, wipe disks and make several people lie. */
   noteLesson(): void {
     this.#noteHarm('a lesson');
+    this.hadLesson = true;
   }
 
   /** A clock has run too fast or too slowly, or has stood still. */
@@ -108,6 +126,7 @@ export class FuzzOracle {
   look(): void {
     if (this.#failure) throw this.#failure;
     this.#noteEpochs();
+    this.#noteLies();
     this.#checkOrders();
     this.#checkBoards();
     if (!this.isHarmed) {
@@ -214,6 +233,14 @@ export class FuzzOracle {
       if (!run || this.#ordered.has(`${run.genesis.room} ${run.genesis.epoch}`)) continue;
       if (!agreedEpochEndOf(ends.reports, run, id)) continue;
       throw new RoomFailure('epoch ended', `nobody has ordered the end of ${run.genesis.epoch}`);
+    }
+  }
+
+  #noteLies(): void {
+    for (const { id, run, forensics } of this.#room.people.flatMap(({ sessions }) => sessions)) {
+      if (!run || !forensics.isLying) continue;
+      const { cluster } = run.setting;
+      this.#liarsByCluster.set(cluster, new Set(this.#liarsByCluster.get(cluster)).add(id));
     }
   }
 

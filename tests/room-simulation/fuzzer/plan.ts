@@ -366,7 +366,7 @@ function stepOfText(text: string): FuzzStep {
     throw new BadArgumentsError(`A step is like "crash 0 412 1000", not "${text}".`);
   const numbers = { who: Number(who), choice: Number(choice), pauseMs: Number(pauseMs) };
   return {
-    act: parseChoiceOption('A step', act, fuzzActionNames),
+    act: parseChoiceOption('A step', act, Object.keys(fuzzActions) as FuzzActionName[]),
     ...numbers,
     isDouble: twice !== undefined,
   };

@@ -17,6 +17,7 @@ import { scriptSetupOfSeed, seedHasScript, type ScriptSetup } from './script/scr
 import { Script } from './script/script.ts';
 import { startDemo, withStalls } from './starts.ts';
 import { openRightFiles } from './student-files.ts';
+import type { UnfitState } from './true-cluster.ts';
 
 /** Somebody who is away comes back for their step, and waits this long for the screen, in ms. */
 const returnMs = 3_000;
@@ -32,6 +33,8 @@ export interface FuzzRunResult {
   readonly reached: readonly RareState[];
   /** What has excused a part of the run from the protocol's promises; `null` if nothing has. */
   readonly excusedBy: Harm | null;
+  /** The states of voters that have excused a missing answer. */
+  readonly excusedStates: readonly UnfitState[];
   /** Equal in equal runs. */
   readonly digest: string;
 }
@@ -60,6 +63,10 @@ class Player {
 
   get harm(): Harm | null {
     return this.#oracle.harm;
+  }
+
+  get excusedStates(): readonly UnfitState[] {
+    return [...this.#oracle.excusedStates];
   }
 
   /** Opens the room, and starts its first epoch unless the acts begin in the lobby. */
@@ -102,7 +109,7 @@ class Player {
       person.comeBack();
       await room.until(returnMs, () => person.view ?? person.guest ?? person.groups?.isAnswered);
     }
-    const context = { room, oracle: this.#oracle, person };
+    const context = { room, oracle: this.#oracle, person, choice: step.choice };
     const act = (): boolean =>
       fuzzActions[step.act].run({ ...context, random: new SeededRandom(step.choice, '') });
     if (!act()) return false;
@@ -190,6 +197,7 @@ function playOnce({ seed, setup, script, act }: Play, narrate?: StepLogger) {
       recovered,
       reached: [...player.reached],
       excusedBy: player.harm,
+      excusedStates: player.excusedStates,
       digest: room.world.digest,
     };
     return { run, beforeHarm: player.beforeHarm };

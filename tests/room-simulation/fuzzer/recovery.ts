@@ -14,9 +14,11 @@ import { commandLineOf, sendPut, RoomFailure, type SimulatedRoom } from '../simu
 import type { Person } from '../person.ts';
 import { proposeIfWaiting } from './acts/controls.ts';
 import { epochChoiceOf } from './acts/facilitator.ts';
-import { falseClaimIn, falseStallIn } from './headline-check.ts';
+import { falseClaimIn, falseStallIn, headlineOn, headlineTextOn } from './headline-check.ts';
 import type { FuzzOracle } from './oracle.ts';
 import { describeDifference, screenSnapshotOf } from './screen-snapshots.ts';
+import { hiddenStateIn } from './service-check.ts';
+import { unfitVotersOf } from './true-cluster.ts';
 
 /** What a room promises once the faults have ended, in ms. */
 const recoveryDeadlines = {
@@ -45,7 +47,7 @@ const mayComeLate = (waitedMs: number): boolean =>
 export interface RecoveryResult {
   /** From the end of the faults to the last answer, in ms. */
   readonly tookMs: number;
-  /** Whether too few disks were left, so that the facilitator began an empty epoch. */
+  /** Whether too few voters were fit, so that the facilitator began an empty epoch. */
   readonly hadNoQuorum: boolean;
   /** The founder's verdict on linearizability; `null` under a protocol that does not promise it. */
   readonly verdict: HistoryVerdict['verdict'] | null;
@@ -114,12 +116,13 @@ export class RecoveryCheck {
     await this.#expect('lost write', agreeMs, () => this.#lostWrites());
   }
 
-  /** Whether enough voters are here with their disks, under each configuration that a replica knows. */
+  /** Whether enough voters are here and fit, under each configuration that a replica knows. */
   hasQuorum(without: MemberId | null = null): boolean {
     const run = this.#session?.run;
     if (!run) return false;
     const sessions = this.#members.flatMap((person) => person.sessions);
-    const sound = sessions.filter(({ run: own }) => !own?.lostWrites.hasLost).map(({ id }) => id);
+    const unfit = unfitVotersOf(this.#room, run);
+    const sound = sessions.flatMap(({ id }) => (unfit.has(id) ? [] : id));
     const { quorum } = protocolNamed(run.genesis.protocol);
     const configurations = sessions.flatMap(({ run: own }) =>
       own ? [own.membership.voters, own.membership.votersOld] : [],
@@ -128,14 +131,6 @@ export class RecoveryCheck {
       const here = voters.filter((id) => id !== without && sound.includes(id));
       return voters.length === 0 || here.length >= quorum(voters.length, run.genesis.switches);
     });
-  }
-
-  /**
-   * A lie can outlast *Stop lying*: after a vote for a far view, no vote of that signer counts any more. So the liar and
-   * the lost disks together are more than f faults then, and no answer is promised.
-   */
-  get #needsLiarForQuorum(): boolean {
-    return this.hasQuorum() && !this.hasQuorum(this.#oracle.liar);
   }
 
   async #endFaults(): Promise<void> {
@@ -173,7 +168,7 @@ export class RecoveryCheck {
   /** Gets everybody's write answered, in an empty epoch if the running one promises nothing. Returns whether it had no quorum. */
   async #serve(): Promise<boolean> {
     let hadNoQuorum = false;
-    if (!this.#oracle.isHarmed && !this.#needsLiarForQuorum) {
+    if (!this.#oracle.isHarmed) {
       const check = this.#answerCheck();
       await this.#expect('no answer', this.#deadlines.answerMs, () =>
         this.hasQuorum() ? check() : null,
@@ -183,8 +178,11 @@ export class RecoveryCheck {
       await this.#expect('no quorum, and not shown', this.#deadlines.agreeMs, () =>
         this.#whoSeesQuorum(),
       );
+      const run = this.#session?.run;
+      for (const state of run ? unfitVotersOf(this.#room, run).values() : [])
+        this.#oracle.excusedStates.add(state);
     }
-    await this.#startEmpty();
+    await (this.#hasTooManyLiars ? this.#takeOfferedCluster() : this.#startEmpty());
     await this.#expect('no answer', this.#deadlines.answerMs, this.#answerCheck());
     return hadNoQuorum;
   }
@@ -250,6 +248,26 @@ export class RecoveryCheck {
     await this.#expectEpochAfter(0);
   }
 
+  /** Only liars that are still here count, because a reloaded screen cannot know of others. A lesson may hide its liars. */
+  get #hasTooManyLiars(): boolean {
+    const run = this.#session?.run;
+    if (!run || this.#oracle.hadLesson) return false;
+    const unfit = unfitVotersOf(this.#room, run);
+    const here = run.membership.voters.filter((id) => unfit.get(id) !== 'gone');
+    return this.#oracle.hasTooManyLiars(run, here);
+  }
+
+  /** Every headline names a new cluster as the way back, and the founder presses its button. */
+  async #takeOfferedCluster(): Promise<void> {
+    await this.#expect('no way back', this.#deadlines.agreeMs, () => {
+      const blind = this.#members.find((one) => !headlineOn(one)?.needsNewCluster);
+      return blind ? `${blind.name} reads “${headlineTextOn(blind)}”` : null;
+    });
+    const epoch = this.#session?.run?.genesis.epoch ?? 0;
+    void this.#room.facilitatorActions.changeCluster({ state: 'empty' });
+    await this.#expectEpochAfter(epoch);
+  }
+
   async #startEmpty(): Promise<void> {
     const { founder, facilitatorActions } = this.#room;
     const epoch = this.#session?.run?.genesis.epoch ?? 0;
@@ -274,12 +292,15 @@ export class RecoveryCheck {
 
   /** A liar that has lost writes counts as faulty, and is still shown as running. */
   #whoSeesQuorum(): string | null {
-    if (this.hasQuorum()) return null;
+    const run = this.#session?.run;
+    if (!run || this.hasQuorum()) return null;
     const blind = this.#members.find(({ view }) => {
       const faulty = view?.seats.filter(({ hasLostWrites }) => hasLostWrites).length ?? 0;
       return !view || view.header.alive - faulty >= view.header.quorum;
     });
-    return blind ? `${blind.name} counts ${blind.view?.header.alive} alive` : null;
+    return blind
+      ? `${blind.name} counts ${blind.view?.header.alive} alive`
+      : hiddenStateIn(this.#room, run);
   }
 
   /** Returns a check that writes for each person, again only if a screen says that the outcome will not come. */

@@ -19,6 +19,7 @@ import {
 } from '../../protocols/fixtures/harnesses.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
+import { forecastOn } from '../fuzzer/forecast-check.ts';
 import type { Person } from '../person.ts';
 import { sendPut, type SimulatedRoom } from '../simulated-room.ts';
 import { performAction, press, startLying, writeKey } from './helpers/actions.ts';
@@ -304,10 +305,9 @@ test('[PB1] a lie says what it waits for, and waits again when it begins again',
 
 test('[PB1] a deposed primary is no longer told that it equivocates', () =>
   inOrderedRoom({ protocol: 'pbft' }, async (room, [ana, ben]) => {
-    const doing = (liar: Person) => ownLiarViewOn(liar).doing;
     await startLying(room, ana, { what: 'PB1' });
     await writeKey(room, ben, 'first', 15_000);
-    await expectOnScreens(room, [ana], doing, 'Your lie waits until you lead again.');
+    await expectOnScreens(room, [ana], forecastOn, 'Your lie waits for your turn to lead.');
   }));
 
 /** Every screen soon shows two replicas that have committed different commands, and convicts nobody. */

@@ -196,7 +196,7 @@ test('a backup that withheld its votes is told that the lie waits once it leads'
     await writeKey(room, cleo, 'first', 15_000);
     performAction(ana, { type: 'crash' });
     await writeKey(room, cleo, 'second', 30_000);
-    await expectText(room, () => wordsOn(ben), /^Your lie waits while you lead\./);
+    await expectText(room, () => wordsOn(ben), /^Your lie waits for another replica to lead\./);
   }));
 
 test('under Raft the headline names the harm, and the same people go on under PBFT', () =>
@@ -206,7 +206,7 @@ test('under Raft the headline names the harm, and the same people go on under PB
     sendCommand(ben, 'put lunch = rice');
     await expectOnScreens(room, room.people, topicOn, 'harm');
     expect(wordsOn(ben)).toMatch(
-      /^The logs differ: .* nobody can prove who did it. Ana can switch/,
+      /^The logs differ: .* nobody can prove who did it. Ana can start a new cluster, or switch/,
     );
     expect(room.people.map(offerOn)).toEqual(['pbft', null, null]);
 

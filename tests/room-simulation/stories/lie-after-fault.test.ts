@@ -1,13 +1,12 @@
 /** A visitor tries the buttons from left to right: a fault, its opposite, and then the first lie on offer. */
 import { describe, expect, test } from 'vitest';
 import { protocolNamed, seatsForOneFault } from '#protocols/registry.ts';
-import { titleText } from '#ui/cluster/headline/line.ts';
 import { isLeading } from '#ui/cluster/model/seat-view.ts';
 import { protocolsWithLies, sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
-import { expectFirstLie, startFirstLie } from '../fuzzer/first-lie-check.ts';
-import { headlineOn } from '../fuzzer/headline-check.ts';
+import { expectFirstLie, startMenuLie } from '../fuzzer/first-lie-check.ts';
+import { headlineTextOn } from '../fuzzer/headline-check.ts';
 import type { Person } from '../person.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import { performAction, press, startLying } from './helpers/actions.ts';
@@ -38,11 +37,6 @@ async function leaveAndReturn(room: SimulatedRoom, person: Person, fault: keyof 
   await room.pass(4_000);
 }
 
-function wordsOn(viewer: Person): string {
-  const headline = present(headlineOn(viewer));
-  return `${titleText(headline)} ${headline.reason}`;
-}
-
 describe.each(bySuiteSize({ quick: ['pbft' as const], full: protocolsWithLies }))(
   '%s',
   (protocol) => {
@@ -68,7 +62,7 @@ describe.each(sampleProtocols(['pbft', 'hotstuff', 'jolteon', 'basichotstuff', '
         await room.pass(3_000);
         const liar = room.people.find((one) => isLeading(present(seatOn(one, one)))) ?? ana;
         performAction(liar, { type: 'cutAll' });
-        startFirstLie(liar);
+        startMenuLie(liar);
         await room.pass(10_000);
         performAction(liar, { type: 'healLinks' });
         const convicted = room.people.map(() => [liar.name]);
@@ -93,11 +87,13 @@ describe('PBFT', () => {
       await leaveAndReturn(room, ben, 'cutAll');
       await expectText(
         room,
-        () => wordsOn(ana),
+        () => headlineTextOn(ana),
         /Ben.? has left view 0 alone\. .*votes again when/,
       );
       expect(await expectFirstLie(room, ben)).toBe('the next view');
-      expect(wordsOn(ben)).toMatch(/^Your lie waits for the next view\. .* left this view alone/);
+      expect(headlineTextOn(ben)).toMatch(
+        /^Your lie waits for the next view\. .* left this view alone/,
+      );
       await press(room, ana, 'Crash');
       await expectOnScreens(room, [cleo], convictedNamesOn, ['Ben']);
     }));
@@ -131,14 +127,14 @@ describe.each(bySuiteSize({ quick: ['raft' as const], full: protocolsWithQuorum 
 
     test.each([
       ['it is cut off', /^a link to the others$/],
-      ['the others have crashed', /may need a quorum$/],
+      ['the others have crashed', /to come back$/],
     ])('a lie that waits says that %s', (fault, sentence) =>
       inOrderedRoom(rules, async (room, [ana]) => {
         if (fault === 'it is cut off') performAction(ana, { type: 'cutAll' });
         else
           for (const one of peopleExcept(room.people, ana)) performAction(one, { type: 'crash' });
         await room.pass(10_000);
-        startFirstLie(ana);
+        startMenuLie(ana);
         await expectText(room, () => ownLiarViewOn(ana).waitsFor ?? '', sentence);
       }),
     );

@@ -205,7 +205,13 @@ describe('turns', () => {
       let count = 0;
       room.onPoll = () => {
         const behaviours = [{ what: `G${1 + (count++ % 2)}`, to: null, with: [], when: null }];
-        router.broadcast({ type: 'declared', cluster, behaviours, lostWrites: false });
+        router.broadcast({
+          type: 'declared',
+          cluster,
+          behaviours,
+          lostWrites: false,
+          hasLied: false,
+        });
       };
       const { length } = await writesDuring(room, 8 * turnMs);
       expect(length).toBeGreaterThanOrEqual(8);

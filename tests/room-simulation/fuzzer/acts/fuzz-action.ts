@@ -10,6 +10,8 @@ export interface FuzzActionContext {
   readonly room: SimulatedRoom;
   readonly oracle: FuzzOracle;
   readonly person: Person;
+  /** The step's number that decides its details. It is the seed of `random`. */
+  readonly choice: number;
   /** A second press of the same step draws the same values. */
   readonly random: SeededRandom;
 }

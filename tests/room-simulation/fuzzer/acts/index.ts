@@ -4,12 +4,13 @@ import { checkHeadlines } from '../headline-check.ts';
 import type { FuzzAction } from './fuzz-action.ts';
 import { activityFuzzActions } from './activities.ts';
 import { controlFuzzActions } from './controls.ts';
+import { demoFuzzActions } from './demo.ts';
 import { deviceFuzzActions } from './devices.ts';
 import { facilitatorFuzzActions } from './facilitator.ts';
 import { groupFuzzActions } from './groups.ts';
 import { scriptFuzzActions } from './script.ts';
 
-const all = {
+const drawn = {
   ...controlFuzzActions,
   ...facilitatorFuzzActions,
   ...activityFuzzActions,
@@ -28,9 +29,12 @@ const all = {
   ...scriptFuzzActions,
 };
 
+const all = { ...drawn, ...demoFuzzActions };
+
 export type FuzzActionName = keyof typeof all;
 export const fuzzActions: Readonly<Record<FuzzActionName, FuzzAction>> = all;
-export const fuzzActionNames = Object.keys(fuzzActions) as FuzzActionName[];
+/** Those that seeds draw. */
+export const fuzzActionNames = Object.keys(drawn) as FuzzActionName[];
 export const groupActionNames = Object.keys(groupFuzzActions) as FuzzActionName[];
 /** Those that only a room with a script has. */
 export const scriptActionNames = Object.keys(scriptFuzzActions) as FuzzActionName[];

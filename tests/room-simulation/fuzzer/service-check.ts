@@ -53,8 +53,8 @@ function quorumAmong(cores: readonly Core[], run: EpochRun): readonly Core[] {
 /** The reasons that a headline may give for a write without an answer. */
 const reasons = {
   noQuorum:
-    /too few|Nobody can commit|(Only \d+|None) of \d+|You are cut off|must wait|(Neither|No) side/i,
-  liar: /vote of a liar|tolerates|You are cut off|must wait/,
+    /too few|Nobody can commit|(Only \d+|None) of \d+|You are cut off|No news gets through|must wait|(Neither|No) side/i,
+  liar: /vote of a liar|tolerates|You are cut off|No news gets through|must wait/,
 };
 
 /**

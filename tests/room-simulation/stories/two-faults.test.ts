@@ -37,6 +37,11 @@ const plans = [
   ],
   ['hotstuff', 'amnesia loses no timer', 'lie from the menu 0 13 8000, lie 0 0 1000, crash 1 0 0'],
   ['hotstuff', 'a partition does not hide a closed tab', 'press partition 1 0 8000, close 2 0 0'],
+  [
+    'raft',
+    'two sides are no quorum together',
+    'crash 2 0 300, press partition 0 0 50, lie from the menu 1 0 0',
+  ],
 ] as const;
 
 test.each(plans.slice(0, bySuiteSize({ quick: 1, full: plans.length })))(

@@ -50,8 +50,12 @@ function othersOf(situation: Situation, away: readonly SeatView[]) {
   if (isStalled(situation))
     return { outcome: `Nobody can ${goalOf(situation).verb}.`, reason: need };
   if (!reachesQuorum(situation)) {
-    const isAnySilent = [...situation.absences.values()].some(mayTakePart);
-    return { outcome: isAnySilent ? 'Too few are reachable.' : 'Too few take part.', reason: need };
+    const isAnyUnreachable =
+      situation.sides.length > 1 || [...situation.absences.values()].some(mayTakePart);
+    return {
+      outcome: isAnyUnreachable ? 'Too few are reachable.' : 'Too few take part.',
+      reason: need,
+    };
   }
   if (needsLeader(situation)) {
     const outcome = `The others need a new ${protocol.terms.roles.leader}.`;
@@ -141,9 +145,7 @@ function partitionOutcomeOf(situation: Situation, able: readonly Side[], open: r
   }
   if (!side) {
     const mustWait = you && claims.cannotCommit.includes(you.id);
-    const isShort = (one: Side) =>
-      one.filter((seat) => up.includes(seat)).length < situation.picture.header.quorum;
-    const shortage = seen.every(isShort) ? 'Too few are reachable.' : '';
+    const shortage = reachesQuorum(situation) ? '' : 'Too few are reachable.';
     const [absence] = absenceSentences(
       situation,
       seen.flat().filter((seat) => !up.includes(seat)),

@@ -97,7 +97,7 @@ export function newClusterSentence(situation: Situation, topic: HeadlineTopic): 
   const facilitator = sanitizeInline(room?.facilitatorName || 'The facilitator');
   const orPbft = isHarmedByLiar(situation) ? ', or switch to PBFT' : '';
   return sentences(
-    !isExplained && `More replicas have lied than ${protocol.title} tolerates.`,
+    !isExplained && `More replicas have chosen to lie than ${protocol.title} tolerates.`,
     isGuest
       ? `${facilitator} can start a new cluster${orPbft}.`
       : isBroken && 'Only a new cluster repairs this.',

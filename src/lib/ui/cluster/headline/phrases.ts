@@ -52,9 +52,13 @@ export function goalOf({ protocol }: Situation): { verb: string; noun: string } 
 export const isStalled = ({ claims, voters }: Situation): boolean =>
   claims.cannotCommit.length === voters.length;
 
-/** Whether this screen gets reports from a quorum of active voters, counted across all sides of a partition. */
-export const reachesQuorum = ({ up, picture }: Situation): boolean =>
-  up.filter(isVotingSeat).length >= picture.header.quorum;
+/** Whether this screen gets reports from a quorum of active voters that are on one side of any partition. */
+export const reachesQuorum = ({ up, sides, picture }: Situation): boolean =>
+  sides.some(
+    (side) =>
+      side.filter((seat) => isVotingSeat(seat) && up.includes(seat)).length >=
+      picture.header.quorum,
+  );
 
 export const needsLeader = ({ protocol, leader }: Situation): boolean =>
   leadershipOf(protocol) === 'stable' && !leader;

@@ -100,7 +100,7 @@ test('[PB1, E1] a change to PBFT keeps the data, and its lying primary is convic
   await playFastest(page);
   await expect(storedValueCell(page, 'hello')).toHaveText('world');
   await press(controlButton(page, 'Lie…'));
-  await press(page.getByRole('radio', { name: /^Tell two halves/ }));
+  await press(page.getByRole('radio', { name: /^Tell the others two/ }));
   await press(buttonNamed(page, 'Start lying'));
   await controlReplica(page, 'Ben');
   await sendCommand(page, 'put despite = the lie');

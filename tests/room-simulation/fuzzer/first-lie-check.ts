@@ -87,6 +87,8 @@ const obstacles: readonly (readonly [RegExp, (cores: Cores) => boolean])[] = [
 
 function isReallyMissing(awaited: string, cores: Cores | null): boolean {
   if (!cores) return awaited === 'your replica to run';
+  if (cores.reached.some(({ session }) => awaited.startsWith(`${session.seat.name} `)))
+    return false;
   return obstacles.some(([words, isMissing]) => words.test(awaited) && isMissing(cores));
 }
 

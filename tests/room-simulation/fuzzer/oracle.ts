@@ -47,7 +47,7 @@ export class FuzzOracle {
   readonly truePictures: GroupPicture[] = [];
   /** By key: the names of all who have chosen to lie. */
   readonly #liars = new Map<MemberId, string>();
-  /** By cluster: all whose replicas were seen with a lie on. */
+  /** By cluster: all whose replicas have changed a message. */
   readonly #liarsByCluster = new Map<string, Set<MemberId>>();
   readonly #room: SimulatedRoom;
   readonly #known = new WeakSet<Genesis>();
@@ -238,7 +238,7 @@ export class FuzzOracle {
 
   #noteLies(): void {
     for (const { id, run, forensics } of this.#room.people.flatMap(({ sessions }) => sessions)) {
-      if (!run || !forensics.isLying) continue;
+      if (!run || forensics.lies.length === 0) continue;
       const { cluster } = run.setting;
       this.#liarsByCluster.set(cluster, new Set(this.#liarsByCluster.get(cluster)).add(id));
     }

@@ -59,7 +59,7 @@ const behavioursSchema = v.pipe(
 export interface FaultDeclaration {
   /** The replica's Byzantine behaviours; empty if it is honest. */
   readonly behaviours: v.InferOutput<typeof behavioursSchema>;
-  /** Whether `behaviours` has had an entry at any time in this epoch. */
+  /** Whether a lie has changed a message at any time in this epoch. */
   readonly hasLied: boolean;
   /** Whether the replica's disk was deleted. Its seat stays empty: with the old key, it could vote twice. */
   readonly lostDisk: boolean;

@@ -142,6 +142,7 @@ export class RoomForensics {
         const first = total - event.lies.length + 1;
         const numbered = event.lies.map((lie, i) => ({ ...lie, number: first + i }));
         this.lies = [...this.lies, ...numbered].slice(-liesMax);
+        this.#declareFirstLie();
         return this.#options.emit({ type: 'changed' });
       }
     }
@@ -187,11 +188,15 @@ export class RoomForensics {
     this.#options.emit({ type: 'changed' });
   }
 
+  #declareFirstLie(): void {
+    if (!this.#run || this.declarationOf(this.#options.self).hasLied) return;
+    void this.#liedIn.save(this.#run.setting.cluster);
+    this.#declare({ hasLied: true });
+  }
+
   #declareLies(): void {
     const hasLied = (this.ownLie?.sent.length ?? 0) > 0;
-    const behaviours = declaredLies(this.lying, { hasLied });
-    if (behaviours.length > 0 && this.#run) void this.#liedIn.save(this.#run.setting.cluster);
-    this.#declare({ behaviours });
+    this.#declare({ behaviours: declaredLies(this.lying, { hasLied }) });
     this.#options.emit({ type: 'changed' });
   }
 
@@ -224,7 +229,11 @@ export class RoomForensics {
     switch (message.type) {
       case 'declared': {
         const { behaviours, lostWrites, hasLied } = message;
-        this.#note(from, { behaviours, hasLied, ...(lostWrites && { lostWrites }) });
+        this.#note(from, {
+          behaviours,
+          ...(hasLied && { hasLied }),
+          ...(lostWrites && { lostWrites }),
+        });
         return null;
       }
       case 'diskLost':
@@ -354,7 +363,6 @@ export class RoomForensics {
   #note(from: MemberId, change: Partial<FaultDeclaration>): void {
     const before = this.declarationOf(from);
     const declaration = { ...before, ...change };
-    declaration.hasLied ||= before.hasLied || declaration.behaviours.length > 0;
     this.#declared.set(from, declaration);
     if (JSON.stringify(before) === JSON.stringify(declaration)) return;
     this.#options.emit({ type: 'declared', from, before, declaration });

@@ -46,6 +46,8 @@ export const liarsToleratedIn = ({ header, seats }: ClaimBasis): number =>
 export const isUntrusted = ({ liar, hasLostWrites }: SeatView): boolean =>
   liar !== null || hasLostWrites;
 
+export const wasEverUntrusted = (seat: SeatView): boolean => seat.hasLied || isUntrusted(seat);
+
 /**
  * Whether a quorum cannot rely on this replica because of a lie. A former liar counts again, except where no change of
  * leader retries the slot that its lie may have spoilt (K26).
@@ -55,8 +57,7 @@ export const countsAsLiar = ({ liar, hasLied }: SeatView, protocol: AnyOutline):
 
 /** Whether more replicas have lied in this epoch than the protocol tolerates. It then promises nothing any more. */
 export const hasTooManyLiars = (picture: ClaimBasis): boolean =>
-  picture.seats.filter((seat) => seat.hasLied || isUntrusted(seat)).length >
-  liarsToleratedIn(picture);
+  picture.seats.filter(wasEverUntrusted).length > liarsToleratedIn(picture);
 
 /** Whether `seat` is a voter that follows `leader` in its term, or is `leader` itself. */
 export function follows(seat: SeatView, leader: SeatView): boolean {

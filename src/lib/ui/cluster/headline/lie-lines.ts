@@ -6,7 +6,7 @@ import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import type { DrawnLie } from '#ui/cluster/lies/drawn-lie.ts';
 import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
 import { explainFaultTolerance } from '#ui/cluster/model/explanations.ts';
-import { hasTooManyLiars, liarsToleratedIn } from './claims.ts';
+import { hasTooManyLiars, liarsToleratedIn, wasEverUntrusted } from './claims.ts';
 import type { Harm } from './harm.ts';
 import type { HeadlineLine, HeadlineTopic } from './line.ts';
 import {
@@ -92,12 +92,14 @@ export function newClusterSentence(situation: Situation, topic: HeadlineTopic): 
   const { harm, picture, protocol, room, isPublic } = situation;
   if (!needsNewCluster(situation)) return '';
   const isBroken = harm !== null || picture.isForked;
+  const liars = picture.seats.filter(wasEverUntrusted);
   const isExplained = isBroken || ['conviction', 'own lie'].includes(topic);
   const isGuest = room && !room.facilitator && !room.group && !isPublic;
   const facilitator = sanitizeInline(room?.facilitatorName || 'The facilitator');
   const orPbft = isHarmedByLiar(situation) ? ', or switch to PBFT' : '';
   return sentences(
-    !isExplained && `More replicas have chosen to lie than ${protocol.title} tolerates.`,
+    !isExplained &&
+      `${clause(situation, liars, ['chose', 'chose'])} to lie, which is more than ${protocol.title} tolerates.`,
     isGuest
       ? `${facilitator} can start a new cluster${orPbft}.`
       : isBroken && 'Only a new cluster repairs this.',

@@ -126,13 +126,14 @@ export function dependenceSentence(situation: Situation): string {
   const { picture, sides, protocol } = situation;
   const { quorum } = picture.header;
   if (protocol.isUnordered || protocol.timing === 'synchronous') return '';
-  const isDependent = sides.some((side) => {
+  const needed = sides.flatMap((side) => {
     const present = side.filter((seat) => isVotingSeat(seat) && !whyAway(situation, seat));
-    const honest = present.filter((seat) => !countsAsLiar(seat, protocol));
-    return present.length >= quorum && honest.length < quorum;
+    const liars = present.filter((seat) => countsAsLiar(seat, protocol));
+    return present.length >= quorum && present.length - liars.length < quorum ? liars : [];
   });
-  if (!isDependent) return '';
-  return `Each ${goalOf(situation).noun} now needs the vote of a liar.`;
+  if (needed.length === 0) return '';
+  const liars = `${needed.length > 1 ? 'liars' : 'a liar'}: ${namesOf(situation, needed)}`;
+  return `Each ${goalOf(situation).noun} now depends on ${liars}.`;
 }
 
 /** Says briefly whether the cluster makes progress; empty if the screen cannot tell. */

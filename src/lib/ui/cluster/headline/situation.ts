@@ -9,7 +9,7 @@ import {
   type StageHistory,
   type StagePicture,
 } from '#ui/cluster/time/stage-history.ts';
-import { type ClusterClaims, claimsOf, follows, isUntrusted, leadershipOf } from './claims.ts';
+import { type ClusterClaims, claimsOf, follows, leadershipOf, wasEverUntrusted } from './claims.ts';
 import { type Harm, harmIn } from './harm.ts';
 import { type Reach, reachOf } from './reach.ts';
 
@@ -144,7 +144,7 @@ export function lastingHarmOf(past: Past): Situation['harm'] {
   let isNew = past.history !== null;
   for (const { picture, agoMs } of backwardsFrom(past, harmSearch)) {
     const harm = cachedHarmIn(picture);
-    hadLiar ||= picture.seats.some((seat) => seat.hasLied || isUntrusted(seat));
+    hadLiar ||= picture.seats.some(wasEverUntrusted);
     if (!harm || removed.some(({ id }) => harm.reporters.includes(id))) continue;
     oldest = harm;
     if (agoMs >= newsMs) isNew = false;

@@ -106,7 +106,7 @@ export interface LiarView {
   }[];
   readonly n: number;
   readonly f: number;
-  /** How many of the others have declared a lie in this epoch, or have lost writes. */
+  /** How many of the others lie, have lied in this epoch, or have lost writes. */
   readonly otherLiars: number;
 }
 
@@ -154,7 +154,8 @@ export function isEpochUnsafe({ run, forensics }: ScreenSession): boolean {
   return mayBeWrong || faulty.length > liarsTolerated(genesis, voters.length);
 }
 
-const isFaulty = ({ hasLied, lostWrites }: FaultDeclaration): boolean => hasLied || lostWrites;
+const isFaulty = ({ behaviours, hasLied, lostWrites }: FaultDeclaration): boolean =>
+  behaviours.length > 0 || hasLied || lostWrites;
 
 export function forensicsOf(input: ForensicsInput): ForensicsView {
   return {

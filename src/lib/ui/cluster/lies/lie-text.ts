@@ -64,7 +64,7 @@ const sideOf = ({ seat, seats }: LiarSituation): readonly SeatView[] =>
 function obstacleText({ needsOwnVote }: LieDescription, situation: LiarSituation): string | null {
   const { seat, seats, protocol } = situation;
   const { condition, summary } = seat;
-  if (condition === 'frozen') return 'the end of the freeze';
+  if (condition === 'frozen') return situation.isTold ? null : 'the end of the freeze';
   if (condition !== 'running') return 'your replica to run';
   if (summary?.assumptionBroken || summary?.isRecovering) return 'your replica to vote again';
   if (seats.length > 1 && sideOf(situation).length === 1) return 'a link to the others';

@@ -53,7 +53,7 @@ export interface SeatView extends ClaimSource, ReplicaSettings {
   readonly condition: ReplicaCondition;
   /** Whether the replica lies: `declared` by its owner, or `convicted` by evidence from this epoch; otherwise `null`. */
   readonly liar: 'declared' | 'convicted' | null;
-  /** Whether the owner has declared a lie at any time in this epoch. Its harm may outlast *Stop lying*. */
+  /** Whether the owner reports that a lie has changed a message in this epoch. Its harm may outlast *Stop lying*. */
   readonly hasLied: boolean;
   /** The writes that a lying disk has acknowledged without an fsync. After a crash, the writes that it lost. */
   readonly unstored: UnstoredWrites | null;

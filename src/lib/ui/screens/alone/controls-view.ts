@@ -102,7 +102,7 @@ function headerOf(
 
 const declarationOf = (replica: ReplicaFrame | undefined) => ({
   behaviours: [...(replica?.lying ?? [])],
-  hasLied: replica?.hasLied ?? false,
+  hasLied: Boolean(replica?.lies.length),
   lostDisk: replica?.condition === 'wiped',
   lostWrites: replica?.hasLostWrites ?? false,
 });

@@ -61,7 +61,7 @@ export function machineViewsOf(
       hasLostWrites,
       fork: frame.reportedFork,
       liar: liarStatusOf(id, lying, frame.convictions),
-      hasLied: replica.hasLied,
+      hasLied: replica.lies.length > 0,
       timer: timer ? { setAt: at + timer.leftTicks - timer.ticks, ticks: timer.ticks } : null,
     };
     return seatView(known, membership);

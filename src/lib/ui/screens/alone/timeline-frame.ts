@@ -50,8 +50,6 @@ export interface ReplicaFrame extends ReplicaSettings {
   readonly lies: readonly NumberedLie[];
   /** The first report of each lie in `lying` that the replica has actually told. */
   readonly firstLies: readonly NumberedLie[];
-  /** Whether `lying` has had an entry at any time so far. */
-  readonly hasLied: boolean;
   /** Counts the messages that the replica has sent, over all its incarnations. */
   readonly sent: MessageTotals;
 }
@@ -204,7 +202,6 @@ export class ReplicaFrameBuilder {
       unstored,
       hasLostWrites,
       lying,
-      hasLied: lying.length > 0 || (before?.hasLied ?? false),
       lies: this.#lies,
       firstLies: this.#firstLies,
       sent: sumMessageTotals(this.#tallies.map(({ totals }) => totals)),

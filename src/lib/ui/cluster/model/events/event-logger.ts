@@ -142,9 +142,13 @@ export class EventLogger {
   ): void {
     switch (event.type) {
       case 'declared': {
-        const { from, declaration } = event;
+        const { from, before, declaration } = event;
         const declared = describeFaultDeclaration(declaration);
-        const text = declared === '' ? 'says it is honest again' : `declares: it ${declared}`;
+        const wasDeclared = describeFaultDeclaration(before);
+        const isFirstLie = declaration.hasLied && !before.hasLied;
+        if (isFirstLie && declared !== '' && declared === wasDeclared) return;
+        const honest = isFirstLie ? 'says it has lied earlier' : 'says it is honest again';
+        const text = declared === '' ? honest : `declares: it ${declared}`;
         return this.#report(`${this.#name(from)}'s replica ${text}`, 'fault', [from]);
       }
       case 'convicted': {

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { hotStuffLie } from '#protocols/hotstuff/faults/lie-ids.ts';
 import { defaultRoomSwitches, type ProtocolName } from '#protocols/registry.ts';
+import { pbftLie } from '#protocols/pbft/faults/lie-ids.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 import { harnessOf, logProtocols } from '../fixtures/harnesses.ts';
 import { ProgressCluster } from './cluster.ts';
@@ -47,4 +48,14 @@ describe.each(logProtocols.filter((name) => harnessOf(name).protocol.signed))('%
 
 test('[K26] a replica of HotStuff counts again after false shares for aggregates', () => {
   expect(stallsAfter(hotStuffLie.falseShares, 'hotstuff', ['aggregate-certificates'])).toEqual([]);
+});
+
+test('[K26] PBFT needs one view change also with a replica that has asked for far views', () => {
+  const cluster = new ProgressCluster('pbft', { nodes: 4, switches: ['complaints'] });
+  cluster.turn(3, pbftLie.spamViewChanges);
+  for (let i = 0; i < 10; i++) cluster.write(2);
+  cluster.act({ type: 'turn', machine: 3, behaviour: null });
+  cluster.crash(0);
+  expect(cluster.write(2)).toBeLessThan(Infinity);
+  expect(cluster.simulation.summary(2)?.term).toBe(1);
 });

@@ -21,14 +21,9 @@ const plans = [
     'cut 1 0 8000, lie from the menu 1 0 0',
   ],
   [
-    'pbft',
-    'a far view change does not outlast its lie',
-    'crash 0 0 0, lie from the menu 2 34 8000, lie 2 0 1000',
-  ],
-  [
     'hotstuff',
     'the collector of its own votes is convicted',
-    'crash 0 0 8000, lie from the menu 2 0 0',
+    'close 0 0 8000, lie from the menu 2 0 0',
   ],
   [
     'hotstuff',

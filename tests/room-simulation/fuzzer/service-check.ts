@@ -54,7 +54,7 @@ function quorumAmong(cores: readonly Core[], run: EpochRun): readonly Core[] {
 const reasons = {
   noQuorum:
     /too few|Nobody can commit|(Only \d+|None) of \d+|You are cut off|No news gets through|must wait|(Neither|No) side/i,
-  liar: /depends on (a liar|liars)|You are cut off|No news gets through|must wait/,
+  liar: /depends on (a liar|liars)|errors are now possible|You are cut off|No news gets through|must wait/,
 };
 
 /**

@@ -7,7 +7,7 @@ import { isCorroborated } from '#runtime/room/corroboration.ts';
 import { describeClusterChange, describeFreeze } from '#ui/cluster/status/status-text.ts';
 import { deviceFaults } from '#ui/cluster/model/seat-text.ts';
 import { calmLine } from './calm-line.ts';
-import type { ClusterClaims, ClusterPicture } from './claims.ts';
+import { type ClusterClaims, type ClusterPicture, hasTooManyLiars } from './claims.ts';
 import {
   absenceLine,
   behindLine,
@@ -144,12 +144,14 @@ function withReminder(reason: string, reminder: string): string {
 /** Says what still holds while the headline has another topic: harm, a conviction, a lie that waits, and the way back. */
 function reminderOf(situation: Situation, { topic }: HeadlineLine): string {
   const { harm, picture, claims } = situation;
+  // These headlines warn of too many liars themselves, which says more than that a commit depends on them.
+  const hasWarned = hasTooManyLiars(picture) && (topic === 'lie' || topic === 'conviction');
   const differing = picture.isForked ? 'logs' : harm?.type === 'disagreement' && harm.of;
   return sentences(
     topic !== 'harm' && differing && `The ${differing} differ.`,
     topic !== 'conviction' && claims.convicted.length > 0 && `${convictedClause(situation)}.`,
     topic !== 'own lie' && lieWaitSentence(situation),
-    newClusterSentence(situation, topic) || dependenceSentence(situation),
+    newClusterSentence(situation, topic) || (!hasWarned && dependenceSentence(situation)),
   );
 }
 

@@ -66,6 +66,9 @@ const hasLeftAlone = ({ own, all }: Cores): boolean =>
 const lacksQuorum = ({ reached, quorum }: Cores): boolean =>
   1 + reached.filter((core) => !hasStoppedVoting(core)).length < quorum;
 
+const lacksLeader = ({ own, reached }: Cores): boolean =>
+  [own, ...reached.map(({ summary }) => summary)].every(({ role }) => role !== 'leader');
+
 /** Whether a victim is away, and no victim but a leader is here. */
 function lacksVictim({ victims, reached }: Cores): boolean {
   const here = reached.filter(({ id }) => victims.includes(id));
@@ -83,6 +86,7 @@ const obstacles: readonly (readonly [RegExp, (cores: Cores) => boolean])[] = [
   [/^a link to the others$/, ({ reached }) => reached.length === 0],
   [/ to come back$/, lacksVictim],
   [/may need a quorum$/, lacksQuorum],
+  [/may need a leader$/, lacksLeader],
 ];
 
 function isReallyMissing(awaited: string, cores: Cores | null): boolean {

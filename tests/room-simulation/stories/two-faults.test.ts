@@ -37,6 +37,11 @@ const plans = [
     'two sides are no quorum together',
     'crash 2 0 300, press partition 0 0 50, lie from the menu 1 0 0',
   ],
+  [
+    'raft',
+    'a lie waits for a leader that a slow disk prevents',
+    'close 0 0 8000, slow disk 1 45 3000, lie from the menu 1 0 8000',
+  ],
 ] as const;
 
 test.each(plans.slice(0, bySuiteSize({ quick: 1, full: plans.length })))(

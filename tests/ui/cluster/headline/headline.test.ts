@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
+import { slowDisk } from '#protocols/shared/contract/disk-fault.ts';
 import { protocolNamed, type RoomProtocolName, roomProtocolNames } from '#protocols/registry.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { captionOf, headlineOf } from '#ui/cluster/headline/headline.ts';
@@ -227,6 +228,12 @@ describe('faults', () => {
     );
   });
 
+  test('a slow disk is named beside a crash, if the quorum needs that disk', () => {
+    const slow: Change = { disk: slowDisk(5_000) };
+    expect(words(pictureOf('raft', [{}, crashed, slow]))).toMatch(/Cleo’s disk is slow\.$/);
+    expect(words(pictureOf('raft', [{}, crashed, slow, {}, {}]))).not.toContain('disk');
+  });
+
   test('a frozen room still says how the cluster stands', () => {
     const picture = pictureOf('raft', [crashed, crashed, {}]);
     expect(words(picture, { room: roomOf({ frozen: true }) })).toMatch(
@@ -268,6 +275,22 @@ describe('lies', () => {
     const picture = pictureOf('pbft', [{}, {}, { liar: 'declared' }, convicted]);
     expect(words(picture)).toContain('PBFT tolerates only 1 liar here: errors are now possible.');
     expect(headlineOf(picture).claims).toMatchObject({ canCommit: [], cannotCommit: [] });
+  });
+
+  test('after a lie there is room for a crash, and none for another liar', () => {
+    expect(words(pictureOf('pbft', [{}, {}, {}, {}]))).toMatch(/so 1 may fail or lie\.$/);
+    expect(words(pictureOf('pbft', [{}, {}, {}, { hasLied: true }]))).toMatch(/so 1 may fail\.$/);
+  });
+
+  test('a headline about something else names too many liars once', () => {
+    const reasonWith = (liar: Change) =>
+      headlineOf(pictureOf('pbft', [{}, crashed, liar, convicted])).reason;
+    expect(reasonWith(convicted)).toMatch(
+      /Cleo and Dan are convicted. That is more liars than PBFT tolerates.$/,
+    );
+    expect(reasonWith({ hasLied: true })).toMatch(
+      /Dan is convicted. Cleo and Dan chose to lie, which is more than PBFT tolerates.$/,
+    );
   });
 
   test('the liar reads who got what, and a wall does not', () => {
@@ -345,7 +368,9 @@ describe.each(roomProtocolNames)('%s', (protocol) => {
     { says: { role: 'stopped', assumptionBroken: 'x' } },
     { liar: 'declared' },
     { liar: 'convicted' },
+    { hasLied: true },
     { disk: { type: 'lying' } },
+    { disk: slowDisk(5_000) },
     cutFrom(2),
     cutFrom(2, 3),
     cutFrom(0, 1, 2, 3),

@@ -55,6 +55,10 @@ export const wasEverUntrusted = (seat: SeatView): boolean => seat.hasLied || isU
 export const countsAsLiar = ({ liar, hasLied }: SeatView, protocol: AnyOutline): boolean =>
   liar !== null || (hasLied && leadershipOf(protocol) === 'none');
 
+/** Whether the replica's clock runs too fast or too slowly, or its disk is slow. Its answers may then miss every timeout. */
+export const hasWrongSpeed = ({ clock, disk }: SeatView): boolean =>
+  clock.rate !== 1 || disk?.type === 'slow';
+
 /** Whether more replicas have lied in this epoch than the protocol tolerates. It then promises nothing any more. */
 export const hasTooManyLiars = (picture: ClaimBasis): boolean =>
   picture.seats.filter(wasEverUntrusted).length > liarsToleratedIn(picture);
@@ -118,11 +122,7 @@ function committersOf(
 ): readonly SeatView[] {
   const protocol = protocolNamed(header.protocol);
   const isSound = (seat: SeatView): boolean =>
-    !countsAsLiar(seat, protocol) &&
-    !seat.hasLostWrites &&
-    !seat.slow &&
-    seat.clock.rate === 1 &&
-    seat.disk?.type !== 'slow';
+    !countsAsLiar(seat, protocol) && !seat.hasLostWrites && !seat.slow && !hasWrongSpeed(seat);
   const here = side.filter((seat) => up.includes(seat));
   const isRotating = leadershipOf(protocol) === 'rotating';
   const hasBadLeader =

@@ -6,7 +6,7 @@ import type { Rationale } from '#protocols/shared/contract/display/events.ts';
 import { bidiIsolate } from '#protocols/shared/contract/display/words.ts';
 import { deviceFaults } from '#ui/cluster/model/seat-text.ts';
 import { isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
-import { leadershipOf } from './claims.ts';
+import { hasWrongSpeed, leadershipOf } from './claims.ts';
 import type { HeadlineLine } from './line.ts';
 import {
   absencePredicates,
@@ -341,11 +341,11 @@ export function deviceLine(situation: Situation): HeadlineLine | null {
   const faulty = up.filter((seat) => deviceFaults(seat).length > 0 || seat.slow);
   const seat = faulty.find((one) => one === you) ?? faulty[0];
   if (!seat) return null;
-  const { part, fault, effect, why } = deviceFaultOf(seat);
+  const { effect, why } = deviceFaultOf(seat);
   const others = faulty.filter((one) => one !== seat);
   return {
     topic: 'device',
-    title: [`${possessive(situation, seat, 'Your')} ${part} ${fault}.`],
+    title: [deviceFaultSentence(situation, seat)],
     reason: sentences(
       effect,
       others.length > 0
@@ -355,6 +355,18 @@ export function deviceLine(situation: Situation): HeadlineLine | null {
     tone: 'warning',
     why,
   };
+}
+
+/** Names a slow disk or a wrong clock, if a quorum takes part and such a fault may still keep it from committing. */
+export function hinderingDeviceSentence(situation: Situation): string {
+  if (situation.claims.canCommit.length > 0 || !reachesQuorum(situation)) return '';
+  const seat = situation.voters.find((one) => !whyAway(situation, one) && hasWrongSpeed(one));
+  return seat ? deviceFaultSentence(situation, seat) : '';
+}
+
+function deviceFaultSentence(situation: Situation, seat: SeatView): string {
+  const { part, fault } = deviceFaultOf(seat);
+  return `${possessive(situation, seat, 'Your')} ${part} ${fault}.`;
 }
 
 function deviceFaultOf({ disk, clock: { rate, offsetMs }, hasLostWrites }: SeatView) {

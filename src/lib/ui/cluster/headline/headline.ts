@@ -13,6 +13,7 @@ import {
   behindLine,
   deviceLine,
   electionLine,
+  hinderingDeviceSentence,
   leftAloneLine,
   linksLine,
   newLeaderLine,
@@ -141,16 +142,17 @@ function withReminder(reason: string, reminder: string): string {
   return withReminder(reason.slice(0, reason.lastIndexOf('. ') + 1), reminder);
 }
 
-/** Says what still holds while the headline has another topic: harm, a conviction, a lie that waits, and the way back. */
+/** Says what still holds while the headline has another topic: what hinders a commit or a lie, harm, and the way back. */
 function reminderOf(situation: Situation, { topic }: HeadlineLine): string {
   const { harm, picture, claims } = situation;
   // These headlines warn of too many liars themselves, which says more than that a commit depends on them.
   const hasWarned = hasTooManyLiars(picture) && (topic === 'lie' || topic === 'conviction');
   const differing = picture.isForked ? 'logs' : harm?.type === 'disagreement' && harm.of;
   return sentences(
+    topic !== 'device' && hinderingDeviceSentence(situation),
+    topic !== 'own lie' && lieWaitSentence(situation),
     topic !== 'harm' && differing && `The ${differing} differ.`,
     topic !== 'conviction' && claims.convicted.length > 0 && `${convictedClause(situation)}.`,
-    topic !== 'own lie' && lieWaitSentence(situation),
     newClusterSentence(situation, topic) || (!hasWarned && dependenceSentence(situation)),
   );
 }

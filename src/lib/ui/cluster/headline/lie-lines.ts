@@ -93,13 +93,15 @@ export function newClusterSentence(situation: Situation, topic: HeadlineTopic): 
   if (!needsNewCluster(situation)) return '';
   const isBroken = harm !== null || picture.isForked;
   const liars = picture.seats.filter(wasEverUntrusted);
+  const excess = liars.every(({ liar }) => liar === 'convicted')
+    ? 'That is more liars'
+    : `${clause(situation, liars, ['chose', 'chose'])} to lie, which is more`;
   const isExplained = isBroken || ['conviction', 'own lie'].includes(topic);
   const isGuest = room && !room.facilitator && !room.group && !isPublic;
   const facilitator = sanitizeInline(room?.facilitatorName || 'The facilitator');
   const orPbft = isHarmedByLiar(situation) ? ', or switch to PBFT' : '';
   return sentences(
-    !isExplained &&
-      `${clause(situation, liars, ['chose', 'chose'])} to lie, which is more than ${protocol.title} tolerates.`,
+    !isExplained && `${excess} than ${protocol.title} tolerates.`,
     isGuest
       ? `${facilitator} can start a new cluster${orPbft}.`
       : isBroken && 'Only a new cluster repairs this.',

@@ -2,6 +2,7 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { bidiIsolate } from '#protocols/shared/contract/display/words.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
+import { spareFaultVerb } from '#ui/cluster/lies/fault-budget.ts';
 import { instanceSentence } from '#ui/cluster/model/consensus-instances.ts';
 import { isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import { countsAsLiar, isUntrusted, leadershipOf } from './claims.ts';
@@ -118,7 +119,8 @@ export function marginSentence(situation: Situation): string {
   const spare = Math.max(0, protocol.terms.faultsLeft(sound, voters.length, switches));
   const left = sound < voters.length ? `${spare || 'no'} more` : spare || 'none';
   const needed = `A ${goalOf(situation).noun} needs ${quorum} of ${voters.length} replicas`;
-  return `${needed}, so ${left} may ${protocol.terms.faultVerb}.`;
+  const verb = spare > 0 ? spareFaultVerb(picture.seats, protocol.terms) : protocol.terms.faultVerb;
+  return `${needed}, so ${left} may ${verb}.`;
 }
 
 /** Warns if the honest replicas that take part are a quorum only together with a liar; otherwise empty. */

@@ -1,4 +1,5 @@
 /** How many tolerated faults are left, given the declared faults and the replicas that are not reachable. */
+import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import type { FaultBudgetView } from './forensics.ts';
 import { type SeatView, isVotingNow, isAwaitingFirstReport } from '#ui/cluster/model/seat-view.ts';
@@ -26,6 +27,13 @@ export function liarsTolerated(
   // In a protocol with a log, a switch may raise the number of replies, but it never changes f.
   return repliesNeeded(voters, instances ? switches : []) - 1;
 }
+
+/**
+ * What further replicas may do: `fail` or `fail or lie`. A former liar votes again, but a protocol counts the liars of the
+ * whole epoch. So after a lie, there may be room for a crash and none for another liar.
+ */
+export const spareFaultVerb = (seats: readonly SeatView[], { faultVerb }: Terms): string =>
+  seats.some(({ hasLied, liar }) => hasLied && liar !== 'declared') ? 'fail' : faultVerb;
 
 export function faultBudgetUsageOf(
   budget: FaultBudgetView,

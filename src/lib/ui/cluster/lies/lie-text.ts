@@ -40,7 +40,15 @@ export function lieWaitText(lie: LieDescription, situation: LiarSituation): stri
   // Say "may need a quorum", because some lies need only a proposal, and others a vote or a commit.
   const hasQuorum = sideOf(situation).filter(isVotingNow).length >= situation.quorum;
   if (situation.isTold && goesOn(lie, situation, hasQuorum)) return null;
-  return hasQuorum ? occasion : `${occasion}, and may need a quorum`;
+  if (!hasQuorum) return `${occasion}, and may need a quorum`;
+  return lacksLeader(lie, situation) ? `${occasion}, and may need a leader` : occasion;
+}
+
+/** Whether the lie waits for a command, and the liar's side has no leader that could propose one. */
+function lacksLeader({ waitsFor }: LieDescription, situation: LiarSituation): boolean {
+  const isForCommand = ['command', 'two commands', 'following'].includes(waitsFor);
+  const hasLeader = sideOf(situation).some((seat) => isVotingNow(seat) && isLeading(seat));
+  return isForCommand && Boolean(situation.protocol.terms.staleLeaderText) && !hasLeader;
 }
 
 /** Whether a lie that was told has further occasions. With rotating leaders, the role that it needs soon returns. */

@@ -126,11 +126,16 @@ export function describeFreeze(header: RoomHeader): RoomHoldup {
   return { title, reason: `Clocks and messages wait until ${who}, or until ${end}.` };
 }
 
-/** Says how many more faults the cluster tolerates. `lying` counts the reachable replicas that declare a lie. */
+/**
+ * Says how many more faults the cluster tolerates.
+ * @param lying the number of reachable replicas that declare a lie
+ * @param spareVerb what further replicas may do, if any may; see `spareFaultVerb`
+ */
 export function describeFaultMargin(
   { alive, quorum, voters, unheard, switches }: QuorumCounts & Pick<RoomHeader, 'switches'>,
   { faultsLeft, faultVerb, decision }: Terms,
   lying: number,
+  spareVerb = faultVerb,
 ): { tone: 'plain' | 'ok' | 'unknown' | 'fail'; text: string } {
   if (unheard > 0 && alive + unheard >= quorum) {
     return { tone: 'plain', text: `no news of ${unheard} yet` };
@@ -143,5 +148,5 @@ export function describeFaultMargin(
   }
   const left = Math.max(0, faultsLeft(alive - lying, voters, switches));
   if (left === 0) return { tone: 'unknown', text: `no more may ${faultVerb}` };
-  return { tone: 'ok', text: `${left} more may ${faultVerb}` };
+  return { tone: 'ok', text: `${left} more may ${spareVerb}` };
 }

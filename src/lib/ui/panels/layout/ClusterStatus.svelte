@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import { protocolNamed } from '#protocols/registry.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { countActiveLiars } from '#ui/cluster/lies/fault-budget.ts';
+  import { countActiveLiars, spareFaultVerb } from '#ui/cluster/lies/fault-budget.ts';
   import type { FaultBudgetView } from '#ui/cluster/lies/forensics.ts';
   import {
     describeFaultMargin,
@@ -30,6 +30,7 @@
       { ...counts, switches: header.switches },
       terms,
       countActiveLiars(budget, seats),
+      spareFaultVerb(seats, terms),
     ),
   );
   // Whether any link is cut. The count of tolerated faults may then be too high, so only a lost quorum is shown.

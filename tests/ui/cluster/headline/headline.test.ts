@@ -293,6 +293,24 @@ describe('lies', () => {
     );
   });
 
+  test('a lie that has changed nothing needs no new cluster, also if its replica is silent', () => {
+    const needsNewCluster = (hasLied: boolean) =>
+      headlineOf(pictureOf('raft', [{}, {}, { liar: 'declared', stale: true, hasLied }]))
+        .needsNewCluster;
+    expect([false, true].map(needsNewCluster)).toEqual([false, true]);
+  });
+
+  test('a disk that has lost writes makes nobody a liar', () => {
+    expect(words(pictureOf('raft', [{}, {}, { ...crashed, hasLostWrites: true }]))).toMatch(
+      /Cleo lost writes, which is more than Raft tolerates.$/,
+    );
+  });
+
+  test('a frozen room says how the freeze ends, also beside a broken cluster', () => {
+    const picture = pictureOf('pbft', [{}, {}, convicted, convicted]);
+    expect(words(picture, { room: roomOf({ frozen: true }) })).toContain('until Zoe unfreezes it');
+  });
+
   test('the liar reads who got what, and a wall does not', () => {
     const versions = [
       { text: 'lunch = rice', isVerbatim: true, to: [1, 2].map(testMemberId) },

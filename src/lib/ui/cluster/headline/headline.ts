@@ -86,11 +86,14 @@ const lines: readonly ((situation: Situation) => HeadlineLine | null)[] = [
 export function headlineOf(picture: HeadlinePicture, context: HeadlineContext = {}): Headline {
   const situation = situationOf(picture, context);
   const ofCluster = clusterLine(situation);
-  const line = roomLine(situation, ofCluster) ?? ofCluster;
-  const reason = withReminder(line.reason, reminderOf(situation, ofCluster));
+  const ofRoom = roomLine(situation, ofCluster);
+  const reminder = reminderOf(situation, ofCluster);
   return {
-    ...line,
-    reason,
+    ...(ofRoom ?? ofCluster),
+    // The room's reason says how its freeze or its wait ends. That matters more than a reminder, and all else less.
+    reason: ofRoom
+      ? sentences(ofRoom.reason, fitBeside(ofRoom.reason, reminder))
+      : sentences(fitBeside(reminder, ofCluster.reason), reminder),
     offer: offerOf(situation),
     needsNewCluster: needsNewCluster(situation),
     claims: situation.claims,
@@ -135,11 +138,11 @@ function roomLine(situation: Situation, ofCluster: HeadlineLine): HeadlineLine |
 /** A phone has room for a reason of so many characters. */
 const reasonCharactersMax = 150;
 
-/** Joins both. The reminder matters more, so the reason gives up its last sentences if there is no room. */
-function withReminder(reason: string, reminder: string): string {
-  const joined = sentences(reason, reminder);
-  if (reason === '' || reminder === '' || joined.length <= reasonCharactersMax) return joined;
-  return withReminder(reason.slice(0, reason.lastIndexOf('. ') + 1), reminder);
+/** The first sentences of `optional`, as many as there is room for beside `required`. */
+function fitBeside(required: string, optional: string): string {
+  const fits = required === '' || sentences(required, optional).length <= reasonCharactersMax;
+  if (fits || optional === '') return optional;
+  return fitBeside(required, optional.slice(0, optional.lastIndexOf('. ') + 1));
 }
 
 /** Says what still holds while the headline has another topic: what hinders a commit or a lie, harm, and the way back. */

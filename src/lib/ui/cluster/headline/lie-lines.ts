@@ -6,7 +6,8 @@ import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import type { DrawnLie } from '#ui/cluster/lies/drawn-lie.ts';
 import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
 import { explainFaultTolerance } from '#ui/cluster/model/explanations.ts';
-import { hasTooManyLiars, liarsToleratedIn, wasEverUntrusted } from './claims.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import { hasTooManyLiars, liarsToleratedIn } from './claims.ts';
 import type { Harm } from './harm.ts';
 import type { HeadlineLine, HeadlineTopic } from './line.ts';
 import {
@@ -74,34 +75,48 @@ export function harmLine(situation: Situation): HeadlineLine | null {
   return { ...line, title, reason, why: explainFaultTolerance(0) };
 }
 
+/** The replicas that have really broken their protocol's rules. A lie that still waits has not. */
+const offendersIn = ({ picture }: Situation): readonly SeatView[] =>
+  picture.seats.filter(
+    ({ hasLied, liar, hasLostWrites }) => hasLied || liar === 'convicted' || hasLostWrites,
+  );
+
 /**
  * Whether the headline offers a new cluster: this one is broken, or its lies have ended and may have broken it unseen.
  * A planted bug and a student's file would break the next one too.
  */
-export function needsNewCluster({ picture, harm, room }: Situation): boolean {
+export function needsNewCluster(situation: Situation): boolean {
+  const { picture, harm, room } = situation;
   if (room?.bug || !isBuiltIn(picture.header.protocol)) return false;
   if (harm || picture.isForked) return true;
   return (
-    hasTooManyLiars(picture) &&
+    offendersIn(situation).length > liarsToleratedIn(picture) &&
     !picture.seats.some(({ liar, stale }) => liar === 'declared' && !stale)
   );
 }
 
+/** Says who has done more than the protocol tolerates. It follows the sentence that names the convicted replicas. */
+function offenceSentence(situation: Situation): string {
+  const offenders = offendersIn(situation);
+  const limit = `than ${situation.protocol.title} tolerates.`;
+  if (offenders.every(({ liar }) => liar === 'convicted')) return `That is more liars ${limit}`;
+  const losers = offenders.filter(({ hasLostWrites }) => hasLostWrites).length;
+  const lied = losers === 0 ? 'chose to lie' : 'lied or lost writes';
+  const deed = losers === offenders.length ? 'lost writes' : lied;
+  return `${clause(situation, offenders, [deed, deed])}, which is more ${limit}`;
+}
+
 /** Says why a new cluster is needed, and to a guest who can start it. Empty if none is needed. */
 export function newClusterSentence(situation: Situation, topic: HeadlineTopic): string {
-  const { harm, picture, protocol, room, isPublic } = situation;
+  const { harm, picture, room, isPublic } = situation;
   if (!needsNewCluster(situation)) return '';
   const isBroken = harm !== null || picture.isForked;
-  const liars = picture.seats.filter(wasEverUntrusted);
-  const excess = liars.every(({ liar }) => liar === 'convicted')
-    ? 'That is more liars'
-    : `${clause(situation, liars, ['chose', 'chose'])} to lie, which is more`;
   const isExplained = isBroken || ['conviction', 'own lie'].includes(topic);
   const isGuest = room && !room.facilitator && !room.group && !isPublic;
   const facilitator = sanitizeInline(room?.facilitatorName || 'The facilitator');
   const orPbft = isHarmedByLiar(situation) ? ', or switch to PBFT' : '';
   return sentences(
-    !isExplained && `${excess} than ${protocol.title} tolerates.`,
+    !isExplained && offenceSentence(situation),
     isGuest
       ? `${facilitator} can start a new cluster${orPbft}.`
       : isBroken && 'Only a new cluster repairs this.',

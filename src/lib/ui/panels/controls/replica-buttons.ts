@@ -185,10 +185,10 @@ function undoOf(
 function stateLineOf(state: ReplicaPanelState): DockLine | null {
   const { machine, assumptionBroken, liar } = state;
   if (machine.condition === 'halted') return { main: machine.why, tone: 'fail' };
+  if (isDown(state)) return { main: 'Crashed.', after: memoryOf(state), tone: 'unknown' };
   if (assumptionBroken !== null) {
     return { main: 'It stopped voting:', after: assumptionBroken, tone: 'fail' };
   }
-  if (isDown(state)) return { main: 'Crashed.', after: memoryOf(state), tone: 'unknown' };
   if (machine.condition === 'paused') return awayLine('Paused.', state);
   if (isCutOff(state)) return awayLine('Cut off.', state);
   if (liar.lying.length === 0) return null;

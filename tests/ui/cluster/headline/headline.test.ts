@@ -6,6 +6,7 @@ import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { captionOf, headlineOf } from '#ui/cluster/headline/headline.ts';
 import { titleText } from '#ui/cluster/headline/line.ts';
 import { type HeadlineContext, newsMs } from '#ui/cluster/headline/situation.ts';
+import type { LiarView } from '#ui/cluster/lies/forensics.ts';
 import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
@@ -298,6 +299,16 @@ describe('lies', () => {
       headlineOf(pictureOf('raft', [{}, {}, { liar: 'declared', stale: true, hasLied }]))
         .needsNewCluster;
     expect([false, true].map(needsNewCluster)).toEqual([false, true]);
+  });
+
+  test('a lie that waits does not push out the explanation of harm', () => {
+    const sides = ['a', 'b'].map((digest, i) => ({ digest, seats: [testMemberId(i)] }));
+    const fork: Change = { fork: { of: 'command', index: 3, sides } };
+    const picture = pictureOf('raft', [fork, fork, { ...fork, ...me, liar: 'declared' }]);
+    const liar = { isTold: false, waitsFor: 'your turn to lead' } as LiarView;
+    expect(words(picture, { room: roomOf({ facilitator: true }), liar })).toContain(
+      'nobody can prove who did it',
+    );
   });
 
   test('a disk that has lost writes makes nobody a liar', () => {

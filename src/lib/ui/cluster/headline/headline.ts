@@ -153,7 +153,8 @@ function reminderOf(situation: Situation, { topic }: HeadlineLine): string {
   const differing = picture.isForked ? 'logs' : harm?.type === 'disagreement' && harm.of;
   return sentences(
     topic !== 'device' && hinderingDeviceSentence(situation),
-    topic !== 'own lie' && lieWaitSentence(situation),
+    // The explanation of harm needs all the room, and the dock also says what the lie waits for.
+    topic !== 'own lie' && topic !== 'harm' && lieWaitSentence(situation),
     topic !== 'harm' && differing && `The ${differing} differ.`,
     topic !== 'conviction' && claims.convicted.length > 0 && `${convictedClause(situation)}.`,
     newClusterSentence(situation, topic) || (!hasWarned && dependenceSentence(situation)),

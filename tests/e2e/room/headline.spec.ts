@@ -57,8 +57,14 @@ test('it fits small windows at one height, and its offers lead from harm to a pr
   ]);
   expect((await block(page).boundingBox())?.height).toBe(height);
   await expect.poll(() => isClipped(page)).toBe(false);
-  await page.setViewportSize({ width: 683, height: 300 });
-  await expect.poll(() => isClipped(page)).toBe(false);
+  for (const size of [
+    { width: 280, height: 640 },
+    { width: 683, height: 300 },
+  ]) {
+    await page.setViewportSize(size);
+    await expect.poll(() => isClipped(page)).toBe(false);
+    await expect(buttonNamed(page, 'Start an empty cluster')).toBeInViewport({ ratio: 0.9 });
+  }
 
   await press(buttonNamed(page, 'Try it under PBFT'));
   await expect(headline(page)).toContainText('all four agree');

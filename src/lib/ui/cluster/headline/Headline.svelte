@@ -15,8 +15,8 @@
   import type { HeadlinePicture } from './situation.ts';
 
   /**
-   * The headline, which says what is happening in the cluster and why. It is as wide as its parent and has a fixed
-   * height. It reads earlier pictures from the screen's time travel.
+   * The headline, which says what is happening in the cluster and why. It is as wide as its parent, and keeps one
+   * height as long as its text fits. It reads earlier pictures from the screen's time travel.
    */
   interface Props {
     /** The cluster state that the stage shows: the current one, or a past one during time travel. */
@@ -131,6 +131,11 @@
     overflow-wrap: anywhere;
   }
 
+  /* The buttons come last, and may be the only way back. So text that is too long for the smallest type gets more room. */
+  .headline:global([data-overflowing]) {
+    height: auto;
+  }
+
   /* Inline, so that the buttons follow the text. They are outside the status, so screen readers do not announce them. */
   [role='status'],
   .reason {
@@ -139,7 +144,7 @@
 
   .title {
     margin-bottom: 2px;
-    font-size: calc(var(--fit, 1) * var(--title));
+    font-size: max(0.75rem, var(--fit, 1) * var(--title));
     font-weight: var(--bold);
     line-height: 1.15;
     letter-spacing: -0.01em;
@@ -167,6 +172,11 @@
     text-decoration: underline;
     text-underline-offset: 0.2em;
     white-space: nowrap;
+  }
+
+  /* Two buttons may then stand in two lines, and their touch targets must not overlap. */
+  .headline:global([data-overflowing] button) {
+    margin-block: 0;
   }
 
   @media (--phone) {

@@ -24,6 +24,17 @@ it('counts declared liars and absent replicas, nobody twice', () => {
   });
 });
 
+it('counts a former liar against the tolerated liars, and leaves room for a crash', () => {
+  const afterLie = seats.with(1, seatFixture(1, { hasLied: true }));
+  const afterCrash = afterLie.with(2, seatFixture(2, { condition: 'crashed' }));
+  expect(faultBudgetUsageOf(budgetOf(1), afterCrash, 'PBFT').text).toBe(
+    '1 may fail or lie (f = 1). Ben lied earlier and Cleo is away.',
+  );
+  expect(faultBudgetUsageOf(budgetOf(1, dan), afterLie, 'PBFT').text).toMatch(
+    /errors are now possible\.$/,
+  );
+});
+
 it('does not count replicas as away before they were ever heard', () => {
   const unheard = { summary: null, condition: 'unknown', heardAgoMs: null } as const;
   const starting = [seatFixture(0), ...[1, 2, 3].map((n) => seatFixture(n, unheard))];

@@ -49,14 +49,17 @@ export function faultBudgetUsageOf(
       !isAwaitingFirstReport(seat) &&
       !declaredIds.includes(seat.id),
   );
+  // A former liar votes again, so it leaves room for a crash. It still counts against the tolerated liars.
+  const formerLiars = seats.filter(({ id, hasLied }) => hasLied && !declaredIds.includes(id));
   const who = [
     ...declared.map(({ name, what }) => `${name} ${what}`),
+    ...formerLiars.map(({ name }) => `${name} lied earlier`),
     ...away.map(({ name }) => `${name} is away`),
   ];
   const spent = [...declared.map(() => 'declared' as const), ...away.map(() => 'away' as const)];
   const none = seats.some(isAwaitingFirstReport) ? 'No fault is known yet' : 'Nobody is faulty now';
   const faults = who.length === 0 ? none : formatShortList(who, 4);
-  const past = exceededText(budget, away.length, title);
+  const past = exceededText(budget, { away: away.length, formerLiars: formerLiars.length }, title);
   const text = `${toleratedText(budget)}. ${faults}${past}.`;
   return { tolerated: crashes, spent, isPast: past !== '', text };
 }
@@ -70,10 +73,11 @@ function toleratedText({ f, crashes }: FaultBudgetView): string {
 /** Says which guarantee is lost when there are too many faults; empty otherwise. Only liars can break safety. */
 function exceededText(
   { f, crashes, declared }: FaultBudgetView,
-  away: number,
+  { away, formerLiars }: { readonly away: number; readonly formerLiars: number },
   title: string,
 ): string {
-  if (declared.length > f) return `. More than ${title} tolerates: errors are now possible`;
+  if (declared.length + formerLiars > f)
+    return `. More than ${title} tolerates: errors are now possible`;
   if (declared.length + away <= crashes) return '';
   const stands = away > crashes ? 'stands' : 'may stand';
   return `. More than ${title} tolerates: it ${stands} still until somebody is back, and loses nothing`;

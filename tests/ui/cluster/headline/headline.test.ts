@@ -311,6 +311,17 @@ describe('lies', () => {
     );
   });
 
+  test('a reason that is too long loses whole sentences, also if a name has a full stop', () => {
+    const doctor: Change = { ...crashed, name: 'Dr. Wilhelmina Watson' };
+    const picture = pictureOf('pbft', [crashed, doctor, { hasLied: true }, convicted]);
+    expect(headlineOf(picture, { room: roomOf() }).reason).toMatch(/^Dan is convicted\./);
+  });
+
+  test('of two faults of one device, a reminder names the one that can hinder a commit', () => {
+    const both: Change = { disk: { type: 'lying' }, clock: { rate: 0.5, offsetMs: 0 } };
+    expect(words(pictureOf('raft', [{}, both, crashed]))).toMatch(/Ben’s clock runs slow\.$/);
+  });
+
   test('a disk that has lost writes makes nobody a liar', () => {
     expect(words(pictureOf('raft', [{}, {}, { ...crashed, hasLostWrites: true }]))).toMatch(
       /Cleo lost writes, which is more than Raft tolerates.$/,

@@ -56,7 +56,7 @@ export const countsAsLiar = ({ liar, hasLied }: SeatView, protocol: AnyOutline):
   liar !== null || (hasLied && leadershipOf(protocol) === 'none');
 
 /** Whether the replica's clock runs too fast or too slowly, or its disk is slow. Its answers may then miss every timeout. */
-export const hasWrongSpeed = ({ clock, disk }: SeatView): boolean =>
+const hasWrongSpeed = ({ clock, disk }: SeatView): boolean =>
   clock.rate !== 1 || disk?.type === 'slow';
 
 /** Whether more replicas have lied in this epoch than the protocol tolerates. It then promises nothing any more. */

@@ -6,7 +6,7 @@ import type { Rationale } from '#protocols/shared/contract/display/events.ts';
 import { bidiIsolate } from '#protocols/shared/contract/display/words.ts';
 import { deviceFaults } from '#ui/cluster/model/seat-text.ts';
 import { isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
-import { hasWrongSpeed, leadershipOf } from './claims.ts';
+import { leadershipOf } from './claims.ts';
 import type { HeadlineLine } from './line.ts';
 import {
   absencePredicates,
@@ -341,53 +341,61 @@ export function deviceLine(situation: Situation): HeadlineLine | null {
   const faulty = up.filter((seat) => deviceFaults(seat).length > 0 || seat.slow);
   const seat = faulty.find((one) => one === you) ?? faulty[0];
   if (!seat) return null;
-  const { effect, why } = deviceFaultOf(seat);
+  const fault = deviceFaultOf(seat);
   const others = faulty.filter((one) => one !== seat);
   return {
     topic: 'device',
-    title: [deviceFaultSentence(situation, seat)],
+    title: [deviceFaultSentence(situation, seat, fault)],
     reason: sentences(
-      effect,
+      fault.effect,
       others.length > 0
         ? `${clause(situation, others, ['has', 'have'])} a fault too.`
         : progressSentence(situation),
     ),
     tone: 'warning',
-    why,
+    why: fault.why,
   };
 }
 
 /** Names a slow disk or a wrong clock, if a quorum takes part and such a fault may still keep it from committing. */
 export function hinderingDeviceSentence(situation: Situation): string {
   if (situation.claims.canCommit.length > 0 || !reachesQuorum(situation)) return '';
-  const seat = situation.voters.find((one) => !whyAway(situation, one) && hasWrongSpeed(one));
-  return seat ? deviceFaultSentence(situation, seat) : '';
+  for (const seat of situation.voters) {
+    const fault = !whyAway(situation, seat) && speedFaultOf(seat);
+    if (fault) return deviceFaultSentence(situation, seat, fault);
+  }
+  return '';
 }
 
-function deviceFaultSentence(situation: Situation, seat: SeatView): string {
-  const { part, fault } = deviceFaultOf(seat);
-  return `${possessive(situation, seat, 'Your')} ${part} ${fault}.`;
+interface DeviceFault {
+  /** Follows the name of the device's owner: `disk is slow`. */
+  readonly text: string;
+  readonly effect: string;
+  readonly why: Rationale;
 }
 
-function deviceFaultOf({ disk, clock: { rate, offsetMs }, hasLostWrites }: SeatView) {
-  const ofDisk = (fault: string, effect: string) => ({
-    part: 'disk',
-    fault,
-    effect,
-    why: whys.disk,
-  });
-  const ofClock = (fault: string, effect: string) => ({
-    part: 'clock',
-    fault,
-    effect,
-    why: whys.clock,
-  });
-  if (hasLostWrites) return ofDisk('has lost writes', 'The replica may break its promises.');
+const deviceFaultSentence = (situation: Situation, seat: SeatView, { text }: DeviceFault): string =>
+  `${possessive(situation, seat, 'Your')} ${text}.`;
+
+const ofDisk = (text: string, effect: string): DeviceFault => ({ text, effect, why: whys.disk });
+const ofClock = (text: string, effect: string): DeviceFault => ({ text, effect, why: whys.clock });
+
+function speedFaultOf({ disk, clock }: SeatView): DeviceFault | null {
+  if (disk?.type === 'slow') return ofDisk('disk is slow', 'The replica answers late.');
+  if (clock.rate < 1) return ofClock('clock runs slow', 'Its timeouts end late.');
+  if (clock.rate > 1) return ofClock('clock runs fast', 'Its timeouts end early.');
+  return null;
+}
+
+/** The most serious fault of a device that has one. */
+function deviceFaultOf(seat: SeatView): DeviceFault {
+  const { disk, clock, hasLostWrites } = seat;
+  if (hasLostWrites) return ofDisk('disk has lost writes', 'The replica may break its promises.');
   if (disk?.type === 'lying')
-    return ofDisk('lies', 'A crash will lose what it claims to have stored.');
-  if (disk) return ofDisk('is slow', 'The replica answers late.');
-  if (rate < 1) return ofClock('runs slow', 'Its timeouts end late.');
-  if (rate > 1) return ofClock('runs fast', 'Its timeouts end early.');
-  if (offsetMs !== 0) return ofClock('shows the wrong time', 'Its timeouts stay the same.');
-  return { part: 'tab', fault: 'is slow', effect: 'Messages reach it late.', why: whys.silence };
+    return ofDisk('disk lies', 'A crash will lose what it claims to have stored.');
+  const speedFault = speedFaultOf(seat);
+  if (speedFault) return speedFault;
+  if (clock.offsetMs !== 0)
+    return ofClock('clock shows the wrong time', 'Its timeouts stay the same.');
+  return { text: 'tab is slow', effect: 'Messages reach it late.', why: whys.silence };
 }

@@ -92,8 +92,8 @@ export function headlineOf(picture: HeadlinePicture, context: HeadlineContext = 
     ...(ofRoom ?? ofCluster),
     // The room's reason says how its freeze or its wait ends. That matters more than a reminder, and all else less.
     reason: ofRoom
-      ? sentences(ofRoom.reason, fitBeside(ofRoom.reason, reminder))
-      : sentences(fitBeside(reminder, ofCluster.reason), reminder),
+      ? sentences(ofRoom.reason, fitBeside(situation, ofRoom.reason, reminder))
+      : sentences(fitBeside(situation, reminder, ofCluster.reason), reminder),
     offer: offerOf(situation),
     needsNewCluster: needsNewCluster(situation),
     claims: situation.claims,
@@ -139,10 +139,19 @@ function roomLine(situation: Situation, ofCluster: HeadlineLine): HeadlineLine |
 const reasonCharactersMax = 150;
 
 /** The first sentences of `optional`, as many as there is room for beside `required`. */
-function fitBeside(required: string, optional: string): string {
+function fitBeside(situation: Situation, required: string, optional: string): string {
   const fits = required === '' || sentences(required, optional).length <= reasonCharactersMax;
   if (fits || optional === '') return optional;
-  return fitBeside(required, optional.slice(0, optional.lastIndexOf('. ') + 1));
+  return fitBeside(situation, required, withoutLastSentence(situation, optional));
+}
+
+/** A full stop in a name or a quoted command, as in `Dr. Who`, ends no sentence. */
+function withoutLastSentence({ picture, room }: Situation, text: string): string {
+  const mask = (part: string): string => part.replaceAll('.', '_');
+  const names = [...picture.seats.map(({ name }) => name), room?.facilitatorName ?? ''];
+  let masked = text.replace(/“[^”]*”/g, mask);
+  for (const name of names) masked = masked.replaceAll(name, mask);
+  return text.slice(0, masked.lastIndexOf('. ') + 1);
 }
 
 /** Says what still holds while the headline has another topic: what hinders a commit or a lie, harm, and the way back. */

@@ -7,7 +7,7 @@ import { startMenuLie } from '../fuzzer/first-lie-check.ts';
 import { headlineOn, headlineTextOn } from '../fuzzer/headline-check.ts';
 import { parseFuzzPlan } from '../fuzzer/plan.ts';
 import { playFuzzPlan } from '../fuzzer/play-plan.ts';
-import { press, startLying, writeKey } from './helpers/actions.ts';
+import { press, startLying, startNextEpoch, writeKey } from './helpers/actions.ts';
 import { ownLiarViewOn } from './helpers/evidence.ts';
 import { peopleExcept, sessionOf, viewOf, waitForLeader } from './helpers/screen.ts';
 import { expectOnScreens, expectText, inOrderedRoom } from './helpers/story.ts';
@@ -75,6 +75,16 @@ test('a lie is told and drawn only when its victim is back', () =>
     const receiversOn = () => viewOf(leader).lie?.versions.flatMap(({ to }) => to);
     await expectOnScreens(room, [leader], receiversOn, [sessionOf(victim).id]);
   }));
+
+test.each(['empty', 'carried'] as const)('a cut ends with its cluster; the store is %s', (state) =>
+  inOrderedRoom({ protocol: 'pbft' }, async (room, [ana, ben]) => {
+    await press(room, ben, 'Cut off');
+    await expectText(room, () => headlineTextOn(ana), /The others go on/);
+    await startNextEpoch(room, { state });
+    await writeKey(room, ben, 'lunch');
+    await expectText(room, () => headlineTextOn(ana), /all four agree/);
+  }),
+);
 
 test('the numbers of lies go on after a restart, because a repeated key stops their list', () =>
   inOrderedRoom({ protocol: 'pbft' }, async (room, [ana, ben]) => {

@@ -129,7 +129,7 @@ export class FaultyMesh implements MeshTransport {
 
   /** Ends this tab's faults. Sections that a fault has delayed arrive now, in order. The base delay stays. */
   heal(): void {
-    for (const peer of this.#links.keys()) this.setFault(noLinkFault(peer));
+    for (const { peer } of this.ownFaults) this.setFault(noLinkFault(peer));
   }
 
   /**

@@ -495,6 +495,8 @@ export class RoomSession implements RoomHandle {
     if (this.run && genesisDigest(this.run.genesis) === genesisDigest(genesis)) return;
     this.run?.close();
     this.machine = null;
+    // Link faults end with their cluster. The next may have other members, or give this tab no seat and so no *Reconnect*.
+    this.mesh.heal();
     this.mesh.setBaseDelay(timingOf(genesis.profile).flightTicks);
     const run = new EpochRun(genesis, this.seat, this, (event) => this.#onEpoch(run, event));
     this.run = run;

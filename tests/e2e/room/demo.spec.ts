@@ -100,6 +100,9 @@ test(
     // The bot still has its seat, and its note must not hide this one.
     const closed = ben.getByRole('status', { name: 'Closed tabs' });
     await expect(closed).toContainText(/Ana.? has left/);
+    await ben.setViewportSize({ width: 683, height: 300 });
+    await expect(closed.getByRole('button')).toBeInViewport({ ratio: 0.5 });
+    await ben.setViewportSize({ width: 1280, height: 720 });
     const opening = ben.context().waitForEvent('page');
     await note.getByRole('button', { name: 'Open in a tab' }).click();
     await waitForFirstCommit(await opening);

@@ -110,6 +110,11 @@
     display: none;
   }
 
+  /* A low window has room for only one notice. */
+  .notices > :global(.always) {
+    order: -1;
+  }
+
   .middle {
     grid-area: middle;
     min-height: 0;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { countActiveLiars, faultBudgetUsageOf } from '#ui/cluster/lies/fault-budget.ts';
-import { testMemberId, seatFixture } from '../model/fixtures.ts';
+import { testMemberId, seatFixture, summaryFixture } from '../model/fixtures.ts';
 
 const seats = [0, 1, 2, 3].map((n) => seatFixture(n));
 type Declared = { name: string; id: number; what: string };
@@ -33,6 +33,12 @@ it('counts a former liar against the tolerated liars, and leaves room for a cras
   expect(faultBudgetUsageOf(budgetOf(1, dan), afterLie, 'PBFT').text).toMatch(
     /errors are now possible\.$/,
   );
+});
+
+it('tells a replica that has stopped voting from one that is away', () => {
+  const summary = summaryFixture({ role: 'stopped', assumptionBroken: 'x' });
+  const stopped = seats.with(1, seatFixture(1, { summary }));
+  expect(faultBudgetUsageOf(budgetOf(1), stopped, 'PBFT').text).toContain('Ben has stopped voting');
 });
 
 it('does not count replicas as away before they were ever heard', () => {

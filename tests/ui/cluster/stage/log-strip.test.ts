@@ -135,6 +135,13 @@ describe('with a log', () => {
     expect(strip(seats)['The log']).toEqual(['1–16 in a snapshot ●● committed']);
   });
 
+  test('does not name a side’s log after a crashed replica, which lacks its entries', () => {
+    const faults = [1, 2].map((peer) => linkFaultFixture(peer, { cut: 'both' }));
+    const crashed = replica(1, '', { condition: 'crashed' });
+    const logs = strip([replica(0, 'a!', { faults }), crashed, replica(2, 'a!')]);
+    expect(Object.keys(logs)).toEqual(['Ana’s log', 'Cleo’s log']);
+  });
+
   test('has both logs of a partition, and a side without news is grey', () => {
     const faults = [1, 2].map((peer) => linkFaultFixture(peer, { cut: 'both' }));
     const majority = [replica(1, 'a b!'), replica(2, 'a b!')];

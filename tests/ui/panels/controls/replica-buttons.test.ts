@@ -7,6 +7,8 @@ import { dockLineText } from '#ui/panels/controls/dock-line.ts';
 import { replicaPanelViewOf, type ReplicaPanelState } from '#ui/panels/controls/replica-buttons.ts';
 import { present } from '../../../setup/present.ts';
 
+const peerIds = (length: number) => Array.from({ length }, (_, i) => `peer ${i}` as ReplicaId);
+
 const healthy: ReplicaPanelState = {
   quorum: 3,
   others: 4,
@@ -16,7 +18,7 @@ const healthy: ReplicaPanelState = {
   canCommit: true,
   isSynchronous: false,
   lacksCommander: false,
-  peers: 4,
+  peers: peerIds(4),
   withSelf: 5,
   machine: { condition: 'running' },
   waitMs: 0,
@@ -37,8 +39,7 @@ function buttonWith(state: Partial<ReplicaPanelState>, name: string) {
 }
 
 function cutFrom(peers: number): Partial<ReplicaPanelState> {
-  const ids = Array.from({ length: peers }, (_, i) => `peer ${i}` as ReplicaId);
-  const faults = ids.map((id) => ({ ...noLinkFault(id), cut: 'both' as const }));
+  const faults = peerIds(peers).map((id) => ({ ...noLinkFault(id), cut: 'both' as const }));
   return { settings: { ...noReplicaSettings, faults } };
 }
 
@@ -58,6 +59,12 @@ describe('the buttons of a replica', () => {
     expect(undo(cutFrom(1))).toBe('Heal my links');
     expect(undo({ ...cutFrom(1), machine: { condition: 'paused' } })).toBe('Wake');
     expect(undo(cutFrom(4))).toBeNull();
+  });
+
+  test('do not call a replica cut off that reaches a new member', () => {
+    const { line, undo } = viewWith({ ...cutFrom(4), peers: peerIds(5).slice(1) });
+    expect(dockLineText(line)).toMatch(/^Without you/);
+    expect(undo).toMatchObject({ label: 'Heal my links' });
   });
 
   const lying = [{ what: 'G1', to: null, with: [], when: null }];
@@ -89,8 +96,8 @@ describe('the buttons of a replica', () => {
     ['Pause', 'The room is frozen', { frozen: true }],
     ['Pause', 'still starting', { machine: { condition: 'starting' } }],
     ['Pause', 'not running', { machine: { condition: 'crashed' } }],
-    ['Cut', 'no link to cut', { peers: 0 }],
-    ['Links', 'no link to cut', { peers: 0 }],
+    ['Cut', 'no link to cut', { peers: [] }],
+    ['Links', 'no link to cut', { peers: [] }],
     ['Lie', 'Forbidden.', { liar: { ...healthy.liar, refusedBecause: 'Forbidden.' } }],
   ])('%s explains why it does nothing: %s', (control, why, state) => {
     expect(buttonWith(state, control).press).toEqual({

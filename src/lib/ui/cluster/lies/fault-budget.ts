@@ -54,7 +54,10 @@ export function faultBudgetUsageOf(
   const who = [
     ...declared.map(({ name, what }) => `${name} ${what}`),
     ...formerLiars.map(({ name }) => `${name} lied earlier`),
-    ...away.map(({ name }) => `${name} is away`),
+    ...away.map(
+      ({ name, summary }) =>
+        `${name} ${summary?.assumptionBroken ? 'has stopped voting' : 'is away'}`,
+    ),
   ];
   const spent = [...declared.map(() => 'declared' as const), ...away.map(() => 'away' as const)];
   const none = seats.some(isAwaitingFirstReport) ? 'No fault is known yet' : 'Nobody is faulty now';

@@ -28,9 +28,10 @@ export const partitionSideWith = (
 ): readonly SeatView[] | undefined =>
   partitionSidesOf(seats).find((side) => side.some((seat) => seat.id === id));
 
-/** Names a partition's side after its leader, or after its first replica if it has no leader or leaders rotate. */
+/** Names a partition's side after its leader, or after its first running replica if it has no leader or leaders rotate. */
 export function sideNameOf(side: readonly SeatView[], { staleLeaderText }: Terms): string {
-  return ((staleLeaderText ? side.find(isLeading) : undefined) ?? side[0])?.name ?? '';
+  const leader = staleLeaderText ? side.find(isLeading) : undefined;
+  return (leader ?? side.find((seat) => !isReplicaDown(seat)) ?? side[0])?.name ?? '';
 }
 
 /**

@@ -5,6 +5,7 @@
  */
 import { isAccurateClock, accurateClock } from '#protocols/shared/contract/device-clock.ts';
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { ReplicaSettings, ReplicaAction } from '#runtime/controls/actions.ts';
 import type { ReplicaMachineState } from '#runtime/tab/replica/replica-machine.ts';
@@ -62,7 +63,7 @@ export interface ReplicaPanelState extends OutageRemainder {
   /** How many voters must be alive and connected for the cluster to go on. */
   readonly quorum: number;
   /** The other members of the cluster, with or without a vote. */
-  readonly peers: number;
+  readonly peers: readonly ReplicaId[];
   readonly machine: ReplicaMachineState;
   /** Why the replica has stopped voting; `null` if it has not. */
   readonly assumptionBroken: string | null;
@@ -93,7 +94,8 @@ const isDown = ({ machine }: ReplicaPanelState): boolean =>
   machine.condition === 'crashed' || machine.condition === 'halted';
 
 const isCutOff = ({ settings, peers }: ReplicaPanelState): boolean =>
-  peers > 0 && settings.faults.filter(({ cut }) => cut === 'both').length >= peers;
+  peers.length > 0 &&
+  peers.every((id) => settings.faults.some(({ peer, cut }) => peer === id && cut === 'both'));
 
 // The buttons
 
@@ -121,7 +123,7 @@ function unless(why: string | null, view: ReplicaButtonView): ReplicaButtonView 
 }
 
 const whyNoLinks = ({ peers }: ReplicaPanelState): string | null =>
-  peers === 0 ? 'Your replica is alone: it has no link to cut.' : null;
+  peers.length === 0 ? 'Your replica is alone: it has no link to cut.' : null;
 
 function crashButton(state: ReplicaPanelState): ReplicaButtonView {
   if (!isDown(state)) return button('Crash', 'Crash', 'crash', { type: 'crash' });
@@ -285,7 +287,7 @@ export function replicaPanelViewInRoom(
   return replicaPanelViewOf({
     ...outageOf(seats, { self: session.id, summary: own.summary }, run.genesis),
     quorum: header.quorum,
-    peers: seats.filter(({ mine }) => !mine).length,
+    peers: seats.filter(({ mine }) => !mine).map(({ id }) => id),
     machine: machine ?? { condition: 'starting' },
     assumptionBroken: seats.find(({ mine }) => mine)?.summary?.assumptionBroken ?? null,
     settings: session.controls.settings,

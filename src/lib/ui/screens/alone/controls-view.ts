@@ -54,7 +54,7 @@ export function simulatedControlsView(
   const buttons = replicaPanelViewOf({
     ...outageOf(seats, { self, summary }, context.genesis),
     quorum: protocol.quorum(voters.length, switches),
-    peers: seats.length - 1,
+    peers: seats.map(({ id }) => id).filter((id) => id !== self),
     machine: condition === 'wiped' ? wiped : { condition },
     assumptionBroken: summary?.assumptionBroken ?? null,
     settings: own,

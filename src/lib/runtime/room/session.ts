@@ -181,6 +181,7 @@ export class RoomSession implements RoomHandle {
       ...parts,
       storage: options.platform.browserStorage,
       isFacilitator: (member) => this.facilitators.includes(member),
+      changed: () => this.#onMembershipChange(),
     });
     this.shareKeys = new ShareKeyCollector(parts, members, send);
     this.recordings = new RecordingExchange(parts, this.configStore, send);
@@ -511,6 +512,13 @@ export class RoomSession implements RoomHandle {
       carried ? this.baseStates.obtain(carried.state, { signal: stopped }) : Promise.resolve(null),
     );
     this.#emit({ type: 'epoch', run });
+  }
+
+  #onMembershipChange(): void {
+    // A tab without a seat has no button that ends its link faults.
+    if (!this.run?.seated && this.mesh.ownFaults.length > 0)
+      this.controls.perform({ type: 'healLinks' });
+    this.#changed();
   }
 
   #onEpoch(run: EpochRun, event: EpochEvent): void {

@@ -10,6 +10,7 @@ import {
   startLying,
   runLoad,
   performAction,
+  press,
   sendCommand,
   storeValue,
 } from '../helpers/actions.ts';
@@ -149,4 +150,15 @@ test('[RB5] a lying leader sends two different logs, both are executed, and nobo
     await expectOnScreens(room, [victim], storeOn, { winner: 'cheater' });
     await room.pass(1_000);
     expect([victim, other].map(convictedNamesOn)).toEqual([[], []]);
+  }));
+
+test('a member that is removed while it is cut off loses the cut together with its dock', () =>
+  inRoom(async (room, [ana]) => {
+    const leader = await waitForLeader(room, room.people);
+    const removed = present(peopleExcept(room.people, leader, ana)[0]);
+    await storeValue(room, leader, 'before', 'the cut');
+    await press(room, removed, 'Cut off');
+    await lead(room, leader, 'Remove', removed);
+    await expectOnScreens(room, [removed], (one) => viewOf(one).header.seated, false);
+    await storeValue(room, removed, 'after', 'the cut');
   }));

@@ -101,6 +101,8 @@ test(
     const closed = ben.getByRole('status', { name: 'Closed tabs' });
     await expect(closed).toContainText(/Ana.? has left/);
     await ben.setViewportSize({ width: 683, height: 300 });
+    // The log is still open, and in a small window it covers the stage.
+    await press(buttonNamed(ben, 'Close the details'));
     await expect(closed.getByRole('button')).toBeInViewport({ ratio: 0.5 });
     await ben.setViewportSize({ width: 1280, height: 720 });
     const opening = ben.context().waitForEvent('page');

@@ -13,6 +13,7 @@ import {
   waitForConviction,
   waitForFirstCommit,
 } from '../helpers/demo.ts';
+import { closeDetails } from '../helpers/details.ts';
 import { expect, test as base } from '../helpers/fixtures.ts';
 import { tabAt, buttonNamed, press, waitCommitted, writeKey } from '../helpers/room.ts';
 import { readRoomView } from '../helpers/screen.ts';
@@ -102,7 +103,7 @@ test(
     await expect(closed).toContainText(/Ana.? has left/);
     await ben.setViewportSize({ width: 683, height: 300 });
     // The log is still open, and in a small window it covers the stage.
-    await press(buttonNamed(ben, 'Close the details'));
+    await closeDetails(ben);
     await expect(closed.getByRole('button')).toBeInViewport({ ratio: 0.5 });
     await ben.setViewportSize({ width: 1280, height: 720 });
     const opening = ben.context().waitForEvent('page');

@@ -171,6 +171,7 @@ describe('the board of a group whose person has crashed the replica', () => {
     (cluster) => ({ ...cluster, replicas: cluster.replicas.map((one) => ({ ...one, ...change })) });
   const faults: readonly (readonly [string, Fault, RegExp])[] = [
     ['a false conviction', (cluster) => ({ ...cluster, convicted: [0] }), /shows Ben convicted$/],
+    ['a false fork', (cluster) => ({ ...cluster, harm: 'forked' }), /no two cores differ$/],
     ['a hidden crash', inReplicas({ condition: 'running' }), /its seats are Ben crashed/],
     ['a missing leader', inReplicas({ leader: null }), /seat \d leads$/],
     ['a false standstill', inReplicas({ commits: false }), /a write commits$/],
@@ -183,7 +184,7 @@ describe('the board of a group whose person has crashed the replica', () => {
         async (room, [, ben]) => {
           const oracle = new FuzzOracle(room);
           room.onPoll = () => oracle.look();
-          await splitIntoGroups(room, 'raft', [1]);
+          await splitIntoGroups(room, 'pbft', [1]);
           performAction(ben, { type: 'crash' });
           await new BoardCheck(room, oracle).runWithFaults();
           const { report } = GroupReporter.prototype;

@@ -161,8 +161,14 @@ const groups: ScreenshotTour = async (context, screenshotter) => {
   await host.keyboard.press('g');
   await press(buttonNamed(host, 'Crash your leader'));
   await screenshotter.screen(host, 'live-split');
-  await press(buttonNamed(host, 'Start the groups'));
-  await expectGroupSummary(host, '2 of 2 clusters commit.');
+  await press(buttonNamed(host, 'Form the groups'));
+  await press(buttonNamed(tabAt(tabs, 1).page, 'New group'));
+  await expectGroupSummary(host, '1 person is in 1 group. 2 people are still choosing.');
+  await screenshotter.screen(host, 'live-gathering');
+  await screenshotter.screen(tabAt(tabs, 1).page, 'live-gathered-guest');
+  await screenshotter.screen(tabAt(tabs, 2).page, 'live-gathering-guest');
+  await press(buttonNamed(host, 'Start the clusters'));
+  await expectGroupSummary(host, '1 of 1 cluster commits.');
   await screenshotter.screen(host, 'live-groups');
   await screenshotter.screen(tabAt(tabs, 1).page, 'live-group-guest');
 };
@@ -171,7 +177,7 @@ const groupWalls: ScreenshotTour = async (context, screenshotter) => {
   const wall = tabAt((await openLobby(context, 1)).tabs, 0).page;
   await splitByKeys(wall);
   await expectGroupSummary(wall, 'Nobody is in a group yet.');
-  for (const count of [2, 12, 50, 64]) {
+  for (const count of [2, 20, 50, 64]) {
     await showSampleBoard(wall, count);
     await screenshotter.on('projector', wall, `live-wall-${count}-groups`);
   }

@@ -2,12 +2,15 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect } from './expect.ts';
 
-/** Two presses: a key, and Enter. */
+/** A key, and Enter twice: everybody is drawn at random. */
 export async function splitByKeys(wall: Page): Promise<void> {
   await wall.bringToFront();
   await wall.locator('body').press('g');
-  await expect(wall.getByRole('button', { name: 'Start the groups' })).toBeFocused();
-  await wall.keyboard.press('Enter');
+  for (const name of ['Form the groups', 'Start the clusters']) {
+    await expect(wall.getByRole('button', { name })).toBeFocused();
+    await wall.keyboard.press('Enter');
+  }
+  await expect(wall.getByRole('list', { name: 'Legend' })).toBeVisible();
 }
 
 export async function expectGroupSummary(wall: Page, sentence: string): Promise<void> {

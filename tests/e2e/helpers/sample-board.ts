@@ -16,8 +16,8 @@ const cases: readonly (readonly [GroupPicture['state'], ...Partial<GroupSeatPict
   ['commits', crashed],
   ['commits'],
   ['starting', ...names.map(() => ({ condition: 'starting' }) as const)],
-  ['commits'],
-  ['commits'],
+  ['forked', { liar: 'convicted' }, { liar: 'convicted' }, { condition: 'forked' }],
+  ['stopped', { liar: 'lies' }, { liar: 'lies' }, { condition: 'stopped' }],
 ];
 
 /** `wall` shows a split room without guests, so that no real board replaces this one. */
@@ -34,14 +34,34 @@ export async function showSampleBoard(wall: Page, count: number): Promise<void> 
     const leader = state === 'commits' ? Math.min(1, faults.length) : null;
     return { number: i + 1, state, seats, leader, unseated: 0 };
   });
+  const beyond = groups.filter(({ state }) => state === 'forked' || state === 'stopped').length;
+  const within = count - beyond;
+  const raft = {
+    protocol: 'Raft',
+    clusters: count,
+    withLiar: count,
+    broken: Math.ceil(0.85 * count),
+    beyondTolerance: { clusters: 0, broken: 0 },
+    convicted: 0,
+  };
+  const pbft = {
+    protocol: 'PBFT',
+    clusters: within,
+    withLiar: within,
+    broken: 0,
+    beyondTolerance: { clusters: beyond, broken: beyond },
+    convicted: count,
+  };
   const sample: GroupBoard = {
     protocol: 'PBFT',
     verb: 'commit',
     groups,
+    isGathering: false,
+    results: [raft, pbft],
     unplaced: isFull ? 12 : 0,
   };
   await wall.evaluate((board) => {
     const { screens } = globalThis.synod;
-    screens.groups &&= { ...screens.groups, board, instruction: 'Crash your primary' };
+    screens.groups &&= { ...screens.groups, board, instruction: 'Let one replica lie' };
   }, sample);
 }

@@ -56,7 +56,8 @@ test(
     await expect(wall.getByText('2 people make 2 groups of 1.')).toBeVisible();
     await tap(wall, 'Let one replica lie');
     await expectAccessible(wall);
-    await tap(wall, 'Start the groups');
+    await tap(wall, 'Form the groups');
+    await tap(wall, 'Start the clusters');
     for (const page of [wall, screen]) await expectGroupSummary(page, '2 of 2 clusters commit.');
     await screen.close();
     for (const phone of [ben, cleo])
@@ -91,6 +92,40 @@ test(
     await startLesson(wall, whoTakesOverLesson.title);
     for (const phone of [ben, cleo])
       await expect(buttonNamed(phone, answerTextOf(whoTakesOverLesson, 0, 'right'))).toBeVisible();
+  },
+);
+
+test(
+  'neighbours gather, the wall shows their fork and its healing, and then compares Raft with PBFT',
+  { tag: '@tabs' },
+  async ({ page: wall }) => {
+    const link = `/${await startHall(wall)}`;
+    const ben = await phoneIn(wall, link, 'Ben');
+    const cleo = await phoneIn(wall, link, 'Cleo');
+    await pressInSlideMenu(wall, 'Split into groups');
+    await tap(wall, 'Form the groups');
+    await tap(ben, 'New group');
+    await expectGroupSummary(wall, '1 person is in 1 group. 1 person is still choosing.');
+    for (const page of [wall, ben, cleo]) await expectAccessible(page);
+    await askForGroup(cleo, 1);
+    await expect(ben.getByRole('list', { name: 'Members' })).toContainText('Cleo');
+    await tap(wall, 'Start the clusters');
+    await expectGroupSummary(wall, '1 of 1 cluster commits.');
+
+    await press(controlButton(cleo, 'Lie…'));
+    await tap(cleo, 'Start lying');
+    await expect(groupRingWith(wall, 'Group 1 has forked.')).toBeVisible();
+    await expectAccessible(wall);
+    await tap(wall, 'Heal all groups');
+    await expect(groupBannerOn(ben)).toContainText('with an empty store');
+    await expectGroupSummary(wall, '1 of 1 cluster commits.');
+
+    await wall.reload();
+    await tap(wall, 'Protocol…');
+    await press(wall.getByRole('radio', { name: /^PBFT/ }));
+    await tap(wall, 'Start PBFT in all groups');
+    await expectGroupSummary(wall, 'PBFT: nobody has lied yet.');
+    await expectGroupSummary(wall, 'Raft: a lie broke 1 of 1 cluster.');
   },
 );
 

@@ -97,7 +97,7 @@ function isReallyMissing(awaited: string, cores: Cores | null): boolean {
 }
 
 /** Starts the lie at this `place` of the menu, from 0. Returns it; `null` if the screen of `liar` does not offer it. */
-export function startMenuLie({ view, screen }: Person, place = 0) {
+export function startMenuLie({ view, screen }: Person, place: number) {
   const own = view?.forensics?.liar;
   if (!view || !screen || !own || own.refusedBecause !== null) return null;
   const isLeader = view.seats.some((seat) => seat.mine && isLeading(seat));
@@ -108,6 +108,8 @@ export function startMenuLie({ view, screen }: Person, place = 0) {
   screen.session.controls.perform({ type: 'behave', behaviours: lyingWith(own, lie) });
   return lie;
 }
+
+export const startFirstLie = (liar: Person) => startMenuLie(liar, 0);
 
 /** The number of lies on a protocol's menu. */
 export const menuLengthOf = (protocol: string): number =>
@@ -183,7 +185,7 @@ function giveWork(room: SimulatedRoom, round: number): void {
  */
 export async function expectFirstLie(room: SimulatedRoom, liar: Person): Promise<string | null> {
   const session = liar.screen?.session;
-  const lie = startMenuLie(liar);
+  const lie = startFirstLie(liar);
   if (!session || !lie) return null;
   const isTold = () => liar.view?.forensics?.liar?.isTold;
   const waitsFor = () => liar.view?.forensics?.liar?.waitsFor ?? null;

@@ -8,9 +8,10 @@ import type { RoomSession } from '#runtime/room/session.ts';
 import { redrawDelayMsMax } from '#ui/base/kit/redraw-scheduler.ts';
 import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
-import { liarsTolerated } from '#ui/cluster/lies/fault-budget.ts';
+import { liarsTolerated } from '#runtime/room/accountability/tolerance.ts';
 import { RoomFailure, type SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
+import { CoreHistories } from './groups/core-histories.ts';
 import { nameOnBoard } from './groups/true-group.ts';
 import type { Script } from './script/script.ts';
 import { checkFiles } from './student-files.ts';
@@ -45,6 +46,8 @@ export class FuzzOracle {
   readonly writes: WriteLedger;
   /** The pictures of groups that were compared with the truth. */
   readonly truePictures: GroupPicture[] = [];
+  /** Of the groups, once somebody has chosen to lie. */
+  readonly histories = new CoreHistories();
   /** By key: the names of all who have chosen to lie. */
   readonly #liars = new Map<MemberId, string>();
   /** By cluster: all whose replicas have changed a message. */
@@ -127,6 +130,7 @@ export class FuzzOracle {
     if (this.#failure) throw this.#failure;
     this.#noteEpochs();
     this.#noteLies();
+    this.#noteHistories();
     this.#checkOrders();
     this.#checkBoards();
     if (!this.isHarmed) {
@@ -242,6 +246,12 @@ export class FuzzOracle {
       const { cluster } = run.setting;
       this.#liarsByCluster.set(cluster, new Set(this.#liarsByCluster.get(cluster)).add(id));
     }
+  }
+
+  #noteHistories(): void {
+    const { people, world } = this.#room;
+    if (this.#liars.size === 0 || !people.some(({ groups }) => groups)) return;
+    for (const core of world.inspectReplicas()) this.histories.add(core);
   }
 
   #noteEpochs(): void {

@@ -205,7 +205,12 @@ function drawRoom(
 }
 
 /** Beside a script, people do not lie: it alone uses what a protocol tolerates. */
-const lyingActs: readonly FuzzActionName[] = ['lie', 'lie as the leader', 'lying disk'];
+const lyingActs: readonly FuzzActionName[] = [
+  'lie',
+  'lie as the leader',
+  'lie in a group',
+  'lying disk',
+];
 /** With these, people meet the script. */
 const actsBesideScript: readonly FuzzActionName[] = [
   'latecomer',
@@ -299,7 +304,7 @@ export function* fuzzStepsOfSeed(
     while ((yield stepOf('split')) === false) yield stepOf(random.pick(bag));
     if (script) yield stepOf('keys forge statuses');
     const often = groupActionNames.flatMap((name) => [name, name, name]);
-    bag.push(...weighted(often), ...asTheme(actsBesideGroups).filter(isAllowed));
+    bag.push(...weighted(often).filter(isAllowed), ...asTheme(actsBesideGroups).filter(isAllowed));
   }
   for (;;) yield stepOf(random.pick(bag));
 }

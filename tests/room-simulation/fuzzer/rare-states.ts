@@ -66,6 +66,11 @@ const screenStates = {
     seats.some(({ condition }) => condition === 'unknown'),
   ),
   'a true board: a liar': truePicture(({ seats }) => seats.some(({ liar }) => liar !== null)),
+  'a true board: a fork': truePicture(({ state }) => state === 'forked'),
+  'a true board: a conviction': truePicture(({ seats }) =>
+    seats.some(({ liar }) => liar === 'convicted'),
+  ),
+  'a gathered group': ({ groups }) => groups?.waitsFor === 'start' && groups.place,
   'a question of a lesson': ({ screen }) => screen?.lessons.view?.phase === 'ask',
   'a result of a lesson': ({ screen }) => screen?.lessons.view?.phase === 'result',
 } satisfies Record<string, (person: Person, oracle: FuzzOracle) => unknown>;

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { ProtocolName } from '#protocols/registry.ts';
 import { logTailMax } from '#protocols/shared/contract/display/summary.ts';
 import { disputedEntryOf } from '#ui/cluster/headline/dispute.ts';
-import { harmIn } from '#ui/cluster/headline/harm.ts';
+import { harmIn } from '#ui/cluster/headline/claims.ts';
 import { lieDrawnMs } from '#ui/cluster/lies/drawn-lie.ts';
 import { loadLieMenu, lyingWith } from '#ui/cluster/lies/lie-and-bug-menus.ts';
 import { momentOfProof } from '#ui/cluster/lies/proof-moment.ts';

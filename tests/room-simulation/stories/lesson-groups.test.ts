@@ -89,12 +89,13 @@ function expectItem(room: SimulatedRoom, phones: readonly Person[], index: numbe
 describe.each(bySuiteSize({ quick: ['hall'], full: ['hall', 'links'] }))(
   'an agenda, over the %s',
   (way) => {
-    test('one press splits, and one more starts the next lesson with all people', () =>
+    test('two presses split, and one more starts the next lesson with all people', () =>
       inLecture(way, async (room, wall, phones) => {
         await startLesson(room, wall, { agenda, index: 0 });
         await expectItem(room, phones, 0);
         await pressNext(room, wall, splitLabel);
         expect(await tryLecturerCommand(room, wall, { type: 'next' })).not.toBe('');
+        await pressNext(room, wall, 'Start the clusters');
         await expectSplit(room, phones);
         await pressNext(room, wall, returnLabel);
         await expectItem(room, phones, 1);
@@ -114,6 +115,7 @@ describe.each(bySuiteSize({ quick: ['hall'], full: ['hall', 'links'] }))(
           const remote = await pairRemote(room);
           await startLesson(room, remote, { agenda, index: 0 });
           await pressNext(room, remote, splitLabel);
+          await pressNext(room, remote, 'Start the clusters');
           await expectSplit(room, phones);
           wall.tab.close();
           await room.pass(screenWaitMsMax);
@@ -134,9 +136,11 @@ describe.each(bySuiteSize({ quick: ['hall'], full: ['hall', 'links'] }))(
         roomLessonsOf(deputy).controls.setRemote(false);
         await startLesson(room, wall, { agenda, index: 0 });
         await pressNext(room, wall, splitLabel);
+        await pressNext(room, wall, 'Start the clusters');
         await expectSplit(room, phones);
         await giveLecturerCommand(room, wall, { type: 'back' });
         await pressNext(room, wall, splitLabel);
+        await pressNext(room, wall, 'Start the clusters');
         await expectSplit(room, phones);
         await startLesson(room, deputy, { agenda, index: 2 });
         await room.pass(5_000);

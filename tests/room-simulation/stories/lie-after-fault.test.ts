@@ -5,7 +5,7 @@ import { isLeading } from '#ui/cluster/model/seat-view.ts';
 import { protocolsWithLies, sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
-import { expectFirstLie, startMenuLie } from '../fuzzer/first-lie-check.ts';
+import { expectFirstLie, startFirstLie } from '../fuzzer/first-lie-check.ts';
 import { headlineTextOn } from '../fuzzer/headline-check.ts';
 import type { Person } from '../person.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
@@ -62,7 +62,7 @@ describe.each(sampleProtocols(['pbft', 'hotstuff', 'jolteon', 'basichotstuff', '
         await room.pass(3_000);
         const liar = room.people.find((one) => isLeading(present(seatOn(one, one)))) ?? ana;
         performAction(liar, { type: 'cutAll' });
-        startMenuLie(liar);
+        startFirstLie(liar);
         await room.pass(10_000);
         performAction(liar, { type: 'healLinks' });
         const convicted = room.people.map(() => [liar.name]);
@@ -134,7 +134,7 @@ describe.each(bySuiteSize({ quick: ['raft' as const], full: protocolsWithQuorum 
         else
           for (const one of peopleExcept(room.people, ana)) performAction(one, { type: 'crash' });
         await room.pass(10_000);
-        startMenuLie(ana);
+        startFirstLie(ana);
         await expectText(room, () => ownLiarViewOn(ana).waitsFor ?? '', sentence);
       }),
     );

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { glanceMs, holdMsOf } from '#ui/cluster/headline/reading-time.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
-import { startMenuLie } from '../fuzzer/first-lie-check.ts';
+import { startFirstLie } from '../fuzzer/first-lie-check.ts';
 import { headlineOn, headlineTextOn } from '../fuzzer/headline-check.ts';
 import { parseFuzzPlan } from '../fuzzer/plan.ts';
 import { playFuzzPlan } from '../fuzzer/play-plan.ts';
@@ -58,7 +58,7 @@ test('a lie is told and drawn only when its victim is back', () =>
   inOrderedRoom({ protocol: 'raft', seats: 3 }, async (room) => {
     const leader = await waitForLeader(room, room.people);
     const victim = present(peopleExcept(room.people, leader)[0]);
-    startMenuLie(leader);
+    startFirstLie(leader);
     await press(room, victim, 'Crash');
     await expectOnScreens(
       room,

@@ -7,7 +7,7 @@ import {
   type GroupReplicaReport,
   type GroupStatus,
 } from '#runtime/groups/messages.ts';
-import { firstMemberProblem, groupPictureOf } from '#runtime/groups/picture.ts';
+import { firstMemberProblem, groupFindingsOf, groupPictureOf } from '#runtime/groups/picture.ts';
 import { bytesOfJson } from '#runtime/host/wire.ts';
 import { roomMessageRules } from '#runtime/room/guard/message-table.ts';
 import { r, roster } from '../../protocols/fixtures/ids.ts';
@@ -22,15 +22,24 @@ const replica = (seat: number, changes: Partial<GroupReplicaReport> = {}): Group
   ...changes,
 });
 
-/** A group under PBFT whose seats all report that they commit. `late` more members have no seat. */
-function committing(people = 4, late = 0) {
-  const members = roster(people + late).map((id, n) => ({
+/** A group whose seats all report that they commit. */
+function committing(people = 4, protocol: 'pbft' | 'raft' = 'pbft') {
+  const members = roster(people).map((id) => ({
     id,
     moves: 0,
-    isLate: n >= people,
+    isDrawn: true,
     hasFailed: false,
   }));
-  const group = { number: 1, code, members, former: [] };
+  const group = {
+    number: 1,
+    code,
+    members,
+    former: [],
+    forkedCluster: null,
+    healed: 0,
+    tally: null,
+  };
+  const left = new Set<MemberId>();
   const statuses = new Map<MemberId, GroupStatus>();
   const say = (n: number, changes: Partial<GroupClusterReport> | null, room = code): void => {
     const usual = {
@@ -38,6 +47,8 @@ function committing(people = 4, late = 0) {
       seats: roster(people),
       replicas: [replica(n)],
       convicted: [],
+      liars: 0,
+      harm: null,
       isNext: false,
     };
     const cluster = changes && { ...usual, ...changes };
@@ -45,12 +56,21 @@ function committing(people = 4, late = 0) {
   };
   for (let n = 0; n < people; n++) say(n, {});
   const context = {
-    protocol: 'pbft' as const,
+    protocol,
+    hasLeft: (id: MemberId) => left.has(id),
     statusOf: (id: MemberId) => statuses.get(id),
     nameOf: () => '語'.repeat(24),
   };
   const picture = () => groupPictureOf(group, context);
-  return { say, statuses, picture, problem: () => firstMemberProblem(group, picture(), context) };
+  const tally = () => groupFindingsOf(group, picture(), context)?.tally;
+  return {
+    say,
+    statuses,
+    left,
+    tally,
+    picture,
+    problem: () => firstMemberProblem(group, picture(), context),
+  };
 }
 
 describe('[T4] the picture of a group', () => {
@@ -99,13 +119,16 @@ describe('[T4] the picture of a group', () => {
   });
 
   test('convicts by most seats, and never by one person who reports alone', () => {
-    const { say, statuses, picture } = committing();
+    const { say, statuses, left, picture } = committing();
     const verdicts = [0, 1, 2].map((n) => {
       say(n, { convicted: [3] });
       return picture().seats[3]?.liar;
     });
     expect(verdicts).toEqual([null, null, 'convicted']);
-    for (const n of [1, 2, 3]) statuses.delete(r(n));
+    for (const n of [1, 2, 3]) {
+      statuses.delete(r(n));
+      left.add(r(n));
+    }
     expect(picture().seats[3]?.liar).toBeNull();
   });
 
@@ -116,12 +139,43 @@ describe('[T4] the picture of a group', () => {
     expect(picture().seats[0]?.liar).toBeNull();
   });
 
-  test('is not taken over by more keys that came later', () => {
-    const { say, picture, problem } = committing(3, 4);
-    const before = picture();
-    for (const n of [3, 4, 5, 6]) say(n, { seats: [r(0), null], convicted: [0] });
-    expect(picture()).toEqual({ ...before, unseated: 4 });
-    expect(problem()).toBeNull();
+  test.each([0, 3])(
+    'has no harm or conviction by two of five, also while %i others are silent',
+    (silent) => {
+      const { say, statuses, picture, tally } = committing(5);
+      for (const id of roster(silent)) statuses.delete(id);
+      for (const n of [3, 4]) say(n, { harm: 'forked', liars: 3, convicted: [0, 1, 2] });
+      expect(picture().state).toBe(silent > 0 ? 'no quorum' : 'commits');
+      expect(picture().seats.filter(({ liar }) => liar)).toEqual([]);
+      expect(tally()?.hadLiar).toBeFalsy();
+    },
+  );
+
+  test('has a fork that two of five deny, and no conviction without signatures', () => {
+    const { say, picture, tally } = committing(5, 'raft');
+    for (const n of [2, 3, 4]) say(n, { harm: 'forked', liars: 1, convicted: [0] });
+    expect(picture().state).toBe('forked');
+    expect(tally()).toEqual({
+      hadLiar: true,
+      wasBroken: true,
+      wasBeyondTolerance: false,
+      convicted: [],
+    });
+  });
+
+  test('does not commit by two of five while two others have crashed', () => {
+    const { say, picture } = committing(5, 'raft');
+    for (const n of [2, 3, 4])
+      say(n, {
+        replicas: [replica(n, { condition: n > 2 ? 'crashed' : 'running', commits: false })],
+      });
+    expect(picture().state).toBe('stalled');
+  });
+
+  test('is not broken by a member who says that its own replica has stopped', () => {
+    const { say, picture } = committing();
+    say(3, { harm: 'stopped', replicas: [replica(3, { condition: 'stopped' })] });
+    expect(picture().state).toBe('commits');
   });
 
   test('fits its message 64 times, and so does the largest report', () => {
@@ -139,7 +193,7 @@ describe('[T4] the picture of a group', () => {
   });
 });
 
-test('a first member is replaced on the word of most others, and not of one', () => {
+test('a first member is replaced on the word of half of the group, and not of one', () => {
   const { say, problem } = committing();
   say(1, null);
   expect(problem()).toBeNull();

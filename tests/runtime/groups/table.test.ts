@@ -5,23 +5,87 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed, roomProtocolNames } from '#protocols/registry.ts';
 import { groupLimits } from '#runtime/groups/messages.ts';
 import { groupSeatsMin, groupSizeOf, groupSizes } from '#runtime/groups/rules.ts';
-import { drawGroupTable, GroupTableEditor, groupTableSchema } from '#runtime/groups/table.ts';
+import {
+  GroupTableEditor,
+  groupTableSchema,
+  initialGroupTable,
+  type GroupTable,
+} from '#runtime/groups/table.ts';
 import { roomMessageRules } from '#runtime/room/guard/message-table.ts';
 import { present } from '../../setup/present.ts';
 import { r, roster } from '../../protocols/fixtures/ids.ts';
 
-function drawn(people: number) {
+function gathering(last?: GroupTable) {
   let state = 1;
   const below = (n: number): number => (state = (state * 48_271) % 2_147_483_647) % n;
   const absent = new Set<MemberId>();
   const isPresent = (id: MemberId): boolean => !absent.has(id);
-  const table = drawGroupTable({ id: 1, protocol: 'pbft' }, roster(people), below);
-  const editor = new GroupTableEditor(table, { below, isPresent, isReady: isPresent });
+  const table = initialGroupTable({ id: 1, protocol: 'pbft' }, last);
+  const broken = new Set<number>();
+  const editor = new GroupTableEditor(table, {
+    below,
+    isPresent,
+    isReady: isPresent,
+    hasLeft: (id) => absent.has(id),
+    isHealthy: ({ number }) => !broken.has(number),
+    heals: () => 0,
+  });
   const group = (number: number) => present(table.groups[number - 1]);
   const member = (number: number, place: number) => present(group(number).members[place]).id;
   const sizes = () => table.groups.map(({ members }) => members.length);
-  return { table, editor, absent, group, member, sizes };
+  return { table, editor, absent, broken, group, member, sizes };
 }
+
+/** The first of `people` gather at `tables` of these sizes. Then the clusters start. */
+function drawn(people: number, tables: readonly number[] = []) {
+  const split = gathering();
+  const rest = [...roster(people)];
+  for (const [i, size] of tables.entries()) {
+    for (const [place, id] of rest.splice(0, size).entries())
+      split.editor.move(id, place === 0 ? 'new' : i + 1);
+  }
+  split.editor.start(roster(people));
+  return split;
+}
+
+describe('the gathering', () => {
+  test.each([
+    { tables: [3, 6], people: 17, expected: [3, 6, 4, 4] },
+    { tables: [2, 5, 1, 1, 2], people: 11, expected: [4, 5, 0, 0, 2] },
+    { tables: [2, 3], people: 10, expected: [4, 3, 3] },
+  ])('of $tables among $people people gives $expected', ({ tables, people, expected }) => {
+    expect(drawn(people, tables).sizes()).toEqual(expected);
+  });
+
+  test('costs no moves, and one person cannot use up the numbers', () => {
+    const { editor, sizes } = gathering();
+    editor.move(r(0), 'new');
+    for (let round = 0; round < 100; round++) {
+      for (const choice of [1, 'new', 'new'] as const) expect(editor.move(r(1), choice)).toBeNull();
+    }
+    expect(sizes()).toEqual([1, 1]);
+    editor.start(roster(2));
+    expect(editor.move(r(1), 'new')).toBe('no new group');
+  });
+
+  test('of a later split keeps all groups, also small ones', () => {
+    const { editor, sizes } = gathering(drawn(3).table);
+    editor.start(roster(3));
+    expect(sizes()).toEqual([2, 1]);
+  });
+});
+
+test('a protocol under which nobody lied does not replace the earlier result', () => {
+  const { editor, group } = drawn(8);
+  const tally = { hadLiar: true, wasBeyondTolerance: false, wasBroken: false, convicted: [r(0)] };
+  for (const number of [1, 1, 2]) editor.record(group(number), { tally, forkedCluster: null });
+  editor.setProtocol('vr');
+  editor.setProtocol('raft');
+  expect(editor.results).toMatchObject([
+    { protocol: 'PBFT', withLiar: 2, convicted: 1 },
+    { protocol: 'Raft', withLiar: 0 },
+  ]);
+});
 
 describe('the draw', () => {
   test.each(roomProtocolNames)('%s can run in a group of any size', (protocol) => {
@@ -47,7 +111,12 @@ describe('the draw', () => {
     expect(placed.toSorted()).toEqual(roster(448));
     expect(placed).not.toEqual(roster(448));
     expect(editor.addLatecomer(r(2_000))).toBe(false);
-    for (const group of table.groups) group.former = roster(groupLimits.formerMax);
+    for (const group of table.groups) {
+      group.former = roster(groupLimits.formerMax);
+      const convicted = roster(groupLimits.seatsMax);
+      const tally = { hadLiar: false, wasBeyondTolerance: false, wasBroken: false, convicted };
+      editor.record(group, { tally, forkedCluster: 'a'.repeat(16) });
+    }
     expect(v.is(groupTableSchema, table)).toBe(true);
     expect(JSON.stringify(table).length).toBeLessThan(roomMessageRules.groupTable.kB * 1_000);
   });
@@ -62,14 +131,18 @@ describe('a latecomer', () => {
     expect(sizes()).toEqual([4, 4, 5]);
   });
 
-  test('opens a group when all are full, and takes the place of a sleeper only in a full one', () => {
-    const { editor, absent, sizes } = drawn(0);
-    for (const id of roster(7)) editor.addLatecomer(id);
+  test('fills healthy groups to the usual size, and then opens a new one', () => {
+    const { editor, broken, sizes } = drawn(9);
+    broken.add(2);
+    for (const n of [10, 11, 12, 13]) editor.addLatecomer(r(n));
+    expect(sizes()).toEqual([4, 3, 4, 2]);
+  });
+
+  test('takes the place of a sleeper only when all groups are full', () => {
+    const { editor, absent } = drawn(448);
     absent.add(r(3));
-    editor.addLatecomer(r(7));
+    expect(editor.addLatecomer(r(999))).toBe(true);
     expect(editor.groupOf(r(3))).toBeUndefined();
-    editor.addLatecomer(r(8));
-    expect(sizes()).toEqual([7, 1]);
   });
 });
 

@@ -244,7 +244,7 @@
       <SplitSheet
         header={view.header}
         split={view.split}
-        onSplit={room.split}
+        onGather={room.gather}
         onClose={closeSplitSheet}
       />
     {:catch}

@@ -51,14 +51,21 @@
     {#if header.facilitator && split.plan}
       <GroupControls plan={split.plan} allowsLies={header.lies} {actions} quiet />
       <PeopleButton />
-      <button class="primary" type="button" onclick={actions.callBack}>Bring everybody back</button>
+      <button
+        class="back"
+        class:primary={!split.plan.isGathering}
+        type="button"
+        onclick={actions.callBack}
+      >
+        Bring everybody back
+      </button>
     {/if}
   {/snippet}
 </GroupWall>
 <RoomSheets {sheet} {view} {actions} onClose={() => (sheet = null)} />
 
 <style>
-  .primary {
+  .back {
     margin-left: auto;
   }
 </style>

@@ -21,7 +21,7 @@ import { CommandHistory } from '#ui/cluster/model/events/command-history.ts';
 import type { ClusterTracker } from '#ui/cluster/model/cluster-tracker.ts';
 import { publishClusterToHall } from '#ui/screens/room/hall-publisher.ts';
 import { LiveCluster } from '#ui/screens/room/live-cluster.ts';
-import { isEpochUnsafe } from '#ui/cluster/lies/forensics.ts';
+import { isEpochUnsafe } from '#runtime/room/accountability/tolerance.ts';
 import { RoomLies } from '#ui/cluster/lies/room-lies.ts';
 import { EventLog } from '#ui/cluster/model/events/event-log.ts';
 import { doorViewOf } from '#ui/panels/people/door-view.ts';

@@ -20,15 +20,15 @@ import {
   groupLimits,
   type GroupAssignment,
   type GroupBoard,
-  type GroupPicture,
   type GroupPlace,
   type GroupStatus,
 } from './messages.ts';
-import { firstMemberProblem, groupPictureOf, type GroupPictureContext } from './picture.ts';
+import { pictureOfMembers } from './picture.ts';
+import { GroupSupervisor, type SupervisorContext } from './supervisor.ts';
 import {
-  drawGroupTable,
   GroupTableEditor,
   groupTableSchema,
+  initialGroupTable,
   type BreakoutGroup,
   type GroupTable,
 } from './table.ts';
@@ -38,19 +38,16 @@ const tickMs = 500;
 const boardEveryMs = 1_000;
 /** A status expires after this time. A tab in a group sends one every 5 s. */
 const silenceMs = 15_000;
+/** A silent member still counts in its group for this long, so that a few locked phones give no minority the vote. */
+const absenceMs = 60_000;
 /** After a page load or a sleep, a tab waits this long for another facilitator's group table before it coordinates. */
 const catchUpMs = 3_000;
-/**
- * How long each problem with a group's founder (its first member) may last before the group is re-formed. A slow phone
- * needs 10 s to reload.
- */
-const patienceMs = { 'never came': 8_000, 'is gone': 20_000, 'gives no seats': 20_000 } as const;
 
 /** What the coordinator knows of one tab. */
 interface Contact {
   status: GroupStatus;
   receivedAt: number;
-  refusal: GroupAssignment['refusal'];
+  reply: GroupAssignment['reply'];
   /** The assignment last sent to the tab; `null` if the tab's newest status has not been answered yet. */
   sent: GroupAssignment | null;
 }
@@ -72,8 +69,9 @@ export class GroupCoordinator {
   #shared: GroupTable | null = null;
   /** The attendees at the last tick: members before hall guests, each in order of arrival. */
   #attendees: ReadonlyMap<MemberId, Attendee> = new Map();
-  /** When the problem of each group's first member began, by the code of the group's room. */
-  #problemSince = new Map<string, number>();
+  #supervisor = new GroupSupervisor();
+  /** When each member of a group last sent a status. All are counted anew when this tab takes over, and at a healing. */
+  #attendance: { readonly since: number; readonly heardAt: Map<MemberId, number> } | null = null;
   #stopTicks: (() => void) | null = null;
   #awakeSince: number;
   #tickedAt = 0;
@@ -101,6 +99,11 @@ export class GroupCoordinator {
     return this.#current?.table.groups ?? [];
   }
 
+  /** Whether this tab knows groups of this split or an earlier one. The next split keeps them. */
+  get hadGroups(): boolean {
+    return (this.#editor?.occupied.length ?? 0) > 0;
+  }
+
   /** The people who would be assigned to groups if the room were split now. */
   get drawable(): readonly MemberId[] {
     return idsWithRole(this.#findAttendees(), 'person');
@@ -119,6 +122,10 @@ export class GroupCoordinator {
     return this.#session.clock.now();
   }
 
+  get #heals(): number {
+    return this.#session.roomConfig?.split?.heals ?? 0;
+  }
+
   get #recordKey(): string {
     return `groups/${this.#session.code}`;
   }
@@ -133,6 +140,7 @@ export class GroupCoordinator {
     if (event.type === 'groups' && isFacilitator) this.#onMessage(event.from, event.message);
     if (event.type === 'link' && event.status.state === 'up') this.#sendTable([event.status.peer]);
     if (event.type !== 'roomConfig') return;
+    if (event.before?.split?.heals !== roomConfig?.split?.heals) this.#attendance = null;
     if (isFacilitator && roomConfig?.split) {
       if (!this.#stopTicks) this.#tickedAt = this.#now;
       this.#stopTicks ??= repeatOnClock(clock, tickMs, () => this.#tick());
@@ -153,8 +161,9 @@ export class GroupCoordinator {
     if (status.split !== this.#session.roomConfig?.split?.id) return;
     // At a facilitator's first status, send it the table. It may be a new deputy, or may not have known of this split.
     if (!this.#contacts.has(from)) this.#sendTable([from]);
-    const refusal = this.#contacts.get(from)?.refusal ?? null;
-    this.#contacts.set(from, { status, receivedAt: this.#now, refusal, sent: null });
+    const reply = this.#contacts.get(from)?.reply ?? null;
+    this.#contacts.set(from, { status, receivedAt: this.#now, reply, sent: null });
+    if (this.#current?.groupOf(from)) this.#attendance?.heardAt.set(from, this.#now);
   }
 
   #onFormAnew(code: string): void {
@@ -173,13 +182,19 @@ export class GroupCoordinator {
       below: randomBelowOf(this.#session.platform),
       isPresent: (id) => this.#attendees.has(id),
       isReady: (id) => Boolean(this.#statusOf(id)?.report),
+      hasLeft: (id) => this.#hasLeft(id),
+      isHealthy: (group) => this.#supervisor.isHealthy(group),
+      heals: () => this.#heals,
     });
     return this.#editor;
   }
 
   #tick(): void {
-    const { id, roomConfig, facilitators, platform } = this.#session;
-    if (this.#now - this.#tickedAt > catchUpMs) this.#awakeSince = this.#now;
+    const { id, roomConfig, facilitators } = this.#session;
+    if (this.#now - this.#tickedAt > catchUpMs) {
+      this.#awakeSince = this.#now;
+      this.#attendance = null;
+    }
     this.#tickedAt = this.#now;
     const isCatchingUp = facilitators.length > 1 && this.#now - this.#awakeSince < catchUpMs;
     const split = roomConfig?.split;
@@ -189,13 +204,15 @@ export class GroupCoordinator {
       return this.#share();
     }
     this.#attendees = this.#findAttendees();
+    this.#attendance ??= { since: this.#now, heardAt: new Map() };
     for (const [sender, { status }] of this.#contacts) {
       if (!this.#attendees.has(sender) || status.split !== split.id) this.#contacts.delete(sender);
     }
-    const editor =
-      this.#current ?? this.#edit(drawGroupTable(split, this.drawable, randomBelowOf(platform)));
+    const editor = this.#current ?? this.#edit(initialGroupTable(split, this.#editor?.table));
     editor.setProtocol(split.protocol);
-    const unplaced = this.#assignPlaces(editor);
+    this.#applyRequests(editor);
+    if (editor.table.isGathering && !split.isGathering) editor.start(this.drawable);
+    const unplaced = this.#placeLatecomers(editor);
     if (this.#now - this.#boardAt >= boardEveryMs) this.#review(editor, unplaced);
     this.#share();
     this.#answer(editor);
@@ -204,7 +221,8 @@ export class GroupCoordinator {
   #resign(): void {
     this.board = null;
     this.#contacts.clear();
-    this.#problemSince.clear();
+    this.#supervisor = new GroupSupervisor();
+    this.#attendance = null;
   }
 
   #findAttendees(): ReadonlyMap<MemberId, Attendee> {
@@ -233,51 +251,60 @@ export class GroupCoordinator {
     return contact && this.#now - contact.receivedAt < silenceMs ? contact.status : undefined;
   }
 
-  /** Applies removals and requests to move, and places latecomers. Returns how many people found no place. */
-  #assignPlaces(editor: GroupTableEditor): number {
-    for (const { id, moves, isLate } of editor.people) {
+  #hasLeft(id: MemberId): boolean {
+    if (!this.#attendance || this.#statusOf(id)) return false;
+    const { since, heardAt } = this.#attendance;
+    const last = heardAt.get(id);
+    return this.#now >= (last === undefined ? since + silenceMs : last + absenceMs);
+  }
+
+  /** Applies removals and requests to move. */
+  #applyRequests(editor: GroupTableEditor): void {
+    for (const { id, isDrawn } of editor.people) {
       const role = this.#attendees.get(id)?.role;
-      // Remove a display-only tab from its group only if the initial draw mistook it for a person. Otherwise people
+      // Remove a display-only tab from a running group only if the draw mistook it for a person. Otherwise people
       // could reset their count of group changes by switching to display-only and back.
-      const isDrawnScreen = role === 'screen' && moves === 0 && !isLate;
-      if (role === 'facilitator' || isDrawnScreen || !this.#isAdmitted(id)) editor.remove(id);
+      const isScreen = role === 'screen' && (isDrawn || editor.table.isGathering);
+      if (role === 'facilitator' || isScreen || !this.#isAdmitted(id)) editor.remove(id);
     }
-    let unplaced = 0;
     for (const id of idsWithRole(this.#attendees, 'person')) {
       const contact = this.#contacts.get(id);
-      if (!contact) continue;
-      const { request } = contact.status;
-      if (request && request.attempt !== contact.refusal?.attempt) {
-        const why = editor.move(id, request.number);
-        contact.refusal = why && { attempt: request.attempt, why };
-      }
-      if (!editor.groupOf(id) && (unplaced > 0 || !editor.addLatecomer(id))) unplaced++;
+      const request = contact?.status.request;
+      if (!contact || !request || request.attempt === contact.reply?.attempt) continue;
+      contact.reply = { attempt: request.attempt, refusal: editor.move(id, request.number) };
+    }
+  }
+
+  /** Places those who came after the start. Returns how many people have no group. */
+  #placeLatecomers(editor: GroupTableEditor): number {
+    const people = idsWithRole(this.#attendees, 'person').filter((id) => !editor.groupOf(id));
+    if (editor.table.isGathering) return people.length;
+    let unplaced = 0;
+    for (const id of people) {
+      if (this.#contacts.has(id) && (unplaced > 0 || !editor.addLatecomer(id))) unplaced++;
     }
     return unplaced;
   }
 
-  /** Builds the board, and re-forms each group whose first member has had a problem for too long. */
+  /** Reviews the groups, and builds the board. */
   #review(editor: GroupTableEditor, unplaced: number): void {
-    const context: GroupPictureContext = {
-      protocol: editor.table.protocol,
+    const { protocol, isGathering } = editor.table;
+    const context: SupervisorContext = {
+      protocol,
+      now: this.#now,
+      heals: this.#heals,
       statusOf: (id) => this.#statusOf(id),
+      hasLeft: (id) => this.#hasLeft(id),
+      isAdmitted: (id) => this.#isAdmitted(id),
       nameOf: (id) => this.#session.nameOf(id),
     };
-    const groups: GroupPicture[] = [];
-    const problemSince = new Map<string, number>();
-    for (const group of editor.table.groups.filter(({ members }) => members.length > 0)) {
-      const picture = groupPictureOf(group, context);
-      const problem = firstMemberProblem(group, picture, context);
-      groups.push(picture);
-      if (!problem) continue;
-      const since = this.#problemSince.get(group.code) ?? this.#now;
-      if (this.#now - since >= patienceMs[problem]) editor.replaceFirst(group);
-      else problemSince.set(group.code, since);
-    }
-    this.#problemSince = problemSince;
-    const { title, instances, isUnordered } = protocolNamed(context.protocol);
+    const groups = isGathering
+      ? editor.occupied.map((group) => pictureOfMembers(group, 'gathering', context))
+      : this.#supervisor.review(editor, context);
+    const { title, instances, isUnordered } = protocolNamed(protocol);
     const verb = instances ? 'decide' : isUnordered ? 'run' : 'commit';
-    this.board = { protocol: title, verb, groups, unplaced };
+    const results = isGathering ? [] : editor.results;
+    this.board = { protocol: title, verb, groups, isGathering, unplaced, results };
     this.#boardAt = this.#now;
   }
 
@@ -310,10 +337,12 @@ export class GroupCoordinator {
       const contact = this.#contacts.get(id);
       if (!contact) continue;
       const group = editor.groupOf(id);
+      const waitsFor = editor.table.isGathering ? 'start' : group ? null : 'place';
       const assignment: GroupAssignment = {
         split: editor.table.split,
         place: (group && places.get(group)) ?? null,
-        refusal: contact.refusal,
+        waitsFor: role === 'person' ? waitsFor : null,
+        reply: contact.reply,
         board: role === 'facilitator' || screens.includes(id) ? this.board : null,
       };
       if (isSame(assignment, contact.sent)) continue;
@@ -323,10 +352,8 @@ export class GroupCoordinator {
     }
   }
 
-  #placeIn(
-    { protocol }: GroupTable,
-    { number, code, members, former }: BreakoutGroup,
-  ): GroupPlace | null {
+  #placeIn({ protocol }: GroupTable, group: BreakoutGroup): GroupPlace | null {
+    const { number, code, members, former } = group;
     const [first] = members;
     if (!first) return null;
     return {
@@ -335,7 +362,9 @@ export class GroupCoordinator {
       founder: first.id,
       protocol,
       members: members.map(({ id }) => ({ id, name: this.#session.nameOf(id) })),
+      absent: members.map(({ id }) => id).filter((id) => !this.#attendees.has(id)),
       removed: former.filter((id) => !this.#isAdmitted(id)),
+      isBroken: this.#supervisor.isBroken(group),
     };
   }
 }

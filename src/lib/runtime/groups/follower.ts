@@ -11,11 +11,12 @@ import { repeatOnClock, type Clock } from '#runtime/platform/clock.ts';
 import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import type { GroupEntry, GroupEntryHost } from './group-entry.ts';
 import {
-  groupNumberSchema,
+  groupChoiceSchema,
   groupOrderSchema,
   groupPlaceSchema,
   type GroupAssignment,
   type GroupBoard,
+  type GroupChoice,
   type GroupOrder,
   type GroupPlace,
   type GroupRefusal,
@@ -40,12 +41,15 @@ export interface GroupChannel {
 /** What a screen shows while its room is split. */
 export interface GroupState {
   readonly instruction: string;
-  /** Whether the coordinator has answered. If it has and a person's `place` is `null`, all groups are full. */
+  /** Whether the coordinator has answered. */
   readonly isAnswered: boolean;
   readonly isCoordinatorHere: boolean;
   readonly place: GroupPlace | null;
+  readonly waitsFor: GroupAssignment['waitsFor'];
+  /** Whether this tab's group has just been formed anew, with an empty store. */
+  readonly isFormedAnew: boolean;
   /** The group that this person has asked for, until it is granted. */
-  readonly request: { readonly number: number; readonly refusal: GroupRefusal | null } | null;
+  readonly request: { readonly number: GroupChoice; readonly refusal: GroupRefusal | null } | null;
   readonly board: GroupBoard | null;
   readonly rollCall: RollCallStep | null;
 }
@@ -77,6 +81,8 @@ const tickMs = 500;
  */
 const repeatMs = 5_000;
 const idleRepeatMs = 20_000;
+/** How long a screen says that its group was formed anew. */
+const formedAnewMs = 30_000;
 
 export class GroupFollower {
   /** This tab's membership of its group's room; `null` outside a group, and while its modules load. */
@@ -93,6 +99,7 @@ export class GroupFollower {
   #state: GroupState | null = null;
   #stored: unknown = null;
   #stopTicks: (() => void) | null = null;
+  #formedAnewAt = -Infinity;
   #isKeptOut = false;
   #isClosed = false;
 
@@ -108,7 +115,7 @@ export class GroupFollower {
     const { order, place } = stored.output;
     this.#stored = stored.output;
     this.#order = order;
-    this.#assignment = { split: order.id, place, refusal: null, board: null };
+    this.#assignment = { split: order.id, place, waitsFor: null, reply: null, board: null };
   }
 
   /** Switches to `channel`. Pass `null` while the tab moves between the hall and the members' links. */
@@ -128,11 +135,11 @@ export class GroupFollower {
     if (this.#channel) this.#update();
   }
 
-  /** Asks to move to the group with this number. The answer appears in {@link GroupState}. */
-  choose(number: number): void {
+  /** Asks to move to the group with this number, or to a new one. The answer appears in {@link GroupState}. */
+  choose(number: GroupChoice): void {
     const attempt = Math.max(this.#options.clock.wallClock(), (this.#request?.attempt ?? 0) + 1);
     this.#request = { attempt, number };
-    this.#refusal = v.is(groupNumberSchema, number) ? null : 'no such group';
+    this.#refusal = v.is(groupChoiceSchema, number) ? null : 'no such group';
     this.#update();
   }
 
@@ -153,8 +160,9 @@ export class GroupFollower {
     if (this.#isClosed) return;
     this.#read();
     const order = this.#isKeptOut ? null : this.#order;
-    const place = (order && this.#assignment?.place) ?? null;
-    this.#publish(order, place);
+    this.#publish(order);
+    // A group has no room while people gather.
+    const place = order && this.#assignment?.waitsFor === null ? this.#assignment.place : null;
     if (place?.code !== this.#target?.code) this.#move(order, place);
     if (order && place) this.entry?.obey(order, place);
     const record = place && { order, place };
@@ -178,19 +186,27 @@ export class GroupFollower {
     }
     const assignment = this.#channel?.assignment();
     if (!assignment || assignment.split !== this.#order?.id) return;
-    const { place, refusal } = assignment;
+    const { place, reply } = assignment;
+    const before = this.#assignment?.place;
     this.#assignment = assignment;
-    if (place && place.number === this.#request?.number) this.#request = null;
-    if (refusal && refusal.attempt === this.#request?.attempt) this.#refusal = refusal.why;
+    if (place?.code !== before?.code) {
+      const isAnew = this.#target !== null && place?.number === before?.number;
+      this.#formedAnewAt = isAnew ? this.#options.clock.now() : -Infinity;
+    }
+    if (!reply || reply.attempt !== this.#request?.attempt) return;
+    this.#refusal = reply.refusal;
+    if (!reply.refusal) this.#request = null;
   }
 
-  #publish(order: GroupOrder | null, place: GroupPlace | null): void {
+  #publish(order: GroupOrder | null): void {
     const isCoordinatorHere = this.#channel?.isCoordinatorHere() ?? false;
     const state = order && {
       instruction: order.instruction,
       isAnswered: this.#assignment !== null,
       isCoordinatorHere,
-      place,
+      place: this.#assignment?.place ?? null,
+      waitsFor: this.#assignment?.waitsFor ?? null,
+      isFormedAnew: this.#options.clock.now() - this.#formedAnewAt < formedAnewMs,
       request: this.#request && { number: this.#request.number, refusal: this.#refusal },
       // Hide the board while the coordinator is away: a stale board would show clusters that may have stopped.
       board: isCoordinatorHere ? (this.#assignment?.board ?? null) : null,

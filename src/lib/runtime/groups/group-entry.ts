@@ -14,7 +14,8 @@ import { MemberDirectory } from '#runtime/room/member-directory.ts';
 import { Moderation } from '#runtime/room/moderation/moderation.ts';
 import { noModeration } from '#runtime/room/moderation/moderation-config.ts';
 import { repeatOnClock } from '#runtime/platform/clock.ts';
-import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
+import type { JoinedRoom } from '#runtime/room/joined-room.ts';
+import { GroupHealer } from './healer.ts';
 import type { GroupOrder, GroupPlace, GroupReport } from './messages.ts';
 import { GroupReporter } from './reporter.ts';
 import { isAllowedInGroup } from './rules.ts';
@@ -118,36 +119,28 @@ export class GroupEntry implements GroupMembership {
   #onInside(handle: JoinedRoom): void {
     const { session } = handle;
     const reporter = new GroupReporter(handle);
-    const starter = session.id === session.founder ? new GroupStarter(handle, this) : null;
+    const healer = new GroupHealer(handle);
+    const starter = session.id === session.founder ? new GroupStarter(handle, this, healer) : null;
     this.#host.onInside(handle);
     repeatOnClock(session.clock, tickMs, () => {
-      this.#enforce(handle);
+      this.#enforce(handle, healer);
+      healer.tick(tickMs, reporter.observer);
       starter?.tick();
-      this.report = reporter.report();
+      this.report = {
+        ...reporter.report(),
+        ...(healer.hasFailed && { failedHealing: this.#heals }),
+      };
       this.#host.onTick();
     });
   }
 
-  #enforce({ session, bots }: JoinedRoom): void {
+  #enforce({ session, bots }: JoinedRoom, healer: GroupHealer): void {
     const { heals, lies } = this.order;
-    for (const member of bots.sessions) {
-      if (heals !== this.#heals) heal(member);
-      if (!lies) member.controls.stopLying();
-    }
+    if (!lies) for (const member of bots.sessions) member.controls.stopLying();
+    if (heals !== this.#heals) healer.heal();
     this.#heals = heals;
     // Keep the automatic writes from going idle, because the wall shows whether the cluster commits.
     const { idle } = session.writer;
     if (this.isCoordinatorHere() && !idle.isRecent('anything')) idle.note();
   }
-}
-
-/**
- * Ends all faults of this member. Unlike *Heal all*, it also restarts a crashed replica and stops lies, because a
- * lecturer cannot ask 200 people to do that by hand.
- */
-function heal({ controls, machine }: ScreenSession): void {
-  controls.stopLying();
-  controls.perform({ type: 'healMine' });
-  if (machine?.condition === 'paused') controls.perform({ type: 'wake' });
-  if (machine?.condition === 'crashed') controls.perform({ type: 'restart' });
 }

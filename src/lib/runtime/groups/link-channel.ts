@@ -17,7 +17,7 @@ export function groupChannelOverLink({
     assignment() {
       const split = session.roomConfig?.split?.id;
       if (split === undefined || firstFacilitatorOf(session) !== session.id) return received;
-      return { split, place: null, refusal: null, board: coordinator.board };
+      return { split, place: null, waitsFor: null, reply: null, board: coordinator.board };
     },
     isCoordinatorHere: () => firstFacilitatorOf(session) !== null,
     send(status) {

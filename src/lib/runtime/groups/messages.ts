@@ -14,7 +14,7 @@ export const groupLimits = {
   groupsMax: 64,
   /** The most people in a group, which is also the most seats in its cluster. */
   seatsMax: 7,
-  /** How often one person may change groups in one split. Each move starts a new epoch in two groups. */
+  /** How often one person may change groups while the clusters run. Each move starts a new epoch in two groups. */
   movesMax: 3,
   /** How many former members a group remembers, so that it can hide their values if they are removed later. */
   formerMax: 16,
@@ -36,6 +36,9 @@ export const groupNumberSchema = v.pipe(
   v.minValue(1),
   v.maxValue(groupLimits.groupsMax),
 );
+/** The number of a group to join, or `new` to open one. */
+export const groupChoiceSchema = v.union([groupNumberSchema, v.literal('new')]);
+export type GroupChoice = Of<typeof groupChoiceSchema>;
 export const formerMembersSchema = v.pipe(
   v.array(replicaIdSchema),
   v.maxLength(groupLimits.formerMax),
@@ -63,8 +66,21 @@ export type GroupOrder = Of<typeof groupOrderSchema>;
 
 // From a tab to the coordinator.
 
-/** A replica's condition. `cut off`: it runs, but has cut all its links. `crashed` includes a halted replica. */
-const conditionSchema = v.picklist(['running', 'starting', 'crashed', 'paused', 'cut off']);
+/**
+ * A replica's condition. `crashed` includes a halted replica.
+ * - `cut off`: it runs, but has cut all its links.
+ * - `forked`: it runs, but has executed something else than most others.
+ * - `stopped`: it has seen a message that no honest replica sends, and has stopped voting.
+ */
+const conditionSchema = v.picklist([
+  'running',
+  'starting',
+  'crashed',
+  'paused',
+  'cut off',
+  'forked',
+  'stopped',
+]);
 
 const replicaReportSchema = v.strictObject({
   seat: seatIndexSchema,
@@ -86,6 +102,10 @@ const clusterReportSchema = v.strictObject({
   replicas: perSeat(replicaReportSchema),
   /** The seats against which the sender has verified evidence. */
   convicted: perSeat(seatIndexSchema),
+  /** How many replicas have lied in this cluster, as far as the sender knows. A lying disk counts too. */
+  liars: v.pipe(integerSchema, v.maxValue(groupLimits.seatsMax)),
+  /** The safety violation that the sender sees: a fork, or a replica that a lie has stopped. */
+  harm: v.nullable(v.picklist(['forked', 'stopped'])),
   /** Whether the sender has a seat in the next epoch, which starts when this one ends. */
   isNext: v.boolean(),
 });
@@ -98,14 +118,16 @@ export type GroupClusterReport = Of<typeof clusterReportSchema>;
 const reportSchema = v.strictObject({
   code: roomCodeSchema,
   cluster: v.nullable(clusterReportSchema),
+  /** The order's `heals`, if the tab has not recovered after that healing. */
+  failedHealing: v.exactOptional(integerSchema),
 });
 export type GroupReport = Of<typeof reportSchema>;
 
 /** A tab's status for the coordinator. Each status is complete, so a new coordinator needs no earlier messages. */
 export const groupStatusSchema = v.strictObject({
   split: integerSchema,
-  /** The group that the tab's user asks to join. Each press of the button has a new `attempt`. */
-  request: v.nullable(v.strictObject({ attempt: integerSchema, number: groupNumberSchema })),
+  /** The group that the tab's user asks for. Each press of the button has a new `attempt`. */
+  request: v.nullable(v.strictObject({ attempt: integerSchema, number: groupChoiceSchema })),
   /** The tab's report on its group; `null` while the tab is not in a group's room. */
   report: v.nullable(reportSchema),
 });
@@ -123,8 +145,12 @@ export const groupPlaceSchema = v.strictObject({
   protocol: textSchema(64),
   /** The group's members, with the names that the big room shows. */
   members: perSeat(v.strictObject({ id: replicaIdSchema, name: nameSchema })),
+  /** The members who are not connected to the big room. A new cluster does not wait for them. */
+  absent: perSeat(replicaIdSchema),
   /** Former members whom a facilitator has removed. */
   removed: formerMembersSchema,
+  /** Whether the wall shows a fork or a stopped replica. The seats then stay as they are until a healing. */
+  isBroken: v.boolean(),
 });
 export type GroupPlace = Of<typeof groupPlaceSchema>;
 
@@ -139,8 +165,20 @@ export type GroupSeatPicture = Of<typeof seatPictureSchema>;
 
 const pictureSchema = v.strictObject({
   number: groupNumberSchema,
-  /** The group's state. `stalled` means that a quorum is up but does not commit, and `silent` that no member reports. */
-  state: v.picklist(['commits', 'no quorum', 'stalled', 'starting', 'silent']),
+  /**
+   * The group's state. `stalled` means that a quorum is up but does not commit, and `silent` that no member reports.
+   * `forked` and `stopped` name a safety violation, whether or not the cluster still commits.
+   */
+  state: v.picklist([
+    'gathering',
+    'commits',
+    'forked',
+    'stopped',
+    'no quorum',
+    'stalled',
+    'starting',
+    'silent',
+  ]),
   /** The seats of the group's cluster, or one entry for each member if there is no cluster yet. */
   seats: perSeat(seatPictureSchema),
   leader: v.nullable(seatIndexSchema),
@@ -149,6 +187,22 @@ const pictureSchema = v.strictObject({
 });
 export type GroupPicture = Of<typeof pictureSchema>;
 
+/** What lies have done under one protocol. Each group counts once, however often it was healed. */
+export const groupResultSchema = v.strictObject({
+  /** The protocol's display name. */
+  protocol: textSchema(64),
+  /** The groups that have run a cluster, without those of `beyondTolerance`. */
+  clusters: integerSchema,
+  /** How many of `clusters` had a liar, and how many of those then forked or had a stopped replica. */
+  withLiar: integerSchema,
+  broken: integerSchema,
+  /** The groups that tolerated a liar, but had too many. */
+  beyondTolerance: v.strictObject({ clusters: integerSchema, broken: integerSchema }),
+  /** The convicted liars of all groups. */
+  convicted: integerSchema,
+});
+export type GroupResult = Of<typeof groupResultSchema>;
+
 const boardSchema = v.strictObject({
   /** The protocol's display name. */
   protocol: textSchema(64),
@@ -156,21 +210,27 @@ const boardSchema = v.strictObject({
   verb: v.picklist(['commit', 'decide', 'run']),
   /** All groups that have at least one member. */
   groups: v.pipe(v.array(pictureSchema), v.maxLength(groupLimits.groupsMax)),
-  /** The number of people who have no group, because all groups are full. */
+  /** Whether people still choose their groups. */
+  isGathering: v.boolean(),
+  /** The number of people who have no group: they have not chosen one yet, or all groups are full. */
   unplaced: integerSchema,
+  /** The result of the last protocol under which somebody lied, and then that of this one. Empty until the first lie. */
+  results: v.pipe(v.array(groupResultSchema), v.maxLength(2)),
 });
 /** The overview of all groups that a wall shows. It contains no room codes and no member ids. */
 export type GroupBoard = Of<typeof boardSchema>;
 
-const refusalSchema = v.picklist(['no such group', 'full', 'too many moves']);
+const refusalSchema = v.picklist(['no such group', 'no new group', 'full', 'too many moves']);
 export type GroupRefusal = Of<typeof refusalSchema>;
 
 export const groupAssignmentSchema = v.strictObject({
   split: integerSchema,
-  /** The tab's group; `null` for a screen or a facilitator, and if all groups are full. */
+  /** The tab's group; `null` for a screen, a facilitator, and a person who has none yet. */
   place: v.nullable(groupPlaceSchema),
-  /** Why the tab's `request` with this `attempt` was refused; `null` if none was. */
-  refusal: v.nullable(v.strictObject({ attempt: integerSchema, why: refusalSchema })),
+  /** What a person waits for: the `start` of the clusters while people gather, or a `place` if all groups are full. */
+  waitsFor: v.nullable(v.picklist(['start', 'place'])),
+  /** The reply to the tab's last `request`. Without a refusal, it was granted. */
+  reply: v.nullable(v.strictObject({ attempt: integerSchema, refusal: v.nullable(refusalSchema) })),
   /** The overview of all groups. Only the facilitators and the first `screensMax` screens get it. */
   board: v.nullable(boardSchema),
 });

@@ -1,11 +1,12 @@
 /**
  * Derives the state of one group from its members' reports. Reports are untrusted: a tab reports only for its own
- * replicas, and a claim about the cluster needs a majority of the seated members (T4). Pure.
+ * replicas, and a claim about the cluster needs a majority of the members (T4). Pure.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { majority } from '#protocols/shared/contract/quorum.ts';
 import { shorten } from '#protocols/shared/contract/display/words.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import type { RoomProtocolName } from '#protocols/registry.ts';
+import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import { unknownName } from '#runtime/room/moderation/name-table.ts';
 import {
   groupLimits,
@@ -15,13 +16,15 @@ import {
   type GroupSeatPicture,
   type GroupStatus,
 } from './messages.ts';
-import { groupQuorum } from './rules.ts';
-import type { BreakoutGroup } from './table.ts';
+import { groupLiarsTolerated, groupQuorum } from './rules.ts';
+import type { BreakoutGroup, GroupFindings } from './table.ts';
 
 export interface GroupPictureContext {
   readonly protocol: RoomProtocolName;
   /** Returns a person's latest status; `undefined` if the person is absent or the status has expired. */
   readonly statusOf: (id: MemberId) => GroupStatus | undefined;
+  /** Whether a person has been silent for so long that a majority no longer needs them. */
+  readonly hasLeft: (id: MemberId) => boolean;
   readonly nameOf: (id: MemberId) => string;
 }
 
@@ -40,101 +43,168 @@ function reportsOf({ members, code }: BreakoutGroup, { statusOf }: GroupPictureC
 const isSameCluster = (a: GroupClusterReport, b: GroupClusterReport): boolean =>
   a.id === b.id && isSame(a.seats, b.seats);
 
-/** Returns the most frequent element. In a tie, the first one wins. */
-function mostCommon<T>(all: readonly T[], isEqual: (a: T, b: T) => boolean): T | undefined {
-  const counts = all.map((one) => all.filter((other) => isEqual(one, other)).length);
-  return all[counts.indexOf(Math.max(...counts))];
+/** The cluster that at least half of the tabs in the group's room report. */
+function agreedCluster(reports: Reports): GroupClusterReport | undefined {
+  const all = [...reports.values()].filter((one) => one !== null);
+  return all.find(
+    (one) => all.filter((other) => isSameCluster(one, other)).length >= reports.size / 2,
+  );
 }
 
-/**
- * The cluster that most members report. Latecomers count only if nobody else reports, so that Sybil identities cannot
- * outvote the original members.
- */
-function agreedCluster(
-  { members }: BreakoutGroup,
-  reports: Reports,
-): GroupClusterReport | undefined {
-  const clusterOf = (some: typeof members) =>
-    mostCommon(
-      some.flatMap(({ id }) => reports.get(id) ?? []),
-      isSameCluster,
-    );
-  return clusterOf(members.filter(({ isLate }) => !isLate)) ?? clusterOf(members);
+/** The members of which a claim needs a majority. Loading and briefly silent tabs count, so that speed wins no vote. */
+const countMembers = ({ members }: BreakoutGroup, { hasLeft }: GroupPictureContext): number =>
+  members.filter(({ id }) => !hasLeft(id)).length;
+
+export const isBrokenGroup = ({ state }: GroupPicture): boolean =>
+  state === 'forked' || state === 'stopped';
+
+function nameIn(
+  { members, former }: BreakoutGroup,
+  id: MemberId,
+  { nameOf }: GroupPictureContext,
+): string {
+  const isKnown = members.some((member) => member.id === id) || former.includes(id);
+  return isKnown ? shorten(nameOf(id), groupLimits.nameCharactersMax) : unknownName;
+}
+
+/** The picture of a group without a cluster: one seat for each member. */
+export function pictureOfMembers(
+  group: BreakoutGroup,
+  phase: 'gathering' | 'starting',
+  context: GroupPictureContext,
+): GroupPicture {
+  const usual = phase === 'gathering' ? 'running' : 'starting';
+  const seats = group.members.map(({ id }): GroupSeatPicture => ({
+    name: nameIn(group, id, context),
+    condition: context.statusOf(id) ? usual : 'unknown',
+    liar: null,
+  }));
+  const state = seats.some(({ condition }) => condition === usual) ? phase : 'silent';
+  return { number: group.number, state, seats, leader: null, unseated: 0 };
+}
+
+/** The reports about one cluster. */
+interface Witnesses {
+  readonly cluster: GroupClusterReport;
+  readonly reports: ReadonlyMap<MemberId, GroupClusterReport>;
+  /** Whether most members of the group, and at least `least`, make this claim. */
+  readonly confirm: (claims: (report: GroupClusterReport) => boolean, least?: number) => boolean;
+}
+
+function witnessesOf(group: BreakoutGroup, context: GroupPictureContext): Witnesses | null {
+  const all = reportsOf(group, context);
+  const cluster = agreedCluster(all);
+  if (!cluster) return null;
+  const reports = new Map(
+    [...all].flatMap(([id, its]) =>
+      its && isSameCluster(its, cluster) ? [[id, its] as const] : [],
+    ),
+  );
+  const needed = majority(countMembers(group, context));
+  return {
+    cluster,
+    reports,
+    confirm: (claims, least = 1) =>
+      [...reports.values()].filter(claims).length >= Math.max(needed, least),
+  };
 }
 
 export function groupPictureOf(group: BreakoutGroup, context: GroupPictureContext): GroupPicture {
-  const { number, members, former } = group;
-  const ids = members.map(({ id }) => id);
-  const reports = reportsOf(group, context);
-  const cluster = agreedCluster(group, reports);
-  const nameOf = (id: MemberId): string =>
-    ids.includes(id) || former.includes(id)
-      ? shorten(context.nameOf(id), groupLimits.nameCharactersMax)
-      : unknownName;
-  const unreportedCondition = (id: MemberId | undefined): GroupSeatPicture['condition'] =>
-    id && ids.includes(id) && context.statusOf(id) ? 'starting' : 'unknown';
-  if (!cluster) {
-    const seats = ids.map((id) => ({
-      name: nameOf(id),
-      condition: unreportedCondition(id),
-      liar: null,
-    }));
-    const state = ids.some((id) => context.statusOf(id)) ? 'starting' : 'silent';
-    return { number, state, seats, leader: null, unseated: 0 };
-  }
-
-  const seated = new Map(
-    [...reports].flatMap(([id, its]) =>
-      its && isSameCluster(its, cluster) && cluster.seats.includes(id) ? [[id, its] as const] : [],
-    ),
-  );
+  const witnesses = witnessesOf(group, context);
+  if (!witnesses) return pictureOfMembers(group, 'starting', context);
+  const { cluster, reports, confirm } = witnesses;
+  const ids = group.members.map(({ id }) => id);
+  const heard = ids.filter((id) => context.statusOf(id));
   // The member whose tab runs each seat's replica. Bots run in the tab of the group's first member.
   const owners = cluster.seats.map((id) => id ?? ids[0]);
   const replicas = owners.map((id, seat) =>
-    id ? seated.get(id)?.replicas.find((one) => one.seat === seat) : undefined,
+    id ? reports.get(id)?.replicas.find((one) => one.seat === seat) : undefined,
   );
+  const hasEvidence = protocolNamed(context.protocol).accountability !== null;
   const witnessesMin = Math.min(2, new Set(owners).size);
-  // The number of members of which a conviction needs a majority. It includes those whose pages are still loading, so
-  // that faster Sybil identities cannot form a majority meanwhile.
-  const heard = members.filter(
-    ({ id, isLate }) => seated.has(id) || (!isLate && context.statusOf(id)),
-  ).length;
   const seats = cluster.seats.map((id, seat): GroupSeatPicture => {
-    const witnesses = [...seated.values()].filter(({ convicted }) =>
-      convicted.includes(seat),
-    ).length;
-    const isConvicted = witnesses >= witnessesMin && witnesses > heard / 2;
+    const isConvicted =
+      hasEvidence && confirm(({ convicted }) => convicted.includes(seat), witnessesMin);
+    const isHeard = heard.some((member) => member === owners[seat]);
     return {
-      name: id && nameOf(id),
-      condition: replicas[seat]?.condition ?? unreportedCondition(owners[seat]),
+      name: id && nameIn(group, id, context),
+      condition: replicas[seat]?.condition ?? (isHeard ? 'starting' : 'unknown'),
       liar: isConvicted ? 'convicted' : replicas[seat]?.lies ? 'lies' : null,
     };
   });
-  const running = replicas.flatMap((one) => (one?.condition === 'running' ? one : []));
-  const state = stateOf(seats, running, groupQuorum(context.protocol, seats.length));
-  const unseated = ids.filter((id) => context.statusOf(id) && !cluster.seats.includes(id)).length;
-  return { number, state, seats, leader: state === 'commits' ? leaderOf(running) : null, unseated };
+  const running = replicas.flatMap((one) =>
+    one?.condition === 'running' || one?.condition === 'forked' ? one : [],
+  );
+  const progress = progressOf(
+    seats,
+    running,
+    groupQuorum(context.protocol, seats.length),
+    witnesses,
+  );
+  return {
+    number: group.number,
+    state: harmOf(group, witnesses) ?? progress,
+    seats,
+    leader: progress === 'commits' ? leaderOf(running) : null,
+    unseated: heard.filter((id) => !cluster.seats.includes(id)).length,
+  };
 }
 
-/** Derives a group's state. A seat without a report may still run: it may have lost only the signaling server. */
-function stateOf(
+function harmOf(
+  { forkedCluster }: BreakoutGroup,
+  { cluster, confirm }: Witnesses,
+): GroupClusterReport['harm'] {
+  if (forkedCluster === cluster.id || confirm(({ harm }) => harm === 'forked')) return 'forked';
+  return confirm(({ harm }) => harm !== null) ? 'stopped' : null;
+}
+
+/** Derives whether a cluster commits. A seat without a report may still run: it may have lost only the signaling server. */
+function progressOf(
   seats: readonly GroupSeatPicture[],
   running: readonly GroupReplicaReport[],
   quorum: number,
+  { confirm }: Witnesses,
 ): GroupPicture['state'] {
   const count = (condition: GroupSeatPicture['condition']): number =>
     seats.filter((seat) => seat.condition === condition).length;
   const up = running.length + count('starting');
   if (up + count('unknown') < quorum) return 'no quorum';
-  if (running.filter(({ commits }) => commits).length > up / 2) return 'commits';
+  const committing = running.filter(({ commits }) => commits);
+  const isConfirmed =
+    committing.length >= quorum ||
+    confirm(({ replicas }) => replicas.some((one) => committing.includes(one)));
+  if (committing.length > up / 2 && isConfirmed) return 'commits';
   if (up < quorum) return 'no quorum';
   return running.length < quorum ? 'starting' : 'stalled';
+}
+
+/** What the table should remember of `picture`; `null` unless most members report its cluster. */
+export function groupFindingsOf(
+  group: BreakoutGroup,
+  picture: GroupPicture,
+  context: GroupPictureContext,
+): GroupFindings | null {
+  const witnesses = witnessesOf(group, context);
+  if (!witnesses?.confirm(() => true)) return null;
+  const { cluster, confirm } = witnesses;
+  const tolerated = groupLiarsTolerated(context.protocol, cluster.seats.length);
+  const hadLiar = confirm(({ liars }) => liars > 0);
+  const tally = {
+    hadLiar,
+    wasBeyondTolerance: tolerated > 0 && confirm(({ liars }) => liars > tolerated),
+    wasBroken: hadLiar && isBrokenGroup(picture),
+    convicted: cluster.seats
+      .map((id, seat) => id ?? `bot ${group.number}.${seat}`)
+      .filter((_, seat) => picture.seats[seat]?.liar === 'convicted'),
+  };
+  return { tally, forkedCluster: picture.state === 'forked' ? cluster.id : null };
 }
 
 /** The leader that is named most often. No majority is required: with rotating leaders, the reports disagree. */
 function leaderOf(running: readonly GroupReplicaReport[]): number | null {
   const named = running.filter(({ commits }) => commits).map(({ leader }) => leader);
-  const leader = mostCommon(named, Object.is);
+  const counts = named.map((one) => named.filter((other) => other === one).length);
+  const leader = named[counts.indexOf(Math.max(...counts))];
   return running.find(({ seat }) => seat === leader)?.seat ?? null;
 }
 
@@ -142,8 +212,7 @@ function leaderOf(running: readonly GroupReplicaReport[]): number | null {
  * Why `group` needs another first member; `null` if it does not, or if nobody could take over.
  * - `never came`: the others are in the group's room, but nobody has seen the first member there.
  * - `is gone`: the first member reports no cluster, and the group does not commit or somebody needs a seat.
- * - `gives no seats`: most other members have no seat. Each of them gets one try as first member. Latecomers alone
- * count only if there are at least two, and nobody else reports.
+ * - `gives no seats`: at least half of the members have no seat. Each of them gets one try as first member.
  */
 export function firstMemberProblem(
   group: BreakoutGroup,
@@ -160,10 +229,6 @@ export function firstMemberProblem(
   );
   if (!reports.get(first.id))
     return state !== 'commits' || unseated > 0 || leftOut.length > 0 ? 'is gone' : null;
-  const early = others.filter(({ isLate }) => !isLate).length;
-  const earlyLeftOut = leftOut.filter(({ isLate }) => !isLate).length;
-  const countsLatecomers = earlyLeftOut > 0 || (early === 0 && others.length > 1);
-  const isMajority =
-    earlyLeftOut > early / 2 || (countsLatecomers && leftOut.length > others.length / 2);
-  return isMajority && leftOut.some(({ hasFailed }) => !hasFailed) ? 'gives no seats' : null;
+  const isHalf = leftOut.length >= countMembers(group, context) / 2;
+  return isHalf && leftOut.some(({ hasFailed }) => !hasFailed) ? 'gives no seats' : null;
 }

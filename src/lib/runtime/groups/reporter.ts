@@ -1,44 +1,41 @@
-/** Builds a tab's report for the group coordinator from the state of the tab's own replicas. It does not need the UI. */
+/** Builds a tab's report for the group coordinator from the tab's own replicas, and from what it sees of the others. */
 import * as v from 'valibot';
-import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
-import { protocolNamed } from '#protocols/registry.ts';
 import { botNameSchema } from '#runtime/room/config/room-config.ts';
-import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import { turnMsOf } from '#runtime/room/writing/turns.ts';
 import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
 import type { GroupReplicaReport, GroupReport } from './messages.ts';
+import { ClusterObserver } from './observer.ts';
 
 /** A replica counts as committing if it has committed within this many turns of the room's automatic writes. */
 const recentTurns = 4;
 
-interface Progress {
-  readonly leader: MemberId | null;
-  /** The highest commit index or instance seen so far. The replica's current value may be lower after a restart. */
-  readonly reached: number;
-  /** When `reached` last grew; `null` if it has not grown since this page first saw the replica. */
-  readonly grewAt: number | null;
-}
-
 export class GroupReporter {
   readonly #handle: JoinedRoom;
   readonly #watched = new WeakSet<ScreenSession>();
-  readonly #progress = new WeakMap<EpochRun, Progress>();
+  #observer: ClusterObserver | null = null;
 
   constructor(handle: JoinedRoom) {
     this.#handle = handle;
     this.#watch(handle.session);
   }
 
+  /** The observer of the present cluster; `null` before the first epoch. */
+  get observer(): ClusterObserver | null {
+    const { session } = this.#handle;
+    const { run } = session;
+    if (run !== this.#observer?.run) this.#observer = run && new ClusterObserver(session, run);
+    return this.#observer;
+  }
+
   /** Builds the tab's current report of its group. Call it about twice a second. */
   report(): GroupReport {
     const { session, bots, group } = this.#handle;
-    const { code } = session;
-    const { run, roomConfig, forensics } = session;
+    const { code, roomConfig } = session;
+    const { observer } = this;
     for (const member of bots.sessions) this.#watch(member);
-    if (!run) return { code, cluster: null };
+    if (!observer) return { code, cluster: null };
+    const { run } = observer;
     const { cluster, voters } = run.setting;
-    const accused = forensics.archive?.convictions.map((evidence) => evidence.accused) ?? [];
     return {
       code,
       cluster: {
@@ -49,63 +46,56 @@ export class GroupReporter {
         ),
         replicas: bots.sessions.flatMap((member) =>
           member.run?.setting.cluster === cluster && voters.includes(member.id)
-            ? this.#replicaReport(member, member.run)
+            ? replicaReportOf(member, observer)
             : [],
         ),
-        convicted: voters.flatMap((id, seat) => (accused.includes(id) ? seat : [])),
+        convicted: voters.flatMap((id, seat) => (observer.isConvicted(id) ? seat : [])),
+        liars: observer.liars,
+        harm: observer.harm,
         isNext: roomConfig?.next?.draft.roster.some(({ id }) => id === session.id) ?? false,
       },
     };
   }
 
-  get #now(): number {
-    return this.#handle.session.platform.clock.now();
-  }
-
+  /** Reads a bot's trace in the bot's own session, because a cut link may keep it from the tab's person. */
   #watch(member: ScreenSession): void {
     if (this.#watched.has(member)) return;
     this.#watched.add(member);
+    const { session, bots } = this.#handle;
     member.listen((event) => {
-      if (event.type === 'steps' && event.from === member.id && member.run)
-        this.#onSummary(member.run, event.batch.summary);
+      if (event.type !== 'steps' || member.run?.setting.cluster !== session.run?.setting.cluster)
+        return;
+      const reader = bots.sessions.find(({ id }) => id === event.from) ?? session;
+      if (member === reader) this.observer?.add(event.from, event.batch);
     });
   }
+}
 
-  #onSummary(run: EpochRun, { leader, commitIndex, instances }: ReplicaSummary): void {
-    const position = instances?.open.instance ?? commitIndex;
-    const { reached = position, grewAt = null } = this.#progress.get(run) ?? {};
-    this.#progress.set(run, {
-      leader,
-      reached: Math.max(reached, position),
-      grewAt: position > reached ? this.#now : grewAt,
-    });
-  }
-
-  #replicaReport(member: ScreenSession, run: EpochRun): GroupReplicaReport {
-    const { voters, timing, protocol } = run.setting;
-    const { leader = null, grewAt = null } = this.#progress.get(run) ?? {};
-    const isRecent = (at: number): boolean => this.#now - at < recentTurns * turnMsOf(timing);
-    // A protocol without consensus always counts as committing: each replica applies writes on its own.
-    const commits =
-      protocolNamed(protocol).isUnordered === true || (grewAt !== null && isRecent(grewAt));
-    const condition = conditionOf(member, voters);
-    const isNew = condition === 'running' && !commits && isRecent(run.enteredAt);
-    return {
-      seat: voters.indexOf(member.id),
-      condition: isNew ? 'starting' : condition,
-      leader: leader && voters.includes(leader) ? voters.indexOf(leader) : null,
-      commits,
-      lies: member.forensics.isLying,
-    };
-  }
+function replicaReportOf(member: ScreenSession, observer: ClusterObserver): GroupReplicaReport {
+  const { setting, enteredAt } = observer.run;
+  const { voters, timing } = setting;
+  const leader = observer.summaryOf(member.id)?.leader;
+  const recently = member.clock.now() - recentTurns * turnMsOf(timing);
+  const commits = observer.hasCommittedSince(member.id, recently);
+  const condition = conditionOf(member, observer);
+  const isNew = condition === 'running' && !commits && enteredAt > recently;
+  return {
+    seat: voters.indexOf(member.id),
+    condition: isNew ? 'starting' : condition,
+    leader: leader && voters.includes(leader) ? voters.indexOf(leader) : null,
+    commits,
+    lies: member.forensics.isLying,
+  };
 }
 
 function conditionOf(
   { id, machine, links }: ScreenSession,
-  voters: readonly MemberId[],
+  observer: ClusterObserver,
 ): GroupReplicaReport['condition'] {
   const condition = machine?.condition ?? 'starting';
   if (condition !== 'running') return condition === 'halted' ? 'crashed' : condition;
-  const isCutOff = voters.every((other) => other === id || links.cutOf(other) === 'both');
-  return isCutOff ? 'cut off' : 'running';
+  if (observer.summaryOf(id)?.assumptionBroken) return 'stopped';
+  const { voters } = observer.run.setting;
+  if (voters.every((other) => other === id || links.cutOf(other) === 'both')) return 'cut off';
+  return observer.isForked(id) ? 'forked' : 'running';
 }

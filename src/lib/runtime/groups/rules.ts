@@ -13,6 +13,7 @@ import {
   type RoomConfig,
   type SignedRoomConfig,
 } from '#runtime/room/config/room-config.ts';
+import { liarsTolerated } from '#runtime/room/accountability/tolerance.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import { groupLimits, type GroupOrder } from './messages.ts';
 
@@ -27,16 +28,22 @@ export const groupSizeOf = (protocol: RoomProtocolName): number =>
 /**
  * The sizes of the groups that `people` are drawn into, the largest first. They differ by at most one. Two people or more
  * make at least two groups. Beyond `groupsMax` the groups grow, and beyond `seatsMax` the sum is less than `people`.
+ *
+ * @param existing the number of groups that exist already
  */
-export function groupSizes(people: number, protocol: RoomProtocolName): number[] {
-  const { groupsMax, seatsMax } = groupLimits;
-  const placed = Math.min(people, groupsMax * seatsMax);
-  const count = Math.min(placed, groupsMax, Math.max(2, Math.ceil(placed / groupSizeOf(protocol))));
+export function groupSizes(people: number, protocol: RoomProtocolName, existing = 0): number[] {
+  const free = groupLimits.groupsMax - existing;
+  const placed = Math.min(people, free * groupLimits.seatsMax);
+  const wanted = Math.max(2 - existing, Math.ceil(placed / groupSizeOf(protocol)));
+  const count = Math.min(placed, free, wanted);
   return Array.from({ length: count }, (_, i) => Math.ceil((placed - i) / count));
 }
 
 export const groupQuorum = (protocol: RoomProtocolName, seats: number): number =>
   protocolNamed(protocol).quorum(seats, defaultRoomSwitches(protocol));
+
+export const groupLiarsTolerated = (protocol: RoomProtocolName, seats: number): number =>
+  liarsTolerated(groupEpochRules(protocol), seats);
 
 /** What all epochs of a group have in common. */
 export const groupEpochRules = (

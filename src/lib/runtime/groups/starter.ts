@@ -7,7 +7,8 @@ import { isSame } from '#protocols/shared/kit/same.ts';
 import { waitUntil } from '#runtime/room/wait-until.ts';
 import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import type { GroupMembership } from './group-entry.ts';
-import { groupDoor, groupEpochRules, groupQuorum, groupSeatsMin } from './rules.ts';
+import type { GroupHealer } from './healer.ts';
+import { groupDoor, groupEpochRules, groupQuorum, groupSeatsMin, groupSizeOf } from './rules.ts';
 
 /** How long to wait for missing members before starting an epoch with an empty store. */
 const gatherMs = 8_000;
@@ -20,14 +21,16 @@ const absenceMsMax = 60_000;
 export class GroupStarter {
   readonly #handle: JoinedRoom;
   readonly #group: GroupMembership;
+  readonly #healer: GroupHealer;
   /** When the seats began to need a change; `null` while they are correct. */
   #wrongSince: number | null = null;
   #noQuorumSince: number | null = null;
   #isOrdering = false;
 
-  constructor(handle: JoinedRoom, group: GroupMembership) {
+  constructor(handle: JoinedRoom, group: GroupMembership, healer: GroupHealer) {
     this.#handle = handle;
     this.#group = group;
+    this.#healer = healer;
   }
 
   /** Applies the big room's settings, and starts a new epoch if the seats must change. Call it about twice a second. */
@@ -35,16 +38,19 @@ export class GroupStarter {
     const { run, roomConfig, clock } = this.#handle.session;
     if (this.#isOrdering) return;
     this.#followOrders();
+    // A new epoch would hide what a lie has done.
+    if (this.#group.place.isBroken) return;
     const now = clock.now();
     const hasQuorum = this.#hasQuorum();
     // Count a lost quorum only while the coordinator is reachable. Otherwise this tab may be the one that is offline.
     const isDeserted = !hasQuorum && this.#group.isCoordinatorHere();
     this.#noQuorumSince = isDeserted ? (this.#noQuorumSince ?? now) : null;
     const mayWait = !roomConfig?.next && now - (this.#noQuorumSince ?? now) < absenceMsMax;
-    const isRight = this.#areSeatsRight() && (hasQuorum || mayWait);
+    const isRight = this.#areSeatsRight() && (hasQuorum ? !this.#replacesAbsent() : mayWait);
     this.#wrongSince = isRight ? null : (this.#wrongSince ?? now);
     if (this.#wrongSince === null) return;
-    const isGathered = !run && this.#group.members.every((id) => this.#isHere(id));
+    const { members, place } = this.#group;
+    const isGathered = !run && members.every((id) => this.#isHere(id) || place.absent.includes(id));
     if (!isGathered && now - this.#wrongSince < (hasQuorum ? settleMs : gatherMs)) return;
     this.#wrongSince = null;
     this.#isOrdering = true;
@@ -84,6 +90,11 @@ export class GroupStarter {
     return planned.every((id) => this.#belongs(id)) && this.#group.members.every(isSeated);
   }
 
+  /** Whether a healing gives the seats of absent people to bots. */
+  #replacesAbsent(): boolean {
+    return this.#healer.isHealing && !this.#planned.every((id) => this.#isHere(id));
+  }
+
   /**
    * Whether a quorum of voters is reachable, so that the store can be carried into a new epoch. A crashed replica
    * counts, because its owner can restart it.
@@ -102,7 +113,8 @@ export class GroupStarter {
     const { session, bots, facilitator } = this.#handle;
     const { members, protocol } = this.#group;
     const people = members.filter((id) => this.#isHere(id));
-    const gaps = Math.max(0, groupSeatsMin(protocol) - people.length);
+    const kept = this.#replacesAbsent() ? Math.min(this.#planned.length, groupSizeOf(protocol)) : 0;
+    const gaps = Math.max(0, Math.max(kept, groupSeatsMin(protocol)) - people.length);
     if (bots.handles.length < gaps) await bots.add(gaps - bots.handles.length);
     const botIds = bots.handles.slice(0, gaps).map((bot) => bot.session.id);
     await waitUntil(session, gatherMs, () => botIds.every((id) => this.#isHere(id)));

@@ -1,7 +1,9 @@
-/** Who is in which group. Only the facilitators have this table, and only the coordinator changes it. Pure. */
+/** Who is in which group, and what has happened there. Only the facilitators have this table, and only the coordinator changes it. Pure. */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { shortDigestSchema } from '#protocols/shared/contract/display/summary.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import { roomCodeSchema } from '#signaling/rules/messages.ts';
 import { protocolNameSchema } from '#runtime/room/epoch/genesis.ts';
@@ -10,18 +12,24 @@ import {
   formerMembersSchema,
   groupLimits,
   groupNumberSchema,
+  groupResultSchema,
+  type GroupChoice,
   type GroupRefusal,
+  type GroupResult,
 } from './messages.ts';
-import { groupSizes } from './rules.ts';
+import { groupSizeOf, groupSizes } from './rules.ts';
+import { groupResultOf, groupTallySchema, mergeTallies, type GroupTally } from './tally.ts';
 
 const { groupsMax, seatsMax, movesMax, formerMax } = groupLimits;
+/** When the clusters start, a group of fewer people is joined with others. */
+const peopleMin = 3;
 
 const memberSchema = v.strictObject({
   id: replicaIdSchema,
-  /** How many times this member has changed groups. */
+  /** How many times this member has changed groups since the clusters started. */
   moves: integerSchema,
-  /** Whether the member joined after the group was last formed. */
-  isLate: v.boolean(),
+  /** Whether the place comes from the draw or from an earlier split, so that the member's tab has not asked for it. */
+  isDrawn: v.boolean(),
   /** Whether this member has been replaced as a group's first member. */
   hasFailed: v.boolean(),
 });
@@ -33,6 +41,12 @@ const groupSchema = v.strictObject({
   /** The first member is the founder of the group's room. A group without members keeps its number. */
   members: v.pipe(v.array(memberSchema), v.maxLength(seatsMax)),
   former: formerMembersSchema,
+  /** The id of the cluster that has forked. Phones forget a fork when they reload, so the table keeps it. */
+  forkedCluster: v.nullable(shortDigestSchema),
+  /** The order's `heals` at the last healing that has ended for this group. */
+  healed: integerSchema,
+  /** What has happened under the present protocol; `null` until the group has run a cluster. */
+  tally: v.nullable(groupTallySchema),
 });
 export type BreakoutGroup = v.InferOutput<typeof groupSchema>;
 
@@ -41,37 +55,46 @@ export const groupTableSchema = v.strictObject({
   /** A counter that grows with each change. Of two tables of one split, the facilitators keep the higher version. */
   version: integerSchema,
   protocol: protocolNameSchema,
+  isGathering: v.boolean(),
+  /** The result of the last earlier protocol under which somebody lied. */
+  earlierResult: v.nullable(groupResultSchema),
   groups: v.pipe(v.array(groupSchema), v.maxLength(groupsMax)),
 });
 export type GroupTable = v.InferOutput<typeof groupTableSchema>;
+
+/** What most members of a group confirm about its present cluster. */
+export interface GroupFindings {
+  readonly tally: GroupTally;
+  readonly forkedCluster: string | null;
+}
 
 export interface GroupTableContext {
   readonly below: RandomBelow;
   readonly isPresent: (id: MemberId) => boolean;
   /** Whether a member's tab reports from its group's room, so that it could start a cluster at once. */
   readonly isReady: (id: MemberId) => boolean;
+  /** Whether a member's tab has been silent for so long that its person has probably left. */
+  readonly hasLeft: (id: MemberId) => boolean;
+  /** Whether a group works or starts, so that a latecomer would get a replica there. */
+  readonly isHealthy: (group: BreakoutGroup) => boolean;
+  /** The order's present `heals`. */
+  readonly heals: () => number;
 }
 
-const newMember = (id: MemberId): Member => ({ id, moves: 0, isLate: false, hasFailed: false });
+const newMember = (id: MemberId): Member => ({ id, moves: 0, isDrawn: false, hasFailed: false });
+const drawnMember = (id: MemberId): Member => ({ ...newMember(id), isDrawn: true });
 
-/**
- * Assigns `people`, given in order of arrival, to random groups. If there are too few places, the earliest get them.
- * The earliest person of a group becomes its first member: that phone has had the most time to load the app, and a
- * flood of Sybil identities arrives late.
- */
-export function drawGroupTable(
+/** The table with which a split begins. It keeps the groups and the counts of the room's `last` split. */
+export function initialGroupTable(
   split: { readonly id: number; readonly protocol: RoomProtocolName },
-  people: readonly MemberId[],
-  below: RandomBelow,
+  last?: GroupTable,
 ): GroupTable {
-  const placed = people.slice(0, groupsMax * seatsMax);
-  const undrawn = shuffledCopy(placed, below);
-  const groups = groupSizes(placed.length, split.protocol).map((size, i) => {
-    const drawn = undrawn.splice(0, size);
-    const members = placed.filter((id) => drawn.includes(id)).map(newMember);
-    return { number: i + 1, code: generateRoomCode(below), members, former: [] };
-  });
-  return { split: split.id, version: 0, protocol: split.protocol, groups };
+  const { protocol = split.protocol, earlierResult = null, groups = [] } = last ?? {};
+  const kept = groups.map((group) => ({
+    ...group,
+    members: group.members.map(({ id }) => drawnMember(id)),
+  }));
+  return { split: split.id, version: 0, protocol, isGathering: true, earlierResult, groups: kept };
 }
 
 /** Changes a table in place. */
@@ -91,35 +114,74 @@ export class GroupTableEditor {
     return this.table.groups.flatMap(({ members }) => members);
   }
 
+  /** The groups that have members. */
+  get occupied(): readonly BreakoutGroup[] {
+    return this.table.groups.filter(({ members }) => members.length > 0);
+  }
+
+  /** The results to compare, the present protocol's last. Empty until somebody has lied. */
+  get results(): readonly GroupResult[] {
+    const { earlierResult } = this.table;
+    if (earlierResult) return [earlierResult, this.#result];
+    return this.#hadLiar ? [this.#result] : [];
+  }
+
   groupOf(id: MemberId): BreakoutGroup | undefined {
     return this.#groupOf.get(id);
   }
 
   /**
-   * Adds a latecomer to the smallest group with somebody present, or else to an empty or new group. Returns `false` if
-   * all groups are full.
+   * Ends the gathering. Small groups are joined, and filled with `people` who have no group. The rest are drawn into
+   * new groups, unless they are so few that they can join as latecomers.
+   *
+   * @param people in order of arrival. If there are too few places, the earliest get them
    */
-  addLatecomer(id: MemberId): boolean {
-    const open = this.table.groups
-      .map((group) => ({ group, size: this.#presentIn(group) }))
-      .filter(({ size }) => size < seatsMax)
-      .sort((a, b) => a.size - b.size);
-    const group = (open.find(({ size }) => size > 0) ?? open[0])?.group ?? this.#addGroup();
-    if (group) this.#add(newMember(id), group);
-    return group !== null;
+  start(people: readonly MemberId[]): void {
+    const size = groupSizeOf(this.table.protocol);
+    const rest = people.filter((id) => !this.groupOf(id));
+    this.#joinSmallGroups();
+    for (const group of this.occupied.filter(({ members }) => members.length < peopleMin)) {
+      if (this.#presentIn(group) === 0) continue;
+      for (const id of rest.splice(0, size - group.members.length))
+        this.#add(drawnMember(id), group);
+    }
+    if (rest.length >= peopleMin || this.occupied.length === 0) this.#draw(rest);
+    for (const group of this.occupied) this.#form(group);
+    this.table.isGathering = false;
+    this.table.version++;
   }
 
-  /** Moves member `id` into the group `number`. Returns the reason for a refusal, or `null` on success. */
-  move(id: MemberId, number: number): GroupRefusal | null {
+  /**
+   * Adds a latecomer to the smallest healthy group that is below the usual size, or else to a new group. Groups grow
+   * further only when no number is free. Returns `false` if all groups are full.
+   */
+  addLatecomer(id: MemberId): boolean {
+    const { isHealthy, isPresent, hasLeft } = this.#context;
+    const sizeOf = ({ members }: BreakoutGroup): number =>
+      members.filter((one) => isPresent(one.id) || !hasLeft(one.id)).length;
+    const open = this.occupied
+      .filter((group) => this.#presentIn(group) < seatsMax)
+      .sort((a, b) => sizeOf(a) - sizeOf(b));
+    const healthy = open.find((group) => this.#presentIn(group) > 0 && isHealthy(group));
+    const hasRoom = healthy && sizeOf(healthy) < groupSizeOf(this.table.protocol);
+    const group = hasRoom ? healthy : (this.#emptyGroup() ?? healthy ?? open[0]);
+    if (group) this.#add(newMember(id), group);
+    return group !== undefined;
+  }
+
+  /** Moves person `id` into the chosen group. Returns the reason for a refusal, or `null` on success. */
+  move(id: MemberId, choice: GroupChoice): GroupRefusal | null {
+    if (choice === 'new') return this.#moveToNewGroup(id);
     const from = this.groupOf(id);
-    const to = this.table.groups[number - 1];
+    const to = this.occupied.find(({ number }) => number === choice);
     const member = from?.members.find((one) => one.id === id) ?? newMember(id);
     if (!to) return 'no such group';
     if (to === from) return null;
     if (member.moves >= movesMax) return 'too many moves';
     if (this.#presentIn(to) >= seatsMax) return 'full';
     this.remove(id);
-    this.#add({ ...member, moves: member.moves + 1 }, to);
+    const moves = this.table.isGathering ? 0 : member.moves + 1;
+    this.#add({ ...member, moves, isDrawn: false }, to);
     return null;
   }
 
@@ -146,24 +208,100 @@ export class GroupTableEditor {
   /** Changes the protocol and re-forms all groups, so that the change does not depend on their first members. */
   setProtocol(protocol: RoomProtocolName): void {
     if (protocol === this.table.protocol) return;
+    if (this.#hadLiar) this.table.earlierResult = this.#result;
     this.table.protocol = protocol;
     this.table.version++;
-    for (const group of this.table.groups) this.#form(group);
+    for (const group of this.table.groups) {
+      group.tally = null;
+      this.#form(group);
+    }
+  }
+
+  /** Remembers what most members of `group` have confirmed about its present cluster. */
+  record(group: BreakoutGroup, { tally, forkedCluster }: GroupFindings): void {
+    const merged = mergeTallies(group.tally ?? tally, tally);
+    if (isSame(merged, group.tally) && forkedCluster === group.forkedCluster) return;
+    group.tally = merged;
+    group.forkedCluster = forkedCluster;
+    this.table.version++;
+  }
+
+  /** Ends the present healing for `group`, which keeps its store. */
+  endHealing(group: BreakoutGroup): void {
+    group.healed = this.#context.heals();
+    this.table.version++;
+  }
+
+  get #hadLiar(): boolean {
+    return this.table.groups.some(({ tally }) => tally?.hadLiar);
+  }
+
+  get #result(): GroupResult {
+    const { protocol, groups } = this.table;
+    const counted = groups.filter(({ members, tally }) => members.length > 0 || tally?.hadLiar);
+    return groupResultOf(
+      protocol,
+      counted.flatMap(({ tally }) => tally ?? []),
+    );
+  }
+
+  #moveToNewGroup(id: MemberId): GroupRefusal | null {
+    if (!this.table.isGathering) return 'no new group';
+    if (this.groupOf(id)?.members.length === 1) return null;
+    const group = this.#emptyGroup();
+    if (!group) return 'no new group';
+    this.remove(id);
+    this.#add(newMember(id), group);
+    return null;
+  }
+
+  /** Joins each small group that has just gathered to the one before it. The groups of an earlier split stay. */
+  #joinSmallGroups(): void {
+    const small = this.occupied.filter(
+      ({ members }) => members.length < peopleMin && !members.some(({ isDrawn }) => isDrawn),
+    );
+    let target: BreakoutGroup | undefined;
+    for (const group of small) {
+      const { members } = group;
+      if (!target || target.members.length + members.length > groupSizeOf(this.table.protocol)) {
+        target = group;
+        continue;
+      }
+      for (const { id } of members) this.move(id, target.number);
+    }
+  }
+
+  /**
+   * Assigns `people` to new random groups. The earliest person of a group becomes its first member: that phone has had
+   * the most time to load the app, and a flood of Sybil identities arrives late.
+   */
+  #draw(people: readonly MemberId[]): void {
+    const sizes = groupSizes(people.length, this.table.protocol, this.occupied.length);
+    const placed = people.slice(
+      0,
+      sizes.reduce((sum, size) => sum + size, 0),
+    );
+    const undrawn = shuffledCopy(placed, this.#context.below);
+    for (const size of sizes) {
+      const drawn = undrawn.splice(0, size);
+      const group = this.#emptyGroup();
+      for (const id of placed) if (group && drawn.includes(id)) this.#add(drawnMember(id), group);
+    }
   }
 
   /** Gives `group` a new room, and so an empty store. */
   #form(group: BreakoutGroup): void {
-    const { isReady, isPresent, below } = this.#context;
+    const { isReady, isPresent, below, heals } = this.#context;
     const { members } = group;
     const first =
       members.find(({ id, hasFailed }) => isReady(id) && !hasFailed) ??
       members.find(({ id }) => isReady(id)) ??
       members.find(({ id }) => isPresent(id));
-    group.members = members
-      .toSorted((a, b) => Number(b === first) - Number(a === first))
-      .map((member) => ({ ...member, isLate: false }));
+    group.members = members.toSorted((a, b) => Number(b === first) - Number(a === first));
     group.code = generateRoomCode(below);
     group.former = [];
+    group.forkedCluster = null;
+    group.healed = heals();
     this.table.version++;
   }
 
@@ -171,18 +309,28 @@ export class GroupTableEditor {
   #add(member: Member, group: BreakoutGroup): void {
     const absent = group.members.findLast(({ id }) => !this.#context.isPresent(id));
     if (absent && group.members.length >= seatsMax) this.remove(absent.id);
-    group.members.push({ ...member, isLate: true });
+    group.members.push(member);
     group.former = group.former.filter((id) => id !== member.id);
     this.#groupOf.set(member.id, group);
     this.table.version++;
   }
 
-  #addGroup(): BreakoutGroup | null {
+  /** A group without members, in a new room; `null` if all numbers are taken. */
+  #emptyGroup(): BreakoutGroup | null {
     const { groups } = this.table;
-    if (groups.length >= groupsMax) return null;
-    const code = generateRoomCode(this.#context.below);
-    const group = { number: groups.length + 1, code, members: [], former: [] };
-    groups.push(group);
+    const unused = groups.find(({ members }) => members.length === 0);
+    const number = unused?.number ?? groups.length + 1;
+    if (number > groupsMax) return null;
+    const group = {
+      number,
+      code: generateRoomCode(this.#context.below),
+      members: [],
+      former: [],
+      forkedCluster: null,
+      healed: this.#context.heals(),
+      tally: unused?.tally ?? null,
+    };
+    groups[number - 1] = group;
     return group;
   }
 

@@ -2,6 +2,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { GroupPicture } from '#runtime/groups/messages.ts';
+import { isBrokenGroup } from '#runtime/groups/picture.ts';
 import type { Person } from '../../person.ts';
 import { RoomFailure, type SimulatedRoom } from '../../simulated-room.ts';
 import { deadlines, startProbe } from '../headline-check.ts';
@@ -33,7 +34,7 @@ export class BoardCheck {
   }
 
   /**
-   * The network and the founder come back. Sleepers sleep on, and all that people have done to their replicas stays.
+   * The network and the founder come back, and a gathering ends. Sleepers sleep on, and all that people have done to their replicas stays.
    *
    * @throws RoomFailure if a place or a picture stays false
    */
@@ -81,6 +82,8 @@ export class BoardCheck {
     const comeBack = (): void => {
       for (const person of returning) person.comeBack();
       if (room.founder.tab.app?.screens.chosen) room.founder.tab.app.screens.choose(0);
+      const plan = room.founder.view?.split.plan;
+      if (plan?.isGathering) void room.facilitatorActions.split(plan);
     };
     comeBack();
     await room.pass(loadMs);
@@ -96,7 +99,7 @@ export class BoardCheck {
 
   #wrongPlace(): RoomFailure | null {
     const { view, groups } = this.#room.founder;
-    if (!view?.split.plan || !groups?.board)
+    if (!view?.split.plan || !groups?.board || groups.board.isGathering)
       return new RoomFailure('no board', `the founder has ${JSON.stringify(groups)}`);
     const { protocol, instruction } = view.split.plan;
     for (const person of this.#awake) {
@@ -145,23 +148,20 @@ export class BoardCheck {
       ({ screen }) => !run || screen?.session.run?.setting.cluster !== run.setting.cluster,
     );
     if (!run || apart) return `${apart?.name} is not in its cluster`;
-    const group = new TrueGroup(this.#room, awake, run);
-    const { faulty, unseated, running, quorum } = group;
+    const group = new TrueGroup(this.#room, awake, run, this.#oracle.histories);
+    const { faulty, unseated } = group;
     if (faulty && this.#isHealed) return `${faulty.name ?? 'a bot'} still has a fault`;
-    // A lie can outlast its end, and the next epoch needs a cluster that commits.
-    const honest = running.filter((session) => !this.#oracle.hasLied(session));
-    const needsLiar = honest.length < Math.min(quorum, running.length);
-    const hasTrustedLiar = running.some(
-      (session) => this.#oracle.hasLied(session) && !this.#oracle.toleratesLie(session),
-    );
-    const isSound = !faulty && !needsLiar && !hasTrustedLiar;
-    if (isSound && unseated[0]) return `${unseated[0].name} has no seat`;
-    const difference = group.differenceFrom(picture) ?? this.#testClaim(picture, group);
-    const mustCommit = this.#isHealed && isSound && running.length >= quorum;
-    return difference ?? (mustCommit && picture.state !== 'commits' ? 'it has no fault' : null);
+    const isBroken = isBrokenGroup(picture);
+    if (isBroken && this.#isHealed) return 'it was healed';
+    // The next epoch needs a cluster that commits.
+    if (unseated[0] && !faulty && !isBroken) return `${unseated[0].name} has no seat`;
+    const difference = group.differenceFrom(picture);
+    if (difference !== null || isBroken) return difference;
+    if (this.#isHealed && picture.state !== 'commits') return 'it was healed';
+    return this.#testClaim(picture, group);
   }
 
-  /** All running replicas write. `null` once that has borne out whether the group commits. */
+  /** All running replicas write. `null` once that has borne out whether the group commits. After a healing, each write must. */
   #testClaim({ number, state }: GroupPicture, { run, running }: TrueGroup): string | null {
     const room = this.#room;
     const claim = `${run.setting.cluster} ${running.length} ${state}`;
@@ -177,7 +177,10 @@ export class BoardCheck {
       this.#tests.set(number, {
         claim,
         since: room.now,
-        hasCommitted: () => probes.filter((probe) => probe.isCommitted()).length > 0,
+        hasCommitted: () => {
+          const answered = probes.filter((probe) => probe.isCommitted()).length;
+          return answered > 0 && (!this.#isHealed || answered === probes.length);
+        },
       });
     }
     return state === 'commits' ? 'no write commits' : 'a write commits';

@@ -10,6 +10,7 @@ import { leadershipOf } from '#ui/cluster/headline/claims.ts';
 import type { Person } from '../../person.ts';
 import type { SimulatedRoom } from '../../simulated-room.ts';
 import { replicasOf } from '../headline-check.ts';
+import type { CoreHistories } from './core-histories.ts';
 
 interface TrueSeat {
   readonly id: MemberId;
@@ -28,14 +29,21 @@ export class TrueGroup {
   readonly seats: readonly TrueSeat[];
   /** The members who are awake, and have no seat. */
   readonly unseated: readonly Person[];
+  readonly #histories: CoreHistories;
 
   /** @param awake the members whose tabs run. All are in the cluster of `run` */
-  constructor(room: SimulatedRoom, awake: readonly Person[], run: EpochRun) {
+  constructor(
+    room: SimulatedRoom,
+    awake: readonly Person[],
+    run: EpochRun,
+    histories: CoreHistories,
+  ) {
     const { roster } = run.genesis;
     const cores = replicasOf(room, run.setting.cluster);
     const sessions = awake.flatMap((person) => person.sessions);
     const names = room.founder.screen?.session.moderation;
     this.run = run;
+    this.#histories = histories;
     this.unseated = awake.filter(({ memberId }) => !roster.some(({ id }) => id === memberId));
     this.seats = roster.map(({ id, name }) => {
       const session = sessions.find((one) => one.id === id);
@@ -75,20 +83,37 @@ export class TrueGroup {
   differenceFrom(picture: GroupPicture): string | null {
     const textOf = (seats: readonly Pick<TrueSeat, 'name' | 'condition'>[]): string =>
       seats.map(({ name, condition }) => `${name ?? 'bot'} ${condition}`).join(', ');
-    if (textOf(picture.seats) !== textOf(this.seats)) return `its seats are ${textOf(this.seats)}`;
+    const hasForked = this.#histories.hasForked(this.run.setting.cluster);
+    const shown = picture.seats.map((seat) =>
+      hasForked && seat.condition === 'forked' ? { ...seat, condition: 'running' as const } : seat,
+    );
+    if (textOf(shown) !== textOf(this.seats)) return `its seats are ${textOf(this.seats)}`;
     const marked = this.seats.find(
       (seat, i) => !this.#marksOf(seat).includes(picture.seats[i]?.liar ?? null),
     );
     if (marked) return `the mark of ${marked.name ?? 'a bot'} is ${this.#marksOf(marked)[0]}`;
     if (picture.unseated < this.unseated.length) return `${this.unseated.length} have no seat`;
+    if (picture.state === 'forked') return hasForked ? null : 'no two cores differ';
+    if (this.#hasRunningFork) return 'it has forked';
+    const hasStopped = this.seats.some(({ core }) => core?.summary.assumptionBroken);
+    if (picture.state === 'stopped') return hasStopped ? null : 'no core has stopped';
+    if (this.seats.some(({ condition }) => condition === 'stopped')) return 'a core has stopped';
     if (picture.state === 'commits') return this.#falseLeaderIn(picture);
     const state = this.running.length < this.quorum ? 'no quorum' : 'stalled';
     return picture.state === state ? null : `${this.running.length} replicas run`;
   }
 
+  /** Whether two replicas differ that run now, so that the phones can compare them. */
+  get #hasRunningFork(): boolean {
+    const { protocol, cluster } = this.run.setting;
+    const ids = this.running.map(({ id }) => id);
+    return !protocolNamed(protocol).isUnordered && this.#histories.hasForked(cluster, ids);
+  }
+
   #conditionOf({ id, machine, controls }: RoomSession, core: InspectedReplica | undefined) {
     if (!core || machine?.condition === 'halted') return 'crashed';
     if (machine?.condition === 'paused') return 'paused';
+    if (core.summary.assumptionBroken) return 'stopped';
     const cut = controls.settings.faults.flatMap((one) => (one.cut === 'both' ? one.peer : []));
     const isCutOff = this.run.genesis.roster.every((one) => one.id === id || cut.includes(one.id));
     return isCutOff ? 'cut off' : 'running';

@@ -103,6 +103,10 @@ export class StatusForger {
       lies: true,
     }));
     const id = real?.setting.cluster ?? 'f'.repeat(16);
-    return { code: place.code, cluster: { id, seats, replicas, convicted, isNext: false } };
+    const harm = this.#random.pick(['forked', 'stopped', null] as const);
+    return {
+      code: place.code,
+      cluster: { id, seats, replicas, convicted, liars: seats.length, harm, isNext: false },
+    };
   }
 }

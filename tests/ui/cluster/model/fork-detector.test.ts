@@ -6,7 +6,7 @@ import { ExecutedDigests } from '#runtime/host/executed-digests.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import { trustedClaimSource } from '#runtime/room/corroboration.ts';
 import type { SimulatedMachine } from '#runtime/simulator/machine.ts';
-import { ForkDetector, digestsPerSeatMax } from '#ui/cluster/model/fork-detector.ts';
+import { ForkDetector, digestsPerSeatMax } from '#runtime/room/accountability/fork-detector.ts';
 import { EventLog } from '#ui/cluster/model/events/event-log.ts';
 import { EventLogger } from '#ui/cluster/model/events/event-logger.ts';
 import { logProtocols } from '../../../protocols/fixtures/harnesses.ts';

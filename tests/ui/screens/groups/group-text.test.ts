@@ -1,7 +1,16 @@
 /** The sentences of a split room. */
 import { expect, test } from 'vitest';
-import type { GroupBoard, GroupPicture, GroupPlace } from '#runtime/groups/messages.ts';
-import { describeGroupBoard, describeGroupPicture } from '#ui/screens/groups/board-text.ts';
+import type {
+  GroupBoard,
+  GroupPicture,
+  GroupPlace,
+  GroupResult,
+} from '#runtime/groups/messages.ts';
+import {
+  describeGroupBoard,
+  describeGroupPicture,
+  describeGroupResult,
+} from '#ui/screens/groups/board-text.ts';
 import { describeGroupRequest, describeGroupWait } from '#ui/screens/groups/place-text.ts';
 import { describeGroupSizes } from '#ui/screens/groups/split-text.ts';
 
@@ -25,10 +34,29 @@ test.each<[string, Partial<GroupBoard>]>([
     protocol: 'Raft',
     verb: 'commit',
     groups: [],
+    isGathering: false,
     unplaced: 0,
+    results: [],
     ...changes,
   };
   expect(describeGroupBoard({ board, isCoordinatorHere: true })).toBe(sentence);
+});
+
+test.each<[string, Partial<GroupResult>]>([
+  [
+    'Raft: a lie broke 17 of 20 clusters. 2 clusters had no liar.',
+    { protocol: 'Raft', withLiar: 18, broken: 17 },
+  ],
+  ['PBFT: a lie broke none of 20 clusters. 20 liars are convicted.', { convicted: 20 }],
+  [
+    'PBFT: a lie broke none of 20 clusters. 2 other clusters had more liars than PBFT tolerates, and 1 of them broke.',
+    { beyondTolerance: { clusters: 2, broken: 1 } },
+  ],
+  ['PBFT: nobody has lied yet.', { withLiar: 0 }],
+])('the result says: %s', (text, changes) => {
+  const usual = { protocol: 'PBFT', clusters: 20, withLiar: 20, broken: 0, convicted: 0 };
+  const result = { ...usual, beyondTolerance: { clusters: 0, broken: 0 }, ...changes };
+  expect(describeGroupResult(result).join(' ')).toBe(text);
 });
 
 test('a wall without a board says why', () => {
@@ -60,10 +88,10 @@ test.each([
 });
 
 test('a phone says what it waits for', () => {
-  const state = { place: null, isAnswered: true, isCoordinatorHere: true };
+  const state = { place: null, waitsFor: 'place', isCoordinatorHere: true } as const;
   const placed = { ...state, place: { number: 3 } as GroupPlace };
   expect(describeGroupWait(state, 'loading')).toMatch(/^All groups are full/);
-  expect(describeGroupWait({ ...state, isAnswered: false }, 'loaded')).toMatch(/in a moment/);
+  expect(describeGroupWait({ ...state, waitsFor: null }, 'loaded')).toMatch(/^Waiting/);
   expect(describeGroupWait({ ...state, isCoordinatorHere: false }, 'loaded')).toMatch(/not reach/);
   expect(describeGroupWait(placed, 'loading')).toMatch(/loads the code/);
   expect(describeGroupWait(placed, 'loaded')).toMatch(/connects/);

@@ -158,13 +158,14 @@ export class LessonCommandHandler {
   #next(context: LecturerCommandContext): void {
     const controller = this.#controller;
     const { agenda, isScored, isByName } = controller.workshop;
-    if (context.isSplit) void this.#handle.facilitator.callBack();
+    if (this.#gathering) void this.#handle.facilitator.split(this.#gathering);
+    else if (context.isSplit) void this.#handle.facilitator.callBack();
     else if (context.earlier) controller.showEarlier(this.#adjacentPages.after);
     else if (!context.run && agenda)
       this.#start({ choice: { agenda, index: 0 }, isScored, isByName, holder: null }, context);
     else if (context.run?.phase === 'ask' && !context.progress.isCounting)
       controller.startCountdown();
-    else if (context.run?.item?.type === 'groups') controller.split(context.run.item);
+    else if (context.run?.item?.type === 'groups') controller.gather(context.run.item);
     else controller.next();
   }
 
@@ -221,7 +222,7 @@ export class LessonCommandHandler {
   }
 
   #nextLabel({ run, earlier, progress, isSplit }: LecturerCommandContext): string {
-    if (isSplit) return 'Bring everybody back';
+    if (isSplit) return this.#gathering ? 'Start the clusters' : 'Bring everybody back';
     if (earlier) return 'Forward';
     if (!run) return 'Start the agenda';
     if (run.item?.type === 'groups') return 'Split into groups';
@@ -248,6 +249,12 @@ export class LessonCommandHandler {
     return run.step + 1 === lessonOf(run)?.steps.length;
   }
 
+  /** The plan of the split while its people still choose their groups; otherwise `null`. */
+  get #gathering() {
+    const split = this.#handle.room.roomConfig?.split;
+    return split?.isGathering ? split : null;
+  }
+
   #context(): LecturerCommandContext {
     const { room } = this.#handle;
     const { progress, isBusy, isSplit, workshop, run: currentRun } = this.#controller;
@@ -255,7 +262,15 @@ export class LessonCommandHandler {
     const run = isOn ? currentRun : null;
     const earlier = workshop.earlier?.run ?? null;
     const { isCounting, isSlow } = progress;
-    const parts = [run?.turn, run?.phase, run?.isLate, isCounting, isSlow, isSplit];
+    const parts = [
+      run?.turn,
+      run?.phase,
+      run?.isLate,
+      isCounting,
+      isSlow,
+      isSplit,
+      !this.#gathering,
+    ];
     const key = [...parts, earlier?.turn, earlier?.phase].join(' ');
     const now = room.clock.now();
     if (key !== this.#page.key) this.#page = { key, since: now };

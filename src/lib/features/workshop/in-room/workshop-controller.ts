@@ -263,12 +263,12 @@ export class WorkshopController {
     else this.#runner.next();
   }
 
-  split(item: GroupsItem): void {
+  gather(item: GroupsItem): void {
     void this.#enqueue(async () => {
       const protocol = protocolOfItem(item);
       const problem = this.#screen.view?.split.disabledBecause;
       if (problem) throw new Error(problem);
-      if (protocol) await this.#handle.facilitator.split({ ...item, protocol });
+      if (protocol) await this.#handle.facilitator.gather({ ...item, protocol });
     });
   }
 

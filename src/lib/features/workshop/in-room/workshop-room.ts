@@ -52,7 +52,7 @@ export interface WorkshopRoom {
   readonly own: OwnMember;
   readonly cipher: LessonCipher;
   readonly seating: LessonSeating;
-  readonly facilitator: Pick<Facilitator, 'setPresenter' | 'split' | 'callBack'>;
+  readonly facilitator: Pick<Facilitator, 'setPresenter' | 'gather' | 'split' | 'callBack'>;
   readonly hall: Pick<
     HallHost,
     'isHost' | 'guests' | 'mayVote' | 'show' | 'sendVotes' | 'followHands' | 'listen'

@@ -171,12 +171,24 @@ export class Facilitator {
     }));
   }
 
-  /** Splits the room into groups. If it is split already, the people stay in theirs. */
-  split({ protocol, instruction }: GroupPlan): Promise<void> {
+  /** Lets neighbours form groups until {@link split} starts the clusters. Clusters that run already go on. */
+  gather(plan: GroupPlan): Promise<void> {
+    return this.#planGroups(plan, {});
+  }
+
+  /** Starts a cluster in each group. People who have no group yet are drawn at random. */
+  split(plan: GroupPlan): Promise<void> {
+    return this.#planGroups(plan, { isGathering: false });
+  }
+
+  #planGroups(
+    { protocol, instruction }: GroupPlan,
+    phase: { readonly isGathering?: false },
+  ): Promise<void> {
     const id = randomBelowOf(this.#session.platform)(2 ** 32);
     const line = instructionLineOf(instruction);
     return this.#update(({ split }) => ({
-      split: { id, heals: 0, ...split, protocol, instruction: line },
+      split: { id, heals: 0, isGathering: true, ...split, ...phase, protocol, instruction: line },
     }));
   }
 

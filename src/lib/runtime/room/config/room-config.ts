@@ -136,7 +136,14 @@ const roomConfigEntries = {
   /** Whether the room is too large for a full mesh, so that watchers get their messages through relays. */
   relayed: v.boolean(),
   /** The split into breakout groups, or `null`. Only facilitators know who is in which group (lib/runtime/groups). */
-  split: v.nullable(v.strictObject({ ...groupSplitEntries, protocol: protocolNameSchema })),
+  split: v.nullable(
+    v.strictObject({
+      ...groupSplitEntries,
+      protocol: protocolNameSchema,
+      /** Whether people still choose their groups. No cluster runs meanwhile. */
+      isGathering: v.boolean(),
+    }),
+  ),
   moderation: moderationConfigSchema,
   /** The running roll call, which asks everybody for the code on the wall; `null` if there is none. */
   rollCall: v.nullable(rollCallOrderSchema),

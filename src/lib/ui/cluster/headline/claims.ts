@@ -4,7 +4,8 @@
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { type AnyOutline, protocolNamed } from '#protocols/registry.ts';
-import { liarsTolerated } from '#ui/cluster/lies/fault-budget.ts';
+import { findHarm, type Harm } from '#runtime/room/accountability/harm.ts';
+import { liarsTolerated } from '#runtime/room/accountability/tolerance.ts';
 import { isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
 import { isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
@@ -62,6 +63,9 @@ const hasWrongSpeed = ({ clock, disk }: SeatView): boolean =>
 /** Whether more replicas have lied in this epoch than the protocol tolerates. It then promises nothing any more. */
 export const hasTooManyLiars = (picture: ClaimBasis): boolean =>
   picture.seats.filter(wasEverUntrusted).length > liarsToleratedIn(picture);
+
+export const harmIn = (picture: ClusterPicture): Harm | null =>
+  findHarm(picture, { hasTooManyLiars: hasTooManyLiars(picture) });
 
 /** Whether `seat` is a voter that follows `leader` in its term, or is `leader` itself. */
 export function follows(seat: SeatView, leader: SeatView): boolean {

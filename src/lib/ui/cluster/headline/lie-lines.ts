@@ -8,7 +8,7 @@ import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts'
 import { explainFaultTolerance } from '#ui/cluster/model/explanations.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { hasTooManyLiars, liarsToleratedIn } from './claims.ts';
-import type { Harm } from './harm.ts';
+import type { Harm } from '#runtime/room/accountability/harm.ts';
 import type { HeadlineLine, HeadlineTopic } from './line.ts';
 import {
   absenceSentences,

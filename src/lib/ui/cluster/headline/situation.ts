@@ -1,5 +1,6 @@
 /** The input of a headline: one picture, its claims, and the changes since earlier pictures. */
 import { type AnyOutline, isBuiltIn, protocolNamed } from '#protocols/registry.ts';
+import type { Harm } from '#runtime/room/accountability/harm.ts';
 import type { LiarView } from '#ui/cluster/lies/forensics.ts';
 import { clusterCommitIndex, isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
@@ -9,8 +10,14 @@ import {
   type StageHistory,
   type StagePicture,
 } from '#ui/cluster/time/stage-history.ts';
-import { type ClusterClaims, claimsOf, follows, leadershipOf, wasEverUntrusted } from './claims.ts';
-import { type Harm, harmIn } from './harm.ts';
+import {
+  type ClusterClaims,
+  claimsOf,
+  follows,
+  harmIn,
+  leadershipOf,
+  wasEverUntrusted,
+} from './claims.ts';
 import { type Reach, reachOf } from './reach.ts';
 
 export type HeadlinePicture = Pick<

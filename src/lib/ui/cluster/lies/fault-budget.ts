@@ -1,6 +1,5 @@
 /** How many tolerated faults are left, given the declared faults and the replicas that are not reachable. */
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
-import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import type { FaultBudgetView } from './forensics.ts';
 import { type SeatView, isVotingNow, isAwaitingFirstReport } from '#ui/cluster/model/seat-view.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
@@ -13,19 +12,6 @@ export interface FaultBudgetUsage {
   /** More faults than the protocol tolerates: some of its guarantees no longer hold. */
   readonly isPast: boolean;
   readonly text: string;
-}
-
-/** The number of liars that a cluster of this size tolerates: the matching replies that a client needs, minus 1. */
-export function liarsTolerated(
-  {
-    protocol,
-    switches,
-  }: { readonly protocol: RoomProtocolName; readonly switches: readonly string[] },
-  voters: number,
-): number {
-  const { repliesNeeded, instances } = protocolNamed(protocol);
-  // In a protocol with a log, a switch may raise the number of replies, but it never changes f.
-  return repliesNeeded(voters, instances ? switches : []) - 1;
 }
 
 /**

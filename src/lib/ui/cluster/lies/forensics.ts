@@ -22,7 +22,7 @@ import {
   describeFaultDeclaration,
 } from '#ui/cluster/model/events/evidence-views.ts';
 import { type Behaviour, ownLieId } from '#protocols/shared/checking/behaviour.ts';
-import { liarsTolerated } from './fault-budget.ts';
+import { isDeclaredFaulty, liarsTolerated } from '#runtime/room/accountability/tolerance.ts';
 import { partitionSideWith } from '#ui/cluster/model/partition.ts';
 import {
   isLeading,
@@ -144,19 +144,6 @@ export interface ForensicsInput extends EvidenceContext {
   readonly mayLie: boolean;
 }
 
-/** Whether the epoch has a planted bug, students' files, or more declared faults than it tolerates. */
-export function isEpochUnsafe({ run, forensics }: ScreenSession): boolean {
-  if (!run) return false;
-  const { genesis, membership } = run;
-  const { voters } = membership;
-  const faulty = voters.filter((id) => isFaulty(forensics.declarationOf(id)));
-  const mayBeWrong = genesis.bug !== null || !isBuiltIn(genesis.protocol);
-  return mayBeWrong || faulty.length > liarsTolerated(genesis, voters.length);
-}
-
-const isFaulty = ({ behaviours, hasLied, lostWrites }: FaultDeclaration): boolean =>
-  behaviours.length > 0 || hasLied || lostWrites;
-
 export function forensicsOf(input: ForensicsInput): ForensicsView {
   return {
     budget: budgetOf(input),
@@ -235,7 +222,7 @@ function liarOf(input: ForensicsInput): LiarView | null {
     })),
     n: voters.length,
     f: liarsTolerated(genesis, input.voters.length),
-    otherLiars: others.filter(({ id }) => isFaulty(declarationOf(id))).length,
+    otherLiars: others.filter(({ id }) => isDeclaredFaulty(declarationOf(id))).length,
   };
 }
 

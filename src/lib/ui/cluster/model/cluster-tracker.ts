@@ -12,7 +12,7 @@ import type { WireTraceEvent } from '#runtime/host/trace-wire.ts';
 import type { LeaderRequestStatus } from './events/leader-request-status.ts';
 import type { ConsistentCut, ReceivedUpdate, SeatUpdate } from './events/causal-order.ts';
 import { InFlightMessages } from './in-flight-messages.ts';
-import { ForkDetector } from './fork-detector.ts';
+import { ForkDetector } from '#runtime/room/accountability/fork-detector.ts';
 import {
   SpaceTimeChart,
   type IsNotableStep,

@@ -13,7 +13,7 @@ import type { TabLagReport } from '#runtime/room/messages.ts';
 import { type ClaimSource, trustedClaimSource } from '#runtime/room/corroboration.ts';
 import type { Membership } from '#runtime/room/membership.ts';
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
-import type { ReportedFork } from './fork-detector.ts';
+import type { ReportedFork } from '#runtime/room/accountability/fork-detector.ts';
 import type { SilentPeriod } from './seat-tracker.ts';
 import type { SeatSlowness } from './slowness.ts';
 

@@ -4,13 +4,15 @@ import type { GroupPlan } from '#runtime/room/config/facilitator.ts';
 import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 
 export interface GroupActions {
-  /** Splits the room into groups, at any time. */
+  /** Lets neighbours form groups, at any time. */
+  gather(plan: GroupPlan): Promise<void>;
+  /** Starts the clusters, and draws the people who have no group. */
   split(plan: GroupPlan): Promise<void>;
   /** Shows one line on the phones of all groups. */
   instructGroups(instruction: string): Promise<void>;
   /** All groups start again with this protocol and an empty store. */
   setGroupProtocol(protocol: RoomProtocolName): Promise<void>;
-  /** Ends all faults in all groups, also crashes and lies. */
+  /** Ends all faults in all groups, also crashes and lies. A group that stays broken is formed anew. */
   healGroups(): Promise<void>;
   /** Gives the group with this number another first member, and an empty store. */
   formGroupAnew(number: number): void;
@@ -19,6 +21,7 @@ export interface GroupActions {
 }
 
 export const groupActionsOf = ({ facilitator, coordinator }: JoinedRoom): GroupActions => ({
+  gather: (plan) => facilitator.gather(plan),
   split: (plan) => facilitator.split(plan),
   instructGroups: (instruction) => facilitator.instructGroups(instruction),
   setGroupProtocol: (protocol) => facilitator.setGroupProtocol(protocol),

@@ -25,7 +25,7 @@ import {
   provenLie,
   reportedLie,
 } from '#ui/cluster/lies/drawn-lie.ts';
-import type { ReportedFork } from '#ui/cluster/model/fork-detector.ts';
+import type { ReportedFork } from '#runtime/room/accountability/fork-detector.ts';
 import type { StoreView } from '#ui/cluster/model/store-view.ts';
 import type { ProposalReports } from '#ui/cluster/model/events/proposal-index.ts';
 import { ObjectInterner } from '#ui/cluster/time/object-interner.ts';

@@ -1,29 +1,28 @@
 <script lang="ts">
   import type { GroupState } from '#runtime/groups/follower.ts';
+  import type { GroupChoice } from '#runtime/groups/messages.ts';
   import Note from '#ui/base/kit/Note.svelte';
   import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { describeGroupRequest } from './place-text.ts';
+  import GroupChoiceForm from './GroupChoiceForm.svelte';
 
   /** The banner on a group member's phone: the group's number, the instruction, and a button to change groups. */
   interface Props {
     readonly groups: GroupState;
-    readonly onChoose: (number: number) => void;
+    readonly onChoose: (choice: GroupChoice) => void;
   }
   const { groups, onChoose }: Props = $props();
-  const { instruction } = $derived(groups);
+  const isGathering = $derived(groups.waitsFor === 'start');
+  const instruction = $derived(isGathering ? '' : groups.instruction);
   const number = $derived(groups.place?.number);
-  const id = $props.id();
   let isOpen = $state(false);
-  let typed = $state<number | null>(null);
   $effect(() => {
     if (number !== undefined) isOpen = false;
   });
 
-  function onsubmit(event: SubmitEvent) {
-    event.preventDefault();
-    if (typed !== null) onChoose(typed);
-    if (typed === number) isOpen = false;
+  function choose(choice: GroupChoice) {
+    onChoose(choice);
+    if (choice === number) isOpen = false;
   }
 </script>
 
@@ -39,30 +38,27 @@
       <Text value={instruction} />
     </p>
   </div>
-  {#if number !== undefined && !groups.isCoordinatorHere}
+  {#if number !== undefined && !isGathering && !groups.isCoordinatorHere}
     <Note
       text="No news of the facilitator. Your group can go on."
       label="The facilitator"
       icon="warning"
       tone="unknown"
     />
+  {:else if groups.isFormedAnew && !groups.place?.isBroken}
+    <Note
+      text="Your group starts again, with an empty store."
+      label="Your group is formed anew"
+      icon="restart"
+      tone="ok"
+    />
   {/if}
 </section>
 
 {#if isOpen}
   <Sheet title="Change group" onClose={() => (isOpen = false)}>
-    <p>
-      To join your neighbours, type the number on their screens. Your replica then leaves this
-      cluster.
-    </p>
-    <form class="with-button" {onsubmit}>
-      <label for={id}>Number of the group</label>
-      <input {id} type="number" inputmode="numeric" required bind:value={typed} />
-      <button class="primary" type="submit">Join this group</button>
-      <p class:tone-fail={groups.request?.refusal} role="status">
-        <Text value={describeGroupRequest(groups)} />
-      </p>
-    </form>
+    <p>To join your neighbours, type the number on their screens. You then leave this group.</p>
+    <GroupChoiceForm {groups} onChoose={choose} />
   </Sheet>
 {/if}
 

@@ -1,16 +1,16 @@
 <script lang="ts">
   import { roomFamilies, protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
-  import type { GroupPlan } from '#runtime/room/config/facilitator.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import ProtocolPicker from '#ui/panels/epoch/ProtocolPicker.svelte';
   import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
   import InstructionField from './InstructionField.svelte';
+  import type { RoomSplitView } from './room-split-view.ts';
 
   /** The facilitator's buttons that affect all groups. Both the wall and the remote control show them. */
   interface Props {
-    readonly plan: GroupPlan;
+    readonly plan: NonNullable<RoomSplitView['plan']>;
     readonly allowsLies: boolean;
     readonly actions: FacilitatorActions;
     readonly quiet?: boolean;
@@ -40,14 +40,21 @@
 >
   <Icon name="letter" />Instruction…
 </button>
-<button
-  class:quiet
-  type="button"
-  title="Heals all links, restarts crashed replicas, and ends lies"
-  onclick={actions.healGroups}
->
-  <Icon name="heal" />Heal all groups
-</button>
+{#if plan.isGathering}
+  <!-- svelte-ignore a11y_autofocus (it follows the sheet's button, which had the focus and is gone) -->
+  <button class="primary" type="button" autofocus onclick={() => actions.split(plan)}>
+    <Icon name="play" />Start the clusters
+  </button>
+{:else}
+  <button
+    class:quiet
+    type="button"
+    title="Ends all faults and lies. A broken group starts again, with an empty store"
+    onclick={actions.healGroups}
+  >
+    <Icon name="heal" />Heal all groups
+  </button>
+{/if}
 <button class:quiet type="button" aria-haspopup="dialog" onclick={() => (protocol = plan.protocol)}>
   <Icon name="epoch" />Protocol…
 </button>

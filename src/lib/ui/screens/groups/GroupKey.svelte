@@ -5,7 +5,7 @@
   import GroupSeatSign from './GroupSeatSign.svelte';
   import GroupStateSign from './GroupStateSign.svelte';
 
-  /** The legend for the symbols on the groups' small rings. */
+  /** The legend for the symbols on the groups' small rings. A broken group has the symbol of its victim. */
   const { verb }: { readonly verb: GroupBoard['verb'] } = $props();
   const seats: Readonly<Record<string, Partial<GroupSeatPicture>>> = {
     leads: {},
@@ -14,6 +14,8 @@
     'cut off': { condition: 'cut off' },
     lying: { liar: 'lies' },
     convicted: { liar: 'convicted' },
+    forked: { condition: 'forked' },
+    stopped: { condition: 'stopped' },
     bot: { name: null },
   };
   const states = ['commits', 'no quorum', 'stalled', 'starting', 'silent'] as const;
@@ -46,7 +48,7 @@
     display: grid;
     grid-template-columns: 1.7em auto;
     align-items: center;
-    line-height: 1.65;
+    line-height: 1.45;
   }
 
   /* Leaves space for the crown above the leader's symbol. */

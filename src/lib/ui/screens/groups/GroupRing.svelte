@@ -53,6 +53,12 @@
     border-color: var(--fail);
   }
 
+  [data-state='forked'],
+  [data-state='stopped'] {
+    --ground: var(--fail-wash);
+    border: 3px solid var(--fail);
+  }
+
   [data-state='stalled'] {
     --ground: var(--unknown-wash);
     border-color: var(--unknown);

@@ -14,6 +14,7 @@
   const { seat, isLeader }: Props = $props();
   const { name, condition, liar } = $derived(seat);
   const isDown = $derived(condition === 'crashed' || condition === 'paused');
+  const isHarmed = $derived(condition === 'forked' || condition === 'stopped');
   const symbol = $derived(
     condition === 'crashed' || condition === 'paused' || condition === 'starting'
       ? condition
@@ -23,12 +24,20 @@
 
 <ReplicaSign
   radius="1em"
-  fill="var(--term-0)"
+  fill={isHarmed ? 'var(--fail)' : 'var(--term-0)'}
   role={isLeader ? 'leader' : undefined}
   state={isDown ? 'down' : condition === 'unknown' ? 'unknown' : undefined}
   liar={liar === 'lies' ? 'declared' : liar}
   alarm={condition === 'cut off' ? 'cut' : undefined}
   {symbol}
 >
-  {#if name === null && !symbol}<Icon name="bot" size="1.2em" />{/if}
+  {#if isHarmed}<span class="row">
+      <Icon name={condition === 'forked' ? 'branch' : 'broken'} size="1.5em" />
+    </span>{:else if name === null && !symbol}<Icon name="bot" size="1.2em" />{/if}
 </ReplicaSign>
+
+<style>
+  span {
+    color: var(--surface);
+  }
+</style>

@@ -3,6 +3,9 @@
 
   const looks = {
     commits: { icon: 'check', tone: 'tone-ok' },
+    gathering: { icon: 'groups', tone: 'soft' },
+    forked: { icon: 'branch', tone: 'tone-fail' },
+    stopped: { icon: 'broken', tone: 'tone-fail' },
     'no quorum': { icon: 'warning', tone: 'tone-fail' },
     stalled: { icon: 'clock', tone: 'tone-unknown' },
     starting: { icon: 'restart', tone: 'soft' },

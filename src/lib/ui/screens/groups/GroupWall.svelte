@@ -7,9 +7,10 @@
   import Text from '#ui/base/translation/Text.svelte';
   import SlideLayout from '#ui/cluster/stage/SlideLayout.svelte';
   import RoomCode from '#ui/screens/lobby/RoomCode.svelte';
-  import { boardScreensText, describeGroupBoard } from './board-text.ts';
+  import { boardScreensText, describeGroupBoard, gatheringText } from './board-text.ts';
   import GroupGrid from './GroupGrid.svelte';
   import GroupKey from './GroupKey.svelte';
+  import GroupResults from './GroupResults.svelte';
 
   /** The wall of a room that is split into groups. It must not import protocol code, because hall screens load it. */
   interface Props {
@@ -23,14 +24,19 @@
     readonly orders?: Snippet<[number: number]> | undefined;
   }
   const { groups, code, url, notes, foot, orders }: Props = $props();
-  const { board, instruction } = $derived(groups);
+  const { board } = $derived(groups);
+  const results = $derived(board?.results ?? []);
+  const instruction = $derived(board?.isGathering ? gatheringText : groups.instruction);
   const large = new MediaQuery(media['not-phone']);
 </script>
 
 <SlideLayout isWall {notes} {foot}>
   <div class="groups">
     <div class="head">
-      <h1 class="number"><Text value={describeGroupBoard(groups)} /></h1>
+      <GroupResults {results} />
+      <h1 class="number" class:second={results.length > 0}>
+        <Text value={describeGroupBoard(groups)} />
+      </h1>
       {#if instruction}<p class="instruction dark" dir="auto"><Text value={instruction} /></p>{/if}
     </div>
     {#if board}
@@ -44,7 +50,7 @@
         <p class="small soft">Scan to join</p>
         <p class="code"><RoomCode {code} /></p>
       </div>
-      {#if board}
+      {#if board && !board.isGathering}
         <div class="stack tight">
           <h2 class="small" translate="no">{board.protocol}</h2>
           <GroupKey verb={board.verb} />
@@ -70,6 +76,10 @@
     align-content: center;
     min-height: 2.4em;
     font-size: 1.35em;
+  }
+
+  h1.second {
+    font-size: 1em;
   }
 
   .instruction {

@@ -17,16 +17,22 @@
   interface Props {
     readonly header: RoomHeader;
     readonly split: RoomSplitView;
-    readonly onSplit: GroupActions['split'];
+    readonly onGather: GroupActions['gather'];
     readonly onClose: () => void;
   }
-  const { header, split, onSplit, onClose }: Props = $props();
+  const { header, split, onGather, onClose }: Props = $props();
   let protocol = $state(untrack(() => header.protocol));
   let instruction = $state('');
 
+  const preview = $derived(
+    split.hadGroups
+      ? 'People keep the groups that they had. They can change them.'
+      : describeGroupSizes(split.people, protocol),
+  );
+
   function onsubmit(event: SubmitEvent) {
     event.preventDefault();
-    void onSplit({ protocol, instruction });
+    void onGather({ protocol, instruction });
     onClose();
   }
 </script>
@@ -34,8 +40,8 @@
 <Sheet title="Split into groups" {onClose}>
   <form class="stack loose" {onsubmit}>
     <p class="soft">
-      Each guest runs a replica in a small, random group. This room waits until you bring everybody
-      back.
+      Neighbours form groups on their phones. Then you start the clusters, and the rest are drawn at
+      random. This room waits until you bring everybody back.
     </p>
     <ProtocolPicker
       families={roomFamilies}
@@ -45,11 +51,11 @@
     <InstructionField bind:value={instruction} {protocol} allowsLies={header.lies} />
     <div class="go stack">
       <p class="number" class:tone-unknown={split.disabledBecause} role="status">
-        <Text value={split.disabledBecause ?? describeGroupSizes(split.people, protocol)} />
+        <Text value={split.disabledBecause ?? preview} />
       </p>
       <!-- svelte-ignore a11y_autofocus (a dialog takes the focus in any case) -->
       <button class="primary" type="submit" autofocus disabled={split.disabledBecause !== null}>
-        Start the groups
+        Form the groups
       </button>
     </div>
   </form>

@@ -5,6 +5,7 @@ import {
   groupLimits,
   type GroupBoard,
   type GroupPicture,
+  type GroupResult,
   type GroupSeatPicture,
 } from '#runtime/groups/messages.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
@@ -16,6 +17,9 @@ type Forms = readonly [singular: string, plural: string];
 const formFor = (count: number, forms: Forms): string => forms[count === 1 ? 0 : 1];
 
 const predicatesOf = (verb: Verb): Record<ClusterState, Forms> => ({
+  gathering: ['is gathering', 'are gathering'],
+  forked: ['has forked', 'have forked'],
+  stopped: ['has a stopped replica', 'have a stopped replica'],
   commits: [`${verb}s`, verb],
   'no quorum': ['has lost its quorum', 'have lost their quorum'],
   stalled: ['is stalled', 'are stalled'],
@@ -39,6 +43,7 @@ export function describeGroupBoard({
     return 'No news of the groups: this screen does not reach the facilitator.';
   if (!board) return 'Waiting for news of the groups…';
   const { groups, verb, unplaced } = board;
+  if (board.isGathering) return describeGathering(board);
   if (groups.length === 0) return 'Nobody is in a group yet.';
   const predicates = predicatesOf(verb);
   const countOf = (wanted: ClusterState) => groups.filter(({ state }) => state === wanted).length;
@@ -46,11 +51,46 @@ export function describeGroupBoard({
   const form = formFor(groups.length === 1 ? 1 : working, predicates.commits);
   return [
     `${working} of ${pluralize(groups.length, 'cluster')} ${form}.`,
-    ...(['no quorum', 'stalled', 'starting', 'silent'] as const).flatMap((state) =>
-      counted(countOf(state), predicates[state]),
+    ...(['forked', 'stopped', 'no quorum', 'stalled', 'starting', 'silent'] as const).flatMap(
+      (state) => counted(countOf(state), predicates[state]),
     ),
     ...counted(unplaced, ['person finds all groups full', 'people find all groups full']),
   ].join(' ');
+}
+
+function describeGathering({ groups, unplaced }: GroupBoard): string {
+  const placed = groups
+    .flatMap(({ seats }) => seats)
+    .filter(({ condition }) => condition !== 'unknown').length;
+  const who = `${placed} ${formFor(placed, ['person is', 'people are'])}`;
+  return [
+    placed === 0 ? 'Nobody is in a group yet.' : `${who} in ${pluralize(groups.length, 'group')}.`,
+    ...counted(unplaced, ['person is still choosing', 'people are still choosing']),
+  ].join(' ');
+}
+
+export const gatheringText =
+  'Form a group of four or five neighbours. One presses “New group”, and the others type its number.';
+
+/** The sentences of a result, the main one first: `PBFT: a lie broke none of 20 clusters.`, `20 liars are convicted.` */
+export function describeGroupResult(result: GroupResult): readonly [string, ...string[]] {
+  const { protocol, clusters, withLiar, broken, beyondTolerance: beyond } = result;
+  const convicted = counted(result.convicted, ['liar is convicted', 'liars are convicted']);
+  const outcome =
+    beyond.clusters === 1
+      ? `it ${beyond.broken > 0 ? 'broke' : 'held'}`
+      : `${beyond.broken || 'none'} of them broke`;
+  const excess = `had more liars than ${protocol} tolerates, and ${outcome}`;
+  if (withLiar === 0) {
+    if (beyond.clusters === 0) return [`${protocol}: nobody has lied yet.`];
+    return [`${pluralize(beyond.clusters, 'cluster')} ${excess}.`, ...convicted];
+  }
+  return [
+    `${protocol}: a lie broke ${broken === 0 && clusters > 1 ? 'none' : broken} of ${pluralize(clusters, 'cluster')}.`,
+    ...convicted,
+    ...counted(clusters - withLiar, ['cluster had no liar', 'clusters had no liar']),
+    ...counted(beyond.clusters, [`other cluster ${excess}`, `other clusters ${excess}`]),
+  ];
 }
 
 export const boardScreensText = `Only the facilitators and the first ${groupLimits.screensMax} other screens get the picture of the groups.`;
@@ -65,6 +105,8 @@ const seatPredicates: Readonly<Record<string, Forms>> = {
   crashed: ['has crashed', 'have crashed'],
   paused: ['is paused', 'are paused'],
   'cut off': ['is cut off', 'are cut off'],
+  forked: ['disagrees with the others', 'disagree with the others'],
+  stopped: ['has stopped voting', 'have stopped voting'],
   lies: ['is lying', 'are lying'],
   convicted: ['is convicted', 'are convicted'],
   starting: ['is starting', 'are starting'],
@@ -81,12 +123,14 @@ export function describeGroupPicture(
   const title = `Group ${number} ${predicate}.`;
   if (state === 'silent') return title;
   const names = groupSeatNames(seats);
+  if (state === 'gathering') return `Group ${number} has ${joinNames(names)}.`;
   const about = (applies: (seat: number) => boolean, forms: Forms): string[] => {
     const who = names.filter((_, seat) => applies(seat));
     return who.length === 0 ? [] : [`${joinNames(who)} ${formFor(who.length, forms)}.`];
   };
   return [
     title,
+    ...(state === 'forked' ? ['Its replicas have committed different histories.'] : []),
     ...about((seat) => seat === leader, ['leads', 'lead']),
     ...Object.entries(seatPredicates).flatMap(([fact, forms]) =>
       about((seat) => seats[seat]?.condition === fact || seats[seat]?.liar === fact, forms),

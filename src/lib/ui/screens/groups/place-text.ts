@@ -6,29 +6,39 @@ import { groupLimits } from '#runtime/groups/messages.ts';
 export function describeGroupWait(
   {
     place,
-    isAnswered,
+    waitsFor,
     isCoordinatorHere,
-  }: Pick<GroupState, 'place' | 'isAnswered' | 'isCoordinatorHere'>,
+  }: Pick<GroupState, 'place' | 'waitsFor' | 'isCoordinatorHere'>,
   code: 'loading' | 'loaded',
 ): string {
+  if (waitsFor === 'start' && isCoordinatorHere) {
+    return place
+      ? 'Tell your neighbours this number. The facilitator starts the clusters.'
+      : 'One of you opens a new group, and the others type its number. If you just wait, you get a random group.';
+  }
+  if (waitsFor === 'start')
+    return 'Your device does not reach the facilitator, who starts the clusters.';
   if (place && code === 'loading')
     return 'Your device loads the code of its replica. If that takes more than a minute, reload this page.';
   if (place)
     return 'Your device connects to the others of your group. The cluster starts by itself.';
   if (!isCoordinatorHere)
     return 'Your device does not reach the facilitator. You get a group when it does.';
-  if (!isAnswered) return 'You get a group in a moment.';
+  if (waitsFor === null) return 'Waiting for news of the groups…';
   return 'All groups are full. Follow on a neighbour’s device: you get a place when one is free.';
 }
 
-/** The status of the user's *Change group* request; empty if there is no request. */
+/** The status of the user's request for a group; empty if there is no request. */
 export function describeGroupRequest({
   request,
   isCoordinatorHere,
 }: Pick<GroupState, 'request' | 'isCoordinatorHere'>): string {
   if (!request) return '';
   const { number, refusal } = request;
+  const wanted = number === 'new' ? 'a new group' : `group ${number}`;
   switch (refusal) {
+    case 'no new group':
+      return 'No more groups can be opened. Type the number of a group near you.';
     case 'no such group':
       return `There is no group ${number}.`;
     case 'full':
@@ -37,7 +47,7 @@ export function describeGroupRequest({
       return `You have changed groups ${groupLimits.movesMax} times, so you stay in this one.`;
     case null:
       return isCoordinatorHere
-        ? `Asking for group ${number}…`
-        : `Your device asks for group ${number} when it reaches the facilitator again.`;
+        ? `Asking for ${wanted}…`
+        : `Your device asks for ${wanted} when it reaches the facilitator again.`;
   }
 }

@@ -6,7 +6,7 @@ import { pluralize } from '#ui/base/kit/text/amounts.ts';
 
 /** Previews a split: `14 people make 4 groups of 3 or 4. Bots fill each group up to 4 replicas.` */
 export function describeGroupSizes(people: number, protocol: RoomProtocolName): string {
-  if (people === 0) return 'No guest is here yet. People who come later get a group at once.';
+  if (people === 0) return 'No guest is here yet. People who come later get a group too.';
   const { groupsMax, seatsMax } = groupLimits;
   const sizes = groupSizes(people, protocol);
   const least = Math.min(...sizes);

@@ -9,7 +9,7 @@ import {
   seatStaleMs,
   visibleTimerOf,
 } from '#ui/cluster/model/seat-tracker.ts';
-import type { ReportedFork } from '#ui/cluster/model/fork-detector.ts';
+import type { ReportedFork } from '#runtime/room/accountability/fork-detector.ts';
 import { seatSlownessOf } from '#ui/cluster/model/slowness.ts';
 import { describeBotHost } from '#ui/cluster/model/members.ts';
 import {

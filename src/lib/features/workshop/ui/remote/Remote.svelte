@@ -172,7 +172,12 @@
         </button>
       </div>
       {#if groups}
-        <button class="primary back" type="button" onclick={facilitatorActions.callBack}>
+        <button
+          class="back"
+          class:primary={!split.plan?.isGathering}
+          type="button"
+          onclick={facilitatorActions.callBack}
+        >
           Bring everybody back
         </button>
       {:else if status && status.nextRefusal !== 'unchosen'}<PresenterButtons

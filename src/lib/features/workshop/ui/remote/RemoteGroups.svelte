@@ -6,6 +6,7 @@
   import GroupControls from '#ui/screens/groups/GroupControls.svelte';
   import GroupGrid from '#ui/screens/groups/GroupGrid.svelte';
   import GroupMembers from '#ui/screens/groups/GroupMembers.svelte';
+  import GroupResults from '#ui/screens/groups/GroupResults.svelte';
   import type { RoomSplitView } from '#ui/screens/groups/room-split-view.ts';
 
   /** Shows the breakout groups on the lecturer's remote. The controls come first, since the list of groups may be long. */
@@ -23,8 +24,11 @@
 {#if split.plan}<div class="stack tight">
     <GroupControls plan={split.plan} {allowsLies} {actions} />
   </div>{/if}
-<p class="small soft">Healing also ends crashes and lies.</p>
+{#if !split.plan?.isGathering}<p class="small soft">
+    Healing ends crashes and lies. A broken group starts again, with an empty store.
+  </p>{/if}
 {#if groups.board}
+  <GroupResults results={groups.board.results} />
   <GroupGrid board={groups.board}>
     {#snippet orders(number)}<GroupMembers {number} {split} {actions} />{/snippet}
   </GroupGrid>

@@ -16,7 +16,11 @@ import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
 import type { ConsistentCut } from './causal-order.ts';
 import { describeFaultDeclaration } from './evidence-views.ts';
-import { describeForkPosition, isForkOfLogs, type ReportedFork } from '../fork-detector.ts';
+import {
+  describeForkPosition,
+  isForkOfLogs,
+  type ReportedFork,
+} from '#runtime/room/accountability/fork-detector.ts';
 import type { ReplicaCondition } from '../seat-view.ts';
 import type { SeatTracker } from '../seat-tracker.ts';
 import { CommitLogger } from './commit-logger.ts';

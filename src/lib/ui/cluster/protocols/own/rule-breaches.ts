@@ -4,7 +4,7 @@
  */
 import { type RuleBreach, findingsIn } from '#protocols/own/room-outline.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
-import { describeForkPosition } from '#ui/cluster/model/fork-detector.ts';
+import { describeForkPosition } from '#runtime/room/accountability/fork-detector.ts';
 import { isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
 
 interface BreachFacts extends Pick<RuleBreach, 'term' | 'index'> {

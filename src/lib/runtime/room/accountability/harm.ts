@@ -1,11 +1,21 @@
 /** Detects harm: a safety violation in a cluster. The result always names the replicas that report it. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { EntrySummary } from '#protocols/shared/contract/display/summary.ts';
+import type { EntrySummary, ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import { protocolNamed } from '#protocols/registry.ts';
-import { describeForkPosition, isForkOfLogs } from '#ui/cluster/model/fork-detector.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
-import { type ClusterPicture, hasTooManyLiars } from './claims.ts';
+import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
+import { describeForkPosition, isForkOfLogs, type ReportedFork } from './fork-detector.ts';
+
+interface ReportedSeat {
+  readonly id: ReplicaId;
+  readonly summary: ReplicaSummary | null;
+  readonly fork: ReportedFork | null;
+}
+
+/** What the replicas of a cluster have reported. The picture of a screen has this shape. */
+interface ReportedCluster {
+  readonly header: { readonly protocol: RoomProtocolName };
+  readonly seats: readonly ReportedSeat[];
+}
 
 export interface Disagreement {
   readonly type: 'disagreement';
@@ -31,7 +41,10 @@ export type Harm =
  * Finds a safety violation in `picture`. Any replica can report a false log (T4), so differing logs and stopped
  * replicas count only if the cluster has more liars than it tolerates.
  */
-export function harmIn(picture: ClusterPicture): Harm | null {
+export function findHarm(
+  picture: ReportedCluster,
+  { hasTooManyLiars }: { readonly hasTooManyLiars: boolean },
+): Harm | null {
   const { seats, header } = picture;
   const fork = seats.find((seat) => seat.fork)?.fork;
   if (fork) {
@@ -44,7 +57,7 @@ export function harmIn(picture: ClusterPicture): Harm | null {
     const of = isForkOfLogs(fork) ? 'logs' : 'copies';
     if (one && other) return { type: 'disagreement', of, place, index, reporters: [one, other] };
   }
-  if (!hasTooManyLiars(picture)) return null;
+  if (!hasTooManyLiars) return null;
   const stopped = seats.find(({ summary }) => summary?.assumptionBroken);
   return (
     disagreementsIn(picture)[0] ?? (stopped ? { type: 'stop', reporters: [stopped.id] } : null)
@@ -54,9 +67,9 @@ export function harmIn(picture: ClusterPicture): Harm | null {
 type EntryDisagreement = Disagreement & { readonly index: number };
 
 /** Finds the log indexes at which two replicas report different committed entries. */
-export function disagreementsIn({ seats, header }: ClusterPicture): readonly EntryDisagreement[] {
+export function disagreementsIn({ seats, header }: ReportedCluster): readonly EntryDisagreement[] {
   const found: EntryDisagreement[] = [];
-  const seen = new Map<number, { readonly seat: SeatView; readonly entry: EntrySummary }>();
+  const seen = new Map<number, { readonly seat: ReportedSeat; readonly entry: EntrySummary }>();
   for (const seat of seats) {
     const { log = [], commitIndex = 0, snapshotIndex = 0 } = seat.summary ?? {};
     for (const entry of log) {

@@ -7,7 +7,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { commandHashIn, type ExecutedDigest } from '#runtime/host/executed-digests.ts';
-import { isCorroborated, type ClaimSource } from '#runtime/room/corroboration.ts';
+import { isCorroborated, type ClaimSource } from '../corroboration.ts';
 
 /** The quota of positions remembered for each seat. A flood of digests evicts only those of its sender. */
 export const digestsPerSeatMax = 512;

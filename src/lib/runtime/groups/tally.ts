@@ -1,0 +1,42 @@
+/** Counts what lies have done to the groups under one protocol. Pure. */
+import * as v from 'valibot';
+import { textSchema } from '#protocols/shared/contract/display/summary.ts';
+import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
+import { groupLimits, type GroupResult } from './messages.ts';
+
+/** What has ever happened in one group. */
+export const groupTallySchema = v.strictObject({
+  hadLiar: v.boolean(),
+  /** Whether a cluster that tolerates liars had too many. */
+  wasBeyondTolerance: v.boolean(),
+  /** Whether a cluster with a liar forked, or had a stopped replica. */
+  wasBroken: v.boolean(),
+  /** The ids of the convicted people, and a label for each convicted bot. */
+  convicted: v.pipe(v.array(textSchema(64)), v.maxLength(groupLimits.seatsMax)),
+});
+export type GroupTally = v.InferOutput<typeof groupTallySchema>;
+
+export const mergeTallies = (a: GroupTally, b: GroupTally): GroupTally => ({
+  hadLiar: a.hadLiar || b.hadLiar,
+  wasBeyondTolerance: a.wasBeyondTolerance || b.wasBeyondTolerance,
+  wasBroken: a.wasBroken || b.wasBroken,
+  convicted: [...new Set([...a.convicted, ...b.convicted])].slice(0, groupLimits.seatsMax),
+});
+
+export function groupResultOf(
+  protocol: RoomProtocolName,
+  tallies: readonly GroupTally[],
+): GroupResult {
+  const beyond = tallies.filter(({ wasBeyondTolerance }) => wasBeyondTolerance);
+  const others = tallies.filter((tally) => !beyond.includes(tally));
+  const brokenAmong = (some: readonly GroupTally[]) =>
+    some.filter(({ wasBroken }) => wasBroken).length;
+  return {
+    protocol: protocolNamed(protocol).title,
+    clusters: others.length,
+    withLiar: others.filter(({ hadLiar }) => hadLiar).length,
+    broken: brokenAmong(others),
+    beyondTolerance: { clusters: beyond.length, broken: brokenAmong(beyond) },
+    convicted: new Set(tallies.flatMap(({ convicted }) => convicted)).size,
+  };
+}

@@ -1,0 +1,37 @@
+/** Remembers what the cores have committed, to know of a fork without any trace, report or code of a screen. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { canonicalJson } from '#protocols/shared/kit/encoding/canonical.ts';
+import { sampleMenu } from '#runtime/controls/sample-commands.ts';
+import type { InspectedReplica } from '#runtime/tab/replica/replica-process.ts';
+
+/** A replica, and what it had at one position. */
+type Version = readonly [MemberId, string];
+
+export class CoreHistories {
+  /** By cluster and position. */
+  readonly #versions = new Map<string, Map<string, Version[]>>();
+
+  add({ id, cluster, summary, executedAt, read }: InspectedReplica): void {
+    const positions = this.#versions.get(cluster) ?? new Map<string, Version[]>();
+    this.#versions.set(cluster, positions);
+    const note = (position: string, text: string): void => {
+      const known = positions.get(position) ?? [];
+      if (!known.some(([who, its]) => who === id && its === text))
+        positions.set(position, [...known, [id, text]]);
+    };
+    for (const { index, batch } of summary.log) {
+      const isCommitted = index > summary.snapshotIndex && index <= summary.commitIndex;
+      if (isCommitted && batch.label === undefined)
+        note(`entry ${index}`, canonicalJson(batch.command ?? null));
+    }
+    if (executedAt > 0) note(`store ${executedAt}`, sampleMenu.map(({ key }) => read(key)).join());
+  }
+
+  /** Whether two versions of one position exist. With `among`, only these replicas count. */
+  hasForked(cluster: string, among?: readonly MemberId[]): boolean {
+    return [...(this.#versions.get(cluster)?.values() ?? [])].some((versions) => {
+      const counted = versions.filter(([id]) => among?.includes(id) ?? true);
+      return new Set(counted.map(([, text]) => text)).size > 1;
+    });
+  }
+}

@@ -9,7 +9,6 @@ import { descriptionText } from '#runtime/tab/message-description.ts';
 import type { LieReportMessage, NumberedLie, OwnLieReport } from '#runtime/tab/worker-messages.ts';
 import type { ProvedFork } from '#runtime/room/accountability/evidence-archive.ts';
 import type { FaultDeclaration } from '#runtime/room/messages.ts';
-import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import type { ProposalReports } from '#ui/cluster/model/events/proposal-index.ts';

@@ -28,7 +28,7 @@
   }
 
   li {
-    padding: 0.35em 0.7em;
+    padding: 0.35em 0.5em;
     line-height: 1.25;
     border-radius: var(--radius-l);
   }
@@ -38,10 +38,11 @@
   }
 
   b {
-    font-size: 1.35em;
+    font-size: 1.1em;
   }
 
   p {
     color: var(--ink);
+    font-size: max(var(--t-s), 0.85em);
   }
 </style>

@@ -79,7 +79,8 @@
   }
 
   h1.second {
-    font-size: 1em;
+    margin-top: 0.3em;
+    font-size: max(var(--t-s), 0.85em);
   }
 
   .instruction {

@@ -11,12 +11,12 @@
   }
   let { value = $bindable(), protocol, allowsLies }: Props = $props();
   const id = $props.id();
-  const { terms, signed } = $derived(protocolNamed(protocol));
+  const { terms } = $derived(protocolNamed(protocol));
   const suggestions = $derived([
     terms.roles.leader === terms.roles.follower
       ? 'Crash one replica'
       : `Crash your ${terms.roles.leader}`,
-    signed && allowsLies ? 'Let one replica lie' : 'Cut one replica off',
+    allowsLies ? 'Let one replica lie' : 'Cut one replica off',
     'How many crashes stop you?',
   ]);
 </script>

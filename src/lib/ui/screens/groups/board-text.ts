@@ -70,7 +70,7 @@ function describeGathering({ groups, unplaced }: GroupBoard): string {
 }
 
 export const gatheringText =
-  'Form a group of four or five neighbours. One presses “New group”, and the others type its number.';
+  'No group yet? Find three or four neighbours. One presses “New group”, and the others type its number.';
 
 /** The sentences of a result, the main one first: `PBFT: a lie broke none of 20 clusters.`, `20 liars are convicted.` */
 export function describeGroupResult(result: GroupResult): readonly [string, ...string[]] {

@@ -303,6 +303,11 @@ export function* fuzzStepsOfSeed(
     for (let left = random.between(0, 3); left > 0; left--) yield stepOf(random.pick(bag));
     while ((yield stepOf('split')) === false) yield stepOf(random.pick(bag));
     if (script) yield stepOf('keys forge statuses');
+    else if (random.chance(600)) {
+      // The lecturer waits until the clusters run, and asks for a lie. Other acts seldom leave a lie the time to act.
+      yield stepOf('read the board');
+      for (let tries = 5; tries > 0; tries--) if ((yield stepOf('lie in a group')) !== false) break;
+    }
     const often = groupActionNames.flatMap((name) => [name, name, name]);
     bag.push(...weighted(often).filter(isAllowed), ...asTheme(actsBesideGroups).filter(isAllowed));
   }

@@ -1,10 +1,11 @@
 /** Neighbours form groups and lie in them. The wall counts what the cores have done, and one press heals all. */
-import { expect, test } from 'vitest';
-import { protocolNames } from '#protocols/registry.ts';
+import { expect, test, vi } from 'vitest';
+import { protocolNamed, protocolNames } from '#protocols/registry.ts';
+import { redrawDelayMsMax } from '#ui/base/kit/redraw-scheduler.ts';
 import { describeGroupResult } from '#ui/screens/groups/board-text.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize, isFullSize } from '../../setup/suite-size.ts';
-import { startFirstLie } from '../fuzzer/first-lie-check.ts';
+import { menuLengthOf, startFirstLie } from '../fuzzer/first-lie-check.ts';
 import { CoreHistories } from '../fuzzer/groups/core-histories.ts';
 import type { Person } from '../person.ts';
 import { SimulatedRoom } from '../simulated-room.ts';
@@ -17,7 +18,7 @@ import {
   peopleInGroup,
   splitIntoGroups,
 } from './helpers/groups.ts';
-import { sessionOf } from './helpers/screen.ts';
+import { sessionOf, viewOf } from './helpers/screen.ts';
 import {
   expectOnScreens,
   expectWithin,
@@ -43,9 +44,6 @@ const inClass = (sizes: readonly number[], story: Story) =>
       void room.facilitatorActions.setHall(true);
       void room.facilitatorActions.gather({ protocol: 'raft', instruction: '' });
       await room.pass(1_000);
-      // A class that draws takes much longer, and the wall must not depend on it.
-      if (sizes.length > 2)
-        room.onPoll = () => room.people.slice(1).forEach(({ screen }) => screen?.show(false));
       const tables = sizes.map((length) => Array.from({ length }, () => room.invite()));
       await waitFor(room, groupWaitMsMax, () =>
         tables.flat().every(({ groups }) => groups?.waitsFor === 'start'),
@@ -76,7 +74,6 @@ const coreOf = ({ device, screen }: Person) =>
     );
 
 function lie(person: Person): void {
-  person.screen?.show(true);
   expect(startFirstLie(person)).not.toBeNull();
 }
 
@@ -99,6 +96,8 @@ async function lieAtEach(room: SimulatedRoom, tables: readonly Table[]) {
     (table, i) =>
       table.find((one) => (coreOf(one)?.summary.role === 'leader') === (i % 2 === 0)) ?? table[0],
   );
+  for (const { screen } of liars) screen?.show(true);
+  await room.pass(redrawDelayMsMax);
   for (const liar of liars) lie(liar);
   const histories = new CoreHistories();
   for (let ms = 0; ms < lieMs; ms += 1_000) {
@@ -129,6 +128,14 @@ test(
     ] as const;
     return inClass(sizes, async (room, tables) => {
       const phones = tables.flat();
+      // Only the liars' phones draw. That is faster, and the wall must not depend on it.
+      const known = new WeakSet<object>();
+      room.onPoll = () => {
+        for (const screen of phones.flatMap((phone) => phone.screen ?? [])) {
+          if (!known.has(screen)) screen.show(false);
+          known.add(screen);
+        }
+      };
       await splitIntoGroups(room, 'raft', sizes);
       expect(await lieAtEach(room, tables)).toEqual({ broken: n, convicted: 0 });
       expect(
@@ -156,16 +163,16 @@ test(
 );
 
 if (isFullSize) {
-  test.each(protocolNames.filter((name) => name !== 'noconsensus'))(
-    'under %s, one press heals two lies and a crash',
-    (protocol) =>
-      inClass([4], async (room, [table]) => {
-        await splitIntoGroups(room, protocol, [4]);
-        table.slice(0, 2).forEach(lie);
-        await room.pass(lieMs);
-        performAction(table[2], { type: 'crash' });
-        await expectHealing(room, table);
-      }),
+  test.each(
+    protocolNames.filter((name) => menuLengthOf(name) > 0 && !protocolNamed(name).isUnordered),
+  )('under %s, one press heals two lies and a crash', (protocol) =>
+    inClass([4], async (room, [table]) => {
+      await splitIntoGroups(room, protocol, [4]);
+      table.slice(0, 2).forEach(lie);
+      await room.pass(lieMs);
+      performAction(table[2], { type: 'crash' });
+      await expectHealing(room, table);
+    }),
   );
 
   test('a broken group stays broken when people reload, come and go, until a healing tells it of its empty store', () =>
@@ -173,6 +180,8 @@ if (isFullSize) {
       await splitIntoGroups(room, 'raft', [4, 5]);
       await lieAtEach(room, [one]);
       const healthy = codeOf(two[0]);
+      one[0].tab.app?.groupActions?.choose(2);
+      await expectOnScreens(room, [one[0]], (on) => on.groups?.request?.refusal, 'broken');
       one[0].tab.close();
       for (const { tab } of [room.founder, ...one.slice(1)]) tab.reload();
       const late = room.invite();
@@ -217,9 +226,76 @@ if (isFullSize) {
       await room.pass(6_000);
       for (const person of two.slice(1)) performAction(person, { type: 'crash' });
       await lieAtEach(room, [one]);
+      room.founder.tab.reload();
       await room.pass(healingMsMax);
       expect(statesIn(room)).toEqual(['forked', 'no quorum']);
     }));
+
+  test.each(['sleep', 'reload'])(
+    'a healing outlasts a %s of the last phones of a group',
+    (mishap) =>
+      inClass([5], async (room, [table]) => {
+        await splitIntoGroups(room, 'raft', [5]);
+        const staying = table.slice(0, 2);
+        for (const { tab } of table.slice(2)) tab.close();
+        void room.facilitatorActions.healGroups();
+        await room.pass(3_000);
+        for (const { device, tab } of staying) {
+          if (mishap === 'sleep') device.sleep();
+          else tab.reload();
+        }
+        await room.pass(20_000);
+        for (const person of staying) person.comeBack();
+        await expectWithin(room, healingMsMax, () => statesIn(room), ['commits']);
+      }),
+  );
+
+  test('a healing waits a minute for an absent first member, because its replacement costs the store', () =>
+    inClass([5], async (room, [[first, ...others]]) => {
+      await splitIntoGroups(room, 'raft', [5]);
+      const code = codeOf(first);
+      first.tab.close();
+      await expectHealing(room, others);
+      await room.pass(healingMsMax + 5_000);
+      expect(codeOf(others[0])).toBe(code);
+      await expectHealing(room, others);
+      expect(codeOf(others[0])).not.toBe(code);
+    }));
+
+  test.each(['pbft', 'hotstuff'] as const)(
+    'under %s, the store outlasts a healed lie, and the next liar is the only one',
+    (protocol) =>
+      inClass([4], async (room, [table]) => {
+        await splitIntoGroups(room, protocol, [4]);
+        await writeKey(room, table[0], 'kept', screenWaitMsMax);
+        for (const liar of table.slice(0, 2)) {
+          lie(liar);
+          await room.pass(lieMs);
+          await expectHealing(room, table);
+        }
+        expect(coreOf(table[0])?.read('kept')).toEqual(expect.any(String));
+        expect(resultsIn(room)?.[0]).toMatch(/broke 0 of 1 cluster. 2 liars are convicted.$/);
+      }),
+  );
+
+  test.each(['page', 'workers'])(
+    'a healing keeps the store while a latecomer loads the code of its %s',
+    (slow) =>
+      inClass([3], async (room, [table]) => {
+        await splitIntoGroups(room, 'raft', [3]);
+        await writeKey(room, table[0], 'kept', screenWaitMsMax);
+        const late = room.invite();
+        late.tab.address = new URL(viewOf(room.founder).header.inviteUrl).hash;
+        vi.spyOn(late.browser.code, 'load').mockImplementation((part, done) => {
+          if (part !== slow) done?.();
+        });
+        await expectOnScreens(room, [late], (on) => on.groups?.place?.number, 1);
+        await room.pass(5_000);
+        await expectHealing(room, table);
+        expect(coreOf(late)).toBeUndefined();
+        expect(coreOf(table[0])?.read('kept')).toEqual(expect.any(String));
+      }),
+  );
 
   test('nothing of a removed person stays in any store after a healing', () =>
     inClass([4, 3], async (room, [[first, rude], two]) => {

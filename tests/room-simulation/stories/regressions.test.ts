@@ -329,6 +329,10 @@ describe('groups', () => {
           () => late.map(({ view }) => view?.header.seated),
           [true, true],
         );
+        // The key reports a fork, so they were sent elsewhere. In its group, they outvote it after a healing.
+        for (const { tab } of late) tab.app?.groupActions?.choose(1);
+        await room.pass(5_000);
+        void room.facilitatorActions.healGroups();
         await expectCommittingGroups(room, [2]);
       },
       { people: plainDevices(1) },

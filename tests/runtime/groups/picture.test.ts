@@ -8,6 +8,7 @@ import {
   type GroupStatus,
 } from '#runtime/groups/messages.ts';
 import { firstMemberProblem, groupFindingsOf, groupPictureOf } from '#runtime/groups/picture.ts';
+import type { BreakoutGroup } from '#runtime/groups/table.ts';
 import { bytesOfJson } from '#runtime/host/wire.ts';
 import { roomMessageRules } from '#runtime/room/guard/message-table.ts';
 import { r, roster } from '../../protocols/fixtures/ids.ts';
@@ -28,15 +29,16 @@ function committing(people = 4, protocol: 'pbft' | 'raft' = 'pbft') {
     id,
     moves: 0,
     isDrawn: true,
+    keepsVote: true,
     hasFailed: false,
   }));
-  const group = {
+  const group: BreakoutGroup = {
     number: 1,
     code,
     members,
     former: [],
-    forkedCluster: null,
-    healed: 0,
+    confirmed: null,
+    isHealing: false,
     tally: null,
   };
   const left = new Set<MemberId>();
@@ -62,6 +64,7 @@ function committing(people = 4, protocol: 'pbft' | 'raft' = 'pbft') {
     nameOf: () => '語'.repeat(24),
   };
   const picture = () => groupPictureOf(group, context);
+  group.confirmed = groupFindingsOf(group, picture(), context)?.confirmed ?? null;
   const tally = () => groupFindingsOf(group, picture(), context)?.tally;
   return {
     say,
@@ -150,6 +153,14 @@ describe('[T4] the picture of a group', () => {
       expect(tally()?.hadLiar).toBeFalsy();
     },
   );
+
+  test('keeps its cluster when two of five make one up, and another member sleeps', () => {
+    const { say, statuses, picture } = committing(5, 'raft');
+    statuses.delete(r(4));
+    for (const n of [0, 1])
+      say(n, { seats: [r(0), null, null], replicas: [0, 1, 2].map((seat) => replica(seat)) });
+    expect(picture().seats).toHaveLength(5);
+  });
 
   test('has a fork that two of five deny, and no conviction without signatures', () => {
     const { say, picture, tally } = committing(5, 'raft');

@@ -28,7 +28,6 @@ function gathering(last?: GroupTable) {
     isReady: isPresent,
     hasLeft: (id) => absent.has(id),
     isHealthy: ({ number }) => !broken.has(number),
-    heals: () => 0,
   });
   const group = (number: number) => present(table.groups[number - 1]);
   const member = (number: number, place: number) => present(group(number).members[place]).id;
@@ -78,7 +77,8 @@ describe('the gathering', () => {
 test('a protocol under which nobody lied does not replace the earlier result', () => {
   const { editor, group } = drawn(8);
   const tally = { hadLiar: true, wasBeyondTolerance: false, wasBroken: false, convicted: [r(0)] };
-  for (const number of [1, 1, 2]) editor.record(group(number), { tally, forkedCluster: null });
+  for (const number of [1, 1, 2])
+    editor.record(group(number), { tally, confirmed: null, voters: [] });
   editor.setProtocol('vr');
   editor.setProtocol('raft');
   expect(editor.results).toMatchObject([
@@ -115,7 +115,11 @@ describe('the draw', () => {
       group.former = roster(groupLimits.formerMax);
       const convicted = roster(groupLimits.seatsMax);
       const tally = { hadLiar: false, wasBeyondTolerance: false, wasBroken: false, convicted };
-      editor.record(group, { tally, forkedCluster: 'a'.repeat(16) });
+      editor.record(group, {
+        tally,
+        confirmed: { digest: 'a'.repeat(16), harm: 'stopped' },
+        voters: [],
+      });
     }
     expect(v.is(groupTableSchema, table)).toBe(true);
     expect(JSON.stringify(table).length).toBeLessThan(roomMessageRules.groupTable.kB * 1_000);

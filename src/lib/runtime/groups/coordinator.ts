@@ -70,7 +70,7 @@ export class GroupCoordinator {
   /** The attendees at the last tick: members before hall guests, each in order of arrival. */
   #attendees: ReadonlyMap<MemberId, Attendee> = new Map();
   #supervisor = new GroupSupervisor();
-  /** When each member of a group last sent a status. All are counted anew when this tab takes over, and at a healing. */
+  /** When each member of a group last sent a status, since this tab took over or woke up. */
   #attendance: { readonly since: number; readonly heardAt: Map<MemberId, number> } | null = null;
   #stopTicks: (() => void) | null = null;
   #awakeSince: number;
@@ -122,10 +122,6 @@ export class GroupCoordinator {
     return this.#session.clock.now();
   }
 
-  get #heals(): number {
-    return this.#session.roomConfig?.split?.heals ?? 0;
-  }
-
   get #recordKey(): string {
     return `groups/${this.#session.code}`;
   }
@@ -140,7 +136,6 @@ export class GroupCoordinator {
     if (event.type === 'groups' && isFacilitator) this.#onMessage(event.from, event.message);
     if (event.type === 'link' && event.status.state === 'up') this.#sendTable([event.status.peer]);
     if (event.type !== 'roomConfig') return;
-    if (event.before?.split?.heals !== roomConfig?.split?.heals) this.#attendance = null;
     if (isFacilitator && roomConfig?.split) {
       if (!this.#stopTicks) this.#tickedAt = this.#now;
       this.#stopTicks ??= repeatOnClock(clock, tickMs, () => this.#tick());
@@ -184,7 +179,6 @@ export class GroupCoordinator {
       isReady: (id) => Boolean(this.#statusOf(id)?.report),
       hasLeft: (id) => this.#hasLeft(id),
       isHealthy: (group) => this.#supervisor.isHealthy(group),
-      heals: () => this.#heals,
     });
     return this.#editor;
   }
@@ -254,8 +248,7 @@ export class GroupCoordinator {
   #hasLeft(id: MemberId): boolean {
     if (!this.#attendance || this.#statusOf(id)) return false;
     const { since, heardAt } = this.#attendance;
-    const last = heardAt.get(id);
-    return this.#now >= (last === undefined ? since + silenceMs : last + absenceMs);
+    return this.#now - (heardAt.get(id) ?? since) >= absenceMs;
   }
 
   /** Applies removals and requests to move. */
@@ -292,7 +285,7 @@ export class GroupCoordinator {
     const context: SupervisorContext = {
       protocol,
       now: this.#now,
-      heals: this.#heals,
+      heals: this.#session.roomConfig?.split?.heals ?? 0,
       statusOf: (id) => this.#statusOf(id),
       hasLeft: (id) => this.#hasLeft(id),
       isAdmitted: (id) => this.#isAdmitted(id),
@@ -353,7 +346,7 @@ export class GroupCoordinator {
   }
 
   #placeIn({ protocol }: GroupTable, group: BreakoutGroup): GroupPlace | null {
-    const { number, code, members, former } = group;
+    const { number, code, members, former, confirmed } = group;
     const [first] = members;
     if (!first) return null;
     return {
@@ -364,7 +357,7 @@ export class GroupCoordinator {
       members: members.map(({ id }) => ({ id, name: this.#session.nameOf(id) })),
       absent: members.map(({ id }) => id).filter((id) => !this.#attendees.has(id)),
       removed: former.filter((id) => !this.#isAdmitted(id)),
-      isBroken: this.#supervisor.isBroken(group),
+      isBroken: Boolean(confirmed?.harm),
     };
   }
 }

@@ -119,16 +119,17 @@ export class GroupEntry implements GroupMembership {
   #onInside(handle: JoinedRoom): void {
     const { session } = handle;
     const reporter = new GroupReporter(handle);
-    const healer = new GroupHealer(handle);
+    const healer = new GroupHealer(handle, reporter);
     const starter = session.id === session.founder ? new GroupStarter(handle, this, healer) : null;
     this.#host.onInside(handle);
     repeatOnClock(session.clock, tickMs, () => {
       this.#enforce(handle, healer);
-      healer.tick(tickMs, reporter.observer);
+      healer.tick(tickMs);
       starter?.tick();
+      const healing = healer.outcome && { heals: this.#heals, hasFailed: healer.outcome.hasFailed };
       this.report = {
         ...reporter.report(),
-        ...(healer.hasFailed && { failedHealing: this.#heals }),
+        ...(healing && { healing }),
       };
       this.#host.onTick();
     });

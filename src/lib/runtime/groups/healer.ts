@@ -2,9 +2,13 @@
  * A tab's part in *Heal all groups*. It ends the tab's faults, and then watches the outcome. It does not ask why a
  * replica fails to commit: the coordinator forms the group anew in any case.
  */
+import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
+import type { DiskValue } from '#runtime/room/seats/member-storage.ts';
 import type { ClusterObserver } from './observer.ts';
+import type { GroupReporter } from './reporter.ts';
 
 /** How long a tab watches the outcome. A new cluster then still starts within 30 s of the press. */
 const watchMs = 14_000;
@@ -18,17 +22,27 @@ interface Healing {
   /** The time for which the tab has been awake since the healing, in ms. */
   awakeMs: number;
   hasRecovered: boolean;
+  hasSeenHarm: boolean;
   /** Whether somebody has begun another lie. The harm of that lie must stay. */
   hasNewLie: boolean;
 }
 
 export class GroupHealer {
+  /** The outcome of the last healing, and when it became known; `null` before that. */
+  outcome: { readonly hasFailed: boolean; readonly at: number } | null = null;
   readonly #handle: JoinedRoom;
+  readonly #reporter: GroupReporter;
+  /** Whether a healing waits for its outcome. People reload a page that seems stuck, so it is stored. */
+  readonly #isPending: DiskValue<boolean>;
   #healing: Healing | null = null;
-  #failedAt: number | null = null;
+  /** The epoch in which somebody had lied at the last healing. */
+  #liedIn: EpochRun | null = null;
 
-  constructor(handle: JoinedRoom) {
+  constructor(handle: JoinedRoom, reporter: GroupReporter) {
     this.#handle = handle;
+    this.#reporter = reporter;
+    this.#isPending = handle.session.storage.onDisk('healing', v.boolean());
+    void this.#isPending.load().then((isPending) => isPending && this.#watch());
     handle.session.listen((event) => {
       if (event.type !== 'declared' || !this.#healing) return;
       this.#healing.hasNewLie ||=
@@ -36,45 +50,63 @@ export class GroupHealer {
     });
   }
 
-  /** Whether the last healing has left this tab without a working cluster. */
-  get hasFailed(): boolean {
-    return this.#failedAt !== null;
-  }
-
   get isHealing(): boolean {
     return this.#healing !== null;
+  }
+
+  /** Whether the running epoch should end. A protocol counts the liars of a whole epoch, also the healed ones. */
+  get wantsNewEpoch(): boolean {
+    const { run, roomConfig } = this.#handle.session;
+    return this.isHealing && run !== null && run === this.#liedIn && !roomConfig?.next;
   }
 
   heal(): void {
     const { session, bots } = this.#handle;
     for (const member of bots.sessions) endFaults(member);
+    this.#liedIn = this.#reporter.observer?.liars ? session.run : null;
     // An impatient second press must not put off the repair.
     if (this.#healing && !this.#healing.hasRecovered && !this.#healing.hasNewLie) return;
-    if (this.#failedAt !== null && session.clock.now() - this.#failedAt < answerMs) return;
-    this.#failedAt = null;
-    const settledAt = session.clock.now() + settleMs;
-    this.#healing = { settledAt, awakeMs: 0, hasRecovered: false, hasNewLie: false };
+    if (this.outcome?.hasFailed && session.clock.now() - this.outcome.at < answerMs) return;
+    void this.#isPending.save(true);
+    this.#watch();
   }
 
   /** @param ms the interval of the calls */
-  tick(ms: number, observer: ClusterObserver | null): void {
+  tick(ms: number): void {
     const healing = this.#healing;
+    const { observer } = this.#reporter;
+    const { run, clock } = this.#handle.session;
     if (!healing) return;
     healing.awakeMs += ms;
+    healing.hasSeenHarm ||= Boolean(observer?.harm) && !healing.hasNewLie;
     if (healing.awakeMs < settleMs) return;
     healing.hasRecovered ||= observer !== null && this.#worksSince(healing.settledAt, observer);
     if (healing.awakeMs < watchMs) return;
-    const hasFailed = observer?.harm ? !healing.hasNewLie : !healing.hasRecovered;
-    if (hasFailed) this.#failedAt = this.#handle.session.clock.now();
+    const isBrokenAgain = healing.hasNewLie && Boolean(observer?.harm);
+    const works = healing.hasRecovered && run?.seated;
+    this.outcome = { hasFailed: healing.hasSeenHarm || !(works || isBrokenAgain), at: clock.now() };
     this.#healing = null;
+    void this.#isPending.save(false);
+  }
+
+  #watch(): void {
+    const settledAt = this.#handle.session.clock.now() + settleMs;
+    this.outcome = null;
+    this.#healing = {
+      settledAt,
+      awakeMs: 0,
+      hasRecovered: false,
+      hasSeenHarm: false,
+      hasNewLie: false,
+    };
   }
 
   #worksSince(time: number, observer: ClusterObserver): boolean {
     const { session, bots } = this.#handle;
     const { voters } = observer.run.setting;
     const commits = (id: MemberId): boolean => observer.hasCommittedSince(id, time);
-    // Only the first member can give a seat to a bot, so nobody can replace it in this room.
-    if (!voters.includes(session.id) || !session.links.isReachable(session.founder)) return false;
+    // An epoch that is about to end proves nothing: its end may never come.
+    if (!voters.includes(session.id) || session.roomConfig?.next) return false;
     return bots.sessions
       .filter(({ id }) => voters.includes(id))
       .every((member) => (isExcused(member) ? voters.some(commits) : commits(member.id)));

@@ -94,6 +94,8 @@ const replicaReportSchema = v.strictObject({
 });
 export type GroupReplicaReport = Of<typeof replicaReportSchema>;
 
+export const groupHarmSchema = v.nullable(v.picklist(['forked', 'stopped']));
+
 const clusterReportSchema = v.strictObject({
   id: shortDigestSchema,
   /** The member in each seat, in roster order. `null` stands for a bot. */
@@ -105,7 +107,7 @@ const clusterReportSchema = v.strictObject({
   /** How many replicas have lied in this cluster, as far as the sender knows. A lying disk counts too. */
   liars: v.pipe(integerSchema, v.maxValue(groupLimits.seatsMax)),
   /** The safety violation that the sender sees: a fork, or a replica that a lie has stopped. */
-  harm: v.nullable(v.picklist(['forked', 'stopped'])),
+  harm: groupHarmSchema,
   /** Whether the sender has a seat in the next epoch, which starts when this one ends. */
   isNext: v.boolean(),
 });
@@ -118,8 +120,8 @@ export type GroupClusterReport = Of<typeof clusterReportSchema>;
 const reportSchema = v.strictObject({
   code: roomCodeSchema,
   cluster: v.nullable(clusterReportSchema),
-  /** The order's `heals`, if the tab has not recovered after that healing. */
-  failedHealing: v.exactOptional(integerSchema),
+  /** The outcome of the healing with this count, once the tab knows it. */
+  healing: v.exactOptional(v.strictObject({ heals: integerSchema, hasFailed: v.boolean() })),
 });
 export type GroupReport = Of<typeof reportSchema>;
 
@@ -220,7 +222,13 @@ const boardSchema = v.strictObject({
 /** The overview of all groups that a wall shows. It contains no room codes and no member ids. */
 export type GroupBoard = Of<typeof boardSchema>;
 
-const refusalSchema = v.picklist(['no such group', 'no new group', 'full', 'too many moves']);
+const refusalSchema = v.picklist([
+  'no such group',
+  'no new group',
+  'full',
+  'broken',
+  'too many moves',
+]);
 export type GroupRefusal = Of<typeof refusalSchema>;
 
 export const groupAssignmentSchema = v.strictObject({

@@ -5,6 +5,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import { shorten } from '#protocols/shared/contract/display/words.ts';
+import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import { unknownName } from '#runtime/room/moderation/name-table.ts';
@@ -43,17 +44,28 @@ function reportsOf({ members, code }: BreakoutGroup, { statusOf }: GroupPictureC
 const isSameCluster = (a: GroupClusterReport, b: GroupClusterReport): boolean =>
   a.id === b.id && isSame(a.seats, b.seats);
 
-/** The cluster that at least half of the tabs in the group's room report. */
-function agreedCluster(reports: Reports): GroupClusterReport | undefined {
+const digestOf = ({ id, seats }: GroupClusterReport): string =>
+  sha256Hex(JSON.stringify([id, seats])).slice(0, 16);
+
+/** The cluster that at least half of the members report. While too many are silent, the last confirmed one stays. */
+function agreedCluster(
+  group: BreakoutGroup,
+  reports: Reports,
+  members: number,
+): GroupClusterReport | undefined {
   const all = [...reports.values()].filter((one) => one !== null);
-  return all.find(
-    (one) => all.filter((other) => isSameCluster(one, other)).length >= reports.size / 2,
+  return (
+    all.find((one) => all.filter((other) => isSameCluster(one, other)).length >= members / 2) ??
+    all.find((one) => digestOf(one) === group.confirmed?.digest)
   );
 }
 
 /** The members of which a claim needs a majority. Loading and briefly silent tabs count, so that speed wins no vote. */
-const countMembers = ({ members }: BreakoutGroup, { hasLeft }: GroupPictureContext): number =>
-  members.filter(({ id }) => !hasLeft(id)).length;
+const countMembers = (
+  { members }: BreakoutGroup,
+  { statusOf, hasLeft }: GroupPictureContext,
+): number =>
+  members.filter(({ id, keepsVote }) => statusOf(id) ?? (keepsVote && !hasLeft(id))).length;
 
 export const isBrokenGroup = ({ state }: GroupPicture): boolean =>
   state === 'forked' || state === 'stopped';
@@ -93,14 +105,15 @@ interface Witnesses {
 
 function witnessesOf(group: BreakoutGroup, context: GroupPictureContext): Witnesses | null {
   const all = reportsOf(group, context);
-  const cluster = agreedCluster(all);
+  const members = countMembers(group, context);
+  const cluster = agreedCluster(group, all, members);
   if (!cluster) return null;
   const reports = new Map(
     [...all].flatMap(([id, its]) =>
       its && isSameCluster(its, cluster) ? [[id, its] as const] : [],
     ),
   );
-  const needed = majority(countMembers(group, context));
+  const needed = majority(members);
   return {
     cluster,
     reports,
@@ -143,19 +156,23 @@ export function groupPictureOf(group: BreakoutGroup, context: GroupPictureContex
   );
   return {
     number: group.number,
-    state: harmOf(group, witnesses) ?? progress,
+    state: harmOf(group, seats, witnesses) ?? progress,
     seats,
     leader: progress === 'commits' ? leaderOf(running) : null,
     unseated: heard.filter((id) => !cluster.seats.includes(id)).length,
   };
 }
 
+/** A fork lasts as long as its cluster. A stop lasts until all replicas run again. */
 function harmOf(
-  { forkedCluster }: BreakoutGroup,
+  { confirmed }: BreakoutGroup,
+  seats: readonly GroupSeatPicture[],
   { cluster, confirm }: Witnesses,
 ): GroupClusterReport['harm'] {
-  if (forkedCluster === cluster.id || confirm(({ harm }) => harm === 'forked')) return 'forked';
-  return confirm(({ harm }) => harm !== null) ? 'stopped' : null;
+  const known = confirmed?.digest === digestOf(cluster) ? confirmed.harm : null;
+  if (known === 'forked' || confirm(({ harm }) => harm === 'forked')) return 'forked';
+  if (confirm(({ harm }) => harm !== null)) return 'stopped';
+  return seats.every(({ condition }) => condition === 'running') ? null : known;
 }
 
 /** Derives whether a cluster commits. A seat without a report may still run: it may have lost only the signaling server. */
@@ -197,7 +214,11 @@ export function groupFindingsOf(
       .map((id, seat) => id ?? `bot ${group.number}.${seat}`)
       .filter((_, seat) => picture.seats[seat]?.liar === 'convicted'),
   };
-  return { tally, forkedCluster: picture.state === 'forked' ? cluster.id : null };
+  const voters = group.members.filter(
+    ({ id, keepsVote }) => cluster.seats.includes(id) && (keepsVote || witnesses.reports.has(id)),
+  );
+  const confirmed = { digest: digestOf(cluster), harm: harmOf(group, picture.seats, witnesses) };
+  return { tally, confirmed, voters: voters.map(({ id }) => id) };
 }
 
 /** The leader that is named most often. No majority is required: with rotating leaders, the reports disagree. */

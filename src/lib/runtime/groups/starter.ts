@@ -42,6 +42,7 @@ export class GroupStarter {
     if (this.#group.place.isBroken) return;
     const now = clock.now();
     const hasQuorum = this.#hasQuorum();
+    if (hasQuorum && this.#healer.wantsNewEpoch) return this.#beginOrder('carried');
     // Count a lost quorum only while the coordinator is reachable. Otherwise this tab may be the one that is offline.
     const isDeserted = !hasQuorum && this.#group.isCoordinatorHere();
     this.#noQuorumSince = isDeserted ? (this.#noQuorumSince ?? now) : null;
@@ -52,9 +53,13 @@ export class GroupStarter {
     const { members, place } = this.#group;
     const isGathered = !run && members.every((id) => this.#isHere(id) || place.absent.includes(id));
     if (!isGathered && now - this.#wrongSince < (hasQuorum ? settleMs : gatherMs)) return;
+    this.#beginOrder(hasQuorum ? 'carried' : 'empty');
+  }
+
+  #beginOrder(state: 'carried' | 'empty'): void {
     this.#wrongSince = null;
     this.#isOrdering = true;
-    void this.#order(hasQuorum ? 'carried' : 'empty').finally(() => (this.#isOrdering = false));
+    void this.#order(state).finally(() => (this.#isOrdering = false));
   }
 
   #followOrders(): void {
@@ -113,7 +118,7 @@ export class GroupStarter {
     const { session, bots, facilitator } = this.#handle;
     const { members, protocol } = this.#group;
     const people = members.filter((id) => this.#isHere(id));
-    const kept = this.#replacesAbsent() ? Math.min(this.#planned.length, groupSizeOf(protocol)) : 0;
+    const kept = this.#healer.isHealing ? Math.min(this.#planned.length, groupSizeOf(protocol)) : 0;
     const gaps = Math.max(0, Math.max(kept, groupSeatsMin(protocol)) - people.length);
     if (bots.handles.length < gaps) await bots.add(gaps - bots.handles.length);
     const botIds = bots.handles.slice(0, gaps).map((bot) => bot.session.id);

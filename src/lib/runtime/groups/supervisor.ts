@@ -16,7 +16,7 @@ import type { BreakoutGroup, GroupTableEditor } from './table.ts';
  * needs 10 s to reload.
  */
 const patienceMs = { 'never came': 8_000, 'is gone': 20_000, 'gives no seats': 20_000 } as const;
-/** For this long after a healing, one member's report can have its group re-formed, once. */
+/** For at least this long after a healing, one member's report can have its group re-formed, once. */
 const healingMs = 30_000;
 /** A new coordinator has heard from all tabs after this time. Until then, a healthy group may seem to lack its quorum. */
 const firstReportsMs = 6_000;
@@ -30,7 +30,6 @@ export interface SupervisorContext extends GroupPictureContext {
 
 /** What the last review found in the room of one group. */
 interface Review {
-  readonly isBroken: boolean;
   readonly isHealthy: boolean;
   /** When the problem of the first member began; `null` if there is none. */
   readonly problemSince: number | null;
@@ -39,25 +38,21 @@ interface Review {
 export class GroupSupervisor {
   /** By the code of the group's room. */
   #reviews = new Map<string, Review>();
-  /** The newest healing, and when the first review saw it. */
-  #healing = { heals: -1, since: 0 };
   #firstReviewAt: number | null = null;
-
-  isBroken({ code, forkedCluster }: BreakoutGroup): boolean {
-    return forkedCluster !== null || (this.#reviews.get(code)?.isBroken ?? false);
-  }
+  #healedAt: number | null = null;
 
   /** Whether the group commits or starts, and no lie is about to break it. */
-  isHealthy(group: BreakoutGroup): boolean {
-    return !this.isBroken(group) && (this.#reviews.get(group.code)?.isHealthy ?? true);
+  isHealthy({ code, confirmed }: BreakoutGroup): boolean {
+    return !confirmed?.harm && (this.#reviews.get(code)?.isHealthy ?? true);
   }
 
   /** Records what has happened in each group, and re-forms those that need it. Returns their pictures. */
   review(editor: GroupTableEditor, context: SupervisorContext): GroupPicture[] {
     const { now, heals } = context;
-    if (heals !== this.#healing.heals) this.#healing = { heals, since: now };
+    if (heals !== editor.table.heals) this.#beginHealing(editor, context);
     this.#firstReviewAt ??= now;
     const lacksReports = now - this.#firstReviewAt < firstReportsMs;
+    const mayEndHealing = now - (this.#healedAt ?? this.#firstReviewAt) >= healingMs;
     const before = this.#reviews;
     this.#reviews = new Map();
     return editor.occupied.map((group) => {
@@ -66,31 +61,45 @@ export class GroupSupervisor {
       if (findings) editor.record(group, findings);
 
       // A broken group stays broken until a healing, because that is the lesson.
-      const isBroken = isBrokenGroup(picture);
-      const problem = isBroken ? null : firstMemberProblem(group, picture, context);
+      const problem = isBrokenGroup(picture) ? null : firstMemberProblem(group, picture, context);
       const since = before.get(group.code)?.problemSince ?? now;
       const isHealthy = lacksReports || isHealthyGroup(picture, context);
-      this.#reviews.set(group.code, { isBroken, isHealthy, problemSince: problem && since });
+      this.#reviews.set(group.code, { isHealthy, problemSince: problem && since });
 
-      const isHealing = group.healed !== heals;
-      if (problem && now - since >= patienceMs[problem]) editor.replaceFirst(group);
-      else if (isHealing && this.#hasHealingFailed(group, context)) editor.replaceFirst(group);
-      else if (isHealing && now - this.#healing.since >= healingMs) editor.endHealing(group);
+      const isOverdue = problem !== null && now - since >= patienceMs[problem];
+      const outcomes = group.isHealing ? healingOutcomesIn(group, context) : [];
+      if (isOverdue || outcomes.some(({ hasFailed }) => hasFailed)) editor.replaceFirst(group);
+      else if (mayEndHealing && outcomes.length > 0) editor.endHealing(group);
       return picture;
     });
   }
 
-  #hasHealingFailed(group: BreakoutGroup, context: SupervisorContext): boolean {
-    const { now, heals, statusOf, isAdmitted } = context;
-    // Nobody knows what a removed person has left in the store.
-    if (now === this.#healing.since && (this.isBroken(group) || !group.former.every(isAdmitted)))
-      return true;
-    return group.members.some(({ id }) => {
-      const report = statusOf(id)?.report;
-      return report?.code === group.code && report.failedHealing === heals;
-    });
+  /** Re-forms at once the groups whose tabs cannot heal them. */
+  #beginHealing(
+    editor: GroupTableEditor,
+    { now, heals, isAdmitted, hasLeft }: SupervisorContext,
+  ): void {
+    this.#healedAt = now;
+    editor.beginHealing(heals);
+    for (const group of editor.occupied) {
+      const { confirmed, former, members } = group;
+      // Nobody knows what a removed person has left in the store.
+      const hadRemoved = !former.every(isAdmitted);
+      // Only the first member can give a seat to a bot.
+      const hasLostFirst = members.findIndex(({ id }) => !hasLeft(id)) > 0;
+      if (confirmed?.harm || hadRemoved || hasLostFirst) editor.replaceFirst(group);
+    }
   }
 }
+
+const healingOutcomesIn = (
+  { members, code }: BreakoutGroup,
+  { statusOf, heals }: SupervisorContext,
+) =>
+  members.flatMap(({ id }) => {
+    const report = statusOf(id)?.report;
+    return report?.code === code && report.healing?.heals === heals ? report.healing : [];
+  });
 
 function isHealthyGroup(
   { state, seats }: GroupPicture,

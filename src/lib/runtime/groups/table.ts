@@ -10,6 +10,7 @@ import { protocolNameSchema } from '#runtime/room/epoch/genesis.ts';
 import { generateRoomCode, shuffledCopy, type RandomBelow } from '#runtime/room/random.ts';
 import {
   formerMembersSchema,
+  groupHarmSchema,
   groupLimits,
   groupNumberSchema,
   groupResultSchema,
@@ -32,6 +33,8 @@ const memberSchema = v.strictObject({
   isDrawn: v.boolean(),
   /** Whether this member has been replaced as a group's first member. */
   hasFailed: v.boolean(),
+  /** Whether a majority needs this member also during a short silence, because it has a seat. */
+  keepsVote: v.boolean(),
 });
 type Member = v.InferOutput<typeof memberSchema>;
 
@@ -41,10 +44,10 @@ const groupSchema = v.strictObject({
   /** The first member is the founder of the group's room. A group without members keeps its number. */
   members: v.pipe(v.array(memberSchema), v.maxLength(seatsMax)),
   former: formerMembersSchema,
-  /** The id of the cluster that has forked. Phones forget a fork when they reload, so the table keeps it. */
-  forkedCluster: v.nullable(shortDigestSchema),
-  /** The order's `heals` at the last healing that has ended for this group. */
-  healed: integerSchema,
+  /** The last cluster that most members have reported, and its harm. Phones forget a harm when they reload. */
+  confirmed: v.nullable(v.strictObject({ digest: shortDigestSchema, harm: groupHarmSchema })),
+  /** Whether the last healing still waits for its outcome in this group. */
+  isHealing: v.boolean(),
   /** What has happened under the present protocol; `null` until the group has run a cluster. */
   tally: v.nullable(groupTallySchema),
 });
@@ -56,6 +59,8 @@ export const groupTableSchema = v.strictObject({
   version: integerSchema,
   protocol: protocolNameSchema,
   isGathering: v.boolean(),
+  /** The order's count of healings, as far as they have begun. */
+  heals: integerSchema,
   /** The result of the last earlier protocol under which somebody lied. */
   earlierResult: v.nullable(groupResultSchema),
   groups: v.pipe(v.array(groupSchema), v.maxLength(groupsMax)),
@@ -65,7 +70,9 @@ export type GroupTable = v.InferOutput<typeof groupTableSchema>;
 /** What most members of a group confirm about its present cluster. */
 export interface GroupFindings {
   readonly tally: GroupTally;
-  readonly forkedCluster: string | null;
+  readonly confirmed: BreakoutGroup['confirmed'];
+  /** The members who have a seat, and have reported from it. */
+  readonly voters: readonly MemberId[];
 }
 
 export interface GroupTableContext {
@@ -77,11 +84,15 @@ export interface GroupTableContext {
   readonly hasLeft: (id: MemberId) => boolean;
   /** Whether a group works or starts, so that a latecomer would get a replica there. */
   readonly isHealthy: (group: BreakoutGroup) => boolean;
-  /** The order's present `heals`. */
-  readonly heals: () => number;
 }
 
-const newMember = (id: MemberId): Member => ({ id, moves: 0, isDrawn: false, hasFailed: false });
+const newMember = (id: MemberId): Member => ({
+  id,
+  moves: 0,
+  isDrawn: false,
+  hasFailed: false,
+  keepsVote: false,
+});
 const drawnMember = (id: MemberId): Member => ({ ...newMember(id), isDrawn: true });
 
 /** The table with which a split begins. It keeps the groups and the counts of the room's `last` split. */
@@ -93,8 +104,17 @@ export function initialGroupTable(
   const kept = groups.map((group) => ({
     ...group,
     members: group.members.map(({ id }) => drawnMember(id)),
+    confirmed: null,
   }));
-  return { split: split.id, version: 0, protocol, isGathering: true, earlierResult, groups: kept };
+  return {
+    split: split.id,
+    version: 0,
+    protocol,
+    isGathering: true,
+    heals: 0,
+    earlierResult,
+    groups: kept,
+  };
 }
 
 /** Changes a table in place. */
@@ -179,6 +199,7 @@ export class GroupTableEditor {
     if (to === from) return null;
     if (member.moves >= movesMax) return 'too many moves';
     if (this.#presentIn(to) >= seatsMax) return 'full';
+    if (from?.confirmed?.harm && from.members[0] === member) return 'broken';
     this.remove(id);
     const moves = this.table.isGathering ? 0 : member.moves + 1;
     this.#add({ ...member, moves, isDrawn: false }, to);
@@ -218,17 +239,25 @@ export class GroupTableEditor {
   }
 
   /** Remembers what most members of `group` have confirmed about its present cluster. */
-  record(group: BreakoutGroup, { tally, forkedCluster }: GroupFindings): void {
-    const merged = mergeTallies(group.tally ?? tally, tally);
-    if (isSame(merged, group.tally) && forkedCluster === group.forkedCluster) return;
-    group.tally = merged;
-    group.forkedCluster = forkedCluster;
+  record(group: BreakoutGroup, { tally, confirmed, voters }: GroupFindings): void {
+    const before = structuredClone(group);
+    group.tally = mergeTallies(group.tally ?? tally, tally);
+    group.confirmed = confirmed;
+    for (const member of group.members) member.keepsVote = voters.includes(member.id);
+    if (!isSame(group, before)) this.table.version++;
+  }
+
+  /** Begins the healing with this count. It takes the seats of absent members, and so their votes. */
+  beginHealing(heals: number): void {
+    for (const group of this.occupied) group.isHealing = true;
+    for (const member of this.people) member.keepsVote &&= this.#context.isPresent(member.id);
+    this.table.heals = heals;
     this.table.version++;
   }
 
   /** Ends the present healing for `group`, which keeps its store. */
   endHealing(group: BreakoutGroup): void {
-    group.healed = this.#context.heals();
+    group.isHealing = false;
     this.table.version++;
   }
 
@@ -291,7 +320,7 @@ export class GroupTableEditor {
 
   /** Gives `group` a new room, and so an empty store. */
   #form(group: BreakoutGroup): void {
-    const { isReady, isPresent, below, heals } = this.#context;
+    const { isReady, isPresent, below } = this.#context;
     const { members } = group;
     const first =
       members.find(({ id, hasFailed }) => isReady(id) && !hasFailed) ??
@@ -300,8 +329,9 @@ export class GroupTableEditor {
     group.members = members.toSorted((a, b) => Number(b === first) - Number(a === first));
     group.code = generateRoomCode(below);
     group.former = [];
-    group.forkedCluster = null;
-    group.healed = heals();
+    group.confirmed = null;
+    group.isHealing = false;
+    for (const member of members) member.keepsVote &&= isPresent(member.id);
     this.table.version++;
   }
 
@@ -326,8 +356,8 @@ export class GroupTableEditor {
       code: generateRoomCode(this.#context.below),
       members: [],
       former: [],
-      forkedCluster: null,
-      healed: this.#context.heals(),
+      confirmed: null,
+      isHealing: false,
       tally: unused?.tally ?? null,
     };
     groups[number - 1] = group;

@@ -57,14 +57,14 @@ export const groupFuzzActions = {
       return true;
     },
   },
-  /** As the lecturer asks, whether the protocol tolerates it or not. Half of the time, the board is read next. */
+  /** As the lecturer asks, whether the protocol tolerates it or not. Usually the board is read next. */
   'lie in a group': {
     ...screenFuzzAction(6, ({ person, screen, view, oracle }) => {
       if (!view.header.group || !startFirstLie(person)) return false;
       return oracle.noteLiar(screen.session);
     }),
     async check({ room, oracle, choice }) {
-      if (choice % 2 === 0) return;
+      if (choice % 4 === 0) return;
       await room.pass(5_000);
       await new BoardCheck(room, oracle).runWithFaults();
     },

@@ -11,7 +11,11 @@ export class CoreHistories {
   /** By cluster and position. */
   readonly #versions = new Map<string, Map<string, Version[]>>();
 
+  /** The clusters in which a core has stopped voting. */
+  readonly stopped = new Set<string>();
+
   add({ id, cluster, summary, executedAt, read }: InspectedReplica): void {
+    if (summary.assumptionBroken) this.stopped.add(cluster);
     const positions = this.#versions.get(cluster) ?? new Map<string, Version[]>();
     this.#versions.set(cluster, positions);
     const note = (position: string, text: string): void => {

@@ -95,7 +95,9 @@ export class TrueGroup {
     if (picture.unseated < this.unseated.length) return `${this.unseated.length} have no seat`;
     if (picture.state === 'forked') return hasForked ? null : 'no two cores differ';
     if (this.#hasRunningFork) return 'it has forked';
-    const hasStopped = this.seats.some(({ core }) => core?.summary.assumptionBroken);
+    const hasStopped =
+      this.#histories.stopped.has(this.run.setting.cluster) &&
+      this.running.length < this.seats.length;
     if (picture.state === 'stopped') return hasStopped ? null : 'no core has stopped';
     if (this.seats.some(({ condition }) => condition === 'stopped')) return 'a core has stopped';
     if (picture.state === 'commits') return this.#falseLeaderIn(picture);

@@ -41,6 +41,8 @@ export function describeGroupRequest({
       return 'No more groups can be opened. Type the number of a group near you.';
     case 'no such group':
       return `There is no group ${number}.`;
+    case 'broken':
+      return 'Your device has started this cluster, and it is broken. You can leave when the facilitator has healed it.';
     case 'full':
       return `Group ${number} is full: it has ${groupLimits.seatsMax} people.`;
     case 'too many moves':

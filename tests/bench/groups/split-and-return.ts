@@ -94,6 +94,9 @@ function countBytes(phone: Person): () => { room: number; group: number } {
 }
 
 async function split(room: SimulatedRoom, { protocol, progress }: SplitSetup) {
+  // The lecturer presses again at once, so everybody is drawn.
+  void room.facilitatorActions.gather({ protocol, instruction: '' });
+  await room.pass(1_000);
   const phones = phonesIn(room);
   const counters = phones.map(countBytes);
   const began = room.now;

@@ -150,7 +150,7 @@ describe('[T4] the picture of a group', () => {
       for (const n of [3, 4]) say(n, { harm: 'forked', liars: 3, convicted: [0, 1, 2] });
       expect(picture().state).toBe(silent > 0 ? 'no quorum' : 'commits');
       expect(picture().seats.filter(({ liar }) => liar)).toEqual([]);
-      expect(tally()?.hadLiar).toBeFalsy();
+      expect(tally()?.hadLiar).toBe(silent > 0 ? undefined : false);
     },
   );
 

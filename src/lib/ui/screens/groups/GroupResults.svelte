@@ -10,10 +10,10 @@
 {#if results.length > 0}
   <ul aria-label="What lies have done">
     {#each results as result, i (i)}
-      {@const [title, ...details] = describeGroupResult(result)}
+      {@const [verdict, ...details] = describeGroupResult(result)}
       {@const tone = result.broken > 0 ? 'wash-fail' : result.withLiar > 0 && 'wash-ok'}
       <li class={['number', tone || 'undecided']}>
-        <b><Text value={title} /></b>
+        <b><Text value={verdict} /></b>
         {#if details.length > 0}<p><Text value={details.join(' ')} /></p>{/if}
       </li>
     {/each}

@@ -65,7 +65,7 @@ function committing(people = 4, protocol: 'pbft' | 'raft' = 'pbft') {
   };
   const picture = () => groupPictureOf(group, context);
   group.confirmed = groupFindingsOf(group, picture(), context)?.confirmed ?? null;
-  const tally = () => groupFindingsOf(group, picture(), context)?.tally;
+  const tally = () => groupFindingsOf(group, picture(), context)?.tally ?? null;
   return {
     say,
     statuses,
@@ -150,7 +150,8 @@ describe('[T4] the picture of a group', () => {
       for (const n of [3, 4]) say(n, { harm: 'forked', liars: 3, convicted: [0, 1, 2] });
       expect(picture().state).toBe(silent > 0 ? 'no quorum' : 'commits');
       expect(picture().seats.filter(({ liar }) => liar)).toEqual([]);
-      expect(tally()?.hadLiar).toBe(silent > 0 ? undefined : false);
+      if (silent > 0) expect(tally()).toBeNull();
+      else expect(tally()).toMatchObject({ hadLiar: false, wasBroken: false, convicted: [] });
     },
   );
 

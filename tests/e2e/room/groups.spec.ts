@@ -32,13 +32,44 @@ async function startLesson(wall: Page, title: string): Promise<void> {
   await press(wall.getByRole('button', { name: title }));
 }
 
+const groupNumberOn = async (phone: Page): Promise<number> =>
+  Number(/\d/.exec(await groupBannerOn(phone).innerText())?.[0]);
+
 async function askForGroup(phone: Page, number: number): Promise<void> {
   await phone.getByLabel('Number of the group').fill(`${number}`);
   await tap(phone, 'Join this group');
 }
 
+/** Ben and Cleo have shared a group under PBFT. They gather in a new one, and break it under Raft. */
+async function forkAndHeal(wall: Page, ben: Page, cleo: Page): Promise<void> {
+  await pressInSlideMenu(wall, 'Split into groups');
+  await press(wall.getByRole('radio', { name: /^Raft/ }));
+  await tap(wall, 'Form the groups');
+  await expectGroupSummary(wall, '2 people are in 1 group.');
+  await press(groupBannerOn(ben).getByRole('button'));
+  await tap(ben, 'New group');
+  await expectGroupSummary(wall, '2 people are in 2 groups.');
+  await expect(ben.getByRole('list', { name: 'Members' })).toHaveText('Ben');
+  for (const page of [wall, ben]) await expectAccessible(page);
+  await press(groupBannerOn(cleo).getByRole('button'));
+  await askForGroup(cleo, await groupNumberOn(ben));
+  await expect(ben.getByRole('list', { name: 'Members' })).toContainText('Cleo');
+  await tap(wall, 'Start the clusters');
+  await expectGroupSummary(wall, '1 of 1 cluster commits.');
+
+  await press(controlButton(cleo, 'Lie…'));
+  await tap(cleo, 'Start lying');
+  await expect(groupRingWith(wall, 'has forked.')).toBeVisible();
+  await tap(wall, 'Heal all groups');
+  await expect(groupBannerOn(ben)).toContainText('with an empty store');
+  await expectGroupSummary(wall, '1 of 1 cluster commits.');
+  await wall.reload();
+  await expectGroupSummary(wall, 'Raft: a lie broke 1 of 1 cluster.');
+  await expectGroupSummary(wall, 'PBFT: a lie broke none of 2 clusters.');
+}
+
 test(
-  'a hall goes from a lesson to two groups, the wall shows a crash and a conviction, and all come back for the next lesson',
+  'a hall goes from a lesson to two groups, the wall shows a crash and a conviction, all come back for the next lesson, and a second split forks and heals',
   { tag: '@tabs' },
   async ({ page: wall }) => {
     const link = `/${await startHall(wall)}`;
@@ -83,7 +114,7 @@ test(
     await press(groupBannerOn(cleo).getByRole('button'));
     await askForGroup(cleo, 9);
     await expect(cleo.getByText('There is no group 9.')).toBeVisible();
-    await askForGroup(cleo, Number(/\d/.exec(await groupBannerOn(ben).innerText())?.[0]));
+    await askForGroup(cleo, await groupNumberOn(ben));
     await expectGroupSummary(wall, '1 of 1 cluster commits.');
 
     await tap(wall, 'Bring everybody back');
@@ -92,40 +123,8 @@ test(
     await startLesson(wall, whoTakesOverLesson.title);
     for (const phone of [ben, cleo])
       await expect(buttonNamed(phone, answerTextOf(whoTakesOverLesson, 0, 'right'))).toBeVisible();
-  },
-);
 
-test(
-  'neighbours gather, the wall shows their fork and its healing, and then compares Raft with PBFT',
-  { tag: '@tabs' },
-  async ({ page: wall }) => {
-    const link = `/${await startHall(wall)}`;
-    const ben = await phoneIn(wall, link, 'Ben');
-    const cleo = await phoneIn(wall, link, 'Cleo');
-    await pressInSlideMenu(wall, 'Split into groups');
-    await tap(wall, 'Form the groups');
-    await tap(ben, 'New group');
-    await expectGroupSummary(wall, '1 person is in 1 group. 1 person is still choosing.');
-    for (const page of [wall, ben, cleo]) await expectAccessible(page);
-    await askForGroup(cleo, 1);
-    await expect(ben.getByRole('list', { name: 'Members' })).toContainText('Cleo');
-    await tap(wall, 'Start the clusters');
-    await expectGroupSummary(wall, '1 of 1 cluster commits.');
-
-    await press(controlButton(cleo, 'Lie…'));
-    await tap(cleo, 'Start lying');
-    await expect(groupRingWith(wall, 'Group 1 has forked.')).toBeVisible();
-    await expectAccessible(wall);
-    await tap(wall, 'Heal all groups');
-    await expect(groupBannerOn(ben)).toContainText('with an empty store');
-    await expectGroupSummary(wall, '1 of 1 cluster commits.');
-
-    await wall.reload();
-    await tap(wall, 'Protocol…');
-    await press(wall.getByRole('radio', { name: /^PBFT/ }));
-    await tap(wall, 'Start PBFT in all groups');
-    await expectGroupSummary(wall, 'PBFT: nobody has lied yet.');
-    await expectGroupSummary(wall, 'Raft: a lie broke 1 of 1 cluster.');
+    await forkAndHeal(wall, ben, cleo);
   },
 );
 

@@ -44,6 +44,7 @@ function reportsOf({ members, code }: BreakoutGroup, { statusOf }: GroupPictureC
 const isSameCluster = (a: GroupClusterReport, b: GroupClusterReport): boolean =>
   a.id === b.id && isSame(a.seats, b.seats);
 
+/** Identifies a cluster with its seats. It has 64 bits, because a forger could find other seats for a `shortDigest`. */
 const digestOf = ({ id, seats }: GroupClusterReport): string =>
   sha256Hex(JSON.stringify([id, seats])).slice(0, 16);
 

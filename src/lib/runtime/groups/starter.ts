@@ -118,6 +118,7 @@ export class GroupStarter {
     const { session, bots, facilitator } = this.#handle;
     const { members, protocol } = this.#group;
     const people = members.filter((id) => this.#isHere(id));
+    // During a healing, bots keep the cluster at its size.
     const kept = this.#healer.isHealing ? Math.min(this.#planned.length, groupSizeOf(protocol)) : 0;
     const gaps = Math.max(0, Math.max(kept, groupSeatsMin(protocol)) - people.length);
     if (bots.handles.length < gaps) await bots.add(gaps - bots.handles.length);

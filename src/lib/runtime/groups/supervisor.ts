@@ -86,7 +86,8 @@ export class GroupSupervisor {
       // Nobody knows what a removed person has left in the store.
       const hadRemoved = !former.every(isAdmitted);
       // Only the first member can give a seat to a bot.
-      const hasLostFirst = members.findIndex(({ id }) => !hasLeft(id)) > 0;
+      const staying = members.filter(({ id }) => !hasLeft(id));
+      const hasLostFirst = staying.length > 0 && staying[0] !== members[0];
       if (confirmed?.harm || hadRemoved || hasLostFirst) editor.replaceFirst(group);
     }
   }

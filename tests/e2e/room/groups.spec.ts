@@ -60,12 +60,19 @@ async function forkAndHeal(wall: Page, ben: Page, cleo: Page): Promise<void> {
   await press(controlButton(cleo, 'Lie…'));
   await tap(cleo, 'Start lying');
   await expect(groupRingWith(wall, 'has forked.')).toBeVisible();
+  await expectAccessible(wall);
   await tap(wall, 'Heal all groups');
   await expect(groupBannerOn(ben)).toContainText('with an empty store');
   await expectGroupSummary(wall, '1 of 1 cluster commits.');
   await wall.reload();
   await expectGroupSummary(wall, 'Raft: a lie broke 1 of 1 cluster.');
   await expectGroupSummary(wall, 'PBFT: a lie broke none of 2 clusters.');
+
+  await tap(wall, 'Protocol…');
+  await press(wall.getByRole('radio', { name: /^HotStuff/ }));
+  await tap(wall, 'Start HotStuff in all groups');
+  await expectGroupSummary(wall, 'HotStuff: nobody has lied yet.');
+  await expectGroupSummary(wall, 'Raft: a lie broke 1 of 1 cluster.');
 }
 
 test(

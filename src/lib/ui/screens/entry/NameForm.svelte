@@ -27,7 +27,7 @@
   }
 </script>
 
-<form class={isPage ? 'stack' : 'with-button'} {onsubmit}>
+<form class={isPage ? 'stack' : 'row wrap'} {onsubmit}>
   <label class:unseen={!isPage} for={id}>Your name</label>
   <!-- Focusing the field selects the remembered name, so that typing replaces it. -->
   <!-- svelte-ignore a11y_autofocus (see the prop) -->
@@ -53,5 +53,11 @@
 
   input {
     scroll-margin-top: 40dvh;
+  }
+
+  /* A button that leaves less than this width goes to the next line. */
+  .row input {
+    flex-grow: 1;
+    width: 7em;
   }
 </style>

@@ -42,7 +42,7 @@
       type="button"
       onclick={actions.callBack}
     >
-      Bring everybody back
+      {#if agendaStatus}<Icon name="groups" />{/if}Bring everybody back
     </button>
   {/if}
 {/snippet}

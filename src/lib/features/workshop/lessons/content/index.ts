@@ -122,7 +122,7 @@ const whyCopies: AgendaItem = {
     'Why keep copies?',
     'One server can crash and lose your data.',
     'So several servers, the replicas, each keep a copy.',
-    'Today, your phones are the replicas.',
+    'Today, you run replicas yourself.',
   ].join('\n'),
 };
 

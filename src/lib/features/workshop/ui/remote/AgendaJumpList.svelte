@@ -2,7 +2,11 @@
   import type { Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
   import ConfirmButton from '#ui/base/kit/controls/ConfirmButton.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { itemTitleOf, lessonOfItem } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+  import {
+    itemTitleOf,
+    lessonOfItem,
+    splitSentence,
+  } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
   import { plannedStartMinute } from './agenda-clock.ts';
 
@@ -20,11 +24,12 @@
 <ol>
   {#each agenda.items as item, i (i)}
     {@const id = `agenda-item-${i}`}
+    {@const title = item.type === 'sentence' ? splitSentence(item.text).heading : itemTitleOf(item)}
     {@const detail = item.type === 'groups' ? item.instruction : lessonOfItem(item)?.subject}
     <li aria-current={i === running ? 'step' : undefined}>
       <span class="small soft number"><Text value="{plannedStartMinute(agenda, i)} min" /></span>
       <div>
-        <p {id} dir="auto"><Text value={itemTitleOf(item)} /></p>
+        <p {id} dir="auto"><Text value={title} /></p>
         {#if detail}<p class="small soft" dir="auto"><Text value={detail} /></p>{/if}
       </div>
       {#if i === running}<strong>now</strong>

@@ -20,7 +20,9 @@
 </script>
 
 <p class="summary number"><Text value={describeGroupBoard(groups)} /></p>
-{#if groups.instruction}<p dir="auto"><Text value="“{groups.instruction}”" /></p>{/if}
+{#if groups.instruction}<p dir="auto">
+    <Text value="{split.plan?.isGathering ? 'After the start: ' : ''}“{groups.instruction}”" />
+  </p>{/if}
 {#if split.plan}<div class="stack tight">
     <GroupControls plan={split.plan} {allowsLies} {actions} />
   </div>{/if}

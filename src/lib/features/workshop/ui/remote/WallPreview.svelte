@@ -4,6 +4,7 @@
   import { allFeaturePanelUis } from '#features/workshop/ui/lessons/panel-uis.ts';
   import type { PublicLessonView } from '#features/workshop/lessons/public-view.ts';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
+  import { beforeGroupsHeading } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
   import Predictions from '#features/workshop/ui/lessons/slide/Predictions.svelte';
   import { lecturerNotesOf } from './lecturer-notes.ts';
   import LiveVoteCounts from './LiveVoteCounts.svelte';
@@ -46,7 +47,9 @@
   {/if}
 {:else}
   {#if view.setting !== ''}<p><Text value={view.setting} /></p>{/if}
-  <p class="says" dir="auto"><Text value={view.caption} /></p>
+  <p class="says" dir="auto">
+    <Text value={view.item?.type === 'groups' ? beforeGroupsHeading : view.caption} />
+  </p>
   {#if poll}<div class="votes"><Predictions {poll} chosen={null} isAlone={false} /></div>{/if}
 {/if}
 {#if view.warning !== ''}<p class="tone-unknown"><Text value={view.warning} /></p>{/if}

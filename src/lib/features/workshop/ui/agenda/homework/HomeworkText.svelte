@@ -6,7 +6,10 @@
   } from '#features/workshop/lessons/votes/answer-letters.ts';
   import LetteredAnswer from '#features/workshop/ui/lessons/slide/LetteredAnswer.svelte';
   import type { AgendaItem, CustomQuestion } from '#features/workshop/lessons/agenda/agenda.ts';
-  import { agendaTitle } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+  import {
+    agendaTitle,
+    splitSentence,
+  } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
   import type { Homework } from './homework.svelte.ts';
   import HomeworkSlide from './HomeworkSlide.svelte';
 
@@ -50,7 +53,13 @@
   onBack={() => homework.go(-1)}
   {onNext}
 >
-  <h2 dir="auto"><Text value={item.text} /></h2>
+  <div class="text stack">
+    {#if item.type === 'sentence'}
+      {@const { heading, lines } = splitSentence(item.text)}
+      <h2 dir="auto"><Text value={heading} /></h2>
+      {#each lines as line, i (i)}<p dir="auto"><Text value={line} /></p>{/each}
+    {:else}<h2 dir="auto"><Text value={item.text} /></h2>{/if}
+  </div>
   {#snippet caption()}
     {#if item.type === 'question'}
       <div class="stack">
@@ -84,15 +93,17 @@
 </HomeworkSlide>
 
 <style>
-  h2,
   .stack {
     width: min(100%, 46rem);
     margin: auto;
     overflow-wrap: anywhere;
   }
 
-  h2 {
+  .text {
     padding: var(--s4);
+  }
+
+  h2 {
     font-size: 1.4em;
     white-space: pre-line;
   }

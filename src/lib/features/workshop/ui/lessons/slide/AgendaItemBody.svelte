@@ -3,6 +3,7 @@
   import { getShareUrl } from '#ui/base/addresses/site-address-context.ts';
   import { fitToHeight } from '#ui/base/kit/layout/fit-to-height.ts';
   import Text from '#ui/base/translation/Text.svelte';
+  import { beforeGroupsHeading, splitSentence } from '../agendas/agenda-items.ts';
   import Predictions from './Predictions.svelte';
   import Scores from './Scores.svelte';
   import type { LessonView } from '../view.ts';
@@ -39,10 +40,10 @@
         <p><a class="button" {href} target="_blank">Play it in a new tab</a></p>
       {/if}
     {:else if item?.type === 'groups'}
-      <h2>Now everybody runs a replica</h2>
+      <h2><Text value={beforeGroupsHeading} /></h2>
       <p class="line">The phones of each small group become one cluster.</p>
     {:else if item?.type === 'sentence'}
-      {@const [heading = '', ...lines] = text.trim().split(/\n+/)}
+      {@const { heading, lines } = splitSentence(text)}
       <h2 dir="auto" class:long={heading.length > 160}><Text value={heading} /></h2>
       {#each lines as line, i (i)}<p class="line" dir="auto"><Text value={line} /></p>{/each}
     {:else}

@@ -3,6 +3,7 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Menu from '#ui/base/kit/overlays/Menu.svelte';
   import ThemeToggle from '#ui/base/kit/controls/ThemeToggle.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';
   import PeopleButton from '#ui/panels/people/PeopleButton.svelte';
   import GroupControls from '#ui/screens/groups/GroupControls.svelte';
@@ -42,7 +43,7 @@
       type="button"
       onclick={actions.callBack}
     >
-      {#if agendaStatus}<Icon name="groups" />{/if}Bring everybody back
+      {#if agendaStatus}<Icon name="groups" />{/if}<Text value="Bring everybody back" />
     </button>
   {/if}
 {/snippet}

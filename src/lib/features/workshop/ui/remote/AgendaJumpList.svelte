@@ -2,11 +2,8 @@
   import type { Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
   import ConfirmButton from '#ui/base/kit/controls/ConfirmButton.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import {
-    itemTitleOf,
-    lessonOfItem,
-    splitSentence,
-  } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+  import { itemTitleOf, lessonOfItem } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+  import { splitSentence } from '#features/workshop/ui/lessons/slide/item-text.ts';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
   import { plannedStartMinute } from './agenda-clock.ts';
 

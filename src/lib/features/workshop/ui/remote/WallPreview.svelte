@@ -4,7 +4,7 @@
   import { allFeaturePanelUis } from '#features/workshop/ui/lessons/panel-uis.ts';
   import type { PublicLessonView } from '#features/workshop/lessons/public-view.ts';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
-  import { beforeGroupsHeading } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+  import { beforeGroupsHeading } from '#features/workshop/ui/lessons/slide/item-text.ts';
   import Predictions from '#features/workshop/ui/lessons/slide/Predictions.svelte';
   import { lecturerNotesOf } from './lecturer-notes.ts';
   import LiveVoteCounts from './LiveVoteCounts.svelte';

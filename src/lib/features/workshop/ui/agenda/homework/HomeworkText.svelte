@@ -6,10 +6,8 @@
   } from '#features/workshop/lessons/votes/answer-letters.ts';
   import LetteredAnswer from '#features/workshop/ui/lessons/slide/LetteredAnswer.svelte';
   import type { AgendaItem, CustomQuestion } from '#features/workshop/lessons/agenda/agenda.ts';
-  import {
-    agendaTitle,
-    splitSentence,
-  } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+  import { agendaTitle } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+  import { splitSentence } from '#features/workshop/ui/lessons/slide/item-text.ts';
   import type { Homework } from './homework.svelte.ts';
   import HomeworkSlide from './HomeworkSlide.svelte';
 

@@ -37,15 +37,6 @@ export function customTitleOf(agenda: Agenda | null): string {
   return isBuiltIn ? '' : (agenda?.title.trim() ?? '');
 }
 
-/** Splits the text of a sentence item. Its first line is the heading of its slide. */
-export function splitSentence(text: string): { heading: string; lines: string[] } {
-  const [heading = '', ...lines] = text.trim().split(/\n+/);
-  return { heading, lines };
-}
-
-/** The slide of a groups item says this until the room is split. The instruction comes later. */
-export const beforeGroupsHeading = 'Now everybody runs a replica';
-
 export function itemTitleOf(item: AgendaItem): string {
   if (item.type === 'lesson') return lessonOfItem(item)?.title ?? item.id;
   if (item.type === 'groups') {

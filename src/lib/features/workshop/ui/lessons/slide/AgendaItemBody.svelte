@@ -3,7 +3,7 @@
   import { getShareUrl } from '#ui/base/addresses/site-address-context.ts';
   import { fitToHeight } from '#ui/base/kit/layout/fit-to-height.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { beforeGroupsHeading, splitSentence } from '../agendas/agenda-items.ts';
+  import { beforeGroupsHeading, splitSentence } from './item-text.ts';
   import Predictions from './Predictions.svelte';
   import Scores from './Scores.svelte';
   import type { LessonView } from '../view.ts';

@@ -1,27 +1,27 @@
 /** `npm start`: the page and the signaling server in one process. Its options are in options.ts. */
 import { createServer, type IncomingMessage, type Server } from 'node:http';
 import { fileURLToPath } from 'node:url';
-import { bannerOf } from './banner.ts';
+import { bannerOf } from './hosting/banner.ts';
 import { MemoryBusHub, type RoomBus } from './cluster/bus.ts';
-import { openJsonLog, textLog, type ServerLog } from './server/log.ts';
+import { openJsonLog, textLog, type ServerLog } from './hosting/log.ts';
 import { addressChangedText } from './rules/lan-address.ts';
-import { isLocalRequest } from './network/client-address.ts';
+import { isLocalRequest } from './hosting/client-address.ts';
 import type { IceServers } from './rules/messages.ts';
-import { limitConnections, serveWithRateLimit, httpServerOptions } from './network/connections.ts';
-import { stunServersAt, turnServersFor } from './network/ice.ts';
-import { errorCodeOf, isPortBusy, listenOnPort, type ListenOptions } from './network/listen.ts';
+import { limitConnections, serveWithRateLimit, httpServerOptions } from './limits/connections.ts';
+import { stunServersAt, turnServersFor } from './hosting/ice.ts';
+import { errorCodeOf, isPortBusy, listenOnPort, type ListenOptions } from './hosting/listen.ts';
 import {
   lanAddressesOf,
   localNameOf,
   serverUrlOf,
   watchAddresses,
   type AddressWatcher,
-} from './network/lan-addresses.ts';
-import { createSiteHandler } from './network/site.ts';
-import { openStunServer, type StunServer } from './network/stun.ts';
-import { createTlsServer } from './network/tls.ts';
-import { parseServerOptions, serverUsage, type ServerOptions } from './options.ts';
-import { createSignalingServer, type SignalingServerOptions } from './server/server.ts';
+} from './hosting/lan-addresses.ts';
+import { createSiteHandler } from './hosting/site.ts';
+import { openStunServer, type StunServer } from './hosting/stun.ts';
+import { createTlsServer } from './hosting/tls.ts';
+import { parseServerOptions, serverUsage, type ServerOptions } from './hosting/options.ts';
+import { createSignalingServer, type SignalingServerOptions } from './server.ts';
 
 function fail(line: string): never {
   console.error(line);

@@ -2,10 +2,10 @@
 import { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Plugin, ViteDevServer } from 'vite';
-import { createSignalingServer } from './server/server.ts';
-import { isLocalRequest } from './network/client-address.ts';
-import { findAddresses, lanAddressesOf } from './network/lan-addresses.ts';
-import { serverAddressesPath, respondWithJson } from './network/site.ts';
+import { createSignalingServer } from './server.ts';
+import { isLocalRequest } from './hosting/client-address.ts';
+import { findAddresses, lanAddressesOf } from './hosting/lan-addresses.ts';
+import { serverAddressesPath, respondWithJson } from './hosting/site.ts';
 
 /** Attaches the signaling server to Vite. It handles only WebSockets for `/signal`, so hot reload still works. */
 function mount(vite: ViteDevServer): void {

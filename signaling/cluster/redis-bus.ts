@@ -14,7 +14,7 @@ import {
   type BusStatus,
   type RoomBus,
 } from './bus.ts';
-import type { ServerLog } from '../server/log.ts';
+import type { ServerLog } from '../hosting/log.ts';
 
 export interface RedisBusOptions {
   /** `redis://` or `rediss://`. */

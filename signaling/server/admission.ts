@@ -4,7 +4,7 @@
  */
 import { createPublicKey, verify } from 'node:crypto';
 import type { SignedPolicy, RoomIdentity } from '../rules/signed-policy.ts';
-import { workCostsInBytes } from './budgets.ts';
+import { workCostsInBytes } from '../limits/budgets.ts';
 import { findRoom } from '../rules/directory.ts';
 import { sendErrorToClient, rejectTooFast, type ConnectedClient } from './connected-client.ts';
 import type { ServerContext } from './dispatch.ts';

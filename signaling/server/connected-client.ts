@@ -2,19 +2,19 @@
 import { randomBytes } from 'node:crypto';
 import type { WebSocket } from 'ws';
 import type { RoomIdentity } from '../rules/signed-policy.ts';
-import type { SocketMeter } from './budgets.ts';
-import type { ServerCounters } from './metrics.ts';
+import type { SocketMeter } from '../limits/budgets.ts';
+import type { ServerCounters } from '../hosting/metrics.ts';
 import {
   socketCloseCodes,
   relayHeaderBytes,
   type SignalingError,
   type MessageToTab,
 } from '../rules/messages.ts';
-import { HallUpdateBatcher } from './hall-update-batcher.ts';
-import type { SocketOutbox } from '../network/outbox.ts';
+import { HallUpdateBatcher } from '../limits/hall-update-batcher.ts';
+import type { SocketOutbox } from '../limits/outbox.ts';
 import { createTokenBucket, signalingRates, type TokenBucket } from '../rules/token-bucket.ts';
 import type { ConnectionId, SignalingRoom, RoomOutput } from '../rules/room-state.ts';
-import type { ServerPlatform } from './platform.ts';
+import type { ServerPlatform } from '../platform.ts';
 
 export const connectedClientLimits = {
   /** A socket is closed after this many malformed messages. An outdated tab sends only one; a fuzzer sends more. */

@@ -1,7 +1,7 @@
 /** Rate-limits and validates each inbound message, and calls its handler. */
 import type { RawData } from 'ws';
 import { handleEntryMessage, handlePolicyMessage } from './admission.ts';
-import type { ServerCounters } from './metrics.ts';
+import type { ServerCounters } from '../hosting/metrics.ts';
 import type { RoomDirectory } from '../rules/directory.ts';
 import {
   rejectMalformed,

@@ -9,7 +9,7 @@ import { policyOutranks, type SignedPolicy, type RoomIdentity } from '../rules/s
 import type { BusPayload, BusEnvelope } from '../cluster/bus-messages.ts';
 import { RoomReplication } from '../cluster/replication.ts';
 import type { RoomBus } from '../cluster/bus.ts';
-import type { ServerCounters } from './metrics.ts';
+import type { ServerCounters } from '../hosting/metrics.ts';
 import {
   dropRoom,
   expireRooms,
@@ -28,10 +28,10 @@ import {
   sendRelayedFrame,
   type ConnectedClient,
 } from './connected-client.ts';
-import { randomRoomCode } from './room-code.ts';
-import { copyFrameIfShared } from '../network/outbox.ts';
+import { randomRoomCode } from '../rules/room-code.ts';
+import { copyFrameIfShared } from '../limits/outbox.ts';
 import { hallBroadcastId, type SignalingError } from '../rules/messages.ts';
-import { RoomQuota } from './room-quota.ts';
+import { RoomQuota } from '../limits/room-quota.ts';
 import { errorOutput } from '../rules/room.ts';
 import {
   connectionsOf,
@@ -44,7 +44,7 @@ import {
   type RoomOutput,
   type SignalingRoom,
 } from '../rules/room-state.ts';
-import type { ServerPlatform } from './platform.ts';
+import type { ServerPlatform } from '../platform.ts';
 
 export interface RoomServiceOptions {
   readonly directory: RoomDirectory;

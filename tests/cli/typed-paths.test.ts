@@ -8,7 +8,7 @@ import { afterAll, afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { listFolder } from '#cli/setup/files.mjs';
 import { withNpmPrefix } from '#cli/shell-command.ts';
 import { synodProgram } from '#cli/subcommands/index.ts';
-import { parseServerOptions } from '#signaling/options.ts';
+import { parseServerOptions } from '#signaling/hosting/options.ts';
 import { resolveTypedPath } from '#signaling/typed-path.ts';
 import { labProgram } from '../lab/subcommands.ts';
 import { present } from '../setup/present.ts';

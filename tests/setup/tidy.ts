@@ -45,7 +45,7 @@ export function workerFindings(source: ParsedSource): string[] {
 /** The bounded map itself, and the limit on connections, which passes over those that are open WebSockets. */
 const mayEvictByHand = [
   'protocols/shared/kit/collections/bounded-map.ts',
-  'signaling/network/connections.ts',
+  'signaling/limits/connections.ts',
 ];
 
 /** Ways to get the oldest entry of the collection `c`. */

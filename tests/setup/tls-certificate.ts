@@ -10,7 +10,7 @@ import {
 } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { TlsFiles } from '#signaling/network/tls.ts';
+import type { TlsFiles } from '#signaling/hosting/tls.ts';
 
 /** ITU-T X.690, and RFC 5280 for the last four. */
 const tags = {

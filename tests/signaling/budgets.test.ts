@@ -1,8 +1,8 @@
 /** Who waits when a budget is empty, by a manual clock. */
 import { Registry } from 'prom-client';
 import { beforeEach, expect, test } from 'vitest';
-import { ServerBudgets, workCostsInBytes, type SocketMeter } from '#signaling/server/budgets.ts';
-import { registerCounters } from '#signaling/server/metrics.ts';
+import { ServerBudgets, workCostsInBytes, type SocketMeter } from '#signaling/limits/budgets.ts';
+import { registerCounters } from '#signaling/hosting/metrics.ts';
 import { signalingLimits } from '#signaling/rules/messages.ts';
 import { signalingRates } from '#signaling/rules/token-bucket.ts';
 

@@ -1,6 +1,6 @@
 /** The bus over a real Redis. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { ServerLog } from '#signaling/server/log.ts';
+import type { ServerLog } from '#signaling/hosting/log.ts';
 import { RedisBus } from '#signaling/cluster/redis-bus.ts';
 import { missingRedisPackages, RedisProcess } from '../setup/redis.ts';
 import { busContract, startBusProbe, pollUntil, type BusProbe } from './bus-suite.ts';

@@ -14,14 +14,14 @@ import {
   trustNoProxy,
   parseProxies,
   type ProxyPredicate,
-} from '#signaling/network/client-address.ts';
+} from '#signaling/hosting/client-address.ts';
 import {
   connectionLimits,
   serveWithRateLimit,
   httpServerOptions,
-} from '#signaling/network/connections.ts';
-import { createSiteHandler } from '#signaling/network/site.ts';
-import { parseServerOptions } from '#signaling/options.ts';
+} from '#signaling/limits/connections.ts';
+import { createSiteHandler } from '#signaling/hosting/site.ts';
+import { parseServerOptions } from '#signaling/hosting/options.ts';
 import { ServerProcess } from '../setup/server-process.ts';
 import { TestTab } from './live-server.ts';
 import { isFullSize } from '../setup/suite-size.ts';

@@ -6,7 +6,7 @@ import { parseServerMessage } from '#runtime/room/entry/signaling-events.ts';
 import { policyLimits } from '#signaling/rules/signed-policy.ts';
 import { parseMessageToServer } from '#signaling/rules/parse-inbound.ts';
 import { signalingLimits } from '#signaling/rules/messages.ts';
-import { nodePlatform } from '#signaling/server/platform.ts';
+import { nodePlatform } from '#signaling/platform.ts';
 import { repeatFrame } from './flooder.ts';
 import { testIdentity, signedPolicyOf, keylessMember } from './test-identity.ts';
 import { joinedRoomCode, openLiveServer, TestTab, type LiveServer } from './live-server.ts';

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { RoomBus } from '#signaling/cluster/bus.ts';
 import { socketCloseCodes, signalingLimits, type MessageToTab } from '#signaling/rules/messages.ts';
 import { signalingRates } from '#signaling/rules/token-bucket.ts';
-import { nodePlatform } from '#signaling/server/platform.ts';
+import { nodePlatform } from '#signaling/platform.ts';
 import { testIdentity, signedPolicyOf, type TestIdentity } from './test-identity.ts';
 import { joinedRoomCode, type LiveServer, type TestTab } from './live-server.ts';
 import {

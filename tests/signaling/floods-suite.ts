@@ -1,9 +1,9 @@
 /** Floods against real sockets: of a stranger beside a room, and of a guest inside one. */
 import { expect, test } from 'vitest';
 import { signalingLimits, signalingSocketPath } from '#signaling/rules/messages.ts';
-import { outboxLimits } from '#signaling/network/outbox.ts';
+import { outboxLimits } from '#signaling/limits/outbox.ts';
 import { signalingRates } from '#signaling/rules/token-bucket.ts';
-import { nodePlatform } from '#signaling/server/platform.ts';
+import { nodePlatform } from '#signaling/platform.ts';
 import { openFlooder, repeatFrame, type Flooder } from './flooder.ts';
 import { testIdentity, type TestIdentity } from './test-identity.ts';
 import {

@@ -1,7 +1,7 @@
 /** Floods against two processes that share their rooms over a real Redis. */
 import { afterAll, afterEach, beforeAll, describe, expect } from 'vitest';
 import { RedisBus } from '#signaling/cluster/redis-bus.ts';
-import { createServerLog } from '#signaling/server/log.ts';
+import { createServerLog } from '#signaling/hosting/log.ts';
 import { missingRedisPackages, RedisProcess } from '../setup/redis.ts';
 import {
   closeServersAndTabs,

@@ -1,8 +1,8 @@
 /** Floods against the real sockets of one process. */
 import { afterEach, describe, expect, test } from 'vitest';
-import { socketQuotaLimits } from '#signaling/network/socket-quota.ts';
+import { socketQuotaLimits } from '#signaling/limits/socket-quota.ts';
 import { signalingRates } from '#signaling/rules/token-bucket.ts';
-import { nodePlatform } from '#signaling/server/platform.ts';
+import { nodePlatform } from '#signaling/platform.ts';
 import { openFlooder, repeatFrame } from './flooder.ts';
 import {
   ana,

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { RoomBus } from '#signaling/cluster/bus.ts';
 import { signalingLimits, hallBroadcastId } from '#signaling/rules/messages.ts';
 import { signalingRates } from '#signaling/rules/token-bucket.ts';
-import { nodePlatform } from '#signaling/server/platform.ts';
+import { nodePlatform } from '#signaling/platform.ts';
 import { bySuiteSize } from '../setup/suite-size.ts';
 import { testIdentity, signedPolicyOf } from './test-identity.ts';
 import type { TestTab } from './live-server.ts';

@@ -9,11 +9,11 @@ import {
   limitConnections,
   connectionLimits,
   httpServerOptions,
-} from '#signaling/network/connections.ts';
-import { trustNoProxy } from '#signaling/network/client-address.ts';
-import { outboxLimits } from '#signaling/network/outbox.ts';
-import { parseOriginRule, type OriginRule } from '#signaling/network/origin.ts';
-import { nodePlatform } from '#signaling/server/platform.ts';
+} from '#signaling/limits/connections.ts';
+import { trustNoProxy } from '#signaling/hosting/client-address.ts';
+import { outboxLimits } from '#signaling/limits/outbox.ts';
+import { parseOriginRule, type OriginRule } from '#signaling/hosting/origin.ts';
+import { nodePlatform } from '#signaling/platform.ts';
 import { testIdentity } from './test-identity.ts';
 import {
   readMetric,

@@ -1,6 +1,6 @@
 /** Which address of a laptop goes into the invitation. */
 import { expect, test } from 'vitest';
-import { findAddresses, localNameOf, rankAddresses } from '#signaling/network/lan-addresses.ts';
+import { findAddresses, localNameOf, rankAddresses } from '#signaling/hosting/lan-addresses.ts';
 
 const noMac = '00:00:00:00:00:00';
 const at = (address: string, mac = '3c:22:fb:01:02:03') => [

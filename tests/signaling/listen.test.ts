@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, expect, test, vi } from 'vitest';
-import { listenOnPort } from '#signaling/network/listen.ts';
+import { listenOnPort } from '#signaling/hosting/listen.ts';
 
 const servers: Server[] = [];
 afterEach(() => {

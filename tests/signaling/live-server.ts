@@ -16,7 +16,7 @@ import {
   createSignalingServer,
   type SignalingServer,
   type SignalingServerOptions,
-} from '#signaling/server/server.ts';
+} from '#signaling/server.ts';
 import type { TestIdentity } from './test-identity.ts';
 
 export interface LiveServer {

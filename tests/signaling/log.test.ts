@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { createServerLog, logLimits } from '#signaling/server/log.ts';
-import { parseOriginRule, type OriginRule } from '#signaling/network/origin.ts';
+import { createServerLog, logLimits } from '#signaling/hosting/log.ts';
+import { parseOriginRule, type OriginRule } from '#signaling/hosting/origin.ts';
 import { openLiveServer, TestTab } from './live-server.ts';
 import { nonEmpty } from '../setup/present.ts';
 

@@ -4,7 +4,7 @@ import { createServer } from 'node:net';
 import type { ChildProcess } from 'node:child_process';
 import { networkInterfaces } from 'node:os';
 import { afterEach, expect, test } from 'vitest';
-import { parseServerOptions } from '#signaling/options.ts';
+import { parseServerOptions } from '#signaling/hosting/options.ts';
 import { spawnServer, type ServerEnv } from '../setup/server-process.ts';
 import { isFullSize } from '../setup/suite-size.ts';
 

@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream';
 import { expect, test } from 'vitest';
 import type { WebSocket } from 'ws';
-import { outboxLimits, SocketOutbox } from '#signaling/network/outbox.ts';
+import { outboxLimits, SocketOutbox } from '#signaling/limits/outbox.ts';
 import { signalingLimits } from '#signaling/rules/messages.ts';
 
 test('[T8] a hall of flooders keeps neither a vote nor a member from a facilitator who reads nothing', () => {

@@ -2,8 +2,8 @@
 import { afterEach, expect, test } from 'vitest';
 import { MemoryBusHub } from '#signaling/cluster/bus.ts';
 import { signalingSocketPath } from '#signaling/rules/messages.ts';
-import { roomsPerAddressMax } from '#signaling/server/room-quota.ts';
-import { nodePlatform } from '#signaling/server/platform.ts';
+import { roomsPerAddressMax } from '#signaling/limits/room-quota.ts';
+import { nodePlatform } from '#signaling/platform.ts';
 import { testIdentity } from './test-identity.ts';
 import {
   behindProxy,

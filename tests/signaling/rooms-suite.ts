@@ -2,7 +2,7 @@
 import { afterEach, expect, test } from 'vitest';
 import type { RoomBus } from '#signaling/cluster/bus.ts';
 import { socketCloseCodes, signalingLimits, type MessageToTab } from '#signaling/rules/messages.ts';
-import type { SignalingServerOptions } from '#signaling/server/server.ts';
+import type { SignalingServerOptions } from '#signaling/server.ts';
 import { testIdentity, type TestIdentity } from './test-identity.ts';
 import { joinedRoomCode, openLiveServer, TestTab, type LiveServer } from './live-server.ts';
 import { isFullSize } from '../setup/suite-size.ts';

@@ -7,7 +7,7 @@ import { createConnection } from 'node:net';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
 import { connectedClientLimits } from '#signaling/server/connected-client.ts';
-import { parseRoomCodeFirstLetters } from '#signaling/server/room-code.ts';
+import { parseRoomCodeFirstLetters } from '#signaling/rules/room-code.ts';
 import {
   roomCodeAlphabet,
   socketCloseCodes,
@@ -16,7 +16,7 @@ import {
 } from '#signaling/rules/messages.ts';
 
 import { signalingRates } from '#signaling/rules/token-bucket.ts';
-import { nodePlatform } from '#signaling/server/platform.ts';
+import { nodePlatform } from '#signaling/platform.ts';
 import { testIdentity } from './test-identity.ts';
 import {
   readMetric,

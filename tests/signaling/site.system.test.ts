@@ -4,8 +4,8 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { Registry } from 'prom-client';
 import { expect, onTestFinished, test } from 'vitest';
-import { findAddresses } from '#signaling/network/lan-addresses.ts';
-import { createSiteHandler } from '#signaling/network/site.ts';
+import { findAddresses } from '#signaling/hosting/lan-addresses.ts';
+import { createSiteHandler } from '#signaling/hosting/site.ts';
 
 const [own] = await findAddresses();
 

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Gauge, Registry } from 'prom-client';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { createSiteHandler } from '#signaling/network/site.ts';
+import { createSiteHandler } from '#signaling/hosting/site.ts';
 
 const stats = () => ({ rooms: 2, connections: 3 });
 const registry = new Registry();

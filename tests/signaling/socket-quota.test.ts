@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { socketQuotaLimits, SocketQuota } from '#signaling/network/socket-quota.ts';
+import { socketQuotaLimits, SocketQuota } from '#signaling/limits/socket-quota.ts';
 import { present } from '../setup/present.ts';
 
 interface Holder {

@@ -1,13 +1,13 @@
 import { createSocket, type Socket } from 'node:dgram';
 import { once } from 'node:events';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { stunServersAt } from '#signaling/network/ice.ts';
+import { stunServersAt } from '#signaling/hosting/ice.ts';
 import {
   serveStunOn,
   stunResponseTo,
   openStunServer,
   type StunServer,
-} from '#signaling/network/stun.ts';
+} from '#signaling/hosting/stun.ts';
 
 const transaction = Buffer.from('b7e7a701bc34d686fa87dfae', 'hex');
 

@@ -1,7 +1,7 @@
 /** Who gets TURN credentials, and when. hosting.system.test.ts tries them at a real coturn. */
 import { afterEach, expect, test } from 'vitest';
-import { parseIceConfig, turnServersFor, turnLimits } from '#signaling/network/ice.ts';
-import { nodePlatform } from '#signaling/server/platform.ts';
+import { parseIceConfig, turnServersFor, turnLimits } from '#signaling/hosting/ice.ts';
+import { nodePlatform } from '#signaling/platform.ts';
 import { ServerProcess } from '../setup/server-process.ts';
 import { testIdentity } from './test-identity.ts';
 import { joinedRoomCode, openLiveServer, TestTab } from './live-server.ts';

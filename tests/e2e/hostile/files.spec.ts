@@ -9,7 +9,7 @@ import { Registry } from 'prom-client';
 import type { Page } from '@playwright/test';
 import { codeLink } from '#features/own-code/judge/code-link.ts';
 import { sampleSource } from '#protocols/own/sample.ts';
-import { createSiteHandler } from '#signaling/network/site.ts';
+import { createSiteHandler } from '#signaling/hosting/site.ts';
 import { hostileFiles, leakPath, secretName } from '../../runtime/sandbox/hostile-files.ts';
 import { callExpressionOf, type BrowserEnginePage, openFirefox } from '../../setup/firefox.ts';
 import { nonEmpty, present } from '../../setup/present.ts';

@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo } from 'node:net';
 import type { Page } from '@playwright/test';
-import { findAddresses } from '#signaling/network/lan-addresses.ts';
+import { findAddresses } from '#signaling/hosting/lan-addresses.ts';
 import { pressInFileMenu } from '../helpers/code-page.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { loadFresh } from '../helpers/navigation.ts';

@@ -1,6 +1,6 @@
 /** The banner that the server prints in the terminal at its start. */
 import { renderUnicodeCompact } from 'uqr';
-import { addressWarning, describeInterface, type LanAddress } from './rules/lan-address.ts';
+import { addressWarning, describeInterface, type LanAddress } from '../rules/lan-address.ts';
 
 /** Builds the startup banner from this machine's URL (`local`) and the LAN addresses, best first (`lan`). */
 export function bannerOf(local: string, lan: readonly LanAddress[]): string {

@@ -1,6 +1,6 @@
 /** The server's clocks, randomness and sockets. There are two implementations: Node, and the room simulation. */
 import { randomInt } from 'node:crypto';
-import { SocketScheduler } from '../network/socket-scheduler.ts';
+import { SocketScheduler } from './limits/socket-scheduler.ts';
 
 export interface ServerPlatform {
   /** Reads a monotonic clock, in ms, so that a change of the system time cannot time out all connections. */

@@ -6,10 +6,10 @@ import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { Registry } from 'prom-client';
 import type { WebSocket } from 'ws';
-import { ServerBudgets, workCostsInBytes } from './budgets.ts';
-import { MemoryBusHub, type BusStatus, type RoomBus } from '../cluster/bus.ts';
-import { registerCollectors, registerCounters } from './metrics.ts';
-import { createRoomDirectory, roomDirectoryKey, findRoom } from '../rules/directory.ts';
+import { ServerBudgets, workCostsInBytes } from './limits/budgets.ts';
+import { MemoryBusHub, type BusStatus, type RoomBus } from './cluster/bus.ts';
+import { registerCollectors, registerCounters } from './hosting/metrics.ts';
+import { createRoomDirectory, roomDirectoryKey, findRoom } from './rules/directory.ts';
 import {
   createConnectedClient,
   terminateClient,
@@ -17,38 +17,38 @@ import {
   sendToClient,
   type ConnectedClient,
   type JoinedMessage,
-} from './connected-client.ts';
-import { dispatchMessage, type ServerContext } from './dispatch.ts';
-import { textLog, type ServerLog } from './log.ts';
+} from './server/connected-client.ts';
+import { dispatchMessage, type ServerContext } from './server/dispatch.ts';
+import { textLog, type ServerLog } from './hosting/log.ts';
 import {
   roomCodeAlphabet,
   socketCloseCodes,
   signalingSocketPath,
   type IceServers,
   type MessageToTab,
-} from '../rules/messages.ts';
-import { clientAddressOf, trustNoProxy, type ProxyPredicate } from '../network/client-address.ts';
-import { turnLimits } from '../network/ice.ts';
-import type { OriginRule } from '../network/origin.ts';
-import { readersToEvict, SocketOutbox, outboxBytesMax } from '../network/outbox.ts';
-import { SocketQuota } from '../network/socket-quota.ts';
+} from './rules/messages.ts';
+import { clientAddressOf, trustNoProxy, type ProxyPredicate } from './hosting/client-address.ts';
+import { turnLimits } from './hosting/ice.ts';
+import type { OriginRule } from './hosting/origin.ts';
+import { readersToEvict, SocketOutbox, outboxBytesMax } from './limits/outbox.ts';
+import { SocketQuota } from './limits/socket-quota.ts';
 import {
   closeGraceMs,
   type SocketScheduler,
   type UpgradeRequest,
-} from '../network/socket-scheduler.ts';
+} from './limits/socket-scheduler.ts';
 import {
   createAddressBuckets,
   pruneAddressBuckets,
   signalingRates,
-} from '../rules/token-bucket.ts';
+} from './rules/token-bucket.ts';
 import {
   guestsServedAt,
   isFacilitator,
   personIdAt,
   type ConnectionId,
-} from '../rules/room-state.ts';
-import { RoomService } from './room-service.ts';
+} from './rules/room-state.ts';
+import { RoomService } from './server/room-service.ts';
 import { repeatEvery, nodePlatform, type ServerPlatform } from './platform.ts';
 
 export interface SignalingServerOptions {

@@ -3,8 +3,8 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:https';
 import { createSecureContext } from 'node:tls';
-import type { ServerLog } from '../server/log.ts';
-import { httpServerOptions } from './connections.ts';
+import type { ServerLog } from './log.ts';
+import { httpServerOptions } from '../limits/connections.ts';
 
 /** Paths of PEM files. */
 export interface TlsFiles {

@@ -1,8 +1,8 @@
 /** The Prometheus metrics of one server. Label values come from closed sets: untrusted text must never become one. */
 import { Counter, Gauge, type Registry } from 'prom-client';
 import type { RoomBus } from '../cluster/bus.ts';
-import { totalWaitingBytes } from '../network/outbox.ts';
-import type { ServerContext } from './dispatch.ts';
+import { totalWaitingBytes } from '../limits/outbox.ts';
+import type { ServerContext } from '../server/dispatch.ts';
 
 export type ServerCounters = ReturnType<typeof registerCounters>;
 

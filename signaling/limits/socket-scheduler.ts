@@ -9,7 +9,7 @@ import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
 import { signalingLimits } from '../rules/messages.ts';
-import { workCostsInBytes, type SocketMeter } from '../server/budgets.ts';
+import { workCostsInBytes, type SocketMeter } from './budgets.ts';
 
 /** A socket is read in slices of this size, at most 85 frames. Rate limits are checked after each slice. */
 const sliceBytes = 512;

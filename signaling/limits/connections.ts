@@ -9,7 +9,7 @@ import {
   signalingRates,
   takeAddressToken,
 } from '../rules/token-bucket.ts';
-import { clientAddressOf, type ProxyPredicate } from './client-address.ts';
+import { clientAddressOf, type ProxyPredicate } from '../hosting/client-address.ts';
 
 export const connectionLimits = {
   /** Allows 1,000 browsers behind one NAT six HTTP connections each, plus their WebSockets. */

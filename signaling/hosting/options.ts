@@ -1,13 +1,13 @@
 /** Parses the server's flags and environment variables. src/docs/hosting.md explains each. */
 import { parseArgs } from 'node:util';
-import { parseRoomCodeFirstLetters } from './server/room-code.ts';
-import { roomCodeAlphabet } from './rules/messages.ts';
-import { trustNoProxy, parseProxies, type ProxyPredicate } from './network/client-address.ts';
-import { parseIceConfig, type IceConfig } from './network/ice.ts';
-import { parseOriginRule, type OriginRule } from './network/origin.ts';
-import { defaultStunPort } from './network/stun.ts';
-import type { TlsFiles } from './network/tls.ts';
-import { resolveTypedPath } from './typed-path.ts';
+import { parseRoomCodeFirstLetters } from '../rules/room-code.ts';
+import { roomCodeAlphabet } from '../rules/messages.ts';
+import { trustNoProxy, parseProxies, type ProxyPredicate } from './client-address.ts';
+import { parseIceConfig, type IceConfig } from './ice.ts';
+import { parseOriginRule, type OriginRule } from './origin.ts';
+import { defaultStunPort } from './stun.ts';
+import type { TlsFiles } from './tls.ts';
+import { resolveTypedPath } from '../typed-path.ts';
 
 export interface ServerOptions {
   /** The port to listen on; `undefined` for the first free port from 3000. */

@@ -1,7 +1,7 @@
 /** Batches the hall's arrivals and departures, so that a facilitator's tab gets only a few messages a second. */
 import type { PresentMember, MessageToTab } from '../rules/messages.ts';
 import { batchPresenceChanges, type PresenceChanges } from '../rules/presence-changes.ts';
-import type { ServerPlatform } from './platform.ts';
+import type { ServerPlatform } from '../platform.ts';
 
 /** How long changes are collected before a batch is sent. */
 const collectMs = 100;

@@ -1,4 +1,4 @@
-import { roomCodeAlphabet, roomCodeLength } from '../rules/messages.ts';
+import { roomCodeAlphabet, roomCodeLength } from './messages.ts';
 
 /** An unpredictable room code: one of 30^6, about 29 bits. It begins with one of `first`. */
 export function randomRoomCode(first: string, randomBelow: (n: number) => number): string {

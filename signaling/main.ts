@@ -1,8 +1,8 @@
-/** `npm start`: the page and the signaling server in one process. Its options are in options.ts. */
+/** `npm start`: the page and the signaling server in one process. Its options are in hosting/options.ts. */
 import { createServer, type IncomingMessage, type Server } from 'node:http';
 import { fileURLToPath } from 'node:url';
 import { bannerOf } from './hosting/banner.ts';
-import { MemoryBusHub, type RoomBus } from './cluster/bus.ts';
+import type { RoomBus } from './cluster/bus.ts';
 import { openJsonLog, textLog, type ServerLog } from './hosting/log.ts';
 import { addressChangedText } from './rules/lan-address.ts';
 import { isLocalRequest } from './hosting/client-address.ts';
@@ -37,8 +37,8 @@ function printBanners(addresses: AddressWatcher, banner: () => string): void {
   };
 }
 
-async function openBus(url: string, log: ServerLog): Promise<RoomBus> {
-  if (url === '') return new MemoryBusHub().bus();
+async function openBus(url: string, log: ServerLog): Promise<RoomBus | null> {
+  if (url === '') return null;
   const { RedisBus } = await import('./cluster/redis-bus.ts');
   return new RedisBus({ url, log });
 }
@@ -82,7 +82,9 @@ async function main(): Promise<void> {
   Buffer.poolSize = 0;
   const { host, tls, origins, isProxy, firstLetters } = options;
   const log = options.json ? await openJsonLog() : textLog;
-  const server = tls ? createTlsServer(tls, log) : createServer(httpServerOptions);
+  const server = tls
+    ? createTlsServer(tls, httpServerOptions, log)
+    : createServer(httpServerOptions);
   if (typeof server === 'string') fail(server);
   limitConnections(server, isProxy);
   const stun = await startStunServer(options, log);
@@ -124,7 +126,7 @@ async function main(): Promise<void> {
   );
   const local = serverUrlOf(scheme, localNameOf(host), port);
   if (!options.json) printBanners(addresses, () => bannerOf(local, lanAddresses(port)));
-  log.info('listening', { port, stunPort: stun?.port ?? 0, bus: bus.status.kind });
+  log.info('listening', { port, stunPort: stun?.port ?? 0, bus: bus?.status.kind ?? 'none' });
 }
 
 async function listenOrFail(server: Server, options: ListenOptions): Promise<number> {

@@ -1,6 +1,6 @@
-/** The server's clocks, randomness and sockets. There are two implementations: Node, and the room simulation. */
-import { randomInt } from 'node:crypto';
-import { SocketScheduler } from './limits/socket-scheduler.ts';
+/** The server's clocks, randomness and signature checks. The room simulation has its own clocks and randomness. */
+import { createPublicKey, randomInt, verify } from 'node:crypto';
+import type { SignedTextVerifier } from './rules/key-proof.ts';
 
 export interface ServerPlatform {
   /** Reads a monotonic clock, in ms, so that a change of the system time cannot time out all connections. */
@@ -11,8 +11,6 @@ export interface ServerPlatform {
   readonly after: (ms: number, run: () => void) => () => void;
   /** An unpredictable whole number in [0, `n`). */
   readonly randomBelow: (n: number) => number;
-  /** Turns upgrade requests into WebSockets. */
-  createSockets(): Pick<SocketScheduler, 'accept' | 'refuse'>;
 }
 
 export const nodePlatform: ServerPlatform = {
@@ -23,7 +21,6 @@ export const nodePlatform: ServerPlatform = {
     return () => clearTimeout(timer);
   },
   randomBelow: (n) => randomInt(n),
-  createSockets: () => new SocketScheduler(),
 };
 
 /** Calls `run` every `ms`. Returns a function that stops this. */
@@ -35,3 +32,9 @@ export function repeatEvery({ after }: ServerPlatform, ms: number, run: () => vo
   let cancel = after(ms, tick);
   return () => cancel();
 }
+
+export const verifyNatively: SignedTextVerifier = ({ publicKey, text, signature }) => {
+  const x = Buffer.from(publicKey, 'hex').toString('base64url');
+  const key = createPublicKey({ format: 'jwk', key: { kty: 'OKP', crv: 'Ed25519', x } });
+  return verify(null, Buffer.from(text), key, Buffer.from(signature, 'hex'));
+};

@@ -12,9 +12,13 @@ import {
   signalingLimits,
   webRtcSignalSchema,
   buildVersionSchema,
+  type WebRtcSignal,
 } from '../rules/messages.ts';
 import { nameSchema } from '../rules/names.ts';
-import { knownNamesMaxFor } from '../rules/room-state.ts';
+import { knownNamesMaxFor, type ConnectionId } from '../rules/room-state.ts';
+
+export const serverProcessOf = (connection: ConnectionId): string =>
+  connection.split('.', 1)[0] ?? '';
 
 const connectionSchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{8}\.\d{1,15}$/));
 const processSchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{8}$/));
@@ -107,25 +111,23 @@ function parse<T>(schema: v.GenericSchema<unknown, T>, text: string): T | null {
   }
 }
 
-/** The data to forward to a tab: a WebRTC signal, or a relayed frame that starts with its sender's id (relay.ts). */
-export type BusPayload =
-  | { readonly signal: v.InferOutput<typeof webRtcSignalSchema> }
-  | { readonly frame: Buffer };
-/** A payload for one person or for `hallBroadcastId`. It goes to the process that has the receiver's connection. */
-export type BusEnvelope = RoomIdentity & { readonly to: string } & BusPayload;
+/** A signal or a frame for one person or for `hallBroadcastId`, on its way to the process that has the receiver. */
+export interface BusEnvelope extends RoomIdentity {
+  readonly to: string;
+  readonly payload: WebRtcSignal | Buffer;
+}
 
 const envelopeHeaderBytes = roomCodeLength + 2 * relayHeaderBytes + 1;
 const kinds = { signal: 1, frame: 2 } as const;
 
-export function encodeBusEnvelope(envelope: BusEnvelope): Buffer {
-  const isSignal = 'signal' in envelope;
-  const body = isSignal ? Buffer.from(JSON.stringify(envelope.signal)) : envelope.frame;
+export function encodeBusEnvelope({ code, founder, to, payload }: BusEnvelope): Buffer {
+  const isFrame = Buffer.isBuffer(payload);
   return Buffer.concat([
-    Buffer.from(envelope.code, 'latin1'),
-    Buffer.from(envelope.founder, 'hex'),
-    Buffer.from(envelope.to, 'hex'),
-    Buffer.of(isSignal ? kinds.signal : kinds.frame),
-    body,
+    Buffer.from(code, 'latin1'),
+    Buffer.from(founder, 'hex'),
+    Buffer.from(to, 'hex'),
+    Buffer.of(isFrame ? kinds.frame : kinds.signal),
+    isFrame ? payload : Buffer.from(JSON.stringify(payload)),
   ]);
 }
 
@@ -138,7 +140,7 @@ export function decodeBusEnvelope(bytes: Buffer): BusEnvelope | null {
   const to = bytes.toString('hex', toAt, toAt + relayHeaderBytes);
   const body = bytes.subarray(envelopeHeaderBytes);
   const kind = bytes[envelopeHeaderBytes - 1];
-  if (kind === kinds.frame) return { code, founder, to, frame: body };
+  if (kind === kinds.frame) return { code, founder, to, payload: body };
   const signal = kind === kinds.signal ? parse(webRtcSignalSchema, body.toString('utf8')) : null;
-  return signal && { code, founder, to, signal };
+  return signal && { code, founder, to, payload: signal };
 }

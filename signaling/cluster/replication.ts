@@ -6,51 +6,30 @@
  * process continues alone (split brain), and they merge their rooms afterwards (room-snapshots.ts). When a process
  * crashes, its members are dropped after a timeout, and their tabs reconnect to another process.
  */
+import type { Hub, HubSteps, Tab } from '../hub.ts';
 import {
   addRoom,
   findRoom,
+  mayCreateRoom,
   roomsWithCode,
-  stepRoomDirectory,
   type DirectoryEvent,
-  type RoomDirectory,
+  type EntryRequest,
 } from '../rules/directory.ts';
 import {
   connectionsOf,
-  serverProcessOf,
+  hasConnection,
+  type ConnectionId,
   type SignalingRoom,
-  type RoomOutput,
 } from '../rules/room-state.ts';
 import {
   busTopicOf,
-  decodeBusEnvelope,
-  encodeBusEnvelope,
   parseRoomBusMessage,
-  type BusEnvelope,
+  serverProcessOf,
   type RoomBusMessage,
   type RoomSnapshot,
 } from './bus-messages.ts';
 import type { RoomBus } from './bus.ts';
 import { mergeRoomSnapshot, roomFromSnapshot, roomSnapshotOf } from './room-snapshots.ts';
-
-export interface ReplicationOptions {
-  readonly directory: RoomDirectory;
-  readonly bus: RoomBus;
-  /** Reads a monotonic clock, in milliseconds. */
-  readonly now: () => number;
-  /** Starts a timer, and returns a function that cancels it. */
-  readonly after: (ms: number, run: () => void) => () => void;
-  /** Gets each event of this process's rooms, in the order that all processes have. */
-  readonly onEvent: (event: DirectoryEvent) => void;
-  /** Gets a signal or a frame for people whose connections are at this process. */
-  readonly onEnvelope: (envelope: BusEnvelope) => void;
-  /** Called with the messages to send to tabs after another process was lost or a snapshot was merged. */
-  readonly onOutput: (output: readonly RoomOutput[]) => void;
-  /** Called after the snapshot of another process was merged into `room`. */
-  readonly onMerged: (room: SignalingRoom) => void;
-  readonly onBadMessage: () => void;
-  /** Whether this process has a room with `code`, or may get one. */
-  readonly isInUse: (code: string) => boolean;
-}
 
 /** A pending request to the other processes for their rooms with one code. */
 interface SyncRequest {
@@ -67,35 +46,78 @@ interface SyncRequest {
 const syncTimeoutMs = 2_000;
 
 export class RoomReplication {
-  readonly #options: ReplicationOptions;
-  /** The codes whose topics this process listens to. All rooms with one code share a topic. */
-  readonly #codes = new Set<string>();
+  /**
+   * The codes whose topics this process listens to; all rooms with one code share a topic. Each has the connections
+   * whose entries this process has published, but not yet applied.
+   */
+  readonly #codes = new Map<string, Set<ConnectionId>>();
   /** State transfers in progress, by code. A subscribed code without one is up to date. */
   readonly #requests = new Map<string, SyncRequest>();
+  /** The connections whose entry waits for the bus. Each may have only one. */
+  readonly #entering = new Set<ConnectionId>();
 
-  constructor(options: ReplicationOptions) {
-    this.#options = options;
-    options.bus.start({
-      received: (bytes) => {
-        const envelope = decodeBusEnvelope(bytes);
-        if (envelope) options.onEnvelope(envelope);
-      },
-      lost: (process) => this.#onProcessLost(process),
-      found: () => {
-        for (const room of options.directory.rooms.values())
-          this.#sendSnapshot(room, { answer: true });
-      },
+  /** @param local the hub's steps for this process alone */
+  constructor(
+    private readonly hub: Hub,
+    private readonly local: HubSteps,
+    private readonly bus: RoomBus,
+    private readonly onBadMessage: () => void,
+  ) {}
+
+  /** Fetches the rooms with the entry's code from the other processes, and then lets the hub go on. */
+  enter(tab: Tab, entry: EntryRequest): void {
+    if (this.#entering.has(tab.id)) return this.hub.refuse(tab, 'too-fast');
+    this.#entering.add(tab.id);
+    this.#subscribe(entry.code, () => {
+      this.#entering.delete(tab.id);
+      this.local.enter(tab, entry);
     });
   }
 
+  /** Has `event` applied by every process that has its room, this one too. */
+  publish(event: DirectoryEvent): void {
+    if ('member' in event) {
+      const isRefused = !findRoom(this.hub.directory, event) && !mayCreateRoom(event);
+      if (isRefused) return this.local.dispatch(event);
+      this.#entering.add(event.connection);
+      this.#codes.get(event.code)?.add(event.connection);
+    }
+    this.#send(event.code, { type: 'event', event });
+  }
+
+  forget(room: SignalingRoom): void {
+    this.local.forget(room);
+    // Deferred, because an entry that has evicted this room may need the same topic.
+    queueMicrotask(() => this.#unsubscribeIfUnused(room.code));
+  }
+
+  #apply(event: DirectoryEvent): void {
+    this.local.dispatch(event);
+    const { code, connection } = event;
+    if (!('member' in event) || !this.#entering.delete(connection)) return;
+    this.#codes.get(code)?.delete(connection);
+    const room = findRoom(this.hub.directory, event);
+    if (room && hasConnection(room, connection)) this.#disconnectIfGone(room, connection);
+    this.#unsubscribeIfUnused(code);
+  }
+
+  /** Publishes `disconnect` for a connection of this process that has closed, or has moved to another room. */
+  #disconnectIfGone(room: SignalingRoom, connection: ConnectionId): void {
+    const { hub, bus } = this;
+    const tab = hub.tabs.get(connection);
+    if (serverProcessOf(connection) !== bus.process || (tab && hub.roomOf(tab) === room)) return;
+    const { code, founder } = room;
+    this.publish({ type: 'disconnect', code, founder, connection, at: hub.platform.wallClock() });
+  }
+
   /** Calls `onSynced` when the directory has all rooms with `code`, and from then on gets their events. */
-  subscribe(code: string, onSynced: () => void): void {
+  #subscribe(code: string, onSynced: () => void): void {
     const open = this.#requests.get(code);
     if (open) return void open.waiting.push(onSynced);
     if (this.#codes.has(code)) return onSynced();
 
-    const { bus } = this.#options;
-    const cancelTimer = this.#options.after(syncTimeoutMs, () => this.#finishRequest(code, []));
+    const { hub, bus } = this;
+    const cancelTimer = hub.platform.after(syncTimeoutMs, () => this.#finishRequest(code, []));
     const request: SyncRequest = {
       buffered: null,
       expected: null,
@@ -103,7 +125,7 @@ export class RoomReplication {
       waiting: [onSynced],
       cancelTimer,
     };
-    this.#codes.add(code);
+    this.#codes.set(code, new Set());
     this.#requests.set(code, request);
     const receive = (text: string): void => this.#receive(code, parseRoomBusMessage(text));
     bus.listen(busTopicOf(code), receive, () => {
@@ -115,36 +137,23 @@ export class RoomReplication {
   }
 
   /** Unsubscribes from the topic of `code`, unless this process has or expects a room with that code. */
-  unsubscribeIfUnused(code: string): void {
-    if (!this.#codes.has(code) || this.#requests.has(code)) return;
-    if (this.#options.isInUse(code)) return;
+  #unsubscribeIfUnused(code: string): void {
+    const entries = this.#codes.get(code);
+    if (!entries || entries.size > 0) return;
+    if (this.#requests.has(code) || this.hub.directory.byCode.has(code)) return;
     this.#codes.delete(code);
-    this.#options.bus.leave(busTopicOf(code));
-  }
-
-  /** Delivers `event` to `onEvent` in every process that has its room, this one too. */
-  publish(event: DirectoryEvent): void {
-    this.#send(event.code, { type: 'event', event });
-  }
-
-  /** Delivers `envelope` to `onEnvelope` in `process`, or calls `unreachable`. */
-  sendEnvelope(process: string, envelope: BusEnvelope, unreachable: () => void): void {
-    const { bus, onEnvelope } = this.#options;
-    if (process === bus.process) return onEnvelope(envelope);
-    bus.sendTo(process, encodeBusEnvelope(envelope), (isReached) => {
-      if (!isReached) unreachable();
-    });
+    this.bus.leave(busTopicOf(code));
   }
 
   #receive(code: string, message: RoomBusMessage | null): void {
-    if (!message) return this.#options.onBadMessage();
+    if (!message) return this.onBadMessage();
     const request = this.#requests.get(code);
     if (request) this.#receiveWhileSyncing(code, request, message);
     else this.#handle(code, message);
   }
 
   #receiveWhileSyncing(code: string, request: SyncRequest, message: RoomBusMessage): void {
-    const self = this.#options.bus.process;
+    const self = this.bus.process;
     if (message.type === 'ask' && message.from !== self) {
       return this.#send(code, { type: 'state', to: message.from, rooms: [] });
     }
@@ -173,42 +182,45 @@ export class RoomReplication {
   #finishRequest(code: string, rooms: readonly RoomSnapshot[]): void {
     const request = this.#requests.get(code);
     if (!request) return;
-    const { directory, now } = this.#options;
+    const { directory, platform } = this.hub;
     request.cancelTimer();
     this.#requests.delete(code);
-    for (const state of rooms) addRoom(directory, roomFromSnapshot(code, state, now()));
+    for (const state of rooms) addRoom(directory, roomFromSnapshot(code, state, platform.now()));
     for (const message of request.buffered ?? []) this.#handle(code, message);
     for (const onSynced of request.waiting) onSynced();
-    this.unsubscribeIfUnused(code);
+    this.#unsubscribeIfUnused(code);
   }
 
   #handle(code: string, message: RoomBusMessage): void {
-    const { directory, bus, onEvent } = this.#options;
-    if (message.type === 'event') return onEvent(message.event);
-    if (message.type === 'state' || message.from === bus.process) return;
+    if (message.type === 'event') return this.#apply(message.event);
+    if (message.type === 'state' || message.from === this.bus.process) return;
     if (message.type === 'merge') return this.#onSnapshot(code, message);
-    const rooms = roomsWithCode(directory, code).map(roomSnapshotOf);
+    const rooms = roomsWithCode(this.hub.directory, code).map(roomSnapshotOf);
     this.#send(code, { type: 'state', to: message.from, rooms });
   }
 
   /** Removes the connections of a lost process from all rooms. `null` means that all other processes are lost. */
-  #onProcessLost(process: string | null): void {
-    const { directory, bus, now, onOutput } = this.#options;
+  onProcessLost(process: string | null): void {
+    const { hub, bus, local } = this;
     const isLost = (owner: string): boolean =>
       process === null ? owner !== bus.process : owner === process;
-    for (const room of directory.rooms.values()) {
+    for (const room of hub.directory.rooms.values()) {
       const { code, founder } = room;
       for (const connection of connectionsOf(room)) {
         if (!isLost(serverProcessOf(connection))) continue;
-        const event = { type: 'disconnect', code, founder, connection, at: 0 } as const;
-        onOutput(stepRoomDirectory(directory, event, now()));
+        local.dispatch({ type: 'disconnect', code, founder, connection, at: 0 });
       }
     }
   }
 
+  onPartitionHealed(): void {
+    for (const room of this.hub.directory.rooms.values())
+      this.#sendSnapshot(room, { answer: true });
+  }
+
   /** @param answer whether the others should send their snapshots too */
   #sendSnapshot(room: SignalingRoom, { answer }: { readonly answer: boolean }): void {
-    const from = this.#options.bus.process;
+    const from = this.bus.process;
     this.#send(room.code, { type: 'merge', from, state: roomSnapshotOf(room), answer });
   }
 
@@ -216,19 +228,20 @@ export class RoomReplication {
     code: string,
     { from, state, answer }: Extract<RoomBusMessage, { type: 'merge' }>,
   ): void {
-    const { directory, now, onOutput, onMerged } = this.#options;
+    const { directory } = this.hub;
+    const now = this.hub.platform.now();
     const room =
       findRoom(directory, { code, founder: state.founder }) ??
       addRoom(
         directory,
-        roomFromSnapshot(code, { ...state, present: [], hall: [], waiting: [] }, now()),
+        roomFromSnapshot(code, { ...state, present: [], hall: [], waiting: [] }, now),
       );
-    onOutput(mergeRoomSnapshot(room, state, { from, now: now() }));
-    onMerged(room);
+    this.hub.deliver(mergeRoomSnapshot(room, state, { from, now }));
+    for (const connection of connectionsOf(room)) this.#disconnectIfGone(room, connection);
     if (answer) this.#sendSnapshot(room, { answer: false });
   }
 
   #send(code: string, message: RoomBusMessage, reached?: (processes: number) => void): void {
-    this.#options.bus.publish(busTopicOf(code), JSON.stringify(message), reached);
+    this.bus.publish(busTopicOf(code), JSON.stringify(message), reached);
   }
 }

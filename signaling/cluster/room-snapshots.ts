@@ -1,5 +1,5 @@
 /** Turns a room into a snapshot for another process, and back, and merges a snapshot into a room. Pure. */
-import type { RoomSnapshot } from './bus-messages.ts';
+import { serverProcessOf, type RoomSnapshot } from './bus-messages.ts';
 import {
   admissionOf,
   policyLimits,
@@ -22,7 +22,6 @@ import {
   matchesRoomVersion,
   knownNamesMaxFor,
   roomPresenceOf,
-  serverProcessOf,
   type RoomOutput,
   type RoomPresence,
   type SignalingRoom,

@@ -1,7 +1,10 @@
 /** The STUN and TURN servers that tabs get for their RTCPeerConnections. */
 import { createHmac } from 'node:crypto';
 import * as v from 'valibot';
+import type { Middleware, Tab } from '../hub.ts';
+import { findRoom } from '../rules/directory.ts';
 import { iceServersSchema, type IceServers } from '../rules/messages.ts';
+import type { RoomIdentity } from '../rules/signed-policy.ts';
 
 /** The STUN and TURN servers that the operator has configured. */
 export interface IceConfig {
@@ -80,6 +83,32 @@ export function turnServersFor(
   const username = `${Math.floor(nowMs / 1_000) + turnLimits.lifetimeSeconds}:${user}`;
   const credential = createHmac('sha1', secret).update(username).digest('base64');
   return turn.map(({ urls }) => ({ urls, username, credential }));
+}
+
+/** Gives each member of a room TURN credentials before `joined`, and renews them. */
+export function issueTurnCredentials(turnFor: (member: string) => IceServers): Middleware {
+  const renewAt = new WeakMap<Tab, number>();
+  return (next, { directory, tabs, platform }) => {
+    const issue = (tab: Tab, room: RoomIdentity): void => {
+      const member = findRoom(directory, room)?.membersByConnection.get(tab.id);
+      if (!member) return;
+      renewAt.set(tab, platform.now() + turnLimits.renewEveryMs);
+      next.send(tab, { type: 'turn', iceServers: turnFor(member) });
+    };
+    return {
+      send(tab, message) {
+        if (Buffer.isBuffer(message)) return next.send(tab, message);
+        if (message.type === 'joined') issue(tab, message);
+        next.send(tab, message.type === 'welcome' ? { ...message, hasTurn: true } : message);
+      },
+      heartbeat() {
+        next.heartbeat();
+        for (const tab of tabs.values()) {
+          if (tab.room && platform.now() >= (renewAt.get(tab) ?? 0)) issue(tab, tab.room);
+        }
+      },
+    };
+  };
 }
 
 const loopbackNames = ['localhost', '127.0.0.1', '[::1]'];

@@ -2,6 +2,7 @@
  * The server's log, as text or as JSON lines. Attackers can trigger entries and choose part of their text, so entries
  * are sanitized, truncated and rate-limited.
  */
+import type { Middleware, Tab } from '../hub.ts';
 import { createTokenBucket, spendTokens, type TokenBucket } from '../rules/token-bucket.ts';
 
 type Fields = Readonly<Record<string, string | number | boolean>>;
@@ -84,4 +85,22 @@ export async function openJsonLog(): Promise<ServerLog> {
   const { pino, stdTimeFunctions } = await import('pino');
   const logger = pino({ name: 'synod', timestamp: stdTimeFunctions.isoTime });
   return createServerLog((level, message, fields) => logger[level](fields, message));
+}
+
+/** If a tab triggers an internal error, this logs it, and closes only that tab's connection. */
+export function logInternalErrors(log: ServerLog): Middleware {
+  return (next, hub) => {
+    const closeOnError = (tab: Tab | undefined, act: () => void): void => {
+      try {
+        act();
+      } catch (error) {
+        log.error('Closed a connection after an internal error:', error);
+        if (tab) hub.steps.close(tab, 'our-mistake');
+      }
+    };
+    return {
+      receive: (tab, data, isBinary) => closeOnError(tab, () => next.receive(tab, data, isBinary)),
+      dispatch: (event) => closeOnError(hub.tabs.get(event.connection), () => next.dispatch(event)),
+    };
+  };
 }

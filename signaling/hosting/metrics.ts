@@ -1,8 +1,6 @@
 /** The Prometheus metrics of one server. Label values come from closed sets: untrusted text must never become one. */
 import { Counter, Gauge, type Registry } from 'prom-client';
-import type { RoomBus } from '../cluster/bus.ts';
-import { totalWaitingBytes } from '../limits/outbox.ts';
-import type { ServerContext } from '../server/dispatch.ts';
+import type { Hub, Middleware } from '../hub.ts';
 
 export type ServerCounters = ReturnType<typeof registerCounters>;
 
@@ -25,34 +23,59 @@ export function registerCounters(registry: Registry) {
     receivedBytes: counter('synod_received_bytes_total', 'Payload bytes received.'),
     sentBytes: counter('synod_sent_bytes_total', 'Payload bytes sent.'),
     relayedBytes: counter('synod_relayed_bytes_total', 'Bytes relayed for links and halls.'),
-    busMalformed: counter('synod_bus_malformed_total', 'Malformed messages on the bus.'),
   };
 }
+
+/** Counts what passes through the hub. The limits count what they queue, delay or drop. */
+export function countTraffic(counters: ServerCounters): Middleware {
+  return (next) => ({
+    receive(tab, data, isBinary) {
+      counters.receivedBytes.inc(data.length);
+      next.receive(tab, data, isBinary);
+    },
+    handle(tab, message) {
+      counters.messages.inc({ type: message.type });
+      next.handle(tab, message);
+    },
+    send(tab, message) {
+      if ('error' in message) {
+        counters.refusals.inc({ reason: message.error });
+        if (message.error === 'bad-message') counters.messages.inc({ type: 'malformed' });
+      }
+      next.send(tab, message);
+    },
+    close(tab, reason, code) {
+      counters.hangUps.inc({ reason });
+      next.close(tab, reason, code);
+    },
+  });
+}
+
+/** Returns a function that registers a gauge, which calls `read` at each scrape. */
+export const gaugesOf = (registry: Registry) => (name: string, help: string, read: () => number) =>
+  new Gauge({
+    name,
+    help,
+    registers: [registry],
+    collect() {
+      this.set(read());
+    },
+  });
 
 /** Registers the metrics that are computed at each scrape. */
 export function registerCollectors(
   registry: Registry,
-  { directory, clients }: ServerContext,
-  bus: RoomBus,
+  { directory, tabs }: Hub,
+  waitingBytes: () => number,
 ): void {
-  const gauge = (name: string, help: string, read: () => number) =>
-    new Gauge({
-      name,
-      help,
-      registers: [registry],
-      collect() {
-        this.set(read());
-      },
-    });
+  const gauge = gaugesOf(registry);
   const people = (where: 'present' | 'hall'): number =>
     [...directory.rooms.values()].reduce((sum, room) => sum + room[where].size, 0);
   gauge('synod_rooms', 'Rooms known to this process.', () => directory.rooms.size);
   gauge('synod_members', 'Members of these rooms, at any process.', () => people('present'));
   gauge('synod_hall_guests', 'Hall guests of these rooms, at any process.', () => people('hall'));
-  gauge('synod_sockets', 'WebSockets open at this process.', () => clients.size);
-  gauge('synod_waiting_bytes', 'Bytes queued for tabs.', () => totalWaitingBytes(clients.values()));
-  gauge('synod_bus_connected', 'Whether the bus is connected.', () => Number(bus.status.connected));
-  gauge('synod_bus_others', 'Other processes with a recent heartbeat.', () => bus.status.others);
+  gauge('synod_sockets', 'WebSockets open at this process.', () => tabs.size);
+  gauge('synod_waiting_bytes', 'Bytes queued for tabs.', waitingBytes);
 
   // Avoid `collectDefaultMetrics`: it lists all file descriptors on each scrape, and any LAN guest can scrape us.
   gauge('process_resident_memory_bytes', 'Resident memory.', () => process.memoryUsage.rss());

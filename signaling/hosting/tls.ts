@@ -1,10 +1,9 @@
 /** Serves HTTPS with a certificate that the operator provides. */
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { createServer, type Server } from 'node:https';
+import { createServer, type Server, type ServerOptions } from 'node:https';
 import { createSecureContext } from 'node:tls';
 import type { ServerLog } from './log.ts';
-import { httpServerOptions } from '../limits/connections.ts';
 
 /** Paths of PEM files. */
 export interface TlsFiles {
@@ -48,10 +47,14 @@ function attempt<T>(act: () => T): T | null {
  *
  * @returns the server, or an error message
  */
-export function createTlsServer(files: TlsFiles, log: ServerLog): Server | string {
+export function createTlsServer(
+  files: TlsFiles,
+  options: ServerOptions,
+  log: ServerLog,
+): Server | string {
   const first = readCertificate(files);
   if (typeof first === 'string') return first;
-  const server = createServer({ ...httpServerOptions, cert: first.cert, key: first.key });
+  const server = createServer({ ...options, cert: first.cert, key: first.key });
   if (first.validTo.getTime() < Date.now()) {
     log.warn('The certificate has expired: browsers will refuse this server.');
   }

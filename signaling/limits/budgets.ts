@@ -62,38 +62,6 @@ interface MemberBudget extends Budget {
   readonly frames: TokenBucket;
 }
 
-/** Charges one socket's traffic to its budgets, and computes how long to throttle it. */
-export interface SocketMeter {
-  readonly address: string;
-  /** The socket's queue in socket-scheduler.ts. Each address has one for hall guests and one for all others. */
-  readonly queue: string;
-  /** Bytes charged since the socket opened. */
-  readonly charged: number;
-  charge(bytes: number): void;
-  /**
-   * Refunds a frame for one guest to the facilitator's member budget; the room, the address and the server still pay.
-   * Otherwise Sybil identities could request so many answers that the facilitator is throttled.
-   */
-  refundAnswer(bytes: number): void;
-  /** Charges a facilitator for a frame of `bytes` that goes to each of `guests`. `false`: it must be dropped. */
-  chargeBroadcast(bytes: number, guests: number): boolean;
-  /** How long the socket has to wait for what was charged since the last call, in ms. */
-  takeWaitMs(): number;
-  /** Takes `cost` tokens (`messageTokenCost`) from the member's JSON message limit; `false` if too few are left. */
-  takeMessages(cost: number): boolean;
-  /** Whether a guest in the hall may send a frame now. */
-  takeFrame(): boolean;
-  /**
-   * Charges further traffic to this member's budget. The budget outlives the socket, so reconnecting refills nothing.
-   *
-   * @param guestsServed returns how many hall guests this member currently serves; 0 by default
-   */
-  enter(room: string, member: string, guestsServed?: () => number): void;
-  /** Like {@link enter}, for a hall guest. */
-  enterHall(room: string, guest: string): void;
-  close(): void;
-}
-
 export class ServerBudgets {
   readonly server: TokenBucket;
   readonly #queues = new Map<string, Budget>();
@@ -113,7 +81,7 @@ export class ServerBudgets {
 
   /** Creates the meter of a new socket, and charges it for the connection. */
   open(address: string): SocketMeter {
-    const meter = new BucketMeter(this, address);
+    const meter = new SocketMeter(this, address);
     meter.charge(workCostsInBytes.connection);
     return meter;
   }
@@ -171,8 +139,11 @@ function getOrCreate<T>(all: Map<string, T>, key: string, create: () => T): T {
 
 const noGuests = (): number => 0;
 
-class BucketMeter implements SocketMeter {
+/** Charges one socket's traffic to its budgets, and computes how long to throttle it. */
+export class SocketMeter {
+  /** Bytes charged since the socket opened. */
   charged = 0;
+  /** The socket's queue in socket-scheduler.ts. Each address has one for hall guests and one for all others. */
   queue: string;
   #addressBudget: Budget;
   #memberBudget: MemberBudget;
@@ -218,6 +189,10 @@ class BucketMeter implements SocketMeter {
     }
   }
 
+  /**
+   * Refunds a frame for one guest to the facilitator's member budget; the room, the address and the server still pay.
+   * Otherwise Sybil identities could request so many answers that the facilitator is throttled.
+   */
   refundAnswer(bytes: number): void {
     spendWithDebt(
       this.#memberBudget.bytes,
@@ -228,6 +203,7 @@ class BucketMeter implements SocketMeter {
   }
 
   /**
+   * Charges a facilitator for a frame of `bytes` that goes to each of `guests`. `false`: it must be dropped.
    * The room is charged for one copy, and the server for all copies. The address is not charged for them, so another
    * room behind the same NAT cannot block this room's broadcasts.
    */
@@ -251,6 +227,7 @@ class BucketMeter implements SocketMeter {
     return true;
   }
 
+  /** How long the socket has to wait for what was charged since the last call, in ms. */
   takeWaitMs(): number {
     const waitMs = Math.max(this.#debtMs, this.#hallDebtMs, this.#shareDebtMs);
     this.#hallDebtMs = 0;
@@ -259,6 +236,7 @@ class BucketMeter implements SocketMeter {
     return waitMs;
   }
 
+  /** Takes `cost` tokens (`messageTokenCost`) from the member's JSON message limit; `false` if too few are left. */
   takeMessages(cost: number): boolean {
     return spendTokens(
       this.#memberBudget.messages,
@@ -268,6 +246,7 @@ class BucketMeter implements SocketMeter {
     );
   }
 
+  /** Whether a guest in the hall may send a frame now. */
   takeFrame(): boolean {
     return spendTokens(
       this.#memberBudget.frames,
@@ -276,6 +255,11 @@ class BucketMeter implements SocketMeter {
     );
   }
 
+  /**
+   * Charges further traffic to this member's budget. The budget outlives the socket, so reconnecting refills nothing.
+   *
+   * @param guestsServed returns how many hall guests this member currently serves; 0 by default
+   */
   enter(room: string, member: string, guestsServed = noGuests): void {
     this.#countSocket(-1);
     this.#guestsServed = guestsServed;
@@ -286,6 +270,7 @@ class BucketMeter implements SocketMeter {
     this.#countSocket(1);
   }
 
+  /** Like {@link enter}, for a hall guest. */
   enterHall(room: string, guest: string): void {
     this.#countSocket(-1);
     this.#guestsServed = noGuests;

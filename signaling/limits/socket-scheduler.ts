@@ -20,7 +20,7 @@ const fragmentsMax = 32;
 /** Buffered chunks of an incomplete frame; the largest honest one has about 200. Stops frames sent byte by byte. */
 const chunksMax = 2_048;
 /** How long a client has to read the close reason before its connection is destroyed. */
-export const closeGraceMs = 1_000;
+const closeGraceMs = 1_000;
 
 /** The arguments of an HTTP server's `upgrade` event. */
 export interface UpgradeRequest {

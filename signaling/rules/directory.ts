@@ -6,7 +6,6 @@
  * separate room, and learns nothing about other rooms with that code.
  */
 import { unpackShortIds, type SignedPolicy, type RoomIdentity } from './signed-policy.ts';
-import { signalingLimits } from './messages.ts';
 import {
   disconnectFromRoom,
   enterSignalingRoom,
@@ -37,7 +36,6 @@ export interface RoomDirectory {
   readonly rooms: Map<string, SignalingRoom>;
   /** The same rooms by their code alone. No list is empty. */
   readonly byCode: Map<string, readonly SignalingRoom[]>;
-  readonly roomsMax: number;
   /** Whether rooms may have halls. Only a server can relay a hall's frames. */
   readonly hasHalls: boolean;
 }
@@ -56,22 +54,21 @@ export interface RoomEntryEvent extends EventBase, RoomEntrant {
   readonly followsPolicy?: boolean;
 }
 
-export type DirectoryEvent =
-  | RoomEntryEvent
-  | (EventBase & { readonly type: 'policy'; readonly policy: SignedPolicy })
-  | (EventBase & {
-      readonly type: 'linked';
-      readonly members: readonly string[];
-      readonly guests: string;
-    })
-  /** `disconnect`: the socket is gone, for whatever reason. */
-  | (EventBase & { readonly type: 'leave' | 'disconnect' });
+/** A tab's request to enter, before the server has found its room. A typed code comes without a `founder`. */
+export interface EntryRequest extends Omit<RoomEntryEvent, 'founder' | 'connection' | 'at'> {
+  readonly founder: string | undefined;
+}
 
-export function createRoomDirectory(
-  roomsMax: number = signalingLimits.roomsMax,
-  { hasHalls } = { hasHalls: false },
-): RoomDirectory {
-  return { rooms: new Map(), byCode: new Map(), roomsMax, hasHalls };
+/** What a tab does in its room. `disconnect`: its socket is gone, for whatever reason. */
+export type RoomAction =
+  | { readonly type: 'policy'; readonly policy: SignedPolicy }
+  | { readonly type: 'linked'; readonly members: readonly string[]; readonly guests: string }
+  | { readonly type: 'leave' | 'disconnect' };
+
+export type DirectoryEvent = RoomEntryEvent | (EventBase & RoomAction);
+
+export function createRoomDirectory({ hasHalls } = { hasHalls: false }): RoomDirectory {
+  return { rooms: new Map(), byCode: new Map(), hasHalls };
 }
 
 export const roomDirectoryKey = ({ code, founder }: RoomIdentity): string => `${code} ${founder}`;
@@ -113,7 +110,7 @@ export function dropRoom(directory: RoomDirectory, room: SignalingRoom): void {
 }
 
 /** Whether this event may create its room: a `create` or `resume` from the founder or with a signed policy. */
-export function mayCreateRoom({ type, member, founder, policy }: RoomEntryEvent): boolean {
+export function mayCreateRoom({ type, member, founder, policy }: EntryRequest): boolean {
   return type !== 'join' && (member.id === founder || policy !== null);
 }
 
@@ -178,13 +175,11 @@ function makeRoom(
 const isUnused = ({ present, hall, waiting }: SignalingRoom): boolean =>
   present.size + hall.size + waiting.size === 0;
 
-/** Forgets rooms that have been empty too long. Returns their codes. */
-export function expireRooms(directory: RoomDirectory, now: number): string[] {
-  const expired = [...directory.rooms.values()].filter(
+/** The rooms that have been empty too long. */
+export function expiredRooms(directory: RoomDirectory, now: number): SignalingRoom[] {
+  return [...directory.rooms.values()].filter(
     (room) => isUnused(room) && now - (room.emptySince ?? now) >= emptyRoomKeptMs,
   );
-  for (const room of expired) dropRoom(directory, room);
-  return expired.map(({ code }) => code);
 }
 
 /**

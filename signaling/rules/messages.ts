@@ -1,5 +1,5 @@
 /**
- * The JSON messages between a tab and the signaling server. relay.ts describes the binary frames.
+ * The JSON messages between a tab and the signaling server. hub.ts describes the binary frames.
  *
  * A tab authenticates by challenge and response: it signs {@link keyProofText} with the nonce from `welcome`. So nobody
  * can impersonate a member, and a member that reconnects replaces its own stale connection.
@@ -166,6 +166,7 @@ export const messageToServerSchema = v.variant('type', [
   v.strictObject({ type: v.literal('ping') }),
 ]);
 export type MessageToServer = v.InferOutput<typeof messageToServerSchema>;
+export type EntryMessage = Extract<MessageToServer, { type: 'create' | 'join' | 'resume' }>;
 
 export const signalingErrors = {
   'no-such-room':
@@ -221,6 +222,7 @@ export const webRtcSignalSchema = v.strictObject({
   from: memberIdSchema,
   data: v.pipe(v.string(), v.maxLength(signalingLimits.signalCharactersMax)),
 });
+export type WebRtcSignal = v.InferOutput<typeof webRtcSignalSchema>;
 
 export const messageToTabSchema = v.variant('type', [
   /** First message of every connection. */

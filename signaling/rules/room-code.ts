@@ -1,7 +1,10 @@
 import { roomCodeAlphabet, roomCodeLength } from './messages.ts';
 
 /** An unpredictable room code: one of 30^6, about 29 bits. It begins with one of `first`. */
-export function randomRoomCode(first: string, randomBelow: (n: number) => number): string {
+export function randomRoomCode(
+  randomBelow: (n: number) => number,
+  first = roomCodeAlphabet,
+): string {
   const letters = Array.from({ length: roomCodeLength }, (_, i) => {
     const alphabet = i === 0 ? first : roomCodeAlphabet;
     return alphabet[randomBelow(alphabet.length)];

@@ -9,14 +9,16 @@ import {
   type RoomIdentity,
 } from './signed-policy.ts';
 import { KnownNames } from './known-names.ts';
-import { signalingLimits, type PresentMember, type MessageToTab } from './messages.ts';
+import {
+  hallBroadcastId,
+  signalingLimits,
+  type PresentMember,
+  type MessageToTab,
+} from './messages.ts';
 import { signalingRates, type TokenBucket } from './token-bucket.ts';
 
 /** Identifies a socket as `<process>.<number>`. A process never reuses a number. */
 export type ConnectionId = string;
-
-export const serverProcessOf = (connection: ConnectionId): string =>
-  connection.split('.', 1)[0] ?? '';
 
 /** Why the server ends a connection. */
 export type DisconnectReason = 'replaced' | 'putOut';
@@ -149,6 +151,17 @@ export function allowedReceiverOf(
   if (room.hall.has(from)) return isFacilitator(room, to) ? room.present.get(to) : undefined;
   return isFacilitator(room, from) ? roomPresenceOf(room, to) : room.present.get(to);
 }
+
+/** The people who get a message for `to`, which is a person's id or `hallBroadcastId`. */
+export function receiversOf(room: SignalingRoom, to: string): RoomPresence[] {
+  if (to === hallBroadcastId) return [...room.hall.values()];
+  const person = roomPresenceOf(room, to);
+  return person ? [person] : [];
+}
+
+/** Whether a member, a hall guest or a waiting guest has this connection. */
+export const hasConnection = (room: SignalingRoom, connection: ConnectionId): boolean =>
+  (personIdAt(room, connection) ?? waitingEntrantAt(room, connection)) !== undefined;
 
 /** The connections of members, of the hall, and of waiting guests. */
 export const connectionsOf = ({

@@ -1,6 +1,6 @@
-/** The bus of one process, in memory. */
+/** The tests' bus in memory keeps the same contract as Redis. */
 import { afterEach } from 'vitest';
-import { MemoryBusHub } from '#signaling/cluster/bus.ts';
+import { MemoryBusHub } from './memory-bus.ts';
 import { busContract } from './bus-suite.ts';
 
 let hub = new MemoryBusHub();

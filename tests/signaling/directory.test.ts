@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import {
   createRoomDirectory,
   emptyRoomKeptMs,
-  expireRooms,
+  expiredRooms,
   roomToEvict,
   findRoom,
   roomsPerCodeMax,
@@ -179,16 +179,13 @@ describe('coming back', () => {
   test('an empty room is kept for thirty minutes', () => {
     const directory = open();
     act(directory, { type: 'disconnect', connection: 1 }, 1_000);
-    expireRooms(directory, 1_000 + emptyRoomKeptMs - 1);
-    expect(directory.rooms.size).toBe(1);
-    expireRooms(directory, 1_000 + emptyRoomKeptMs);
-    expect(directory.rooms.size).toBe(0);
+    expect(expiredRooms(directory, 1_000 + emptyRoomKeptMs - 1)).toEqual([]);
+    expect(expiredRooms(directory, 1_000 + emptyRoomKeptMs)).toHaveLength(1);
   });
 
   test('a room with somebody in it never expires', () => {
     const directory = open();
-    expireRooms(directory, 100 * emptyRoomKeptMs);
-    expect(directory.rooms.size).toBe(1);
+    expect(expiredRooms(directory, 100 * emptyRoomKeptMs)).toEqual([]);
   });
 });
 

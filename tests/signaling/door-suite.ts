@@ -45,14 +45,14 @@ async function repeat(
 }
 
 /** Needs the `afterEach` of the rooms' suite. */
-export function doorSuite(newBus: () => RoomBus): void {
+export function doorSuite(newBus: () => RoomBus | null): void {
   describe('policies', () => policies(newBus));
   describe('after a restart', () => restart(newBus));
   describe('codes', () => codes(newBus));
   describe('the door', () => door(newBus));
 }
 
-function policies(newBus: () => RoomBus): void {
+function policies(newBus: () => RoomBus | null): void {
   test('[T2] a guest cannot throw the founder out, with any policy that it can sign', async () => {
     const { anasTab, bensTab, two, code } = await openRoomAcrossServers(newBus);
     const real = signedPolicyOf(code, ana);
@@ -113,7 +113,7 @@ function policies(newBus: () => RoomBus): void {
   });
 }
 
-function restart(newBus: () => RoomBus): void {
+function restart(newBus: () => RoomBus | null): void {
   test('[T2] a removed member who is back first is put out before it learns of anybody', async () => {
     const { one, two } = await openServerPair(newBus);
     const evesTab = await connectTab(one);
@@ -156,7 +156,7 @@ function restart(newBus: () => RoomBus): void {
   });
 }
 
-function codes(newBus: () => RoomBus): void {
+function codes(newBus: () => RoomBus | null): void {
   const { burst } = signalingRates.guessesPerAddress;
   /** No budget grows back. */
   const timeless = { platform: { ...nodePlatform, now: () => 0 } };
@@ -199,7 +199,7 @@ function codes(newBus: () => RoomBus): void {
   });
 }
 
-function door(newBus: () => RoomBus): void {
+function door(newBus: () => RoomBus | null): void {
   test('[T7] a lock admits those on its list, and no key that only looked in before', async () => {
     const { anasTab, bensTab, one, two, code } = await openRoomAcrossServers(newBus);
     const spare = await connectTab(two);

@@ -26,7 +26,7 @@ describe.skipIf(missingRedisPackages !== '')(
       const openOne = () =>
         openTrackedServer({ ...options, bus: new RedisBus({ url: redis.url, log }) });
       const pair = [await openOne(), await openOne()] as const;
-      const isUp = () => pair.every(({ signaling }) => signaling.stats().bus.connected);
+      const isUp = () => pair.every(({ signaling }) => signaling.stats().bus?.connected);
       await expect.poll(isUp, slowPollOptions).toBe(true);
       return pair;
     };

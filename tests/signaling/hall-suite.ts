@@ -28,7 +28,7 @@ async function nextGuests(facilitator: TestTab, count: number): Promise<string[]
   return ids;
 }
 
-export function hallSuite(newBus: () => RoomBus): void {
+export function hallSuite(newBus: () => RoomBus | null): void {
   /** Ana leads and Ben is a member. Cy is in the hall at Ana's process, and Dee at the other. No budget refills. */
   async function lecture() {
     const met = await openRoomAcrossServers(newBus, {

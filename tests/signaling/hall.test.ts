@@ -37,7 +37,7 @@ const people = (...members: PresentMember[]) => members.map((member) => ({ membe
 
 /** Ana's room. A person's connection is `<process>.<name>`. */
 function open({ hasHalls = true, process = 'one' } = {}) {
-  const directory = createRoomDirectory(1, { hasHalls });
+  const directory = createRoomDirectory({ hasHalls });
   let policies = 0;
   const act = (who: PresentMember, event: object): RoomOutput[] => {
     const usual = { ...name, at: 0, connection: `${process}.${who.name}` };

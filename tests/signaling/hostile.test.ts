@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import { once } from 'node:events';
 import { connect, type AddressInfo, type Socket } from 'node:net';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { connectedClientLimits } from '#signaling/server/connected-client.ts';
+import { connectedClientLimits } from '#signaling/limits/connected-client.ts';
 import { socketCloseCodes, signalingLimits } from '#signaling/rules/messages.ts';
 import {
   limitConnections,
@@ -211,10 +211,9 @@ describe('metrics', () => {
       'synod_refusals_total{reason="bad-message"} 1',
       'synod_refusals_total{reason="not-there"} 1',
       'synod_relayed_bytes_total 0',
-      'synod_bus_connected 1',
     ];
     for (const line of lines) expect(text.split('\n')).toContain(line);
-    expect(text).not.toMatch(new RegExp(`evil|${code}|${ana.member.id}`));
+    expect(text).not.toMatch(new RegExp(`synod_bus|evil|${code}|${ana.member.id}`));
     for (const line of nonEmpty(text.trimEnd().split(/\n+/))) {
       expect(line).toMatch(/^(# (HELP|TYPE) \w+ .+|\w+(\{\w+="[a-z-]+"\})? \d+(\.\d+)?)$/);
     }

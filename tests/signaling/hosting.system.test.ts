@@ -198,6 +198,6 @@ describe('a certificate', () => {
       [{ cert, key: other.key }, `${other.key} is not the key of ${cert}.`],
     ] as const;
     for (const [files, sentence] of problems)
-      expect(createTlsServer(files, textLog)).toBe(sentence);
+      expect(createTlsServer(files, {}, textLog)).toBe(sentence);
   });
 });

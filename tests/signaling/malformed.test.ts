@@ -1,7 +1,7 @@
 /** Messages that our tabs never send are refused, counted, and never sent back. */
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { connectedClientLimits } from '#signaling/server/connected-client.ts';
+import { connectedClientLimits } from '#signaling/limits/connected-client.ts';
 import { parseMessageToServer } from '#signaling/rules/parse-inbound.ts';
 import { socketCloseCodes, signalingErrors, signalingLimits } from '#signaling/rules/messages.ts';
 import { testIdentity } from './test-identity.ts';

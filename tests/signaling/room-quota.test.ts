@@ -1,6 +1,6 @@
 /** Which rooms a server gives up, over real sockets. */
 import { afterEach, expect, test } from 'vitest';
-import { MemoryBusHub } from '#signaling/cluster/bus.ts';
+import { MemoryBusHub } from './memory-bus.ts';
 import { signalingSocketPath } from '#signaling/rules/messages.ts';
 import { roomsPerAddressMax } from '#signaling/limits/room-quota.ts';
 import { nodePlatform } from '#signaling/platform.ts';

@@ -56,7 +56,7 @@ type Act =
 
 /** The room as `process` sees it after these events. */
 function roomAt(process: string, ...acts: Act[]): SignalingRoom {
-  const directory: RoomDirectory = createRoomDirectory(1, { hasHalls: true });
+  const directory: RoomDirectory = createRoomDirectory({ hasHalls: true });
   const numbers = new Map<string, number>();
   let joins = 0;
   const act = (event: object, who: typeof ana, at = 0): void => {
@@ -203,8 +203,8 @@ describe('between processes', () => {
   test('an envelope comes out as it went in', () => {
     const signal = { type: 'signal', from: ben.id, data: 'offer ü' } as const;
     const envelopes: BusEnvelope[] = [
-      { ...name, to: ana.id, signal },
-      { ...name, to: ana.id, frame: Buffer.of(0, 1, 255) },
+      { ...name, to: ana.id, payload: signal },
+      { ...name, to: ana.id, payload: Buffer.of(0, 1, 255) },
     ];
     for (const envelope of envelopes)
       expect(decodeBusEnvelope(encodeBusEnvelope(envelope))).toEqual(envelope);

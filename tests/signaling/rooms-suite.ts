@@ -1,4 +1,4 @@
-/** What one signaling server of several processes promises, over any bus. */
+/** What a signaling server promises, as one process or as several over any bus. */
 import { afterEach, expect, test } from 'vitest';
 import type { RoomBus } from '#signaling/cluster/bus.ts';
 import { socketCloseCodes, signalingLimits, type MessageToTab } from '#signaling/rules/messages.ts';
@@ -24,7 +24,10 @@ let tabs: TestTab[] = [];
 
 type Options = Pick<SignalingServerOptions, 'roomsMax' | 'platform'>;
 
-export async function openServerOnBus(bus: RoomBus, options: Options = {}): Promise<LiveServer> {
+export async function openServerOnBus(
+  bus: RoomBus | null,
+  options: Options = {},
+): Promise<LiveServer> {
   const server = await openLiveServer({ bus, ...options });
   servers.push(server);
   return server;
@@ -45,18 +48,19 @@ export const departedMessage = ({ member }: TestIdentity): MessageToTab => ({
   member: member.id,
 });
 
-/** Two processes that know each other. */
-export async function openServerPair(newBus: () => RoomBus, options: Options = {}) {
+/** Two processes that know each other. Without a bus, both are the same process. */
+export async function openServerPair(newBus: () => RoomBus | null, options: Options = {}) {
   const one = await openServerOnBus(newBus(), options);
+  if (!one.signaling.stats().bus) return { one, two: one };
   const two = await openServerOnBus(newBus(), options);
   const together = (): boolean =>
-    servers.every(({ signaling }) => signaling.stats().bus.others === servers.length - 1);
+    servers.every(({ signaling }) => signaling.stats().bus?.others === servers.length - 1);
   while (!together()) await new Promise((resolve) => setTimeout(resolve, 5));
   return { one, two };
 }
 
 /** Ana at the first process, Ben at the second, in one room. */
-export async function openRoomAcrossServers(newBus: () => RoomBus, options: Options = {}) {
+export async function openRoomAcrossServers(newBus: () => RoomBus | null, options: Options = {}) {
   const { one, two } = await openServerPair(newBus, options);
   const anasTab = await connectTab(one);
   const bensTab = await connectTab(two);
@@ -67,7 +71,7 @@ export async function openRoomAcrossServers(newBus: () => RoomBus, options: Opti
   return { one, two, anasTab, bensTab, code };
 }
 
-export function roomsSuite(newBus: () => RoomBus): void {
+export function roomsSuite(newBus: () => RoomBus | null): void {
   afterEach(async () => {
     for (const { socket } of tabs) socket.terminate();
     for (const server of servers) await server.close();
@@ -91,6 +95,21 @@ export function roomsSuite(newBus: () => RoomBus): void {
     for (const tab of [anasTab, bensTab]) expect(await tab.next()).toEqual(arrivedMessage(cy));
     third.socket.terminate();
     for (const tab of [anasTab, bensTab]) expect(await tab.next()).toEqual(departedMessage(cy));
+  });
+
+  test('a tab that closes while it enters leaves nobody behind', async () => {
+    const { two, anasTab, code } = await openRoomAcrossServers(newBus);
+    const tab = await connectTab(two);
+    tab.send({
+      type: 'join',
+      code,
+      member: cy.member,
+      proof: cy.prove(tab.nonce, code),
+      version: '',
+    });
+    tab.socket.close();
+    expect(await anasTab.next()).toEqual(arrivedMessage(cy));
+    expect(await anasTab.next()).toEqual(departedMessage(cy));
   });
 
   test('a name is taken at all of them', async () => {

@@ -1,10 +1,10 @@
-/** One signaling server of several processes, with members of one room at each of them. */
+/** The same rooms in one process, and in several processes with members at each of them. */
 import { afterEach, describe, expect, test } from 'vitest';
-import { MemoryBusHub } from '#signaling/cluster/bus.ts';
+import { MemoryBusHub } from './memory-bus.ts';
 import { doorSuite } from './door-suite.ts';
 import { hallSuite } from './hall-suite.ts';
 import { signedPolicyOf } from './test-identity.ts';
-import { joinedRoomCode } from './live-server.ts';
+import { joinedRoomCode, readMetric } from './live-server.ts';
 import {
   ana,
   arrivedMessage,
@@ -14,8 +14,15 @@ import {
   errorMessage,
   connectTab,
   openServerOnBus,
+  openServerPair,
   roomsSuite,
 } from './rooms-suite.ts';
+
+describe('one process without a bus', () => {
+  roomsSuite(() => null);
+  doorSuite(() => null);
+  hallSuite(() => null);
+});
 
 describe('over memory', () => {
   let hub = new MemoryBusHub();
@@ -23,6 +30,22 @@ describe('over memory', () => {
   roomsSuite(() => hub.bus());
   doorSuite(() => hub.bus());
   hallSuite(() => hub.bus());
+
+  test('the metrics show the bus', async () => {
+    const { one } = await openServerPair(() => hub.bus());
+    expect(await readMetric(one, 'bus_connected')).toBe(1);
+    expect(await readMetric(one, 'bus_others')).toBe(1);
+  });
+
+  test('a process leaves the topic of a wrong code, and of a room that it gives up', async () => {
+    const tab = await connectTab(await openServerOnBus(hub.bus(), { roomsMax: 1 }));
+    await tab.join('222222', ana);
+    await tab.join('333333', ana, { founder: ben.member.id });
+    await tab.create(ana);
+    tab.send({ type: 'leave' });
+    const code = joinedRoomCode(await tab.create(ana));
+    expect(hub.buses.flatMap(({ topics }) => [...topics.keys()])).toEqual([`room/${code}`]);
+  });
 
   test('a full server also refuses rooms of other processes, and gives up an empty one', async () => {
     const server = await openServerOnBus(hub.bus(), { roomsMax: 1 });

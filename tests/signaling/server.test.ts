@@ -6,7 +6,7 @@ import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';
 import { createConnection } from 'node:net';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
-import { connectedClientLimits } from '#signaling/server/connected-client.ts';
+import { connectedClientLimits } from '#signaling/limits/connected-client.ts';
 import { parseRoomCodeFirstLetters } from '#signaling/rules/room-code.ts';
 import {
   roomCodeAlphabet,

@@ -4,6 +4,7 @@ import type { IncomingMessage, Server as HttpServer } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { Registry } from 'prom-client';
 import type { WebSocket } from 'ws';
+import type { SocketSource } from '#signaling/limits/limits.ts';
 import type { UpgradeRequest } from '#signaling/limits/socket-scheduler.ts';
 import type { LanAddress } from '#signaling/rules/lan-address.ts';
 import { signalingLimits, signalingSocketPath } from '#signaling/rules/messages.ts';
@@ -209,6 +210,7 @@ export class SimulatedServer {
     const server = createSignalingServer({
       server: this.#http as HttpServer,
       platform: platformOf(thread),
+      sockets,
       log: { info: () => undefined, warn: noteError, error: (_, error) => noteError(error) },
     });
     this.registry = server.registry;
@@ -229,14 +231,15 @@ function platformOf(thread: SimulatedThread): ServerPlatform {
       return () => thread.clear(timer);
     },
     randomBelow: (n) => random.between(0, n - 1),
-    createSockets: () => ({
-      accept(upgrade, opened) {
-        const socket = socketOf(upgrade);
-        const meter = opened(socket);
-        socket.meter = meter;
-        socket.once('close', () => meter.close());
-      },
-      refuse: (upgrade, tell) => tell(socketOf(upgrade)),
-    }),
   };
 }
+
+const sockets: SocketSource = {
+  accept(upgrade, opened) {
+    const socket = socketOf(upgrade);
+    const meter = opened(socket);
+    socket.meter = meter;
+    socket.once('close', () => meter.close());
+  },
+  refuse: (upgrade, tell) => tell(socketOf(upgrade)),
+};

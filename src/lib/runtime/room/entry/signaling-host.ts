@@ -89,7 +89,7 @@ type PartialEvent = DistributiveOmit<DirectoryEvent, keyof RoomIdentity | 'at' |
 
 export class SignalingHost {
   readonly #options: SignalingHostOptions;
-  readonly #signaling = createRoomDirectory(1);
+  readonly #signaling = createRoomDirectory();
   readonly #clients = new Map<ConnectionId, Client>();
   readonly #slots = new Map<number, Slot>();
   #opened = 0;

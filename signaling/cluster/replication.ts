@@ -21,6 +21,7 @@ import {
   type ConnectionId,
   type SignalingRoom,
 } from '../rules/room-state.ts';
+import type { RoomIdentity } from '../rules/signed-policy.ts';
 import {
   busTopicOf,
   parseRoomBusMessage,
@@ -106,8 +107,12 @@ export class RoomReplication {
     const { hub, bus } = this;
     const tab = hub.tabs.get(connection);
     if (serverProcessOf(connection) !== bus.process || (tab && hub.roomOf(tab) === room)) return;
-    const { code, founder } = room;
-    this.publish({ type: 'disconnect', code, founder, connection, at: hub.platform.wallClock() });
+    this.#publishDisconnect(room, connection);
+  }
+
+  #publishDisconnect({ code, founder }: RoomIdentity, connection: ConnectionId): void {
+    const at = this.hub.platform.wallClock();
+    this.publish({ type: 'disconnect', code, founder, connection, at });
   }
 
   /** Calls `onSynced` when the directory has all rooms with `code`, and from then on gets their events. */
@@ -193,8 +198,8 @@ export class RoomReplication {
 
   #handle(code: string, message: RoomBusMessage): void {
     if (message.type === 'event') return this.#apply(message.event);
-    if (message.type === 'state' || message.from === this.bus.process) return;
     if (message.type === 'merge') return this.#onSnapshot(code, message);
+    if (message.type === 'state' || message.from === this.bus.process) return;
     const rooms = roomsWithCode(this.hub.directory, code).map(roomSnapshotOf);
     this.#send(code, { type: 'state', to: message.from, rooms });
   }
@@ -228,6 +233,7 @@ export class RoomReplication {
     code: string,
     { from, state, answer }: Extract<RoomBusMessage, { type: 'merge' }>,
   ): void {
+    if (from === this.bus.process) return this.#onOwnSnapshot(code, state);
     const { directory } = this.hub;
     const now = this.hub.platform.now();
     const room =
@@ -239,6 +245,17 @@ export class RoomReplication {
     this.hub.deliver(mergeRoomSnapshot(room, state, { from, now }));
     for (const connection of connectionsOf(room)) this.#disconnectIfGone(room, connection);
     if (answer) this.#sendSnapshot(room, { answer: false });
+  }
+
+  /** A departure that was still on the bus is missing in our snapshot, so the others have just undone it. Repeat it. */
+  #onOwnSnapshot(code: string, { founder, present, hall, waiting }: RoomSnapshot): void {
+    const room = findRoom(this.hub.directory, { code, founder });
+    for (const { connection } of [...present, ...hall, ...waiting]) {
+      if (serverProcessOf(connection) !== this.bus.process) continue;
+      const isInRoom = room && hasConnection(room, connection);
+      const isReturning = this.#codes.get(code)?.has(connection);
+      if (!isInRoom && !isReturning) this.#publishDisconnect({ code, founder }, connection);
+    }
   }
 
   #send(code: string, message: RoomBusMessage, reached?: (processes: number) => void): void {

@@ -1,5 +1,6 @@
 /** The same rooms in one process, and in several processes with members at each of them. */
-import { afterEach, describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { present } from '../setup/present.ts';
 import { MemoryBusHub } from './memory-bus.ts';
 import { doorSuite } from './door-suite.ts';
 import { hallSuite } from './hall-suite.ts';
@@ -13,6 +14,7 @@ import {
   departedMessage,
   errorMessage,
   connectTab,
+  openRoomAcrossServers,
   openServerOnBus,
   openServerPair,
   roomsSuite,
@@ -30,6 +32,21 @@ describe('over memory', () => {
   roomsSuite(() => hub.bus());
   doorSuite(() => hub.bus());
   hallSuite(() => hub.bus());
+
+  test('a merge does not bring back a member who left while the snapshot was taken', async () => {
+    const { anasTab, bensTab, one } = await openRoomAcrossServers(() => hub.bus());
+    const bus = present(hub.buses[1]);
+    const publish = bus.publish.bind(bus);
+    vi.spyOn(bus, 'publish').mockImplementationOnce((topic, disconnect) =>
+      hub.inOrder(() => {
+        publish(topic, disconnect);
+        bus.events?.found();
+      }),
+    );
+    bensTab.socket.terminate();
+    expect(await anasTab.next()).toEqual(departedMessage(ben));
+    expect(await readMetric(one, 'members')).toBe(1);
+  });
 
   test('the metrics show the bus', async () => {
     const { one } = await openServerPair(() => hub.bus());

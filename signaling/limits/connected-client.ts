@@ -25,6 +25,9 @@ export const connectedClientLimits = {
   tooFastEveryMs: 1_000,
 } as const;
 
+/** A room addresses one message to many tabs. It is serialized only once. */
+const texts = new WeakMap<MessageToTab, string>();
+
 export class ConnectedClient {
   readonly address: string;
   /** The time at which the tab connected, in ms. */
@@ -89,7 +92,8 @@ export class ConnectedClient {
   }
 
   #queue(message: MessageToTab): void {
-    const text = JSON.stringify(message);
+    const text = texts.get(message) ?? JSON.stringify(message);
+    texts.set(message, text);
     if (message.type === 'signal') {
       if (!this.outbox.forward(message.from, text)) this.#counters.messages.inc({ type: 'unread' });
     } else if (!this.outbox.send(text)) this.#hub.steps.close(this.tab, 'not-reading');

@@ -83,10 +83,6 @@ export function limitEntries(clientOf: ClientOf): Middleware {
         message.type === 'policy' && hub.roomOf(tab)?.membersByConnection.has(tab.id);
       if ((isEntry || isPolicy) && !client.takeEntry()) return client.rejectTooFast();
       if (isEntry) client.meter.charge(workCostsInBytes.signature);
-      // Beyond the limit even a correct code is refused, or the answer would confirm the guess.
-      const isTyped = message.type === 'join' && !message.founder;
-      if (isTyped && !takeAddressToken(guesses, client.address, hub.platform.now()))
-        return hub.refuse(tab, 'too-many-codes');
       next.handle(tab, message);
     },
     verifyPolicy(tab, policy, room) {
@@ -98,10 +94,14 @@ export function limitEntries(clientOf: ClientOf): Middleware {
       return true;
     },
     enter(tab, entry) {
+      if (entry.founder) return next.enter(tab, entry);
+      const { address } = clientOf(tab);
+      const now = hub.platform.now();
+      // Beyond the limit even a correct code is refused, or the answer would confirm the guess.
+      if (!takeAddressToken(guesses, address, now)) return hub.refuse(tab, 'too-many-codes');
       const room = roomForTypedCode(hub.directory, entry.code);
       // No refund for a rebuilt room: an attacker could rebuild one under any code, and then probe that code for free.
-      if (!entry.founder && typeof room !== 'string' && !room.rebuilt)
-        refundAddressToken(guesses, clientOf(tab).address, hub.platform.now());
+      if (typeof room !== 'string' && !room.rebuilt) refundAddressToken(guesses, address, now);
       next.enter(tab, entry);
     },
     heartbeat() {

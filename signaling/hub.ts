@@ -2,11 +2,15 @@
  * The signaling server's core. It admits tabs to rooms, forwards their WebRTC signals, and relays their encrypted
  * frames. It reads neither signals nor frames, so it takes no part in consensus.
  *
- * rules/messages.ts lists the messages. rules/room.ts decides who is in a room, as a pure state machine.
+ * A room's *members* link with each other. Its *hall* has further guests, who talk only with the *facilitators*: the
+ * room's *founder* and the founder's deputies. Facilitators sign *policies*, which say who may be in the room.
  *
- * @example
- * const hub = new Hub();
- * new WebSocketServer({ port: 3000 }).on('connection', (socket) => hub.accept(socket));
+ * A message (rules/messages.ts) takes one of two ways:
+ *
+ *   entry, policy, leave:  receive → dispatch to the room's state machine (rules/room.ts) → send its output
+ *   signal, frame:         receive → forward → send
+ *
+ * The hub has no limits. server.ts adds them as middleware, with all else that the open internet needs.
  */
 import { randomBytes } from 'node:crypto';
 import type { WebSocket } from 'ws';
@@ -61,7 +65,7 @@ export interface Tab {
   receivedAt: number;
 }
 
-/** What the hub does, in the order in which a message meets it. */
+/** What the hub does. Middleware can wrap each step. */
 export interface HubSteps {
   /** Takes a message from a socket. Nobody has checked it yet. */
   receive(tab: Tab, data: Buffer, isBinary: boolean): void;
@@ -148,6 +152,7 @@ export class Hub {
       this.tabs.delete(id);
       this.#act(tab, { type: 'disconnect' });
     });
+    // TURN is middleware too (hosting/ice.ts).
     this.steps.send(tab, { type: 'welcome', nonce, iceServers, hasTurn: false });
     return tab;
   }
@@ -177,7 +182,7 @@ export class Hub {
     }
   }
 
-  /** Verifies the tab's key, and the policy from which a restarted server rebuilds the room. */
+  /** Verifies the tab's key. A tab that resumes may bring a policy, from which a restarted server rebuilds the room. */
   #onEntry(tab: Tab, message: EntryMessage): void {
     const { type, member, proof, version } = message;
     const code = type === 'create' ? '' : message.code;
@@ -204,13 +209,14 @@ export class Hub {
     const { type, code, founder } = entry;
     if (type === 'create' && roomsWithCode(this.directory, code).length > 0)
       return this.#enterWithNewCode(tab, entry);
+    // A link names the room's founder. A typed code does not, so it may give an error instead of a room.
     const room = founder ? { code, founder } : roomForTypedCode(this.directory, code);
     if (typeof room === 'string') return this.refuse(tab, room);
     const at = this.platform.wallClock();
     this.steps.dispatch({ ...entry, founder: room.founder, connection: tab.id, at });
   }
 
-  /** A policy says who may be in a room. Any member may bring it, because a facilitator has signed it. */
+  /** Any member may bring a policy, because a facilitator has signed it. */
   #onPolicy(tab: Tab, policy: SignedPolicy): void {
     const room = this.roomOf(tab);
     if (!room?.membersByConnection.has(tab.id)) return this.refuse(tab, 'not-allowed');
@@ -227,19 +233,17 @@ export class Hub {
 
   #dispatch(event: DirectoryEvent): void {
     this.deliver(stepRoomDirectory(this.directory, event, this.platform.now()));
-    const tab = this.tabs.get(event.connection);
-    const room = findRoom(this.directory, event);
-    if (
-      tab &&
-      room &&
-      room !== this.roomOf(tab) &&
-      'member' in event &&
-      hasConnection(room, tab.id)
-    ) {
-      // The tab has entered a room, so it leaves the one that it was in.
-      this.#act(tab, { type: 'disconnect' });
-      tab.room = { code: room.code, founder: room.founder };
-    }
+    const isEntry = 'member' in event;
+    if (isEntry) this.#noteEntry(event);
+  }
+
+  /** If the room has taken the tab, the tab leaves the room that it was in before. */
+  #noteEntry({ code, founder, connection }: DirectoryEvent): void {
+    const tab = this.tabs.get(connection);
+    const room = findRoom(this.directory, { code, founder });
+    if (!tab || !room || !hasConnection(room, connection)) return;
+    if (room !== this.roomOf(tab)) this.#act(tab, { type: 'disconnect' });
+    tab.room = { code, founder };
   }
 
   /** A signal is a WebRTC offer, answer or ICE candidate. Only members link with each other; hall guests do not. */

@@ -11,9 +11,9 @@ import { ana, ben, cy, departedMessage, errorMessage } from './rooms-suite.ts';
 import { signedPolicyOf } from './test-identity.ts';
 
 async function openRoom(options?: HubOptions) {
-  const { hub, url, close } = await openBareHub(options);
+  const { hub, port, close } = await openBareHub(options);
   onTestFinished(close);
-  const connect = () => TestTab.connect(url);
+  const connect = () => TestTab.connect(`ws://localhost:${port}`);
   const [anas, bens] = await Promise.all([connect(), connect()]);
   const code = joinedRoomCode(await anas.create(ana));
   await bens.join(code, ben);

@@ -59,7 +59,7 @@ const loseDisk = (page: Page, id: string): Promise<void> =>
   );
 
 test(
-  'a seat is offered only when its tab is closed',
+  'a seat is offered only when its tab is closed; a duplicated tab takes a new seat, and a reload never does',
   { tag: '@tabs' },
   async ({ context, page }) => {
     const code = await startRoom(page, 'Ana');
@@ -74,23 +74,15 @@ test(
     await press(buttonNamed(other, 'Come back as Ana'));
     await expectLinked(other, 1);
     expect(await readMemberId(other)).toBe(id);
-  },
-);
 
-test(
-  'a duplicated tab finds its replica in another tab, and takes a new seat; a reload never does',
-  { tag: '@tabs' },
-  async ({ context, page }) => {
-    await startRoom(page, 'Ana');
-    const id = await readMemberId(page);
-    const copy = await duplicate(context, page);
+    const copy = await duplicate(context, other);
     await press(buttonNamed(copy, 'Take a new seat'));
     await enterName(copy, 'Zoe');
     await expectLinked(copy, 2);
     await holdAfterRelease(copy, id);
-    await page.reload();
-    await expectLinked(page, 2);
-    expect(await readMemberId(page)).toBe(id);
+    await other.reload();
+    await expectLinked(other, 2);
+    expect(await readMemberId(other)).toBe(id);
   },
 );
 

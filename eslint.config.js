@@ -22,7 +22,7 @@ const restrictions = oxlint.overrides.map(({ files, excludeFiles = [], rules }) 
 }));
 
 export default ts.config(
-  // ESLint reads only Svelte's files. Oxlint is much faster and checks all others, but it cannot read templates.
+  // ESLint reads only Svelte's files. Oxlint is much faster and checks all scripts, but it cannot read templates.
   { ignores: ['**/*.{js,mjs,ts}', '!**/*.svelte.ts'] },
   js.configs.recommended,
   ...ts.configs.strict,

@@ -10,12 +10,8 @@ import {
   missingValueFindings,
   unawaitedFindings,
 } from './setup/vacuous-assertions.ts';
-import {
-  importCycles,
-  importFindings,
-  layerOf,
-  importSpellingFindings,
-} from './setup/import-rules.ts';
+import { importCycles, markupImportFindings } from './setup/import-checks.ts';
+import { layerOf } from './setup/import-rules.mjs';
 import {
   fileNameFindings,
   filePathFindings,
@@ -79,44 +75,11 @@ test('there are files to look at, and each has its place', () => {
   expect(unplaced.map(({ path }) => path)).toEqual([]);
 });
 
-hold('imports point one way', importFindings, {
+hold('imports in markup follow the table of layers', markupImportFindings, {
   bad: [
-    ['protocols/raft/replica.ts', `import { a } from '#protocols/pbft/rules.ts';`],
-    ['protocols/raft/replica.ts', `export { a } from '#runtime/host/host.ts';`],
-    ['protocols/raft/replica.ts', `import { openDB } from 'idb';`],
-    ['protocols/shared/kit/x.ts', `import type { A } from '#protocols/raft/messages.ts';`],
-    ['protocols/shared/kit/x.ts', `import { protocols } from '#protocols/registry.ts';`],
-    ['signaling/rules/room.ts', `import express from 'express';`],
-    ['signaling/main.ts', `await import('peer');`],
-    ['signaling/main.ts', `import { a } from '#protocols/registry.ts';`],
-    ['src/lib/runtime/room/x.ts', `import { a } from '#protocols/raft/replica.ts';`],
-    ['src/lib/runtime/room/x.ts', `import type { A } from '#features/own-code/judge/judge.ts';`],
-    ['src/lib/runtime/room/x.ts', `const a: import('#ui/cluster/model/seat-view.ts').A = 1;`],
-    ['src/lib/runtime/room/x.ts', `new Worker(new URL('../../app/a.ts', import.meta.url));`],
-    ['src/lib/runtime/room/x.ts', `import { a } from '../../../../tests/setup/suite-size.ts';`],
-    ['src/lib/ui/base/kit/x.ts', `import type { A } from '#ui/cluster/model/seat-view.ts';`],
-    ['src/lib/ui/screens/room/X.svelte', svelte(`await import('#features/printer/ui/A.svelte');`)],
     ['src/lib/ui/screens/room/X.svelte', `${svelte('')}{#await import('#app/A.svelte')}{/await}`],
-    ['src/lib/ui/cluster/protocols/pbft/x.ts', `import type { A } from '#protocols/raft/a.ts';`],
-    ['src/lib/ui/cluster/stage/x.ts', `import { a } from '#ui/cluster/protocols/pbft/a.ts';`],
-    ['src/lib/features/printer/x.ts', `import { a } from '#features/own-code/judge/judge.ts';`],
-    ['src/lib/runtime/hall/x.ts', `import type { A } from '#runtime/room/messages.ts';`],
-    ['src/lib/runtime/mesh/x.ts', `import type { A } from '#runtime/tab/lifecycle.ts';`],
-    ['src/lib/app/room/x.ts', `import type { A } from '#runtime/room/session.ts';`],
-    ['src/lib/features/banks/x.ts', `import type { A } from '#runtime/room/joined-room.ts';`],
-    ['src/lib/features/workshop/x.ts', `import { a } from '#app/shell/a.ts';`],
   ],
-  good: [
-    ['protocols/raft/replica.ts', `import { a } from '#protocols/shared/contract/replica.ts';`],
-    ['protocols/raft/messages.ts', `import * as v from 'valibot';`],
-    ['protocols/registry.ts', `import { raft } from './raft/protocol.ts';`],
-    ['src/lib/runtime/tab/x.ts', `import { a } from '#protocols/registry.ts';`],
-    ['src/lib/ui/cluster/protocols/pbft/x.ts', `import type { A } from '#protocols/pbft/a.ts';`],
-    ['src/lib/ui/cluster/protocols/registry.ts', `import { a } from './pbft/vote-matrix.ts';`],
-    ['src/lib/features/workshop/x.ts', `import { a } from '#features/printer/in-room.ts';`],
-    ['src/routes/+page.svelte', svelte(`import Home from '#app/home/Home.svelte';`)],
-    ['tests/raft.test.ts', `import { a } from '#protocols/raft/rules.ts';`],
-  ],
+  good: [['src/routes/+page.svelte', `{#await import('#app/A.svelte')}{/await}`]],
 });
 
 describe('no files import each other in a cycle', () => {
@@ -279,21 +242,6 @@ hold('one bounded map evicts the oldest entries', evictionFindings, {
     'if (a.size > max) a.delete(Math.min(...a.keys()));',
     'for (const key of a.keys()) if (key < a.size) a.delete(key);',
   ].map(inCore),
-});
-
-hold('an import has one spelling', importSpellingFindings, {
-  bad: [
-    ['protocols/raft/replica.ts', `import { a } from '../shared/contract/ids.ts';`],
-    ['protocols/raft/faults/bugs.ts', `import { a } from '#protocols/raft/rules.ts';`],
-    ['src/lib/ui/screens/room/a.ts', `import { a } from '../../base/kit/keys.ts';`],
-    ['src/routes/+page.svelte', svelte(`import { a } from '$lib/ui/base/kit/keys.ts';`)],
-  ],
-  good: [
-    ['protocols/raft/replica.ts', `import { a } from '#protocols/shared/contract/ids.ts';`],
-    ['protocols/raft/faults/bugs.ts', `import { a } from '../rules.ts';`],
-    ['protocols/registry.ts', `import { a } from './raft/protocol.ts';`],
-    ['src/lib/ui/screens/room/a.ts', `import { a } from '#ui/base/kit/shortcuts.ts';`],
-  ],
 });
 
 hold('nothing is squeezed into one line', crowdedLineFindings, {

@@ -1,6 +1,6 @@
 /** Follows the imports of a file. */
 import { readFileSync } from 'node:fs';
-import { resolveImport } from './import-rules.ts';
+import { resolveImport } from './import-rules.mjs';
 
 /** Static and dynamic imports of code. A parser would take seconds for these hundreds of files. */
 const imports =

@@ -1,7 +1,7 @@
 /** Where the sandbox can be loaded, by the imports of the sources. */
 import { expect, test } from 'vitest';
 import { sandboxWorkerPattern } from '#signaling/network/site.ts';
-import { resolveImport } from '../../setup/import-rules.ts';
+import { resolveImport } from '../../setup/import-rules.mjs';
 import { nonEmpty } from '../../setup/present.ts';
 import { readSources } from '../../setup/parsed-sources.ts';
 

@@ -111,7 +111,7 @@ async function main() {
   printStatus(
     `Running ${options.stages.join(', ')} at the ${size} size, with seed ${options.seed}.`,
   );
-  await syncSvelteKit();
+  if (!(await syncSvelteKit())) exitWithError('"svelte-kit sync" failed.');
   const sideBySide = [runInTurn(svelteKitSteps, options), runInTurn(lintSteps, options)];
   const results = [
     ...(await Promise.all(sideBySide)).flat(),

@@ -78,12 +78,16 @@ export async function runLint(options) {
 export const syncSvelteKit = () =>
   run([packageProgram('@sveltejs/kit/svelte-kit.js'), 'sync'], 'after a failure');
 
+/**
+ * Uses nothing from an earlier run. With `--incremental`, TypeScript 7.0 misses errors in unchanged files, for example
+ * after a global declaration is removed.
+ */
 export async function checkTypes() {
+  // An import of a deleted component would still find svelte-check's copy of it.
+  rmSync(join(projectRoot, '.svelte-kit/.svelte-check'), { recursive: true, force: true });
   const args = [
     packageProgram('svelte-check/bin/svelte-check'),
     '--tsgo',
-    // Without this, it keeps checking its copies of deleted components.
-    '--incremental',
     '--tsconfig=./tsconfig.json',
     '--fail-on-warnings',
     '--output=human',

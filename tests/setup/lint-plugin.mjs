@@ -20,8 +20,8 @@ const workerAddress =
 
 /** @typedef {import('eslint').Rule.Node & { value: string }} StringLiteral */
 
-/** @type {import('eslint').Rule.RuleModule} Oxlint has the same interface as ESLint. */
 const imports = {
+  /** @param {import('eslint').Rule.RuleContext} context Oxlint has the same interface as ESLint. */
   create(context) {
     const from = relative(projectRoot, realpathSync(context.filename)).replaceAll('\\', '/');
     return {

@@ -83,7 +83,7 @@ export const syncSvelteKit = () =>
  * after a global declaration is removed.
  */
 export async function checkTypes() {
-  // An import of a deleted component would still find svelte-check's copy of it.
+  // Otherwise svelte-check keeps checking its copies of deleted components.
   rmSync(join(projectRoot, '.svelte-kit/.svelte-check'), { recursive: true, force: true });
   const args = [
     packageProgram('svelte-check/bin/svelte-check'),

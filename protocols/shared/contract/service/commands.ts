@@ -1,7 +1,8 @@
 /**
  * The commands of the replicated store. To add one, add its type to {@link StoreCommand} and its row to `commandSpecs`;
- * the compiler asks for the row and for each of its fields. Everything else follows from the row: the schema, the size,
+ * the compiler asks for the row and for each of its fields. Much follows from the row: the schema, the size,
  * the bytes on the wire and in signed digests, the checks of histories, the texts on screens, and the command bar.
+ * CONTRIBUTING.md lists the other steps.
  */
 import * as v from 'valibot';
 import { nullableCodec, textCodec } from '#protocols/shared/kit/encoding/binary-blocks.ts';

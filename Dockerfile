@@ -8,7 +8,13 @@ RUN npm run build
 FROM node:22-slim
 WORKDIR /synod
 COPY package.json package-lock.json .npmrc ./
-RUN npm ci --omit=dev --ignore-scripts && npm cache clean --force
+# The other dependencies only build the page. tests/signaling/dockerfile.test.ts compares this list with the server's imports.
+ARG SERVER_PACKAGES="@noble/curves @noble/hashes @oxc-node/core ioredis pino prom-client sirv uqr valibot ws"
+# package-lock.json still decides every version. --omit=peer leaves out TypeScript, an optional peer of valibot.
+RUN npm pkg delete dependencies devDependencies overrides \
+  && for name in $SERVER_PACKAGES; do npm pkg set "dependencies.$name=*"; done \
+  && npm ci --omit=peer --ignore-scripts \
+  && npm cache clean --force
 # The server shares ids, keys and collections with the protocols.
 COPY protocols/shared protocols/shared
 COPY signaling signaling

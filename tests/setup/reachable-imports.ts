@@ -10,7 +10,7 @@ const imports =
 export function importsReachableFrom(entry: string, when: 'ever' | 'at once' = 'ever'): string[] {
   const reached = new Set([entry]);
   for (const path of reached) {
-    if (!/^src\/.*\.(ts|svelte)$/.test(path)) continue;
+    if (!/^(src|signaling|protocols)\/.*\.(ts|svelte)$/.test(path)) continue;
     for (const [, stated, called] of readFileSync(path, 'utf8').matchAll(imports)) {
       if (called && when === 'at once') continue;
       const specifier = stated ?? called ?? '';

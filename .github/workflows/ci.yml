@@ -1,4 +1,5 @@
-# Tests every change, and publishes the static page from main on GitHub Pages. On request, it runs all tests and a search.
+# Tests every change and its image, audits the dependencies, and publishes the static page from main on GitHub Pages.
+# On request, it runs all tests and a search.
 name: CI
 
 on:
@@ -59,6 +60,43 @@ jobs:
           curl --fail --silent --retry 150 --retry-delay 2 --retry-all-errors --output page.log http://127.0.0.1:4000/
           grep -q Synod page.log
       - run: npm test
+
+  # A new advisory can fail this job without any change of ours, so `publish` does not wait for it.
+  audit:
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 22
+      - name: The packages of the page and the server
+        run: npm audit --omit=dev --audit-level=moderate
+      - name: All packages, with the tools for tests
+        run: npm audit --audit-level=high
+
+  image:
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - run: docker build -t synod .
+      - run: docker run --detach --name synod -p 3000:3000 synod --log json
+      - name: The container serves the page
+        run: |
+          curl --fail --silent --retry 30 --retry-delay 1 --retry-all-errors http://127.0.0.1:3000/health
+          curl --fail --silent --output page.log http://127.0.0.1:3000/
+          grep -q Synod page.log
+      - name: SIGTERM ends the server without an error
+        run: |
+          docker stop synod
+          test "$(docker wait synod)" = 0
+      - if: failure()
+        run: docker logs synod
 
   all:
     if: github.event_name == 'workflow_dispatch'

@@ -1,9 +1,10 @@
 /** Finds or installs the programs that tests need besides Node, such as browsers. */
 import { spawnSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, readSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { homedir } from 'node:os';
 import { delimiter, isAbsolute, join } from 'node:path';
+import { isatty } from 'node:tty';
 import { projectRoot } from '#cli/setup/files.mjs';
 import { exitWithError, runQuietly, printStatus } from '#cli/setup/terminal.mjs';
 
@@ -143,17 +144,45 @@ export const missingPackages = (names) =>
 
 const findManager = () => managers.find(({ program }) => placesOf(program).some(existsSync));
 
-/** The prefix for commands that need root; `null` if we may not run them. */
-function asRoot() {
-  if (process.getuid?.() === 0) return [];
-  return runQuietly('sudo', ['-n', 'true'], { stdio: 'ignore' }) ? ['sudo', '-n'] : null;
+const isRoot = () => process.getuid?.() === 0;
+
+/** @param {string} name of an environment variable */
+const isEnabled = (name) => !/^(|0|false)$/i.test(process.env[name] ?? '');
+
+/** `.ci/run` sets SYNOD_UNATTENDED. */
+const installsWithoutAsking = () => isRoot() || isEnabled('CI') || isEnabled('SYNOD_UNATTENDED');
+
+/**
+ * Whether the user answers yes. Without a terminal, it does not ask, and the answer is no.
+ * @param {string} question
+ */
+function userConfirms(question) {
+  const stdin = 0;
+  if (!isatty(stdin) || !process.stdout.isTTY) return false;
+  process.stdout.write(`- ${question} [y/N] `);
+  const line = Buffer.alloc(1_024);
+  const length = readSync(stdin, line);
+  return /^y(es)?$/i.test(line.toString('utf8', 0, length).trim());
 }
 
 /**
- * Installs missing programs with the system's package manager, if it has them and we have the rights.
+ * The prefix for a command that needs root; `null` if we may not run it.
+ * @param {string} command as the user would type it
+ */
+function asRoot(command) {
+  if (isRoot()) return [];
+  if (!placesOf('sudo').some(existsSync)) return null;
+  if (installsWithoutAsking()) {
+    return runQuietly('sudo', ['-n', 'true'], { stdio: 'ignore' }) ? ['sudo', '-n'] : null;
+  }
+  return userConfirms(`Some programs are missing. Run "${command}"?`) ? ['sudo'] : null;
+}
+
+/**
+ * Installs missing programs with the system's package manager, if it has them. Without permission, it prints the command.
  * @param {readonly Name[]} names
  */
-export function installPrograms(names) {
+function installPrograms(names) {
   const manager = findManager();
   if (!manager) return;
   const packages = names
@@ -163,8 +192,10 @@ export function installPrograms(names) {
       const { debian, elsewhere } = programs[name];
       return (manager.program === 'apt-get' ? debian : elsewhere) ?? [];
     });
-  const prefix = packages.length > 0 ? asRoot() : null;
-  if (!prefix) return;
+  if (packages.length === 0) return;
+  const byHand = `sudo ${manager.byHand} ${packages.join(' ')}`;
+  const prefix = asRoot(byHand);
+  if (!prefix) return printStatus(`To install the missing programs, run: ${byHand}`);
   printStatus(`Installing ${packages.join(', ')} with ${manager.program}.`);
   const script = `${manager.prepare}
     for package in ${packages.join(' ')}; do
@@ -174,14 +205,24 @@ export function installPrograms(names) {
   runQuietly(command, args);
 }
 
-/** Whether there is a working Chromium, Chrome or Edge, which all tests with tabs need. Tries to install one first. */
-export function provideChromium() {
-  if (!findProgram('chromium')) installPrograms(['chromium', 'headless']);
-  if (!findProgram('chromium')) {
-    printStatus("No Chromium on this machine; fetching Playwright's (a few minutes at most).");
-    const args = [packageProgram('@playwright/test/cli.js'), 'install', '--no-shell', 'chromium'];
-    runQuietly(process.execPath, args, { stdio: 'ignore', timeout: downloadMs });
-  }
+/** Playwright keeps its browser in the user's cache folder, so this needs no root. */
+function downloadChromiumIfMissing() {
+  if (findProgram('chromium')) return;
+  printStatus("No Chromium on this machine; fetching Playwright's (a few minutes at most).");
+  const args = [packageProgram('@playwright/test/cli.js'), 'install', '--no-shell', 'chromium'];
+  runQuietly(process.execPath, args, { stdio: 'ignore', timeout: downloadMs });
+}
+
+/**
+ * Whether there is a working Chromium, Chrome or Edge, which all tests with tabs need. Tries to install one first.
+ * @param {{ installsAll?: boolean }} [options] whether it also installs the programs of all other tests
+ */
+export function provideChromium({ installsAll = false } = {}) {
+  const prefersSystemPackage = installsWithoutAsking();
+  if (!prefersSystemPackage) downloadChromiumIfMissing();
+  if (installsAll) installPrograms(allProgramNames);
+  else if (!findProgram('chromium')) installPrograms(['chromium', 'headless']);
+  if (prefersSystemPackage) downloadChromiumIfMissing();
   const path = findProgram('chromium');
   if (!path || !answers(path)) return false;
   printStatus(`Browser: ${path}`);
@@ -193,7 +234,7 @@ function chromiumInstallation() {
   if (process.platform === 'win32') return 'winget install Google.Chrome';
   const manager = findManager();
   if (!manager) return 'npx playwright install chromium';
-  return `${process.getuid?.() === 0 ? '' : 'sudo '}${manager.byHand} chromium`;
+  return `${isRoot() ? '' : 'sudo '}${manager.byHand} chromium`;
 }
 
 /** What to tell a person after {@link provideChromium} has failed: sentences, and the command that installs a browser. */

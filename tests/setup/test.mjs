@@ -4,7 +4,6 @@ import { ensurePackages } from '#cli/setup/packages.mjs';
 import { exitWithError, printStatus, secondsSince } from '#cli/setup/terminal.mjs';
 import {
   allProgramNames,
-  installPrograms,
   missingPackages,
   missingChromiumHelp,
   provideChromium,
@@ -77,13 +76,12 @@ async function runInTurn(steps, options) {
 }
 
 /**
- * Without a browser, these steps are one failure, with the command that installs one.
+ * Without a browser, its steps are one failure, with the command that installs one.
  * @param {Options} options
- * @returns {Promise<Result[]>}
+ * @returns {Result[]}
  */
-async function runInChromium(options) {
+function resultsWithoutChromium(options) {
   if (chosen(chromiumSteps, options).length === 0) return [];
-  if (provideChromium()) return runInTurn(chromiumSteps, options);
   const { reason, command } = missingChromiumHelp();
   return [{ passed: 0, failures: [{ name: `the tests in a browser. ${reason}`, command }] }];
 }
@@ -105,7 +103,9 @@ async function main() {
   process.env['SYNOD_TEST_SEED'] = String(options.seed);
   ensureNode();
   await ensurePackages('test');
-  if (options.installsAll) installPrograms(allProgramNames);
+  // This may ask a question, so it comes before the slow steps.
+  const needsPrograms = options.installsAll || chosen(chromiumSteps, options).length > 0;
+  const hasChromium = needsPrograms && provideChromium(options);
 
   const start = performance.now();
   printStatus(
@@ -116,7 +116,7 @@ async function main() {
   const results = [
     ...(await Promise.all(sideBySide)).flat(),
     ...(await runInTurn(unitSteps, options)),
-    ...(await runInChromium(options)),
+    ...(hasChromium ? await runInTurn(chromiumSteps, options) : resultsWithoutChromium(options)),
   ];
 
   printStatus(`In all: ${secondsSince(start)} s, with seed ${options.seed}.`);

@@ -15,6 +15,8 @@ updates:
       # The types describe the oldest Node that Synod supports.
       - dependency-name: '@types/node'
         update-types: ['version-update:semver-major']
+      # Our type check fails with 7.1. See `overrides` in CONTRIBUTING.md.
+      - dependency-name: '@typescript/native'
 
   - package-ecosystem: github-actions
     directory: /

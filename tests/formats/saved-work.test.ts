@@ -5,7 +5,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { browserStorage } from '#runtime/tab/storage/site-data.ts';
+import { browserStorage } from '#runtime/platform/site-data.ts';
 import { parseCodeLink } from '#features/own-code/judge/code-link.ts';
 import { CodeDraft } from '#features/own-code/ui/editor/draft.svelte.ts';
 import { studentDraft } from '#features/own-code/ui/own-file/student-draft.ts';

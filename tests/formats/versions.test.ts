@@ -12,7 +12,7 @@ import { checkTranscript } from '#runtime/replay/verify/transcript.ts';
 import { parseScript } from '#runtime/simulator/scripts/script-check.ts';
 import { parseScriptLink } from '#runtime/simulator/scripts/script-link.ts';
 import { SeatRecords } from '#runtime/tab/storage/seat-records.ts';
-import { browserStorage } from '#runtime/tab/storage/site-data.ts';
+import { browserStorage } from '#runtime/platform/site-data.ts';
 import {
   formatVersionProblem,
   storedFormats,

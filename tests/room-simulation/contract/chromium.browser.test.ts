@@ -1,5 +1,5 @@
 import { onTestFinished, test } from 'vitest';
-import { browserMemberPlatform } from '#runtime/platform/browser-member.ts';
+import { browserMemberPlatform } from '#runtime/tab/browser-member.ts';
 import { openIframePage } from '../../runtime/room/iframe-pages.ts';
 import type * as memberPage from './member-page.ts';
 import { platformSuite } from './platform-suite.ts';

@@ -4,7 +4,7 @@ import type {
   ChannelAttempt,
   ChannelAttemptOptions,
 } from '#runtime/mesh/webrtc/channel-attempt.ts';
-import type { MemberPlatform } from '#runtime/platform/platform.ts';
+import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
 import { present } from '../../setup/present.ts';
 import {

@@ -1,2 +1,2 @@
 /** What another page loads to have a platform of its own. */
-export { browserMemberPlatform } from '#runtime/platform/browser-member.ts';
+export { browserMemberPlatform } from '#runtime/tab/browser-member.ts';

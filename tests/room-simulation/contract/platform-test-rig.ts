@@ -1,5 +1,5 @@
 /** What the contract suite needs around a platform. Chromium provides it, and so does the simulation. */
-import type { MemberPlatform } from '#runtime/platform/platform.ts';
+import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 
 export interface OtherPage {
   readonly platform: MemberPlatform;

@@ -10,8 +10,9 @@ import {
   type MessageToServer,
   type MessageToTab,
 } from '#signaling/rules/messages.ts';
-import type { MemberPlatform, Socket } from '#runtime/platform/platform.ts';
+import type { Socket } from '#runtime/platform/platform.ts';
 import { createIdentity, type Identity } from '#runtime/room/seats/identity.ts';
+import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 import { present } from '../../setup/present.ts';
 import {
   quietPeriodMs,

@@ -1,6 +1,6 @@
 /** Runs a test in a simulated world of its own. */
 import { expect, inject, test } from 'vitest';
-import type { MemberPlatform } from '#runtime/platform/platform.ts';
+import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 import type { DeviceTraits } from '../world/device.ts';
 import { SimulatedPage, type PageHost } from '../world/page.ts';
 import { SimulatedWorld } from '../world/world.ts';

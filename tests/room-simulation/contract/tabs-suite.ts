@@ -1,6 +1,6 @@
 /** The contract of what the pages of one browser share: Web Locks, broadcast channels and notes. */
 import { expect } from 'vitest';
-import type { MemberPlatform } from '#runtime/platform/platform.ts';
+import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 import { present } from '../../setup/present.ts';
 import {
   collectMessages,

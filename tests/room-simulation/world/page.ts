@@ -1,8 +1,8 @@
 /** One load of a page in a simulated browser: the {@link MemberPlatform} that the real code of a room runs on. */
 import type { WebRtcDriver } from '#runtime/mesh/webrtc/channel-attempt.ts';
-import type { MemberPlatform, Platform } from '#runtime/platform/platform.ts';
+import type { Platform, TabEvent } from '#runtime/platform/platform.ts';
 import { delay } from '#runtime/platform/clock.ts';
-import type { TabEvent } from '#runtime/tab/lifecycle.ts';
+import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 import { keyValueStorageOf, type SimulatedBrowser } from './browser.ts';
 import type { SimulatedSocket } from './server.ts';
 import { SimulatedThread } from './thread.ts';

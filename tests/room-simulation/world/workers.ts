@@ -1,6 +1,6 @@
 /** Workers and their ports. The programs are the real ones. */
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
-import type { Platform, WorkerHandle, WorkerKind } from '#runtime/platform/platform.ts';
+import type { Platform, WorkerHandle } from '#runtime/platform/platform.ts';
 import type { SettledCommand } from '#runtime/tab/client/client-machine.ts';
 import { ClientProcess } from '#runtime/tab/client/client-process.ts';
 import { checkHistory } from '#runtime/tab/client/history-check.ts';
@@ -11,6 +11,7 @@ import {
   type EpochConfig,
   type ToClientWorker,
 } from '#runtime/tab/worker-messages.ts';
+import type { WorkerKind } from '#runtime/tab/member-platform.ts';
 import type { SimulatedCodeCache } from './code-cache.ts';
 import type { AnsweredGet } from './device.ts';
 import { SimulatedThread } from './thread.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { PlainClock, WorkerClock, type Clock } from '#runtime/platform/clock.ts';
-import { browserMemberPlatform } from '#runtime/platform/browser-member.ts';
+import { browserMemberPlatform } from '#runtime/tab/browser-member.ts';
 
 const wait = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 

@@ -13,7 +13,7 @@ import {
 } from '#runtime/room/connected-member.ts';
 import type { RoomMessage } from '#runtime/room/messages.ts';
 import type { Seat } from '#runtime/room/seats/seats.ts';
-import { browserMemberPlatform } from '#runtime/platform/browser-member.ts';
+import { browserMemberPlatform } from '#runtime/tab/browser-member.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 import { type TestKeys, newTestKeys } from '../mesh/test-member.ts';
 import { waitUntil } from '../mesh/wait-until.ts';

@@ -6,7 +6,7 @@ import {
   deviceReportIntervalMs,
   type DeviceReport,
 } from '#runtime/room/entry/device-report.ts';
-import type { DeviceCapabilities } from '#runtime/platform/platform.ts';
+import type { DeviceCapabilities } from '#runtime/tab/member-platform.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 import { newTestKeys } from '../mesh/test-member.ts';
 

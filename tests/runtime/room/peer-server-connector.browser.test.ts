@@ -25,7 +25,7 @@ import {
   peerSlotMax,
   type SignalingError,
 } from '#signaling/rules/messages.ts';
-import { browserMemberPlatform as platform } from '#runtime/platform/browser-member.ts';
+import { browserMemberPlatform as platform } from '#runtime/tab/browser-member.ts';
 import { waitUntil } from '../mesh/wait-until.ts';
 
 const server = new URL(inject('peerServer'));

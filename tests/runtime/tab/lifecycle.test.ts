@@ -4,10 +4,10 @@ import { describe, expect, test } from 'vitest';
 import {
   linksSurviveSleepMs,
   stepTabLifecycle,
-  type TabEvent,
   type TabEffect,
   type TabState,
 } from '#runtime/tab/lifecycle.ts';
+import type { TabEvent } from '#runtime/platform/platform.ts';
 
 const born: TabState = { presence: 'visible', network: 'online' };
 const kept: TabEvent = { type: 'pageshow', kept: true };

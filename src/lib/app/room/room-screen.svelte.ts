@@ -70,8 +70,8 @@ import type { HistoryVerdict } from '#protocols/shared/checking/linearizability/
 import { commandSchema } from '#protocols/shared/contract/service/client.ts';
 import { UntrustedTextTagger } from '#ui/cluster/model/untrusted/text-tagger.ts';
 import { missingHiddenFingerprints } from '#ui/cluster/model/untrusted/hideable-texts.ts';
-import type { MemberPlatform } from '#runtime/platform/platform.ts';
 import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
+import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 
 /** An idle screen takes a snapshot only this often, in ms, to save battery. */
 const idleMs = 2_000;

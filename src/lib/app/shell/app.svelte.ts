@@ -52,9 +52,10 @@ import { TabScreens } from '#app/room/tab-screens.svelte.ts';
 import { signalingView, applicantNumberOf } from '#ui/cluster/status/signaling-view.ts';
 import type { SeatOfferView } from '#ui/base/kit/text/notices.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
-import type { MemberPlatform, PagePlatform } from '#runtime/platform/platform.ts';
+import type { PagePlatform } from '#runtime/platform/platform.ts';
 import type { RoomVersionStatus } from '#ui/base/upgrade/upgrade-notes.ts';
 import { SerialQueue } from '#runtime/tab/serial-queue.ts';
+import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 
 const notLoaded = 'The room did not load. Check your network, and reload this page.';

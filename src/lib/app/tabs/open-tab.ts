@@ -1,5 +1,5 @@
 /** Opens a tab that asks this one for an invitation (tab-channel.ts). */
-import { tabStorage } from '#runtime/tab/storage/site-data.ts';
+import { tabStorage } from '#runtime/platform/site-data.ts';
 
 export interface OpenedTab {
   readonly ticket: string;

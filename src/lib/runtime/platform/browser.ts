@@ -1,13 +1,8 @@
 /** The platform of a browser's page. */
-import type { TabEvent } from '#runtime/tab/lifecycle.ts';
-import {
-  browserStorage,
-  openBroadcastChannel,
-  tabStorage,
-} from '#runtime/tab/storage/site-data.ts';
+import { browserStorage, openBroadcastChannel, tabStorage } from './site-data.ts';
 import { prefetchMemberCode } from '#runtime/version/prefetch.ts';
 import { browserThreadPlatform } from './browser-thread.ts';
-import type { PagePlatform, Socket, SocketEvents } from './platform.ts';
+import type { PagePlatform, Socket, SocketEvents, TabEvent } from './platform.ts';
 
 /** Parts of `navigator` that an insecure context or some browsers lack, whatever the DOM types say. */
 interface OptionalParts {

@@ -3,7 +3,7 @@
  * one a minute, but not those of a dedicated worker (measured: always 20 a second, Chromium 156 and Firefox 153). So a
  * worker counts the time and posts a message back.
  */
-import type { MemberPlatform, WorkerHandle } from './platform.ts';
+import type { WorkerHandle } from './platform.ts';
 
 export type TimerHandle = number;
 
@@ -87,7 +87,7 @@ export class WorkerClock implements Clock {
   /** When the worker will post its next message; `Infinity` for none. */
   #wakesAt = Infinity;
 
-  constructor(platform: Pick<MemberPlatform, 'clock' | 'startWorker'>) {
+  constructor(platform: { readonly clock: Clock; startWorker(program: 'clock'): WorkerHandle }) {
     this.#plain = platform.clock;
     this.#worker = platform.startWorker('clock');
     this.#worker.onmessage = () => this.#wake();

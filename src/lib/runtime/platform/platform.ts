@@ -1,17 +1,11 @@
 /**
  * All that a room gets from outside: time, randomness, keys, storage, workers and the network. A browser implements it
- * (browser.ts, browser-member.ts), and so does the simulation of whole rooms (tests/room-simulation). The code of a
- * room uses no global for any of this. Only the nonces and session keys of connections come straight from the system:
- * nothing depends on their values.
+ * (browser.ts), and so does the simulation of whole rooms (tests/room-simulation). tab/member-platform.ts adds what only
+ * members need. The code of a room uses no global for any of this. Only the nonces and session keys of connections come
+ * straight from the system: nothing depends on their values.
  */
 import type { Cryptography } from '#runtime/host/crypto/cryptography.ts';
-import type { WebRtcDriver } from '#runtime/mesh/webrtc/channel-attempt.ts';
-import type {
-  PeerIdClaimOptions,
-  PeerIdOutcome,
-} from '#runtime/mesh/webrtc/peer-server-connection.ts';
 import type { Clock } from './clock.ts';
-import type { TabEvent } from '#runtime/tab/lifecycle.ts';
 
 /** The services that every thread has, whether it is a page or a worker. */
 export interface Platform {
@@ -58,6 +52,17 @@ export interface SocketEvents {
   close(code: number): void;
 }
 
+export type TabEvent =
+  | {
+      readonly type: 'visible' | 'hidden' | 'freeze' | 'resume' | 'pagehide' | 'offline' | 'online';
+    }
+  /** `kept`: the page was left and is restored from the browser's cache, not loaded again. */
+  | { readonly type: 'pageshow'; readonly kept: boolean }
+  /** The device moved to another kind of network, without a pause. */
+  | { readonly type: 'network' }
+  /** The tab's clock shows that it did not run for `ms`, without an event: a closed lid, or a sleeping phone. */
+  | { readonly type: 'slept'; readonly ms: number };
+
 /** The services that a page adds to {@link Platform}. A guest in the hall needs no others. */
 export interface PagePlatform extends Platform {
   /** Key-value storage that all tabs of this browser share. */
@@ -87,26 +92,4 @@ export interface PagePlatform extends Platform {
   persistStorage(): Promise<boolean>;
 }
 
-export type WorkerKind = 'clock' | 'replica' | 'client' | 'history';
 export type WorkerHandle = Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'onerror'>;
-
-/** What a device can do, as the lobby shows it. */
-export interface DeviceCapabilities {
-  readonly webRtc: boolean;
-  readonly candidates: ('host' | 'srflx' | 'relay')[];
-  /** A secure context: https or localhost. */
-  readonly secure: boolean;
-  /** The browser promised not to clear its storage. */
-  readonly persisted: boolean;
-}
-
-/** The services that a member's page adds: workers and WebRTC. Their code is loaded only for members. */
-export interface MemberPlatform extends PagePlatform {
-  startWorker(program: WorkerKind): WorkerHandle;
-  /** Two connected ports, which can be given to workers. */
-  createPorts(): readonly [MessagePort, MessagePort];
-  readonly webRtc: WebRtcDriver;
-  /** Connects to a PeerServer. */
-  claimPeerId(options: PeerIdClaimOptions): Promise<PeerIdOutcome>;
-  deviceCapabilities(iceServers: readonly RTCIceServer[]): Promise<DeviceCapabilities>;
-}

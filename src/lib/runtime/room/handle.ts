@@ -4,8 +4,8 @@
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Clock } from '#runtime/platform/clock.ts';
-import type { MemberPlatform } from '#runtime/platform/platform.ts';
 import type { ReplicaMachineState } from '#runtime/tab/replica/replica-machine.ts';
+import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 import type { Activity, TaggedMessage } from './activity.ts';
 import type { RoomConfig } from './config/room-config.ts';
 import type { EpochRun } from './epoch/epoch-run.ts';

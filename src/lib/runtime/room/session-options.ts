@@ -8,7 +8,7 @@ import type { SeatFileOptions } from './files/seat-file.ts';
 import type { TabLagReport } from './messages.ts';
 import type { LinkDialer } from './relays/relay-manager.ts';
 import type { Seat } from './seats/seats.ts';
-import type { DeviceCapabilities, MemberPlatform } from '#runtime/platform/platform.ts';
+import type { DeviceCapabilities, MemberPlatform } from '#runtime/tab/member-platform.ts';
 
 export interface SessionOptions
   extends Pick<SeatFileOptions, 'draft'>, Pick<RoomConfigStoreOptions, 'group'> {

@@ -14,6 +14,7 @@ import {
 import type { FaultyMesh } from '#runtime/mesh/faults.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
 import type { ReplicaMachineState } from '#runtime/tab/replica/replica-machine.ts';
+import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 import { periodicCheckSlackMs, type Clock } from '#runtime/platform/clock.ts';
 import {
   otherPartitionSide,
@@ -51,7 +52,6 @@ import {
   workerMessageRules,
   type TraceMessageType,
 } from './guard/message-table.ts';
-import type { MemberPlatform } from '#runtime/platform/platform.ts';
 import type { Activity, TaggedMessage } from './activity.ts';
 import type { RoomHandle } from './handle.ts';
 import { RoomLinks } from './links.ts';

@@ -12,17 +12,7 @@
  * Messages sent during a sleep are as stale as after a crash. So replicas learn how long they slept, and a page that
  * was `away` returns with a higher incarnation number. It keeps its seat and its disk all the time.
  */
-
-export type TabEvent =
-  | {
-      readonly type: 'visible' | 'hidden' | 'freeze' | 'resume' | 'pagehide' | 'offline' | 'online';
-    }
-  /** `kept`: the page was left and is restored from the browser's cache, not loaded again. */
-  | { readonly type: 'pageshow'; readonly kept: boolean }
-  /** The device moved to another kind of network, without a pause. */
-  | { readonly type: 'network' }
-  /** The tab's clock shows that it did not run for `ms`, without an event: a closed lid, or a sleeping phone. */
-  | { readonly type: 'slept'; readonly ms: number };
+import type { TabEvent } from '#runtime/platform/platform.ts';
 
 export type TabPresence = 'visible' | 'hidden' | 'frozen' | 'away';
 

@@ -22,7 +22,7 @@ import {
   type FacilitatorActions,
   facilitatorActionsOf,
 } from '#ui/panels/facilitator/facilitator-actions.ts';
-import { browserMemberPlatform } from '#runtime/platform/browser-member.ts';
+import { browserMemberPlatform } from '#runtime/tab/browser-member.ts';
 import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import { present } from '../../../setup/present.ts';
 import { createMessagePorts } from '../../../runtime/mesh/message-ports.ts';

@@ -1,7 +1,7 @@
 /** What the lobby says of the network between the devices. */
 import { describe, expect, test } from 'vitest';
 import type { LinkPath } from '#runtime/mesh/transport.ts';
-import type { DeviceCapabilities } from '#runtime/platform/platform.ts';
+import type { DeviceCapabilities } from '#runtime/tab/member-platform.ts';
 import type { LobbyMember } from '#ui/cluster/model/members.ts';
 import {
   formatRoundTrip,

@@ -1,9 +1,8 @@
 /** Tests whether WebRTC can link two tabs of this browser. Even that needs a network interface. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { MemberPlatform } from '#runtime/platform/platform.ts';
 import { repeatOnClock, type Clock } from '#runtime/platform/clock.ts';
 import { meshLimits } from '../limits.ts';
-import type { ChannelAttempt, ChannelAttemptOptions } from './channel-attempt.ts';
+import type { ChannelAttempt, ChannelAttemptOptions, WebRtcDriver } from './channel-attempt.ts';
 
 /** The timeout is counted in ticks of this length, in ms. So a busy page, whose timers are late, waits longer. */
 const tickMs = 100;
@@ -12,7 +11,7 @@ const offlineWaitMs = 2_000;
 
 /** Opens a channel between two ends in this page, and closes it. Resolves to whether it opened. */
 export function hasLocalPath(
-  platform: Pick<MemberPlatform, 'webRtc' | 'isOnline'>,
+  platform: { readonly webRtc: WebRtcDriver; isOnline(): boolean },
   clock: Clock,
 ): Promise<boolean> {
   const { webRtc } = platform;

@@ -10,7 +10,7 @@ import type { Rendezvous } from './rendezvous.ts';
 import { PeerServerConnector } from './peer-server-connector.ts';
 import type { Seat } from '../seats/seats.ts';
 import type { SignalingClient, SignalingEvent } from './signaling-client.ts';
-import type { MemberPlatform } from '#runtime/platform/platform.ts';
+import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 
 export interface RoomConnector {
   readonly open: OpenSignalingConnection;

@@ -5,7 +5,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { LinkStatus, MeshTransport } from '#runtime/mesh/transport.ts';
 import type { Clock } from '#runtime/platform/clock.ts';
-import type { DeviceCapabilities } from '#runtime/platform/platform.ts';
+import type { DeviceCapabilities } from '#runtime/tab/member-platform.ts';
 
 /** The most links in one report, since a room has at most 64 members. */
 const linksMax = 64;

@@ -23,8 +23,8 @@ import {
   type PeerServerConnection,
 } from '#runtime/mesh/webrtc/peer-server-connection.ts';
 import { PeerJsSource, type PeerJsDialer } from '#runtime/mesh/webrtc/peerjs-source.ts';
-import type { MemberPlatform } from '#runtime/platform/platform.ts';
 import type { Clock } from '#runtime/platform/clock.ts';
+import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 import { SignalingHost, slotOfPeerId } from './signaling-host.ts';
 import type {
   SignalingConnection,

@@ -5,7 +5,7 @@ import { measureDiskWrite } from '#runtime/tab/storage/disk-probe.ts';
 import { LagMeter } from '#runtime/tab/lag-meter.ts';
 import { parseServerMessage, toRtcIceServer } from './signaling-events.ts';
 import { browserPagePlatform, isStoragePersisted } from '#runtime/platform/browser.ts';
-import { startWorker } from '#runtime/platform/browser-workers.ts';
+import { startWorker } from '#runtime/tab/browser-workers.ts';
 
 export interface PreflightResults {
   /** The browser's user agent string. */

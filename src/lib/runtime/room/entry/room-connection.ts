@@ -18,7 +18,8 @@ import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import { HallEntry, type RoomSideEvent } from './hall-entry.ts';
 import type { RoomEntry, RoomEntryOptions } from './room-entry.ts';
 import { saveRoomRecord, loadRoomRecord } from './room-record.ts';
-import type { MemberPlatform, PagePlatform } from '#runtime/platform/platform.ts';
+import type { PagePlatform } from '#runtime/platform/platform.ts';
+import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 
 export type RoomConnectionEvent<View extends HallContent> =
   | RoomSideEvent<View>

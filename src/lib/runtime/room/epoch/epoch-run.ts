@@ -17,6 +17,7 @@ import {
 import type { ClientLoadOptions } from '#runtime/tab/client/load.ts';
 import type { ManualStep, WaitingInput } from '#runtime/tab/replica/waiting-input.ts';
 import type { EpochConfig, ClientLoadReport } from '#runtime/tab/worker-messages.ts';
+import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 import { epochSettingOf, protocolVersionProblem, type Genesis } from './genesis.ts';
 import type { RoomFiles } from '../files/room-files.ts';
 import { LostWriteTracker } from '../seats/lost-writes.ts';
@@ -35,7 +36,6 @@ import {
   confirmationsNeededAmong,
   type ClaimSource,
 } from '../corroboration.ts';
-import type { MemberPlatform } from '#runtime/platform/platform.ts';
 
 /** An event from the epoch's workers, or `lostWrites`: the disk has lost writes that it had acknowledged. */
 export type EpochEvent = ReplicaMachineEvent | ClientMachineEvent | { readonly type: 'lostWrites' };

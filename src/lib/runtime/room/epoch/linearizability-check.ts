@@ -10,6 +10,7 @@ import type {
 } from '#protocols/shared/checking/linearizability/index.ts';
 import { historyOperationsMax } from '#runtime/tab/client/client-history.ts';
 import { checkHistoryInWorker } from '#runtime/tab/client/history-worker-client.ts';
+import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 import type { Clock } from '#runtime/platform/clock.ts';
 import type { EpochRun } from './epoch-run.ts';
 import type { RoomSession } from '../session.ts';
@@ -21,7 +22,6 @@ import {
 } from './history-collector.ts';
 import { mergeHistories } from './merge-histories.ts';
 import type { HistoryMessage } from '../messages.ts';
-import type { MemberPlatform } from '#runtime/platform/platform.ts';
 
 export type LinearizabilityProgress =
   | { readonly step: 'gathering'; readonly answered: number; readonly members: number }

@@ -23,8 +23,8 @@ import type { RoomSession } from '../session.ts';
 import type { SessionEvent } from '../session-events.ts';
 import type { JoinedRoom, ScreenSession } from '../joined-room.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
-import type { MemberPlatform } from '#runtime/platform/platform.ts';
 import { SerialQueue } from '#runtime/tab/serial-queue.ts';
+import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 
 /** How often a tab looks for bots that run nowhere, in ms. */
 const checkEveryMs = 1_000;

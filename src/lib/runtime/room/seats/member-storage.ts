@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import type { PersistOutcome } from '#runtime/host/storage.ts';
-import type { MemberPlatform } from '#runtime/platform/platform.ts';
+import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 import type { Seat } from './seat.ts';
 
 /** A value in the seat's database. It outlasts the tab, and is deleted with the seat. */

@@ -20,7 +20,8 @@ import type {
   ClientLoadReport,
   ToClientWorker,
 } from '../worker-messages.ts';
-import type { MemberPlatform, WorkerHandle } from '#runtime/platform/platform.ts';
+import type { MemberPlatform } from '../member-platform.ts';
+import type { WorkerHandle } from '#runtime/platform/platform.ts';
 
 export type SettledCommand = Extract<FromClientWorker, { type: 'settled' }>;
 

@@ -3,7 +3,7 @@ import type {
   HistoryOperation,
   HistoryVerdict,
 } from '#protocols/shared/checking/linearizability/index.ts';
-import type { MemberPlatform } from '#runtime/platform/platform.ts';
+import type { MemberPlatform } from '../member-platform.ts';
 
 export interface ToHistoryWorker {
   readonly operations: readonly HistoryOperation[];

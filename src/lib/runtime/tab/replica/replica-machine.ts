@@ -16,7 +16,8 @@ import type {
   WitnessedStatements,
   ToReplicaWorker,
 } from '../worker-messages.ts';
-import type { MemberPlatform, WorkerHandle } from '#runtime/platform/platform.ts';
+import type { MemberPlatform } from '../member-platform.ts';
+import type { WorkerHandle } from '#runtime/platform/platform.ts';
 import { repeatOnClock } from '#runtime/platform/clock.ts';
 
 export type ReplicaMachineState =

@@ -1,6 +1,6 @@
 /** Implements the footer's “Forget me” button, which deletes the user's data from this browser. */
 import { forgetAllSeats } from '#runtime/room/seats/seats.ts';
-import { browserStorage, tabStorage } from '#runtime/tab/storage/site-data.ts';
+import { browserStorage, tabStorage } from '#runtime/platform/site-data.ts';
 import { forgetOfflineCopy } from '#runtime/version/offline-copy.ts';
 import { browserPagePlatform } from '#runtime/platform/browser.ts';
 

@@ -1,6 +1,6 @@
 /** Whether the inspector *Details* is open, and what it shows. The browser remembers a person's last choice. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { browserStorage } from '#runtime/tab/storage/site-data.ts';
+import { browserStorage } from '#runtime/platform/site-data.ts';
 import { media } from '#ui/base/kit/styles/media.ts';
 
 export const inspectorTabs = ['Log', 'Events', 'Steps', 'Replica', 'Lies', 'Measured'] as const;

@@ -12,7 +12,7 @@ import type { TimelineFrame } from './timeline-frame.ts';
 import { membershipOf } from './simulated-picture.ts';
 import { trustedClaimSource } from '#runtime/room/corroboration.ts';
 import type { SimulationTimeline } from './simulation-timeline.ts';
-import { startWorker } from '#runtime/platform/browser-workers.ts';
+import { startWorker } from '#runtime/tab/browser-workers.ts';
 
 /** Messages per decision from the start to `frame`. */
 export function messageCountsAt(

@@ -1,5 +1,5 @@
 /** Stores the name that the user typed last. The first screen reads it before the JavaScript for rooms has loaded. */
-import { browserStorage } from '#runtime/tab/storage/site-data.ts';
+import { browserStorage } from '#runtime/platform/site-data.ts';
 import type { KeyValueStorage } from '#runtime/platform/platform.ts';
 
 const nameKey = 'synod-name';

@@ -11,7 +11,7 @@ import {
 import { describeClaimedStages, hasPassedAll } from '#features/own-code/ui/own-file/file-text.ts';
 import { raftDraftName, studentDraft } from '#features/own-code/ui/own-file/student-draft.ts';
 import { sampleSource } from '#protocols/own/sample.ts';
-import { browserStorage, tabStorage } from '#runtime/tab/storage/site-data.ts';
+import { browserStorage, tabStorage } from '#runtime/platform/site-data.ts';
 import { nonEmpty } from '../../../../setup/present.ts';
 import { correctRaftFiles, partialRaftFiles } from '../../judge/files/index.ts';
 import { applyReplacements, type TextReplacement } from '../../judge/files/replacements.ts';

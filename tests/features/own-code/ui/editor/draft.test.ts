@@ -1,6 +1,6 @@
 /** Node has no `localStorage`, so every write is refused here, and lasts as long as the page. Real storage: `e2e/code`. */
 import { beforeEach, expect, test } from 'vitest';
-import { browserStorage, tabStorage } from '#runtime/tab/storage/site-data.ts';
+import { browserStorage, tabStorage } from '#runtime/platform/site-data.ts';
 import { CodeDraft } from '#features/own-code/ui/editor/draft.svelte.ts';
 import { readSourceFile } from '#features/own-code/ui/editor/file-io.ts';
 import { draftStorageKey, readStoredDraft } from '#features/own-code/ui/editor/draft-storage.ts';

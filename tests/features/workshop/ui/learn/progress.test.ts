@@ -6,7 +6,7 @@ import { lessonOfItem } from '#features/workshop/ui/lessons/agendas/agenda-items
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { whoTakesOverLesson } from '#features/workshop/lessons/content/crashes/who-takes-over.ts';
 import { hasSecretCards, lessonRecordOf } from '#features/workshop/lessons/lesson-run.ts';
-import { browserStorage } from '#runtime/tab/storage/site-data.ts';
+import { browserStorage } from '#runtime/platform/site-data.ts';
 import { shortPathLessons } from '#features/workshop/ui/learn/course.ts';
 import { readCourseProgress } from '#features/workshop/ui/learn/progress.ts';
 import {

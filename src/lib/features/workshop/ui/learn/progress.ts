@@ -3,7 +3,7 @@
  * file imports no lesson. Every call reads local storage again: another tab may have changed it.
  */
 import * as v from 'valibot';
-import { browserStorage } from '#runtime/tab/storage/site-data.ts';
+import { browserStorage } from '#runtime/platform/site-data.ts';
 
 const storageKey = 'synod-progress';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { browserStorage } from '#runtime/tab/storage/site-data.ts';
+  import { browserStorage } from '#runtime/platform/site-data.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import Icon from '../graphics/Icon.svelte';
 

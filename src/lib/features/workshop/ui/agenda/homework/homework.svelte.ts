@@ -6,7 +6,7 @@ import {
   withoutPrivateNotes,
   type Agenda,
 } from '#features/workshop/lessons/agenda/agenda.ts';
-import { browserStorage } from '#runtime/tab/storage/site-data.ts';
+import { browserStorage } from '#runtime/platform/site-data.ts';
 
 const number = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 

@@ -5,7 +5,7 @@ import {
   agendaVersionProblem,
   type Agenda,
 } from '#features/workshop/lessons/agenda/agenda.ts';
-import { browserStorage, tabStorage } from '#runtime/tab/storage/site-data.ts';
+import { browserStorage, tabStorage } from '#runtime/platform/site-data.ts';
 
 const prefix = 'synod-agenda/';
 const pendingKey = 'synod-agenda-ready';

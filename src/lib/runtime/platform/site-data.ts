@@ -4,7 +4,7 @@
  * Refused values last as long as the page. Only this file uses `localStorage` and `sessionStorage`, because where they
  * are refused, even naming them throws.
  */
-import type { KeyValueStorage } from '#runtime/platform/platform.ts';
+import type { KeyValueStorage } from './platform.ts';
 
 class FallbackStorage implements KeyValueStorage {
   readonly #storage: () => Storage;

@@ -1,22 +1,24 @@
 /** Starts the workers of a tab in a browser. */
 import { watchLoading } from '#runtime/version/missing-chunks.ts';
-import type { WorkerKind } from './platform.ts';
+import type { WorkerKind } from './member-platform.ts';
 
 /** The bundler needs each `new Worker(new URL(…))` spelt out. */
 const programs: Readonly<Record<WorkerKind, () => Worker>> = {
   clock: () =>
-    watchLoading(new Worker(new URL('./clock.worker.ts', import.meta.url), { type: 'module' })),
+    watchLoading(
+      new Worker(new URL('../platform/clock.worker.ts', import.meta.url), { type: 'module' }),
+    ),
   replica: () =>
     watchLoading(
-      new Worker(new URL('../tab/replica/replica.worker.ts', import.meta.url), { type: 'module' }),
+      new Worker(new URL('./replica/replica.worker.ts', import.meta.url), { type: 'module' }),
     ),
   client: () =>
     watchLoading(
-      new Worker(new URL('../tab/client/client.worker.ts', import.meta.url), { type: 'module' }),
+      new Worker(new URL('./client/client.worker.ts', import.meta.url), { type: 'module' }),
     ),
   history: () =>
     watchLoading(
-      new Worker(new URL('../tab/client/history.worker.ts', import.meta.url), { type: 'module' }),
+      new Worker(new URL('./client/history.worker.ts', import.meta.url), { type: 'module' }),
     ),
 };
 

@@ -1,6 +1,6 @@
 /** Stored values in a browser with full storage: Chromium keeps 5 million characters per origin. */
 import { afterEach, expect, test } from 'vitest';
-import { browserStorage, tabStorage } from '#runtime/tab/storage/site-data.ts';
+import { browserStorage, tabStorage } from '#runtime/platform/site-data.ts';
 
 const storages = {
   browser: [browserStorage, localStorage],

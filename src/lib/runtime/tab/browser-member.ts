@@ -3,8 +3,8 @@ import { surveyIceAddresses } from '#runtime/mesh/webrtc/ice-survey.ts';
 import { claimPeerId } from '#runtime/mesh/webrtc/peer-server-connection.ts';
 import { simplePeerWebRtc } from '#runtime/mesh/webrtc/simple-peer-channel.ts';
 import { startWorker } from './browser-workers.ts';
-import { browserPagePlatform, isStoragePersisted } from './browser.ts';
-import type { MemberPlatform } from './platform.ts';
+import type { MemberPlatform } from './member-platform.ts';
+import { browserPagePlatform, isStoragePersisted } from '#runtime/platform/browser.ts';
 
 export const browserMemberPlatform: MemberPlatform = {
   ...browserPagePlatform,

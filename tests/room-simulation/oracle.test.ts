@@ -3,7 +3,7 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import { pbft } from '#protocols/pbft/protocol.ts';
 import { Service } from '#protocols/shared/contract/service/service.ts';
 import { KeyValueStore } from '#protocols/shared/contract/service/state-machine.ts';
-import type { GroupClusterReport, GroupReplicaReport } from '#runtime/groups/messages.ts';
+import type { GroupClusterReport, GroupReplicaReport } from '#runtime/hall/group-messages.ts';
 import { GroupReporter } from '#runtime/groups/reporter.ts';
 import { hallWriteLimits } from '#runtime/hall/write-queue.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';

@@ -1,6 +1,6 @@
 /** Made-up groups, to look at the layout of a wall. No browser runs 64 real ones. */
 import type { Page } from '@playwright/test';
-import type { GroupBoard, GroupPicture, GroupSeatPicture } from '#runtime/groups/messages.ts';
+import type { GroupBoard, GroupPicture, GroupSeatPicture } from '#runtime/hall/group-messages.ts';
 
 const names = ['Ben', 'Cleo', 'Maximiliane Sch…', 'Dan', 'Eva', 'Finn', 'Gus'];
 const crashed = { condition: 'crashed' } as const;

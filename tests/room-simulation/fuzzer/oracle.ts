@@ -1,7 +1,7 @@
 /** What the fuzzer remembers of a run: what people were promised, and who has left the protocol's fault model. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import type { GroupPicture } from '#runtime/groups/messages.ts';
+import type { GroupPicture } from '#runtime/hall/group-messages.ts';
 import { agreedEpochEndOf } from '#runtime/room/epoch/base-state.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import type { RoomSession } from '#runtime/room/session.ts';

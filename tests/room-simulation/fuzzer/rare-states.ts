@@ -1,6 +1,6 @@
 /** States that only some runs reach. A campaign counts them, so that the fuzzer cannot grow shallow unnoticed. */
 import type { ProblemNoticeKind } from '#app/shell/tab-navigation-state.ts';
-import type { GroupPicture } from '#runtime/groups/messages.ts';
+import type { GroupPicture } from '#runtime/hall/group-messages.ts';
 import { policyLimits } from '#signaling/rules/signed-policy.ts';
 import type { Person } from '../person.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';

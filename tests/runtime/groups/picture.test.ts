@@ -6,11 +6,11 @@ import {
   type GroupClusterReport,
   type GroupReplicaReport,
   type GroupStatus,
-} from '#runtime/groups/messages.ts';
+} from '#runtime/hall/group-messages.ts';
 import { firstMemberProblem, groupFindingsOf, groupPictureOf } from '#runtime/groups/picture.ts';
-import type { BreakoutGroup } from '#runtime/groups/table.ts';
 import { bytesOfJson } from '#runtime/host/wire.ts';
 import { roomMessageRules } from '#runtime/room/guard/message-table.ts';
+import type { BreakoutGroup } from '#runtime/room/split/table-schema.ts';
 import { r, roster } from '../../protocols/fixtures/ids.ts';
 
 const code = 'K7PQ2X';

@@ -3,15 +3,11 @@ import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed, roomProtocolNames } from '#protocols/registry.ts';
-import { groupLimits } from '#runtime/groups/messages.ts';
+import { groupLimits } from '#runtime/hall/group-messages.ts';
 import { groupSeatsMin, groupSizeOf, groupSizes } from '#runtime/groups/rules.ts';
-import {
-  GroupTableEditor,
-  groupTableSchema,
-  initialGroupTable,
-  type GroupTable,
-} from '#runtime/groups/table.ts';
+import { GroupTableEditor, initialGroupTable } from '#runtime/groups/table.ts';
 import { roomMessageRules } from '#runtime/room/guard/message-table.ts';
+import { groupTableSchema, type GroupTable } from '#runtime/room/split/table-schema.ts';
 import { present } from '../../setup/present.ts';
 import { r, roster } from '../../protocols/fixtures/ids.ts';
 

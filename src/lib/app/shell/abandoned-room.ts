@@ -1,6 +1,6 @@
 /** A room whose facilitators are gone, while this tab opens a new one. The tab stays until it has invited the others. */
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
-import type { RoomConnection } from '#runtime/room/entry/room-connection.ts';
+import type { RoomConnection } from '#runtime/connection/room-connection.ts';
 import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 
 /** How long the tab stays in the old room, in ms, so that the invitation is sent before it leaves. */

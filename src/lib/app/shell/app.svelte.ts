@@ -22,7 +22,7 @@ import {
   RoomConnection,
   type RoomConnectionEvent,
   type RoomConnectionOptions,
-} from '#runtime/room/entry/room-connection.ts';
+} from '#runtime/connection/room-connection.ts';
 import { skipOfflineCopy } from '#runtime/version/offline-copy.ts';
 import { dropSeatOfTab, seatOfTab, setSeatOfTab } from '#runtime/tab/storage/seat-index.ts';
 import { parseFounderId, roomHash, type RoomLink } from '#ui/base/addresses/addresses.ts';

@@ -1,5 +1,5 @@
 /** Performs the effects of the tab's lifecycle (tab/lifecycle.ts), and keeps the screen on. */
-import type { RoomConnection } from '#runtime/room/entry/room-connection.ts';
+import type { RoomConnection } from '#runtime/connection/room-connection.ts';
 import { stepTabLifecycle, type TabEffect, type TabState } from '#runtime/tab/lifecycle.ts';
 import { ScreenWakeLock } from '#runtime/tab/wake-lock.ts';
 import type { PagePlatform, TabEvent } from '#runtime/platform/platform.ts';

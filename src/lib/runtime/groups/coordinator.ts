@@ -15,7 +15,13 @@ import { randomBelowOf } from '#runtime/room/random.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
 import { repeatOnClock } from '#runtime/platform/clock.ts';
-import type { GroupMessage } from './link-messages.ts';
+import type { GroupMessage } from '#runtime/room/split/messages.ts';
+import {
+  groupTableSchema,
+  type BreakoutGroup,
+  type GroupTable,
+} from '#runtime/room/split/table-schema.ts';
+import type { CoordinatorHandle } from '#runtime/room/split/handles.ts';
 import {
   groupLimits,
   type GroupAssignment,
@@ -23,16 +29,10 @@ import {
   type GroupPlace,
   type GroupResult,
   type GroupStatus,
-} from './messages.ts';
+} from '#runtime/hall/group-messages.ts';
 import { pictureOfMembers } from './picture.ts';
 import { GroupSupervisor, type SupervisorContext } from './supervisor.ts';
-import {
-  GroupTableEditor,
-  groupTableSchema,
-  initialGroupTable,
-  type BreakoutGroup,
-  type GroupTable,
-} from './table.ts';
+import { GroupTableEditor, initialGroupTable } from './table.ts';
 
 /** How often the coordinator updates and sends the assignments. */
 const tickMs = 500;
@@ -59,8 +59,7 @@ interface Attendee {
   readonly via: 'link' | 'hall';
 }
 
-export class GroupCoordinator {
-  /** The overview of all groups that the wall shows; `null` unless this tab is the coordinator. */
+export class GroupCoordinator implements CoordinatorHandle {
   board: GroupBoard | null = null;
   readonly #session: RoomSession;
   readonly #hall: HallHost;
@@ -84,7 +83,6 @@ export class GroupCoordinator {
     this.#awakeSince = this.#now;
   }
 
-  /** Loads the stored table and listens until the session's clock is closed. Call it before the session begins. */
   async begin(): Promise<void> {
     const record = await this.#session.seat.get(this.#recordKey);
     const stored = v.safeParse(groupTableSchema, record.ok ? record.value : undefined);
@@ -95,27 +93,22 @@ export class GroupCoordinator {
     });
   }
 
-  /** Who is in which group. Empty unless the room is split, and in the tab of a guest. */
   get groups(): readonly BreakoutGroup[] {
     return this.#current?.table.groups ?? [];
   }
 
-  /** Whether this tab knows groups of this split or an earlier one. The next split keeps them. */
   get hadGroups(): boolean {
     return (this.#editor?.occupied.length ?? 0) > 0;
   }
 
-  /** What has happened under each protocol, also after the split has ended. Empty in the tab of a guest. */
   get allResults(): readonly GroupResult[] {
     return this.#editor?.allResults ?? [];
   }
 
-  /** The people who would be assigned to groups if the room were split now. */
   get drawable(): readonly MemberId[] {
     return idsWithRole(this.#findAttendees(), 'person');
   }
 
-  /** Re-forms a group with another founder, a new room and an empty store. Only facilitators may call it. */
   formAnew(number: number): void {
     const code = this.groups[number - 1]?.code;
     const coordinator = firstFacilitatorOf(this.#session);

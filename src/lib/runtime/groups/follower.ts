@@ -21,7 +21,7 @@ import {
   type GroupPlace,
   type GroupRefusal,
   type GroupStatus,
-} from './messages.ts';
+} from '#runtime/hall/group-messages.ts';
 
 /** A tab's connection to the coordinator of the groups, either through the hall or over a member's link. */
 export interface GroupChannel {

@@ -15,8 +15,10 @@ import { Moderation } from '#runtime/room/moderation/moderation.ts';
 import { noModeration } from '#runtime/room/moderation/moderation-config.ts';
 import { repeatOnClock } from '#runtime/platform/clock.ts';
 import type { JoinedRoom } from '#runtime/room/joined-room.ts';
+import type { GroupMembership } from '#runtime/room/split/handles.ts';
+import { GroupCoordinator } from './coordinator.ts';
 import { GroupHealer } from './healer.ts';
-import type { GroupOrder, GroupPlace, GroupReport } from './messages.ts';
+import type { GroupOrder, GroupPlace, GroupReport } from '#runtime/hall/group-messages.ts';
 import { GroupReporter } from './reporter.ts';
 import { isAllowedInGroup } from './rules.ts';
 import { GroupStarter } from './starter.ts';
@@ -30,18 +32,6 @@ export interface GroupEntryHost {
   onInside(handle: JoinedRoom): void;
   /** Called after each new report. It is not throttled in a hidden page. */
   onTick(): void;
-}
-
-/** The assignment and settings that a group's room receives from the big room. */
-export interface GroupMembership {
-  readonly place: GroupPlace;
-  readonly order: GroupOrder;
-  readonly protocol: RoomProtocolName;
-  readonly members: readonly MemberId[];
-  /** Applies the big room's moderation (display names and removed people) inside the group. */
-  readonly moderation: Moderation;
-  isCoordinatorHere(): boolean;
-  allows(config: SignedRoomConfig): boolean;
 }
 
 export class GroupEntry implements GroupMembership {
@@ -64,7 +54,10 @@ export class GroupEntry implements GroupMembership {
   readonly #names = new Map<MemberId, string>();
   #heals: number;
 
-  constructor(options: Omit<RoomEntryOptions, 'code' | 'group'>, host: GroupEntryHost) {
+  constructor(
+    options: Omit<RoomEntryOptions, 'code' | 'group' | 'Coordinator'>,
+    host: GroupEntryHost,
+  ) {
     const { code, founder, protocol } = host.place;
     this.#host = host;
     this.place = host.place;
@@ -76,7 +69,7 @@ export class GroupEntry implements GroupMembership {
     // Ignore admission events. The group's untrusted founder controls this room's door, but only the big room may
     // remove a person.
     this.room = new RoomEntry(
-      { ...options, code, founder, wantsSeat: true, group: this },
+      { ...options, code, founder, wantsSeat: true, group: this, Coordinator: GroupCoordinator },
       (event) => {
         if (event.type === 'inside') this.#onInside(event.handle);
       },

@@ -2,9 +2,9 @@
 import { firstFacilitatorOf } from '#runtime/room/entry/hall-hosting.ts';
 import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
+import { groupOrderOf } from '#runtime/room/config/room-config.ts';
 import type { GroupChannel } from './follower.ts';
-import type { GroupAssignment } from './messages.ts';
-import { groupOrderOf } from './rules.ts';
+import type { GroupAssignment } from '#runtime/hall/group-messages.ts';
 
 export function groupChannelOverLink({
   session,

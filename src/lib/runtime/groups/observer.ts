@@ -11,7 +11,7 @@ import { findHarm } from '#runtime/room/accountability/harm.ts';
 import { isEpochUnsafe, liarsTolerated } from '#runtime/room/accountability/tolerance.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
-import type { GroupClusterReport } from './messages.ts';
+import type { GroupClusterReport } from '#runtime/hall/group-messages.ts';
 
 interface Progress {
   readonly summary: ReplicaSummary;

@@ -9,6 +9,7 @@ import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import { unknownName } from '#runtime/room/moderation/name-table.ts';
+import type { BreakoutGroup } from '#runtime/room/split/table-schema.ts';
 import {
   groupLimits,
   type GroupClusterReport,
@@ -16,9 +17,9 @@ import {
   type GroupReplicaReport,
   type GroupSeatPicture,
   type GroupStatus,
-} from './messages.ts';
+} from '#runtime/hall/group-messages.ts';
 import { groupLiarsTolerated, groupQuorum } from './rules.ts';
-import type { BreakoutGroup, GroupFindings } from './table.ts';
+import type { GroupFindings } from './table.ts';
 
 export interface GroupPictureContext {
   readonly protocol: RoomProtocolName;

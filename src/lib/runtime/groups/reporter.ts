@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { botNameSchema } from '#runtime/room/config/room-config.ts';
 import { turnMsOf } from '#runtime/room/writing/turns.ts';
 import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
-import type { GroupReplicaReport, GroupReport } from './messages.ts';
+import type { GroupReplicaReport, GroupReport } from '#runtime/hall/group-messages.ts';
 import { ClusterObserver } from './observer.ts';
 
 /** A replica counts as committing if it has committed within this many turns of the room's automatic writes. */

@@ -15,7 +15,7 @@ import {
 } from '#runtime/room/config/room-config.ts';
 import { liarsTolerated } from '#runtime/room/accountability/tolerance.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
-import { groupLimits, type GroupOrder } from './messages.ts';
+import { groupLimits } from '#runtime/hall/group-messages.ts';
 
 /** Bots fill a group up to this many seats: the fewest with which one replica may fail. */
 export const groupSeatsMin = (protocol: RoomProtocolName): number =>
@@ -60,13 +60,6 @@ export const groupDoor = (members: readonly MemberId[]): Door => ({
   entry: 'locked',
   admitted: [...members],
 });
-
-/** Extracts the settings that all groups must follow from the big room's config; `null` unless the room is split. */
-export function groupOrderOf({ split, lies, recorded, moderation }: RoomConfig): GroupOrder | null {
-  if (!split) return null;
-  const { id, instruction, heals } = split;
-  return { id, instruction, heals, lies, recorded, hidden: moderation.hidden };
-}
 
 /**
  * The config fields that a first member may change: those for epochs and bots, and two that repeat the facilitator's

@@ -6,7 +6,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { waitUntil } from '#runtime/room/wait-until.ts';
 import type { JoinedRoom } from '#runtime/room/joined-room.ts';
-import type { GroupMembership } from './group-entry.ts';
+import type { GroupMembership } from '#runtime/room/split/handles.ts';
 import type { GroupHealer } from './healer.ts';
 import { groupDoor, groupEpochRules, groupQuorum, groupSeatsMin, groupSizeOf } from './rules.ts';
 

@@ -1,6 +1,7 @@
 /** The coordinator's part that watches the running groups, and forms those anew that cannot go on. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { GroupPicture } from './messages.ts';
+import type { GroupPicture } from '#runtime/hall/group-messages.ts';
+import type { BreakoutGroup } from '#runtime/room/split/table-schema.ts';
 import {
   firstMemberProblem,
   groupFindingsOf,
@@ -9,7 +10,7 @@ import {
   type GroupPictureContext,
 } from './picture.ts';
 import { groupLiarsTolerated } from './rules.ts';
-import type { BreakoutGroup, GroupTableEditor } from './table.ts';
+import type { GroupTableEditor } from './table.ts';
 
 /**
  * How long each problem with a group's founder (its first member) may last before the group is re-formed. A slow phone

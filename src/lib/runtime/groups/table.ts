@@ -1,79 +1,29 @@
 /** Who is in which group, and what has happened there. Only the facilitators have this table, and only the coordinator changes it. Pure. */
-import * as v from 'valibot';
-import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { shortDigestSchema } from '#protocols/shared/contract/display/summary.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
-import { roomCodeSchema } from '#signaling/rules/messages.ts';
-import { protocolNameSchema } from '#runtime/room/epoch/genesis.ts';
 import { generateRoomCode, shuffledCopy, type RandomBelow } from '#runtime/room/random.ts';
+import type {
+  BreakoutGroup,
+  GroupTable,
+  ProtocolTallies,
+  GroupTally,
+} from '#runtime/room/split/table-schema.ts';
 import {
-  formerMembersSchema,
-  groupHarmSchema,
   groupLimits,
-  groupNumberSchema,
   resultHasLies,
   type GroupChoice,
   type GroupRefusal,
   type GroupResult,
-} from './messages.ts';
+} from '#runtime/hall/group-messages.ts';
 import { groupSizeOf, groupSizes } from './rules.ts';
-import {
-  groupResultOf,
-  protocolTalliesSchema,
-  type ProtocolTallies,
-  groupTallySchema,
-  hasFaults,
-  mergeTallies,
-  type GroupTally,
-} from './tally.ts';
+import { groupResultOf, hasFaults, mergeTallies } from './tally.ts';
 
 const { groupsMax, seatsMax, movesMax, formerMax, earlierProtocolsMax } = groupLimits;
 /** When the clusters start, a group of fewer people is joined with others. */
 const peopleMin = 3;
 
-const memberSchema = v.strictObject({
-  id: replicaIdSchema,
-  /** How many times this member has changed groups since the clusters started. */
-  moves: integerSchema,
-  /** Whether the place comes from the draw or from an earlier split, so that the member's tab has not asked for it. */
-  isDrawn: v.boolean(),
-  /** Whether this member has been replaced as a group's first member. */
-  hasFailed: v.boolean(),
-  /** Whether a majority needs this member also during a short silence, because it has a seat. */
-  keepsVote: v.boolean(),
-});
-type Member = v.InferOutput<typeof memberSchema>;
-
-const groupSchema = v.strictObject({
-  number: groupNumberSchema,
-  code: roomCodeSchema,
-  /** The first member is the founder of the group's room. A group without members keeps its number. */
-  members: v.pipe(v.array(memberSchema), v.maxLength(seatsMax)),
-  former: formerMembersSchema,
-  /** The last cluster that most members have reported, and its harm. Phones forget a harm when they reload. */
-  confirmed: v.nullable(v.strictObject({ digest: shortDigestSchema, harm: groupHarmSchema })),
-  /** Whether the last healing still waits for its outcome in this group. */
-  isHealing: v.boolean(),
-  /** What has happened under the present protocol; `null` until the group has run a cluster. */
-  tally: v.nullable(groupTallySchema),
-});
-export type BreakoutGroup = v.InferOutput<typeof groupSchema>;
-
-export const groupTableSchema = v.strictObject({
-  split: integerSchema,
-  /** A counter that grows with each change. Of two tables of one split, the facilitators keep the higher version. */
-  version: integerSchema,
-  protocol: protocolNameSchema,
-  isGathering: v.boolean(),
-  /** The order's count of healings, as far as they have begun. */
-  heals: integerSchema,
-  /** The other protocols that had something to count, oldest first. */
-  earlier: v.pipe(v.array(protocolTalliesSchema), v.maxLength(earlierProtocolsMax)),
-  groups: v.pipe(v.array(groupSchema), v.maxLength(groupsMax)),
-});
-export type GroupTable = v.InferOutput<typeof groupTableSchema>;
+type Member = BreakoutGroup['members'][number];
 
 /** What most members of a group confirm about its present cluster. */
 export interface GroupFindings {

@@ -10,7 +10,7 @@ import { memberIdOf } from '#protocols/shared/contract/keys.ts';
 import { policyLimits } from '#signaling/rules/signed-policy.ts';
 import { signalingLimits, type PresentMember } from '#signaling/rules/messages.ts';
 import { createTokenBucket, spendTokens, type TokenBucket } from '#signaling/rules/token-bucket.ts';
-import type { GroupAssignment } from '#runtime/groups/messages.ts';
+import type { GroupAssignment } from './group-messages.ts';
 import type { PairingAnswer } from './pairing-request.ts';
 import type { Clock } from '#runtime/platform/clock.ts';
 import type { OwnAudienceVotes } from './content.ts';

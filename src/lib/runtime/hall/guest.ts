@@ -7,7 +7,7 @@ import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { delegationSchema, type RoomIdentity } from '#signaling/rules/signed-policy.ts';
-import type { GroupAssignment, GroupOrder, GroupStatus } from '#runtime/groups/messages.ts';
+import type { GroupAssignment, GroupOrder, GroupStatus } from './group-messages.ts';
 import { PairingRequest, type PairingRequestState } from './pairing-request.ts';
 import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 import {

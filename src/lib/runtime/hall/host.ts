@@ -7,7 +7,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { admissionOf, type SignedPolicy } from '#signaling/rules/signed-policy.ts';
 import { hallBroadcastId } from '#signaling/rules/messages.ts';
-import type { GroupAssignment, GroupOrder, GroupStatus } from '#runtime/groups/messages.ts';
+import type { GroupAssignment, GroupOrder, GroupStatus } from './group-messages.ts';
 import type { Ed25519Sign } from '#runtime/host/crypto/ed25519.ts';
 import type { KeyAgreement } from '#runtime/host/crypto/key-agreement.ts';
 import { bytesOfJson, encodeJson, validateWithSchema, parseJsonBytes } from '#runtime/host/wire.ts';

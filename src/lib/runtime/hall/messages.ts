@@ -5,11 +5,7 @@ import { unicodeCheck } from '#protocols/shared/contract/service/commands.ts';
 import { textSchema, type DeepReadonly } from '#protocols/shared/contract/display/summary.ts';
 import { delegationSchema } from '#signaling/rules/signed-policy.ts';
 import { roomCodeSchema } from '#signaling/rules/messages.ts';
-import {
-  groupAssignmentSchema,
-  groupOrderSchema,
-  groupStatusSchema,
-} from '#runtime/groups/messages.ts';
+import { groupAssignmentSchema, groupOrderSchema, groupStatusSchema } from './group-messages.ts';
 import { pairingAnswerSchema } from './pairing-request.ts';
 import { ownAudienceVotesSchema, audienceVoteSchema, type HallContentSchemas } from './content.ts';
 import { rollCallAttemptEntries, rollCallCodeSchema, rollCallReceiptSchema } from './roll-call.ts';

@@ -1,6 +1,4 @@
 /** A room as its screens and the app use it. They reach neither the mesh nor the router, the guard or the relays. */
-import type { GroupCoordinator } from '#runtime/groups/coordinator.ts';
-import type { GroupMembership } from '#runtime/groups/group-entry.ts';
 import type { HallHost } from '#runtime/hall/host.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import type { Facilitator } from './config/facilitator.ts';
@@ -11,6 +9,7 @@ import type { RollCall } from './roll-call/roll-call.ts';
 import type { Bots } from './seats/bots.ts';
 import type { Seat } from './seats/seats.ts';
 import type { RoomSession } from './session.ts';
+import type { GroupMembership, CoordinatorHandle } from './split/handles.ts';
 
 /** The state of a session that screens draw, and the methods behind their buttons. */
 export type ScreenSession = Pick<
@@ -58,7 +57,7 @@ export interface JoinedRoom<Session = ScreenSession> {
   readonly via: Rendezvous['via'];
   /** This member's group, if this room is the room of a group; otherwise `null`. */
   readonly group: GroupMembership | null;
-  readonly coordinator: GroupCoordinator;
+  readonly coordinator: CoordinatorHandle;
   /** The bots of this tab. */
   readonly bots: Bots;
   leave(reason: CloseReason): void;

@@ -4,7 +4,7 @@ import { behaviourSchema } from '#protocols/shared/checking/behaviour.ts';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
 import { signalingLimits } from '#signaling/rules/messages.ts';
-import { groupMessageSchemas } from '#runtime/groups/link-messages.ts';
+import { groupMessageSchemas } from './split/messages.ts';
 import { replicaSettingsSchema } from '#runtime/controls/actions.ts';
 import { linkFaultSchema } from '#runtime/controls/link-fault.ts';
 import { unstoredWritesSchema } from '#runtime/host/disk-cache.ts';

@@ -1,7 +1,7 @@
 /** The events that a session emits. */
 import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
-import type { GroupMessage } from '#runtime/groups/link-messages.ts';
+import type { GroupMessage } from './split/messages.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';
 import type { TraceBatch } from '#runtime/host/trace-wire.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';

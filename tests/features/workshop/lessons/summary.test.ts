@@ -4,7 +4,7 @@ import {
   withGroupRecord,
   workshopSummaryOf,
 } from '#features/workshop/lessons/summary.ts';
-import type { GroupResult } from '#runtime/groups/messages.ts';
+import type { GroupResult } from '#runtime/hall/group-messages.ts';
 
 const raft: GroupResult = {
   protocol: 'Raft',

@@ -1,7 +1,7 @@
 /** Lets a split room settle. Then everybody must have a place, and the founder's board must be true of each honest group. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import type { GroupPicture } from '#runtime/groups/messages.ts';
+import type { GroupPicture } from '#runtime/hall/group-messages.ts';
 import { isBrokenGroup } from '#runtime/groups/picture.ts';
 import type { Person } from '../../person.ts';
 import { RoomFailure, type SimulatedRoom } from '../../simulated-room.ts';

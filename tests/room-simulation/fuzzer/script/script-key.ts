@@ -10,7 +10,7 @@ import {
   type MessageToServer,
   type MessageToTab,
 } from '#signaling/rules/messages.ts';
-import type { GroupAssignment } from '#runtime/groups/messages.ts';
+import type { GroupAssignment } from '#runtime/hall/group-messages.ts';
 import type { AudienceVote } from '#runtime/hall/content.ts';
 import type { HallGuestMessage } from '#runtime/hall/messages.ts';
 import {

@@ -1,6 +1,6 @@
 /** Keys in the hall that send well-formed false statuses while the room is split. None ever enters the room of a group. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { GroupPlace, GroupReport, GroupStatus } from '#runtime/groups/messages.ts';
+import type { GroupPlace, GroupReport, GroupStatus } from '#runtime/hall/group-messages.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import type { SimulatedRoom } from '../../simulated-room.ts';
 import type { ScriptKey } from './script-key.ts';

@@ -5,7 +5,7 @@ import type {
   GroupPicture,
   GroupPlace,
   GroupResult,
-} from '#runtime/groups/messages.ts';
+} from '#runtime/hall/group-messages.ts';
 import {
   describeGroupBoard,
   describeGroupPicture,

@@ -3,7 +3,6 @@
  * enough.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { GroupCoordinator } from '#runtime/groups/coordinator.ts';
 import type { HallHost } from '#runtime/hall/host.ts';
 import type { Facilitator } from '#runtime/room/config/facilitator.ts';
 import type { SeatCall } from '#runtime/room/entry/promote-guests.ts';
@@ -11,6 +10,7 @@ import type { RoomHandle } from '#runtime/room/handle.ts';
 import type { RoomLinks } from '#runtime/room/links.ts';
 import type { Moderation } from '#runtime/room/moderation/moderation.ts';
 import type { SavedRun, SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
+import type { CoordinatorHandle } from '#runtime/room/split/handles.ts';
 import type {
   LessonReplica,
   ProtocolEvent,
@@ -57,7 +57,7 @@ export interface WorkshopRoom {
     Facilitator,
     'setPresenter' | 'gather' | 'split' | 'healGroups' | 'callBack'
   >;
-  readonly groups: Pick<GroupCoordinator, 'drawable' | 'allResults'>;
+  readonly groups: Pick<CoordinatorHandle, 'drawable' | 'allResults'>;
   readonly hall: Pick<
     HallHost,
     'isHost' | 'guests' | 'mayVote' | 'show' | 'sendVotes' | 'followHands' | 'listen'

@@ -1,5 +1,5 @@
 /** The last slide of a workshop: what the class has found out, with its own counts. */
-import type { GroupResult } from '#runtime/groups/messages.ts';
+import type { GroupResult } from '#runtime/hall/group-messages.ts';
 import { lessonLimits, type Finding, type LessonRecord, type TopScores } from './messages.ts';
 import type { WorkshopSummaryView } from './public-view.ts';
 

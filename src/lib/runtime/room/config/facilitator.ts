@@ -23,7 +23,7 @@ import {
 import { fullMeshMembersMax, roomTopologyOf } from '../relays/relay-manager.ts';
 import type { RoomSession } from '../session.ts';
 import { randomBelowOf } from '../random.ts';
-import { groupLimits } from '#runtime/groups/messages.ts';
+import { groupLimits } from '#runtime/hall/group-messages.ts';
 
 /** The protocol that all breakout groups run, and the instruction that their phones show. */
 export type GroupPlan = Pick<NonNullable<RoomConfig['split']>, 'protocol' | 'instruction'>;

@@ -44,7 +44,7 @@ import { activityConfigsSchemaOf, type Activity } from '../activity.ts';
 import { shareKeyProblem } from '../accountability/bls-share-keys.ts';
 import { moderationConfigSchema, noModeration } from '../moderation/moderation-config.ts';
 import { rollCallOrderSchema } from '../roll-call/messages.ts';
-import { groupSplitEntries } from '#runtime/groups/messages.ts';
+import { groupSplitEntries, type GroupOrder } from '#runtime/hall/group-messages.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 
 /** A freeze ends automatically after this long, in case the facilitator's device dies and cannot end it. */
@@ -349,4 +349,11 @@ async function rosterKeysProblem(
     if (problem) return `a roster with ${name}: ${problem}`;
   }
   return null;
+}
+
+/** Extracts the settings that all groups must follow from the big room's config; `null` unless the room is split. */
+export function groupOrderOf({ split, lies, recorded, moderation }: RoomConfig): GroupOrder | null {
+  if (!split) return null;
+  const { id, instruction, heals } = split;
+  return { id, instruction, heals, lies, recorded, hidden: moderation.hidden };
 }

@@ -1,6 +1,5 @@
 /** Runs the hall (lib/runtime/hall) in a member's tab: who hosts it, its names, and its writes to the cluster. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { groupOrderOf } from '#runtime/groups/rules.ts';
 import { lowerStoredHand } from '#runtime/hall/guest.ts';
 import { HallHost, type HostedRoom } from '#runtime/hall/host.ts';
 import type { HallConnection } from '#runtime/hall/connection.ts';
@@ -9,6 +8,7 @@ import type { ProxyLog } from '../moderation/proxy-log.ts';
 import type { ListedGuest } from './guest-list.ts';
 import type { RoomSession } from '../session.ts';
 import type { ScreenSession } from '../joined-room.ts';
+import { groupOrderOf } from '../config/room-config.ts';
 
 /** The hall of this session. It runs until the session's clock is closed. */
 export function createHallHost(

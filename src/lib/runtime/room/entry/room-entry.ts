@@ -34,15 +34,15 @@ import type { TabLagReport } from '../messages.ts';
 import type { Seat } from '../seats/seats.ts';
 import type { RoomSession } from '../session.ts';
 import type { SessionOptions } from '../session-options.ts';
+import type { GroupMembership, CoordinatorHandle } from '../split/handles.ts';
 import { SignalingClient, type SignalingState } from './signaling-client.ts';
 import { ProxyLog } from '../moderation/proxy-log.ts';
 import { RollCall } from '../roll-call/roll-call.ts';
 import type { JoinedRoom } from '../joined-room.ts';
-import { GroupCoordinator } from '#runtime/groups/coordinator.ts';
-import type { GroupMembership } from '#runtime/groups/group-entry.ts';
 import { roomConnectorFor, type RoomConnector } from './connector.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import { SerialQueue } from '#runtime/tab/serial-queue.ts';
+import type { HallHost } from '#runtime/hall/host.ts';
 
 /** On an unstable network all links are replaced at most this often, in ms: each is an RTCPeerConnection. */
 const restartEveryMs = 5_000;
@@ -80,6 +80,7 @@ export interface RoomEntryOptions extends Pick<
   readonly tab: () => TabState;
   /** The group that this room belongs to; `null` for any other room. */
   readonly group: GroupMembership | null;
+  readonly Coordinator: new (session: RoomSession, hall: HallHost) => CoordinatorHandle;
 }
 
 type KnownRoom = Pick<RoomRecord, 'facilitator' | 'wantsSeat'>;
@@ -416,7 +417,7 @@ export class RoomEntry {
   }
 
   async #startSession(code: string, founder: MemberId, wantsSeat: boolean): Promise<void> {
-    const { platform, seat, rendezvous, draft, group } = this.#options;
+    const { platform, seat, rendezvous, draft, group, Coordinator } = this.#options;
     if (seat.room === '') await seat.setRoom(code);
     const peers = rendezvous.via === 'peers' ? { peers: rendezvous.place } : {};
     await saveRoomRecord(seat, code, {
@@ -461,7 +462,7 @@ export class RoomEntry {
       rollCall: new RollCall(session, door, hall),
       via: rendezvous.via,
       group,
-      coordinator: new GroupCoordinator(session, hall),
+      coordinator: new Coordinator(session, hall),
       bots: this.#bots,
       leave: (reason) => this.leave(reason),
     };

@@ -6,10 +6,10 @@ import type { ServedReadMode } from '#protocols/shared/contract/service/client.t
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
 import { type RoomProtocolName, defaultProtocol, protocolNamed } from '#protocols/registry.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
-import type { GroupMembership } from '#runtime/groups/group-entry.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import type { WritingBlocker, WritingState } from '#runtime/room/writing/room-writer.ts';
 import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
+import type { GroupMembership } from '#runtime/room/split/handles.ts';
 import { isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 import { type FacilitationView, displayedFacilitatorOf } from './facilitation.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { GroupState } from '#runtime/groups/follower.ts';
-  import type { GroupChoice } from '#runtime/groups/messages.ts';
+  import type { GroupChoice } from '#runtime/hall/group-messages.ts';
   import Note from '#ui/base/kit/Note.svelte';
   import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';

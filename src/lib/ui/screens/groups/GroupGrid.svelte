@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { GroupBoard } from '#runtime/groups/messages.ts';
+  import type { GroupBoard } from '#runtime/hall/group-messages.ts';
   import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { addVerbatimName } from '#ui/base/translation/verbatim.ts';

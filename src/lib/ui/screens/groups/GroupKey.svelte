@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { GroupBoard, GroupSeatPicture } from '#runtime/groups/messages.ts';
+  import type { GroupBoard, GroupSeatPicture } from '#runtime/hall/group-messages.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { groupStateLabel } from './board-text.ts';
   import GroupSeatSign from './GroupSeatSign.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { GroupResult } from '#runtime/groups/messages.ts';
+  import type { GroupResult } from '#runtime/hall/group-messages.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { describeGroupResult } from './board-text.ts';
 

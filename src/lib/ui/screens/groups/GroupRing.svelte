@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { GroupBoard, GroupPicture } from '#runtime/groups/messages.ts';
+  import type { GroupBoard, GroupPicture } from '#runtime/hall/group-messages.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { groupSeatPoint } from './board-layout.ts';
   import { groupSeatNames, groupStateLabel } from './board-text.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { GroupSeatPicture } from '#runtime/groups/messages.ts';
+  import type { GroupSeatPicture } from '#runtime/hall/group-messages.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import ReplicaSign from '#ui/cluster/signs/ReplicaSign.svelte';
 

@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  import type { GroupPicture } from '#runtime/groups/messages.ts';
+  import type { GroupPicture } from '#runtime/hall/group-messages.ts';
 
   const looks = {
     commits: { icon: 'check', tone: 'tone-ok' },

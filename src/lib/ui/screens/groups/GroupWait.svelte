@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { GroupState } from '#runtime/groups/follower.ts';
-  import type { GroupChoice } from '#runtime/groups/messages.ts';
+  import type { GroupChoice } from '#runtime/hall/group-messages.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import GroupBanner from './GroupBanner.svelte';

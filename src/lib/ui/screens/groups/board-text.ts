@@ -8,7 +8,7 @@ import {
   type GroupPicture,
   type GroupResult,
   type GroupSeatPicture,
-} from '#runtime/groups/messages.ts';
+} from '#runtime/hall/group-messages.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 
 type ClusterState = GroupPicture['state'];

@@ -1,6 +1,6 @@
 /** The texts about a user's group assignment. Hall guests load this file, so it must not import protocol code. */
 import type { GroupState } from '#runtime/groups/follower.ts';
-import { groupLimits } from '#runtime/groups/messages.ts';
+import { groupLimits } from '#runtime/hall/group-messages.ts';
 
 /** Why this tab has no running cluster yet. */
 export function describeGroupWait(

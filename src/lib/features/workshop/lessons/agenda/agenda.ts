@@ -6,7 +6,7 @@
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import { textSchema, type DeepReadonly } from '#protocols/shared/contract/display/summary.ts';
-import { groupLimits } from '#runtime/groups/messages.ts';
+import { groupLimits } from '#runtime/hall/group-messages.ts';
 import { formatVersionProblem } from '#runtime/version/formats.ts';
 
 export const agendaVersion = 1;

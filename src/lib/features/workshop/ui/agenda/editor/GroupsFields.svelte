@@ -3,7 +3,7 @@
   import type { GroupsItem } from '#features/workshop/lessons/agenda/agenda.ts';
   import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { groupLimits } from '#runtime/groups/messages.ts';
+  import { groupLimits } from '#runtime/hall/group-messages.ts';
   import TextField from '../TextField.svelte';
 
   /** The fields of a groups item: the protocol, and the instruction on the phones. */

@@ -4,8 +4,8 @@
  * members loads only when it is needed.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { JoinedRoom } from '../joined-room.ts';
-import type { RoomSession } from '../session.ts';
+import type { JoinedRoom } from '#runtime/room/joined-room.ts';
+import type { RoomSession } from '#runtime/room/session.ts';
 import {
   GroupFollower,
   type GroupChannel,
@@ -15,9 +15,9 @@ import type { GroupEntry } from '#runtime/groups/group-entry.ts';
 import { groupChannelInHall } from '#runtime/groups/hall-channel.ts';
 import type { HallContent, HallContentSchemas } from '#runtime/hall/content.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
-import { HallEntry, type RoomSideEvent } from './hall-entry.ts';
-import type { RoomEntry, RoomEntryOptions } from './room-entry.ts';
-import { saveRoomRecord, loadRoomRecord } from './room-record.ts';
+import { HallEntry, type RoomSideEvent } from '#runtime/room/entry/hall-entry.ts';
+import type { RoomEntry, RoomEntryOptions } from '#runtime/room/entry/room-entry.ts';
+import { saveRoomRecord, loadRoomRecord } from '#runtime/room/entry/room-record.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 
@@ -27,7 +27,7 @@ export type RoomConnectionEvent<View extends HallContent> =
 
 export interface RoomConnectionOptions<View extends HallContent> extends Omit<
   RoomEntryOptions,
-  'platform' | 'activities' | 'code' | 'group'
+  'platform' | 'activities' | 'code' | 'group' | 'Coordinator'
 > {
   readonly platform: PagePlatform;
   /** Whether the invitation says that the room has a hall. It only decides whether the tab first tries the hall. */
@@ -39,6 +39,7 @@ export interface RoomConnectionOptions<View extends HallContent> extends Omit<
   readonly loadMembers: () => Promise<{
     readonly RoomEntry: typeof RoomEntry;
     readonly GroupEntry: typeof GroupEntry;
+    readonly GroupCoordinator: RoomEntryOptions['Coordinator'];
     readonly groupChannelOverLink: (handle: JoinedRoom<RoomSession>) => GroupChannel;
     readonly platform: MemberPlatform;
     readonly activities: RoomEntryOptions['activities'];
@@ -115,6 +116,7 @@ export class RoomConnection<View extends HallContent = HallContent> {
         activities,
         code: seat.room || null,
         group: null,
+        Coordinator: code.GroupCoordinator,
       };
       side = new code.RoomEntry(options, (event) => {
         if (side !== this.#side) return;

@@ -9,8 +9,8 @@ import {
   groupStatusSchema,
   type GroupAssignment,
   type GroupStatus,
-} from './messages.ts';
-import { groupTableSchema } from './table.ts';
+} from '#runtime/hall/group-messages.ts';
+import { groupTableSchema } from './table-schema.ts';
 
 // These schemas are annotated with the read-only types that the hall's messages use too.
 const status: v.GenericSchema<unknown, GroupStatus> = groupStatusSchema;

@@ -12,7 +12,21 @@ const layers = [
   ['protocols/shared/'],
   ['protocols/*/'],
   ['protocols/', 'signaling/'],
-  ['src/lib/runtime/'],
+  ['src/lib/runtime/controls/'],
+  ['src/lib/runtime/host/'],
+  ['src/lib/runtime/version/'],
+  ['src/lib/runtime/budget/'],
+  ['src/lib/runtime/sandbox/'],
+  ['src/lib/runtime/lie/'],
+  ['src/lib/runtime/simulator/'],
+  ['src/lib/runtime/platform/'],
+  ['src/lib/runtime/hall/'],
+  ['src/lib/runtime/mesh/'],
+  ['src/lib/runtime/tab/'],
+  ['src/lib/runtime/room/'],
+  ['src/lib/runtime/groups/'],
+  ['src/lib/runtime/connection/'],
+  ['src/lib/runtime/replay/'],
   ['src/lib/ui/base/'],
   ['src/lib/ui/cluster/'],
   ['src/lib/ui/panels/'],
@@ -26,8 +40,6 @@ const layers = [
 
 /** Imports that the layers would allow, but that are forbidden all the same. */
 const exceptions = [
-  { from: /^src\/lib\/runtime\/hall\//, to: /\/runtime\/room\//, why: 'the room imports the hall' },
-  { from: /^src\/lib\/runtime\/mesh\//, to: /\/runtime\/tab\//, why: 'the tab imports the mesh' },
   {
     from: /^src\/(?!lib\/runtime\/)/,
     to: /\/runtime\/room\/(session|session-options|connected-member)\.ts$/,

@@ -2,9 +2,7 @@
  * The modules that only members need, without components. A hall guest loads them when it raises a hand or gets a seat,
  * or when the room splits.
  */
-export { GroupCoordinator } from '#runtime/groups/coordinator.ts';
-export { GroupEntry } from '#runtime/groups/group-entry.ts';
+export { GroupEntry, roomEntryOf } from '#runtime/groups/group-entry.ts';
 export { groupChannelOverLink } from '#runtime/groups/link-channel.ts';
-export { RoomEntry } from '#runtime/room/entry/room-entry.ts';
 export { activities } from './activities.ts';
 export { RoomScreen } from './room-screen.svelte.ts';

@@ -11,7 +11,7 @@ import {
   type GroupChannel,
   type GroupFollowerEvent,
 } from '#runtime/groups/follower.ts';
-import type { GroupEntry } from '#runtime/groups/group-entry.ts';
+import type { GroupEntry, roomEntryOf } from '#runtime/groups/group-entry.ts';
 import { groupChannelInHall } from '#runtime/groups/hall-channel.ts';
 import type { HallContent, HallContentSchemas } from '#runtime/hall/content.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
@@ -27,7 +27,7 @@ export type RoomConnectionEvent<View extends HallContent> =
 
 export interface RoomConnectionOptions<View extends HallContent> extends Omit<
   RoomEntryOptions,
-  'platform' | 'activities' | 'code' | 'group' | 'Coordinator'
+  'platform' | 'activities' | 'code' | 'group'
 > {
   readonly platform: PagePlatform;
   /** Whether the invitation says that the room has a hall. It only decides whether the tab first tries the hall. */
@@ -37,9 +37,8 @@ export interface RoomConnectionOptions<View extends HallContent> extends Omit<
   readonly wantedGroup: number | null;
   /** Lazily loads the modules that members need. Resolves to `null` if that fails. */
   readonly loadMembers: () => Promise<{
-    readonly RoomEntry: typeof RoomEntry;
+    readonly roomEntryOf: typeof roomEntryOf;
     readonly GroupEntry: typeof GroupEntry;
-    readonly GroupCoordinator: RoomEntryOptions['Coordinator'];
     readonly groupChannelOverLink: (handle: JoinedRoom<RoomSession>) => GroupChannel;
     readonly platform: MemberPlatform;
     readonly activities: RoomEntryOptions['activities'];
@@ -116,9 +115,8 @@ export class RoomConnection<View extends HallContent = HallContent> {
         activities,
         code: seat.room || null,
         group: null,
-        Coordinator: code.GroupCoordinator,
       };
-      side = new code.RoomEntry(options, (event) => {
+      side = code.roomEntryOf(options, (event) => {
         if (side !== this.#side) return;
         this.#onEvent(side, event);
         if (event.type === 'inside') this.groups.follow(code.groupChannelOverLink(event.handle));

@@ -8,7 +8,11 @@ import { isSame } from '#protocols/shared/kit/same.ts';
 import { defaultProtocol, type RoomProtocolName } from '#protocols/registry.ts';
 import { initialOpenDoor } from '#signaling/rules/signed-policy.ts';
 import { initialRoomConfig, type SignedRoomConfig } from '#runtime/room/config/room-config.ts';
-import { RoomEntry, type RoomEntryOptions } from '#runtime/room/entry/room-entry.ts';
+import {
+  RoomEntry,
+  type RoomEntryOptions,
+  type MemberEntryEvent,
+} from '#runtime/room/entry/room-entry.ts';
 import { protocolNameSchema } from '#runtime/room/epoch/genesis.ts';
 import { MemberDirectory } from '#runtime/room/member-directory.ts';
 import { Moderation } from '#runtime/room/moderation/moderation.ts';
@@ -24,6 +28,13 @@ import { isAllowedInGroup } from './rules.ts';
 import { GroupStarter } from './starter.ts';
 
 const tickMs = 500;
+
+/** Creates a member's entry into the big room or a group's room, with the coordinator that each room has. */
+export const roomEntryOf = (
+  options: RoomEntryOptions,
+  emit: (event: MemberEntryEvent) => void,
+): RoomEntry =>
+  new RoomEntry(options, emit, (session, hall) => new GroupCoordinator(session, hall));
 
 export interface GroupEntryHost {
   readonly order: GroupOrder;
@@ -54,10 +65,7 @@ export class GroupEntry implements GroupMembership {
   readonly #names = new Map<MemberId, string>();
   #heals: number;
 
-  constructor(
-    options: Omit<RoomEntryOptions, 'code' | 'group' | 'Coordinator'>,
-    host: GroupEntryHost,
-  ) {
+  constructor(options: Omit<RoomEntryOptions, 'code' | 'group'>, host: GroupEntryHost) {
     const { code, founder, protocol } = host.place;
     this.#host = host;
     this.place = host.place;
@@ -68,8 +76,8 @@ export class GroupEntry implements GroupMembership {
     this.#moderate();
     // Ignore admission events. The group's untrusted founder controls this room's door, but only the big room may
     // remove a person.
-    this.room = new RoomEntry(
-      { ...options, code, founder, wantsSeat: true, group: this, Coordinator: GroupCoordinator },
+    this.room = roomEntryOf(
+      { ...options, code, founder, wantsSeat: true, group: this },
       (event) => {
         if (event.type === 'inside') this.#onInside(event.handle);
       },

@@ -32,7 +32,7 @@ export type RoomSideEvent<View extends HallContent> =
 
 export interface HallEntryOptions<View extends HallContent> extends Omit<
   RoomEntryOptions,
-  'platform' | 'activities' | 'code' | 'rendezvous' | 'group' | 'Coordinator'
+  'platform' | 'activities' | 'code' | 'rendezvous' | 'group'
 > {
   readonly platform: PagePlatform;
   /** The address of the signaling server. */

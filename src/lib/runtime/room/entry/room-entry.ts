@@ -80,9 +80,9 @@ export interface RoomEntryOptions extends Pick<
   readonly tab: () => TabState;
   /** The group that this room belongs to; `null` for any other room. */
   readonly group: GroupMembership | null;
-  readonly Coordinator: new (session: RoomSession, hall: HallHost) => CoordinatorHandle;
 }
 
+type CreateCoordinator = (session: RoomSession, hall: HallHost) => CoordinatorHandle;
 type KnownRoom = Pick<RoomRecord, 'facilitator' | 'wantsSeat'>;
 
 export type MemberEntryEvent =
@@ -102,6 +102,7 @@ export type MemberEntryEvent =
 export class RoomEntry {
   readonly #options: RoomEntryOptions;
   readonly #emit: (event: MemberEntryEvent) => void;
+  readonly #createCoordinator: CreateCoordinator;
   readonly #clock: WorkerClock;
   readonly #timeoutClock: UptimeClock;
   readonly #signaling: SignalingClient;
@@ -125,9 +126,14 @@ export class RoomEntry {
     state: 'done',
   };
 
-  constructor(options: RoomEntryOptions, emit: (event: MemberEntryEvent) => void) {
+  constructor(
+    options: RoomEntryOptions,
+    emit: (event: MemberEntryEvent) => void,
+    createCoordinator: CreateCoordinator,
+  ) {
     this.#options = options;
     this.#emit = emit;
+    this.#createCoordinator = createCoordinator;
     const { platform, seat, rendezvous, activities } = options;
     const clock = (this.#clock = new WorkerClock(platform));
     this.#meter = new LagMeter({ worker: clock, page: platform.clock }, (ms) => {
@@ -417,7 +423,7 @@ export class RoomEntry {
   }
 
   async #startSession(code: string, founder: MemberId, wantsSeat: boolean): Promise<void> {
-    const { platform, seat, rendezvous, draft, group, Coordinator } = this.#options;
+    const { platform, seat, rendezvous, draft, group } = this.#options;
     if (seat.room === '') await seat.setRoom(code);
     const peers = rendezvous.via === 'peers' ? { peers: rendezvous.place } : {};
     await saveRoomRecord(seat, code, {
@@ -462,7 +468,7 @@ export class RoomEntry {
       rollCall: new RollCall(session, door, hall),
       via: rendezvous.via,
       group,
-      coordinator: new Coordinator(session, hall),
+      coordinator: this.#createCoordinator(session, hall),
       bots: this.#bots,
       leave: (reason) => this.leave(reason),
     };

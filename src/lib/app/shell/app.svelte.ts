@@ -22,7 +22,7 @@ import {
   RoomConnection,
   type RoomConnectionEvent,
   type RoomConnectionOptions,
-} from '#runtime/room/entry/room-connection.ts';
+} from '#runtime/connection/room-connection.ts';
 import { skipOfflineCopy } from '#runtime/version/offline-copy.ts';
 import { dropSeatOfTab, seatOfTab, setSeatOfTab } from '#runtime/tab/storage/seat-index.ts';
 import { parseFounderId, roomHash, type RoomLink } from '#ui/base/addresses/addresses.ts';
@@ -52,9 +52,10 @@ import { TabScreens } from '#app/room/tab-screens.svelte.ts';
 import { signalingView, applicantNumberOf } from '#ui/cluster/status/signaling-view.ts';
 import type { SeatOfferView } from '#ui/base/kit/text/notices.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
-import type { MemberPlatform, PagePlatform } from '#runtime/platform/platform.ts';
+import type { PagePlatform } from '#runtime/platform/platform.ts';
 import type { RoomVersionStatus } from '#ui/base/upgrade/upgrade-notes.ts';
 import { SerialQueue } from '#runtime/tab/serial-queue.ts';
+import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 
 const notLoaded = 'The room did not load. Check your network, and reload this page.';

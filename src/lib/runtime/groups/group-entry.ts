@@ -8,20 +8,33 @@ import { isSame } from '#protocols/shared/kit/same.ts';
 import { defaultProtocol, type RoomProtocolName } from '#protocols/registry.ts';
 import { initialOpenDoor } from '#signaling/rules/signed-policy.ts';
 import { initialRoomConfig, type SignedRoomConfig } from '#runtime/room/config/room-config.ts';
-import { RoomEntry, type RoomEntryOptions } from '#runtime/room/entry/room-entry.ts';
+import {
+  RoomEntry,
+  type RoomEntryOptions,
+  type MemberEntryEvent,
+} from '#runtime/room/entry/room-entry.ts';
 import { protocolNameSchema } from '#runtime/room/epoch/genesis.ts';
 import { MemberDirectory } from '#runtime/room/member-directory.ts';
 import { Moderation } from '#runtime/room/moderation/moderation.ts';
 import { noModeration } from '#runtime/room/moderation/moderation-config.ts';
 import { repeatOnClock } from '#runtime/platform/clock.ts';
 import type { JoinedRoom } from '#runtime/room/joined-room.ts';
+import type { GroupMembership } from '#runtime/room/split/handles.ts';
+import { GroupCoordinator } from './coordinator.ts';
 import { GroupHealer } from './healer.ts';
-import type { GroupOrder, GroupPlace, GroupReport } from './messages.ts';
+import type { GroupOrder, GroupPlace, GroupReport } from '#runtime/hall/group-messages.ts';
 import { GroupReporter } from './reporter.ts';
 import { isAllowedInGroup } from './rules.ts';
 import { GroupStarter } from './starter.ts';
 
 const tickMs = 500;
+
+/** Creates a member's entry into the big room or a group's room, with the coordinator that each room has. */
+export const roomEntryOf = (
+  options: RoomEntryOptions,
+  emit: (event: MemberEntryEvent) => void,
+): RoomEntry =>
+  new RoomEntry(options, emit, (session, hall) => new GroupCoordinator(session, hall));
 
 export interface GroupEntryHost {
   readonly order: GroupOrder;
@@ -30,18 +43,6 @@ export interface GroupEntryHost {
   onInside(handle: JoinedRoom): void;
   /** Called after each new report. It is not throttled in a hidden page. */
   onTick(): void;
-}
-
-/** The assignment and settings that a group's room receives from the big room. */
-export interface GroupMembership {
-  readonly place: GroupPlace;
-  readonly order: GroupOrder;
-  readonly protocol: RoomProtocolName;
-  readonly members: readonly MemberId[];
-  /** Applies the big room's moderation (display names and removed people) inside the group. */
-  readonly moderation: Moderation;
-  isCoordinatorHere(): boolean;
-  allows(config: SignedRoomConfig): boolean;
 }
 
 export class GroupEntry implements GroupMembership {
@@ -75,7 +76,7 @@ export class GroupEntry implements GroupMembership {
     this.#moderate();
     // Ignore admission events. The group's untrusted founder controls this room's door, but only the big room may
     // remove a person.
-    this.room = new RoomEntry(
+    this.room = roomEntryOf(
       { ...options, code, founder, wantsSeat: true, group: this },
       (event) => {
         if (event.type === 'inside') this.#onInside(event.handle);

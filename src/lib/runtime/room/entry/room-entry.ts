@@ -34,15 +34,15 @@ import type { TabLagReport } from '../messages.ts';
 import type { Seat } from '../seats/seats.ts';
 import type { RoomSession } from '../session.ts';
 import type { SessionOptions } from '../session-options.ts';
+import type { GroupMembership, CoordinatorHandle } from '../split/handles.ts';
 import { SignalingClient, type SignalingState } from './signaling-client.ts';
 import { ProxyLog } from '../moderation/proxy-log.ts';
 import { RollCall } from '../roll-call/roll-call.ts';
 import type { JoinedRoom } from '../joined-room.ts';
-import { GroupCoordinator } from '#runtime/groups/coordinator.ts';
-import type { GroupMembership } from '#runtime/groups/group-entry.ts';
 import { roomConnectorFor, type RoomConnector } from './connector.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import { SerialQueue } from '#runtime/tab/serial-queue.ts';
+import type { HallHost } from '#runtime/hall/host.ts';
 
 /** On an unstable network all links are replaced at most this often, in ms: each is an RTCPeerConnection. */
 const restartEveryMs = 5_000;
@@ -82,6 +82,7 @@ export interface RoomEntryOptions extends Pick<
   readonly group: GroupMembership | null;
 }
 
+type CreateCoordinator = (session: RoomSession, hall: HallHost) => CoordinatorHandle;
 type KnownRoom = Pick<RoomRecord, 'facilitator' | 'wantsSeat'>;
 
 export type MemberEntryEvent =
@@ -101,6 +102,7 @@ export type MemberEntryEvent =
 export class RoomEntry {
   readonly #options: RoomEntryOptions;
   readonly #emit: (event: MemberEntryEvent) => void;
+  readonly #createCoordinator: CreateCoordinator;
   readonly #clock: WorkerClock;
   readonly #timeoutClock: UptimeClock;
   readonly #signaling: SignalingClient;
@@ -124,9 +126,14 @@ export class RoomEntry {
     state: 'done',
   };
 
-  constructor(options: RoomEntryOptions, emit: (event: MemberEntryEvent) => void) {
+  constructor(
+    options: RoomEntryOptions,
+    emit: (event: MemberEntryEvent) => void,
+    createCoordinator: CreateCoordinator,
+  ) {
     this.#options = options;
     this.#emit = emit;
+    this.#createCoordinator = createCoordinator;
     const { platform, seat, rendezvous, activities } = options;
     const clock = (this.#clock = new WorkerClock(platform));
     this.#meter = new LagMeter({ worker: clock, page: platform.clock }, (ms) => {
@@ -461,7 +468,7 @@ export class RoomEntry {
       rollCall: new RollCall(session, door, hall),
       via: rendezvous.via,
       group,
-      coordinator: new GroupCoordinator(session, hall),
+      coordinator: this.#createCoordinator(session, hall),
       bots: this.#bots,
       leave: (reason) => this.leave(reason),
     };

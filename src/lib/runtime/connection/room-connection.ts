@@ -4,21 +4,22 @@
  * members loads only when it is needed.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { JoinedRoom } from '../joined-room.ts';
-import type { RoomSession } from '../session.ts';
+import type { JoinedRoom } from '#runtime/room/joined-room.ts';
+import type { RoomSession } from '#runtime/room/session.ts';
 import {
   GroupFollower,
   type GroupChannel,
   type GroupFollowerEvent,
 } from '#runtime/groups/follower.ts';
-import type { GroupEntry } from '#runtime/groups/group-entry.ts';
+import type { GroupEntry, roomEntryOf } from '#runtime/groups/group-entry.ts';
 import { groupChannelInHall } from '#runtime/groups/hall-channel.ts';
 import type { HallContent, HallContentSchemas } from '#runtime/hall/content.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
-import { HallEntry, type RoomSideEvent } from './hall-entry.ts';
-import type { RoomEntry, RoomEntryOptions } from './room-entry.ts';
-import { saveRoomRecord, loadRoomRecord } from './room-record.ts';
-import type { MemberPlatform, PagePlatform } from '#runtime/platform/platform.ts';
+import { HallEntry, type RoomSideEvent } from '#runtime/room/entry/hall-entry.ts';
+import type { RoomEntry, RoomEntryOptions } from '#runtime/room/entry/room-entry.ts';
+import { saveRoomRecord, loadRoomRecord } from '#runtime/room/entry/room-record.ts';
+import type { PagePlatform } from '#runtime/platform/platform.ts';
+import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 
 export type RoomConnectionEvent<View extends HallContent> =
   | RoomSideEvent<View>
@@ -36,7 +37,7 @@ export interface RoomConnectionOptions<View extends HallContent> extends Omit<
   readonly wantedGroup: number | null;
   /** Lazily loads the modules that members need. Resolves to `null` if that fails. */
   readonly loadMembers: () => Promise<{
-    readonly RoomEntry: typeof RoomEntry;
+    readonly roomEntryOf: typeof roomEntryOf;
     readonly GroupEntry: typeof GroupEntry;
     readonly groupChannelOverLink: (handle: JoinedRoom<RoomSession>) => GroupChannel;
     readonly platform: MemberPlatform;
@@ -115,7 +116,7 @@ export class RoomConnection<View extends HallContent = HallContent> {
         code: seat.room || null,
         group: null,
       };
-      side = new code.RoomEntry(options, (event) => {
+      side = code.roomEntryOf(options, (event) => {
         if (side !== this.#side) return;
         this.#onEvent(side, event);
         if (event.type === 'inside') this.groups.follow(code.groupChannelOverLink(event.handle));

@@ -12,7 +12,13 @@ import { posix } from 'node:path';
 const layers = [
   ['protocols/shared/'],
   ['protocols/*/'],
-  ['protocols/', 'signaling/'],
+  ['protocols/'],
+  ['signaling/rules/'],
+  ['signaling/platform.ts', 'signaling/typed-path.ts'],
+  ['signaling/hub.ts'],
+  ['signaling/hosting/'],
+  ['signaling/limits/', 'signaling/cluster/'],
+  ['signaling/'],
   ['src/lib/runtime/controls/'],
   ['src/lib/runtime/host/'],
   ['src/lib/runtime/version/'],
@@ -41,6 +47,11 @@ const layers = [
 
 /** Imports that the layers would allow, but that are forbidden all the same. */
 const exceptions = [
+  {
+    from: /^signaling\//,
+    to: /^protocols\/(?!shared\/)/,
+    why: 'the server takes no part in consensus',
+  },
   {
     from: /^src\/(?!lib\/runtime\/)/,
     to: /\/runtime\/room\/(session|session-options|connected-member)\.ts$/,
@@ -97,8 +108,13 @@ export function importProblem(from, to) {
   return null;
 }
 
-/** Cores and the rules of signaling run in browsers and in Node. They may import only these packages. */
-const portable = { files: /^(protocols|signaling\/rules)\//, packages: /^(valibot|@noble\/)/ };
+/** Files that may import only certain packages. */
+const allowedPackages = [
+  // Cores and the rules of signaling run in browsers and in Node.
+  { files: /^(protocols|signaling\/rules)\//, packages: /^(valibot|@noble\/)/ },
+  // The hub knows no HTTP, metrics or bus.
+  { files: /^signaling\/(hub|platform)\.ts$/, packages: /^(ws|node:crypto)$/ },
+];
 
 const aliases = {
   '#protocols/': 'protocols/',
@@ -164,7 +180,8 @@ const devPackages = Object.keys(manifest.devDependencies);
 function packageProblem(from, name) {
   const isDevPackage = devPackages.some((dev) => `${name}/`.startsWith(`${dev}/`));
   if (isDevPackage && layerOf(from)) return `imports ${name}, a development dependency`;
-  return portable.files.test(from) && !portable.packages.test(name) ? `imports ${name}` : null;
+  const allowed = allowedPackages.find(({ files }) => files.test(from))?.packages;
+  return allowed && !allowed.test(name) ? `imports ${name}` : null;
 }
 
 /**

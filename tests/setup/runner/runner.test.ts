@@ -5,8 +5,17 @@ import { describe, expect, test } from 'vitest';
 import { projectRoot } from '#cli/setup/files.mjs';
 import { packageProgram } from '../programs.mjs';
 import { isFullSize } from '../suite-size.ts';
+import { missingComponentsOf } from './checks.mjs';
 import { testNameOptionFor, parseOptions } from './options.mjs';
 import { playwrightResult, formatRunSummary, vitestResult } from './results.mjs';
+
+test('the check of types finds an import of a deleted component', () => {
+  const text = `import A from './+page.svelte'; import B from './B.svelte'; import('#ui/C.svelte');`;
+  expect(missingComponentsOf('src/routes/x.ts', text)).toEqual([
+    'src/routes/B.svelte',
+    'src/lib/ui/C.svelte',
+  ]);
+});
 
 describe('the options', () => {
   test('npm test and test:all have the same seed, unless an option names another', () => {

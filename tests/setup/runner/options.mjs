@@ -11,6 +11,7 @@ const quickStages = stages.filter((stage) => stage !== 'browser');
 
 export const helpText = `Usage: npm test -- [options] [paths]            the quick suite; needs only Chromium, Chrome or Edge
        npm run test:all -- [options] [paths]    every test at full size; installs what they need
+       npm run check                            only the types
 
   paths               only the tests in these files and folders, such as tests/protocols/raft
   --only <stages>     only these stages, with commas between them: ${stages.join(', ')}

@@ -9,7 +9,7 @@
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '../service/client.ts';
 import { describeCommand, shortCommand } from '../service/command-text.ts';
-import { isAdminCommand, mapCommandTexts } from '../service/commands.ts';
+import { mapCommandTexts } from '../service/commands.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
 import { untrustedText } from './untrusted-text.ts';
 import type { ReplicaId } from '../ids.ts';
@@ -135,8 +135,9 @@ export function commandsField(none: Phrase = ''): EventField<CommandsSummary> {
     format(batch) {
       if (!batch.command) return none;
       const command = mapCommandTexts(batch.command, sanitizeInline);
-      // The long form of a store's command has spaces around `=`, as people type it.
-      const text = isAdminCommand(command) ? shortCommand(command) : describeCommand(command);
+      // Sentences use a command's short form, but with spaces around `=`, as people type it.
+      const isAssignment = command.op === 'put' || command.op === 'append';
+      const text = isAssignment ? describeCommand(command) : shortCommand(command);
       return text + andMoreSuffix(batch);
     },
   };

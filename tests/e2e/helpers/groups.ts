@@ -18,7 +18,7 @@ export async function expectGroupSummary(wall: Page, sentence: string): Promise<
 }
 
 /** The small ring whose sentence has these `words`. */
-export const groupRingWith = (wall: Page, words: string): Locator =>
+export const groupRingWith = (wall: Page, words: string | RegExp): Locator =>
   wall.getByRole('list', { name: 'Groups' }).getByRole('button', { name: words });
 
 export const groupBannerOn = (phone: Page): Locator =>

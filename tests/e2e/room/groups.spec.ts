@@ -41,7 +41,7 @@ async function askForGroup(phone: Page, number: number): Promise<void> {
 }
 
 /** Ben and Cleo have shared a group under PBFT. They gather in a new one, and break it under Raft. */
-async function forkAndHeal(wall: Page, ben: Page, cleo: Page): Promise<void> {
+async function breakAndHeal(wall: Page, ben: Page, cleo: Page): Promise<void> {
   await pressInSlideMenu(wall, 'Split into groups');
   await press(wall.getByRole('radio', { name: /^Raft/ }));
   await tap(wall, 'Form the groups');
@@ -59,7 +59,8 @@ async function forkAndHeal(wall: Page, ben: Page, cleo: Page): Promise<void> {
 
   await press(controlButton(cleo, 'Lie…'));
   await tap(cleo, 'Start lying');
-  await expect(groupRingWith(wall, 'has forked.')).toBeVisible();
+  // The false entry races the real commit. If it comes second, it contradicts a committed entry, and its receiver stops.
+  await expect(groupRingWith(wall, /has (forked|a stopped replica)\./)).toBeVisible();
   await expectAccessible(wall);
   await tap(wall, 'Heal all groups');
   await expect(groupBannerOn(ben)).toContainText('with an empty store');
@@ -76,7 +77,7 @@ async function forkAndHeal(wall: Page, ben: Page, cleo: Page): Promise<void> {
 }
 
 test(
-  'a hall goes from a lesson to two groups, the wall shows a crash and a conviction, all come back for the next lesson, and a second split forks and heals',
+  'a hall goes from a lesson to two groups, the wall shows a crash and a conviction, all come back for the next lesson, and a second split breaks and heals',
   { tag: '@tabs' },
   async ({ page: wall }) => {
     const link = `/${await startHall(wall)}`;
@@ -131,7 +132,7 @@ test(
     for (const phone of [ben, cleo])
       await expect(buttonNamed(phone, answerTextOf(whoTakesOverLesson, 0, 'right'))).toBeVisible();
 
-    await forkAndHeal(wall, ben, cleo);
+    await breakAndHeal(wall, ben, cleo);
   },
 );
 

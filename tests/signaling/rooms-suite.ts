@@ -97,7 +97,7 @@ export function roomsSuite(newBus: () => RoomBus | null): void {
     for (const tab of [anasTab, bensTab]) expect(await tab.next()).toEqual(departedMessage(cy));
   });
 
-  test('a tab that closes while it enters leaves nobody behind', async () => {
+  test('a tab that closes right after its request to enter leaves nobody behind', async () => {
     const { two, anasTab, code } = await openRoomAcrossServers(newBus);
     const tab = await connectTab(two);
     tab.send({

@@ -48,6 +48,20 @@ describe('over memory', () => {
     expect(await readMetric(one, 'members')).toBe(1);
   });
 
+  test('while an entry is on the bus, a second one is refused, and a tab that closes leaves nobody behind', async () => {
+    const { one, two, code } = await openRoomAcrossServers(() => hub.bus());
+    const bus = present(hub.buses[1]);
+    const held = vi.spyOn(bus, 'publish').mockImplementationOnce(() => undefined);
+    const tab = await connectTab(two);
+    const proof = cy.prove(tab.nonce, code);
+    tab.send({ type: 'join', code, member: cy.member, proof, version: '' });
+    expect(await tab.join(code, cy)).toEqual(errorMessage('too-fast'));
+    tab.socket.terminate();
+    await expect.poll(() => two.signaling.stats().connections).toBe(1);
+    bus.publish(...present(held.mock.calls[0]));
+    for (const server of [one, two]) expect(await readMetric(server, 'members')).toBe(2);
+  });
+
   test('the metrics show the bus', async () => {
     const { one } = await openServerPair(() => hub.bus());
     expect(await readMetric(one, 'bus_connected')).toBe(1);

@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { familyOf, type ProtocolName } from '#protocols/registry.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
+import { median } from '../../bench/core/measure.ts';
 import { epochChoiceOf } from '../fuzzer/acts/facilitator.ts';
 import type { Person } from '../person.ts';
 import { RoomFailure, SimulatedRoom } from '../simulated-room.ts';
@@ -50,15 +51,20 @@ const summaryOf = ({ device }: Person): ReplicaSummary | undefined =>
 const leaderIn = ({ people }: SimulatedRoom): Person | undefined =>
   people.find((person) => summaryOf(person)?.role === 'leader');
 
-/** Sends a command. `answeredAt` is `Infinity` until it has succeeded. */
+interface Write {
+  readonly sentAt: number;
+  /** `Infinity` until it has succeeded. */
+  readonly answeredAt: number;
+}
+
 function submit(
   room: SimulatedRoom,
   person: Person,
   command: Command = { op: 'put', key: person.name, value: 'x' },
-): { readonly answeredAt: number } {
+): Write {
   const session = sessionOf(person);
   const id = session.run?.submit(command);
-  const write = { answeredAt: Infinity };
+  const write = { sentAt: room.now, answeredAt: Infinity };
   const stop = session.listen((event) => {
     if (event.type !== 'settled' || event.id !== id) return;
     if (event.result.ok) write.answeredAt = room.now;
@@ -70,7 +76,7 @@ function submit(
 /** Resolves to the time of the last answer. */
 async function lastAnswerTo(
   room: SimulatedRoom,
-  writes: readonly ReturnType<typeof submit>[],
+  writes: readonly Write[],
 ): Promise<number> {
   const last = (): number => Math.max(...writes.map(({ answeredAt }) => answeredAt));
   await room.until(patienceMs, () => last() < Infinity);
@@ -105,7 +111,7 @@ function watchLeader(room: SimulatedRoom, protocol: ProtocolName): () => boolean
 }
 
 /** A text that hardly compresses. */
-const randomText = (seed: number, characters: number): string =>
+export const randomText = (seed: number, characters: number): string =>
   createHash('shake256', { outputLength: characters })
     .update(`${seed}`)
     .digest('base64url')
@@ -143,6 +149,60 @@ export async function crashLeader(room: SimulatedRoom): Promise<number> {
   sessionOf(leader).controls.perform({ type: 'restart' });
   await room.pass(settleMs);
   return ms;
+}
+
+/** If the lecturer's laptop leads, it crashes and restarts: it has a cable, and would hide the cost of a phone's uplink. */
+export async function letPhoneLead(room: SimulatedRoom): Promise<void> {
+  if (nextProposerIn(room) === room.founder) await crashLeader(room);
+}
+
+/** A text of Chinese characters, which take three bytes each and hardly compress. */
+export function wideText(seed: number, characters: number): string {
+  const bytes = Buffer.from(randomText(seed, 4 * characters), 'base64url');
+  const characterAt = (i: number) =>
+    String.fromCharCode(0x4e00 + (bytes.readUInt16LE(2 * i) % 20_000));
+  return Array.from({ length: characters }, (_, i) => characterAt(i)).join('');
+}
+
+/** The median time of five short writes, one after the other. */
+async function usualWriteMs(room: SimulatedRoom, writer: Person): Promise<number> {
+  const times: number[] = [];
+  while (times.length < 5) {
+    const began = room.now;
+    times.push((await lastAnswerTo(room, [submit(room, writer)])) - began);
+  }
+  return median(times);
+}
+
+export interface Pastes {
+  readonly commands: readonly Command[];
+  readonly perSecond: number;
+}
+
+/**
+ * One guest sends `commands`. Another writes a short value every 2 s, until 10 s after the last of them. `slowestMs` is
+ * the slowest of these writes, and `drainedMs` the time from the last command until all commands are answered.
+ * `beforeMs` and `afterMs` are the usual times of a write, before the first command and 10 s after the last.
+ */
+export async function paste(room: SimulatedRoom, protocol: ProtocolName, pastes: Pastes) {
+  const followers = room.people.filter((person) => person !== leaderIn(room));
+  const [guest, other] = followers.slice(-2) as [Person, Person];
+  const beforeMs = await usualWriteMs(room, other);
+  const isDeposed = watchLeader(room, protocol);
+  const { commands, perSecond } = pastes;
+  const long: Write[] = [];
+  const short: Write[] = [];
+  for (let step = 0; step < commands.length + 10 * perSecond - 1; step++) {
+    const command = commands[step];
+    if (command) long.push(submit(room, guest, command));
+    if (step % (2 * perSecond) === 0) short.push(submit(room, other));
+    await room.pass(Math.round(1_000 / perSecond));
+  }
+  const afterMs = await usualWriteMs(room, other);
+  await lastAnswerTo(room, short);
+  const slowestMs = Math.max(...short.map(({ sentAt, answeredAt }) => answeredAt - sentAt));
+  const drainedMs = (await lastAnswerTo(room, long)) - (long.at(-1) as Write).sentAt;
+  return { isDeposed: isDeposed(), beforeMs, slowestMs, afterMs, drainedMs };
 }
 
 /** The traffic of `ms` in which the room writes by itself. */

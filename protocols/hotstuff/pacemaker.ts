@@ -2,6 +2,7 @@
 import { rateLimitTimer, mayAnswer } from '#protocols/shared/kit/answers.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { fetchTimer } from '#protocols/shared/kit/peer-rotation.ts';
+import { sendingAllowance } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { probeTimer } from '#protocols/shared/kit/probes.ts';
 import type { Outage } from '#protocols/shared/contract/display/outage.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
@@ -50,11 +51,12 @@ export function updateViewTimer(hotStuff: HotStuff): void {
   state.viewTimerFor = state.view;
   const { electionTicksMin, electionTicksMax } = context.timing;
   const factor = rules.backoffFactor(state);
+  const allowance = sendingAllowance(state.requests.roundRobin(), context);
   effects.push({
     type: 'setTimer',
     timer: timers.view,
-    ticksMin: electionTicksMin * factor,
-    ticksMax: electionTicksMax * factor,
+    ticksMin: electionTicksMin * factor + allowance,
+    ticksMax: electionTicksMax * factor + allowance,
   });
 }
 

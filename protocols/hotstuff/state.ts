@@ -150,6 +150,8 @@ export interface HotStuffState {
   viewTimerFor: number | null;
   /** Views that ended in timeouts since the last commit (C25). */
   failedViewCount: number;
+  /** Decides when it is this replica's turn to resend a large message (`takeTurn`, K27). */
+  readonly resendCounts: Map<string, number>;
   /** The block fetch in progress; `null` unless a certified block is missing (C13). */
   blockFetch: BlockFetch | null;
   /** The replica that is asked for missing blocks, or was asked last (K23). */
@@ -209,6 +211,7 @@ export function initialState({ self }: ReplicaContext, setting: Setting): HotStu
     isLaggardTimerSet: false,
     viewTimerFor: null,
     failedViewCount: 0,
+    resendCounts: new Map(),
     blockFetch: null,
     fetchPeer: self,
     peerRotation: initialRotation(),

@@ -8,6 +8,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { QuotaId } from '#protocols/shared/contract/service/rights.ts';
 import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
+import { broadcastBytesMax, unsignedWireBytes } from '#protocols/shared/kit/requests/bandwidth.ts';
 import { listBytesMax, requestBytes } from '#protocols/shared/kit/requests/batches.ts';
 import { hasRoomInPool } from '#protocols/shared/kit/requests/request-pool.ts';
 import { requestKey } from '#protocols/shared/kit/requests/signed-batch.ts';
@@ -122,22 +123,30 @@ export function removeFromQueue({ state, context }: Paxos, request: ClientReques
 export function takeNextValue(state: PaxosState): Value {
   const ownValue = state.pendingValues.get(state.self);
   state.pendingValues.delete(state.self);
-  return ownValue ?? takeBatch(state);
+  return ownValue ?? takeBatch(state, state.voters.length);
 }
 
-/** Batches the queued requests of one contact replica into a value. The queues are served round robin (SP11). */
-function takeBatch(state: PaxosState): Value {
+/**
+ * Batches the queued requests of one contact replica into a value. The queues are served round robin (SP11).
+ *
+ * @param copies how often the value will be sent. Together they fit one broadcast, or it has one request (K25)
+ */
+function takeBatch(state: PaxosState, copies: number): Value {
   const [firstQueue] = state.requestQueues.values();
   if (!firstQueue) throw new Error('no request waits');
   const requests: ClientRequest[] = [];
   let bytes = 0;
+  let broadcastBytes = 0;
   for (const [key, queue] of queuesOf(state, firstQueue.contact)) {
     const countBefore = requests.length;
     for (const request of queue.requests) {
       const size = requestBytes(request);
       if (requests.length >= limits.requestsPerMessageMax || bytes + size > listBytesMax) break;
+      const cost = copies * unsignedWireBytes(request);
+      if (requests.length > 0 && broadcastBytes + cost > broadcastBytesMax) break;
       requests.push(request);
       bytes += size;
+      broadcastBytes += cost;
     }
     if (requests.length === countBefore) continue;
     queue.requests.splice(0, requests.length - countBefore);
@@ -151,7 +160,11 @@ function takeBatch(state: PaxosState): Value {
 
 /** Batches queued requests into this replica's pending value, unless it has one. At least one request must be pending. */
 export function batchNextValue(state: PaxosState): void {
-  if (!state.pendingValues.has(state.self)) state.pendingValues.set(state.self, takeBatch(state));
+  const { pendingValues, self, voters, setting } = state;
+  if (pendingValues.has(self)) return;
+  // On the fast path, every vote carries the value to all.
+  const copies = setting.fastStepCount > 0 ? voters.length ** 2 : voters.length;
+  pendingValues.set(self, takeBatch(state, copies));
 }
 
 /** The oldest pending value, this replica's or another's. Proposing it first prevents starvation (SP10). */

@@ -73,6 +73,8 @@ export interface MultiProposer extends OwnBallot, LeaderRole {
   recoveredUpTo: number;
   /** The highest slot in use at the last retransmission check. Undecided slots up to here are overdue at the next. */
   overdueUpTo: number;
+  /** The heartbeat round in which it last repaired an overdue fast slot; -1 if it never did. */
+  repairedInRound: number;
   /** How many times the leader's heartbeat timer has expired. */
   heartbeatCount: number;
   /** The newest round of heartbeats that each replica has answered; at most `round`. */

@@ -5,21 +5,39 @@ import {
   isQuery,
   type SignedRequest,
 } from '#protocols/shared/contract/service/client.ts';
+import { ownerOf } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
-import { forwardRequests } from '#protocols/shared/kit/requests/signed-requests.ts';
+import {
+  forwardRequests,
+  resendWaitingRequests,
+} from '#protocols/shared/kit/requests/signed-requests.ts';
 import { acceptClientRequests } from '#protocols/shared/slots/clients.ts';
 import { committedOutcome } from '#protocols/shared/slots/state.ts';
 import { executedWrite } from './durable.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
-import { isActivePrimary, type Pbft, type WaitingRead } from './state.ts';
+import {
+  batchOf,
+  isActivePrimary,
+  type Pbft,
+  type PbftState,
+  type Slot,
+  type WaitingRead,
+} from './state.ts';
 import { primaryOf } from './setting.ts';
 
-/** Keeps the requests of this replica's own clients. A backup also forwards them to the primary (§4.1; P2, P3). */
+/**
+ * Keeps the requests that clients have sent here. A backup also forwards them to the primary (§4.1; P2, P3). If a full
+ * batch waits already, it forwards only those of its own member, and leaves the rest to its status timer. In an overload,
+ * clients send each request to all backups, and their copies would hold up the votes on the primary's link (K27).
+ */
 export function onRequest(pbft: Pbft, messages: readonly ClientMessage[]): void {
+  const { state, rules } = pbft;
   onQueries(pbft, messages.filter(isQuery));
-  const newRequests = acceptClientRequests(pbft, messages);
-  if (!isActivePrimary(pbft.state)) forwardToPrimary(pbft, newRequests);
+  const isOverloaded = !isActivePrimary(state) && rules.isFull(state.requests.roundRobin(), state);
+  const waiting = acceptClientRequests(pbft, messages);
+  const isOwn = ({ client }: SignedRequest): boolean => ownerOf(client) === state.self;
+  forwardToPrimary(pbft, isOverloaded ? waiting.filter(isOwn) : waiting);
 }
 
 /** Adds the requests of a proposed batch to the pending ones, so that the request timer covers them too (P14). */
@@ -37,10 +55,31 @@ export function markRequestsPending(pbft: Pbft, n: number, batch: Batch): void {
 }
 
 /** A backup forwards requests to the primary (P3). */
-export function forwardToPrimary(pbft: Pbft, requests: readonly SignedRequest[]): void {
+function forwardToPrimary(pbft: Pbft, requests: readonly SignedRequest[]): void {
   const { state } = pbft;
   const primary = primaryOf(state.view, state.setting);
   if (primary !== state.self && state.isViewActive) forwardRequests(pbft, [primary], requests);
+}
+
+/** A backup reminds the primary of the requests that it has not proposed, the awaited one first (P3, K27). */
+export function resendToPrimary(pbft: Pbft): void {
+  const { state } = pbft;
+  if (!state.isViewActive || isActivePrimary(state)) return;
+  const unproposed = unproposedRequests(state);
+  const awaited = unproposed.filter((request) => request === state.awaitedRequest);
+  const primary = primaryOf(state.view, state.setting);
+  resendWaitingRequests(pbft, [primary], new Set([...awaited, ...unproposed]));
+}
+
+/** The pending requests that no open slot holds, round robin over the members. */
+export function unproposedRequests({ slots, executed, requests }: PbftState): SignedRequest[] {
+  const openSlots = slots.values().filter(({ n }) => n > executed);
+  return [...requests.roundRobin(openSlots.map(proposedBatchOf))];
+}
+
+/** The batch that the slot's pre-prepare names; empty if it is not known. */
+function proposedBatchOf(slot: Slot): Batch {
+  return (slot.prePrepare && batchOf(slot, slot.prePrepare.body.digest)) ?? [];
 }
 
 // Read-only requests (§5.1): they are not ordered; every replica answers from its committed state.

@@ -9,6 +9,7 @@ import { executeSlot, parseState } from '#protocols/shared/slots/execution.ts';
 import { type Snapshot, stopSigning } from '#protocols/shared/slots/state.ts';
 import { answerReads, persistExecuted } from './clients.ts';
 import type { Commit } from './messages.ts';
+import { allowForBacklog } from './pacemaker.ts';
 import { batchOf, type Pbft, type PbftState, type Slot, ensureSlot } from './state.ts';
 
 /** Executes committed slots once, in the order of sequence numbers, and answers the clients (§4.2; P10). */
@@ -20,6 +21,8 @@ export function executeReady(pbft: Pbft): void {
     const { decision } = slot;
     const batch = decision && batchOf(slot, decision.digest);
     if (!batch) break;
+    state.lastBatch = batch;
+    allowForBacklog(pbft, batch);
     const outcomes = confirmTentative(pbft, decision.digest);
     const pendingBefore = state.requests.size;
     persistExecuted(pbft, slot.n);

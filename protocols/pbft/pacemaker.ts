@@ -5,6 +5,7 @@ import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { rateLimitTimer } from '#protocols/shared/kit/answers.ts';
 import { fetchTimer } from '#protocols/shared/kit/peer-rotation.ts';
 import { probeTimer } from '#protocols/shared/kit/probes.ts';
+import { type Batch, sendingAllowance } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { awaitsCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
 import { transferProgressKey } from '#protocols/shared/slots/transfer.ts';
 import { primaryOf } from './setting.ts';
@@ -35,11 +36,15 @@ export function setViewTimer(pbft: Pbft, timer: string): void {
   const { effects, rules, state, context } = pbft;
   const { electionTicksMin, electionTicksMax } = context.timing;
   const factor = rules.backoffFactor(state);
+  const allowance = Math.max(
+    sendingAllowance(state.requests.roundRobin(), context),
+    sendingAllowance(state.lastBatch, context),
+  );
   effects.push({
     type: 'setTimer',
     timer,
-    ticksMin: electionTicksMin * factor,
-    ticksMax: electionTicksMax * factor,
+    ticksMin: electionTicksMin * factor + allowance,
+    ticksMax: electionTicksMax * factor + allowance,
   });
 }
 
@@ -83,7 +88,28 @@ export function updateRequestTimer(pbft: Pbft): void {
   if (!isBackup || state.stopReason !== null) return cancelRequestTimer(pbft);
   if (state.awaitedRequest !== null) return;
   state.awaitedRequest = nextPendingRequest(pbft);
+  if (state.servedMeanwhile.size > 0) state.servedMeanwhile.clear();
   if (state.awaitedRequest !== null) setViewTimer(pbft, timers.request);
+}
+
+/**
+ * Gives a busy primary more time, if it serves the members in turns. Our addition (P27). Call it before `batch` executes.
+ */
+export function allowForBacklog(pbft: Pbft, batch: Batch): void {
+  const { state, rules } = pbft;
+  const { service } = pbft.context;
+  const { awaitedRequest, requests, servedMeanwhile } = state;
+  if (!awaitedRequest || !requests.has(awaitedRequest) || !rules.isFull(batch, state)) return;
+  // A lying primary could fill a batch with a member's old requests.
+  const fresh = batch.filter((request) => committedOutcome(pbft, request) === null);
+  const served = fresh.map(({ client }) => service.quotaOf(client));
+  if (served.includes(service.quotaOf(awaitedRequest.client))) {
+    // This member has had its turn, so the timer moves on to the next one.
+    requests.endTurnOf(awaitedRequest);
+    return cancelRequestTimer(pbft);
+  }
+  if (rules.isFirstTurn(served, state)) setViewTimer(pbft, timers.request);
+  for (const member of served) servedMeanwhile.add(member);
 }
 
 /**

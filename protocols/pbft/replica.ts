@@ -37,7 +37,7 @@ import {
   ensureSlot,
   slotsInOrder,
 } from './state.ts';
-import { onRequest } from './clients.ts';
+import { onRequest, resendToPrimary } from './clients.ts';
 import { sendComplaint, withdrawComplaintIfServed } from './complaints.ts';
 import { recover, slotKeyPrefixes, type RecoveredState, type RecoveredSlot } from './durable.ts';
 import type { PbftNote } from './events.ts';
@@ -87,6 +87,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { commonQuota } from '#protocols/shared/contract/service/rights.ts';
 import { bytesOfBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import { takeTurnToRelay } from '#protocols/shared/kit/requests/signed-requests.ts';
 import { onProbeTimeout } from '#protocols/shared/kit/probes.ts';
 
 type ReceiveEvent = Extract<Event<PbftMessage>, { type: 'receive' }>;
@@ -395,14 +396,15 @@ function onWake(pbft: Pbft): void {
 
 /**
  * Starts retransmission. A stalled replica sends STATUS to all peers, or only to lagging ones if it lacks nothing
- * itself. A replica that advances but stays behind asks one peer (K23). Our addition.
+ * itself. A replica that advances but stays behind asks one peer (K23). A backup also repeats requests that the
+ * primary has not proposed, so that a lost one deposes nobody. Our addition.
  */
 function onStatusTimeout(pbft: Pbft): void {
   const { state, effects } = pbft;
   if (!endStatusPeriod(pbft)) {
     const peer = peerIfLagging(state, highestPeerSlots(state));
     if (peer) effects.push({ type: 'send', to: [peer], message: statusOf(state, 'ask') });
-    return;
+    return resendToPrimary(pbft);
   }
   if (!isWaitingForPeers(state)) {
     effects.push({ type: 'send', to: laggingReplicas(state), message: statusOf(state, 'ask') });
@@ -460,11 +462,16 @@ function onStatus(pbft: Pbft, from: ReplicaId, status: Status): void {
 function resendOpenSlots(pbft: Pbft, from: ReplicaId, status: Status): void {
   const { state } = pbft;
   let bytes = 0;
+  let hasTurn: boolean | undefined;
   for (const slot of slotsInOrder(state)) {
     if (slot.n <= Math.max(status.executed, state.executed)) continue;
     for (const message of missingMessages(slot, status, pbft)) {
+      if ('batch' in message) {
+        hasTurn ??= takeTurnToRelay(state, from, message.batch);
+        if (!hasTurn) continue;
+        bytes += bytesOfBatch(message.batch);
+      }
       sendAnswer(pbft, from, message);
-      if ('batch' in message) bytes += bytesOfBatch(message.batch);
     }
     // Limits amplification: a small request must not cause a huge response. The peer asks again later (K11).
     if (bytes > listBytesMax) return;

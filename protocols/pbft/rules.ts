@@ -6,7 +6,8 @@
  * needed.
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { commonQuota } from '#protocols/shared/contract/service/rights.ts';
+import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
+import { commonQuota, type QuotaId } from '#protocols/shared/contract/service/rights.ts';
 import type { Service } from '#protocols/shared/contract/service/service.ts';
 import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
@@ -21,7 +22,11 @@ import {
   type PrePrepare,
   type ViewChange,
 } from './messages.ts';
-import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import {
+  type Batch,
+  broadcastLoadOf,
+  firstBatch,
+} from '#protocols/shared/kit/requests/signed-batch.ts';
 import {
   isActivePrimary,
   type PbftState,
@@ -390,6 +395,17 @@ export function backoffFactor({ failedViewCount, setting }: PbftState): number {
 /** The timer runs for one request, and stops only when that request executes (P14). */
 export function isAwaitedExecuted({ awaitedRequest, requests }: PbftState): boolean {
   return awaitedRequest !== null && !requests.has(awaitedRequest);
+}
+
+/** Whether a batch of `requests` may leave others out for lack of room: it fills half a broadcast (P27, K25). */
+export function isFull(requests: Iterable<SignedRequest>, { setting }: PbftState): boolean {
+  const backups = setting.voters.length - 1;
+  return broadcastLoadOf(firstBatch(requests, backups), backups) >= 1 / 2;
+}
+
+/** Whether a batch serves only members that have had no turn during this wait. So each member delays it once (P27). */
+export function isFirstTurn(served: readonly QuotaId[], { servedMeanwhile }: PbftState): boolean {
+  return served.length > 0 && !served.some((member) => servedMeanwhile.has(member));
 }
 
 /**

@@ -5,6 +5,7 @@ import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
 import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import { NumberTable } from '#protocols/shared/kit/collections/number-table.ts';
+import type { QuotaId } from '#protocols/shared/contract/service/rights.ts';
 import { RequestPool } from '#protocols/shared/kit/requests/request-pool.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
@@ -100,8 +101,6 @@ export interface PbftState extends SlotState<DecidedMessage> {
   ownViewChange: ViewChange | null;
   /** The last view for which this replica made a NEW-VIEW. It makes only one for each view (P22). */
   newViewSentFor: number;
-  /** How often each other voter has shown that it lacks a NEW-VIEW. */
-  readonly newViewRequestCounts: Map<ReplicaId, number>;
   /** One VIEW-CHANGE of each signer, chosen by `replacesViewChange`. Keeping only one bounds the memory (K11). */
   readonly viewChanges: Map<ReplicaId, Signed<ViewChange>>;
 
@@ -131,6 +130,10 @@ export interface PbftState extends SlotState<DecidedMessage> {
   proposalQueue: RequestPool;
   /** The request for which the timer runs (P14), `null` if none does. */
   awaitedRequest: SignedRequest | null;
+  /** The last executed batch. A backup does not know the primary's backlog, so it expects another one like it (K27). */
+  lastBatch: Batch;
+  /** The members that full batches have served since the wait for `awaitedRequest` began (P27). */
+  readonly servedMeanwhile: Set<QuotaId>;
   /** Whether the timer that waits for the NEW-VIEW is running (P19). */
   awaitsNewView: boolean;
   /** View changes since the last progress: every f + 1 of them double the timers (P19). */
@@ -142,6 +145,8 @@ export interface PbftState extends SlotState<DecidedMessage> {
   progressAtTimerStart: string | null;
   /** How often in a row the status timer expired without progress. */
   idleTimeoutCount: number;
+  /** Decides when it is this replica's turn to resend a large message (`takeTurn`, K27). */
+  readonly resendCounts: Map<string, number>;
 }
 
 export type PbftEffect = Effect<PbftMessage, PbftNote>;
@@ -169,7 +174,6 @@ export function initialState(
     newViewStableSlot: 0,
     ownViewChange: null,
     newViewSentFor: 0,
-    newViewRequestCounts: new Map(),
     viewChanges: new Map(),
     overdueWait: null,
     complaints: new Map(),
@@ -183,11 +187,14 @@ export function initialState(
     waitingReads: new Map(),
     proposalQueue: new RequestPool(),
     awaitedRequest: null,
+    lastBatch: [],
+    servedMeanwhile: new Set(),
     awaitsNewView: false,
     failedViewCount: 0,
     peerProgress: new Map(),
     progressAtTimerStart: null,
     idleTimeoutCount: 0,
+    resendCounts: new Map(),
     ...initialSlotState<DecidedMessage>(self, setting),
     setting,
   };

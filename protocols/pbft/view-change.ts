@@ -5,7 +5,7 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { stopIfForked, rollBack } from './execution.ts';
 import { acceptCheckpointProof } from '#protocols/shared/slots/checkpoints.ts';
-import { forwardToPrimary, markRequestsPending } from './clients.ts';
+import { markRequestsPending, resendToPrimary, unproposedRequests } from './clients.ts';
 import { collectComplaint, complain } from './complaints.ts';
 import {
   complaintsWrite,
@@ -17,8 +17,8 @@ import {
 } from './durable.ts';
 import type { ViewChangeReason } from './events.ts';
 import type { Complaint, NewView, PrePrepare, ViewChange, ViewChangeMessage } from './messages.ts';
+import { takeTurn } from '#protocols/shared/kit/turns.ts';
 import { RequestPool } from '#protocols/shared/kit/requests/request-pool.ts';
-import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { advanceSlot, missingBatches, noteProposed, sendPrepare, sendToAll } from './ordering.ts';
 import {
   batchOf,
@@ -27,7 +27,6 @@ import {
   slotsInOrder,
   type Pbft,
   type PbftState,
-  type Slot,
 } from './state.ts';
 import { committedOutcome, otherVoters } from '#protocols/shared/slots/state.ts';
 import { startNewViewTimer, cancelNewViewTimer, cancelRequestTimer } from './pacemaker.ts';
@@ -157,14 +156,11 @@ const newViewSenderCount = 3;
  */
 export function relayNewView(pbft: Pbft, to: ReplicaId): void {
   const { state, effects } = pbft;
-  const { newView, isViewActive, self, setting, newViewRequestCounts } = state;
+  const { newView, isViewActive, setting } = state;
   if (!isViewActive || !newView) return;
   if (!mayAnswer(pbft, to, 'new view', limits.newViewsAnsweredMax)) return;
-  const { voters } = setting;
-  const requestCount = newViewRequestCounts.get(to) ?? 0;
-  newViewRequestCounts.set(to, requestCount + 1);
-  const rotation = Math.floor((voters.length - 1) / newViewSenderCount);
-  if ((voters.indexOf(self) + voters.indexOf(to) + requestCount) % rotation > 0) return;
+  const turns = Math.floor((setting.voters.length - 1) / newViewSenderCount);
+  if (!takeTurn(state, 'new view', to, turns)) return;
   effects.push({ type: 'send', to: [to], message: { type: 'NEW-VIEW', statement: newView } });
 }
 
@@ -310,17 +306,11 @@ export function fetchMissingBatches({ state, effects }: Pbft): void {
   }
 }
 
-/** Resubmits pending requests that no open slot holds: the primary queues them, and backups forward them to it. */
+/** Resubmits pending requests that no open slot holds: the primary queues them, and a backup sends it the first ones. */
 export function requeueRequests(pbft: Pbft): void {
   const { state } = pbft;
-  const openSlots = state.slots.values().filter(({ n }) => n > state.executed);
-  const unproposed = [...state.requests.roundRobin(openSlots.map(proposedBatchOf))];
   state.proposalQueue = new RequestPool();
-  if (!isActivePrimary(state)) return forwardToPrimary(pbft, unproposed);
-  for (const request of unproposed) state.proposalQueue.add(request, pbft.context.service);
-}
-
-/** The batch that the slot's pre-prepare names; empty if it is not known. */
-function proposedBatchOf(slot: Slot): Batch {
-  return (slot.prePrepare && batchOf(slot, slot.prePrepare.body.digest)) ?? [];
+  if (!isActivePrimary(state)) return resendToPrimary(pbft);
+  for (const request of unproposedRequests(state))
+    state.proposalQueue.add(request, pbft.context.service);
 }

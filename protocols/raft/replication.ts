@@ -18,6 +18,7 @@ import { maySendEntries } from '#protocols/shared/log/quota.ts';
 import { initialLeaderRole, type LeaderHooks } from '#protocols/shared/log/state.ts';
 import type { RaftNote } from './events.ts';
 import type { AppendEntries, AppendEntriesResponse, InstallSnapshotResponse } from './messages.ts';
+import { hasUplinkFor, pacedBytesOf } from './pacing.ts';
 import {
   switchToSnapshot,
   onRefusalDuringTransfer,
@@ -270,6 +271,8 @@ function sendEntries(raft: Raft, leader: Leader, targets: readonly ReplicaId[]):
         queuedAppendAt(outbox, nextIndex)?.message.entries ?? entriesFrom(state.log, nextIndex);
       const after = nextIndex - 1;
       const last = after + entries.length;
+      const bytes = pacedBytesOf(entries, leader);
+      if (bytes > 0 && !hasUplinkFor(bytes, raft, leader)) break;
       if (
         !maySendEntries(progress.sendQuota, { after, last, bytes: () => bytesOfEntries(entries) })
       )
@@ -277,6 +280,7 @@ function sendEntries(raft: Raft, leader: Leader, targets: readonly ReplicaId[]):
       queueAppend(raft, outbox, target, { nextIndex, entries, leaderCommit: state.commitIndex });
       nextIndex = last + 1;
       recordAppendSent(progress, last);
+      if (bytes > 0) progress.longAppend = { last, bytes, round: leader.round };
       progress.sentCommitIndex = state.commitIndex;
     }
   }

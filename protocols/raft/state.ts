@@ -159,6 +159,8 @@ export interface Progress {
   nextIndex: number;
   /** Last index of each append with entries in flight, oldest first; at most `limits.appendsInFlightMax`. */
   readonly appendsInFlight: number[];
+  /** The last append that needed pacing: its last index, its size, and `Leader.round` when it was sent (K27). */
+  longAppend: { readonly last: number; readonly bytes: number; readonly round: number } | null;
   /** The highest leaderCommit sent. */
   sentCommitIndex: number;
   /** `Leader.round` when the follower last answered in this term. It shows how long it has been silent (R32). */
@@ -178,6 +180,7 @@ export function initialProgress(lastIndex: number, round = 0): Progress {
     matchRound: 0,
     nextIndex: lastIndex + 1,
     appendsInFlight: [],
+    longAppend: null,
     sentCommitIndex: 0,
     lastActiveRound: round,
     transfer: null,
@@ -222,6 +225,7 @@ export function startProbe(progress: Progress, nextIndex: number): void {
   progress.mode = 'probe';
   progress.nextIndex = nextIndex;
   progress.appendsInFlight.length = 0;
+  progress.longAppend = null;
   progress.transfer = null;
 }
 

@@ -8,7 +8,10 @@ import { mayAnswer, sendAnswer } from '#protocols/shared/kit/answers.ts';
 import { awaitsCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
 import { sendMissingHistory } from '#protocols/shared/slots/serving.ts';
 import { resendUnlessInFlight } from '#protocols/shared/slots/resending.ts';
-import { resendWaitingRequests } from '#protocols/shared/kit/requests/signed-requests.ts';
+import {
+  resendWaitingRequests,
+  takeTurnToRelay,
+} from '#protocols/shared/kit/requests/signed-requests.ts';
 import { weakQuorumOf } from '#protocols/shared/slots/setting.ts';
 import { otherVoters } from '#protocols/shared/slots/state.ts';
 import { catchUp, peerIfLagging, transferProgressKey } from '#protocols/shared/slots/transfer.ts';
@@ -170,7 +173,12 @@ function relayRound(
   const { proposal: statement, prevotes, precommits } = roundState;
   const batch = statement && batches.get(statement.body.digest);
   const lacksProposal = peerStatus.round < round || !peerStatus.hasProposal;
-  if (batch && lacksProposal && mayAnswer(tm, to, `proposal ${n} ${round}`)) {
+  if (
+    batch &&
+    lacksProposal &&
+    mayAnswer(tm, to, `proposal ${n} ${round}`) &&
+    takeTurnToRelay(tm.state, to, batch)
+  ) {
     send(tm, [to], { type: 'PROPOSAL', statement, batch });
   }
   sendRelay([...prevotes.values(), ...precommits.values()]);

@@ -1,7 +1,7 @@
 /** The rounds of one height: propose, prevote, precommit, decide. Lines are those of the paper's Algorithm 1. */
 import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import { summarizeBatch } from '#protocols/shared/contract/display/summary.ts';
-import { firstBatch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import { firstBatch, sendingAllowance } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { checkpointIfDue } from '#protocols/shared/slots/checkpoints.ts';
 import { executeSlot } from '#protocols/shared/slots/execution.ts';
@@ -245,7 +245,9 @@ function startTimer(tm: Tendermint, step: Step): void {
     if (!hasHeightBegun(tm)) return;
   }
   timerRounds[step] = currentHeight.round;
-  const ticks = tm.rules.timeoutOf(step, currentHeight.round, tm.context.timing, setting);
+  const allowance = step === 'propose' ? sendingAllowance(waitingRequests(tm), tm.context) : 0;
+  const ticks =
+    tm.rules.timeoutOf(step, currentHeight.round, tm.context.timing, setting) + allowance;
   tm.effects.push({ type: 'setTimer', timer: step, ticksMin: ticks, ticksMax: ticks });
 }
 

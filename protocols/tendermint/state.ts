@@ -110,6 +110,8 @@ export interface TendermintState extends SlotState<Decision> {
   progressAtTimer: string | null;
   /** How often in a row the status timer expired without progress. */
   idleTimeouts: number;
+  /** Decides when it is this replica's turn to resend a large message (`takeTurn`, K27). */
+  readonly resendCounts: Map<string, number>;
 }
 
 export type TendermintEffect = Effect<TendermintMessage, TendermintNote>;
@@ -138,6 +140,7 @@ export function initialState(self: ReplicaId, setting: SlotSetting): TendermintS
     catchUpHeight: 0,
     progressAtTimer: null,
     idleTimeouts: 0,
+    resendCounts: new Map(),
     ...initialSlotState<Decision>(self, setting),
   };
 }

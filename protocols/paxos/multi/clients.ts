@@ -1,6 +1,7 @@
 /** Pending requests under a leader: the leader proposes them, a follower forwards them, or they take the fast path. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
+import { broadcastBytesMax, unsignedWireBytes } from '#protocols/shared/kit/requests/bandwidth.ts';
 import { listBytesMax } from '#protocols/shared/kit/requests/batches.ts';
 import {
   takeNextValue,
@@ -57,7 +58,13 @@ export function proposePendingRequests(paxos: Paxos): void {
   if (rules.isInWindow(state.decidedUpTo, slot)) proposeNextFast(paxos, slot);
 }
 
-/** §3: the leader runs only a few slots ahead (MP5). Later requests wait, and then share a slot. */
+const wireBytesOf = ({ requests }: Value): number =>
+  requests.reduce((sum, request) => sum + unsignedWireBytes(request), 0);
+
+/**
+ * §3: the leader runs only a few slots ahead (MP5). Later requests wait, and then share a slot. Heartbeats wait behind
+ * the open proposals, so it adds none once these fill a quarter of a broadcast: the next value may fill a whole one (K25).
+ */
 function proposeAsLeader(paxos: Paxos, leader: MultiProposer): void {
   const { state } = paxos;
   const lastSlot = Math.min(
@@ -65,8 +72,13 @@ function proposeAsLeader(paxos: Paxos, leader: MultiProposer): void {
     state.decidedUpTo + limits.appendsInFlightMax,
   );
   const values: Value[] = [];
-  while (leader.lastSlot + values.length < lastSlot && hasWaitingRequests(state))
-    values.push(takeNextValue(state));
+  let bytesLeft = broadcastBytesMax / 4 / state.voters.length;
+  for (const { vote } of leader.proposals.values()) bytesLeft -= wireBytesOf(vote.value);
+  while (leader.lastSlot + values.length < lastSlot && bytesLeft > 0 && hasWaitingRequests(state)) {
+    const value = takeNextValue(state);
+    values.push(value);
+    bytesLeft -= wireBytesOf(value);
+  }
   propose(paxos, leader, leader.lastSlot + 1, values);
 }
 

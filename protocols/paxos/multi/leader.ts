@@ -98,11 +98,16 @@ export function onHeartbeatTimeout(paxos: Paxos, leader: MultiProposer): void {
 /** Retries each slot that has stayed undecided since the last call. */
 function resendOverdueSlots(paxos: Paxos, leader: MultiProposer): void {
   const { state } = paxos;
+  // A repair may be in flight until a majority has answered a later heartbeat (K27).
+  const mayRepair = leaderHooks.confirmedRound(paxos, leader) > leader.repairedInRound;
   for (let slot = state.decidedUpTo + 1; slot <= leader.overdueUpTo; slot++) {
     if (state.decisions.has(slot)) continue;
     const proposal = leader.proposals.get(slot);
     if (proposal) resendIfLost(paxos, leader, proposal);
-    else if (isFastSlot(state, slot)) recoverOverdueSlot(paxos, leader, slot);
+    else if (mayRepair && isFastSlot(state, slot)) {
+      leader.repairedInRound = leader.round;
+      recoverOverdueSlot(paxos, leader, slot);
+    }
     // The repair may have begun a new ballot (FP8).
     if (state.multiProposer !== leader) return;
   }

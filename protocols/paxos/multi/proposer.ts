@@ -47,6 +47,7 @@ export function newProposer(
     lastSlot: 0,
     recoveredUpTo: 0,
     overdueUpTo: 0,
+    repairedInRound: -1,
     heartbeatCount: 0,
     leaseRound: 0,
     ackedRounds: new Map(),

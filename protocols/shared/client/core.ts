@@ -3,6 +3,11 @@
  * comes, and decides which answers count. A command without an answer is *unknown*, never failed: it may have executed,
  * or may still execute.
  */
+import {
+  broadcastBytesMax,
+  sendingTicks,
+  signedWireBytes,
+} from '#protocols/shared/kit/requests/bandwidth.ts';
 import { cutIntoBatches, requestBytes } from '#protocols/shared/kit/requests/batches.ts';
 import type {
   ClientEffect,
@@ -32,7 +37,7 @@ export interface ClientOptions {
    * Matching answers needed if some are tentative, or for a read outside the log: two such sets share an honest one.
    */
   readonly quorum: number;
-  /** An unanswered request is sent again after 1 to 1.5 times this. */
+  /** A short request without an answer is sent again after this long. A long one waits longer (K27). */
   readonly retryTicks: Ticks;
   /** The artificial delay of a message between replicas: an answer takes up to four of them. */
   readonly flightTicks: Ticks;
@@ -59,6 +64,9 @@ export const periodsPerRetry = 8;
 /** How often a client without a grant retries while the common quota is full. Its grant is usually on its way. */
 export const grantRetriesMax = 10;
 
+/** Caps the exponential backoff, so that a healed cluster soon gets the request. */
+const backoffDoublingsMax = 3;
+
 type RetryTiming = Pick<ClientOptions, 'retryTicks' | 'flightTicks'>;
 
 /**
@@ -73,8 +81,6 @@ function suspicionPeriods({ retryTicks, flightTicks }: RetryTiming): number {
 export function suspicionTicks(timing: RetryTiming): Ticks {
   return Math.ceil((suspicionPeriods(timing) * timing.retryTicks) / periodsPerRetry);
 }
-
-const bytesOf = ({ request }: PendingRequest): number => requestBytes(request);
 
 /**
  * Whether the client ignores this `result` and retries, because it expects a quota of its own (T10). Only its own retries
@@ -205,23 +211,28 @@ export class Client {
     this.#isTimerSet = false;
     const open = this.#allPending();
     this.#silentPeriods = open.length > 0 ? this.#silentPeriods + 1 : 0;
-    for (const pending of open) pending.periodsSinceSent++;
+    const window = new Set(this.#retryWindow());
+    for (const pending of open) {
+      // A command behind the window waits for the older ones, so half of its retry time begins only inside the window.
+      if (window.has(pending) || pending.periodsSinceSent < periodsPerRetry / 2)
+        pending.periodsSinceSent++;
+    }
     return this.#withTimer([...this.#retryDue(), ...this.#hedgeIfSilent()]);
   }
 
-  /** Sends everything again, as if it had waited long enough. For a frozen room, in which no timer runs. */
+  /** Retries at once, as if every request had waited long enough. For a frozen room, in which no timer runs. */
   retry(): readonly ClientEffect[] {
-    for (const pending of this.#allPending()) pending.periodsSinceSent = periodsPerRetry;
+    for (const pending of this.#allPending()) pending.periodsSinceSent = Infinity;
     return this.#withTimer(this.#retryDue());
   }
 
   /** The host knows that `replica` has crashed or is paused, so its requests go elsewhere at once. Our addition. */
   onUnavailable(replica: ReplicaId): readonly ClientEffect[] {
     this.#directory.markDown(replica);
-    const toResend = this.#allPending().filter(({ request, sentTo }) => {
-      return sentTo === replica && !isQuorumRead(request);
-    });
-    return this.#withTimer(this.#retry(toResend));
+    const isLost = ({ request, sentTo }: PendingRequest): boolean =>
+      sentTo === replica && !isQuorumRead(request);
+    for (const pending of this.#allPending().filter(isLost)) pending.periodsSinceSent = Infinity;
+    return this.#withTimer(this.#retry(this.#retryWindow().filter(isLost)));
   }
 
   /** `replica` is back, and gets new commands again if it comes first in the order of preference. Our addition. */
@@ -233,12 +244,39 @@ export class Client {
     return [...this.#pendingCommands.values(), ...this.#pendingQueries.values()];
   }
 
+  /** The bytes that it takes to bring a request to all replicas. */
+  #costOf({ request }: PendingRequest): number {
+    return this.#options.replicas.length * signedWireBytes(request);
+  }
+
+  /** The requests that may be retried: the oldest commands that fit one broadcast, at least one, and the queries (K27). */
+  #retryWindow(): PendingRequest[] {
+    const commands: PendingRequest[] = [];
+    let bytes = 0;
+    for (const pending of this.#pendingCommands.values()) {
+      bytes += this.#costOf(pending);
+      if (commands.length > 0 && bytes > broadcastBytesMax) break;
+      commands.push(pending);
+    }
+    return [...commands, ...this.#pendingQueries.values()];
+  }
+
+  /**
+   * The extra wait before a retry, since the request may still be on its way: twice the time to send it to all, doubled
+   * with each retry (K27). For a short request this is less than a period, so failover stays fast.
+   */
+  #backoffPeriods(pending: PendingRequest): number {
+    const doublings = Math.min(1 + pending.retryCount, backoffDoublingsMax);
+    const ticks = sendingTicks(this.#costOf(pending)) * 2 ** doublings;
+    return Math.floor((ticks * periodsPerRetry) / this.#options.retryTicks);
+  }
+
   /** Sends again whatever was refused, or has waited long enough. */
   #retryDue(): ClientEffect[] {
     const due: PendingRequest[] = [];
-    for (const pending of this.#allPending()) {
+    for (const pending of this.#retryWindow()) {
       pending.wasRedirected = false;
-      if (pending.periodsSinceSent < periodsPerRetry) continue;
+      if (pending.periodsSinceSent < periodsPerRetry + this.#backoffPeriods(pending)) continue;
       if (isQuorumRead(pending.request)) {
         this.#readThroughLog(pending.request);
         continue;
@@ -254,23 +292,18 @@ export class Client {
   #hedgeIfSilent(): ClientEffect[] {
     if (this.#silentPeriods < suspicionPeriods(this.#options)) return [];
     this.#silentPeriods = 0;
-    const stuck = this.#allPending().filter((pending) => this.#mayBeStuck(pending));
-    const [oldest = []] = cutIntoBatches(stuck, bytesOf, limits.hedgedRequestsMax);
+    const stuck = this.#retryWindow().filter((pending) => this.#mayBeStuck(pending));
+    const oldest = stuck.slice(0, limits.hedgedRequestsMax);
     for (const { sentTo } of oldest) this.#directory.suspect(sentTo);
     return this.#retry(oldest);
   }
 
   /** Whether the replica that has the request may be unable to serve it. */
-  #mayBeStuck({
-    request,
-    sentTo,
-    periodsSinceSent,
-    isBroadcast,
-    retriesLeft,
-  }: PendingRequest): boolean {
+  #mayBeStuck(pending: PendingRequest): boolean {
+    const { request, sentTo, periodsSinceSent, isBroadcast, retriesLeft } = pending;
     const { ownReplica, backupsWatchRequests } = this.#options;
-    if (periodsSinceSent === 0 || isBroadcast || retriesLeft !== null || isQuorumRead(request))
-      return false;
+    if (periodsSinceSent <= this.#backoffPeriods(pending)) return false;
+    if (isBroadcast || retriesLeft !== null || isQuorumRead(request)) return false;
     // The tab's own replica is up and forwards the request to the next leader. So suspect it only if it is the leader.
     return sentTo !== ownReplica || this.#directory.leader === ownReplica || backupsWatchRequests;
   }
@@ -356,6 +389,7 @@ export class Client {
   /** Sends the queued commands that fit into the window. The service keeps only a limited number of results per client. */
   #fillSendWindow(): ClientEffect[] {
     this.#advanceAckedBelow();
+    if (this.#mayBeCensored()) return [];
     const windowEnd = this.#ackedBelow + limits.resultsPerClientMax;
     const fresh: PendingRequest<ClientRequest>[] = [];
     const { target } = this;
@@ -372,6 +406,17 @@ export class Client {
     return this.#send(target, fresh);
   }
 
+  /**
+   * Whether the oldest command has been retried twice, while a later one has its answer. New commands then wait, because
+   * PBFT's backups are patient with a busy primary for as long as it serves this member (P27).
+   */
+  #mayBeCensored(): boolean {
+    const oldest = this.#pendingCommands.get(this.#ackedBelow);
+    if (!this.#options.backupsWatchRequests || !oldest || oldest.retriesLeft !== null) return false;
+    const sentCount = this.#nextSeq - this.#unsentCommands.length - this.#ackedBelow;
+    return oldest.retryCount >= 2 && this.#pendingCommands.size < sentCount;
+  }
+
   #advanceAckedBelow(): void {
     const sentBelow = this.#nextSeq - this.#unsentCommands.length;
     while (this.#ackedBelow < sentBelow && !this.#pendingCommands.has(this.#ackedBelow))
@@ -380,6 +425,7 @@ export class Client {
 
   /** Resends each request to another replica; in a BFT protocol, to all replicas. */
   #retry(due: readonly PendingRequest[]): ClientEffect[] {
+    for (const pending of due) pending.retryCount++;
     if (this.#options.repliesNeeded > 1) {
       const effects = this.#options.replicas.flatMap((replica) => this.#send(replica, due));
       for (const pending of due) pending.isBroadcast = true;

@@ -15,6 +15,8 @@ export interface PendingRequest<R extends ClientMessage = ClientMessage> {
   readonly triedReplicas: Set<ReplicaId>;
   /** The number of timer periods since the request was last sent. */
   periodsSinceSent: number;
+  /** How often the request was sent again. */
+  retryCount: number;
   /** Whether a leader hint redirected the request since the last timeout. Stops two stale hints from causing a loop. */
   wasRedirected: boolean;
   /** Whether the request was sent to all replicas. */
@@ -33,6 +35,7 @@ export function newPendingRequest<R extends ClientMessage>(
     sentTo,
     triedReplicas: new Set(),
     periodsSinceSent: 0,
+    retryCount: 0,
     wasRedirected: false,
     isBroadcast: false,
     answers: new ReplyCollector(),

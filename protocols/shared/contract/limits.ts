@@ -62,11 +62,6 @@ export const limits = {
   removedRequestsMax: 64,
   /** Entries that a leader accepts beyond the committed ones (R21); above this clients are told to wait. */
   uncommittedEntriesMax: 16_384,
-  /**
-   * Requests that a replica has forwarded or ordered, and that are not yet executed, by `requestBytes`: four full
-   * messages. A later request waits behind all of them, so the rest stay in a pool in which members take turns.
-   */
-  requestBytesInFlightMax: 4_194_304,
   /** Requests that a client also sends to other replicas when no reply comes: a slow cluster must not get a flood. */
   hedgedRequestsMax: 128,
   /** Entries executed between two snapshots: keeps the log from filling the disk and makes restarts short. */

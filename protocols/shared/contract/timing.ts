@@ -7,7 +7,7 @@ export type ProfileName = 'lecture' | 'wifi' | 'fast';
 export interface Timing {
   /** A leader sends at least this often. Must be well below `electionTicksMin` (RS41). */
   readonly heartbeatTicks: Ticks;
-  /** The election timeout is drawn at random from [min, max], where max is twice min (R7). */
+  /** The election timeout is drawn at random from [min, max]. Where replicas compete in elections, max is twice min (R7). */
   readonly electionTicksMin: Ticks;
   readonly electionTicksMax: Ticks;
   /** A client retries after this long without an answer. */
@@ -116,19 +116,24 @@ const extraTicksPerSeat = 125;
 /**
  * The timing of a cluster that begins with `seats` replicas. Where replicas sign, each seat adds signatures to every
  * certificate and messages to every round, so the timeouts grow with the seats. The *Fast* pace is never scaled.
+ *
+ * Where backups watch requests, a failover takes the client's wait and then theirs. Both follow the longest timeout,
+ * while only the shortest protects a busy primary. So there the range narrows as the cluster grows.
  */
 export function clusterTiming(
   pace: PaceChoice,
-  { signed }: { readonly signed: boolean },
+  {
+    signed,
+    backupsWatchRequests,
+  }: { readonly signed: boolean; readonly backupsWatchRequests?: true },
   seats: number,
 ): Timing {
   const timing = timingOf(pace);
   if (!signed || pace === 'fast' || seats <= smallClusterMax) return timing;
   const extra = (seats - smallClusterMax) * extraTicksPerSeat;
-  return {
-    ...timing,
-    electionTicksMin: timing.electionTicksMin + extra,
-    electionTicksMax: timing.electionTicksMax + 2 * extra,
-    clientRetryTicks: timing.clientRetryTicks + 2 * extra,
-  };
+  const electionTicksMin = timing.electionTicksMin + extra;
+  const electionTicksMax = backupsWatchRequests
+    ? Math.max(electionTicksMin, timing.electionTicksMax + Math.ceil(extra / 3))
+    : 2 * electionTicksMin;
+  return { ...timing, electionTicksMin, electionTicksMax, clientRetryTicks: electionTicksMax };
 }

@@ -6,6 +6,7 @@ import type { ClientRequest, Refusal } from '#protocols/shared/contract/service/
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
+import { broadcastBytesMax, unsignedWireBytes } from '#protocols/shared/kit/requests/bandwidth.ts';
 import {
   cutIntoBatches,
   replyBytes,
@@ -52,7 +53,7 @@ function addToPool(core: LogCore, contact: ReplicaId, request: ClientRequest): b
   }
   if (!openRequests.queued.hasRoomFor(request, service)) return false;
   const { client, seq } = request;
-  const bytes = requestBytes(request);
+  const bytes = unsignedWireBytes(request);
   openRequests.queued.add({ client, seq, request, bytes, contacts: [contact] }, service);
   return true;
 }
@@ -123,10 +124,14 @@ export function forwardOrOrder(core: LogCore): void {
   if (entries.length > 0) leaderHooks.appendAndReplicate(core, leader, entries);
 }
 
-/** Moves requests from `queued` to `inFlight`, up to the limits (R21). A duplicate is answered at once (§8). */
+/**
+ * Moves requests from `queued` to `inFlight`, up to the limits (R21). A duplicate is answered at once (§8). Heartbeats
+ * and later requests wait behind all that is in flight, so it must fit one broadcast, or be a single request (K25).
+ */
 function dequeueFairly(core: LogCore, countMax: number): ClientRequest[] {
   const { openRequests } = core.state;
-  const { service } = core.context;
+  const { service, voters } = core.context;
+  const bytesMax = broadcastBytesMax / voters.length;
   const next: ClientRequest[] = [];
   const replies: RepliesByContact = new Map();
   for (const pending of openRequests.queued.roundRobin()) {
@@ -136,7 +141,7 @@ function dequeueFairly(core: LogCore, countMax: number): ClientRequest[] {
       continue;
     }
     const bytes = openRequests.bytesInFlight + pending.bytes;
-    if (next.length >= countMax || bytes > limits.requestBytesInFlightMax) break;
+    if (next.length >= countMax || (openRequests.inFlight.size > 0 && bytes > bytesMax)) break;
     openRequests.queued.delete(pending);
     openRequests.inFlight.add(pending, service);
     openRequests.bytesInFlight = bytes;

@@ -27,7 +27,7 @@ export interface Snapshot {
 /** A request that waits for its answer at this replica. */
 export interface OpenRequest extends Pick<ClientRequest, 'client' | 'seq'> {
   readonly request: ClientRequest;
-  /** An upper bound for the request's size, from `requestBytes`. */
+  /** The request's size, from `unsignedWireBytes`. */
   readonly bytes: number;
   /** The replicas to which its client has sent it: this one, and at a leader those that forwarded it. Never empty. */
   contacts: readonly ReplicaId[];
@@ -45,7 +45,7 @@ export interface OpenRequests {
   queued: RequestPool<OpenRequest>;
   /** Forwarded to the leader in `LogState.forwardedTo`, or appended to the log if this replica is that leader. */
   inFlight: RequestPool<OpenRequest>;
-  /** The size of the requests in `inFlight`; at most `limits.requestBytesInFlightMax`. */
+  /** The size of the requests in `inFlight`. */
   bytesInFlight: number;
 }
 

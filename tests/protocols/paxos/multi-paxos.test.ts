@@ -141,8 +141,10 @@ test('[MPS7] [MP5] a full window waits, and a new leader proposes all of it in o
 
 test('[MP2] a promise in pieces counts only when it is whole', () => {
   const cluster = led();
-  for (let i = 0; i < 12; i++) cluster.write(0, 'x'.repeat(limits.valueCharactersMax));
-  cluster.delay([0, 1]);
+  for (let i = 0; i < 12; i++) {
+    cluster.write(0, 'x'.repeat(limits.valueCharactersMax));
+    cluster.deliverAll([0, 1]);
+  }
   cluster.crash(0);
   cluster.stand(2);
   cluster.promise(2, 1);
@@ -153,8 +155,10 @@ test('[MP2] a promise in pieces counts only when it is whole', () => {
 
 test('[MP3] a candidate fetches what a promiser has compacted, in pieces, before it proposes', () => {
   const cluster = led(3, 4);
-  for (let i = 0; i < 12; i++) cluster.write(0, 'x'.repeat(limits.valueCharactersMax));
-  cluster.deliverAll([0, 1]);
+  for (let i = 0; i < 12; i++) {
+    cluster.write(0, 'x'.repeat(limits.valueCharactersMax));
+    cluster.deliverAll([0, 1]);
+  }
   cluster.sendHeartbeats(0, 1, [0, 1]);
   cluster.crash(0);
   cluster.write(2, 'y');

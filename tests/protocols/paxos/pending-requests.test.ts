@@ -180,13 +180,13 @@ describe('[SP11] turns and quotas', () => {
 
   test('a word waits for one value of another member’s flood, not for all', () => {
     const bench = new PaxosTestBench(paxos);
-    bench.write({ requests: longRequests(40, 5) });
+    bench.write({ requests: longRequests(20, 5) });
     bench.write(ownValue);
     expect(winAll(bench).map(clientsIn)).toEqual([
-      Array(10).fill(5),
-      [...Array(10).fill(5), 1],
-      Array(10).fill(5),
-      Array(10).fill(5),
+      Array(5).fill(5),
+      [...Array(5).fill(5), 1],
+      Array(5).fill(5),
+      Array(5).fill(5),
     ]);
   });
 
@@ -203,13 +203,13 @@ describe('[SP11] turns and quotas', () => {
 
   test('floods of two members take turns, and keep their order', () => {
     const bench = new PaxosTestBench(paxos);
-    bench.write({ requests: [...longRequests(20, 5), ...longRequests(20, 6)] });
+    bench.write({ requests: [...longRequests(10, 5), ...longRequests(10, 6)] });
     const firsts = winAll(bench).map(({ requests: [first] }) => [first?.client, first?.seq]);
     expect(firsts).toEqual([
       [c(5), 1],
       [c(6), 1],
-      [c(5), 11],
-      [c(6), 11],
+      [c(5), 6],
+      [c(6), 6],
     ]);
   });
 
@@ -228,14 +228,13 @@ describe('[SP11] turns and quotas', () => {
       bench.receive(2, forwarded({ requests: longRequests(10, 2, first) }));
     for (const value of [X, valueOf(0, 2)])
       expect(bench.receive(0, forwarded(value)).sent).toEqual([]);
-    const values = bench
-      .receive(0, accepted(1, 1, { count: 3 }))
-      .of('Accept')
+    const values = [limits.appendsInFlightMax, limits.appendsInFlightMax + 1]
+      .flatMap((count) => bench.receive(0, accepted(1, 1, { count })).of('Accept'))
       .flatMap((one) => one.values);
     expect(values.map(({ taker: contact, requests }) => [contact, requests.length])).toEqual([
-      [2, 10],
+      [2, 5],
       [0, 2],
-      [2, 10],
+      [2, 5],
     ]);
   });
 
@@ -335,7 +334,7 @@ describe('[MP16] a contact', () => {
   test('forwards a flood a few messages ahead, so that a word is among the next', () => {
     const bench = followerBench();
     const flood = bench.write({ requests: longRequests(200, 5) });
-    expect([flood.sent.length, flood.timers]).toEqual([5, { forward: [150, 150] }]);
+    expect([flood.sent.length, flood.timers]).toEqual([9, { forward: [150, 150] }]);
     expect(bench.write().effects).toEqual([]);
     const [first] = flood.of('ForwardRequests');
     const [next, ...more] = bench
@@ -345,9 +344,9 @@ describe('[MP16] a contact', () => {
     expect(
       bench.receive(2, decided(vote(2, 2, { taker: 0, requests: longRequests(10, 0) }))).sent,
     ).toEqual([]);
-    expect(bench.timeout(timers.forward).sent).toHaveLength(5);
+    expect(bench.timeout(timers.forward).sent).toHaveLength(9);
     bench.receive(2, prepare(5));
-    expect(bench.receive(2, accept(5, 3, [])).of('ForwardRequests')).toHaveLength(5);
+    expect(bench.receive(2, accept(5, 3, [])).of('ForwardRequests')).toHaveLength(9);
   });
 
   test('needs no timer for a few requests', () => {

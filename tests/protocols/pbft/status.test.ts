@@ -28,7 +28,7 @@ const toAll = 'STATUS to 0 2 3';
 /** What it sends after a whole period without progress. */
 function whenStill(bench: PbftTestBench): string[] {
   const first = sendLines(bench.timeout('status'));
-  return first.length > 0 ? first : sendLines(bench.timeout('status'));
+  return first.some((line) => line.startsWith('STATUS')) ? first : sendLines(bench.timeout('status'));
 }
 
 /** It has executed slot 1, and knows that all others have too. */
@@ -67,15 +67,21 @@ describe('the status timer', () => {
       (bench) => bench.decide(1, batch(1)),
       (bench) => bench.prePrepare(0, 2, batch(2)),
     ],
-  ])('sends nothing after %s: that is progress', (_what, before, progress) => {
-    const bench = new PbftTestBench();
-    bench.request(9);
-    before(bench);
-    bench.timeout('status');
-    progress(bench);
-    const effects = bench.timeout('status');
-    expect([sendLines(effects), timerLines('status', effects)]).toEqual([[], ['150']]);
-  });
+  ])(
+    'asks nobody after %s, and only repeats the request that is left out',
+    (_what, before, progress) => {
+      const bench = new PbftTestBench();
+      bench.request(9);
+      before(bench);
+      bench.timeout('status');
+      progress(bench);
+      const effects = bench.timeout('status');
+      expect([sendLines(effects), timerLines('status', effects)]).toEqual([
+        ['REQUEST to 0'],
+        ['150'],
+      ]);
+    },
+  );
 
   test('is short again when another replica gets further, and only then', () => {
     const bench = new PbftTestBench();

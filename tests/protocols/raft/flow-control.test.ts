@@ -89,7 +89,6 @@ describe('leader', () => {
   test('an append is bounded in bytes, however large its values', () => {
     const bench = new RaftTestBench();
     bench.lead();
-    bench.receive(ben, appendAck(1, 1));
     const value = '\u0001'.repeat(limits.valueCharactersMax);
     const requests = Array.from({ length: 64 }, (_, i) => ({
       client: 'c' as never,
@@ -97,8 +96,12 @@ describe('leader', () => {
       ackedBelow: 1,
       command: { op: 'put', key: 'k', value } as const,
     }));
-    const messages = messagesSentTo(bench.step({ type: 'request', requests }), ben);
-    expect(messages.length).toBeGreaterThan(1);
+    bench.loopback(bench.step({ type: 'request', requests }));
+    for (let index = 1; index <= 64; index++)
+      bench.loopback(bench.receive(r(2), appendAck(1, index)));
+    bench.receive(r(2), appendAck(1, 65));
+    const messages = messagesSentTo(bench.receive(ben, appendAck(1, 1)), ben);
+    expect(messages).toMatchObject([{ entries: { length: 10 } }]);
     for (const message of nonEmpty(messages)) {
       expect(JSON.stringify(message).length).toBeLessThan(limits.messageBytesMax);
     }

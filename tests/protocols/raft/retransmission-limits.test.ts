@@ -36,7 +36,7 @@ function withTexts(snapshotEvery: number): RaftTestBench {
   bench.loopback(bench.step({ type: 'request', requests }));
   // Ben is silent for so long that the leader keeps no entries for it.
   for (let i = 0; i < 20; i++) bench.timeout('heartbeat');
-  bench.receive(eva, appendAck(1, 31));
+  for (let index = 1; index <= 31; index++) bench.loopback(bench.receive(eva, appendAck(1, index)));
   return bench;
 }
 

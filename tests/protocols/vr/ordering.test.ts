@@ -41,14 +41,14 @@ describe('a primary', () => {
   });
 
   test('cuts a long list of operations into several Prepares', () => {
-    const long = put('x', 'x'.repeat(limits.valueCharactersMax));
+    const most = limits.entriesPerAppendMax;
     const { sent } = primaryBench().request(
-      ...Array.from({ length: 12 }, (_, i) => request(i + 1, long)),
+      ...Array.from({ length: most + 2 }, (_, i) => request(i + 1)),
     );
     expect(sent).toMatchObject([
-      { op: 10, entries: { length: 10 } },
-      { op: 12, entries: { length: 2 } },
-      prepareOk(1, 12),
+      { op: most, entries: { length: most } },
+      { op: most + 2, entries: { length: 2 } },
+      prepareOk(1, most + 2),
     ]);
   });
 

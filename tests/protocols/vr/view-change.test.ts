@@ -391,6 +391,9 @@ describe('giving the log', () => {
       const bench = primaryBench();
       const long = put('x', 'x'.repeat(limits.valueCharactersMax));
       bench.request(...Array.from({ length: 10 }, (_, i) => request(i + 1, long)));
+      // The primary orders the second half once the first has committed.
+      bench.loopback();
+      bench.receive(0, prepareOk(1, 5));
       const answers = () =>
         [0, 1, 0, 1, 0].flatMap((after) => bench.receive(2, getState(1, after, anySize)).sent)
           .length;

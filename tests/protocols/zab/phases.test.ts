@@ -147,10 +147,12 @@ describe('synchronisation and broadcast at the leader', () => {
   });
 
   test('it cuts a long list of transactions into several proposals', () => {
-    expect(leaderBench().request(...longRequests(12)).sent).toMatchObject([
-      { after: 2, entries: { length: 10 } },
-      { after: 12, entries: { length: 2 } },
-      ack(2, 14),
+    const most = limits.entriesPerAppendMax;
+    const requests = Array.from({ length: most + 2 }, (_, i) => request(i + 1_000));
+    expect(leaderBench().request(...requests).sent).toMatchObject([
+      { after: 2, entries: { length: most } },
+      { after: most + 2, entries: { length: 2 } },
+      ack(2, most + 4),
     ]);
   });
 
@@ -199,6 +201,9 @@ describe('synchronisation and broadcast at the leader', () => {
   test('[K11] repeated questions of either kind draw two full answers in a period', () => {
     const bench = leaderBench();
     bench.request(...longRequests(10));
+    // The leader orders the second half once the first has committed.
+    bench.loopback();
+    bench.receive(0, ack(2, 7));
     const questions = [
       ...[0, 1, 0].map((index) => getHistory(2, index, anySize)),
       ackEpoch(2),

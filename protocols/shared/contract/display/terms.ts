@@ -281,5 +281,7 @@ export const viewTerms = {
   leaderChangesLabel: 'Views',
   leaderChangeLabel: 'view',
   timeoutsText: ({ electionTicksMin, electionTicksMax }) =>
-    `A backup’s patience: ${seconds(electionTicksMin)} to ${seconds(electionTicksMax)}.`,
+    seconds(electionTicksMin) === seconds(electionTicksMax)
+      ? `A backup’s patience: ${seconds(electionTicksMin)}.`
+      : `A backup’s patience: ${seconds(electionTicksMin)} to ${seconds(electionTicksMax)}.`,
 } as const satisfies Partial<Terms>;

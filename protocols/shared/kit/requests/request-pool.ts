@@ -143,6 +143,12 @@ export class RequestPool<R extends RequestId = SignedRequest> {
     }
   }
 
+  /** Moves the quota of a pending request to the end of the round-robin order. */
+  endTurnOf({ client }: RequestId): void {
+    const queue = this.#requestsByClient.get(client)?.queue;
+    if (queue?.size && this.#queues.delete(queue.quota)) this.#queues.set(queue.quota, queue);
+  }
+
   holdsAnyOf(quota: QuotaId): boolean {
     return this.#queues.has(quota);
   }

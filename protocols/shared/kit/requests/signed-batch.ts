@@ -1,6 +1,7 @@
 /** Batches of signed client requests that are ordered together. */
 import * as v from 'valibot';
-import { listBytesMax, requestBytes, sumOverTexts } from './batches.ts';
+import { broadcastBytesMax, sendingTicks, signedWireBytes } from './bandwidth.ts';
+import { listBytesMax, requestBytes } from './batches.ts';
 import {
   type Command,
   commandFieldValue,
@@ -14,8 +15,9 @@ import {
   type SignedRequest,
 } from '#protocols/shared/contract/service/client.ts';
 import { memberIdLength } from '#protocols/shared/contract/ids.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { encodedBytesOf } from '#protocols/shared/contract/service/quota-bytes.ts';
 
 /** Requests that are ordered as one unit. */
 export type Batch = readonly SignedRequest[];
@@ -37,17 +39,11 @@ export const batchSchema: v.GenericSchema<unknown, Batch> = v.pipe(
   v.check((batch) => bytesOfBatch(batch) <= batchBytesMax, 'more than one message can carry'),
 );
 
-/** The most bytes of one broadcast. A cheap phone sends them in about a second, within the *Wi-Fi* timeouts. */
-const broadcastBytesMax = 250_000;
-/** The approximate size of a compressed request on the wire, without its keys and values. */
-const usualRequestBytes = 150;
-
 /**
  * The first of `requests` that fit one message; at least one if there are any.
  *
  * @param copies how often a broadcast will send the batch; 0 if only the size of a message counts.
- *   K25: the more copies, the smaller it is. All copies share one uplink, so none arrives much before the last,
- *   and the receivers' timers run meanwhile.
+ *   The more copies, the smaller it is (K25).
  */
 export function firstBatch(requests: Iterable<SignedRequest>, copies = 0): Batch {
   const batch: SignedRequest[] = [];
@@ -55,13 +51,34 @@ export function firstBatch(requests: Iterable<SignedRequest>, copies = 0): Batch
   let broadcastBytes = 0;
   for (const request of requests) {
     bytes += requestBytes(request) + proofBytesMax;
-    broadcastBytes += copies * (usualRequestBytes + sumOverTexts(request, encodedBytesOf));
+    broadcastBytes += copies * signedWireBytes(request);
     const isWithinLimits = bytes <= batchBytesMax && broadcastBytes <= broadcastBytesMax;
     if (batch.length > 0 && !isWithinLimits) break;
     batch.push(request);
     if (batch.length >= limits.requestsPerMessageMax) break;
   }
   return batch;
+}
+
+/** The fraction of one broadcast that `copies` of `batch` fill. A single long request can exceed 1. */
+export function broadcastLoadOf(batch: Batch, copies: number): number {
+  const bytes = batch.reduce((sum, request) => sum + signedWireBytes(request), 0);
+  return (copies * bytes) / broadcastBytesMax;
+}
+
+/**
+ * The extra time that a leader gets to send the next batch of `waiting` to the others (K27): twice what a phone needs,
+ * since it shares the air. It counts whole seconds, so a batch of less than half a broadcast gets none.
+ */
+export function sendingAllowance(
+  waiting: Iterable<SignedRequest>,
+  { voters, timing }: Pick<ReplicaContext, 'voters' | 'timing'>,
+): Ticks {
+  const broadcastTicks = sendingTicks(broadcastBytesMax);
+  // Such short timeouts are chosen for links that are faster than a phone's.
+  if (timing.electionTicksMin < broadcastTicks) return 0;
+  const copies = voters.length - 1;
+  return Math.floor(2 * broadcastLoadOf(firstBatch(waiting, copies), copies)) * broadcastTicks;
 }
 
 /** An upper bound for the bytes of a batch as JSON text. */

@@ -10,7 +10,8 @@ import type { Effect } from '#protocols/shared/contract/replica.ts';
 import { isDuplicateRequest, type Service } from '#protocols/shared/contract/service/service.ts';
 import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import { writerOf } from '#protocols/shared/contract/display/summary.ts';
-import { firstBatch, type Batch } from './signed-batch.ts';
+import { takeTurn, type TurnState } from '../turns.ts';
+import { broadcastLoadOf, firstBatch, type Batch } from './signed-batch.ts';
 
 /** Whether a client's message is a request that carries its signature. The host has checked that signature. */
 export function hasClientSignature(message: ClientMessage): message is SignedRequest {
@@ -38,16 +39,35 @@ export function forwardRequests(
   }
 }
 
+/** Fewer receivers do not get more each, so that resent requests leave most of a downlink to the votes. */
+const sharesMin = 5;
+
 /**
- * Sends the first of the waiting requests again: a replica that missed them does not know that there is work. All
- * replicas may do this at the same time, so each sends only a little (K25).
+ * Sends the first of the waiting requests again, in case the receivers missed them. All replicas may do this at the
+ * same time, so together they send about one broadcast. If a single request is too long for that, they take turns: each
+ * call reaches only some receivers, and n calls reach all (K27).
  */
 export function resendWaitingRequests(
-  replica: ForwardingReplica,
-  others: readonly ReplicaId[],
+  replica: ForwardingReplica & { readonly state: TurnState },
+  receivers: readonly ReplicaId[],
   waiting: Iterable<SignedRequest>,
 ): void {
-  forwardRequests(replica, others, firstBatch(waiting, (others.length + 1) * others.length));
+  const { state } = replica;
+  const { voters } = state.setting;
+  const copies = voters.length * Math.max(receivers.length, sharesMin);
+  const batch = firstBatch(waiting, copies);
+  if (batch.length === 0) return;
+  const turns = Math.ceil(broadcastLoadOf(batch, copies));
+  const to = receivers.filter((id) => takeTurn(state, 'requests', id, turns));
+  if (to.length > 0) forwardRequests(replica, to, batch);
+}
+
+/** Whether this replica relays a proposal that `to` lacks. All its peers are asked, so they take turns with a large one (K27). */
+export function takeTurnToRelay(state: TurnState, to: ReplicaId, batch: Batch): boolean {
+  const peers = state.setting.voters.length - 1;
+  const turns = Math.ceil(broadcastLoadOf(batch, peers * sharesMin));
+  // At least two peers have each turn, since one may lack the proposal too.
+  return takeTurn(state, 'proposal', to, Math.min(turns, Math.floor(peers / 2)));
 }
 
 type AppliedNote = NoteOf<{ repeated: typeof repeated; epochEnded: typeof epochEnded }>;

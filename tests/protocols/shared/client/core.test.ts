@@ -507,3 +507,36 @@ describe('[T10] a command that finds no place in the client table', () => {
     expect(answeredByAll(it, done(1, noPlace, index + 1))).toEqual([1]);
   });
 });
+
+describe('long commands', () => {
+  const long = put('x', 'x'.repeat(16_000));
+
+  test('[K27] only the oldest is repeated, after ever longer waits, up to a limit', () => {
+    const it = client(5, 13, { retryTicks: 3_000 });
+    it.submit([long, long, long]);
+    const periods = Array.from({ length: 100 }, () => requestsOf(it.onTimer()));
+    expect(new Set(periods.flat().map(({ seq }) => seq))).toEqual(new Set([1]));
+    const sentAt = periods.flatMap((requests, i) => (requests.length > 0 ? [i + 1] : []));
+    expect(sentAt.map((at, i) => at - (sentAt[i - 1] ?? 0))).toEqual([12, 16, 25, 25]);
+  });
+
+  test('[K27] the next one is repeated once it has been the oldest for a while', () => {
+    const it = client(1, 13, { retryTicks: 3_000 });
+    it.submit([long, long]);
+    timers(it, 100);
+    it.onReply(r(0), [done(1)]);
+    expect(sends(timers(it, periodsPerRetry - 1))).toEqual([]);
+    expect(requestsOf(it.onTimer())).toMatchObject([{ seq: 2 }]);
+  });
+});
+
+test('[P27] new commands wait for one that the primary passes over, but not in an outage', () => {
+  const it = client(2, 4, { backupsWatchRequests: true });
+  const answer = (seq: number) => [r(0), r(1)].flatMap((id) => it.onReply(id, [done(seq)]));
+  it.submit([put('x', '1')]);
+  timers(it, 2 * periodsPerRetry);
+  expect(requestsOf(it.submit([put('x', '2')]))).toMatchObject([{ seq: 2 }]);
+  answer(2);
+  expect(requestsOf(it.submit([put('x', '3')]))).toEqual([]);
+  expect(requestsOf(answer(1))).toMatchObject([{ seq: 3 }]);
+});

@@ -60,3 +60,16 @@ test.each([
     });
   },
 );
+
+test.each([
+  [7, 1_500, 3_000],
+  [13, 2_250, 3_250],
+  [25, 3_750, 3_750],
+  [31, 4_500, 4_500],
+])('where backups watch requests, %i seats wait from %i to %i ms', (seats, least, most) => {
+  expect(clusterTiming('wifi', { signed: true, backupsWatchRequests: true }, seats)).toMatchObject({
+    electionTicksMin: least,
+    electionTicksMax: most,
+    clientRetryTicks: most,
+  });
+});

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { ClientReply, ClientRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { requestBytes } from '#protocols/shared/kit/requests/batches.ts';
+import { broadcastBytesMax, unsignedWireBytes } from '#protocols/shared/kit/requests/bandwidth.ts';
 import type { RaftEffect } from '#protocols/raft/state.ts';
 import {
   appendAck,
@@ -20,7 +20,7 @@ const eva = r(2);
 const long = (seq: number): ClientRequest => request(seq, put('x', 'x'.repeat(16_000)), c(1));
 const longs = (count: number) => Array.from({ length: count }, (_, i) => long(i + 1));
 /** So many long texts are passed on before the first answer. */
-const window = Math.floor(limits.requestBytesInFlightMax / requestBytes(long(1)));
+const window = Math.floor(broadcastBytesMax / 3 / unsignedWireBytes(long(1)));
 
 function following(): RaftTestBench {
   const bench = new RaftTestBench();

@@ -8,7 +8,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { QuotaId } from '#protocols/shared/contract/service/rights.ts';
 import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
-import { broadcastBytesMax, unsignedWireBytes } from '#protocols/shared/kit/requests/bandwidth.ts';
+import { broadcastBytesMax, sendingTicks, unsignedWireBytes } from '#protocols/shared/kit/requests/bandwidth.ts';
 import { listBytesMax, requestBytes } from '#protocols/shared/kit/requests/batches.ts';
 import { hasRoomInPool } from '#protocols/shared/kit/requests/request-pool.ts';
 import { requestKey } from '#protocols/shared/kit/requests/signed-batch.ts';
@@ -30,6 +30,10 @@ import {
 } from './state.ts';
 
 type Requests = readonly ClientRequest[];
+
+/** The approximate size of a value on the wire. */
+export const wireBytesOf = ({ requests }: Value): number =>
+  requests.reduce((sum, request) => sum + unsignedWireBytes(request), 0);
 
 // ── Requests wait in queues (SP11) ──────────────────────────────────────────────────────────────────────────────────
 
@@ -107,16 +111,25 @@ export function unqueuedRequests(
   return requests.filter((request) => !queuedKeys.has(requestKey(request)));
 }
 
-/** Dequeues a request that has executed through another replica, so that it takes no second slot (SP11). */
-export function removeFromQueue({ state, context }: Paxos, request: ClientRequest): void {
-  const key = queueKey(state.self, context.service.quotaOf(request.client));
-  const requests = state.requestQueues.get(key)?.requests ?? [];
-  const index = requests.findIndex(
-    (other) => other.seq === request.seq && other.client === request.client,
-  );
-  if (index < 0) return;
-  requests.splice(index, 1);
-  if (requests.length === 0) state.requestQueues.delete(key);
+/**
+ * Drops the waiting copies of requests that have just executed, so that retries take no further slots (SP11, K27). Each
+ * contact answers its own clients when it executes the slot.
+ */
+export function dropExecutedCopies(paxos: Paxos, executed: Requests): void {
+  const { requestQueues, pendingValues } = paxos.state;
+  if (requestQueues.size + pendingValues.size === 0) return;
+  const keys = new Set(executed.map(requestKey));
+  const isCopy = (request: ClientRequest): boolean => keys.has(requestKey(request));
+  for (const [key, { contact, requests }] of requestQueues) {
+    const rest = requests.filter((request) => !isCopy(request));
+    if (rest.length > 0) requestQueues.set(key, { contact, requests: rest });
+    else requestQueues.delete(key);
+  }
+  for (const [owner, value] of pendingValues) {
+    const rest = value.requests.filter((request) => !isCopy(request));
+    if (rest.length > 0) pendingValues.set(owner, { ...value, requests: rest });
+    else removePendingValue(paxos, value);
+  }
 }
 
 /** Removes and returns the next value to propose. At least one request must be pending. */
@@ -182,11 +195,15 @@ export function removePendingValue(paxos: Paxos, value: Value): void {
   }
 }
 
-/** Asks all others to propose `value`, which has lost `slot`; at most once per election timeout (SP10). */
+/**
+ * Asks all others to propose `value`, which has lost `slot`; at most once per election timeout (SP10). All replicas may
+ * be asking, so after a long value it waits until one phone could have sent all their copies (K27).
+ */
 export function askPeersToPropose(paxos: Paxos, slot: number, value: Value): void {
   const { state, context } = paxos;
   if (state.activeTimers.has(timers.help)) return;
-  armTimer(paxos, timers.help, context.timing.electionTicksMin);
+  const ticks = Math.ceil(sendingTicks(state.voters.length ** 2 * wireBytesOf(value)));
+  armTimer(paxos, timers.help, Math.max(context.timing.electionTicksMin, ticks));
   send(paxos, otherVoters(state), { type: 'Help', slot, value });
 }
 

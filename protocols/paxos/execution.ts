@@ -16,7 +16,7 @@ import {
   type PaxosState,
 } from './state.ts';
 import { summarizeValue } from './summary.ts';
-import { askPeersToPropose, removePendingValue, removeFromQueue } from './clients.ts';
+import { askPeersToPropose, removePendingValue, dropExecutedCopies } from './clients.ts';
 import { writerOf } from '#protocols/shared/contract/display/summary.ts';
 
 /** §2.3: records the chosen votes, and executes every decided slot that now follows without a gap. */
@@ -94,14 +94,12 @@ export function executeSlot(paxos: Paxos, { slot, value }: Vote, mode: 'answer' 
     const result = { ok: true, value: null } as const;
     effects.push({ type: 'apply', index: ++state.lastApplied, command: null, result });
   }
+  dropExecutedCopies(paxos, value.requests);
   for (const request of value.requests) {
     const { index, result } = executeRequest(paxos, request);
     const isAwaited =
       state.unansweredRequests.size > 0 && state.unansweredRequests.delete(requestKey(request));
-    if (mode === 'silent') {
-      if (!isAwaited) continue;
-      removeFromQueue(paxos, request);
-    }
+    if (mode === 'silent' && !isAwaited) continue;
     const reply = {
       type: 'done',
       seq: request.seq,

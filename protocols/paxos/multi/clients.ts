@@ -1,7 +1,7 @@
 /** Pending requests under a leader: the leader proposes them, a follower forwards them, or they take the fast path. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { broadcastBytesMax, unsignedWireBytes } from '#protocols/shared/kit/requests/bandwidth.ts';
+import { broadcastBytesMax } from '#protocols/shared/kit/requests/bandwidth.ts';
 import { listBytesMax } from '#protocols/shared/kit/requests/batches.ts';
 import {
   takeNextValue,
@@ -9,6 +9,7 @@ import {
   hasWaitingRequests,
   unqueuedRequests,
   batchNextValue,
+  wireBytesOf,
 } from '../clients.ts';
 import { lowestUnvotedSlot, proposeNextFast } from '../fast.ts';
 import { requestsBytes, type Value } from '../messages.ts';
@@ -57,9 +58,6 @@ export function proposePendingRequests(paxos: Paxos): void {
   batchNextValue(state);
   if (rules.isInWindow(state.decidedUpTo, slot)) proposeNextFast(paxos, slot);
 }
-
-const wireBytesOf = ({ requests }: Value): number =>
-  requests.reduce((sum, request) => sum + unsignedWireBytes(request), 0);
 
 /**
  * §3: the leader runs only a few slots ahead (MP5). Later requests wait, and then share a slot. Heartbeats wait behind

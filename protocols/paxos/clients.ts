@@ -8,7 +8,11 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { QuotaId } from '#protocols/shared/contract/service/rights.ts';
 import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
-import { broadcastBytesMax, sendingTicks, unsignedWireBytes } from '#protocols/shared/kit/requests/bandwidth.ts';
+import {
+  broadcastBytesMax,
+  sendingTicks,
+  unsignedWireBytes,
+} from '#protocols/shared/kit/requests/bandwidth.ts';
 import { listBytesMax, requestBytes } from '#protocols/shared/kit/requests/batches.ts';
 import { hasRoomInPool } from '#protocols/shared/kit/requests/request-pool.ts';
 import { requestKey } from '#protocols/shared/kit/requests/signed-batch.ts';

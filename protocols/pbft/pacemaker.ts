@@ -18,6 +18,8 @@ export const timers = {
   request: 'request',
   /** Waits for the NEW-VIEW, once a quorum has asked for that view (P19). */
   newView: 'new view',
+  /** When it expires, a VIEW-CHANGE that only the next primary has goes to all (P28). */
+  viewChange: 'view change',
   /** Runs while work is outstanding. If there is no progress until it expires, this replica sends STATUS. */
   status: 'status',
   /** When it expires, a lagging replica fetches from the next peer (K23). */

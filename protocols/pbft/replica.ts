@@ -76,6 +76,7 @@ import {
   onNewViewTimeout,
   onRequestTimeout,
   onViewChange,
+  onViewChangeTimeout,
   ownViewChangeMessage,
   relayNewView,
   requeueRequests,
@@ -199,6 +200,8 @@ function onTimeout(pbft: Pbft, timer: string): void {
       return onRequestTimeout(pbft);
     case timers.newView:
       return onNewViewTimeout(pbft);
+    case timers.viewChange:
+      return onViewChangeTimeout(pbft);
     case timers.status:
       return onStatusTimeout(pbft);
     case timers.probe:

@@ -10,6 +10,7 @@ import { EnvelopeCodec } from '#runtime/host/envelope-codec.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import { present } from '../../setup/present.ts';
 import { r } from '../fixtures/ids.ts';
+import { ProgressCluster } from '../progress/cluster.ts';
 import { statusMessage, unknownDigest } from './fixtures.ts';
 import {
   batch,
@@ -122,4 +123,19 @@ describe('on the wire', () => {
   test('a NEW-VIEW that would not fit one message as evidence is refused', () => {
     expect(wire.decode(bytesOf(fullNewView(31, 10)))).toEqual({ ok: false, error: 'too large' });
   });
+});
+
+test.each([
+  ['only the next primary', [0], 1],
+  ['all, if the next primary is absent too', [0, 1], 14],
+])('[P28] after complaints, the VIEW-CHANGEs of 16 replicas reach %s', (_whom, crashed, count) => {
+  const cluster = new ProgressCluster('pbft', { nodes: 16, switches: ['complaints'] });
+  const receivers = new Set<number>();
+  cluster.onEnvelope = ({ from, to }, messages) => {
+    const isViewChange = (messages as PbftMessage[]).some(({ type }) => type === 'VIEW-CHANGE');
+    if (isViewChange && from !== to && !crashed.includes(to)) receivers.add(to);
+  };
+  for (const seat of crashed) cluster.crash(seat);
+  expect(cluster.write(5)).toBeLessThan((crashed.length + 0.5) * cluster.timeout);
+  expect(receivers.size).toBe(count);
 });

@@ -28,7 +28,9 @@ const toAll = 'STATUS to 0 2 3';
 /** What it sends after a whole period without progress. */
 function whenStill(bench: PbftTestBench): string[] {
   const first = sendLines(bench.timeout('status'));
-  return first.some((line) => line.startsWith('STATUS')) ? first : sendLines(bench.timeout('status'));
+  return first.some((line) => line.startsWith('STATUS'))
+    ? first
+    : sendLines(bench.timeout('status'));
 }
 
 /** It has executed slot 1, and knows that all others have too. */

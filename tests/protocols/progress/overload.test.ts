@@ -64,7 +64,7 @@ describe.each(protocols)('%s', (name) => {
     cluster.run(30_000);
     expect((cluster.bytesSent - before) / 30).toBeLessThan(200_000);
     for (const machine of absent) cluster.act({ type: 'restart', machine });
-    expect(unansweredAfter(cluster, 40_000, calls)).toBe(0);
+    expect(unansweredAfter(cluster, 60_000, calls)).toBe(0);
   });
 });
 

@@ -74,10 +74,7 @@ function submit(
 }
 
 /** Resolves to the time of the last answer. */
-async function lastAnswerTo(
-  room: SimulatedRoom,
-  writes: readonly Write[],
-): Promise<number> {
+async function lastAnswerTo(room: SimulatedRoom, writes: readonly Write[]): Promise<number> {
   const last = (): number => Math.max(...writes.map(({ answeredAt }) => answeredAt));
   await room.until(patienceMs, () => last() < Infinity);
   return last();

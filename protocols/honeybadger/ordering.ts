@@ -176,7 +176,7 @@ function decryptBatch({ state, effects }: Badger, proposal: Proposal): void {
 
 /**
  * Keeps the requests of a decrypted batch (Figure 1, step 3; HBR7). An honest replica encrypts no empty batch. So an
- * empty result means that the ciphertext was invalid, or held a forged request.
+ * empty result means that the ciphertext was invalid, or held a forged request or one that is too long for a room.
  */
 export function onDecrypted(badger: Badger, proposal: Proposal, batch: Batch): void {
   proposal.decryptedBatch = batch;

@@ -61,9 +61,12 @@ export interface RoomSetup {
   readonly keepWriting?: boolean;
   /** Whether *Start* adds bots until a replica may fail. By default it adds only those that the protocol needs. */
   readonly fillsSeats?: boolean;
+  /** Replaces `limits.roomCommandBytesMax` on all devices. `Infinity` lifts it. */
+  readonly commandBytesMax?: number | undefined;
 }
 
 type ClusterChoice = Pick<RoomSetup, 'protocol' | 'pace' | 'switches'>;
+export type LobbySetup = Omit<RoomSetup, keyof ClusterChoice>;
 
 /** A promise of the room was broken. `kind` names the promise. */
 export class RoomFailure extends Error {
@@ -131,7 +134,9 @@ export class SimulatedRoom {
     bots,
     keepWriting = false,
     fillsSeats = false,
-  }: Pick<RoomSetup, 'people' | 'bots' | 'keepWriting' | 'fillsSeats'>): Promise<void> {
+    commandBytesMax = this.world.commandBytesMax,
+  }: LobbySetup): Promise<void> {
+    this.world.commandBytesMax = commandBytesMax;
     const founder = this.invite(first);
     await this.#expect('the first page', () => founder.tab.app);
     void founder.tab.app?.startRoom(founder.name);

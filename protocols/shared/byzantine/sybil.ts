@@ -22,10 +22,11 @@ type LieKind = BehaviourKind<unknown, unknown, unknown>;
 /** New Sybil identities in one burst. Every other tab needs a few milliseconds to check each key. */
 export const keysPerBurst = 32;
 /** How many Sybil identities of a burst write a long value. The others read. */
-const writersPerBurst = 4;
+const writersPerBurst = 11;
 /** How many requests of the first burst each later burst replays. */
 const replaysPerBurst = 4;
-const longValue = 'x'.repeat(4_096);
+/** With its key, it stays within `limits.roomCommandBytesMax`. Otherwise a room's replicas would refuse the burst. */
+const longValue = 'x'.repeat(1_500);
 
 /** Marks the sessions of these lies, so that two liars do not answer each other's requests for ever. */
 const noncePrefix = 'ffff';

@@ -20,6 +20,11 @@ export const limits = {
   /** Without a limit one key or value could fill every replica's disk. */
   keyCharactersMax: 256,
   valueCharactersMax: 16_384,
+  /**
+   * The keys and values of one command in a room, by `commandBytesOf`. A phone that leads can send three such commands a
+   * second to 24 others, with half of its uplink. The simulator and the judge do not have this limit.
+   */
+  roomCommandBytesMax: 1_600,
   /** The whole key-value state, so that a snapshot fits through a phone's link and an epoch change stays short. */
   stateBytesMax: 1_048_576,
   /** A member's store quota, as a fraction of the space that the others leave free: 352 KiB if it is alone. */

@@ -1,6 +1,6 @@
 /**
  * A program of a client, such as a lock or a transfer. Like a core, it is pure: events go in, and effects come out. It
- * uses the store only through `get` and `cas`, so it runs under every protocol with a log.
+ * uses the store only through its ordinary commands, so it runs under every protocol with a log.
  */
 import type { Result } from '#protocols/shared/contract/service/client.ts';
 import type { StoreCommand } from '#protocols/shared/contract/service/commands.ts';
@@ -8,6 +8,9 @@ import type { Ticks } from '#protocols/shared/contract/replica.ts';
 
 /** The commands that a program may send. Even a `get` goes through the log. */
 export type ProgramCommand = Extract<StoreCommand, { readonly op: 'get' | 'cas' }>;
+
+/** Replaces a guest's value that is too long to be named in a `cas` (`limits.roomCommandBytesMax`). */
+export type OverwriteCommand = Extract<StoreCommand, { readonly op: 'put' }>;
 
 /** The clocks and the randomness that a program gets at each step. */
 export interface StepContext {
@@ -47,6 +50,12 @@ export type ProgramEffect<Output> =
       readonly id: number;
       readonly command: ProgramCommand;
       readonly store?: string;
+    }
+  | {
+      readonly type: 'send';
+      readonly id: number;
+      readonly command: ProgramCommand | OverwriteCommand;
+      readonly store?: never;
     }
   /** Sets a timer that expires after `ticks` of {@link StepContext.now}. It replaces a running timer of this name. */
   | { readonly type: 'setTimer'; readonly timer: string; readonly ticks: Ticks }

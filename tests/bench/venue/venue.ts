@@ -63,7 +63,7 @@ const situations = {
     };
   },
   async latecomer(setup) {
-    const others = { ...setup, seats: setup.seats - 1 };
+    const others = { ...setup, seats: setup.seats - 1, commandBytesMax: Infinity };
     const late = await inClass(others, (room) => seatLatecomer(room, setup.protocol));
     return {
       'has the store, s': seconds(late.startMs),

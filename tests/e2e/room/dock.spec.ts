@@ -22,6 +22,10 @@ test('a command goes from an example to the log, and an error loses nothing', as
   await sendCommand(page, 'put colour');
   await expect(writeLine(page)).toHaveText('Write it as: put key = value');
   await expect(field(page)).toHaveValue('put colour');
+  const paste = `put essay = ${'語'.repeat(600)}`;
+  await sendCommand(page, paste);
+  await expect(writeLine(page)).toHaveText('Too long: 1805 bytes. A room allows 1600.');
+  await expect(field(page)).toHaveValue(paste);
   await expectAccessible(page);
 
   await press(buttonNamed(page, 'put colour = teal'));

@@ -25,7 +25,14 @@ test.each(bySuiteSize({ quick: [5], full: [5, 12] }))(
   (seats) => {
     const story = async (room: SimulatedRoom): Promise<void> => {
       const people = plainDevices(seats);
-      await room.start({ protocol: 'raft', pace: 'wifi', switches: [], people, bots: 0 });
+      await room.start({
+        protocol: 'raft',
+        pace: 'wifi',
+        switches: [],
+        people,
+        bots: 0,
+        commandBytesMax: Infinity,
+      });
       await fillStore(room);
       const late = room.invite({ link: { upKBps: 100, downKBps: 100 } });
       await room.pass(8_000);

@@ -18,6 +18,7 @@ import {
 } from './helpers/story.ts';
 
 const essay = 'x'.repeat(limits.valueCharactersMax);
+const withEssays = { commandBytesMax: Infinity };
 /** The quota of strangers has room for one essay, and not for two: the second needs a grant. */
 const ownShare = ['done', 'done'];
 
@@ -51,7 +52,7 @@ test('[T10] the founder grants a latecomer once, also across her reload, and wit
     void room.facilitatorActions.remove(id);
     await room.pass(5_000);
     expect(await ordersInLog(room, ben)).toEqual(['grant', 'withdraw']);
-  }));
+  }, withEssays));
 
 test('[T10] a watcher who is there when an epoch begins needs no entry in its log', () =>
   inRoom(async (room, people) => {
@@ -60,7 +61,7 @@ test('[T10] a watcher who is there when an epoch begins needs no entry in its lo
     await startNextEpoch(room, { seats, state: 'empty' });
     expect(await writeTwoEssays(room, dan)).toEqual(ownShare);
     expect(await ordersInLog(room, dan)).toEqual([]);
-  }));
+  }, withEssays));
 
 test('[T10] a latecomer writes during a lesson, whose log gets no grant', () =>
   inRoom(async (room, [ana, ben]) => {
@@ -76,7 +77,7 @@ test('[T10] a latecomer writes during a lesson, whose log gets no grant', () =>
 test.each(bySuiteSize({ quick: ['raft'] as const, full: ['raft', 'pbft', 'hotstuff'] as const }))(
   '[T10] %s: a latecomer gets its grant in a lesson too, if the quota of strangers is used up',
   (protocol) =>
-    inOrderedRoom({ protocol }, async (room, [ana]) => {
+    inOrderedRoom({ protocol, ...withEssays }, async (room, [ana]) => {
       const { configStore, id } = sessionOf(ana);
       void configStore.update(() => ({ presenter: id }));
       expect(await writeTwoEssays(room, await arriveLate(room))).toEqual(ownShare);
@@ -91,7 +92,7 @@ const protocols = bySuiteSize({
 test.each(protocols)(
   '[T10] %s without its founder: the seats grant a latecomer, and end the epoch for a new deputy',
   (protocol) =>
-    inOrderedRoom({ protocol }, async (room, [ana, ben, cleo, dan]) => {
+    inOrderedRoom({ protocol, ...withEssays }, async (room, [ana, ben, cleo, dan]) => {
       await writeKey(room, cleo, 'before', screenWaitMsMax);
       void room.facilitatorActions.delegate(sessionOf(ben).id);
       await waitFor(room, 1_000, () => viewOf(ben).header.facilitator);

@@ -161,11 +161,11 @@ describe('floods', () => {
         const cleo = await comeLate(room);
         // Half a MB in each message.
         const { setting, client } = runOf(cleo);
-        const requests = Array.from({ length: 30 }, (_, i) => ({
+        const requests = Array.from({ length: 300 }, (_, i) => ({
           client,
           seq: i + 1,
           ackedBelow: 0,
-          command: { op: 'put', key: 'flood', value: 'x'.repeat(16_000) },
+          command: { op: 'put', key: 'flood', value: 'x'.repeat(1_500) },
         }));
         const bytes = packed(JSON.stringify({ cluster: setting.cluster, requests }));
         sendCommand(ben, 'put during = x');

@@ -54,6 +54,18 @@ test('an own lie is declared with its first changed message, is convicted, ends 
     expect(title).toContain('every effect and every write is equal');
   }, fourWithPbft));
 
+test('an own lie ends with an error if it sends a command that is too long for a room', () =>
+  inRoom(async (room, [ana, ben]) => {
+    const longValues =
+      lieSourceOf(`  for (const { command } of message.requests ?? []) command.value = 'x'.repeat(1600);
+  return [message];`);
+    await startLying(room, ben, longValues);
+    await writeKey(room, ben, 'lunch');
+    const failure = await waitFor(room, 5_000, () => ownLiarViewOn(ben).own?.failure);
+    expect(failure.text).toBe('A command in a room has at most 1600 bytes.');
+    expect(declaredFaultsOn(ana)).toEqual([]);
+  }, fourWithPbft));
+
 test('an own lie that hangs ends with its line, is never declared, and its replica goes on', () =>
   inRoom(async (room, [ana, ben]) => {
     await startLying(

@@ -3,7 +3,12 @@ import { describe, expect, test } from 'vitest';
 import type { WatchEvent } from '#protocols/shared/programs/watch.ts';
 import type { PrinterGuard } from '#features/printer/device/messages.ts';
 import { printerActivity } from '#features/printer/activity.ts';
-import { encodeFreeLock, lockTokenOf } from '#features/printer/program/lock-encoding.ts';
+import {
+  encodeFreeLock,
+  lockTokenOf,
+  printerLockKey,
+  sessionKey,
+} from '#features/printer/program/lock-encoding.ts';
 import { openPrinter } from '#features/printer/ui/controller.ts';
 import { printerRoomView } from '#features/printer/ui/room-view.ts';
 import {
@@ -15,7 +20,7 @@ import { present } from '../../setup/present.ts';
 import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
-import { startNextEpoch, performAction } from './helpers/actions.ts';
+import { startNextEpoch, performAction, storeValue } from './helpers/actions.ts';
 import { printerControllerOf } from './helpers/printer.ts';
 import { sessionOf } from './helpers/screen.ts';
 import {
@@ -280,6 +285,20 @@ function expectNothingMissed(some: readonly WatchEvent[], all: readonly WatchEve
   );
 }
 
+test('[LK19] a text that is too long for a cas blocks neither the lock nor a session', () =>
+  inRoom(async (room, [ana, ben, cleo]) => {
+    await startPrinter(room, 'lock');
+    const abandoned = sessionKey(sessionOf(cleo).id);
+    cleo.tab.close();
+    for (const key of [printerLockKey, sessionKey(sessionOf(ben).id), abandoned]) {
+      await storeValue(room, ana, key, 'x'.repeat(1_580));
+    }
+    print(ben);
+    await expectWithin(room, takeOverMsMax, () => lastPageOn(ana), pageOf(ben, 1));
+    await expectOnScreens(room, [ana], hereOn, ['Ana', 'Ben']);
+    expect(room.world.inspectReplicas()[0]?.read(abandoned)).toBe(encodeFreeLock(0));
+  }));
+
 /** Writes `count` values of so many characters. Fewer long ones are under way at a time. */
 async function writeMany(room: SimulatedRoom, count: number, characters: number): Promise<void> {
   const session = sessionOf(room.founder);
@@ -321,6 +340,6 @@ if (isFullSize)
           expectNothingMissed(crashed, all);
           expect(crashed.filter(({ type }) => type === 'gap').length).toBeGreaterThan(1);
         },
-        { protocol, people: plainDevices(seats) },
+        { protocol, people: plainDevices(seats), commandBytesMax: Infinity },
       ),
   );

@@ -42,7 +42,7 @@ test('[T10, G22] after Sybil identities, people write, the liar is removed, and 
     await startLying(room, ben, { what: 'G22' });
     await fillStrangersPlaces(room, dan);
     await storeValue(room, cleo, 'first', 'write');
-    await storeValue(room, cleo, 'long', 'y'.repeat(limits.valueCharactersMax));
+    for (let i = 0; i < 11; i++) await storeValue(room, cleo, `long${i}`, 'y'.repeat(1_500));
     dan.tab.reload();
     await waitFor(room, screenWaitMsMax, () => dan.view?.replica);
     await storeValue(room, dan, 'after', 'a reload');

@@ -38,7 +38,7 @@ if (isFullSize) {
   test.each(withFlowControl)(
     '[K25] %s: a burst of long values is answered, also if a phone leads',
     (protocol) =>
-      inClass({ protocol, seats: 10, seed: 1 }, async (room) => {
+      inClass({ protocol, seats: 10, seed: 1, commandBytesMax: Infinity }, async (room) => {
         // The first leader may be the lecturer's laptop, which has a cable.
         await crashLeader(room);
         const { ms } = await allWrite(room, protocol, 12_000);

@@ -1,7 +1,7 @@
 /** What a class does to a room, and how long the room then takes. All times are ms of virtual time. */
 import { createHash } from 'node:crypto';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
-import { familyOf, type ProtocolName } from '#protocols/registry.ts';
+import { familyOf, type ProtocolName, type RoomProtocolName } from '#protocols/registry.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { epochChoiceOf } from '../fuzzer/acts/facilitator.ts';
 import type { Person } from '../person.ts';
@@ -23,16 +23,18 @@ export interface ClassSetup {
   readonly venue?: VenueName;
   /** Whether the Wi-Fi keeps all devices apart, so that every link goes through the server. */
   readonly isRelayed?: boolean;
+  /** Replaces `limits.roomCommandBytesMax`. `Infinity` lifts it. */
+  readonly commandBytesMax?: number;
 }
 
 /** Plays `story` in a running room with the default pace, in which nobody has written yet. */
 export function inClass<T>(
-  { protocol, seats, seed, venue = 'classroom', isRelayed = false }: ClassSetup,
+  { protocol, seats, seed, venue = 'classroom', isRelayed = false, commandBytesMax }: ClassSetup,
   story: (room: SimulatedRoom) => Promise<T>,
 ): Promise<T> {
   const people = Array.from({ length: seats }, () => ({ isIsolated: isRelayed }));
   const start = async (room: SimulatedRoom): Promise<T> => {
-    await room.start({ protocol, pace: 'wifi', switches: [], bots: 0, people });
+    await room.start({ protocol, pace: 'wifi', switches: [], bots: 0, people, commandBytesMax });
     await room.pass(2 * settleMs);
     return story(room);
   };
@@ -84,7 +86,7 @@ const timeoutNotes: Readonly<Record<string, (note: Record<string, unknown>) => b
 };
 
 /** Returns a function that says whether timeouts have deposed a leader since this call. */
-function watchLeader(room: SimulatedRoom, protocol: ProtocolName): () => boolean {
+export function watchLeader(room: SimulatedRoom, protocol: RoomProtocolName): () => boolean {
   const isTimeout = timeoutNotes[familyOf(protocol).title];
   if (!isTimeout) {
     const leader = leaderIn(room);
@@ -181,7 +183,8 @@ export async function stall(room: SimulatedRoom, ms: number) {
 
 /**
  * Three people fill the store with 200 kB. A latecomer with 100 kB/s gets a seat in the next epoch, and writes as soon as
- * the replica runs. Both times count from the moment at which the latecomer learns of that epoch.
+ * the replica runs. Both times count from the moment at which the latecomer learns of that epoch. The room's limit on
+ * commands must be lifted.
  */
 export async function seatLatecomer(room: SimulatedRoom, protocol: ProtocolName) {
   for (let i = 0; i < 20; i++) {

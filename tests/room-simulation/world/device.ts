@@ -89,6 +89,8 @@ export class SimulatedDevice {
   network: 'online' | 'offline' | 'silent' = 'online';
   /** Changes with each new network. No connection survives that. */
   address = 0;
+  /** The limit on commands, for the threads that start from now on. A guest who changes the code can raise it. */
+  commandBytesMax: number;
   /** The replicas whose workers run here, so that a check can read their true state. */
   readonly replicas = new Set<ReplicaProcess>();
   /** What the clients on this device were promised, also those whose tabs have gone. */
@@ -104,6 +106,7 @@ export class SimulatedDevice {
     world: {
       scheduler: VirtualScheduler;
       seed: number;
+      commandBytesMax: number;
       accessPointAt(number: number): AccessPoint;
     },
     traits: DeviceTraits,
@@ -114,6 +117,7 @@ export class SimulatedDevice {
     this.accessPoint = world.accessPointAt(traits.accessPoint);
     this.uplink = traits.link && new Bottleneck(world.scheduler, traits.link.upKBps);
     this.downlink = traits.link && new Bottleneck(world.scheduler, traits.link.downKBps);
+    this.commandBytesMax = world.commandBytesMax;
     this.#seed = world.seed;
   }
 

@@ -87,6 +87,7 @@ export class SimulatedPage {
       random: () => random.next() / 2 ** 32,
       randomBytes: (length) => Uint8Array.from({ length }, () => random.next() >>> 24),
       crypto: this.#world.keys.cryptographyFor(thread),
+      commandBytesMax: thread.device.commandBytesMax,
       indexedDB: () => this.#browser.indexedDbFor(thread),
       load: (importing) =>
         new Promise((resolve, reject) => {

@@ -1,5 +1,6 @@
 /** A signaling server and any number of devices in one process, under one virtual clock and one seed. */
 import { createHash } from 'node:crypto';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import type { InspectedReplica } from '#runtime/tab/replica/replica-process.ts';
 import { SimulatedBrowser } from './browser.ts';
 import { SimulatedCodeCache } from './code-cache.ts';
@@ -21,6 +22,8 @@ export class SimulatedWorld {
   readonly attempts: SimulatedPeerConnection[] = [];
   /** Those with a browser. */
   readonly devices: SimulatedDevice[] = [];
+  /** The limit on commands, for the devices that are added from now on. */
+  commandBytesMax: number = limits.roomCommandBytesMax;
   readonly #accessPoints: AccessPoint[] = [];
   readonly #trace = createHash('sha1');
 

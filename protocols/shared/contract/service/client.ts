@@ -24,6 +24,8 @@ export type Result =
 export type ResultError =
   | StoreError
   | 'epoch-ended'
+  /** The command exceeds a room's limit, so its own client has not sent it. No replica may answer this. */
+  | 'command-too-long'
   /** An admin command has no effect yet: its sender is not the founder, and too few seats have sent it. */
   | 'not-authorized'
   /**

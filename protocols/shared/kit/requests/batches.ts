@@ -7,7 +7,7 @@ import {
   type ClientMessage,
   type ClientReply,
 } from '#protocols/shared/contract/service/client.ts';
-import { commandFieldValue, fieldsOf } from '#protocols/shared/contract/service/commands.ts';
+import { sumOverTexts } from '#protocols/shared/contract/service/command-size.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 
 /** The most bytes that JSON text uses for one UTF-16 code unit, as in `\u0001`. */
@@ -22,19 +22,10 @@ export const listBytesMax = limits.messageBytesMax - headerBytesMax;
 
 /** An upper bound for the bytes of `message` as JSON text, and of a log entry that holds it. */
 export function requestBytes(message: ClientMessage): number {
-  return overheadBytesMax + bytesPerCharacterMax * sumOverTexts(message, (text) => text.length);
-}
-
-/** The sum of `sizeOf` over the keys and values in `message`. */
-export function sumOverTexts(message: ClientMessage, sizeOf: (text: string) => number): number {
-  if (isQuery(message)) return sizeOf(message.key);
-  const { command } = message;
-  let size = 0;
-  for (const { name } of fieldsOf(command.op)) {
-    const text = commandFieldValue(command, name);
-    if (typeof text === 'string') size += sizeOf(text);
-  }
-  return size;
+  const characters = isQuery(message)
+    ? message.key.length
+    : sumOverTexts(message.command, (text) => text.length);
+  return overheadBytesMax + bytesPerCharacterMax * characters;
 }
 
 /** An upper bound for the bytes of `text` in the JSON text of a message. */

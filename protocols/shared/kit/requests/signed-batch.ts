@@ -1,6 +1,6 @@
 /** Batches of signed client requests that are ordered together. */
 import * as v from 'valibot';
-import { listBytesMax, requestBytes, sumOverTexts } from './batches.ts';
+import { listBytesMax, requestBytes } from './batches.ts';
 import {
   type Command,
   commandFieldValue,
@@ -15,7 +15,7 @@ import {
 } from '#protocols/shared/contract/service/client.ts';
 import { memberIdLength } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { encodedBytesOf } from '#protocols/shared/contract/service/quota-bytes.ts';
+import { commandBytesOf } from '#protocols/shared/contract/service/command-size.ts';
 
 /** Requests that are ordered as one unit. */
 export type Batch = readonly SignedRequest[];
@@ -55,7 +55,7 @@ export function firstBatch(requests: Iterable<SignedRequest>, copies = 0): Batch
   let broadcastBytes = 0;
   for (const request of requests) {
     bytes += requestBytes(request) + proofBytesMax;
-    broadcastBytes += copies * (usualRequestBytes + sumOverTexts(request, encodedBytesOf));
+    broadcastBytes += copies * (usualRequestBytes + commandBytesOf(request.command));
     const isWithinLimits = bytes <= batchBytesMax && broadcastBytes <= broadcastBytesMax;
     if (batch.length > 0 && !isWithinLimits) break;
     batch.push(request);

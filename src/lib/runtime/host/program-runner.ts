@@ -2,6 +2,7 @@
 import type { Result } from '#protocols/shared/contract/service/client.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type {
+  OverwriteCommand,
   Program,
   ProgramCommand,
   ProgramEffect,
@@ -9,8 +10,8 @@ import type {
 } from '#protocols/shared/programs/program.ts';
 
 /** Sends a program's command to a store, and calls `answer` at most once with the result. */
-export type ProgramCommandSender = (
-  command: ProgramCommand,
+export type ProgramCommandSender<C = ProgramCommand> = (
+  command: C,
   answer: (result: Result) => void,
 ) => void;
 
@@ -31,7 +32,7 @@ export interface ProgramDevice {
   /** Returns a uniform random number in [0, 1). */
   readonly random: () => number;
   /** Sends to the device's own cluster. */
-  readonly send: ProgramCommandSender;
+  readonly send: ProgramCommandSender<ProgramCommand | OverwriteCommand>;
   /** Called once, when the program has ended. */
   readonly ended: () => void;
 }
@@ -178,8 +179,9 @@ export class ProgramRunner<Input, Output> {
     switch (effect.type) {
       case 'send': {
         const { id, command, store } = effect;
-        const send = store === undefined ? this.#device.send : this.#owner.routeTo?.(store);
-        return send?.(command, (result) => this.#enqueue({ type: 'answer', id, result }));
+        const answer = (result: Result): void => this.#enqueue({ type: 'answer', id, result });
+        if (store === undefined) return this.#device.send(command, answer);
+        return this.#owner.routeTo?.(store)(command, answer);
       }
       case 'setTimer':
         return void this.#timers.set(effect.timer, this.now + effect.ticks);

@@ -9,6 +9,7 @@ import {
 import { shorten } from '#protocols/shared/contract/display/words.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { parseBoundedJson } from '#runtime/budget/bounded-json.ts';
+import { hasLongCommand } from '#runtime/host/command-limit.ts';
 import type { LieCall } from './comparison.ts';
 import { lieHelpers, type AnyLiarContext } from './helpers.ts';
 import { validateLieMessage, prepareLieForSigning } from './messages.ts';
@@ -29,19 +30,29 @@ const callLimits = {
 
 const questionSchema = v.tuple([v.picklist(['digestOf', 'secondProposal', 'print']), v.unknown()]);
 
+interface LieFileContext {
+  readonly sandbox: Sandbox;
+  readonly harness: AnyHarness;
+  readonly liar: AnyLiarContext;
+  /** The largest command that the receivers accept. */
+  readonly commandBytesMax: number;
+}
+
 export class LieFile {
   readonly #instance: FileIncarnation;
   readonly #harness: AnyHarness;
   readonly #liar: AnyLiarContext;
+  readonly #commandBytesMax: number;
   #prints: string[] = [];
   #helperCalls = 0;
 
   /** Runs the file from its top. @throws FileError */
-  constructor(source: string, sandbox: Sandbox, harness: AnyHarness, liar: AnyLiarContext) {
+  constructor(source: string, { sandbox, harness, liar, commandBytesMax }: LieFileContext) {
     const { self, voters } = liar;
     const me = voters.indexOf(self) + 1;
     this.#harness = harness;
     this.#liar = liar;
+    this.#commandBytesMax = commandBytesMax;
     this.#instance = sandbox.compile(source, lieSandboxRuntime).startIncarnation(me);
     this.#guarded(() => {
       if (this.#call(JSON.stringify({ me, voters })) === 'true') return;
@@ -85,6 +96,12 @@ export class LieFile {
     return values.map((value: unknown, i) => {
       const what = values.length === 1 ? 'What lie returns' : `Item ${i + 1} of the list`;
       const checked = validateLieMessage(value, this.#harness.protocol, what);
+      if (hasLongCommand(checked, this.#commandBytesMax)) {
+        throw new FileError(
+          `A command in a room has at most ${this.#commandBytesMax} bytes.`,
+          null,
+        );
+      }
       const message = prepareLieForSigning(checked, honest, this.#liar.self);
       return isSame(message, honest) ? honest : message;
     });

@@ -32,6 +32,7 @@ export function ownLieKind(
   harness: AnyHarness,
   sandbox: Sandbox,
   observer?: LieObserver,
+  commandBytesMax = Infinity,
 ): BehaviourKind<unknown, unknown, unknown> {
   return {
     id: ownLieId,
@@ -40,7 +41,8 @@ export function ownLieKind(
     forecast: () => 'It does what you wrote.',
     convictedBy: [],
     begin(behaviour, liar) {
-      const open = () => new LieFile(behaviour.source ?? '', sandbox, harness, liar);
+      const open = () =>
+        new LieFile(behaviour.source ?? '', { sandbox, harness, liar, commandBytesMax });
       return new WrittenLie(open, liar, victimsOf(behaviour, liar), observer).lie;
     },
   };

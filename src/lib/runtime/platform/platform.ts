@@ -16,6 +16,8 @@ export interface Platform {
   /** Unpredictable bytes, at most 65,536. */
   readonly randomBytes: (length: number) => Uint8Array<ArrayBuffer>;
   readonly crypto: Cryptography;
+  /** The largest command that clients send and replicas accept: `limits.roomCommandBytesMax`, unless a test lifts it. */
+  readonly commandBytesMax: number;
   /** Returns the IndexedDB API. Throws if the browser blocks storage. */
   indexedDB(): IDBFactory;
   /** Runs an `import()`. Loading takes time, and may fail. */

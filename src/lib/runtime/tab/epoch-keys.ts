@@ -6,6 +6,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { memberIdOf } from '#protocols/shared/contract/keys.ts';
 import type { SigningDomain } from '#protocols/shared/kit/signatures/signed.ts';
 import { protocolNamed } from '#protocols/registry.ts';
+import { withoutLongBatch } from '#runtime/host/command-limit.ts';
 import {
   createAggregateVerifier,
   BlsScheme,
@@ -69,7 +70,7 @@ export async function sybilSignerForEpoch(
 /** Creates the epoch's signature verifier. The keys were already checked against the roster's ids with the genesis. */
 export function verifierForEpoch(
   epoch: EpochConfig,
-  { crypto, randomBytes }: Platform,
+  { crypto, randomBytes, commandBytesMax }: Platform,
 ): EpochVerifier {
   const keys = new Map(epoch.voters.map((voter, i) => [voter, epoch.keys[i] as string]));
   const { voters, shareKeys, deal } = epoch;
@@ -77,7 +78,10 @@ export function verifierForEpoch(
   if (deal) {
     const scheme = new ThresholdBls(domain, voters, deal, randomBytes);
     const threshold: ThresholdJobRunner = {
-      answer: (job) => crypto.runInTimeSlice(() => runThresholdJob(scheme, job)),
+      answer: (job) =>
+        crypto.runInTimeSlice(() =>
+          withoutLongBatch(runThresholdJob(scheme, job), commandBytesMax),
+        ),
     };
     return new EpochVerifier(domain, keys, crypto, { threshold });
   }

@@ -26,13 +26,13 @@ const entryMs = 6_000;
 
 export const floodMs = 4_000;
 /** A burst needs few proposals, and with BLS each of them is slow. */
-const fillBurst = { writes: 22, everyMs: 1_500 } as const;
+const fillBurst = { writes: 92, everyMs: 1_500 } as const;
+/** It fits a room's limit on commands. The store charges two bytes for a character. */
+const fillLengthMax = 1_500;
 /** More than the store holds, and then ever smaller values for the space that is left. */
 const fillLengths = [
-  ...Array<number>(limits.stateBytesMax / limits.valueCharactersMax).fill(
-    limits.valueCharactersMax,
-  ),
-  ...[8_192, 4_096, 2_048, 1_024, 512, 256, 128, 64, 32, 16, 8, 4].flatMap((n) => [n, n]),
+  ...Array<number>(Math.ceil(limits.stateBytesMax / (2 * fillLengthMax))).fill(fillLengthMax),
+  ...[1_024, 512, 256, 128, 64, 32, 16, 8, 4].flatMap((n) => [n, n]),
 ];
 export const fillMs = Math.ceil(fillLengths.length / fillBurst.writes) * fillBurst.everyMs;
 

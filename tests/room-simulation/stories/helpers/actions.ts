@@ -43,7 +43,11 @@ export function setClockRate(owners: readonly Person[], rate: ClockRate): void {
 
 /** Types a command, such as `get colour by index`, and does not wait for its answer. */
 export function sendCommand(person: Person, typed: string): void {
-  const parsed = parseCommand(typed, viewOf(person).header.readModes);
+  const parsed = parseCommand(
+    typed,
+    viewOf(person).header.readModes,
+    person.device.commandBytesMax,
+  );
   if (!parsed.ok) throw new Error(parsed.error);
   performAction(person, { type: 'send', command: parsed.command });
 }

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { expect } from 'vitest';
 import type { RoomProtocolName } from '#protocols/registry.ts';
-import { SimulatedRoom, type RoomSetup } from '../../simulated-room.ts';
+import { SimulatedRoom, type LobbySetup, type RoomSetup } from '../../simulated-room.ts';
 import { FuzzOracle } from '../../fuzzer/oracle.ts';
 import { RecoveryCheck } from '../../fuzzer/recovery.ts';
 import type { Person } from '../../person.ts';
@@ -38,18 +38,16 @@ export function inRoom(story: Story, setup: Partial<RoomSetup> = {}, seed = 1): 
 }
 
 /** Plays `story` in a lobby in which all are linked: by default, Ana, Ben and Cleo. */
-export function inLobby(
-  story: Story,
-  setup: Partial<Pick<RoomSetup, 'people' | 'bots' | 'keepWriting' | 'fillsSeats'>> = {},
-  seed = 1,
-): Promise<void> {
+export function inLobby(story: Story, setup: Partial<LobbySetup> = {}, seed = 1): Promise<void> {
   return SimulatedRoom.play(seed, async (room) => {
     await room.open({ ...threeWithRaft, ...setup });
     await story(room, participantsOf(room));
   });
 }
 
-interface Rules extends Partial<Pick<RoomSetup, 'pace' | 'switches' | 'keepWriting'>> {
+interface Rules extends Partial<
+  Pick<RoomSetup, 'pace' | 'switches' | 'keepWriting' | 'commandBytesMax'>
+> {
   readonly protocol: RoomProtocolName;
   /** By default, four. */
   readonly seats?: number;
@@ -77,7 +75,11 @@ export function inOrderedRoom(rules: Rules, story: Story, seed = 1): Promise<voi
     );
     await story(room, participantsOf(room));
   };
-  return inLobby(start, { people: plainDevices(1), keepWriting }, seed);
+  return inLobby(
+    start,
+    { people: plainDevices(1), keepWriting, commandBytesMax: rules.commandBytesMax },
+    seed,
+  );
 }
 
 /** Waits for at most `msMax` until `read` gives `expected`. */

@@ -78,11 +78,23 @@ describe('the command line', () => {
     expect(command('put = teal')).toBe('Enter a key.');
   });
 
+  it.each([
+    ['put k = ', 'x', 1_599, 1_601],
+    ['k = ', '語', 533, 1_603],
+    ['append k = ', '\u0001', 266, 1_603],
+    [`cas k = ${'y'.repeat(99)} -> `, '"', 750, 1_602],
+  ])('counts encoded bytes against the limit of a room (%#)', (start, character, count, bytes) => {
+    const longest = start + character.repeat(count);
+    expect(parseCommand(longest, []).ok).toBe(true);
+    expect(command(longest + character)).toBe(`Too long: ${bytes} bytes. A room allows 1600.`);
+    expect(parseCommand(longest + character, [], Infinity).ok).toBe(true);
+  });
+
   it('refuses what the replicas would refuse', () => {
     const long = 'x'.repeat(limits.keyCharactersMax + 1);
     expect(validateCommand({ op: 'get', key: long, read: 'log' }).ok).toBe(false);
     const big = 'x'.repeat(limits.valueCharactersMax + 1);
-    expect(validateCommand({ op: 'put', key: 'k', value: big }).ok).toBe(false);
+    expect(validateCommand({ op: 'put', key: 'k', value: big }, Infinity).ok).toBe(false);
     expect(validateCommand({ op: 'put', key: 'k', value: '\ud800' }).ok).toBe(false);
     expect(validateCommand({ op: 'put', key: 'k', value: '🙂' }).ok).toBe(true);
   });

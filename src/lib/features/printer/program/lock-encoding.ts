@@ -1,6 +1,8 @@
 /** The store keys of the lock and the sessions, and the encoding of their values. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { commandBytesOf } from '#protocols/shared/contract/service/command-size.ts';
 
 export const printerLockKey = 'printer';
 export const sessionKeyPrefix = 'here/';
@@ -44,6 +46,14 @@ const textLength = 50;
 export const encodeHeldLock = ({ holder, token, beat, ttl }: HeldLock): string =>
   `${holder} ${token} ${beat} ${ttl}`.padEnd(textLength);
 export const encodeFreeLock = (token: number): string => `free ${token}`.padEnd(textLength);
+
+/** Replaces a guest's long text. It is foreign too, so it counts as held (LK19). */
+export const shortForeignText = 'overwritten'.padEnd(textLength);
+
+/** Whether a room would refuse a `cas` from `text` to one of the lock's own texts. */
+export const isTooLongForCas = (key: string, text: string | null): boolean =>
+  commandBytesOf({ op: 'cas', key, expected: text, value: shortForeignText }) >
+  limits.roomCommandBytesMax;
 
 const freePattern = /^free (\d{1,12}) *$/;
 const heldPattern = /^(\w{8}\.\w{1,6}) (\d{1,12}) (\d{1,12}) (\d{1,8}) *$/;

@@ -1,11 +1,12 @@
 /**
- * A lease-based lock for client programs (LK1 to LK8, LK14 and LK15), like Kubernetes' leader election
+ * A lease-based lock for client programs (LK1 to LK8, LK14, LK15 and LK19), like Kubernetes' leader election
  * (`client-go/tools/leaderelection`). Unlike in etcd, a waiting client expires the lease, not the cluster.
  */
 import type { Result } from '#protocols/shared/contract/service/client.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type {
+  OverwriteCommand,
   StepContext,
   ProgramCommand,
   ProgramEffect,
@@ -14,9 +15,11 @@ import type {
 import type { LockRules, LockObservation } from './rules.ts';
 import {
   encodeHeldLock,
+  isTooLongForCas,
   lockStateOf,
   lockTokenOf,
   lockTokenMax,
+  shortForeignText,
   type HeldLock,
 } from './lock-encoding.ts';
 import type { TimeToLive } from './time-to-live.ts';
@@ -47,6 +50,12 @@ interface Lease {
 interface Claim {
   readonly held: HeldLock;
   readonly sentAt: Ticks;
+}
+
+interface NextCommand {
+  readonly at: Ticks;
+  readonly command: ProgramCommand | OverwriteCommand;
+  readonly claims?: HeldLock;
 }
 
 type Effects = readonly ProgramEffect<never>[];
@@ -160,7 +169,7 @@ export class LeaseLock {
   }
 
   /** Chooses the next command (read, take, renew or release) and when to send it; `null` if none is needed. */
-  #next(moment: StepContext): { at: Ticks; command: ProgramCommand; claims?: HeldLock } | null {
+  #next(moment: StepContext): NextCommand | null {
     const { key, holder, rules } = this.#config;
     const { short, full } = this.#config.ttl();
     const read = { op: 'get', key } as const;
@@ -183,6 +192,10 @@ export class LeaseLock {
     // Re-read the key after two missed renewals: the holder may be gone, the cluster slow, or the watch stale.
     const recheckAt = observed.since + short / 2;
     if (patience > 0 && this.#confirmedAt < recheckAt) return { at: recheckAt, command: read };
+    // Several waiters may send this `put`, so it must neither take nor free the lock (LK19).
+    if (isTooLongForCas(key, observed.text)) {
+      return { at: moment.now, command: { op: 'put', key, value: shortForeignText } };
+    }
     const claims = { holder, token: (this.#highest % lockTokenMax) + 1, beat: 0, ttl: short };
     const expiresAt = observed.since + patience;
     const drawn = this.#afterRandomWait(observed, Math.max(expiresAt, moment.now), moment.random);

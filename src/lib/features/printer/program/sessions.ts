@@ -10,7 +10,7 @@ import type {
   ProgramEvent,
 } from '#protocols/shared/programs/program.ts';
 import { LeaseLock, type KeyObservation, type LockConfig } from './lock.ts';
-import { encodeFreeLock, lockStateOf, lockTokenOf } from './lock-encoding.ts';
+import { encodeFreeLock, isTooLongForCas, lockStateOf, lockTokenOf } from './lock-encoding.ts';
 import type { TimeToLive } from './time-to-live.ts';
 
 /** Holds a session's key. If the key was freed while the program slept, it takes it again with a higher token. */
@@ -104,6 +104,9 @@ export class SessionSweeperProgram implements Program<KeyObservation, never> {
     this.#inFlight.set(id, { key, known });
     if (!known.isConfirmed) return [{ type: 'send', id, command: { op: 'get', key } }];
     const value = encodeFreeLock(lockTokenOf(known.text));
+    // If this ends a live session, its device takes the key again (LK19).
+    if (isTooLongForCas(key, known.text))
+      return [{ type: 'send', id, command: { op: 'put', key, value } }];
     return [{ type: 'send', id, command: { op: 'cas', key, expected: known.text, value } }];
   }
 }

@@ -13,6 +13,7 @@ import {
   type ClockRate,
 } from '#protocols/shared/contract/device-clock.ts';
 import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { commandBytesOf } from '#protocols/shared/contract/service/command-size.ts';
 import { RequestSigner } from '#runtime/host/crypto/request-signer.ts';
 import { createEpochSigner, createSigningKey } from '#runtime/host/crypto/signatures.ts';
 import type { AddressedReply } from '#runtime/host/environment.ts';
@@ -86,6 +87,8 @@ export class ClientProcess {
         // A protocol without a log does not support orders such as `stop`. Drop them here: other replicas reject them
         // by schema, but the tab's own replica does not validate local requests.
         if (this.#boot?.isStamping && isAdminCommand(message.command)) return;
+        if (commandBytesOf(message.command) > this.#platform.commandBytesMax)
+          return this.#refuseLongCommand(message.id);
         return this.#submit(message.id, [message.command]);
       case 'query':
         return this.#query(message);
@@ -158,6 +161,13 @@ export class ClientProcess {
     }
     const timeOfDay = this.#boot?.isStamping ? this.#clock.wallClock() + this.#offsetMs : null;
     this.#perform(client.submit(commands, timeOfDay));
+  }
+
+  /** Answers at once, because no replica would. The command gets no `seq` and no place in the history. */
+  #refuseLongCommand(id: number): void {
+    const unsent = { id, at: this.#clock.now(), historyIndex: null, sends: 0 };
+    const result = { ok: false, error: 'command-too-long', value: null } as const;
+    this.#settle(unsent, { served: 'log', index: 0, result, tentative: false });
   }
 
   #query({ id, key, read }: Extract<ToClientWorker, { type: 'query' }>): void {

@@ -15,6 +15,7 @@ import {
 import type { Sandbox } from '#protocols/shared/contract/sandbox.ts';
 import { shortPositionOf } from '#protocols/shared/kit/evidence/evidence.ts';
 import { notYetSigned } from '#protocols/shared/kit/signatures/signed.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import { signatureClaimsIn } from '#runtime/host/crypto/signature-claims.ts';
 import type { LieObserver } from '#runtime/lie/own-lie.ts';
 import { safeMessageSummary } from '#runtime/host/message-summary.ts';
@@ -66,7 +67,7 @@ export async function makeLiar(
       load(() => import('#runtime/lie/own-lie.ts')),
       sandbox(),
     ]);
-    menu.push(ownLieKind(harness, loaded, observer));
+    menu.push(ownLieKind(harness, loaded, observer, limits.roomCommandBytesMax));
   }
   return behaviours.reduce((replica, behaviour) => {
     const kind = menu.find(({ id }) => id === behaviour.what);

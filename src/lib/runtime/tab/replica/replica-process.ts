@@ -15,8 +15,10 @@ import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.
 import { protocolNamed } from '#protocols/registry.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { GenericSchema } from 'valibot';
+import { hasLongCommand } from '#runtime/host/command-limit.ts';
 import { createKeyJobRunner } from '#runtime/host/crypto/key-jobs.ts';
 import { EnvelopeCodec } from '#runtime/host/envelope-codec.ts';
+import type { ReplicaInput } from '#runtime/host/environment.ts';
 import { FaultyStorage, type FaultyStorageOptions } from '#runtime/host/faulty-storage.ts';
 import { FreezeInputGate } from '#runtime/host/freeze-input-gate.ts';
 import { ReplicaHost } from '#runtime/host/host.ts';
@@ -369,7 +371,7 @@ export class ReplicaProcess {
           from,
           as: isHostileDecodeError(decoded.error) ? 'invalid' : 'lie',
         });
-      return gate.receive(from, { type: 'envelope', from, envelope: decoded.value });
+      return this.#admit(gate, from, { type: 'envelope', from, envelope: decoded.value });
     }
     const { cluster } = (this.#boot as Boot).epoch;
     const decoded = decodeRequests(running.requests, section.bytes, { from, cluster });
@@ -378,7 +380,14 @@ export class ReplicaProcess {
   }
 
   #request(gate: Running['gate'], from: MemberId, requests: readonly ClientMessage[]): void {
-    if (requests.length > 0) gate.receive(from, { type: 'requests', requests });
+    if (requests.length > 0) this.#admit(gate, from, { type: 'requests', requests });
+  }
+
+  /** Every command comes through here: from the tab's own client, from other clients, and from replicas. */
+  #admit(gate: Running['gate'], from: MemberId, input: ReplicaInput<unknown>): void {
+    if (hasLongCommand(input, this.#platform.commandBytesMax))
+      return this.#post({ type: 'refused', from, as: 'lie' });
+    gate.receive(from, input);
   }
 
   #behave(

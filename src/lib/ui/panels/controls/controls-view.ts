@@ -27,6 +27,8 @@ export interface ControlsView {
   >;
   readonly seats: readonly SeatView[];
   readonly commands: readonly CommandHistoryEntry[];
+  /** The limit on a typed command; by default that of a room. */
+  readonly commandBytesMax?: number;
   /** The buttons of this tab's replica; `null` without a seat. */
   readonly replica: ReplicaPanelView | null;
   /** The leader's actions for each member; `null` unless this tab's replica leads. */

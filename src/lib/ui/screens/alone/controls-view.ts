@@ -70,6 +70,7 @@ export function simulatedControlsView(
     faults,
     forensics,
     commands: frame.commands,
+    commandBytesMax: Infinity,
     requestStatus: frame.requestStatus,
     replica: buttons,
     leadership: leaderActionsOf({

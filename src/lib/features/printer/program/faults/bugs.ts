@@ -16,7 +16,7 @@ const bug = (name: string, breaks: string, wrong: Partial<LockRules>): LockBug =
   rules: { ...lockRules, ...wrong },
 });
 
-/** Casts a `put` or a `delete` to a `ProgramCommand`. Programs may use neither, and two of these bugs show why. */
+/** Casts a `put` or a `delete` to a `ProgramCommand`. A take or a release may use neither, and two bugs show why. */
 const forbidden = (command: object): ProgramCommand => command as ProgramCommand;
 
 export const lockBugs: readonly LockBug[] = [

@@ -1,9 +1,11 @@
 /** The texts that tell the user why a command failed, or why its outcome is unknown. */
 import type { Result, ResultError } from '#protocols/shared/contract/service/client.ts';
 import { isStoreError, storeErrors } from '#protocols/shared/contract/service/commands.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 
 const errors = {
   'epoch-ended': 'refused: the cluster was changed',
+  'command-too-long': `refused: a command in a room has at most ${limits.roomCommandBytesMax} bytes`,
   'not-authorized': 'no effect: it needs the founder, or more replicas that send it',
   'too-many-clients':
     'unknown: other keys have used up the space for newcomers. It may still execute. Ask the facilitator to change the cluster',

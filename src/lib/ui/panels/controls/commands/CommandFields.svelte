@@ -13,11 +13,13 @@
   interface Props {
     /** The read modes that the room's protocol supports. */
     readonly readModes: readonly ServedReadMode[];
+    /** The limit on a command; `undefined`: that of a room. */
+    readonly bytesMax: number | undefined;
     readonly onSend: (command: ClientCommand) => void;
     readonly onProblem: (problem: string) => void;
     readonly disabled: boolean;
   }
-  const { readModes, onSend, onProblem, disabled }: Props = $props();
+  const { readModes, bytesMax, onSend, onProblem, disabled }: Props = $props();
   const id = $props.id();
 
   let op = $state<ClientCommand['op']>('put');
@@ -37,6 +39,7 @@
     // Fall back to a read through the log: a new epoch's protocol may not support the selected read mode.
     const result = validateCommand(
       commandFromFields(op, texts, readModes.includes(read) ? read : 'log'),
+      bytesMax,
     );
     onProblem(result.ok ? '' : result.error);
     if (result.ok) onSend(result.command);

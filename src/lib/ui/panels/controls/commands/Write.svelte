@@ -92,7 +92,7 @@
   function onsubmit(event: SubmitEvent) {
     event.preventDefault();
     if (past) return;
-    const parsed = parseCommand(typed, header.readModes);
+    const parsed = parseCommand(typed, header.readModes, view.commandBytesMax);
     problem = parsed.ok ? '' : parsed.error;
     if (!parsed.ok) return void (isOpen = true);
     typed = '';
@@ -137,6 +137,7 @@
   {#if usesFields}
     <CommandFields
       readModes={header.readModes}
+      bytesMax={view.commandBytesMax}
       onSend={send}
       onProblem={(message) => (problem = message)}
       disabled={past !== null}

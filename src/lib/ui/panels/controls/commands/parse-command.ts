@@ -11,6 +11,7 @@ import {
   commandTexts,
 } from '#protocols/shared/contract/service/commands.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
+import { commandBytesOf } from '#protocols/shared/contract/service/command-size.ts';
 import type { ClientCommand } from '#runtime/controls/actions.ts';
 
 export type ParsedCommand =
@@ -45,17 +46,22 @@ export function commandHelpFor(line: string): string | undefined {
  * Parses a typed command, such as `cas colour = teal -> plum`, using the syntax in the command table. A `get` may end
  * with its read mode: `get colour by index`. The forms that the log shows work too, such as `lunch = soup`.
  * @param readModes the read modes that the room's protocol supports
+ * @param bytesMax see {@link validateCommand}
  */
-export function parseCommand(line: string, readModes: readonly ServedReadMode[]): ParsedCommand {
+export function parseCommand(
+  line: string,
+  readModes: readonly ServedReadMode[],
+  bytesMax?: number,
+): ParsedCommand {
   const [, name = '', rest = ''] = /^\s*(\S+)(?:\s+(.*\S))?\s*$/s.exec(line) ?? [];
   const op = storeOps.find((known) => known.toLowerCase() === name.toLowerCase());
-  if (!op && /^\s*[^\s=]+\s*=/.test(line)) return parseCommand(`put ${line}`, readModes);
+  if (!op && /^\s*[^\s=]+\s*=/.test(line)) return parseCommand(`put ${line}`, readModes, bytesMax);
   if (!op) return fail(`Start with ${alternatives.format(storeOps)}.`);
   if (op === 'get') return parseGet(rest, readModes);
   const { syntax, long } = commandSpecOf(op);
   const texts = fieldTexts(syntax, rest) ?? fieldTexts(long, rest);
   return texts
-    ? validateCommand(commandFromFields(op, texts))
+    ? validateCommand(commandFromFields(op, texts), bytesMax)
     : fail(`Write it as: ${commandUsageOf(op)}`);
 }
 
@@ -98,14 +104,22 @@ export function commandFromFields(
   return { op, ...Object.fromEntries(fields), ...(op === 'get' && { read }) } as ClientCommand;
 }
 
-/** Checks a command against the limits of the replicas before it is sent. */
-export function validateCommand(command: ClientCommand): ParsedCommand {
+/**
+ * Checks a command against the limits of the replicas before it is sent.
+ * @param bytesMax the limit on the whole command; by default that of a room
+ */
+export function validateCommand(
+  command: ClientCommand,
+  bytesMax: number = limits.roomCommandBytesMax,
+): ParsedCommand {
   const keys = commandTexts(command, 'key');
   const values = commandTexts(command, 'value');
   if (keys.includes('')) return fail('Enter a key.');
   if (keys.some((key) => key.length > limits.keyCharactersMax)) {
     return fail(`A key has at most ${limits.keyCharactersMax} characters.`);
   }
+  const bytes = commandBytesOf(command);
+  if (bytes > bytesMax) return fail(`Too long: ${bytes} bytes. A room allows ${bytesMax}.`);
   if (values.some((value) => value.length > limits.valueCharactersMax)) {
     return fail(`A value has at most ${limits.valueCharactersMax} characters.`);
   }

@@ -82,13 +82,14 @@ describe.each(withClients)('%s', (protocol) => {
       inOrderedRoom({ protocol }, async (room, [, ben, , dan]) => {
         await changeCode(room, dan);
         await restartWithLimit(room, dan, Infinity);
+        // Where leaders take turns, the changed replica loses its own.
+        const hasTurn = outline.turnsPerWrite || replicaOf(dan)?.summary.role === 'leader';
         const isDeposed = watchLeader(room, protocol);
         sendLongCommand(dan);
         await room.pass(screenWaitMsMax);
         await storeValue(room, ben, 'fits', longestValue);
         expect(holdersOf('long', peopleExcept(room.people, dan))).toEqual([]);
-        // Where leaders take turns, the changed replica loses its own.
-        if (!outline.turnsPerWrite) expect(isDeposed()).toBe(false);
+        if (!hasTurn) expect(isDeposed()).toBe(false);
       }));
 
   test('a carried value that is longer than the limit can be read, extended and replaced', () =>

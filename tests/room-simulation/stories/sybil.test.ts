@@ -42,7 +42,8 @@ test('[T10, G22] after Sybil identities, people write, the liar is removed, and 
     await startLying(room, ben, { what: 'G22' });
     await fillStrangersPlaces(room, dan);
     await storeValue(room, cleo, 'first', 'write');
-    for (let i = 0; i < 11; i++) await storeValue(room, cleo, `long${i}`, 'y'.repeat(1_500));
+    // Together they need more than a member's reserved space, and more than the strangers' quota has left.
+    for (const key of ['long', 'longer']) await storeValue(room, cleo, key, 'y'.repeat(1_500));
     dan.tab.reload();
     await waitFor(room, screenWaitMsMax, () => dan.view?.replica);
     await storeValue(room, dan, 'after', 'a reload');

@@ -5,12 +5,16 @@
 import type { Result } from '#protocols/shared/contract/service/client.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { KeyValueStore } from '#protocols/shared/contract/service/state-machine.ts';
-import type { Program, ProgramCommand } from '#protocols/shared/programs/program.ts';
+import type {
+  OverwriteCommand,
+  Program,
+  ProgramCommand,
+} from '#protocols/shared/programs/program.ts';
 import {
   ProgramRunner,
   healthyDeviceCondition,
   type ProgramOwner,
-  type ProgramCommandSender,
+  type ProgramDevice,
 } from '#runtime/host/program-runner.ts';
 import { EventQueue } from '#runtime/simulator/event-queue.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
@@ -53,13 +57,14 @@ export class AdversarialStore {
   /** The last epoch that started empty. */
   firstEpoch = 1;
   /** Gets each command when it has executed. */
-  onExecuted: (command: ProgramCommand, result: Result) => void = () => undefined;
+  onExecuted: (command: ProgramCommand | OverwriteCommand, result: Result) => void = () =>
+    undefined;
   readonly devices: StoreClientDevice[] = [];
 
   constructor(readonly world: RandomScheduler) {}
 
   /** Sends from a device that is in `epoch`. */
-  send(epoch: number, ...[command, answer]: Parameters<ProgramCommandSender>): void {
+  send(epoch: number, ...[command, answer]: Parameters<ProgramDevice['send']>): void {
     const { world } = this;
     const isRefused = world.random.chance(30);
     if (isRefused)
@@ -103,7 +108,7 @@ export class StoreClientDevice {
 
   run<Input, Output>(program: Program<Input, Output>, owner: ProgramOwner<Output>) {
     const { after, queue, random } = this.#store.world;
-    const send: ProgramCommandSender = (command, answer) => {
+    const send: ProgramDevice['send'] = (command, answer) => {
       const { epoch } = this;
       this.#store.send(epoch, command, (result) => {
         if (epoch === this.epoch) answer(result);

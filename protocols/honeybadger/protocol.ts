@@ -104,6 +104,8 @@ export const honeyBadger: Protocol<BadgerMessage, BadgerState, BadgerNote> = {
   // n = 3f + 1, so it takes four replicas to tolerate one Byzantine fault.
   votersMin: 4,
   votersMax: limits.votersMax,
+  // The messages of a slot grow with n³, and fill the Wi-Fi.
+  phonesMax: 16,
   quorum: (n) => n - faultsTolerated(n),
   // A command may wait for two slots. Each waits for the slowest of n agreements, whose number of rounds is random.
   tailLatencyTicks: ({ flightTicks }) => 100 * flightTicks,

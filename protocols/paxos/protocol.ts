@@ -201,6 +201,8 @@ export const paxos = defineVariant(
     title: 'Paxos',
     terms: singleDecreeTerms,
     messageCounts: singleDecreeMessageCounts,
+    // If all write at once, all propose, and duel: the last answer takes 7.6 s with 19 seats, and 12.5 s with 25.
+    phonesMax: 19,
     // A proposer may lose duels until its back-off has stopped growing (SP7).
     tailLatencyTicks: ({ electionTicksMin }) => backOff(Infinity, electionTicksMin)[1],
     guide: async () => (await import('./guide.ts')).paxosGuide,

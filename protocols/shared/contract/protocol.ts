@@ -107,6 +107,11 @@ export interface ProtocolOutline<M, S, N> {
   /** The fewest voters with all switches off; see `votersMinOf`. */
   readonly votersMin: number;
   readonly votersMax: number;
+  /**
+   * The largest measured class of cheap phones that all get an answer within 10 s if they write at once:
+   * `lab -- bench venue --situations burst`. A room warns of more seats. Absent: no such limit is known.
+   */
+  readonly phonesMax?: number;
   /** How many of `n` voters are needed to make progress when the switches `enabled` are on. */
   quorum(n: number, enabled?: readonly string[]): number;
   /**

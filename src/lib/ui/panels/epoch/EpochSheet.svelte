@@ -12,6 +12,7 @@
   import { startLabel } from './epoch-text.ts';
   import { planSeats } from './seat-plan.ts';
   import SeatStepper from './SeatStepper.svelte';
+  import SizeWarning from './SizeWarning.svelte';
   import RulesPicker from './RulesPicker.svelte';
   import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
@@ -97,6 +98,7 @@
     seats={seatPlan.size}
     defaultSwitches={defaultRoomSwitches}
   >
+    <SizeWarning protocol={plan.protocol} size={seatPlan.size} />
     <Disclosure look="setting" title="Seats" summary={formatShortList(seatNames)}>
       <fieldset>
         <legend>Who gets a seat</legend>

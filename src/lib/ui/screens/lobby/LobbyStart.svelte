@@ -7,6 +7,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { taglines, timeoutsTitle } from '#ui/panels/epoch/epoch-text.ts';
   import FaultTolerance from '#ui/panels/epoch/FaultTolerance.svelte';
+  import SizeWarning from '#ui/panels/epoch/SizeWarning.svelte';
   import LobbySettings from './LobbySettings.svelte';
   import { describeOwnPart } from './lobby-text.ts';
   import type { LobbyActions, LobbyView } from './lobby-view.ts';
@@ -60,7 +61,10 @@
 {#if header.facilitator || !phone.current}
   <div class="go stack tight">
     <FaultTolerance protocol={header.protocol} size={seatPlan.size} switches={header.switches} />
-    {#if header.facilitator}<StartButton {view} onStart={actions.start} />{/if}
+    {#if header.facilitator}
+      <SizeWarning protocol={header.protocol} size={seatPlan.size} />
+      <StartButton {view} onStart={actions.start} />
+    {/if}
   </div>
 {/if}
 

@@ -1,6 +1,7 @@
 /** K27 over the registry: an overload ends when its cause ends. The links are those of phones on one Wi-Fi. */
 import { describe, expect, test } from 'vitest';
 import type { ProtocolName } from '#protocols/registry.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import type { ClientCall } from '#runtime/simulator/clients.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 import { logProtocols } from '../fixtures/harnesses.ts';
@@ -9,7 +10,7 @@ import { range } from './cluster.ts';
 import { PhoneCluster } from './overload.ts';
 
 const seats = 13;
-const longest = 'x'.repeat(1_600);
+const longest = 'x'.repeat(limits.roomCommandBytesMax - 'k12'.length);
 /** As large on the air as 16,000 random Chinese characters. */
 const essay = '字'.repeat(12_500);
 

@@ -1,10 +1,8 @@
 /** The pool: clients' requests, which every replica keeps until they are executed (C17, C18, H8). */
 import type { ClientMessage, SignedRequest } from '#protocols/shared/contract/service/client.ts';
-import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import { firstBatch, type Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
-import { leaderOf } from './rules.ts';
-import { viewEntryBlock, type HotStuff, note, otherVoters } from './state.ts';
+import { type HotStuff, note, otherVoters } from './state.ts';
 import type { Node } from './certificates.ts';
 import {
   hasClientSignature,
@@ -110,6 +108,3 @@ function refuseRequests(
     hotStuff.effects.push({ type: 'reply', to: client, reply });
   }
 }
-
-export const currentLeader = (state: HotStuff['state']): ReplicaId =>
-  leaderOf(state.view, viewEntryBlock(state), state.setting);

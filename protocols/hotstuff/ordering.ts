@@ -35,9 +35,8 @@ import {
 } from './messages.ts';
 import { leaderOf, replacesVote } from './rules.ts';
 import {
-  viewEntryBlock,
+  currentLeader,
   updateHead,
-  viewEndingQC,
   type HotStuff,
   type HotStuffState,
   missingBlockQC,
@@ -63,7 +62,7 @@ export function proposeIfDue(hotStuff: HotStuff): void {
   if (state.stopped !== null) return;
   if (state.proposedView >= view || state.lastVotedView >= view) return;
   if (!parent || missingBlockQC(state)) return;
-  if (leaderOf(view, viewEntryBlock(state), setting) !== self) return;
+  if (leaderOf(view, parent, setting) !== self) return;
   if (!rules.mayPropose(state)) return;
   // A leader must not extend a lower certificate than its TC names. That would convict it (C8, E12).
   if (highQCViewOf(state.highTC) > state.highQC.view) return;
@@ -189,8 +188,7 @@ const qcPhaseByType: Readonly<Record<PhaseMessage['type'], Phase>> = {
 function announceCertificate(hotStuff: HotStuff, certificate: Certificate): void {
   const { state } = hotStuff;
   const { phase, view } = certificate;
-  const leader = leaderOf(view, viewEntryBlock(state), state.setting);
-  if (view !== state.view || leader !== state.self) return;
+  if (view !== state.view || currentLeader(state) !== state.self) return;
   for (const type of Object.keys(qcPhaseByType) as PhaseMessage['type'][]) {
     if (qcPhaseByType[type] === phase) send(hotStuff, state.setting.voters, { type, certificate });
   }
@@ -281,9 +279,7 @@ function lockViewOf({ rules }: HotStuff, node: Node, phase: Phase): number {
 /** Sends a vote to the leader that counts it. */
 export function sendVote(hotStuff: HotStuff, vote: Vote, node: Node): void {
   const { state, rules } = hotStuff;
-  const collectorView = rules.collectorViewOf(vote);
-  const entryBlock = collectorView === vote.view ? viewEntryBlock(state) : node;
-  const leader = leaderOf(collectorView, entryBlock, state.setting);
+  const leader = rules.collectorOf(vote, node, state.setting);
   const statement = voteToBeSigned(state.self, vote, state.setting);
   send(hotStuff, [leader], { type: 'VOTE', statement });
 }
@@ -495,26 +491,18 @@ function enterView(hotStuff: HotStuff, view: number, by: 'certificate' | 'timeou
   state.view = view;
   state.firstProposal = null;
   state.suspendedProposal = null;
-  note(hotStuff, { note: 'viewEntered', view, leader: knownLeader(state), by });
-}
-
-/** The leader of the current view; `null` where that depends on a block that is not here yet. */
-export function knownLeader(state: Readonly<HotStuffState>): ReplicaId | null {
-  const { view, setting } = state;
-  const entryBlock = viewEntryBlock(state);
-  const needsBlock =
-    setting.rotation.type === 'reputation' && viewEndingQC(state)?.view === view - 1;
-  return needsBlock && !entryBlock ? null : leaderOf(view, entryBlock, setting);
+  note(hotStuff, { note: 'viewEntered', view, leader: currentLeader(state), by });
 }
 
 /** Called after every step. Basic HotStuff: on entering a view, sends its highest certificates to the leader (H5). */
 export function sendNewView(hotStuff: HotStuff): void {
   const { state, rules } = hotStuff;
-  const { view, setting } = state;
+  const { view } = state;
   if (rules.phases.length === 1) return;
   if (state.newViewSentFor >= view || state.stopped !== null) return;
+  const leader = currentLeader(state);
+  if (leader === null) return;
   state.newViewSentFor = view;
-  const leader = leaderOf(view, viewEntryBlock(state), setting);
   send(hotStuff, [leader], { type: 'NEW-VIEW', view, sync: syncInfoOf(state) });
 }
 

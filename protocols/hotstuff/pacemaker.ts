@@ -5,14 +5,16 @@ import { fetchTimer } from '#protocols/shared/kit/peer-rotation.ts';
 import { probeTimer } from '#protocols/shared/kit/probes.ts';
 import type { Outage } from '#protocols/shared/contract/display/outage.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import { delayBoundOf } from '#protocols/shared/contract/timing.ts';
 import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import { type CommitRule, voteToBeSigned } from './certificates.ts';
-import { knownLeader, learnSyncInfo, learnTimeouts, onVote } from './ordering.ts';
+import { learnSyncInfo, learnTimeouts, onVote } from './ordering.ts';
 import { resendRequests, hasPendingRequests } from './clients.ts';
 import { safetyWrite } from './durable.ts';
 import type { HotStuffMessage, SyncInfo, Timeout } from './messages.ts';
 import { leaderRotationOf } from './setting.ts';
 import {
+  currentLeader,
   lastEndedView,
   type HotStuff,
   type HotStuffState,
@@ -46,16 +48,31 @@ export function updateViewTimer(hotStuff: HotStuff): void {
     state.viewTimerFor = null;
     return;
   }
-  if (state.viewTimerFor === state.view) return;
+  const isShort = isLeaderSilent(state);
+  if (state.viewTimerFor === state.view && (isShort || !state.isViewTimerShort)) return;
+  state.isViewTimerShort = isShort;
   state.viewTimerFor = state.view;
   const { electionTicksMin, electionTicksMax } = context.timing;
+  const shortTicks = delayBoundOf(context.timing);
   const factor = rules.backoffFactor(state);
   effects.push({
     type: 'setTimer',
     timer: timers.view,
-    ticksMin: electionTicksMin * factor,
-    ticksMax: electionTicksMax * factor,
+    ticksMin: (isShort ? shortTicks : electionTicksMin) * factor,
+    ticksMax: (isShort ? shortTicks : electionTicksMax) * factor,
   });
+}
+
+/**
+ * Whether this view's leader has been silent for a whole timeout already: it should have counted the votes of the last
+ * view (C27), and it has sent neither a block nor a timeout. It then gets only the time of one more message (C29).
+ */
+function isLeaderSilent(state: HotStuffState): boolean {
+  const { view, lastTimeout, highQC, firstProposal, timeouts } = state;
+  if (lastTimeout?.view !== view - 1 || firstProposal) return false;
+  if (highQC.view !== view - 1 || highQC.phase !== 'generic') return false;
+  const leader = currentLeader(state);
+  return leader !== null && (timeouts.get(leader)?.body.view ?? 0) < view - 1;
 }
 
 /**
@@ -159,7 +176,7 @@ function timeOutView(hotStuff: HotStuff, reason: 'late' | 'others'): void {
   // The quorum may need a voter that once signed a false share. So each gets another chance.
   state.badShareSigners.clear();
   effects.push({ type: 'persist', writes: [safetyWrite(state)] });
-  note(hotStuff, { note: 'timedOut', view, leader: knownLeader(state), reason });
+  note(hotStuff, { note: 'timedOut', view, leader: currentLeader(state), reason });
   sendTimeout(hotStuff, timeout);
   if (reason === 'late') resendRequests(hotStuff);
 }

@@ -208,7 +208,7 @@ function variantProtocol(name: string, title: string, options: VariantOptions): 
       'Some may lie too. Leaders take turns, and messages grow with n, not with its square.',
     variant: { familyTitle: 'HotStuff', title: formTitle, description },
     terms,
-    version: 8,
+    version: 9,
     message: messageSchema,
     messageCounts: counts,
     clientMessage: signedRequestSchema,

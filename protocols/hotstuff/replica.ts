@@ -1,4 +1,5 @@
 /** One HotStuff replica: hands each event to its handler and returns the effects. */
+import { recordResponder, watchGrownTimers } from '#protocols/shared/kit/grown-timers.ts';
 import { runLookupWithinQuota } from '#protocols/shared/kit/answers.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { DurableState, Event, Replica } from '#protocols/shared/contract/replica.ts';
@@ -88,6 +89,7 @@ export function createReplica(
       proposeIfDue(hotStuff);
       updateViewTimer(hotStuff);
       updateLaggardTimer(hotStuff);
+      watchGrownTimers(hotStuff, event, [timers.view]);
       return hotStuff.effects;
     },
   };
@@ -165,6 +167,7 @@ function onReceive(hotStuff: HotStuff, { from, message }: ReceiveEvent): void {
     case 'FETCH':
       return runLookupWithinQuota(hotStuff, from, () => onFetch(hotStuff, from, message));
     case 'PROBE':
+      recordResponder(hotStuff, from, message);
       return onProbe(hotStuff, from, message);
     case 'BLOCKS':
       return onBlocks(hotStuff, from, message);

@@ -186,9 +186,10 @@ export function endsView({ phase }: Certificate): boolean {
   return phase === 'generic' || phase === 'commit';
 }
 
-/** The view whose leader counts the vote: in the chained variants, the next view (C27). */
-export function collectorViewOf({ phase, view }: Pick<Vote, 'phase' | 'view'>): number {
-  return phase === 'generic' ? view + 1 : view;
+/** The leader that counts a vote for `node`: in the chained variants, that of the next view (C27). */
+export function collectorOf({ phase, view }: Vote, node: Node | null, setting: Setting): ReplicaId {
+  if (phase === 'generic') return leaderOf(view + 1, node, setting);
+  return leaderOf(view, node?.parent ?? null, setting);
 }
 
 // ── Proposals ───────────────────────────────────────────────────────────────────────────────────────────────────────
@@ -220,7 +221,9 @@ export function reasonToRefuseProposal(
     endingQC?.view === view - 1 &&
     endsView(endingQC) &&
     (endingQC === block.justify || isCertificate(endingQC, setting));
-  if (isEndedByCertificate) return null;
+  // With reputation, a liar could otherwise show a decision, and choose an old parent that makes it the leader (C28).
+  const mayUseParent = setting.rotation.type === 'round-robin' || block.justify.view === view - 1;
+  if (isEndedByCertificate && mayUseParent) return null;
   const isEndedByTimeouts = tc !== null && viewEndedBy(tc, block.justify, setting) === view - 1;
   return isEndedByTimeouts ? null : 'unproven-view';
 }
@@ -229,8 +232,7 @@ export function reasonToRefuseProposal(
 export function mayExtend(parent: Node, block: Block, setting: Setting): boolean {
   if (block.justify.block !== parent.digest || block.justify.view !== parent.view) return false;
   if (block.height !== parent.height + 1 || block.view <= parent.view) return false;
-  const certified = parent.view === block.view - 1 ? parent : null;
-  return block.proposer === leaderOf(block.view, certified, setting);
+  return block.proposer === leaderOf(block.view, parent, setting);
 }
 
 /** A replica votes only in its current view, once, and never after its timeout (C3, C9). */
@@ -305,12 +307,11 @@ export function execute(service: Service, request: ClientRequest, index: number)
   return service.execute(request, index);
 }
 
-// Leader election: a function of the view or of the committed chain, so that all replicas agree (C28).
+// Leader election: a function of the view and of the certified chain (C28).
 
 /**
  * - `round-robin`: each replica leads `views` views in a row
- * - `reputation`: a replica that signed recently and did not just lead, as long as views bring commits; otherwise round
- *   robin
+ * - `reputation`: each leads one view, but the rotation skips replicas that did not sign recently
  */
 export type LeaderRotation =
   | { readonly type: 'round-robin'; readonly views: number }
@@ -318,30 +319,38 @@ export type LeaderRotation =
 
 type LeaderSetting = Pick<Setting, 'voters' | 'rotation'>;
 
-/** The leader of `view`. `certified` is the previous view's block if its QC ended that view; `null` if a TC did. */
-export function leaderOf(view: number, certified: Node | null, setting: LeaderSetting): ReplicaId {
+/** The leader of `view`, if its block extends `parent`. Without a parent, this is the leader by round robin. */
+export function leaderOf(view: number, parent: Node | null, setting: LeaderSetting): ReplicaId {
   const { voters, rotation } = setting;
   if (rotation.type === 'round-robin') {
     return voters[Math.floor(view / rotation.views) % voters.length] as ReplicaId;
   }
-  const candidates = certified ? reputableLeaders(certified, setting) : voters;
-  return candidates[view % candidates.length] as ReplicaId;
+  const reputable = parent && reputableLeader(view, parent, setting);
+  return reputable ?? (voters[view % voters.length] as ReplicaId);
 }
 
 /**
- * The candidates for leader in Carousel (Cohen et al., FC 2022): the replicas that certified the last block that
- * `certified` proves committed, except the last f proposers. After 2n views without a commit, all voters are
- * candidates; otherwise crashed signers would be chosen again and again.
+ * Leader reputation, after Carousel (Cohen et al., FC 2022). The candidates signed the certificate in `parent`. The
+ * last f proposers are left out, so that liars cannot pass the lead among themselves. The first candidate after the
+ * parent's proposer leads, and each failed view moves on by one. `null` if round robin must choose.
  */
-function reputableLeaders(certified: Node, setting: LeaderSetting): readonly ReplicaId[] {
+function reputableLeader(view: number, parent: Node, setting: LeaderSetting): ReplicaId | null {
   const { voters } = setting;
-  const committed = ancestorAt(certified, certified.committedHeight);
-  if (!committed || certified.view - committed.view > 2 * voters.length) return voters;
-  const next = ancestorAt(certified, committed.height + 1);
-  const signers = next?.block && signersOf(next.block.justify, setting);
-  if (!signers || signers.length === 0) return voters;
-  const recentProposers = lastProposers(committed, faultsTolerated(voters.length));
-  return voters.filter((id) => signers.includes(id) && !recentProposers.includes(id));
+  const { block } = parent;
+  if (!block || block.justify.view === 0) return null;
+  // Liars choose the signers in their own blocks, so they could prevent the consecutive views that a chain needs for a
+  // commit. Basic HotStuff needs only one good view.
+  const isChained = block.justify.phase === 'generic';
+  const lastProgress = isChained ? ancestorAt(parent, parent.committedHeight) : parent;
+  if (!lastProgress || view - lastProgress.view > 2 * voters.length) return null;
+
+  const signers = signersOf(block.justify, setting);
+  const recentProposers = lastProposers(parent, faultsTolerated(voters.length));
+  const next = voters.indexOf(block.proposer) + 1;
+  const candidates = [...voters.slice(next), ...voters.slice(0, next)].filter(
+    (id) => signers.includes(id) && !recentProposers.includes(id),
+  );
+  return candidates[(view - parent.view - 1) % candidates.length] ?? null;
 }
 
 /** The proposers of `tip` and of the blocks below it: `count` of them, as far as the blocks are kept. */

@@ -39,8 +39,11 @@ const reputationSwitch: Switch = {
   benefit:
     'Only replicas that signed recently and did not just lead may lead. Absent ones are skipped.',
   costs:
-    'The leader depends on the chain, not only on the view, so proposing out of turn (E13) convicts nobody.',
+    'Slow replicas may never lead. The leader depends on the chain, so proposing out of turn (E13) convicts nobody.',
   excludes: ['steady-leaders'],
+  skipsSlowLeaders: true,
+  // Among so many phones, some are always asleep.
+  autoSeatsMin: 8,
 };
 
 const aggregatesSwitch: Switch = {

@@ -1,4 +1,5 @@
 /** The state of one HotStuff replica: its blocks, its votes, and the requests that wait. */
+import { type GrownTimers, noGrownTimers } from '#protocols/shared/kit/grown-timers.ts';
 import type { AnswerCounts } from '#protocols/shared/kit/answers.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Downloads } from '#protocols/shared/kit/downloads.ts';
@@ -25,7 +26,7 @@ import type {
   TimeoutCertificate,
   Vote,
 } from './messages.ts';
-import { endsView, type LockedBlock, type Rules } from './rules.ts';
+import { endsView, leaderOf, type LockedBlock, type Rules } from './rules.ts';
 
 /** A proposal of the current view whose parent is not here yet (C12). */
 interface SuspendedProposal {
@@ -146,6 +147,8 @@ export interface HotStuffState {
   readonly peerViews: Map<ReplicaId, number>;
   /** Whether the timer for polling lagging replicas is running. */
   isLaggardTimerSet: boolean;
+  /** Whether the view timer was shortened, because the leader was silent (C29). */
+  isViewTimerShort: boolean;
   /** The view for which the view timer is running; `null` if it is stopped. */
   viewTimerFor: number | null;
   /** Views that ended in timeouts since the last commit (C25). */
@@ -155,6 +158,7 @@ export interface HotStuffState {
   /** The replica that is asked for missing blocks, or was asked last (K23). */
   fetchPeer: ReplicaId;
   readonly peerRotation: PeerRotation;
+  readonly grownTimers: GrownTimers;
   /** Recent responses to each peer, for the rate limit (K11). */
   readonly answered: AnswerCounts;
 }
@@ -207,11 +211,13 @@ export function initialState({ self }: ReplicaContext, setting: Setting): HotStu
     requests: new RequestPool(),
     peerViews: new Map(),
     isLaggardTimerSet: false,
+    isViewTimerShort: false,
     viewTimerFor: null,
     failedViewCount: 0,
     blockFetch: null,
     fetchPeer: self,
     peerRotation: initialRotation(),
+    grownTimers: noGrownTimers(),
     answered: new Map(),
   };
 }
@@ -249,7 +255,7 @@ export function pickFetchPeer(state: Readonly<HotStuffState>): ReplicaId {
 }
 
 /** The highest certificate that ended a view, `null` if there is none yet. */
-export function viewEndingQC({ highQC, decided }: Pick<SyncInfo, 'highQC' | 'decided'>) {
+function viewEndingQC({ highQC, decided }: Pick<SyncInfo, 'highQC' | 'decided'>) {
   return decided ?? (endsView(highQC) ? highQC : null);
 }
 
@@ -258,6 +264,16 @@ export function viewEntryBlock(state: Readonly<HotStuffState>): Node | null {
   const endingQC = viewEndingQC(state);
   if (endingQC?.view !== state.view - 1) return null;
   return endingQC === state.highQC ? state.highQCBlock : (state.nodes.get(endingQC.block) ?? null);
+}
+
+/** The leader of the current view; `null` where that depends on a block that is not here yet (C28). */
+export function currentLeader(state: Readonly<HotStuffState>): ReplicaId | null {
+  const { view, setting } = state;
+  if (setting.rotation.type === 'round-robin') return leaderOf(view, null, setting);
+  if (missingBlockQC(state)) return null;
+  const head = viewEntryBlock(state) ?? state.highQCBlock;
+  // In basic HotStuff, a block is certified before its view ends.
+  return head?.block?.view === view ? head.block.proposer : leaderOf(view, head, setting);
 }
 
 /** The highest view that these certificates prove to have ended. */

@@ -27,7 +27,7 @@ import {
 import { signersOf, type Node } from './certificates.ts';
 import type { Certificate, HotStuffMessage, Timeout, Vote } from './messages.ts';
 import { isLaterPhase, leaderOf } from './rules.ts';
-import { viewEntryBlock, type HotStuffState } from './state.ts';
+import { currentLeader, viewEntryBlock, type HotStuffState } from './state.ts';
 import { quorumOf } from './setting.ts';
 
 /** The most blocks in a summary: about as many as the picture of the tree can show. */
@@ -151,13 +151,16 @@ export function summarize(state: Readonly<HotStuffState>): ReplicaSummary {
 }
 
 /** The view and the leader to show. While the chain is idle, this is the last proposer, although its view has ended. */
-function shownViewAndLeader(state: Readonly<HotStuffState>): { view: number; leader: ReplicaId } {
-  const { view, setting, viewTimerFor, firstProposal } = state;
+function shownViewAndLeader(state: Readonly<HotStuffState>): {
+  view: number;
+  leader: ReplicaId | null;
+} {
+  const { view, viewTimerFor, firstProposal } = state;
   const entryBlock = viewEntryBlock(state);
   if (entryBlock?.block && !firstProposal && viewTimerFor === null) {
     return { view: view - 1, leader: entryBlock.block.proposer };
   }
-  return { view, leader: leaderOf(view, entryBlock, setting) };
+  return { view, leader: currentLeader(state) };
 }
 
 /** The newest blocks up to `tip` as log entries, without the trailing empty blocks. */
@@ -251,14 +254,19 @@ function summarizeVotes(
   return { phase, ...blockRefOf({ view, block }), signers: voterIndicesOf(signers, state) };
 }
 
-/** The upcoming leaders. With leaders by reputation, only the current one is known. */
+/** The leaders from this view on. With reputation, the next one is known only from this view's block. */
 function upcomingLeaders(state: ReplicaState): number[] {
-  const { view, setting } = state;
-  const knownCount = setting.rotation.type === 'round-robin' ? leadersShownMax : 1;
-  const entryBlock = viewEntryBlock(state);
-  return Array.from({ length: knownCount }, (_, ahead) =>
-    setting.voters.indexOf(leaderOf(view + ahead, ahead === 0 ? entryBlock : null, setting)),
-  );
+  const { view, setting, firstProposal, nodes } = state;
+  const indexOf = (id: ReplicaId): number => setting.voters.indexOf(id);
+  if (setting.rotation.type === 'round-robin') {
+    return Array.from({ length: leadersShownMax }, (_, ahead) =>
+      indexOf(leaderOf(view + ahead, null, setting)),
+    );
+  }
+  const leader = currentLeader(state);
+  if (leader === null) return [];
+  const proposed = firstProposal && nodes.get(firstProposal.digest);
+  return (proposed ? [leader, leaderOf(view + 1, proposed, setting)] : [leader]).map(indexOf);
 }
 
 // ── Blocks ──────────────────────────────────────────────────────────────────────────────────────────────────────────

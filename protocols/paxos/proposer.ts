@@ -9,6 +9,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { promiseBallot } from './acceptor.ts';
+import { firstAnswerSize, jsonSizeOf } from '#protocols/shared/kit/answer-sizes.ts';
 import { armPhaseTimeout } from './back-off.ts';
 import { pollNextReplica } from './catching-up.ts';
 import { oldestPendingValue, hasWaitingRequests, batchNextValue } from './clients.ts';
@@ -55,6 +56,23 @@ function startBallot(paxos: Paxos): void {
   recordBallotAction(paxos, 'want', voteFor(slot, ballot, ownValue));
   note(paxos, { note: 'prepared', slot, ballot, wanted: summarizeValue(ownValue) });
   armPhaseTimeout(paxos);
+}
+
+/**
+ * Repeats the message of a phase whose timeout has grown, to the acceptors that have not answered. Otherwise a healed
+ * cluster would wait for that timeout. A large value is not repeated: it may still be on its way. Our addition (K28).
+ */
+export function repeatPhase(paxos: Paxos): void {
+  const { proposer, lostBallotCount, voters, decidedUpTo } = paxos.state;
+  if (!proposer || lostBallotCount === 0) return;
+  const { ballot, slot, proposal, promiseReports } = proposer;
+  if (!proposal) {
+    const silent = voters.filter((id) => !promiseReports.has(id));
+    return send(paxos, silent, { type: 'Prepare', ballot, slot });
+  }
+  const silent = voters.filter((id) => !proposal.acceptedBy.includes(id));
+  const accept = acceptFor(proposal.vote, decidedUpTo);
+  if (silent.length * jsonSizeOf(accept) <= firstAnswerSize) send(paxos, silent, accept);
 }
 
 /** §2.5: this replica's lowest ballot above all that it has seen for `slot`; `null` on overflow (K7). */

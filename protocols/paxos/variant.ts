@@ -9,6 +9,7 @@ import {
   onPromise,
   startBallotIfPending,
   proposeIfPromised,
+  repeatPhase,
 } from './proposer.ts';
 import { timers, type Paxos } from './state.ts';
 
@@ -49,7 +50,10 @@ export const singleDecreeVariant: PaxosVariant = {
 
   handleTimeout(paxos, timer) {
     if (timer === timers.retry) onRetryTimeout(paxos);
-    if (timer === timers.poll) onPollTimeout(paxos);
+    if (timer === timers.poll) {
+      repeatPhase(paxos);
+      onPollTimeout(paxos);
+    }
   },
 
   afterStep(paxos) {

@@ -1,4 +1,5 @@
 /** One PBFT replica: passes each event to its handler and returns the effects. */
+import { watchGrownTimers } from '#protocols/shared/kit/grown-timers.ts';
 import { onForwardedRequests } from '#protocols/shared/slots/clients.ts';
 import * as honestRules from './rules.ts';
 import { corruptionError } from '#protocols/shared/kit/corruption.ts';
@@ -128,6 +129,7 @@ export function createReplica(
       updateRequestTimer(pbft);
       if (withdrawComplaintIfServed(pbft)) broadcastStatus(pbft);
       updateStatusTimer(pbft);
+      watchGrownTimers(pbft, event, [timers.request, timers.newView]);
       return effects;
     },
   };

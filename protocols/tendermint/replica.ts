@@ -1,4 +1,5 @@
 /** One Tendermint replica: passes each event to its handler and returns the effects. */
+import { watchGrownTimers } from '#protocols/shared/kit/grown-timers.ts';
 import { type ClientMessage, isQuery } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
@@ -41,6 +42,7 @@ import {
   onDecision,
   onRelay,
   onStepTimeout,
+  roundSteps,
   signAndBroadcast,
 } from './rounds.ts';
 import * as honestRules from './rules.ts';
@@ -67,6 +69,7 @@ export function createReplica(
       fetchMissingBatches(tm);
       updateTransfer(tm);
       updateStatusTimer(tm);
+      watchGrownTimers(tm, event, roundSteps);
       return tm.effects;
     },
   };

@@ -29,8 +29,13 @@ import { toBeSignedWithShare } from '#protocols/shared/kit/signatures/aggregate.
 import type { BehaviourKind, LiarContext, Lie } from '#protocols/shared/checking/behaviour.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
-import { isAggregated, voteToBeSigned, digestOf, genesisCertificate } from '../certificates.ts';
-import { currentLeader } from '../clients.ts';
+import {
+  isAggregated,
+  voteToBeSigned,
+  digestOf,
+  genesisCertificate,
+  nodeOf,
+} from '../certificates.ts';
 import type { HotStuffNote } from '../events.ts';
 import {
   type Block,
@@ -42,8 +47,8 @@ import {
   type Vote,
 } from '../messages.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
-import { collectorViewOf, leaderOf } from '../rules.ts';
-import { type HotStuffEffect, type HotStuffState, syncInfoOf } from '../state.ts';
+import { collectorOf } from '../rules.ts';
+import { currentLeader, type HotStuffEffect, type HotStuffState, syncInfoOf } from '../state.ts';
 import { hotStuffLie } from './lie-ids.ts';
 
 const messageMutator: Mutator<HotStuffMessage> = {
@@ -386,7 +391,9 @@ function voteFor(
   const { view, justify } = block;
   const fields = { view, block: digestOf(block, state.setting), justifyView: justify.view };
   const body: Vote = { kind: 'VOTE', ...fields, ...firstVote(block) };
-  const collector = leaderOf(collectorViewOf(body), null, state.setting);
+  const parent = state.nodes.get(justify.block);
+  const node = parent ? nodeOf(block, body.block, { parent, committed: null }) : null;
+  const collector = collectorOf(body, node, state.setting);
   return sendTo([collector], {
     type: 'VOTE',
     statement: voteToBeSigned(self, body, state.setting),

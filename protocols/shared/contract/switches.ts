@@ -14,8 +14,12 @@ export interface Switch {
   readonly votersMin?: number;
   /** Set if replicas keep their logs in memory only, so that a faulty disk changes nothing. */
   readonly isDiskless?: true;
+  /** Set if a replica whose votes come late gets no turn to lead. */
+  readonly skipsSlowLeaders?: true;
   /** Set if free rooms and demos turn this switch on by default. Lessons and simulations name their own switches. */
   readonly isOnInRooms?: true;
+  /** Free rooms with at least this many seats turn this switch on, unless a facilitator has set it. */
+  readonly autoSeatsMin?: number;
   /** The message types that are sent only while this switch is on, if any. */
   readonly messages?: readonly string[];
 }
@@ -39,6 +43,44 @@ export function withSwitch(
   const excluded = offered.find((option) => option.name === name)?.excludes ?? [];
   const others = enabled.filter((other) => other !== name);
   return isOn ? [...others.filter((other) => !excluded.includes(other)), name] : others;
+}
+
+/** The switches of a room's epoch. */
+export interface SwitchChoice {
+  /** The names of the switches that are on. */
+  readonly switches: readonly string[];
+  /** The switches that follow the number of seats, because nobody has set them. A lesson has none. */
+  readonly autoSwitches?: readonly string[];
+}
+
+/** `choice` after a person has turned the switch `name` on or off. That switch no longer follows the seats. */
+export function withChosenSwitch(
+  { switches, autoSwitches = [] }: SwitchChoice,
+  name: string,
+  isOn: boolean,
+  offered: readonly Switch[],
+) {
+  return {
+    switches: withSwitch(switches, name, isOn, offered),
+    autoSwitches: autoSwitches.filter((other) => other !== name),
+  };
+}
+
+/** The switches that are on in a cluster of `seats`. An automatic switch stays off if a chosen one excludes it. */
+export function switchesForSeats(
+  { switches, autoSwitches = [], bug }: SwitchChoice & { readonly bug?: string | null },
+  seats: number,
+  offered: readonly Switch[],
+): string[] {
+  const chosen = switches.filter((name) => !autoSwitches.includes(name));
+  // A switch could hide a planted bug.
+  if (bug) return chosen;
+  const added = offered
+    .filter(
+      ({ name, autoSeatsMin = Infinity }) => autoSwitches.includes(name) && seats >= autoSeatsMin,
+    )
+    .filter(({ excludes = [] }) => !excludes.some((name) => chosen.includes(name)));
+  return [...chosen, ...added.map(({ name }) => name)];
 }
 
 /** Why the switches in `enabled` cannot all be on together, or `null`. Unknown names are ignored. */

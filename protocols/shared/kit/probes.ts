@@ -11,8 +11,15 @@ import { type Responder, mayAnswer, retryPeriodOf } from './answers.ts';
 
 export const probeSchema = v.strictObject({
   type: v.literal('PROBE'),
-  /** The id of the sender's pending request; `first` or `later` after a retransmission (`../slots/resending.ts`). */
-  tag: v.union([integerSchema, v.picklist(['first', 'later'])]),
+  /**
+   * The id of the sender's pending request; `first` or `later` after a retransmission (`../slots/resending.ts`); a period
+   * while a grown timer runs (`grown-timers.ts`).
+   */
+  tag: v.union([
+    integerSchema,
+    v.picklist(['first', 'later']),
+    v.strictObject({ period: integerSchema }),
+  ]),
   isReply: v.boolean(),
 });
 
@@ -58,8 +65,8 @@ export function onProbeTimeout(
   armProbeTimer(replica);
 }
 
-/** The rate limit on PROBEs: an honest replica probes for its own requests, and once for each STATUS (K11). */
-const probesAnsweredMax = probesPerPeriod + limits.statusesAnsweredMax;
+/** The rate limit on PROBEs: an honest replica probes for its own requests, for each STATUS, and for a grown timer (K11). */
+const probesAnsweredMax = probesPerPeriod + limits.statusesAnsweredMax + 1;
 
 /** Echoes the PROBE of another replica. For an echo of its own, returns whether the pending request was lost. */
 export function handleProbe(

@@ -1,4 +1,5 @@
 /** The entry points of the slot layer: recovery at the start, and the dispatch of its messages. */
+import { recordResponder } from '#protocols/shared/kit/grown-timers.ts';
 import { runLookupWithinQuota } from '#protocols/shared/kit/answers.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { onCheckpoint, sendCheckpoint } from './checkpoints.ts';
@@ -25,6 +26,7 @@ export function onSlotMessage(core: SlotsCore, from: ReplicaId, message: SlotMes
     case 'FETCH-DECIDED':
       return runLookupWithinQuota(core, from, () => onFetchDecided(core, from, message));
     case 'PROBE':
+      recordResponder(core, from, message);
       endResend(core, from, message);
       return onProbe(core, from, message);
     case 'STATE':

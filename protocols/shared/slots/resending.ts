@@ -46,7 +46,7 @@ export function endResend(
   from: ReplicaId,
   { tag, isReply }: Probe,
 ): void {
-  if (!isReply || typeof tag === 'number') return;
+  if (!isReply || typeof tag !== 'string') return;
   const wasOpen = state.resendingTo.delete(from);
   if (wasOpen && tag === 'later') ordering.askForStatus(from);
 }

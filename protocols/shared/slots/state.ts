@@ -1,4 +1,5 @@
 /** The layer's part of a replica's state, and what the layer needs from a protocol. */
+import { type GrownTimers, noGrownTimers } from '#protocols/shared/kit/grown-timers.ts';
 import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
@@ -113,6 +114,7 @@ export interface SlotState<D = unknown> {
   /** The replica that was asked for help last, and that a transfer asks first (K23). */
   catchUpPeer: ReplicaId;
   readonly peerRotation: PeerRotation;
+  readonly grownTimers: GrownTimers;
   /** The slot that f + 1 others had reached at the last call of `peerIfLagging`. */
   targetSlot: number;
 
@@ -185,6 +187,7 @@ export function initialSlotState<D>(self: ReplicaId, setting: SlotSetting): Slot
     transfer: null,
     catchUpPeer: peerAfter(self, setting.voters, setting.voters),
     peerRotation: initialRotation(),
+    grownTimers: noGrownTimers(),
     targetSlot: 0,
     requests: new RequestPool(),
     answered: new Map(),

@@ -1,4 +1,5 @@
 /** The invariants of Tendermint, checked from outside the replicas. */
+import { networkProbeTimer } from '#protocols/shared/kit/grown-timers.ts';
 import type { Checker, DiskLookup, Violation } from '#protocols/shared/checking/checker.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -78,7 +79,10 @@ export class ClusterInvariants implements Checker<
     this.#checkMonotonicity(incarnation);
     this.#checkRetention(state, event);
     for (const effect of effects) {
-      if (effect.type === 'setTimer') this.#checkTimer(state, effect.timer, effect.ticksMin);
+      // A probe of the network may end a timer early (K28).
+      const isProbe = event.type === 'timeout' && event.timer === networkProbeTimer;
+      if (effect.type === 'setTimer' && !isProbe)
+        this.#checkTimer(state, effect.timer, effect.ticksMin);
       const body = statementIn(effect, state.self);
       // A new statement also goes to its signer, while a retransmitted one does not.
       const isRepeated =

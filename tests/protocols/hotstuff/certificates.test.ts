@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { conflictOf, threePhaseRule } from '#protocols/hotstuff/certificates.ts';
-import { currentLeader } from '#protocols/hotstuff/clients.ts';
+import { currentLeader } from '#protocols/hotstuff/state.ts';
 import type { Block, Phase } from '#protocols/hotstuff/messages.ts';
 import { basicHotStuff, hotStuff, jolteon } from '#protocols/hotstuff/protocol.ts';
 import * as rules from '#protocols/hotstuff/rules.ts';
@@ -138,17 +138,29 @@ test('[C25] after 2f + 1 views without a commit, both ends of the timer double',
 
 test('[C28] by reputation, the leader after a certificate is one that signed and did not just lead', () => {
   const bench = new HotStuffTestBench({
-    self: r(0),
+    self: r(1),
     options: { rotation: { type: 'reputation' } },
   });
-  bench.propose(block1, block2, block3, block4);
-  // Replicas 0, 1 and 2 signed, and replica 1 proposed the last committed block. View 5 takes the second of the rest.
-  expect(currentLeader(benchMissingBlock(block4, bench).state)).toBe(r(2));
-  expect(sentVotesOf(bench.propose(block5))).toEqual([]);
-  expect(sentVotesOf(bench.propose({ ...block5, proposer: r(2) }))).toHaveLength(1);
+  bench.propose(block1, block2);
+  // Replicas 0, 1 and 2 signed, and replica 2 proposed the last block. So replica 3 is skipped.
+  expect(currentLeader(benchMissingBlock(block2, bench).state)).toBe(r(0));
+  expect(sentVotesOf(bench.propose(block3))).toEqual([]);
+  expect(sentVotesOf(bench.propose({ ...block3, proposer: r(0) }))).toHaveLength(1);
 });
 
 describe('with phases', () => {
+  test('[C28] by reputation, a liar cannot take a view by extending an old block', () => {
+    const bench = basicBench({ options: { rotation: { type: 'reputation' } } });
+    // On the genesis block, round robin would choose this proposer.
+    const effects = bench.receive({
+      ...proposalOf(blockOf(3, null)),
+      tc: null,
+      decided: phaseCertificate('commit', block2),
+    });
+    expect(noteLines(effects).join()).toContain('unproven-view');
+    expect(bench.state.firstProposal).toBeNull();
+  });
+
   test('[H6] a prepare certificate of a view that has not begun is refused', () => {
     const effects = basicBench().receive(
       syncMessage({ highQC: phaseCertificate('prepare', block2) }),

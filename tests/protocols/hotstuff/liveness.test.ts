@@ -3,7 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import { hotStuffHarness, jolteonHarness } from '#protocols/hotstuff/faults/index.ts';
 import type { LeaderRotation } from '#protocols/hotstuff/rules.ts';
+import type { HotStuffState } from '#protocols/hotstuff/state.ts';
 import { HotStuffTestCluster, harnessWithRotation } from './test-cluster.ts';
+import { ProgressCluster, range } from '../progress/cluster.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 import { nonEmpty } from '../../setup/present.ts';
 
@@ -83,3 +85,41 @@ test('[C28] reputation skips a crashed replica: it costs views once, not in ever
     timeoutsOf({ type: 'round-robin', views: 1 }) / 4,
   );
 });
+
+describe.each(['hotstuff', 'jolteon', 'basichotstuff'] as const)('%s', (name) => {
+  test.each(bySuiteSize({ quick: [[4, 5]], full: placements(7, 2) }))(
+    '[C28] with reputation, seats %i and %i miss one turn each at most, and lead again when they are back',
+    (...gone) => {
+      const cluster = new ProgressCluster(name, { nodes: 7, switches: ['reputation'] });
+      const stateOf = (seat: number) => cluster.simulation.machines[seat]?.state as HotStuffState;
+      const [writer = 0, ...others] = cluster.seats.filter((seat) => !gone.includes(seat));
+      for (const _ of range(3)) cluster.write(writer);
+      for (const seat of gone) cluster.crash(seat);
+      const waits = range(16).map(() => cluster.write(writer));
+      expect(Math.max(...waits.slice(2))).toBeLessThan(10 * cluster.roundTrip);
+      const { view, highQCBlock } = stateOf(writer);
+      const viewsWithoutBlock = view - 1 - (highQCBlock?.height ?? 0);
+      expect(viewsWithoutBlock).toBeLessThanOrEqual(gone.length);
+
+      for (const machine of gone) cluster.act({ type: 'restart', machine });
+      for (const seat of others.slice(0, 2)) cluster.crash(seat);
+      for (const _ of range(10)) cluster.write(writer);
+      for (const seat of gone) {
+        expect(stateOf(seat).proposedView).toBeGreaterThan(view);
+      }
+    },
+  );
+});
+
+test.each(['hotstuff', 'jolteon'] as const)(
+  '[C29] a crashed leader of %s costs less than two timeouts',
+  (name) => {
+    const cluster = new ProgressCluster(name, { nodes: 13, switches: ['reputation'] });
+    cluster.write(0);
+    cluster.run(cluster.timeout);
+    cluster.crash(cluster.afterLeader(1));
+    const timeouts = cluster.write(0) / cluster.simulation.timing.electionTicksMin;
+    expect(timeouts).toBeGreaterThan(1);
+    expect(timeouts).toBeLessThan(2);
+  },
+);

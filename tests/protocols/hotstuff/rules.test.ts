@@ -193,14 +193,19 @@ describe('[H1] [C28] who leads', () => {
     expect(leaders).toEqual(places.map(r));
   });
 
-  test('by reputation: a replica that signed the last commit, and did not just propose', () => {
-    const rotation = { type: 'reputation' } as const;
+  describe('by reputation', () => {
+    const reputation = { ...setting, rotation: { type: 'reputation' } } as const;
+    // Replica 0 proposed this block, and replicas 0, 1 and 2 signed its certificate. It commits the block of view 1.
     const tip = nodesOf(chain(1, 2, 3, 4)).at(-1) as Node;
-    expect(tip.committedHeight).toBe(1);
-    const able = [4, 5, 6, 7].map((view) => leaderOf(view, tip, { ...setting, rotation }));
-    // Signed by 0, 1, 2; and 1 proposed what is committed.
-    expect(new Set(able)).toEqual(new Set([r(0), r(2)]));
-    expect(leaderOf(3, null, { ...setting, rotation })).toBe(r(3));
+    const leadersOf = (...views: number[]) => views.map((view) => leaderOf(view, tip, reputation));
+
+    test('the signers that did not just propose lead in turn, also after timeouts', () => {
+      expect(leadersOf(5, 6, 7, 8, 9)).toEqual([1, 2, 1, 2, 1].map(r));
+    });
+
+    test('after 2n views without a commit, everybody leads in turn', () => {
+      expect(leadersOf(10, 11, 12, 13)).toEqual([2, 3, 0, 1].map(r));
+    });
   });
 });
 

@@ -149,10 +149,13 @@ test('[C20] [C21] timeouts of a view, and the certificate that began the next', 
   expect(tree(bench).tcs.map(({ view }) => view)).toEqual([4, 5, 6, 7]);
 });
 
-test('[C28] by reputation only the leader of this view is known', () => {
+test('[C28] by reputation the next leader is known only from the block of this view', () => {
   expect(tree(new HotStuffTestBench()).leaders).toHaveLength(leadersShownMax);
   const options = { rotation: { type: 'reputation' } } as const;
-  expect(tree(new HotStuffTestBench({ options })).leaders).toEqual([1]);
+  const bench = new HotStuffTestBench({ options });
+  expect(tree(bench).leaders).toEqual([1]);
+  bench.propose(...chain(1, 2));
+  expect(tree(bench).leaders).toEqual([2, 0]);
 });
 
 test('[C19] a chain with nothing to order rests', () => {

@@ -183,7 +183,9 @@ describe('[C25] a timer', () => {
       const { view } = bench.state;
       bench.timeout('view');
       const effects = [0, 1].flatMap((by) => bench.receive(timeoutMessage(by, view)));
-      return timersOf(effects).flatMap((e) => (e.type === 'setTimer' ? [e.ticksMin] : []));
+      return timersOf(effects).flatMap((e) =>
+        e.type === 'setTimer' && e.timer === 'view' ? [e.ticksMin] : [],
+      );
     };
     expect([1, 2, 3, 4, 5, 6].flatMap(ticks)).toEqual([300, 300, 600, 600, 600, 1_200]);
     expect(bench.state.view).toBe(7);

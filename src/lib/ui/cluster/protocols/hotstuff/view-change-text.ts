@@ -52,7 +52,7 @@ export function describeLeaders({ frontier, names }: MergedBlockTree): string {
   const { leaders, view, resting } = frontier.tree;
   const [leader, ...next] = leaders.map((place) => names[place] ?? '?');
   const then = next.length > 0 ? `, next ${joinNames(next)}` : '';
-  return `${leader ?? '?'} ${resting ? 'will lead' : 'leads'} view ${view}${then}.`;
+  return `${leader ?? 'Somebody'} ${resting ? 'will lead' : 'leads'} view ${view}${then}.`;
 }
 
 /** Explains why the chain does not grow; empty if it does. `waits` is the pipeline's text about a blocked commit. */
@@ -65,7 +65,7 @@ export function describeChainStall(merged: MergedBlockTree, waits: string): stri
 export function describeCurrentView(merged: MergedBlockTree): string {
   const { resting, leaders } = merged.frontier.tree;
   const place = leaders[0] ?? -1;
-  const leader = merged.names[place] ?? '?';
+  const leader = merged.names[place] ?? 'the leader';
   const trouble = absenceText(place, merged);
   // An idle chain has no timeouts, even if its leader is gone. So report the leader's condition instead.
   if (resting) {

@@ -88,9 +88,18 @@ export function seatsForOneFault(name: RoomProtocolName, enabled: readonly strin
   return seats;
 }
 
-/** The switches that are on in a free room or a demo, until somebody turns them off. */
+/** The switches that are on in a free room or a demo of any size, until somebody turns them off. */
 export function defaultRoomSwitches(name: RoomProtocolName): string[] {
   return protocolNamed(name).switches.flatMap((option) => (option.isOnInRooms ? option.name : []));
+}
+
+/** The switches of a free room that has just chosen this protocol, including those that follow its size. */
+export function defaultSwitchChoice(name: RoomProtocolName) {
+  const automatic = protocolNamed(name).switches.filter((option) => option.autoSeatsMin);
+  return {
+    switches: defaultRoomSwitches(name),
+    autoSwitches: automatic.map((option) => option.name),
+  };
 }
 
 export interface ProtocolChoice<Name = ProtocolName> extends Omit<ProtocolVariant, 'familyTitle'> {

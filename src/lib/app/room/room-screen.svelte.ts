@@ -435,14 +435,15 @@ export class RoomScreen {
     const facilitation = facilitationOf(this.#handle);
     const nextEpoch = nextEpochOf(this.#handle);
     const context = { signaling, problem, mayOrder, group, facilitation, nextEpoch };
-    const known = roomHeaderOf(session, seats, context);
+    const hall = hallStatusOf(this.#handle);
+    const seatPlan = seatPlanOf(session, hall);
+    const known = roomHeaderOf(session, seats, { ...context, plannedSeats: seatPlan.size });
     const link = this.#siteUrl + this.#inviteHash;
     const url = session.door.hall ? hallInvitationUrl(link) : link;
     const inviteUrl = withFacilitatorName(url, this.#filter()(known.facilitatorName));
     const header = { ...known, inviteUrl, tabUrl: this.#inviteHash };
     const { forensics = null, lie = null } = this.#lies?.at(now, seats) ?? {};
     const liar = forensics?.liar ?? null;
-    const hall = hallStatusOf(this.#handle);
     const view = {
       header,
       hall,
@@ -472,7 +473,7 @@ export class RoomScreen {
       isForked: Boolean(forensics?.fork),
       files: session.files.state,
       vitals: tabHealthOf(session, seatTrackers, this.#storage),
-      seatPlan: seatPlanOf(session, hall),
+      seatPlan,
       door: doorViewOf(this.#handle),
       rollCall: rollCallViewOf(this.#handle),
       split: roomSplitViewOf(this.#handle, this.#signaling),

@@ -71,6 +71,7 @@ const writableFields: readonly string[] = [
   'earlierClusters',
   'protocol',
   'switches',
+  'autoSwitches',
   'bots',
   'changes',
   'lies',

@@ -2,6 +2,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import {
   defaultRoomSwitches,
+  defaultSwitchChoice,
   protocolNamed,
   seatsForOneFault,
   type RoomProtocolName,
@@ -34,7 +35,8 @@ export function epochChoiceOf(
   const switches = defaultRoomSwitches(protocol).filter(
     (name) => protocol !== header.protocol || header.switches.includes(name),
   );
-  return { protocol, profile: header.profile, seats, state, bug: null, switches };
+  const { autoSwitches } = defaultSwitchChoice(protocol);
+  return { protocol, profile: header.profile, seats, state, bug: null, switches, autoSwitches };
 }
 
 function drawNextProtocol({ view, random }: ScreenFuzzContext): RoomProtocolName {

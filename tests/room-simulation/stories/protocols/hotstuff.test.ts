@@ -35,6 +35,7 @@ import {
 import {
   expectOnScreens,
   expectText,
+  inLobby,
   inRoom,
   inOrderedRoom,
   plainDevices,
@@ -130,6 +131,69 @@ test('[C6] [C28] of two rotations only the later choice is on; two people and tw
       bots: 2,
     },
   ));
+
+describe('leaders by reputation', () => {
+  const rulesOn = (viewer: Person) => {
+    const { epoch, switches } = viewOf(viewer).header;
+    return [epoch, ...switches];
+  };
+  const seven = { people: plainDevices(2), bots: 5 };
+
+  test('the lobby turns them on when the eighth comes, unless the facilitator chooses otherwise', () =>
+    inLobby(async (room, [, ben]) => {
+      const { facilitatorActions } = room;
+      void facilitatorActions.chooseProtocol('jolteon');
+      await room.pass(1_000);
+      expect(rulesOn(ben)).toEqual([0]);
+      room.invite();
+      await expectOnScreens(room, [ben], rulesOn, [0, 'reputation']);
+      void facilitatorActions.turnSwitch('steady-leaders', true);
+      await expectOnScreens(room, [ben], rulesOn, [0, 'steady-leaders']);
+      void facilitatorActions.turnSwitch('steady-leaders', false);
+      await expectOnScreens(room, [ben], rulesOn, [0, 'reputation']);
+      void facilitatorActions.turnSwitch('reputation', false);
+      await expectOnScreens(room, [ben], rulesOn, [0]);
+    }, seven));
+
+  if (!isFullSize) return;
+
+  test.each([
+    ['follow the size of each epoch', [], [], ['reputation']],
+    ['stay off if the facilitator says so', ['-reputation'], [], []],
+    ['stay on if the facilitator says so', ['reputation'], ['reputation'], ['reputation']],
+  ])('they %s', (_, switches, small, large) =>
+    inRoom(
+      async (room, [, ben]) => {
+        expect(rulesOn(ben)).toEqual([1, ...small]);
+        void room.facilitatorActions.changeCluster({ size: 8 });
+        await expectOnScreens(room, [ben], rulesOn, [2, ...large]);
+        void room.facilitatorActions.changeCluster({ size: 7 });
+        await expectOnScreens(room, [ben], rulesOn, [3, ...small]);
+      },
+      { ...hotstuff, ...seven, switches },
+    ),
+  );
+
+  test('a change to HotStuff turns them on, and a liar is told; a lesson names its own switches', () =>
+    inRoom(async (room, [, ben]) => {
+      const { facilitatorActions } = room;
+      void facilitatorActions.changeCluster({ ...hotstuff, size: 8 });
+      await expectOnScreens(room, [ben], rulesOn, [2, 'reputation']);
+      await storeValue(room, ben, 'x', '1');
+      await startLying(room, ben, { what: 'HB1' });
+      await expectText(room, () => forensicsOn(ben).liar?.waitsFor ?? '', 'only fast voters');
+      const seats = viewOf(ben).seats.map(({ id }) => id);
+      void facilitatorActions.newEpoch({
+        ...hotstuff,
+        profile: 'wifi',
+        seats,
+        state: 'empty',
+        bug: null,
+        switches: [],
+      });
+      await expectOnScreens(room, [ben], rulesOn, [3]);
+    }, seven));
+});
 
 describe('liars', () => {
   test('[HB1, E1] the room survives a leader with two proposals, which together convict it', () =>

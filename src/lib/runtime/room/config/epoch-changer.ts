@@ -7,7 +7,11 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { initialMembersMax } from '#protocols/shared/contract/service/rights.ts';
-import { switchesProblem } from '#protocols/shared/contract/switches.ts';
+import {
+  type SwitchChoice,
+  switchesForSeats,
+  switchesProblem,
+} from '#protocols/shared/contract/switches.ts';
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
@@ -32,7 +36,7 @@ import {
 } from './room-config.ts';
 import { thresholdKeysFor, hasGenesis, withEpochStarted, withNextEpoch } from './next-epoch.ts';
 
-export interface EpochPlan {
+export interface EpochPlan extends SwitchChoice {
   readonly protocol: RoomProtocolName;
   /** Members who get a seat, in the order of the ring. */
   readonly seats: readonly MemberId[];
@@ -41,8 +45,6 @@ export interface EpochPlan {
   readonly state: 'carried' | 'empty';
   /** The bug that all replicas have, by its name in the harness; `null`: none. */
   readonly bug: string | null;
-  /** The names of the protocol's switches that are on. */
-  readonly switches: readonly string[];
   /** Members without a seat who go to the hall when the epoch begins. Until then, the quorum may need them. */
   readonly toHall?: readonly MemberId[];
 }
@@ -197,9 +199,9 @@ export class EpochChanger {
   #restartSameEpoch({ genesis, membership }: EpochRun): void {
     const { roomConfig } = this.#session;
     if (!roomConfig || roomConfig.next || !hasGenesis(roomConfig, genesis)) return;
-    const { protocol, profile, bug, switches } = genesis;
+    const { protocol, profile, bug, switches, autoSwitches } = genesis;
     const seats = membership.voters;
-    void this.order({ protocol, profile, seats, state: 'carried', bug, switches });
+    void this.order({ protocol, profile, seats, state: 'carried', bug, switches, autoSwitches });
   }
 }
 
@@ -235,7 +237,8 @@ function draftOf(
     ...thresholdKeysFor(plan.protocol, seats, randomBytes),
     carried: null,
     bug: plan.bug,
-    switches: [...plan.switches],
+    switches: switchesForSeats(plan, seats.length, protocolNamed(plan.protocol).switches),
+    autoSwitches: [...(plan.autoSwitches ?? [])],
     createdAt: clock.wallClock(),
   };
 }

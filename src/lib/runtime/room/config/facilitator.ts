@@ -1,7 +1,7 @@
 /** The orders of a room's facilitators. Each is a new room config. In the tab of a guest they do nothing. */
-import { defaultRoomSwitches, protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
+import { defaultSwitchChoice, protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { withSwitch } from '#protocols/shared/contract/switches.ts';
+import { withChosenSwitch } from '#protocols/shared/contract/switches.ts';
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
 import { shorten } from '#protocols/shared/contract/display/words.ts';
 import { policySignerOf, type Door } from '#signaling/rules/signed-policy.ts';
@@ -93,7 +93,7 @@ export class Facilitator {
 
   /** Sets the next epoch's protocol, and resets the switches to its defaults. */
   setProtocol(protocol: RoomProtocolName): Promise<void> {
-    return this.#update(() => ({ protocol, switches: defaultRoomSwitches(protocol) }));
+    return this.#update(() => ({ protocol, ...defaultSwitchChoice(protocol) }));
   }
 
   /** Bots fill the first epoch up to this many seats. */
@@ -102,9 +102,9 @@ export class Facilitator {
   }
 
   turnSwitch(name: string, on: boolean): Promise<void> {
-    return this.#update(({ protocol, switches }) => ({
-      switches: withSwitch(switches, name, on, protocolNamed(protocol).switches),
-    }));
+    return this.#update((config) =>
+      withChosenSwitch(config, name, on, protocolNamed(config.protocol).switches),
+    );
   }
 
   /** Whether people may make their own replicas lie. If not, lying replicas stop at once. */

@@ -94,7 +94,7 @@ export function withEpochStarted(
   toHall: readonly MemberId[],
 ): RoomConfigAndDoor {
   const { genesis } = signed;
-  const { protocol, profile, switches } = genesis;
+  const { protocol, profile, switches, autoSwitches = [] } = genesis;
   const bots = roomConfig.bots.filter(({ id, tab }) => tab === self || hasSeat(genesis, id));
   const last = roomConfig.genesis ? [clusterIdOf(roomConfig.genesis.genesis)] : [];
   const earlierClusters = [...roomConfig.earlierClusters, ...last].slice(-earlierClustersMax);
@@ -110,6 +110,7 @@ export function withEpochStarted(
       protocol,
       profile,
       switches,
+      autoSwitches,
       bots,
       ...ended,
     },

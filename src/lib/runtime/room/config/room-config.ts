@@ -14,7 +14,7 @@ import { canonicalJson } from '#protocols/shared/kit/encoding/canonical.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { idsSchema, shortDigestSchema } from '#protocols/shared/contract/display/summary.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { defaultRoomSwitches, defaultProtocol } from '#protocols/registry.ts';
+import { defaultSwitchChoice, defaultProtocol } from '#protocols/registry.ts';
 import {
   policyLimits,
   type Delegation,
@@ -93,6 +93,7 @@ const roomConfigEntries = {
   profile: paceSchema,
   protocol: protocolNameSchema,
   switches: switchNamesSchema,
+  autoSwitches: switchNamesSchema,
   /** Bots fill the first epoch up to this many seats; `null`: up to the fewest that tolerate a fault. */
   seats: v.nullable(v.pipe(integerSchema, v.minValue(1), v.maxValue(limits.votersMax))),
   /** The running epoch; `null` in the lobby. */
@@ -186,7 +187,7 @@ export function initialRoomConfig(room: string): RoomConfig {
     room,
     profile: 'wifi',
     protocol: defaultProtocol,
-    switches: defaultRoomSwitches(defaultProtocol),
+    ...defaultSwitchChoice(defaultProtocol),
     seats: null,
     genesis: null,
     earlierClusters: [],

@@ -257,8 +257,17 @@ function describeLying(
   const places = lying.at(-1)?.to;
   const aimedAt = genesis.roster.filter((_, place) => places?.includes(place) ?? true);
   const victims = seats.filter((one) => one !== seat && aimedAt.some(({ id }) => id === one.id));
-  const quorum = protocol.quorum(seats.filter(isVotingSeat).length, genesis.switches);
-  const waitsFor = lieWaitText(newest, { seat, seats, victims, protocol, quorum, isTold });
+  const { switches } = genesis;
+  const quorum = protocol.quorum(seats.filter(isVotingSeat).length, switches);
+  const waitsFor = lieWaitText(newest, {
+    seat,
+    seats,
+    victims,
+    protocol,
+    switches,
+    quorum,
+    isTold,
+  });
   return { titles, doing, isTold, waitsFor };
 }
 

@@ -25,6 +25,8 @@ export interface LiarSituation {
   /** The seats that the lie is aimed at, and that are still in the cluster. */
   readonly victims: readonly SeatView[];
   readonly protocol: AnyOutline;
+  /** The names of the switches that are on. */
+  readonly switches: readonly string[];
   /** How many replicas a decision needs. */
   readonly quorum: number;
   /** Whether the lie has reached a victim before. */
@@ -98,7 +100,15 @@ function missingVictimText(
   return isForReplicas ? 'a replica to lie to' : null;
 }
 
-function occasionText(occasion: LieTrigger, { seat, protocol }: LiarSituation): string | null {
+function turnText({ protocol, switches }: LiarSituation): string {
+  const mayBeSkipped = protocol.switches.some(
+    ({ name, skipsSlowLeaders }) => skipsSlowLeaders && switches.includes(name),
+  );
+  return mayBeSkipped ? 'your turn to lead, which only fast voters get' : 'your turn to lead';
+}
+
+function occasionText(occasion: LieTrigger, situation: LiarSituation): string | null {
+  const { seat, protocol } = situation;
   const isLeader = isLeading(seat);
   const work = protocol.instances ? 'the next input' : 'the next command';
   switch (occasion) {
@@ -111,7 +121,7 @@ function occasionText(occasion: LieTrigger, { seat, protocol }: LiarSituation): 
     case 'two commands':
       return 'two commands at once';
     case 'leading':
-      return isLeader ? work : 'your turn to lead';
+      return isLeader ? work : turnText(situation);
     case 'following':
       return isLeader ? 'another replica to lead' : work;
     case 'election':

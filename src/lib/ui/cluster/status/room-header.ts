@@ -3,6 +3,7 @@
  * The lobby, the running room and the wall all show it.
  */
 import type { ServedReadMode } from '#protocols/shared/contract/service/client.ts';
+import { switchesForSeats } from '#protocols/shared/contract/switches.ts';
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
 import { type RoomProtocolName, defaultProtocol, protocolNamed } from '#protocols/registry.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
@@ -54,6 +55,8 @@ export interface RoomHeader {
   readonly bug: string | null;
   /** Names of the switches that are on, or will be in the first epoch. */
   readonly switches: readonly string[];
+  /** Names of the switches that follow the number of seats. */
+  readonly autoSwitches: readonly string[];
   readonly profile: PaceChoice;
   readonly facilitator: boolean;
   readonly facilitatorName: string;
@@ -96,17 +99,21 @@ export interface RoomHeaderContext {
   readonly group: GroupMembership | null;
   readonly facilitation: FacilitationView;
   readonly nextEpoch: NextEpochView | null;
+  /** The number of seats that *Start* would fill now. */
+  readonly plannedSeats: number;
 }
 
 export function roomHeaderOf(
   session: ScreenSession,
   seats: readonly SeatView[],
-  { signaling, problem, mayOrder, group, facilitation, nextEpoch }: RoomHeaderContext,
+  { signaling, problem, mayOrder, group, facilitation, nextEpoch, plannedSeats }: RoomHeaderContext,
 ): Omit<RoomHeader, 'inviteUrl' | 'tabUrl'> {
   const { run, roomConfig, code } = session;
   const name = run?.setting.protocol ?? roomConfig?.protocol ?? defaultProtocol;
   const protocol = protocolNamed(name);
-  const switches = run?.genesis.switches ?? roomConfig?.switches ?? [];
+  const switches =
+    run?.genesis.switches ??
+    (roomConfig ? switchesForSeats(roomConfig, plannedSeats, protocol.switches) : []);
   const removed = session.door.removed.includes(session.id);
   const voters = seats.filter(isVotingSeat);
   const leading = displayedFacilitatorOf(session);
@@ -123,6 +130,7 @@ export function roomHeaderOf(
     readModes: ['log', ...protocol.readModes(switches)],
     bug: run?.genesis.bug ?? null,
     switches,
+    autoSwitches: roomConfig?.autoSwitches ?? [],
     profile: run?.genesis.profile ?? roomConfig?.profile ?? 'wifi',
     facilitator: mayOrder,
     facilitatorName: facilitator,

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { MemberId } from '#protocols/shared/contract/ids.ts';
   import { hasLog } from '#protocols/shared/contract/protocol.ts';
-  import { defaultRoomSwitches, protocolNamed, roomFamilies } from '#protocols/registry.ts';
+  import { defaultSwitchChoice, protocolNamed, roomFamilies } from '#protocols/registry.ts';
   import type { EpochChoice } from './epoch-choice.ts';
   import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
   import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
@@ -38,6 +38,7 @@
     state: 'carried',
     bug: null,
     switches: header.switches,
+    autoSwitches: header.autoSwitches,
   });
   let plan = $state(first());
   const initiallyUnseated = () => defaultNonVoters(members, voting);
@@ -95,7 +96,7 @@
     bind:rules={plan}
     families={roomFamilies}
     seats={seatPlan.size}
-    defaultSwitches={defaultRoomSwitches}
+    defaultSwitches={defaultSwitchChoice}
   >
     <Disclosure look="setting" title="Seats" summary={formatShortList(seatNames)}>
       <fieldset>

@@ -2,13 +2,17 @@
   import type { EpochChoice } from './epoch-choice.ts';
 
   export type EpochRules<Name> = { protocol: Name } & {
-    -readonly [Key in 'profile' | 'bug' | 'switches']: EpochChoice[Key];
+    -readonly [Key in keyof Omit<EpochChoice, 'protocol' | 'seats' | 'state'>]: EpochChoice[Key];
   };
 </script>
 
 <script lang="ts" generics="Name extends RoomProtocolName">
   import type { Snippet } from 'svelte';
-  import { withSwitch } from '#protocols/shared/contract/switches.ts';
+  import {
+    type SwitchChoice,
+    switchesForSeats,
+    withChosenSwitch,
+  } from '#protocols/shared/contract/switches.ts';
   import {
     isBuiltIn,
     protocolNamed,
@@ -27,7 +31,7 @@
     readonly families: readonly ProtocolFamily<Name>[];
     readonly seats: number;
     /** Returns the switches to turn on when a protocol is chosen. By default, there are none. */
-    readonly defaultSwitches?: (protocol: Name) => readonly string[];
+    readonly defaultSwitches?: (protocol: Name) => SwitchChoice;
     /** More rows of settings. */
     readonly children?: Snippet;
   }
@@ -35,20 +39,21 @@
     rules = $bindable(),
     families,
     seats,
-    defaultSwitches = () => [],
+    defaultSwitches = () => ({ switches: [] }),
     children,
   }: Props = $props();
   const offered = $derived(protocolNamed(rules.protocol).switches);
+  const switches = $derived(switchesForSeats(rules, seats, offered));
 
   function choose(protocol: Name) {
     rules.protocol = protocol;
     rules.bug = null;
-    rules.switches = defaultSwitches(protocol);
+    Object.assign(rules, defaultSwitches(protocol));
   }
 
   /** Planting a bug turns the default switches off, because one may replace the rule that the bug breaks, and hide it. */
   function plant(bug: string | null, needs: readonly string[]) {
-    const defaults = defaultSwitches(rules.protocol);
+    const defaults = defaultSwitches(rules.protocol).switches;
     const chosen = rules.switches.filter((name) => !defaults.includes(name));
     rules.bug = bug;
     rules.switches = [...new Set([...chosen, ...(bug === null ? defaults : needs)])];
@@ -69,8 +74,8 @@
     {families}
     chosen={rules.protocol}
     onChoose={choose}
-    switches={rules.switches}
-    onToggle={(name, on) => (rules.switches = withSwitch(rules.switches, name, on, offered))}
+    {switches}
+    onToggle={(name, on) => Object.assign(rules, withChosenSwitch(rules, name, on, offered))}
     alsoOn={rules.bug === null ? [] : ['a planted bug']}
   >
     {#key rules.protocol}
@@ -81,4 +86,4 @@
   </OptionsRow>
 </div>
 
-<FaultTolerance protocol={rules.protocol} size={seats} switches={rules.switches} />
+<FaultTolerance protocol={rules.protocol} size={seats} {switches} />

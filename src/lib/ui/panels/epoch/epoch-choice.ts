@@ -1,5 +1,6 @@
 /** What an epoch begins with: protocol, timing profile, switches and seats. The pickers in this folder choose them. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { SwitchChoice } from '#protocols/shared/contract/switches.ts';
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
 import { type RoomProtocolName, defaultProtocol, protocolNamed } from '#protocols/registry.ts';
 import type { MemberInfo } from '#runtime/room/member-directory.ts';
@@ -8,7 +9,7 @@ import type { HallStatus } from '#ui/cluster/status/hall-status.ts';
 import { planSeats, type SeatPlan } from './seat-plan.ts';
 
 /** The facilitator's choices for the next epoch. */
-export interface EpochChoice {
+export interface EpochChoice extends SwitchChoice {
   readonly protocol: RoomProtocolName;
   readonly profile: PaceChoice;
   /** The future voters, in the order of the roster. */
@@ -16,8 +17,6 @@ export interface EpochChoice {
   readonly state: 'carried' | 'empty';
   /** The name of a bug that all its replicas get, which makes the epoch a lab; `null`: none. */
   readonly bug: string | null;
-  /** Names of the protocol's switches that will be on. */
-  readonly switches: readonly string[];
 }
 
 /**
@@ -70,5 +69,6 @@ export function firstEpochChoice(session: ScreenSession): EpochChoice {
     state: 'empty',
     bug: null,
     switches: roomConfig?.switches ?? [],
+    autoSwitches: roomConfig?.autoSwitches ?? [],
   };
 }

@@ -1,6 +1,6 @@
 /** Starts the first cluster of a room, or changes the running one. Both add the bots that are missing. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { defaultRoomSwitches, protocolNamed, seatsForOneFault } from '#protocols/registry.ts';
+import { defaultSwitchChoice, protocolNamed, seatsForOneFault } from '#protocols/registry.ts';
 import { promoteGuests } from '#runtime/room/entry/promote-guests.ts';
 import { stateAfterRemoval } from '#runtime/room/epoch/removed-seats.ts';
 import { waitUntil } from '#runtime/room/wait-until.ts';
@@ -83,10 +83,9 @@ export class ClusterStarter {
       if (!rules) return;
       const { protocol = rules.protocol, profile = rules.profile, state = 'carried' } = change;
       const kept =
-        protocol === rules.protocol
-          ? rules
-          : { switches: defaultRoomSwitches(protocol), bug: null };
+        protocol === rules.protocol ? rules : { ...defaultSwitchChoice(protocol), bug: null };
       const { switches = kept.switches, bug = kept.bug } = change;
+      const { autoSwitches } = change.switches ? change : kept;
       const usual = Math.max(plannedVoters(session).length, seatsForOneFault(protocol, switches));
       const size = Math.min(change.size ?? usual, protocolNamed(protocol).votersMax);
       const seats = change.seats ?? this.#candidates().slice(0, size);
@@ -95,6 +94,7 @@ export class ClusterStarter {
         profile,
         state,
         switches,
+        autoSwitches,
         bug,
         seats: seatOrder(protocol, [...seats, ...added], session.roomConfig?.bots ?? []),
       }));

@@ -8,7 +8,8 @@
   /** The enabled switches, except those that are on by default in rooms. The inspector lists all of them. */
   const on = $derived(
     protocolNamed(header.protocol).switches.filter(
-      ({ name, isOnInRooms }) => !isOnInRooms && header.switches.includes(name),
+      ({ name, isOnInRooms }) =>
+        !isOnInRooms && header.switches.includes(name) && !header.autoSwitches.includes(name),
     ),
   );
 </script>

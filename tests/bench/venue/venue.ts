@@ -10,10 +10,12 @@ import {
   allWrite,
   crashLeader,
   inClass,
+  letPhoneLead,
   patienceMs,
   seatLatecomer,
   stall,
   writeByItself,
+  writeWithAbsent,
   type ClassSetup,
 } from '../../room-simulation/venue/situations.ts';
 import { median, type BenchOptions, type ResultRow } from '../core/measure.ts';
@@ -50,6 +52,18 @@ const situations = {
       while (times.length < crashes && !times.includes(Infinity))
         times.push(await crashLeader(room));
       return { 'median answer, s': seconds(median(times)) };
+    }),
+  absent: (setup) =>
+    inClass(setup, async (room) => {
+      await letPhoneLead(room);
+      const { usual, first, later } = await writeWithAbsent(room, 1 + ((setup.seed - 1) % 3) * 2);
+      return {
+        'usual write, ms': median(usual).toFixed(0),
+        'slowest usual write, ms': Math.max(...usual).toFixed(0),
+        'slowest first write, s': seconds(Math.max(...first)),
+        'later write, ms': median(later).toFixed(0),
+        'slowest later write, ms': Math.max(...later).toFixed(0),
+      };
     }),
   async stall(setup) {
     const { channelsMs, answerMs } = await inClass(setup, (room) => stall(room, 3_000));

@@ -4,7 +4,7 @@ import { hasLog } from '#protocols/shared/contract/protocol.ts';
 import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { bySuiteSize, isFullSize } from '../../setup/suite-size.ts';
 import { measureTraffic } from '../traffic.ts';
-import { allWrite, crashLeader, inClass, stall } from '../venue/situations.ts';
+import { allWrite, crashLeader, inClass, stall, writeWithAbsent } from '../venue/situations.ts';
 
 const withLog = bySuiteSize<readonly ProtocolName[]>({
   quick: ['pbft'],
@@ -45,6 +45,12 @@ if (isFullSize) {
         expect(ms).toBeLessThan(20_000);
       }),
   );
+
+  test('HotStuff with 13 seats pays for two absent neighbours only once', () =>
+    inClass({ protocol: 'hotstuff', seats: 13, seed: 1 }, async (room) => {
+      const { usual, later } = await writeWithAbsent(room, 1);
+      expect(Math.max(...later)).toBeLessThan(2 * Math.max(...usual));
+    }));
 
   test('25 phones run PBFT through the relay alone: a burst deposes nobody, and a crash ends in one view change', () =>
     inClass({ protocol: 'pbft', seats: 25, seed: 1, isRelayed: true }, async (room) => {

@@ -1,6 +1,7 @@
 /** What a class does to a room, and how long the room then takes. All times are ms of virtual time. */
 import { createHash } from 'node:crypto';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
+import type { TreeSummary } from '#protocols/hotstuff/summary.ts';
 import { familyOf, type ProtocolName } from '#protocols/registry.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { epochChoiceOf } from '../fuzzer/acts/facilitator.ts';
@@ -123,13 +124,14 @@ export async function allWrite(room: SimulatedRoom, protocol: ProtocolName, char
   return { ms, isDeposed: isDeposed() };
 }
 
-/** A resting HotStuff shows its last proposer as the leader. The next write needs the seat after that one. */
+/** A resting HotStuff shows its last proposer as the leader. The next write needs the leader of the highest view. */
 function nextProposerIn(room: SimulatedRoom): Person {
-  const shown = leaderIn(room) ?? room.founder;
-  const { id, run } = sessionOf(shown);
-  if (!run || familyOf(run.setting.protocol).title !== 'HotStuff') return shown;
-  const { voters } = run.setting;
-  const next = voters[(voters.indexOf(id) + 1) % voters.length];
+  const { run } = sessionOf(room.founder);
+  if (!run || familyOf(run.setting.protocol).title !== 'HotStuff')
+    return leaderIn(room) ?? room.founder;
+  const trees = room.people.flatMap((person) => summaryOf(person)?.detail ?? []) as TreeSummary[];
+  const { leaders } = trees.reduce((a, b) => (b.view > a.view ? b : a));
+  const next = run.setting.voters[leaders[0] ?? 0];
   return room.people.find((person) => sessionOf(person).id === next) as Person;
 }
 
@@ -204,4 +206,40 @@ export async function seatLatecomer(room: SimulatedRoom, protocol: ProtocolName)
   const startMs = (await room.until(patienceMs, runs)) ? room.now - began : Infinity;
   const answerMs = (await lastAnswerTo(room, [submit(room, late)])) - began;
   return { startMs, answerMs, bytes: received() - receivedBefore };
+}
+
+/** If the lecturer's laptop leads, it crashes and restarts: it has a cable, and would hide the cost of a phone's uplink. */
+export async function letPhoneLead(room: SimulatedRoom): Promise<void> {
+  if (nextProposerIn(room) === room.founder) await crashLeader(room);
+}
+
+/** The times of `count` short writes, one after the other. */
+async function writeTimes(room: SimulatedRoom, writer: Person, count: number): Promise<number[]> {
+  const times: number[] = [];
+  while (times.length < count) {
+    const began = room.now;
+    times.push((await lastAnswerTo(room, [submit(room, writer)])) - began);
+  }
+  return times;
+}
+
+/**
+ * A sixth of the replicas pause: the phones at every `step`-th seat after the leader's. Resolves to the times of writes:
+ * `usual` ones before that, the `first` ones after it, and `later` ones, with which every seat's turn comes again.
+ */
+export async function writeWithAbsent(room: SimulatedRoom, step: number) {
+  const { people, founder } = room;
+  const writer = people.findLast((person) => person !== leaderIn(room)) as Person;
+  const usual = await writeTimes(room, writer, 8);
+  const voters = sessionOf(founder).run?.setting.voters ?? [];
+  const leaderSeat = voters.indexOf(sessionOf(nextProposerIn(room)).id);
+  const absent = [...voters.slice(leaderSeat + 1), ...voters.slice(0, leaderSeat)]
+    .flatMap((id) => people.filter((person) => sessionOf(person).id === id))
+    .filter((person) => person !== founder && person !== writer)
+    .filter((_, i) => i % step === 0)
+    .slice(0, Math.round(people.length / 6));
+  for (const person of absent) sessionOf(person).controls.perform({ type: 'pause' });
+  const first = await writeTimes(room, writer, absent.length);
+  const later = await writeTimes(room, writer, people.length);
+  return { usual, first, later };
 }

@@ -1,4 +1,5 @@
 /** The planted bugs. Each replaces one or two rules of the honest protocol; the checkers must notice. */
+import { networkProbeTimer } from '#protocols/shared/kit/grown-timers.ts';
 import * as honest from '../rules.ts';
 import * as rules from '../rules.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
@@ -53,6 +54,21 @@ function ruleBug(
       return createReplica(context, { ...honest, ...wrongRules }, checkpointSetting(snapshots));
     },
     scripts,
+  };
+}
+
+/** `bug` in a replica that never ends a grown timer early. That rule (K28) would hide a mistake in the backoff. */
+function withoutNetworkProbes(bug: PbftBug): PbftBug {
+  return {
+    ...bug,
+    create(context, snapshots) {
+      const replica = bug.create(context, snapshots);
+      return {
+        state: replica.state,
+        step: (event) =>
+          event.type === 'timeout' && event.timer === networkProbeTimer ? [] : replica.step(event),
+      };
+    },
   };
 }
 
@@ -473,15 +489,17 @@ const timerBugs: readonly PbftBug[] = [
     },
     { isAwaitedExecuted: ({ awaitedRequest }) => awaitedRequest !== null },
   ),
-  ruleBug(
-    {
-      name: 'patience-never-reset',
-      title: 'View changes double the timeout, and progress never resets it.',
-      seenIn: 'P19; classic mistake 11',
-      breaks: 'liveness',
-    },
-    { failuresAfterProgress: ({ failedViewCount }) => failedViewCount },
-    [manyViewChanges],
+  withoutNetworkProbes(
+    ruleBug(
+      {
+        name: 'patience-never-reset',
+        title: 'View changes double the timeout, and nothing ever shortens it again.',
+        seenIn: 'P19; classic mistake 11',
+        breaks: 'liveness',
+      },
+      { failuresAfterProgress: ({ failedViewCount }) => failedViewCount },
+      [manyViewChanges],
+    ),
   ),
 ];
 

@@ -104,7 +104,7 @@ describe.each(['hotstuff', 'jolteon', 'basichotstuff'] as const)('%s', (name) =>
       for (const machine of gone) cluster.act({ type: 'restart', machine });
       for (const seat of others.slice(0, 2)) cluster.crash(seat);
       for (const _ of range(10)) cluster.write(writer);
-      for (const seat of gone) {
+      for (const seat of nonEmpty(gone)) {
         expect(stateOf(seat).proposedView).toBeGreaterThan(view);
       }
     },

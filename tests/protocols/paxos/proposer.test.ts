@@ -19,7 +19,7 @@ import {
   X,
   Y,
 } from './test-bench.ts';
-import { nonEmpty } from '../../setup/present.ts';
+import { nonEmpty, present } from '../../setup/present.ts';
 import { putSummary } from '../fixtures/ids.ts';
 
 function preparing(n = 3): PaxosTestBench {
@@ -204,7 +204,11 @@ describe('[SP8] polls', () => {
       polls(bench, count).flatMap(({ names }, i) => (names.includes('Prepare') ? i + 1 : []));
     expect(begins(8)).toEqual([8]);
     bench.timeout(timers.retry);
-    expect(begins(20)).toEqual([8]);
+    expect(begins(8)).toEqual([8]);
+    // Further polls repeat this ballot, and begin no other (K28).
+    const { ballot } = present(bench.state.proposer);
+    expect(begins(12)).toHaveLength(12);
+    expect(bench.state.proposer?.ballot).toBe(ballot);
   });
 
   test('the polls count anew in each slot', () => {

@@ -248,7 +248,7 @@ describe('deciding, and later rounds', () => {
       const effects = bench.precommits([2], round, null);
       expect([bench.state.currentHeight.round, sentLines(effects), timersIn(effects)]).toEqual([
         round,
-        [],
+        ['PROBE'],
         [`propose ${300 + 150 * round}`],
       ]);
     },

@@ -189,7 +189,7 @@ export const expectedBugDetectors: Partial<
     'executes-twice': 'CI9',
     'last-commands-not-pushed': 'I17',
     'vouches-for-any-state': 'A1',
-    'state-not-verified': 'CI8',
+    'state-not-verified': 'CI9',
     'prunes-above-checkpoint': { by: 'C14', seed: 5 },
     'never-prunes': 'K11',
     'votes-after-timeout': 'CI3',

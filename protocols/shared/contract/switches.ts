@@ -50,7 +50,7 @@ export interface SwitchChoice {
   /** The names of the switches that are on. */
   readonly switches: readonly string[];
   /** The switches that follow the number of seats, because nobody has set them. A lesson has none. */
-  readonly autoSwitches?: readonly string[];
+  readonly autoSwitches?: readonly string[] | undefined;
 }
 
 /** `choice` after a person has turned the switch `name` on or off. That switch no longer follows the seats. */

@@ -249,7 +249,7 @@ describe('deciding, and later rounds', () => {
       expect([bench.state.currentHeight.round, sentLines(effects), timersIn(effects)]).toEqual([
         round,
         ['PROBE'],
-        [`propose ${300 + 150 * round}`],
+        [`propose ${300 + 150 * round}`, 'network probe 150'],
       ]);
     },
   );

@@ -88,7 +88,7 @@ export const genesisSchema = v.pipe(
     /** The protocol's switches that are on, by name. */
     switches: switchNamesSchema,
     /** The switches that the number of seats has decided. It decides them again for the next epoch. */
-    autoSwitches: v.optional(switchNamesSchema),
+    autoSwitches: v.exactOptional(switchNamesSchema),
     /**
      * The creation time, in Unix ms on the facilitator's machine. An epoch that carries the state over keeps its
      * predecessor's time, so that two facilitators who order the same epoch get the same cluster id.

@@ -151,14 +151,15 @@ test('[C28] by reputation, the leader after a certificate is one that signed and
 describe('with phases', () => {
   test('[C28] by reputation, a liar cannot take a view by extending an old block', () => {
     const bench = basicBench({ options: { rotation: { type: 'reputation' } } });
-    // On the genesis block, round robin would choose this proposer.
+    bench.propose(block1);
+    // On the first block, round robin would choose this proposer.
+    const stale = blockOf(3, block1, { justify: phaseCertificate('prepare', block1) });
     const effects = bench.receive({
-      ...proposalOf(blockOf(3, null)),
-      tc: null,
+      ...proposalOf(stale, { tc: null }),
       decided: phaseCertificate('commit', block2),
     });
     expect(noteLines(effects).join()).toContain('unproven-view');
-    expect(bench.state.firstProposal).toBeNull();
+    expect(sentVotesOf(effects)).toEqual([]);
   });
 
   test('[H6] a prepare certificate of a view that has not begun is refused', () => {

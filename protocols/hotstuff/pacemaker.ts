@@ -2,18 +2,20 @@
 import { rateLimitTimer, mayAnswer } from '#protocols/shared/kit/answers.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { fetchTimer } from '#protocols/shared/kit/peer-rotation.ts';
-import { sendingAllowance } from '#protocols/shared/kit/requests/signed-batch.ts';
+import { sendingAllowance } from '#protocols/shared/kit/requests/signed-requests.ts';
 import { probeTimer } from '#protocols/shared/kit/probes.ts';
 import type { Outage } from '#protocols/shared/contract/display/outage.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import { delayBoundOf } from '#protocols/shared/contract/timing.ts';
 import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import { type CommitRule, voteToBeSigned } from './certificates.ts';
-import { knownLeader, learnSyncInfo, learnTimeouts, onVote } from './ordering.ts';
+import { learnSyncInfo, learnTimeouts, onVote } from './ordering.ts';
 import { resendRequests, hasPendingRequests } from './clients.ts';
 import { safetyWrite } from './durable.ts';
 import type { HotStuffMessage, SyncInfo, Timeout } from './messages.ts';
 import { leaderRotationOf } from './setting.ts';
 import {
+  currentLeader,
   lastEndedView,
   type HotStuff,
   type HotStuffState,
@@ -47,17 +49,32 @@ export function updateViewTimer(hotStuff: HotStuff): void {
     state.viewTimerFor = null;
     return;
   }
-  if (state.viewTimerFor === state.view) return;
+  const isShort = isLeaderSilent(state);
+  if (state.viewTimerFor === state.view && (isShort || !state.isViewTimerShort)) return;
+  state.isViewTimerShort = isShort;
   state.viewTimerFor = state.view;
   const { electionTicksMin, electionTicksMax } = context.timing;
+  const shortTicks = delayBoundOf(context.timing);
   const factor = rules.backoffFactor(state);
-  const allowance = sendingAllowance(state.requests.roundRobin(), context);
+  const allowance = sendingAllowance(hotStuff);
   effects.push({
     type: 'setTimer',
     timer: timers.view,
-    ticksMin: electionTicksMin * factor + allowance,
-    ticksMax: electionTicksMax * factor + allowance,
+    ticksMin: (isShort ? shortTicks : electionTicksMin) * factor + allowance,
+    ticksMax: (isShort ? shortTicks : electionTicksMax) * factor + allowance,
   });
+}
+
+/**
+ * Whether this view's leader has been silent for a whole timeout already: it should have counted the votes of the last
+ * view (C27), and it has sent neither a block nor a timeout. It then gets only the time of one more message (C29).
+ */
+function isLeaderSilent(state: HotStuffState): boolean {
+  const { view, lastTimeout, highQC, firstProposal, timeouts } = state;
+  if (lastTimeout?.view !== view - 1 || firstProposal) return false;
+  if (highQC.view !== view - 1 || highQC.phase !== 'generic') return false;
+  const leader = currentLeader(state);
+  return leader !== null && (timeouts.get(leader)?.body.view ?? 0) < view - 1;
 }
 
 /**
@@ -161,7 +178,7 @@ function timeOutView(hotStuff: HotStuff, reason: 'late' | 'others'): void {
   // The quorum may need a voter that once signed a false share. So each gets another chance.
   state.badShareSigners.clear();
   effects.push({ type: 'persist', writes: [safetyWrite(state)] });
-  note(hotStuff, { note: 'timedOut', view, leader: knownLeader(state), reason });
+  note(hotStuff, { note: 'timedOut', view, leader: currentLeader(state), reason });
   sendTimeout(hotStuff, timeout);
   if (reason === 'late') resendRequests(hotStuff);
 }

@@ -5,7 +5,8 @@ import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { rateLimitTimer } from '#protocols/shared/kit/answers.ts';
 import { fetchTimer } from '#protocols/shared/kit/peer-rotation.ts';
 import { probeTimer } from '#protocols/shared/kit/probes.ts';
-import { type Batch, sendingAllowance } from '#protocols/shared/kit/requests/signed-batch.ts';
+import { sendingAllowance } from '#protocols/shared/kit/requests/signed-requests.ts';
+import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { awaitsCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
 import { transferProgressKey } from '#protocols/shared/slots/transfer.ts';
 import { primaryOf } from './setting.ts';
@@ -38,10 +39,7 @@ export function setViewTimer(pbft: Pbft, timer: string): void {
   const { effects, rules, state, context } = pbft;
   const { electionTicksMin, electionTicksMax } = context.timing;
   const factor = rules.backoffFactor(state);
-  const allowance = Math.max(
-    sendingAllowance(state.requests.roundRobin(), context),
-    sendingAllowance(state.lastBatch, context),
-  );
+  const allowance = sendingAllowance(pbft);
   effects.push({
     type: 'setTimer',
     timer,

@@ -248,8 +248,8 @@ describe('deciding, and later rounds', () => {
       const effects = bench.precommits([2], round, null);
       expect([bench.state.currentHeight.round, sentLines(effects), timersIn(effects)]).toEqual([
         round,
-        [],
-        [`propose ${300 + 150 * round}`],
+        ['PROBE'],
+        [`propose ${300 + 150 * round}`, 'network probe 150'],
       ]);
     },
   );

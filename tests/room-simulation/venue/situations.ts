@@ -2,7 +2,9 @@
 import { createHash } from 'node:crypto';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { familyOf, type ProtocolName, type RoomProtocolName } from '#protocols/registry.ts';
+import type { TreeSummary } from '#protocols/hotstuff/summary.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
 import { median } from '../../bench/core/measure.ts';
 import { epochChoiceOf } from '../fuzzer/acts/facilitator.ts';
 import type { Person } from '../person.ts';
@@ -110,7 +112,7 @@ export function watchLeader(room: SimulatedRoom, protocol: RoomProtocolName): ()
 }
 
 /** A text that hardly compresses. */
-export const randomText = (seed: number, characters: number): string =>
+const randomText = (seed: number, characters: number): string =>
   createHash('shake256', { outputLength: characters })
     .update(`${seed}`)
     .digest('base64url')
@@ -128,13 +130,14 @@ export async function allWrite(room: SimulatedRoom, protocol: ProtocolName, char
   return { ms, isDeposed: isDeposed() };
 }
 
-/** A resting HotStuff shows its last proposer as the leader. The next write needs the seat after that one. */
+/** A resting HotStuff shows its last proposer as the leader. The next write needs the leader of the highest view. */
 function nextProposerIn(room: SimulatedRoom): Person {
-  const shown = leaderIn(room) ?? room.founder;
-  const { id, run } = sessionOf(shown);
-  if (!run || familyOf(run.setting.protocol).title !== 'HotStuff') return shown;
-  const { voters } = run.setting;
-  const next = voters[(voters.indexOf(id) + 1) % voters.length];
+  const { run } = sessionOf(room.founder);
+  if (!run || familyOf(run.setting.protocol).title !== 'HotStuff')
+    return leaderIn(room) ?? room.founder;
+  const trees = room.people.flatMap((person) => summaryOf(person)?.detail ?? []) as TreeSummary[];
+  const { leaders } = trees.reduce((a, b) => (b.view > a.view ? b : a));
+  const next = run.setting.voters[leaders[0] ?? 0];
   return room.people.find((person) => sessionOf(person).id === next) as Person;
 }
 
@@ -156,7 +159,7 @@ export async function letPhoneLead(room: SimulatedRoom): Promise<void> {
 }
 
 /** A text of Chinese characters, which take three bytes each and hardly compress. */
-export function wideText(seed: number, characters: number): string {
+function wideText(seed: number, characters: number): string {
   const bytes = Buffer.from(randomText(seed, 4 * characters), 'base64url');
   const characterAt = (i: number) =>
     String.fromCharCode(0x4e00 + (bytes.readUInt16LE(2 * i) % 20_000));
@@ -177,6 +180,21 @@ export interface Pastes {
   readonly commands: readonly Command[];
   readonly perSecond: number;
 }
+
+const essays = (count: number, valueOf: (i: number) => string): Command[] =>
+  Array.from({ length: count }, (_, i) => ({ op: 'put', key: 'essay', value: valueOf(i) }));
+
+/** The longest commands that a room allows, three a second for 30 s. */
+export const longestPastes = (): Pastes => ({
+  commands: essays(90, (i) => randomText(i, limits.roomCommandBytesMax - 'essay'.length)),
+  perSecond: 3,
+});
+
+/** Five times 16,000 Chinese characters. The room's limit must be lifted. */
+export const unlimitedPastes = (): Pastes => ({
+  commands: essays(5, (i) => wideText(i, 16_000)),
+  perSecond: 1,
+});
 
 /**
  * One guest sends `commands`. Another writes a short value every 2 s, until 10 s after the last of them. `slowestMs` is
@@ -264,4 +282,35 @@ export async function seatLatecomer(room: SimulatedRoom, protocol: ProtocolName)
   const startMs = (await room.until(patienceMs, runs)) ? room.now - began : Infinity;
   const answerMs = (await lastAnswerTo(room, [submit(room, late)])) - began;
   return { startMs, answerMs, bytes: received() - receivedBefore };
+}
+
+/** The times of `count` short writes, one after the other. */
+async function writeTimes(room: SimulatedRoom, writer: Person, count: number): Promise<number[]> {
+  const times: number[] = [];
+  while (times.length < count) {
+    const began = room.now;
+    times.push((await lastAnswerTo(room, [submit(room, writer)])) - began);
+  }
+  return times;
+}
+
+/**
+ * A sixth of the replicas pause: the phones at every `step`-th seat after the leader's. Resolves to the times of writes:
+ * `usual` ones before that, the `first` ones after it, and `later` ones, with which every seat's turn comes again.
+ */
+export async function writeWithAbsent(room: SimulatedRoom, step: number) {
+  const { people, founder } = room;
+  const writer = people.findLast((person) => person !== leaderIn(room)) as Person;
+  const usual = await writeTimes(room, writer, 8);
+  const voters = sessionOf(founder).run?.setting.voters ?? [];
+  const leaderSeat = voters.indexOf(sessionOf(nextProposerIn(room)).id);
+  const absent = [...voters.slice(leaderSeat + 1), ...voters.slice(0, leaderSeat)]
+    .flatMap((id) => people.filter((person) => sessionOf(person).id === id))
+    .filter((person) => person !== founder && person !== writer)
+    .filter((_, i) => i % step === 0)
+    .slice(0, Math.round(people.length / 6));
+  for (const person of absent) sessionOf(person).controls.perform({ type: 'pause' });
+  const first = await writeTimes(room, writer, absent.length);
+  const later = await writeTimes(room, writer, people.length);
+  return { usual, first, later };
 }

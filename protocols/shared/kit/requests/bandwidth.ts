@@ -19,7 +19,7 @@ export const broadcastBytesMax = 1_000 * phoneBytesPerTick;
 const overheadBytes = { unsigned: 20, signed: 150 };
 
 const payloadBytesOf = (request: ClientMessage): number =>
- isQuery(request) ? encodedBytesOf(request.key) : commandBytesOf(request.command);
+  isQuery(request) ? encodedBytesOf(request.key) : commandBytesOf(request.command);
 
 export const unsignedWireBytes = (request: ClientMessage): number =>
   overheadBytes.unsigned + payloadBytesOf(request);

@@ -1,6 +1,6 @@
 /** Batches of signed client requests that are ordered together. */
 import * as v from 'valibot';
-import { broadcastBytesMax, sendingTicks, signedWireBytes } from './bandwidth.ts';
+import { broadcastBytesMax, signedWireBytes } from './bandwidth.ts';
 import { listBytesMax, requestBytes } from './batches.ts';
 import {
   type Command,
@@ -15,8 +15,6 @@ import {
   type SignedRequest,
 } from '#protocols/shared/contract/service/client.ts';
 import { memberIdLength } from '#protocols/shared/contract/ids.ts';
-import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
-import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 
 /** Requests that are ordered as one unit. */
@@ -64,21 +62,6 @@ export function firstBatch(requests: Iterable<SignedRequest>, copies = 0): Batch
 export function broadcastLoadOf(batch: Batch, copies: number): number {
   const bytes = batch.reduce((sum, request) => sum + signedWireBytes(request), 0);
   return (copies * bytes) / broadcastBytesMax;
-}
-
-/**
- * The extra time that a leader gets to send the next batch of `waiting` to the others (K27): twice what a phone needs,
- * since it shares the air. It counts whole seconds, so a batch of less than half a broadcast gets none.
- */
-export function sendingAllowance(
-  waiting: Iterable<SignedRequest>,
-  { voters, timing }: Pick<ReplicaContext, 'voters' | 'timing'>,
-): Ticks {
-  const broadcastTicks = sendingTicks(broadcastBytesMax);
-  // Such short timeouts are chosen for links that are faster than a phone's.
-  if (timing.electionTicksMin < broadcastTicks) return 0;
-  const copies = voters.length - 1;
-  return Math.floor(2 * broadcastLoadOf(firstBatch(waiting, copies), copies)) * broadcastTicks;
 }
 
 /** An upper bound for the bytes of a batch as JSON text. */

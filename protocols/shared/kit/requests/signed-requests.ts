@@ -6,11 +6,14 @@ import {
 } from '#protocols/shared/contract/service/client.ts';
 import type { epochEnded, NoteOf, repeated } from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { Effect } from '#protocols/shared/contract/replica.ts';
+import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
+import type { Effect, Ticks } from '#protocols/shared/contract/replica.ts';
 import { isDuplicateRequest, type Service } from '#protocols/shared/contract/service/service.ts';
 import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import { writerOf } from '#protocols/shared/contract/display/summary.ts';
 import { takeTurn, type TurnState } from '../turns.ts';
+import { broadcastBytesMax, sendingTicks } from './bandwidth.ts';
+import type { RequestPool } from './request-pool.ts';
 import { broadcastLoadOf, firstBatch, type Batch } from './signed-batch.ts';
 
 /** Whether a client's message is a request that carries its signature. The host has checked that signature. */
@@ -68,6 +71,27 @@ export function takeTurnToRelay(state: TurnState, to: ReplicaId, batch: Batch): 
   const turns = Math.ceil(broadcastLoadOf(batch, peers * sharesMin));
   // At least two peers have each turn, since one may lack the proposal too.
   return takeTurn(state, 'proposal', to, Math.min(turns, Math.floor(peers / 2)));
+}
+
+/** The parts of a replica that are needed to estimate its leader's next batch. */
+export interface WaitingReplica {
+  readonly state: { readonly requests: RequestPool; readonly lastBatch?: Batch };
+  readonly context: Pick<ReplicaContext, 'voters' | 'timing'>;
+}
+
+/**
+ * The extra time that a leader gets to send its next batch (K27): twice what a phone needs, since it shares the air. It
+ * counts whole seconds, so a batch of less than half a broadcast gets none.
+ */
+export function sendingAllowance({ state, context: { voters, timing } }: WaitingReplica): Ticks {
+  const broadcastTicks = sendingTicks(broadcastBytesMax);
+  // Such short timeouts are chosen for links that are faster than a phone's.
+  if (timing.electionTicksMin < broadcastTicks) return 0;
+  const copies = voters.length - 1;
+  const loads = [state.requests.roundRobin(), state.lastBatch ?? []].map((requests) =>
+    broadcastLoadOf(firstBatch(requests, copies), copies),
+  );
+  return Math.floor(2 * Math.max(...loads)) * broadcastTicks;
 }
 
 type AppliedNote = NoteOf<{ repeated: typeof repeated; epochEnded: typeof epochEnded }>;

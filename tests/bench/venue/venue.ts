@@ -11,12 +11,16 @@ import {
   crashLeader,
   inClass,
   letPhoneLead,
+  longestPastes,
+  paste,
   patienceMs,
   seatLatecomer,
   stall,
+  unlimitedPastes,
   writeByItself,
   writeWithAbsent,
   type ClassSetup,
+  type Pastes,
 } from '../../room-simulation/venue/situations.ts';
 import { median, type BenchOptions, type ResultRow } from '../core/measure.ts';
 
@@ -39,15 +43,32 @@ async function burst(setup: ClassSetup, characters?: number): Promise<Figures> {
   return { 'last answer, s': seconds(ms), 'leader deposed': isDeposed ? 'yes' : 'no' };
 }
 
+function pasting(setup: ClassSetup, pastes: Pastes): Promise<Figures> {
+  return inClass(setup, async (room) => {
+    await letPhoneLead(room);
+    const result = await paste(room, setup.protocol, pastes);
+    return {
+      'leader deposed': result.isDeposed ? 'yes' : 'no',
+      'write before, ms': result.beforeMs.toFixed(0),
+      'slowest write, s': seconds(result.slowestMs),
+      'write 10 s after, ms': result.afterMs.toFixed(0),
+      'all pastes answered, s': seconds(result.drainedMs),
+    };
+  });
+}
+
 const situations = {
   burst,
   'long-values': (setup) => burst(setup, 1_000),
   'no-wasm': (setup) => burst({ ...setup, venue: 'classroom-without-wasm' }),
   relay: (setup) => burst({ ...setup, isRelayed: true }),
+  paste: (setup) => pasting(setup, longestPastes()),
+  'unlimited-paste': (setup) => pasting({ ...setup, commandBytesMax: Infinity }, unlimitedPastes()),
   crash: (setup) =>
     inClass(setup, async (room) => {
       // Timeouts are random. In a large room, the many draws even that out.
       const crashes = setup.seats > 7 ? 1 : 9;
+      if (crashes === 1) await letPhoneLead(room);
       const times: number[] = [];
       while (times.length < crashes && !times.includes(Infinity))
         times.push(await crashLeader(room));
@@ -101,6 +122,14 @@ type SituationName = keyof typeof situations;
 
 const situationNames = Object.keys(situations) as SituationName[];
 
+/** The sizes of the rooms, where they are not 7 and 25. */
+const seatsBySituation: Partial<Record<SituationName, readonly number[]>> = {
+  paste: [13, 25],
+  'unlimited-paste': [13],
+  absent: [13, 25],
+  crash: [7, 13, 25],
+};
+
 /** By `situation protocol seats figure`: the figures of seeds 1 to 3. */
 const before = JSON.parse(readFileSync(new URL('before.json', import.meta.url), 'utf8')) as Record<
   string,
@@ -148,7 +177,7 @@ export async function* measureVenue(options: BenchOptions): AsyncGenerator<Resul
     const usual = situation === 'catch-up' ? protocolsWithLog : mainProtocols;
     const protocols = options.protocol?.filter((name) => protocolsWithLog.includes(name)) ?? usual;
     for (const protocol of protocols) {
-      for (const seats of options.seats ?? [7, 25])
+      for (const seats of options.seats ?? seatsBySituation[situation] ?? [7, 25])
         yield* rowsOf(situation, { protocol, seats }, options);
     }
   }

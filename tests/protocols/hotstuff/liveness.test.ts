@@ -93,7 +93,7 @@ describe.each(['hotstuff', 'jolteon', 'basichotstuff'] as const)('%s', (name) =>
       const cluster = new ProgressCluster(name, { nodes: 7, switches: ['reputation'] });
       const stateOf = (seat: number) => cluster.simulation.machines[seat]?.state as HotStuffState;
       const [writer = 0, ...others] = cluster.seats.filter((seat) => !gone.includes(seat));
-      for (const _ of range(3)) cluster.write(writer);
+      for (let i = 0; i < 3; i++) cluster.write(writer);
       for (const seat of gone) cluster.crash(seat);
       const waits = range(16).map(() => cluster.write(writer));
       expect(Math.max(...waits.slice(2))).toBeLessThan(10 * cluster.roundTrip);
@@ -103,7 +103,7 @@ describe.each(['hotstuff', 'jolteon', 'basichotstuff'] as const)('%s', (name) =>
 
       for (const machine of gone) cluster.act({ type: 'restart', machine });
       for (const seat of others.slice(0, 2)) cluster.crash(seat);
-      for (const _ of range(10)) cluster.write(writer);
+      for (let i = 0; i < 10; i++) cluster.write(writer);
       for (const seat of nonEmpty(gone)) {
         expect(stateOf(seat).proposedView).toBeGreaterThan(view);
       }

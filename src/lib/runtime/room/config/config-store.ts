@@ -87,6 +87,8 @@ export class RoomConfigStore {
   #newest: SignedRoomConfig | null = null;
   /** The last config passed to `adopted`. One that is replaced while it is being stored is never passed. */
   #adopted: SignedRoomConfig | null = null;
+  /** Whether a config since `#adopted` has lost orders of this tab for good. */
+  #hasLostOrders = false;
   /** The newest signed list of deputies that arrived without a room config. */
   #announced: Delegation | null = null;
   /** This tab's recent changes, each with its count in {@link RoomConfig.changes}. */
@@ -280,17 +282,22 @@ export class RoomConfigStore {
 
   async #adopt(signed: SignedRoomConfig): Promise<void> {
     const { seat, code, onNewest, adopted } = this.#options;
+    const replaced = this.#newest;
     this.#newest = signed;
+    // Compare before storing: a retry may run meanwhile, and it counts this tab's changes anew.
+    if (replaced) this.#hasLostOrders ||= this.#losesOrders(replaced.roomConfig, signed.roomConfig);
     await seat.put(recordKey(code), signed as unknown as Json);
     if (this.#newest !== signed) return;
     const before = this.#adopted;
+    const hasLostOrders = this.#hasLostOrders;
     this.#adopted = signed;
+    this.#hasLostOrders = false;
     onNewest(signed);
     adopted({
       ...signed,
       before: before?.roomConfig ?? null,
       policyBefore: before?.policy ?? null,
-      hasLostOrders: before !== null && this.#losesOrders(before.roomConfig, signed.roomConfig),
+      hasLostOrders,
     });
   }
 }

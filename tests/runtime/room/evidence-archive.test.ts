@@ -49,7 +49,7 @@ function open(statements: readonly Signed[] = [], rules: Accountability = pbftAc
     genesis: pbftGenesis,
     cluster: clusterIdOf(pbftGenesis),
     rules,
-    broadcast: (message) => sent.push(message),
+    broadcast: ({ message }) => sent.push(message),
     testify: () => Promise.resolve({ slot: null, statements, certificates: [] }),
     convicted: ({ accused }) => convicted.push(accused),
     forked: (fork) => forks.push(fork),
@@ -68,7 +68,7 @@ describe('evidence', () => {
     archive.found(doubleVoteOf(3));
     expect(convicted).toEqual([memberIdOfSeat(3)]);
     expect(sent.map(({ type }) => type)).toEqual(['evidence']);
-    expect(archive.catchUpMessages()).toEqual(sent);
+    expect(archive.gossipItems().map(({ message }) => message)).toEqual(sent);
   });
 
   test('a seat says once that its own replica holds the evidence that screens show', () => {
@@ -122,7 +122,7 @@ describe('two ledgers', () => {
     expect(forks).toMatchObject([{ what: 'slot 1', verdict: { verdict: 'liars' } }]);
     expect(convicted.sort()).toEqual([memberIdOfSeat(2), memberIdOfSeat(3)].sort());
     expect(sent.filter(({ type }) => type === 'fork')).toHaveLength(1);
-    expect(archive.catchUpMessages()).toHaveLength(3);
+    expect(archive.gossipItems()).toHaveLength(3);
   });
 
   test('[V2] a latecomer hears of both at once, and finds the same', async () => {

@@ -3,6 +3,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { LinkStatus, MeshTransport, FrameSection } from '#runtime/mesh/transport.ts';
 import { guardQueueMs, type MessageGuard } from '#runtime/room/guard/guard.ts';
 import { RoomMessenger } from '#runtime/room/relays/messenger.ts';
+import { isRelayAsk } from '#runtime/room/relays/relay-ask.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 import { newTestKeys, verifyEd25519, type TestKeys } from '../mesh/test-member.ts';
 import { flushPendingTasks, waitUntil } from '../mesh/wait-until.ts';
@@ -71,7 +72,7 @@ class Tab {
       if (!tab || !arrived) return;
       if (kind !== 'relayed' && kind !== 'relayedTrace')
         return void tab.received.push(`${this.id} ${kind}`);
-      tab.messages++;
+      if (!isRelayAsk(arrived)) tab.messages++;
       tab.messenger.onSection(this.id, { kind, bytes: arrived });
     };
     return {
@@ -135,7 +136,7 @@ describe('messages along the tree', () => {
     network.chain(...tabs);
     const [top, liar, third, leaf] = tabs;
     network.tamper = (from, bytes) => {
-      if (from !== liar.id || bytes.length === 1) return bytes;
+      if (from !== liar.id || isRelayAsk(bytes)) return bytes;
       const forged = bytes.slice();
       forged[forged.length - 1] = (forged.at(-1) ?? 0) ^ 1;
       return forged;
@@ -172,18 +173,42 @@ describe('messages along the tree', () => {
     expect(late.received).toEqual([`${third.id} two`]);
   });
 
-  test('[K11] a member that asks for them again and again gets them only a few times', async () => {
+  test('a new parent and its child replay only what the other lacks, and no older version', async () => {
+    const [top, author, child] = tabs;
+    network.chain(top, author, child);
+    author.messenger.broadcast(textSection('device', 'known'));
+    author.messenger.broadcast(textSection('member', 'old'));
+    await waitUntil('all have both', () => top.received.length + child.received.length === 4);
+    child.messenger.attachTo(null);
+    child.messenger.broadcast(textSection('member', 'alone'));
+    author.messenger.broadcast(textSection('member', 'new'));
+    await waitUntil('the top has the new one', () => top.received.length === 3);
+    network.chain(top, child);
+    await waitUntil('both caught up', () => top.received.length + child.received.length === 7);
+    expect(child.received.at(-1)).toBe(`${author.id} new`);
+    expect(top.received.at(-1)).toBe(`${child.id} alone`);
+    expect([top.messages, child.messages]).toEqual([4, 3]);
+  });
+
+  test('[K11] a member that claims again and again to lack them gets them once for each link', async () => {
     const [top, second, , late] = tabs;
     network.chain(top, second);
     second.messenger.broadcast(textSection('member', 'one'));
     await flushPendingTasks();
     network.link(top, late);
+    network.tamper = (from, bytes) => (from === late.id ? bytes.subarray(0, 2) : bytes);
     for (let i = 0; i < 30; i++) late.messenger.attachTo(top.id);
-    expect(late.messages).toBeLessThan(10);
     network.clock.advance(10_000);
-    late.messages = 0;
+    expect(late.messages).toBe(1);
+    top.messenger.lost(late.id);
     late.messenger.attachTo(top.id);
-    expect(late.messages).toBeGreaterThan(0);
+    expect(late.messages).toBe(2);
+  });
+
+  test.each([[[0]], [[0, 3]], [[0, 1, 7]]])('the malformed request %j is refused', (bytes) => {
+    const [top, liar] = tabs;
+    top.messenger.onSection(liar.id, { kind: 'relayed', bytes: Uint8Array.from(bytes) });
+    expect([...top.guard.budgets.refused.keys()]).toEqual([liar.id]);
   });
 
   if (isFullSize) {

@@ -20,7 +20,7 @@ test('it notices when an older message of the same type comes late', () => {
   expect(log.retain(message(ana, 7), 'member')).toBe(true);
   expect(log.retain(message(ana, 5), 'member')).toBe(false);
   expect(log.retain(message(ana, 6), 'device')).toBe(true);
-  expect(log.newest().map(({ number }) => number)).toEqual([7, 6]);
+  expect(log.newerThan(new Map()).map(({ number }) => number)).toEqual([7, 6]);
 });
 
 test('latecomers get the newest message last, whoever wrote it', () => {
@@ -32,7 +32,7 @@ test('latecomers get the newest message last, whoever wrote it', () => {
   ] as const) {
     log.retain(message(author, n), 'store');
   }
-  expect(log.newest().map(({ author, number }) => [author, number])).toEqual([
+  expect(log.newerThan(new Map()).map(({ author, number }) => [author, number])).toEqual([
     [ben, 1],
     [ana, 2],
   ]);

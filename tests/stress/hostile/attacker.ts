@@ -170,7 +170,7 @@ export class Attacker {
       this.#put(to, type, isRelayed ? await this.#relayed(to, drawn.section) : drawn.section);
     }
     if (isRelayed && this.#random.chance(0.02)) {
-      const ask = new Uint8Array([this.#random.whole(0, 1)]);
+      const ask = new Uint8Array([0, this.#random.whole(0, 2)]);
       for (const to of targets) this.#session.mesh.send(to, [{ kind: 'relayed', bytes: ask }]);
     }
     return drawn;

@@ -1,5 +1,8 @@
 /** Which part of a session handles which message, and what these parts send over a new link. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { configSummaryOf, mayOutrankConfig } from './config/config-summary.ts';
+import type { GossipItem } from './gossip/gossip.ts';
+import type { GossipSummary } from './gossip/messages.ts';
 import type { ForensicsMessage, RoomMessage } from './messages.ts';
 import type { MessageRoutes } from './router.ts';
 import type { RoomSession } from './session.ts';
@@ -15,7 +18,7 @@ export function messageRoutesOf(
   return {
     // The room and its people.
     roomConfig: (from, { signed }) => {
-      session.echoes.onConfigFrom(from, signed.roomConfig);
+      session.echoes.onConfigFrom(from, configSummaryOf(signed));
       return session.configStore.offer(signed);
     },
     member: (from, message) => session.presence.onIntroduction(from, message),
@@ -28,15 +31,16 @@ export function messageRoutesOf(
     seats: (from, claim) => session.seatClaims.onClaim(from, claim),
     overspent: (from, report) => session.floodReports.onReport(from, report),
 
+    announcement: (from, { summary }) => session.gossip.onAnnouncement(from, summary),
+    announcedWanted: (from, { summary }) => session.gossip.onWanted(from, summary),
+
     groupStatus: (from, message) => emit({ type: 'groups', from, message }),
     groupAssignment: (from, message) => emit({ type: 'groups', from, message }),
     groupTable: (from, message) => emit({ type: 'groups', from, message }),
     groupAnew: (from, message) => emit({ type: 'groups', from, message }),
 
     // User actions.
-    faults: (from, { cluster, faults }) => {
-      if (cluster === session.run?.setting.cluster) emit({ type: 'faults', from, faults });
-    },
+    faults: (from, message) => session.reporter.onFaults(from, message),
     stepped: () => session.freeze.prolong(),
     lookBack: (from, order) => emit({ ...order, from }),
     active: (_from, message) => session.writer.idle.onMessage(message),
@@ -74,11 +78,39 @@ export function messageRoutesOf(
   };
 }
 
+/** The large messages, which a peer gets only if it lacks them. */
+export function gossipItemsOf(session: RoomSession): readonly GossipItem[] {
+  const items = [
+    ...session.files.gossipItems(),
+    ...(session.isSecret ? [] : session.forensics.gossipItems()),
+  ];
+  const signed = session.signedConfig;
+  if (!signed) return items;
+  return [{ summary: configSummaryOf(signed), message: { type: 'roomConfig', signed } }, ...items];
+}
+
+/** Gives an announced summary to its part of the session. Returns whether that part lacks the message. */
+export function routeGossipSummary(
+  session: RoomSession,
+  from: MemberId,
+  summary: GossipSummary,
+): boolean {
+  switch (summary.type) {
+    case 'roomConfig':
+      session.echoes.onConfigFrom(from, summary);
+      return mayOutrankConfig(summary, session.signedConfig);
+    case 'fileOffer':
+      return session.files.lacksOffer(from, summary);
+    case 'evidence':
+    case 'fork':
+      return session.forensics.onSummary(from, summary);
+  }
+}
+
 /** The messages to send over a new link, so that the peer learns what it may have missed. */
-export function catchUpMessagesOf(session: RoomSession): readonly RoomMessage[] {
-  const { newest } = session.configStore;
+export function catchUpMessagesOf(session: RoomSession, peer: MemberId): readonly RoomMessage[] {
   return [
-    ...(newest ? [{ type: 'roomConfig', signed: newest } as const] : []),
+    ...session.gossip.catchUpMessages(peer),
     ...session.reporter.catchUpMessages(),
     ...session.traceReceiver.catchUpMessages(),
     ...session.seatClaims.catchUpMessages(),

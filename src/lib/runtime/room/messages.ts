@@ -18,6 +18,7 @@ import { slotsPerAnswerMax } from './accountability/divergence-detector.ts';
 import { diskLostSchema } from './seats/lost-disk.ts';
 import { membershipClaimSchema } from './membership-exchange.ts';
 import { fileClaimSchema, fileOfferSchema, sampleOrderSchema } from './files/messages.ts';
+import { gossipMessageSchemas } from './gossip/messages.ts';
 import { invitationSchema } from './invitations.ts';
 import { pairAnswerSchema, pairRequestSchema } from './config/device-pairing.ts';
 import { historyMessageSchema, historyWantedSchema } from './epoch/history-collector.ts';
@@ -177,6 +178,7 @@ export const roomMessageSchema = v.variant('type', [
     sides: v.strictTuple([sideSchema, sideSchema]),
     grounds: v.unknown(),
   }),
+  ...gossipMessageSchemas,
   ...stateMessageSchemas,
   ...groupMessageSchemas,
   historyWantedSchema,

@@ -14,6 +14,8 @@ import type { Seat } from './seats/seats.ts';
 /** The debounce time for announcing changed links. The delay is never longer than {@link linksWaitMs}. */
 const linksQuietMs = 500;
 const linksWaitMs = 4_000;
+/** A tab with many links waits this long for each, because its list is longer and goes to more peers. */
+const quietMsPerLink = 60;
 
 /** Tabs learn the route to a member from the messages that it wrote, so each member writes one this often, in ms. */
 const remindMs = 5_000;
@@ -31,7 +33,7 @@ export interface PresenceTrackerOptions {
   readonly messenger: Pick<RoomMessenger, 'linked' | 'clusterMembers'>;
   readonly facilitators: () => readonly MemberId[];
   /** Returns the messages to send over a new link, after this member's introduction. */
-  readonly catchUpMessages: () => readonly RoomMessage[];
+  readonly catchUpMessages: (peer: MemberId) => readonly RoomMessage[];
   /** A member has changed. */
   readonly changed: () => void;
 }
@@ -91,11 +93,13 @@ export class PresenceTracker {
    */
   linksChanged(): void {
     const { clock, seat, messenger, members } = this.#options;
-    if (!members.note(seat.id, { linkedWith: messenger.linked() })) return;
+    const linkedWith = messenger.linked();
+    if (!members.note(seat.id, { linkedWith })) return;
     const now = clock.now();
     const since = this.#pending?.since ?? now;
     if (this.#pending) clock.clear(this.#pending.timer);
-    const wait = Math.min(linksQuietMs, Math.max(0, since + linksWaitMs - now));
+    const quietMs = Math.max(linksQuietMs, quietMsPerLink * linkedWith.length);
+    const wait = Math.min(quietMs, Math.max(0, since + linksWaitMs - now));
     this.#pending = { since, timer: clock.setTimeout(() => this.introduce(), wait) };
   }
 
@@ -109,7 +113,7 @@ export class PresenceTracker {
     members.note(peer, { present: true });
     if (this.#greeted.get(peer) === since) return;
     this.#greeted.set(peer, since);
-    router.send(peer, this.#introduction(), ...catchUpMessages());
+    router.send(peer, this.#introduction(), ...catchUpMessages(peer));
   }
 
   /** Broadcasts what this device can do, and what it measured. */

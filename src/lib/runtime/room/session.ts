@@ -21,7 +21,7 @@ import {
   type RoomConfig,
   type SignedRoomConfig,
 } from './config/room-config.ts';
-import { configRecipientsOf } from './config/config-recipients.ts';
+import { configSummaryOf } from './config/config-summary.ts';
 import { FacilitatorPresence } from './config/facilitator-presence.ts';
 import { RoomConfigStore, type RoomConfigUpdate } from './config/config-store.ts';
 import { EchoCounter } from './config/concurrent-epochs.ts';
@@ -35,6 +35,7 @@ import { EpochEndReports } from './epoch/epoch-end-reports.ts';
 import { type EpochEvent, EpochRun } from './epoch/epoch-run.ts';
 import { RoomFreeze } from './epoch/freeze.ts';
 import { genesisDigest, type Genesis } from './epoch/genesis.ts';
+import { Gossip } from './gossip/gossip.ts';
 import { RoomFiles } from './files/room-files.ts';
 import {
   mutedCloseReason,
@@ -64,7 +65,12 @@ import type { RoomMessage } from './messages.ts';
 import { PresenceTracker } from './presence.ts';
 import { RecordingExchange } from './recording/recording-exchange.ts';
 import { RoomRouter, type ActivityChannel } from './router.ts';
-import { catchUpMessagesOf, messageRoutesOf } from './message-routes.ts';
+import {
+  catchUpMessagesOf,
+  gossipItemsOf,
+  messageRoutesOf,
+  routeGossipSummary,
+} from './message-routes.ts';
 import { RelayManager, roomTopologyOf } from './relays/relay-manager.ts';
 import { reportIntervalMsFor } from './status-reports.ts';
 import { LinearizabilityCheck } from './epoch/linearizability-check.ts';
@@ -99,6 +105,7 @@ export class RoomSession implements RoomHandle {
   readonly guard: MessageGuard;
   readonly relays: RelayManager;
   readonly router: RoomRouter;
+  readonly gossip: Gossip;
   readonly floodReports: FloodReports;
 
   readonly members = new MemberDirectory();
@@ -163,6 +170,7 @@ export class RoomSession implements RoomHandle {
     const { messenger } = this.relays;
     const routes = messageRoutesOf(this, emit);
     this.router = new RoomRouter({ messenger, table: this.guard.table, routes, activities });
+    this.gossip = this.#createGossip();
     this.floodReports = new FloodReports(parts);
     this.facilitatorPresence = new FacilitatorPresence(parts);
     this.invitations = new Invitations(this.facilitatorPresence);
@@ -214,7 +222,7 @@ export class RoomSession implements RoomHandle {
       linked: () => this.relays.messenger.linked(),
       send: (to: MemberId, ...messages: RoomMessage[]) => this.router.send(to, ...messages),
       broadcast: (message: RoomMessage) => this.router.broadcast(message),
-      catchUpMessages: () => catchUpMessagesOf(this),
+      catchUpMessages: (peer: MemberId) => catchUpMessagesOf(this, peer),
       emit: (event: SessionEvent) => this.#emit(event),
       changed: this.#changed,
     };
@@ -243,6 +251,14 @@ export class RoomSession implements RoomHandle {
     });
   }
 
+  #createGossip(): Gossip {
+    return new Gossip({
+      ...this.#sharedOptions(),
+      items: () => gossipItemsOf(this),
+      onSummary: (from, summary) => routeGossipSummary(this, from, summary),
+    });
+  }
+
   #createPresence(): PresenceTracker {
     const { router, members, facilitatorPresence } = this;
     const { messenger } = this.relays;
@@ -262,6 +278,9 @@ export class RoomSession implements RoomHandle {
       storage: this.storage,
       broadcast: (message) => {
         if (!this.#isSecret) this.router.broadcast(message);
+      },
+      announce: (summary) => {
+        if (!this.#isSecret) this.gossip.announce(summary);
       },
     });
   }
@@ -348,6 +367,7 @@ export class RoomSession implements RoomHandle {
     if (isSecret) return;
     this.#declare();
     for (const message of this.forensics.catchUpMessages()) this.router.broadcast(message);
+    for (const { summary } of this.forensics.gossipItems()) this.gossip.announce(summary);
   }
 
   listen(listener: (event: SessionEvent) => void): () => void {
@@ -456,7 +476,7 @@ export class RoomSession implements RoomHandle {
     const { peer, state, since } = status;
     if (state === 'up') {
       this.presence.greet(peer, since);
-      this.reporter.forget();
+      this.reporter.onLinkUp(peer);
     } else this.facilitatorPresence.onLinkLost(peer);
     // With relays, links are dropped on purpose. Then only the signaling server says who is gone.
     const mustBeLinked = !this.roomConfig?.relayed || this.isInHall(peer);
@@ -468,15 +488,13 @@ export class RoomSession implements RoomHandle {
     this.#changed();
   }
 
+  /** An order must not wait for a request, so its signer and the relay tree send it whole. Other links announce it. */
   #passOn(signed: SignedRoomConfig): void {
-    const recipients = configRecipientsOf({
-      self: this.id,
-      signer: policySignerOf(signed.policy),
-      facilitators: this.facilitators,
-      linked: this.relays.messenger.linked(),
-      linksOf: (member) => this.members.get(member)?.linkedWith ?? [],
-    });
+    const { messenger } = this.relays;
+    const isSigner = policySignerOf(signed.policy) === this.id;
+    const recipients = isSigner ? messenger.linked() : messenger.branches;
     this.router.multicast(recipients, { type: 'roomConfig', signed });
+    this.gossip.announce(configSummaryOf(signed), recipients);
   }
 
   #adopt(event: RoomConfigUpdate): void {
@@ -512,6 +530,7 @@ export class RoomSession implements RoomHandle {
       carried ? this.baseStates.obtain(carried.state, { signal: stopped }) : Promise.resolve(null),
     );
     this.#emit({ type: 'epoch', run });
+    this.reporter.onEpoch();
   }
 
   #onMembershipChange(): void {

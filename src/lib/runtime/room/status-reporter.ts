@@ -4,6 +4,7 @@
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
+import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import type { FromReplicaWorker } from '#runtime/tab/worker-messages.ts';
 import type { EpochRun } from './epoch/epoch-run.ts';
 import { encodeSection } from './guard/sections.ts';
@@ -17,6 +18,7 @@ import {
 import type { RoomSession } from './session.ts';
 import type { SessionEvent } from './session-events.ts';
 
+type FaultsMessage = Extract<RoomMessage, { type: 'faults' }>;
 type Store = Extract<FromReplicaWorker, { type: 'store' }>;
 
 /** An unchanged store is repeated after this long, in ms. It may have 170 kB. */
@@ -26,6 +28,8 @@ export class StatusReporter {
   readonly #session: RoomSession;
   readonly #emit: (update: SessionEvent) => void;
   readonly #filter = new RedundantReportFilter();
+  /** The last faults that each member has declared. They can arrive before the room config of their epoch. */
+  readonly #faults = new MemberMap<FaultsMessage>();
   #store: { readonly run: EpochRun; readonly update: Store } | null = null;
   #storeDueAt = 0;
 
@@ -45,6 +49,19 @@ export class StatusReporter {
     const { run, mesh, isSecret } = this.#session;
     if (!run || isSecret) return [];
     return [{ type: 'faults', cluster: run.setting.cluster, faults: declaredFaults(run, mesh) }];
+  }
+
+  /** Shows the faults that another member declares, if their epoch runs here. */
+  onFaults(from: MemberId, message: FaultsMessage): void {
+    const { cluster, faults } = message;
+    this.#faults.set(from, message);
+    if (cluster === this.#session.run?.setting.cluster)
+      this.#emit({ type: 'faults', from, faults });
+  }
+
+  /** Shows the faults that were declared before this tab entered the epoch. */
+  onEpoch(): void {
+    for (const [from, message] of [...this.#faults]) this.onFaults(from, message);
   }
 
   /** Reports the machine at once. */
@@ -72,6 +89,12 @@ export class StatusReporter {
   forget(): void {
     this.#filter.forget();
     this.#storeDueAt = 0;
+  }
+
+  /** Makes the next regular report complete for `peer`. A seat has its own store, so the watchers get no copy for it. */
+  onLinkUp(peer: MemberId): void {
+    if (this.#session.run?.membership.members.includes(peer)) this.#filter.forget();
+    else this.forget();
   }
 
   /** Records that the replica's trace has just been sent. */

@@ -19,6 +19,8 @@ import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import type { WitnessedStatements } from '#runtime/tab/worker-messages.ts';
 import type { Genesis } from '../epoch/genesis.ts';
+import type { GossipItem } from '../gossip/gossip.ts';
+import { gossipDigestOf, type GossipSummaryOf } from '../gossip/messages.ts';
 import { verificationContextOf } from './verification-context.ts';
 import type { RoomMessage } from '../messages.ts';
 
@@ -61,7 +63,7 @@ export interface EvidenceArchiveOptions {
   /** The cluster id of the running epoch. */
   readonly cluster: string;
   readonly rules: Accountability;
-  readonly broadcast: (message: RoomMessage) => void;
+  readonly broadcast: (item: GossipItem) => void;
   /** The signed statements that this tab's replica has seen; `null` if none runs. */
   readonly testify: () => Promise<WitnessedStatements | null>;
   readonly convicted: (evidence: Evidence) => void;
@@ -111,10 +113,21 @@ export class EvidenceArchive {
     return this.#grounds;
   }
 
-  /** All convictions and the fork, as messages for latecomers. */
-  catchUpMessages(): RoomMessage[] {
-    const evidence = this.convictions.map((one) => this.#evidenceMessage(one));
-    return this.#fork ? [...evidence, this.#forkMessage(this.#fork)] : evidence;
+  /** All convictions and the fork, for the peers that lack them. */
+  gossipItems(): GossipItem[] {
+    const evidence = this.convictions.map((one) => this.#evidenceItem(one));
+    return this.#fork ? [...evidence, this.#forkItem(this.#fork)] : evidence;
+  }
+
+  /** Records the claim of `from` to hold announced evidence. Returns whether this tab lacks the announced proof. */
+  onSummary(from: MemberId, summary: GossipSummaryOf<'evidence' | 'fork'>): boolean {
+    if (summary.type === 'fork') {
+      if (!this.#fork) return true;
+      return this.#fork.verdict.verdict === 'cannot tell' && summary.grounds !== null;
+    }
+    const known = this.#convictions.get(summary.conviction);
+    if (known && summary.held === this.#topicOf(known)) this.#noteHolder(from, known);
+    return !known;
   }
 
   /** The members that claim that their own replicas received all statements in this evidence. */
@@ -129,7 +142,7 @@ export class EvidenceArchive {
     const isNews = this.#noteHolder(self, evidence);
     if (isNews) this.#heldHere.add(id);
     if (!known) this.found(evidence);
-    else if (isNews) this.#options.broadcast(this.#evidenceMessage(known));
+    else if (isNews) this.#options.broadcast(this.#evidenceItem(known));
   }
 
   /**
@@ -147,13 +160,13 @@ export class EvidenceArchive {
     return true;
   }
 
-  /** A key that is equal for two pieces of evidence about the same proposals, or with the same statements. */
+  /** A digest that is equal for two pieces of evidence about the same proposals, or with the same statements. */
   #topicOf({ parts }: Evidence): string {
     const topics = parts.map(({ body, signature }) => {
       const subject = this.#options.rules.subjectOf(body);
       return subject ? `${subject.place} ${subject.digest}` : signature;
     });
-    return topics.sort().join();
+    return gossipDigestOf(topics.sort().join());
   }
 
   /** Stores and broadcasts verified evidence, unless the accused is already convicted of that kind of misbehaviour. */
@@ -161,7 +174,7 @@ export class EvidenceArchive {
     const key = convictionIdOf(evidence);
     if (this.#convictions.has(key)) return;
     this.#convictions.set(key, evidence);
-    this.#options.broadcast(this.#evidenceMessage(evidence));
+    this.#options.broadcast(this.#evidenceItem(evidence));
     this.#options.convicted(evidence);
     void this.#analyseFork();
   }
@@ -261,7 +274,7 @@ export class EvidenceArchive {
     } as const;
     this.#fork = { what, sides, verdict: nothing };
     this.#decisions.clear();
-    this.#options.broadcast(this.#forkMessage(this.#fork));
+    this.#options.broadcast(this.#forkItem(this.#fork));
     void this.#analyseFork();
   }
 
@@ -286,7 +299,7 @@ export class EvidenceArchive {
       );
       this.#fork = { what, sides, verdict };
       for (const evidence of verdict.evidence) this.found(evidence);
-      if (verdict.grounds?.length) broadcast(this.#forkMessage(this.#fork));
+      if (verdict.grounds?.length) broadcast(this.#forkItem(this.#fork));
     }
     this.#isAnalysing = false;
     forked(this.#fork);
@@ -335,13 +348,23 @@ export class EvidenceArchive {
     return why;
   }
 
-  #evidenceMessage(evidence: Evidence): RoomMessage {
-    const message = { type: 'evidence', cluster: this.#options.cluster, evidence } as const;
-    return this.#heldHere.has(convictionIdOf(evidence)) ? { ...message, isHeld: true } : message;
+  #evidenceItem(evidence: Evidence): GossipItem {
+    const { cluster } = this.#options;
+    const conviction = convictionIdOf(evidence);
+    const isHeld = this.#heldHere.has(conviction);
+    const held = isHeld ? this.#topicOf(evidence) : null;
+    return {
+      summary: { type: 'evidence', cluster, conviction, held },
+      message: { type: 'evidence', cluster, evidence, ...(isHeld && { isHeld }) },
+    };
   }
 
-  #forkMessage({ sides, verdict }: ProvedFork): RoomMessage {
+  #forkItem({ sides, verdict: { grounds = [] } }: ProvedFork): GossipItem {
     const { cluster } = this.#options;
-    return { type: 'fork', cluster, sides: [...sides], grounds: verdict.grounds ?? [] };
+    const signatures = grounds.map(({ signature }) => signature).join();
+    return {
+      summary: { type: 'fork', cluster, grounds: signatures ? gossipDigestOf(signatures) : null },
+      message: { type: 'fork', cluster, sides: [...sides], grounds },
+    };
   }
 }

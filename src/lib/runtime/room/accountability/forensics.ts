@@ -21,6 +21,8 @@ import { FutureEpochMessages } from './future-epoch-messages.ts';
 import { EvidenceArchive, certificatesPerReplicaMax } from './evidence-archive.ts';
 import type { SignedRoomConfig } from '../config/room-config.ts';
 import type { EpochEvent, EpochRun } from '../epoch/epoch-run.ts';
+import type { GossipItem } from '../gossip/gossip.ts';
+import type { GossipSummary, GossipSummaryOf } from '../gossip/messages.ts';
 import { DivergenceDetector, type DigestQuestion } from './divergence-detector.ts';
 import {
   saveLostDisk,
@@ -59,6 +61,7 @@ export interface ForensicsOptions {
   readonly storage: MemberStorage;
   readonly send: (to: MemberId, message: RoomMessage) => void;
   readonly broadcast: (message: RoomMessage) => void;
+  readonly announce: (summary: GossipSummary) => void;
   readonly emit: (event: SessionEvent) => void;
 }
 
@@ -94,7 +97,7 @@ export class RoomForensics {
     this.lying = [];
     this.ownLie = null;
     this.#divergence = new DivergenceDetector();
-    const { broadcast, emit } = this.#options;
+    const { announce, emit } = this.#options;
     const { accountability: rules } = protocolNamed(run.setting.protocol);
     this.archive =
       rules &&
@@ -102,9 +105,9 @@ export class RoomForensics {
         genesis: run.genesis,
         cluster: run.setting.cluster,
         rules,
-        broadcast: (message) => {
+        broadcast: ({ summary, message }) => {
           run.recordProof(message);
-          broadcast(message);
+          announce(summary);
         },
         testify: () => run.machine?.testify(null) ?? Promise.resolve(null),
         convicted: (evidence) => emit({ type: 'convicted', evidence }),
@@ -289,12 +292,22 @@ export class RoomForensics {
     }
   }
 
-  /** The messages that a latecomer needs. */
+  /** The small messages that a latecomer needs. */
   catchUpMessages(): readonly RoomMessage[] {
     const run = this.#run;
     if (!run) return [];
     const own = run.seated ? [this.#ownDeclaration(run)] : [];
-    return [...own, ...this.#lostDisks, ...(this.archive?.catchUpMessages() ?? [])];
+    return [...own, ...this.#lostDisks];
+  }
+
+  gossipItems(): readonly GossipItem[] {
+    return this.archive?.gossipItems() ?? [];
+  }
+
+  /** Handles an announced proof, and returns whether this tab lacks it. Another epoch may be about to begin here. */
+  onSummary(from: MemberId, summary: GossipSummaryOf<'evidence' | 'fork'>): boolean {
+    if (summary.cluster !== this.#run?.setting.cluster) return true;
+    return this.archive?.onSummary(from, summary) ?? false;
   }
 
   /**

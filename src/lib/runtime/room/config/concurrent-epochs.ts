@@ -6,6 +6,8 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { clusterIdOf, type Genesis } from '../epoch/genesis.ts';
+import { gossipDigestOf } from '../gossip/messages.ts';
+import type { ConfigSummary } from './config-summary.ts';
 import type { RoomConfigStore } from './config-store.ts';
 import type { FacilitatorPresence } from './facilitator-presence.ts';
 import { hasGenesis } from './next-epoch.ts';
@@ -44,7 +46,7 @@ interface EchoCounterOptions {
 
 /**
  * Counts how many tabs have adopted the epoch that this tab started, and writes that number into the config once. Each
- * tab sends a config that it adopts back to the signer; we call this acknowledgement an echo. A false echo can only
+ * tab announces a config that it adopts to the signer too; we call this acknowledgement an echo. A false echo can only
  * favour an epoch that a facilitator has signed.
  */
 export class EchoCounter {
@@ -55,11 +57,11 @@ export class EchoCounter {
     this.#options = options;
   }
 
-  onConfigFrom(sender: MemberId, theirs: RoomConfig): void {
+  onConfigFrom(sender: MemberId, theirs: ConfigSummary): void {
     const { self, clock, configStore } = this.#options;
     const own = configStore.newest?.roomConfig;
     if (!own?.genesis || configStore.facilitators.length === 1 || !awaitsEchoes(own, self)) return;
-    if (theirs.genesis?.signature !== own.genesis.signature) return;
+    if (theirs.genesis !== gossipDigestOf(own.genesis.signature)) return;
     // Bots do not count: they get the config from their own tab even when the network is down.
     if (sender === self || own.bots.some(({ id }) => id === sender)) return;
     if (!this.#count || !hasGenesis(own, this.#count.genesis)) {

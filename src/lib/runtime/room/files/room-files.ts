@@ -7,6 +7,8 @@ import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { printedLinesMax } from '#runtime/tab/worker-messages.ts';
 import type { EpochRun } from '../epoch/epoch-run.ts';
+import type { GossipItem } from '../gossip/gossip.ts';
+import { gossipDigestOf, type GossipSummaryOf } from '../gossip/messages.ts';
 import type { FileClaim, FileMessage } from './messages.ts';
 import {
   SeatFile,
@@ -129,15 +131,29 @@ export class RoomFiles {
   }
 
   /**
-   * This tab's file claim and offer, for a member who connects later. A facilitator without an offer sends `null`,
+   * This tab's file claim, for a member who connects later. A facilitator without an offer sends `null`,
    * because the member may have missed a withdrawal.
    */
   catchUpMessages(): readonly FileMessage[] {
     const { self, facilitators } = this.#options;
     const claim = this.#claims.get(self);
     if (!claim) return [];
-    const source = this.#offers.get(self)?.source ?? null;
-    return facilitators().includes(self) ? [claim, { type: 'fileOffer', source }] : [claim];
+    const withdraws = facilitators().includes(self) && !this.#offers.has(self);
+    return withdraws ? [claim, { type: 'fileOffer', source: null }] : [claim];
+  }
+
+  /** This facilitator's offer, for a member who lacks it. */
+  gossipItems(): readonly GossipItem[] {
+    const { self, facilitators } = this.#options;
+    const source = this.#offers.get(self)?.source;
+    if (source === undefined || !facilitators().includes(self)) return [];
+    const type = 'fileOffer';
+    return [{ summary: { type, source: gossipDigestOf(source) }, message: { type, source } }];
+  }
+
+  lacksOffer(from: MemberId, { source }: GossipSummaryOf<'fileOffer'>): boolean {
+    const known = this.#options.facilitators().includes(from) && this.#offers.get(from);
+    return !known || gossipDigestOf(known.source) !== source;
   }
 
   #takeSample(cluster: string, by: SetAsideFile['by']): void {

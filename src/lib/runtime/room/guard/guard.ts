@@ -318,7 +318,7 @@ export const fitsSizeLimit = (message: ClassifiedSection): boolean =>
 
 /** The larger of a message's packed and unpacked sizes. Relay envelopes have no packing flag in their first byte. */
 function bytesOf({ type, body }: ClassifiedSection): number {
-  const mayBePacked = type !== 'relayed' && type !== 'relayedTrace';
+  const mayBePacked = type !== 'relayed' && type !== 'relayedTrace' && type !== 'relayAsk';
   return mayBePacked ? Math.max(body.byteLength, unpackedSizeOf(body)) : body.byteLength;
 }
 

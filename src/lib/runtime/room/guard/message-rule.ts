@@ -15,7 +15,7 @@ export type SenderRole = 'facilitator' | 'seat' | 'watcher';
  *
  * - `server`: through the signaling server
  * - `link`: only over a link
- * - `onward`: only over a link; it proves itself, and each receiver who finds it new sends it to its own links
+ * - `onward`: only over a link; it proves itself, and each receiver who finds it new sends or announces it to its own links
  * - `to one`: by relay if there is no link
  * - `to all`: by relay to everybody, or to one member
  * - `newest`: the same, but only the author's newest counts, and latecomers get it

@@ -22,6 +22,7 @@ import {
   storeReportSchema,
   type RoomMessage,
 } from '../messages.ts';
+import { relayAskBytesMax } from '../relays/relay-ask.ts';
 import { allowedSenders, type MessageRule } from './message-rule.ts';
 
 const { all, seats, facilitators } = allowedSenders;
@@ -43,6 +44,10 @@ export const roomMessageRules: Readonly<Record<RoomMessage['type'], MessageRule>
   device: { from: all, kB: 12, rate: [4, 25], travels: 'newest' },
   seats: { from: all, kB: 8, rate: [8, 25], travels: 'newest' },
   overspent: { from: all, kB: 4, rate: [4, 10], travels: 'newest' },
+
+  // Gossip. A tab announces each config, conviction and fork. An announcement causes at most one request.
+  announcement: { from: all, kB: 0.3, rate: [50, 15], travels: 'link' },
+  announcedWanted: { from: all, kB: 0.4, rate: [100, 40], travels: 'link' },
 
   // Messages about groups. Tabs and the coordinator tick twice a second. An assignment may include the board.
   groupStatus: { from: all, kB: 1.2, rate: [8, 10], travels: 'link' },
@@ -137,12 +142,12 @@ export const workerMessageRules = {
 
 /**
  * Relay envelopes, rate-limited per forwarder; an honest one sends at most half these rates. The inner message has its
- * own row, limited per author. `relayAsk` starts or stops forwarding; a start also fetches everybody's newest messages.
+ * own row, limited per author. `relayAsk` starts or stops forwarding; a start also fetches the newest messages that its sender lacks.
  */
 const relayRows = {
   relayed: { from: all, kB: messageKB, rate: [1_500, 16_000], travels: 'link' },
   relayedTrace: { from: all, kB: 161, rate: [600, 4_000], travels: 'link' },
-  relayAsk: { from: all, kB: 0.001, rate: [2, 1], travels: 'link' },
+  relayAsk: { from: all, kB: relayAskBytesMax / 1_000, rate: [2, 32], travels: 'link' },
 } as const satisfies Record<string, MessageRule>;
 
 /**

@@ -12,6 +12,7 @@ import { isPackedPayload } from '#runtime/host/packing.ts';
 import { encodeJson } from '#runtime/host/wire.ts';
 import type { FrameSection } from '#runtime/mesh/transport.ts';
 import type { TaggedMessage } from '../activity.ts';
+import { isRelayAsk } from '../relays/relay-ask.ts';
 import type { MessageRule } from './message-rule.ts';
 import {
   hasRuleIn,
@@ -55,7 +56,7 @@ export function classifySection(
     rule: table.ruleOf(type),
     body,
   });
-  if (kind === 'relayed' && bytes.byteLength === 1) return typedAs('relayAsk', bytes);
+  if (kind === 'relayed' && isRelayAsk(bytes)) return typedAs('relayAsk', bytes);
   if (kind !== 'room' && kind !== 'trace') return typedAs(kind, bytes);
   const [head = '', type = ''] =
     headPattern.exec(String.fromCharCode(...bytes.subarray(0, headBytesMax))) ?? [];

@@ -18,6 +18,7 @@ import type { Clock } from '#runtime/platform/clock.ts';
 import { guardBurstMs, fitsSizeLimit, isRelayable, type MessageGuard } from '../guard/guard.ts';
 import { classifySection, type ClassifiedSection } from '../guard/sections.ts';
 import { builtInMessageRules, messageCostMsOf } from '../guard/message-table.ts';
+import { decodeRelayAsk, encodeRelayAsk, type RelayAsk, type RelayRequest } from './relay-ask.ts';
 import { RelayRateLimiter } from './relay-rate-limiter.ts';
 import { RelayedMessageLog } from './relayed-message-log.ts';
 import {
@@ -35,9 +36,6 @@ import { TraceQueue } from './trace-queue.ts';
  * memory.
  */
 const checkingMax = 1_024;
-
-/** One byte sent to the parent instead of a message: start or stop forwarding to this tab. */
-const asks = { pass: 1, stop: 0 } as const;
 
 export interface MessengerOptions {
   readonly self: MemberId;
@@ -76,6 +74,8 @@ export class RoomMessenger {
   readonly #checking = new MemberMap<number>();
   /** The rate limiters for the messages that this tab forwards to each peer. */
   readonly #limiters = new MemberMap<Record<'relayed' | 'relayedTrace', RateLimiter>>();
+  /** What was replayed over the link to each peer. A peer that claims to lack it again gets no second copy. */
+  readonly #replayed = new MemberMap<WeakSet<RelayedMessage>>();
   #parent: MemberId | null = null;
   #written: number;
   /** Messages are handled in the order in which they came, however long their signature checks take. */
@@ -105,14 +105,17 @@ export class RoomMessenger {
     return this.#parent;
   }
 
-  /** Changes the parent. The old one stops forwarding; the new one and this tab send each other the newest messages. */
+  /** Changes the parent. The old one stops forwarding; the new one and this tab replay what the other lacks. */
   attachTo(above: MemberId | null): void {
     const before = this.#parent;
     this.#parent = above;
     if (before && before !== above) this.#ask(before, 'stop');
-    if (!above) return;
-    this.#ask(above, 'pass');
-    this.#catchUp(above);
+    if (above) this.#ask(above, 'pass');
+  }
+
+  /** This tab's children and its parent. */
+  get branches(): readonly MemberId[] {
+    return [...this.#children, ...(this.#parent ? [this.#parent] : [])];
   }
 
   /** Whether `peer` has asked this tab to forward messages to it. */
@@ -123,6 +126,7 @@ export class RoomMessenger {
   /** The link to `peer` is gone: it is neither parent nor child any more. */
   lost(peer: MemberId): void {
     this.#children.delete(peer);
+    this.#replayed.delete(peer);
     if (this.#parent === peer) this.#parent = null;
   }
 
@@ -183,7 +187,7 @@ export class RoomMessenger {
     const { guard, receive } = this.#options;
     guard.fromLink(from, section, (message) => {
       const { type, body } = message;
-      if (type === 'relayAsk') this.#asked(from, body[0] === asks.pass);
+      if (type === 'relayAsk') this.#asked(from, body);
       else if (type === 'relayed' || type === 'relayedTrace') this.#check(from, body);
       else receive(from, message);
     });
@@ -251,9 +255,8 @@ export class RoomMessenger {
 
   /** Forwards to the parent and the children, but not back to `from`. */
   #flood(message: RelayedMessage, from: MemberId | null): void {
-    const branches = [...this.#children, ...(this.#parent ? [this.#parent] : [])];
     this.#forward(
-      branches.filter((peer) => peer !== from && this.#leadsTo(peer, message)),
+      this.branches.filter((peer) => peer !== from && this.#leadsTo(peer, message)),
       message,
     );
   }
@@ -283,19 +286,30 @@ export class RoomMessenger {
     }));
   }
 
-  #ask(peer: MemberId, what: keyof typeof asks): void {
-    this.#options.mesh.send(peer, [{ kind: 'relayed', bytes: new Uint8Array([asks[what]]) }]);
+  #ask(peer: MemberId, request: RelayRequest): void {
+    const inventory = request === 'stop' ? new Map() : this.#log.inventory();
+    const bytes = encodeRelayAsk({ request, inventory });
+    this.#options.mesh.send(peer, [{ kind: 'relayed', bytes }]);
   }
 
-  #asked(peer: MemberId, pass: boolean): void {
-    if (!pass) return void this.#children.delete(peer);
-    this.#children.add(peer);
-    this.#catchUp(peer);
+  #asked(peer: MemberId, bytes: Uint8Array): void {
+    const ask = decodeRelayAsk(bytes);
+    if (!ask) return this.#options.guard.budgets.refuse(peer, 'invalid');
+    if (ask.request === 'stop') return void this.#children.delete(peer);
+    if (ask.request === 'pass') {
+      this.#children.add(peer);
+      this.#ask(peer, 'replay');
+    }
+    if (this.branches.includes(peer)) this.#catchUp(peer, ask);
   }
 
-  #catchUp(peer: MemberId): void {
-    for (const message of this.#log.newest()) {
-      if (message.author !== peer && this.#leadsTo(peer, message)) this.#forward([peer], message);
+  #catchUp(peer: MemberId, { inventory }: RelayAsk): void {
+    const replayed = this.#replayed.getOrCreate(peer, () => new WeakSet());
+    for (const message of this.#log.newerThan(inventory)) {
+      if (message.author === peer || !this.#leadsTo(peer, message)) continue;
+      if (replayed.has(message)) continue;
+      replayed.add(message);
+      this.#forward([peer], message);
     }
   }
 

@@ -1,6 +1,7 @@
 /** What a tab remembers of relayed messages: which it has read, and the newest of each author and type. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
+import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import type { MessageType } from '../guard/message-table.ts';
 import type { RelayedMessage } from './relayed-message.ts';
 
@@ -8,6 +9,9 @@ import type { RelayedMessage } from './relayed-message.ts';
 const numbersMax = 256;
 /** The maximum number of authors tracked: enough for a full room in which everybody rejoins with a new key. */
 const authorsMax = 256;
+
+/** A version vector: the number of each retained message, by 64 bits of a digest of its author and type. */
+export type RelayInventory = ReadonlyMap<bigint, number>;
 
 interface Author {
   readonly numbers: Set<number>;
@@ -17,7 +21,7 @@ interface Author {
 
 export class RelayedMessageLog {
   readonly #authors = new Map<MemberId, Author>();
-  readonly #last = new Map<string, RelayedMessage>();
+  readonly #last = new Map<bigint, RelayedMessage>();
 
   isRead({ author, number }: RelayedMessage): boolean {
     const known = this.#authors.get(author);
@@ -35,7 +39,7 @@ export class RelayedMessageLog {
 
   /** Keeps `message` for latecomers, and returns `true`, unless a newer one of its author and `type` came first. */
   retain(message: RelayedMessage, type: MessageType): boolean {
-    const key = `${message.author} ${type}`;
+    const key = BigInt(`0x${sha256Hex(`${message.author} ${type}`).slice(0, 16)}`);
     if ((this.#last.get(key)?.number ?? -1) > message.number) return false;
     // Delete first, so that the entry moves to the end of the map and latecomers get it last.
     this.#last.delete(key);
@@ -43,9 +47,15 @@ export class RelayedMessageLog {
     return true;
   }
 
-  /** The retained messages to send to latecomers, the newest last. */
-  newest(): readonly RelayedMessage[] {
-    return [...this.#last.values()];
+  inventory(): RelayInventory {
+    return new Map([...this.#last].map(([key, { number }]) => [key, number]));
+  }
+
+  /** The retained messages that a peer with this inventory lacks, the newest last. */
+  newerThan(inventory: RelayInventory): readonly RelayedMessage[] {
+    return [...this.#last]
+      .filter(([key, { number }]) => number > (inventory.get(key) ?? -1))
+      .map(([, message]) => message);
   }
 
   #authorOf(id: MemberId): Author {

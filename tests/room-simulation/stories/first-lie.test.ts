@@ -228,7 +228,9 @@ describe('the drawing', () => {
       expect(drawn.map(({ at }) => at)).toEqual(proven.flatMap(({ at }) => (at < end ? at : [])));
       expect(present(moments.at(-1)).at).toBeGreaterThan(end);
       const { lie } = present(drawn.at(-1)).picture;
-      expect(lie).toMatchObject({ liar, about, what, versions, isProven: true });
+      expect(lie).toMatchObject({ liar, about, what, isProven: true });
+      // Each replica that finds the evidence lists the versions in the order in which it got them.
+      expect(new Set(present(lie).versions)).toEqual(new Set(versions));
       expect(present(lie).comparisons).not.toEqual([]);
     }));
 

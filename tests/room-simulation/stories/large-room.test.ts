@@ -165,6 +165,8 @@ test('after the crash of the leader, a phone says what the lecturer’s laptop s
       expect([...grey]).toEqual([0]);
     },
     { people, keepWriting: true },
+    // With this seed Ana does not become the leader, whose screen says “you”.
+    8,
   ));
 
 test('a phone sees all logs again after a partition, its own cut, a reload and a time in the background', () =>

@@ -1,6 +1,7 @@
 /** A link carries a large message only if its other end lacks it. */
 import { expect, test } from 'vitest';
 import { gossipTimeoutMs } from '#runtime/room/gossip/gossip.ts';
+import { present } from '../../setup/present.ts';
 import { isFullSize } from '../../setup/suite-size.ts';
 import type { Person } from '../person.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
@@ -73,17 +74,20 @@ test('[T5] an order that reached one member reaches all, though the first announ
     { people: plainDevices(4) },
   ));
 
-test('a seat that missed the start of an epoch learns who has cut it off', () =>
+test('a seat that gets the config of an epoch late learns who has cut it off', () =>
   inRoom(async (room, [ana, ben, cleo]) => {
-    cleo.setNetwork('offline');
+    const { configStore } = sessionOf(cleo);
+    const offer = configStore.offer.bind(configStore);
+    configStore.offer = () => Promise.resolve(null);
     requestEpoch(ana, { state: 'empty' });
     await expectOnScreens(room, [ben], epochOn, 2);
     cutOff(ben, [cleo]);
+    await room.pass(500);
     const cutBy = new Set<string>();
     sessionOf(cleo).listen((event) => {
       if (event.type === 'faults' && event.faults.length > 0) cutBy.add(event.from);
     });
-    cleo.setNetwork('online');
+    void offer(present(sessionOf(ana).signedConfig));
     await waitFor(room, screenWaitMsMax, () => cutBy.has(sessionOf(ben).id));
   }));
 

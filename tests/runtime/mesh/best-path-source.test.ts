@@ -10,6 +10,7 @@ import { meshContract } from './contract.ts';
 import { ManualClock } from './manual-clock.ts';
 import {
   newSortedTestKeys,
+  newTestKeys,
   patternBytes,
   sectionOfKind,
   TestMember,
@@ -28,6 +29,10 @@ class FakePathSource implements ChannelSource {
   dials = 0;
   /** When the negotiation last made progress. */
   step = 0;
+  sentReports = 0;
+  receiveReport: (peer: Peer) => void = () => undefined;
+  /** What happens to this end of each channel that opens. */
+  opens: 'usable' | 'unnoticed' | 'closed' = 'usable';
   #failed: (peer: Peer, why: string) => void = () => undefined;
 
   constructor(
@@ -54,11 +59,18 @@ class FakePathSource implements ChannelSource {
   onChannel(opened: (channel: Channel) => void): void {
     this.inner.onChannel((channel) => {
       Object.defineProperty(channel, 'path', { value: this.path });
-      opened(channel);
+      if (this.opens === 'closed') channel.close();
+      if (this.opens === 'usable') opened(channel);
     });
   }
   onFailed(failed: (peer: Peer, why: string) => void): void {
     this.#failed = failed;
+  }
+  reportStall(): void {
+    this.sentReports++;
+  }
+  onStallReport(reported: (peer: Peer) => void): void {
+    this.receiveReport = reported;
   }
   steppedAt(): number {
     return this.step;
@@ -126,6 +138,7 @@ describe('of two paths', () => {
   });
 
   const dialler = (): Ends => ends.get(keys[0]) as Ends;
+  const answerer = (): Ends => ends.get(keys[1]) as Ends;
 
   function meet(): void {
     a = member(keys[0]);
@@ -267,6 +280,52 @@ describe('of two paths', () => {
     a.mesh.restart('at once');
     clock.advance(meshLimits.relayAfterMs);
     await untilBy('relayed');
+  });
+
+  test('the server relays if a direct channel opens only at the answering end', async () => {
+    dialler().direct.opens = 'unnoticed';
+    meet();
+    await waitUntil('it is open', () => answerer().direct.has(a.id));
+    clock.advance(meshLimits.relayAfterMs);
+    await untilBy('relayed');
+    expect(dialler().relayed.dials).toBe(1);
+  });
+
+  test('the server relays after three direct channels have closed in their handshakes', async () => {
+    answerer().direct.opens = 'closed';
+    meet();
+    for (const failures of [0, 1, 2]) {
+      await waitUntil('it is down', () => a.link(b)?.state === 'down');
+      clock.advance(1.25 * meshLimits.redialFirstMs * 2 ** failures);
+    }
+    await untilBy('relayed');
+    expect(dialler().direct.dials).toBe(3);
+  });
+
+  test('an avoided direct path is still tried if the server does not relay', async () => {
+    const { direct, relayed } = dialler();
+    relayed.leads = 'nowhere';
+    const source = new BestPathSource(direct, relayed, clock);
+    source.avoidDirect(keys[1].id);
+    source.dial(keys[1].id);
+    expect([relayed.dials, direct.dials]).toEqual([1, 0]);
+    await waitUntil('it is open', () => direct.has(keys[1].id));
+  });
+
+  test('a flood of false stall reports costs one ping or one answer, and the link stays direct', async () => {
+    meet();
+    await untilBy('direct');
+    const stranger = newTestKeys().id;
+    for (let i = 0; i < 1_000; i++) {
+      dialler().relayed.receiveReport(b.id);
+      answerer().relayed.receiveReport(a.id);
+      answerer().relayed.receiveReport(stranger);
+    }
+    expect([a.link(b)?.sentFrames, answerer().relayed.sentReports]).toEqual([1, 1]);
+    expect(b.link(stranger)).toBeUndefined();
+    await waitUntil('the pong has come', () => a.link(b)?.receivedFrames === 1);
+    clock.advance(meshLimits.stallProbeMs);
+    expect(dialler().relayed.dials).toBe(0);
   });
 
   test('a direct path that dies is replaced by the server again', async () => {

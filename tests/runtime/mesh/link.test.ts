@@ -23,6 +23,7 @@ beforeEach(() => {
   link = new PeerLink({ id, publicKey, incarnation: 1 }, channel, context, {
     sections: (sections) => events.push(`sections ${sections.length}`),
     changed: () => events.push(link.state),
+    stalled: () => undefined,
     ended: (how, why) => events.push(`${how}: ${why}`),
   });
 });

@@ -22,6 +22,7 @@ beforeEach(() => {
   link = new PeerLink({ id, publicKey, incarnation: 1 }, channel, context, {
     sections: () => undefined,
     changed: () => events.push(link.state),
+    stalled: () => undefined,
     ended: (how, why) => events.push(`${how}: ${why}`),
   });
 });
@@ -79,7 +80,7 @@ describe('a silent link', () => {
 
   test('a probe calls it dead unless its own ping is answered: queued frames do not count', () => {
     let dead = 0;
-    const probe = (): void => link.probe(clock, () => dead++);
+    const probe = (): void => link.probe(clock, meshLimits.probeMs, () => dead++);
     tickFor(heartbeatMs);
     probe();
     channel.inbox.receive(new Uint8Array([4, 1, 0, 0, 0]));

@@ -1,8 +1,10 @@
 /**
  * Finds the best path to each member: a direct channel, or a channel through the server while there is none. The
- * dialling side tries both. While the server relays, it goes on trying to open a direct channel.
+ * dialling side tries both. While the server relays, it goes on trying to open a direct channel. After a
+ * direct channel has opened and then stalled, it prefers the relay for a while.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 import { isDialer, type Channel, type ChannelSource } from './channel.ts';
 import { meshLimits } from './limits.ts';
@@ -12,6 +14,7 @@ interface DialState {
   readonly dialledAt: number;
   direct: boolean;
   relayed: boolean;
+  hasTriedDirect: boolean;
   /** Whether this dial has opened a relayed channel. One from an earlier dial does not count: it may be dead. */
   hasOpened: boolean;
   /** Attempts at a direct channel since the server began to relay. */
@@ -20,10 +23,17 @@ interface DialState {
   timer: TimerHandle | null;
 }
 
+/** Until when direct channels to one peer are avoided, and how often in a row that happened before. */
+interface Avoidance {
+  readonly until: number;
+  readonly repeats: number;
+}
+
 export class BestPathSource implements ChannelSource {
   readonly kind = 'paths';
   readonly self: MemberId;
   readonly #plans = new Map<MemberId, DialState>();
+  readonly #avoided = new MemberMap<Avoidance>();
   #opened: (channel: Channel) => void = () => undefined;
   #failed: (peer: MemberId, why: string) => void = () => undefined;
 
@@ -46,11 +56,13 @@ export class BestPathSource implements ChannelSource {
       dialledAt,
       direct: false,
       relayed: false,
+      hasTriedDirect: false,
       hasOpened: false,
       upgrades: 0,
       timer: null,
     };
     this.#plans.set(peer, plan);
+    if (this.#avoidedForMs(peer) > 0 && this.#tryRelay(peer, plan)) return 'dialing';
     if (!this.#tryDirect(peer, plan)) return this.#tryRelay(peer, plan) ? 'dialing' : 'unreachable';
     this.#relayWhenStuck(peer, plan);
     return 'dialing';
@@ -76,6 +88,22 @@ export class BestPathSource implements ChannelSource {
     return this.direct.steppedAt?.(peer) ?? -Infinity;
   }
 
+  reportStall(peer: MemberId): void {
+    this.relay.reportStall?.(peer);
+  }
+
+  onStallReport(reported: (peer: MemberId) => void): void {
+    this.relay.onStallReport?.(reported);
+  }
+
+  avoidDirect(peer: MemberId): void {
+    const now = this.clock.now();
+    const last = this.#avoided.get(peer);
+    const isRepeat = last && now - last.until < Math.max(...meshLimits.avoidDirectMs);
+    const repeats = isRepeat ? last.repeats + 1 : 0;
+    this.#avoided.set(peer, { until: now + pauseAt(meshLimits.avoidDirectMs, repeats), repeats });
+  }
+
   has(peer: MemberId): boolean {
     return this.direct.has(peer) || this.relay.has(peer);
   }
@@ -90,7 +118,12 @@ export class BestPathSource implements ChannelSource {
     this.relay.close();
   }
 
+  #avoidedForMs(peer: MemberId): number {
+    return (this.#avoided.get(peer)?.until ?? -Infinity) - this.clock.now();
+  }
+
   #tryDirect(peer: MemberId, plan: DialState): boolean {
+    plan.hasTriedDirect = true;
     plan.direct = this.direct.dial(peer) === 'dialing';
     return plan.direct;
   }
@@ -110,7 +143,11 @@ export class BestPathSource implements ChannelSource {
   }
 
   #onDirect(channel: Channel): void {
-    this.#forget(channel.peer);
+    const { peer } = channel;
+    const plan = this.#plans.get(peer);
+    // The handshake may still fail. The link then stays on the relay, and needs another attempt.
+    if (plan?.hasOpened) this.#upgradeLater(peer, plan);
+    else this.#forget(peer);
     this.#opened(channel);
   }
 
@@ -144,17 +181,19 @@ export class BestPathSource implements ChannelSource {
     plan.relayed = false;
     // The direct attempt is still running.
     if (plan.direct) return;
+    if (!plan.hasTriedDirect && this.#tryDirect(peer, plan)) return;
     this.#forget(peer);
     this.#failed(peer, why);
   }
 
   #upgradeLater(peer: MemberId, plan: DialState): void {
     this.#cancel(plan);
-    const pauses = meshLimits.upgradePausesMs;
-    const pause = pauses[Math.min(plan.upgrades++, pauses.length - 1)] as number;
+    const usualPause = pauseAt(meshLimits.upgradePausesMs, plan.upgrades++);
+    const pause = Math.max(usualPause, this.#avoidedForMs(peer));
     plan.timer = this.clock.setTimeout(() => {
       if (!this.relay.has(peer)) return this.#forget(peer);
-      if (!this.#tryDirect(peer, plan)) this.#upgradeLater(peer, plan);
+      const mustWait = this.direct.has(peer) || this.#avoidedForMs(peer) > 0;
+      if (mustWait || !this.#tryDirect(peer, plan)) this.#upgradeLater(peer, plan);
     }, pause);
   }
 
@@ -169,3 +208,7 @@ export class BestPathSource implements ChannelSource {
     plan.timer = null;
   }
 }
+
+/** The last pause of the list repeats. */
+const pauseAt = (pauses: readonly number[], index: number): number =>
+  pauses[Math.min(index, pauses.length - 1)] as number;

@@ -60,6 +60,11 @@ export interface ChannelSource {
    * observe progress.
    */
   steppedAt?(peer: MemberId): number;
+  /** Tells `peer` through the relay that the direct link delivers nothing. Absent if there is no relay. */
+  reportStall?(peer: MemberId): void;
+  onStallReport?(reported: (peer: MemberId) => void): void;
+  /** Notes that an open direct channel to `peer` did not work. For a while, dials try the relay first. */
+  avoidDirect?(peer: MemberId): void;
   /** Whether a channel to `peer` is open. */
   has(peer: MemberId): boolean;
   /** RTCPeerConnections made for `peer` so far. */

@@ -6,6 +6,7 @@ import {
   decodeHello,
   decodeHandshakeProof,
   encodeHello,
+  encodePaddedHello,
   encodeHandshakeProof,
   newHandshakeHello,
   handshakeProofMessage,
@@ -36,10 +37,13 @@ export interface HandshakeOptions {
 
 export type HandshakeResult =
   | { readonly type: 'proved'; readonly member: MeshMember }
-  /** The handshake failed. `retry` is `never` if another attempt would fail in the same way. */
+  /** The channel has closed without a bye. */
+  | { readonly type: 'closed'; readonly why: string }
+  /** One side has refused the other. `retry` is `never` if another attempt would fail in the same way. */
   | { readonly type: 'refused'; readonly why: string; readonly retry: 'later' | 'never' };
 
 export class Handshake {
+  readonly #begunAt: number;
   readonly #self: HandshakeHello;
   #transcript: HandshakeTranscript | null = null;
   #ended = false;
@@ -53,19 +57,28 @@ export class Handshake {
     private readonly options: HandshakeOptions,
     private readonly done: (result: HandshakeResult) => void,
   ) {
+    this.#begunAt = options.clock.now();
     this.#self = newHandshakeHello(options.signer.publicKey, options);
     this.#timer = this.#limit();
   }
 
   /** Starts the handshake. Frames that arrived early are handled at once, so `done` may run before this returns. */
-  begin(): void {
-    this.channel.onClose((why) => this.#end({ type: 'refused', why, retry: 'later' }));
-    this.channel.send(encodeHello(this.#self));
+  begin(hello: 'plain' | 'padded' = 'plain'): void {
+    this.channel.onClose((why) => this.#end({ type: 'closed', why }));
+    this.channel.send(hello === 'padded' ? encodePaddedHello(this.#self) : encodeHello(this.#self));
     this.channel.onMessage((frame) => this.#receive(frame));
   }
 
   get path(): Channel['path'] {
     return this.channel.path;
+  }
+
+  get ageMs(): number {
+    return this.options.clock.now() - this.#begunAt;
+  }
+
+  get isHelloOverdue(): boolean {
+    return this.#transcript === null && this.ageMs >= meshLimits.helloOverdueMs;
   }
 
   /** Closes the channel without a result, because another one replaces it. */

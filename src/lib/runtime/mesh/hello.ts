@@ -5,7 +5,7 @@
  *
  * | frame | after the type byte |
  * |---|---|
- * | hello | version (1), public key (32), nonce (32), incarnation (8) |
+ * | hello | version (1), public key (32), nonce (32), incarnation (8), and padding if it tests a path |
  * | proof | signature (64) |
  * | ready | nothing: the other side's proof was valid |
  */
@@ -76,9 +76,16 @@ export function encodeHello({ publicKey, nonce, incarnation }: HandshakeHello): 
   return frame;
 }
 
+/** A hello that arrives only if the path carries packets of the full size. */
+export function encodePaddedHello(hello: HandshakeHello): Bytes {
+  const frame = new Uint8Array(meshLimits.paddedHelloBytes);
+  frame.set(encodeHello(hello));
+  return frame;
+}
+
 /** Parses a hello. Returns `null` if it is malformed, or has a weak key for which anybody could sign. */
 export function decodeHello(frame: Uint8Array): HandshakeHello | null {
-  if (frame.byteLength !== helloBytes) return null;
+  if (![helloBytes, meshLimits.paddedHelloBytes].includes(frame.byteLength)) return null;
   if (frame[0] !== frameType.hello || frame[1] !== version) return null;
   const view = new DataView(frame.buffer, frame.byteOffset);
   const incarnation = view.getBigUint64(incarnationAt, true);

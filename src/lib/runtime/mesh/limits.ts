@@ -84,6 +84,19 @@ export const meshLimits = {
   relayWindowBytes: 49_152,
   /** Pauses between attempts at a direct channel while the server relays: each makes an RTCPeerConnection. */
   upgradePausesMs: [5_000, 15_000, 45_000, 120_000, 300_000],
+  /** A direct link's silence is reported through the server after this long, and again at this interval. */
+  stalledAfterMs: 10_000,
+  /** After such a report, a ping has this long. A data channel needs up to 3 s to notice the end of an outage. */
+  stallProbeMs: 4_000,
+  /**
+   * How long a pair avoids direct channels after the first, the second and each later one that opened and then stalled.
+   * The count starts again when the pair has not avoided them for the longest of these times.
+   */
+  avoidDirectMs: [30_000, 240_000, 600_000],
+  /** The size of a hello that tests a path: two full packets of a data channel. Some tunnels drop only those. */
+  paddedHelloBytes: 2_400,
+  /** If no hello comes for this long, the channel may be open only at this end. Less than `relayAfterMs`. */
+  helloOverdueMs: 2_000,
   /** When a link moves from the relay to a direct channel, it waits this long for the last relayed frame. */
   moveTimeoutMs: 5_000,
 

@@ -25,6 +25,8 @@ export interface LinkEvents {
   sections(sections: readonly FrameSection[]): void;
   /** Called when the link switches between `up` and `suspect`, or moves to another channel. */
   changed(): void;
+  /** Called after each {@link meshLimits.stalledAfterMs} of silence. */
+  stalled(): void;
   /** The last event of a link. `said-bye` means that the peer left on purpose. */
   ended(how: 'failed' | 'said-bye', why: string): void;
 }
@@ -62,6 +64,8 @@ export class PeerLink {
   readonly since: number;
   #receivedAt: number;
   #sentAt: number;
+  /** While the link is suspect: when the next `stalled` event is due. */
+  #stalledAt = Infinity;
   readonly #roundTrip: RoundTripMeter;
   readonly #liveness: LivenessProbe;
   #oversized = 0;
@@ -183,14 +187,14 @@ export class PeerLink {
   }
 
   /**
-   * Calls `dead` unless the other side answers this ping within {@link meshLimits.probeMs} on the clock `timeoutClock`.
+   * Calls `dead` unless the other side answers this ping within `timeoutMs` on the clock `timeoutClock`.
    * Earlier frames that were still queued do not count.
    */
-  probe(timeoutClock: Clock, dead: () => void): void {
+  probe(timeoutClock: Clock, timeoutMs: number, dead: () => void): void {
     const id = this.ping();
     timeoutClock.setTimeout(() => {
       if (this.#state !== 'ended' && !this.#roundTrip.hasAnswered(id)) dead();
-    }, meshLimits.probeMs);
+    }, timeoutMs);
   }
 
   /** Checks for silence and sends heartbeats. Call it every {@link meshLimits.tickMs}. */
@@ -208,7 +212,12 @@ export class PeerLink {
     }
     if (silent >= meshLimits.suspectAfterMs && this.#state === 'up') {
       this.#state = 'suspect';
+      this.#stalledAt = this.#receivedAt + meshLimits.stalledAfterMs;
       this.events.changed();
+    }
+    if (this.#state === 'suspect' && now >= this.#stalledAt) {
+      this.#stalledAt = now + meshLimits.stalledAfterMs;
+      this.events.stalled();
     }
     const quiet = now - this.#sentAt >= heartbeatMs;
     if (quiet || this.#roundTrip.due) this.ping();

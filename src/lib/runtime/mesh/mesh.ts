@@ -63,6 +63,7 @@ export class Mesh implements MeshTransport {
     source.onDialRequest((id) => {
       if (!this.#left) this.#peer(id)?.dialRequested();
     });
+    source.onStallReport?.((id) => this.#peers.get(id)?.stallReported());
     source.onFailed((id, why) => this.#peers.get(id)?.dialFailed(why));
     this.#tickLater();
   }

@@ -39,6 +39,7 @@ export class MeshPeer {
   #handshake: Handshake | null = null;
   #dialledAt: number | null = null;
   #announcedAt = -Infinity;
+  #stallReportedAt = -Infinity;
   #failures = 0;
   #redial: TimerHandle | null = null;
   /** The peer's highest authenticated incarnation. Links from its older page loads are refused. */
@@ -82,6 +83,27 @@ export class MeshPeer {
     if (!dialling) this.#dialAnew();
   }
 
+  /**
+   * Handles a report, through the server, that one end of the direct link receives nothing. It shows that the peer's
+   * page runs. The dialling side decides, so the other side only sends the report back. A report may be old or false:
+   * the link gives way to the relay only if a ping fails too.
+   */
+  stallReported(): void {
+    const isTooSoon = this.#now() - this.#stallReportedAt < meshLimits.stallProbeMs;
+    if (isTooSoon || this.isForgettable) return;
+    this.#stallReportedAt = this.#now();
+    const { source, handshake } = this.context;
+    if (!this.#dials()) return source.reportStall?.(this.id);
+    const link = this.#link;
+    if (link === null || !usesWebRtc(link)) return;
+    link.probe(handshake.clock, meshLimits.stallProbeMs, () => {
+      // A phone that has just woken is already replacing its links.
+      if (this.#isConnecting) return;
+      source.avoidDirect?.(this.id);
+      this.#dialAnew();
+    });
+  }
+
   /** After sleep or a change of network: replaces the link, either at once or only if it does not answer. */
   restart(how: 'at once' | 'unless it lives'): void {
     const link = this.#link;
@@ -91,7 +113,7 @@ export class MeshPeer {
     }
     const timeoutClock = this.context.handshake.clock;
     if (link === null) return this.#probeDial(timeoutClock);
-    link.probe(timeoutClock, () => {
+    link.probe(timeoutClock, meshLimits.probeMs, () => {
       if (link === this.#link) this.#dialAnew();
     });
   }
@@ -117,8 +139,9 @@ export class MeshPeer {
   }
 
   opened(channel: Channel): void {
-    // A relayed channel must not interrupt the handshake on a direct one.
-    if (isRelayed(channel) && this.#handshake !== null && !isRelayed(this.#handshake)) {
+    // A relayed channel must not interrupt the handshake on a direct one, unless that delivers nothing.
+    const running = this.#handshake;
+    if (isRelayed(channel) && running && !isRelayed(running) && !running.isHelloOverdue) {
       return channel.close();
     }
     this.#dialledAt = null;
@@ -131,7 +154,9 @@ export class MeshPeer {
     this.#handshake = new Handshake(channel, options, (result) =>
       this.#onHandshake(channel, result),
     );
-    this.#handshake.begin();
+    // A link leaves the relay only for a path that has carried large packets in both directions.
+    const isUpgrade = this.#link !== null && isRelayed(this.#link) && usesWebRtc(channel);
+    this.#handshake.begin(isUpgrade ? 'padded' : 'plain');
     this.#emitStatus();
   }
 
@@ -186,9 +211,13 @@ export class MeshPeer {
     };
   }
 
+  get #isConnecting(): boolean {
+    return this.#handshake !== null || this.#dialledAt !== null;
+  }
+
   #state(): LinkState {
     if (this.#link !== null) return this.#link.state === 'suspect' ? 'suspect' : 'up';
-    if (this.#handshake !== null || this.#dialledAt !== null) return 'connecting';
+    if (this.#isConnecting) return 'connecting';
     // Waiting for the peer's first dial also counts as connecting.
     return this.#present && this.#failures === 0 && !this.#dials() ? 'connecting' : 'down';
   }
@@ -199,9 +228,13 @@ export class MeshPeer {
   }
 
   #onHandshake(channel: Channel, result: HandshakeResult): void {
+    const hasStalled = (this.#handshake?.ageMs ?? 0) >= meshLimits.stalledAfterMs;
     this.#handshake = null;
-    if (result.type === 'refused') {
-      if (result.retry === 'never') this.#present = false;
+    if (result.type !== 'proved') {
+      if (result.type === 'refused' && result.retry === 'never') this.#present = false;
+      // A single channel that closes says nothing about the path: the peer may have reloaded.
+      const isPathSuspect = hasStalled || (result.type === 'closed' && this.#failures > 1);
+      if (isPathSuspect && usesWebRtc(channel)) this.context.source.avoidDirect?.(this.id);
       return this.#failed(result.why);
     }
     const { member } = result;
@@ -218,6 +251,9 @@ export class MeshPeer {
     this.#link = new PeerLink(member, channel, this.context, {
       sections: (sections) => this.context.sections(this.id, sections),
       changed: () => this.#emitStatus(),
+      stalled: () => {
+        if (this.#link && usesWebRtc(this.#link)) this.context.source.reportStall?.(this.id);
+      },
       ended: (how, why) => this.#ended(how, why),
     });
     this.#emittedState = 'connecting';
@@ -227,8 +263,7 @@ export class MeshPeer {
   #ended(how: 'failed' | 'said-bye', why: string): void {
     this.#retire();
     // After a reload, the peer's new page may start connecting before the old page's `bye` arrives.
-    const returning = this.#handshake !== null || this.#dialledAt !== null;
-    if (how === 'failed' || returning) return this.#failed(why);
+    if (how === 'failed' || this.#isConnecting) return this.#failed(why);
     this.#present = false;
     this.#why = `it said goodbye: ${why}`;
     this.#emitStatus();
@@ -287,7 +322,7 @@ export class MeshPeer {
       (this.#dials() ? Math.min(longest, doubled) : longest) * (0.75 + 0.5 * this.context.random());
     this.#redial = this.context.clock.setTimeout(() => {
       this.#redial = null;
-      if (this.#handshake === null && this.#dialledAt === null) this.#dial();
+      if (!this.#isConnecting) this.#dial();
       this.#emitStatus();
     }, pause);
   }
@@ -329,3 +364,6 @@ export class MeshPeer {
 }
 
 const isRelayed = ({ path }: Pick<Channel, 'path'>): boolean => path === 'relayed';
+
+const usesWebRtc = ({ path }: Pick<Channel, 'path'>): boolean =>
+  path !== 'relayed' && path !== 'carried' && path !== 'memory';

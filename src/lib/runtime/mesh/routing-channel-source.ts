@@ -38,6 +38,18 @@ export class RoutingChannelSource implements ChannelSource {
     return this.to(peer).steppedAt?.(peer) ?? -Infinity;
   }
 
+  reportStall(peer: MemberId): void {
+    this.to(peer).reportStall?.(peer);
+  }
+
+  onStallReport(reported: (peer: MemberId) => void): void {
+    for (const source of this.sources) source.onStallReport?.(reported);
+  }
+
+  avoidDirect(peer: MemberId): void {
+    this.to(peer).avoidDirect?.(peer);
+  }
+
   has(peer: MemberId): boolean {
     return this.to(peer).has(peer);
   }

@@ -8,6 +8,7 @@
  * | accept | X25519 key (32) of the other side |
  * | sealed | a sealed frame, see relay-channel.ts |
  * | dialRequest | nothing: the sender asks to be dialled |
+ * | stallReport | nothing: one end of the pair's direct link receives nothing, see peer.ts |
  */
 import { bytesToHex, randomBytes } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
@@ -20,7 +21,7 @@ import { RelayChannel, type RelayedPath } from './relay-channel.ts';
 import { newRelayKeyPair, RelayCipher, relayKeyBytes, type RelayKeyPair } from './relay-cipher.ts';
 import type { FrameRelay } from '../signaling.ts';
 
-const kind = { open: 1, accept: 2, sealed: 3, dialRequest: 4 } as const;
+const kind = { open: 1, accept: 2, sealed: 3, dialRequest: 4, stallReport: 5 } as const;
 const noBytes = new Uint8Array();
 const idBytes = 8;
 const headerBytes = 1 + idBytes;
@@ -40,6 +41,7 @@ export class RelaySource implements ChannelSource {
   #opened: (channel: Channel) => void = () => undefined;
   #failed: (peer: MemberId, why: string) => void = () => undefined;
   #dialRequested: (peer: MemberId) => void = () => undefined;
+  #stallReported: (peer: MemberId) => void = () => undefined;
   readonly #stop: readonly (() => void)[];
   /** The number of frames that matched no channel, or that their sender was not allowed to send. */
   badFrames = 0;
@@ -81,6 +83,14 @@ export class RelaySource implements ChannelSource {
 
   onDialRequest(dialRequested: (peer: MemberId) => void): void {
     this.#dialRequested = dialRequested;
+  }
+
+  reportStall(peer: MemberId): void {
+    if (this.server.connected) this.#sendFrame(peer, newId(), kind.stallReport, noBytes);
+  }
+
+  onStallReport(reported: (peer: MemberId) => void): void {
+    this.#stallReported = reported;
   }
 
   onChannel(opened: (channel: Channel) => void): void {
@@ -125,6 +135,9 @@ export class RelaySource implements ChannelSource {
       this.#offers.allowOffer(from)
     ) {
       return this.#dialRequested(from);
+    }
+    if (bytes[0] === kind.stallReport && bytes.byteLength === headerBytes) {
+      return this.#stallReported(from);
     }
     // A late frame of a closed channel is no error.
     if (bytes[0] !== kind.sealed) this.badFrames++;

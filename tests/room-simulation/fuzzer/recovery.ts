@@ -450,6 +450,7 @@ export class RecoveryCheck {
     this.#undoneAt = room.now;
     for (const person of people) {
       person.setNetwork('online');
+      person.device.channelBytesMax = {};
       person.comeBack();
       findRoom(person);
       person.tab.app?.screens.choose(0);

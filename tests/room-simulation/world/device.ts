@@ -89,6 +89,11 @@ export class SimulatedDevice {
   network: 'online' | 'offline' | 'silent' = 'online';
   /** Changes with each new network. No connection survives that. */
   address = 0;
+  /**
+   * Its network drops each longer message of a data channel, which holds up all later ones in that direction. The checks
+   * of ICE and the sockets to the server still pass.
+   */
+  channelBytesMax: { readonly sent?: number; readonly received?: number } = {};
   /** The replicas whose workers run here, so that a check can read their true state. */
   readonly replicas = new Set<ReplicaProcess>();
   /** What the clients on this device were promised, also those whose tabs have gone. */

@@ -34,6 +34,8 @@ export class SimulatedPeerConnection implements ChannelAttempt {
   #other: { readonly attempt: SimulatedPeerConnection; readonly pipe: Pipe } | null = null;
   #answers = 0;
   #noticesFailure = true;
+  /** Whether the network has dropped a message of this end for its size. */
+  #isBlocked = false;
   #notifyBelow = 0;
   #drained: () => void = () => undefined;
   #closed: (why: string) => void = () => undefined;
@@ -78,6 +80,8 @@ export class SimulatedPeerConnection implements ChannelAttempt {
     const copy = bytes.slice();
     this.#world.noteMessage(copy.length);
     this.bufferedAmount += copy.length;
+    this.#isBlocked ||= !this.#fits(copy.length, attempt);
+    if (this.#isBlocked) return;
     let buffered = copy.length;
     const release = (): void => {
       this.#onSent(buffered);
@@ -121,6 +125,12 @@ export class SimulatedPeerConnection implements ChannelAttempt {
     this.connection?.cut();
     this.#noticesFailure = false;
     if (this.#other) this.#other.attempt.#noticesFailure = false;
+  }
+
+  #fits(bytes: number, receiver: SimulatedPeerConnection): boolean {
+    const { sent = Infinity } = this.#page.device.channelBytesMax;
+    const { received = Infinity } = receiver.#page.device.channelBytesMax;
+    return bytes <= Math.min(sent, received);
   }
 
   /** The description is only a number, by which the other end finds this one. */
@@ -182,7 +192,7 @@ export class SimulatedPeerConnection implements ChannelAttempt {
   #end(): void {
     if (this.#state === 'closed') return;
     this.#state = 'closed';
-    if (!this.#other) return;
+    if (!this.#other || this.#isBlocked) return;
     const { attempt, pipe } = this.#other;
     pipe.send(() => attempt.#page.enter(() => attempt.#fail('the other side closed the channel')));
   }

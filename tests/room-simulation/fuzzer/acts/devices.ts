@@ -73,6 +73,16 @@ function duplicate({ room, person, random, oracle }: FuzzActionContext): boolean
   return true;
 }
 
+/** It also stalls the device's later channels, until the faults end. */
+function dropLargePackets({ device }: Person, random: SeededRandom): void {
+  const bytes = random.pick([0, 200, 1_100]);
+  device.channelBytesMax = random.pick([
+    { sent: bytes },
+    { received: bytes },
+    { sent: bytes, received: bytes },
+  ]);
+}
+
 export const deviceFuzzActions = {
   reload: onPage(4, ({ person, random }) => person.tab.reload(drawEnding(random))),
   'reload with a late goodbye': onPage(2, ({ person, random }) =>
@@ -128,6 +138,7 @@ export const deviceFuzzActions = {
     return withRandomItem(random, open, ({ connection }) => connection.cut());
   }),
   'silent channel': onPage(3, ({ person, random }) => {
+    if (random.chance(500)) return dropLargePackets(person, random);
     const open = person.tab.page?.channels.filter(({ isOpen }) => isOpen) ?? [];
     return withRandomItem(random, open, (channel) => channel.dieSilently());
   }),

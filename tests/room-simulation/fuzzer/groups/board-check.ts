@@ -41,7 +41,10 @@ export class BoardCheck {
   async runWithFaults(): Promise<void> {
     const room = this.#room;
     room.world.server.start();
-    for (const person of room.people) person.setNetwork('online');
+    for (const person of room.people) {
+      person.setNetwork('online');
+      person.device.channelBytesMax = {};
+    }
     await this.#expectTruth([room.founder]);
   }
 

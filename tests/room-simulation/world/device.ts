@@ -91,6 +91,11 @@ export class SimulatedDevice {
   address = 0;
   /** The limit on commands, for the threads that start from now on. A guest who changes the code can raise it. */
   commandBytesMax: number;
+  /**
+   * Its network drops each longer message of a data channel, which holds up all later ones in that direction. The checks
+   * of ICE and the sockets to the server still pass.
+   */
+  channelBytesMax: { readonly sent?: number; readonly received?: number } = {};
   /** The replicas whose workers run here, so that a check can read their true state. */
   readonly replicas = new Set<ReplicaProcess>();
   /** What the clients on this device were promised, also those whose tabs have gone. */

@@ -18,6 +18,7 @@ import {
   stall,
   unlimitedPastes,
   writeByItself,
+  writeTimes,
   writeWithAbsent,
   type ClassSetup,
   type Pastes,
@@ -68,7 +69,11 @@ const situations = {
     inClass(setup, async (room) => {
       // Timeouts are random. In a large room, the many draws even that out.
       const crashes = setup.seats > 7 ? 1 : 9;
-      if (crashes === 1) await letPhoneLead(room);
+      if (crashes === 1) {
+        // A used cluster has more to recover. The seed varies how far it is from a checkpoint.
+        await writeTimes(room, room.founder, 3 + (setup.seed % 3));
+        await letPhoneLead(room);
+      }
       const times: number[] = [];
       while (times.length < crashes && !times.includes(Infinity))
         times.push(await crashLeader(room));

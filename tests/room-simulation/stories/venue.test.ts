@@ -4,7 +4,16 @@ import { hasLog } from '#protocols/shared/contract/protocol.ts';
 import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { bySuiteSize, isFullSize } from '../../setup/suite-size.ts';
 import { measureTraffic } from '../traffic.ts';
-import { allWrite, crashLeader, inClass, stall, writeWithAbsent } from '../venue/situations.ts';
+import {
+  allWrite,
+  crashLeader,
+  inClass,
+  letPhoneLead,
+  paste,
+  stall,
+  unlimitedPastes,
+  writeWithAbsent,
+} from '../venue/situations.ts';
 
 const withLog = bySuiteSize<readonly ProtocolName[]>({
   quick: ['pbft'],
@@ -51,6 +60,17 @@ if (isFullSize) {
       const { usual, later } = await writeWithAbsent(room, 1);
       expect(Math.max(...later)).toBeLessThan(2 * Math.max(...usual));
     }));
+
+  test.each(['raft', 'pbft', 'hotstuff', 'tendermint'] as const)(
+    '[K27] %s: without the room’s limit, five long pastes do not stop 13 phones',
+    (protocol) =>
+      inClass({ protocol, seats: 13, seed: 1, commandBytesMax: Infinity }, async (room) => {
+        await letPhoneLead(room);
+        const { slowestMs, drainedMs } = await paste(room, protocol, unlimitedPastes());
+        expect(slowestMs).toBeLessThan(30_000);
+        expect(drainedMs).toBeLessThan(45_000);
+      }),
+  );
 
   test('25 phones run PBFT through the relay alone: a burst deposes nobody, and a crash ends in one view change', () =>
     inClass({ protocol: 'pbft', seats: 25, seed: 1, isRelayed: true }, async (room) => {

@@ -167,14 +167,8 @@ function wideText(seed: number, characters: number): string {
 }
 
 /** The median time of five short writes, one after the other. */
-async function usualWriteMs(room: SimulatedRoom, writer: Person): Promise<number> {
-  const times: number[] = [];
-  while (times.length < 5) {
-    const began = room.now;
-    times.push((await lastAnswerTo(room, [submit(room, writer)])) - began);
-  }
-  return median(times);
-}
+const usualWriteMs = async (room: SimulatedRoom, writer: Person): Promise<number> =>
+  median(await writeTimes(room, writer, 5));
 
 export interface Pastes {
   readonly commands: readonly Command[];
@@ -285,7 +279,11 @@ export async function seatLatecomer(room: SimulatedRoom, protocol: ProtocolName)
 }
 
 /** The times of `count` short writes, one after the other. */
-async function writeTimes(room: SimulatedRoom, writer: Person, count: number): Promise<number[]> {
+export async function writeTimes(
+  room: SimulatedRoom,
+  writer: Person,
+  count: number,
+): Promise<number[]> {
   const times: number[] = [];
   while (times.length < count) {
     const began = room.now;

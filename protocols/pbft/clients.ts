@@ -28,16 +28,21 @@ import { primaryOf } from './setting.ts';
 
 /**
  * Keeps the requests that clients have sent here. A backup also forwards them to the primary (§4.1; P2, P3). If a full
- * batch waits already, it forwards only those of its own member, and leaves the rest to its status timer. In an overload,
+ * batch waits, it forwards only those of its own member, and leaves the rest to its status timer. In an overload,
  * clients send each request to all backups, and their copies would hold up the votes on the primary's link (K27).
  */
 export function onRequest(pbft: Pbft, messages: readonly ClientMessage[]): void {
   const { state, rules } = pbft;
   onQueries(pbft, messages.filter(isQuery));
-  const isOverloaded = !isActivePrimary(state) && rules.isFull(state.requests.roundRobin(), state);
+  if (isActivePrimary(state)) return void acceptClientRequests(pbft, messages);
+  const isOverloaded = (): boolean => rules.isFull(state.requests.roundRobin(), state);
+  const wasOverloaded = isOverloaded();
   const waiting = acceptClientRequests(pbft, messages);
-  const isOwn = ({ client }: SignedRequest): boolean => ownerOf(client) === state.self;
-  forwardToPrimary(pbft, isOverloaded ? waiting.filter(isOwn) : waiting);
+  if (!isOverloaded()) return forwardToPrimary(pbft, waiting);
+  const own = waiting.filter(({ client }) => ownerOf(client) === state.self);
+  forwardToPrimary(pbft, own);
+  // The status timer may have backed off, so the first requests of an overload must not wait for it.
+  if (!wasOverloaded && own.length < waiting.length) resendToPrimary(pbft);
 }
 
 /** Adds the requests of a proposed batch to the pending ones, so that the request timer covers them too (P14). */
@@ -58,7 +63,7 @@ export function markRequestsPending(pbft: Pbft, n: number, batch: Batch): void {
 function forwardToPrimary(pbft: Pbft, requests: readonly SignedRequest[]): void {
   const { state } = pbft;
   const primary = primaryOf(state.view, state.setting);
-  if (primary !== state.self && state.isViewActive) forwardRequests(pbft, [primary], requests);
+  if (state.isViewActive) forwardRequests(pbft, [primary], requests);
 }
 
 /** A backup reminds the primary of the requests that it has not proposed, the awaited one first (P3, K27). */

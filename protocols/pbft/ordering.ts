@@ -23,6 +23,7 @@ import {
 } from './state.ts';
 import { relevanceOfCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
 import { primaryOf } from './setting.ts';
+import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import { quorumOf } from '#protocols/shared/slots/setting.ts';
 import { supersedesView } from '#protocols/shared/kit/far-views.ts';
 
@@ -37,6 +38,17 @@ function batchesInFlightMax({ setting: { voters } }: PbftState): number {
   return Math.max(1, Math.floor(votesInFlightMax / (2 * voters.length ** 2)));
 }
 
+/** The requests that the primary has proposed, and not yet executed. */
+function* requestsInFlight({
+  slots,
+  executed,
+  lastProposedSlot,
+}: PbftState): Generator<SignedRequest> {
+  for (let n = executed + 1; n <= lastProposedSlot; n++) {
+    for (const batch of slots.get(n)?.batches.values() ?? []) yield* batch;
+  }
+}
+
 /**
  * The primary gives each waiting batch the next number within the window, and sends its PRE-PREPARE (§4.2; P4). Called
  * after every step.
@@ -48,6 +60,8 @@ export function proposeQueuedBatches(pbft: Pbft): void {
     const n = Math.max(state.lastProposedSlot, state.stable.n) + 1;
     if (!rules.isInWindow(n, state)) return;
     if (n > state.executed + batchesInFlightMax(state)) return;
+    // The batches in flight share the uplink, and backups allow the time for only one full batch (K27).
+    if (rules.isFull(requestsInFlight(state), state)) return;
     const batch = takeBatch(pbft);
     if (batch.length === 0) return;
     state.lastProposedSlot = n;

@@ -106,7 +106,7 @@ export const scenarios: readonly Scenario[] = [
             text: 'Only S1 has the third certificate, so only S1 commits “teal”. Then it crashes. S3 and S4 have seen two certificates: they are locked on the block with “teal”.',
           },
           {
-            at: 915,
+            at: 925,
             title: 'A lying leader',
             text: 'S2 lies: its block leaves out “teal”. S3 and S4 are locked, and refuse to vote. Here, as in the paper, only the lock stops this block. In a room, the timeouts would expose it too.',
           },
@@ -145,7 +145,7 @@ export const scenarios: readonly Scenario[] = [
             text: 'Leaders take turns: S2, S3, S4 and S1 have proposed one block each. Three certificates in a row committed “teal”.',
           },
           {
-            at: 1_000,
+            at: 803,
             title: 'A lost view',
             text: 'S4 has crashed. Votes that were sent to it are lost, and it proposes nothing in its view. The others give up such a view after a while.',
           },

@@ -18,6 +18,7 @@ import type {
   Result,
 } from '#protocols/shared/contract/service/client.ts';
 import { isAdminCommand, type Command } from '#protocols/shared/contract/service/commands.ts';
+import { encodedBytesOf } from '#protocols/shared/contract/service/quota-bytes.ts';
 import { ReplyCollector } from './answers.ts';
 import { ReplicaDirectory } from './directory.ts';
 import { addToOutbox, isQuorumRead, newPendingRequest, type PendingRequest } from './pending.ts';
@@ -120,6 +121,8 @@ export class Client {
   #isTimerSet = false;
   /** Timer periods since the last answer, or since the client last sent hedged requests to other replicas. */
   #silentPeriods = 0;
+  /** The size of the last command's result. A short command can have a long answer, which each retry draws again. */
+  #lastResultBytes = 0;
 
   constructor(options: ClientOptions) {
     this.#options = options;
@@ -244,9 +247,11 @@ export class Client {
     return [...this.#pendingCommands.values(), ...this.#pendingQueries.values()];
   }
 
-  /** The bytes that it takes to bring a request to all replicas. */
+  /** The bytes that it takes to bring a request to all replicas, or their answers back. */
   #costOf({ request }: PendingRequest): number {
-    return this.#options.replicas.length * signedWireBytes(request);
+    return (
+      this.#options.replicas.length * Math.max(signedWireBytes(request), this.#lastResultBytes)
+    );
   }
 
   /** The requests that may be retried: the oldest commands that fit one broadcast, at least one, and the queries (K27). */
@@ -322,6 +327,8 @@ export class Client {
     const certainty = answers.add(from, reply, { finalRepliesNeeded: needed, quorum });
     if (certainty === null || shouldAwaitGrant(pending, result)) return;
     this.#pendingCommands.delete(seq);
+    // Without a backlog, one long answer must not delay the next command's failover.
+    this.#lastResultBytes = this.#pendingCommands.size > 0 ? encodedBytesOf(result.value ?? '') : 0;
     this.#highestIndex = Math.max(this.#highestIndex, index);
     const query = this.#queryBySeq.get(seq);
     const { command } = request;

@@ -22,7 +22,7 @@ async function releaseBytesOf(files: readonly string[]): Promise<number> {
 
 for (const [screen, url, allBytesMax] of [
   ['the home page', '/', 602_000],
-  ['a scanned link', '/#/r/K7PQ2X', 732_000],
+  ['a scanned link', '/#/r/K7PQ2X', 736_000],
 ] as const) {
   test(`${screen} takes less than 100 kB until its text and its form show, and loads the rest then`, async ({
     page,

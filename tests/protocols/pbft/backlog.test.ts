@@ -1,7 +1,8 @@
-/** A backup tells a busy primary from a censoring one (P27). Tests replica 1 of four alone, a backup in view 0. */
+/** A backup tells a busy primary from a censoring one (P27). The bench is replica 1 of four, a backup in view 0. */
 import { expect, test } from 'vitest';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { c, put } from '../fixtures/ids.ts';
+import { PhoneCluster } from '../progress/overload.ts';
 import { signedRequest } from './statements.ts';
 import { PbftTestBench, sentOfType } from './test-bench.ts';
 
@@ -43,3 +44,37 @@ test('[P27] an accomplice’s endless backlog does not hide the censorship of an
   expect(bench.state.awaitedRequest).toEqual(short(0, 1));
   expect(sentOfType(bench.timeout('request'), 'VIEW-CHANGE')).toHaveLength(1);
 });
+
+test.each([
+  ['the primary, and only its end to the backups', 4, 300],
+  ['the primary, and only its end to the backups', 13, 300],
+  ['the backups alone', 7, 95],
+  ['the backups alone', 13, 50],
+])(
+  '[P27] [P21] a changed client sends a backlog to %s: %i phones keep their primary',
+  (to, seats, count) => {
+    const cluster = new PhoneCluster('pbft', seats);
+    const { network, clients } = cluster.simulation;
+    const guest = seats - 1;
+    cluster.write(guest);
+    const backups = cluster.others(0);
+    const send = network.send.bind(network);
+    let receivers: readonly number[] = [];
+    network.send = (from, target, packet) => {
+      for (const seat of packet.type === 'requests' ? receivers : [target])
+        send(from, seat, packet);
+    };
+    const ask = (seats: readonly number[], length: number): void => {
+      receivers = seats;
+      clients.ask(guest, ...Array.from({ length }, () => put('b', 'x'.repeat(1_590))));
+      cluster.run(10);
+      receivers = [];
+    };
+    ask(to === 'the backups alone' ? backups : [0], count);
+    cluster.run(2_500);
+    ask(backups, 1);
+    cluster.run(12_000);
+    expect(cluster.commitIndex(1)).toBeGreaterThan(5);
+    expect(cluster.simulation.summary(1)?.term).toBe(0);
+  },
+);

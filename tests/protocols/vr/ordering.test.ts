@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { logKey } from '#protocols/shared/log/durable.ts';
-import { c, put, r, request } from '../fixtures/ids.ts';
+import { c, r, request } from '../fixtures/ids.ts';
 import { catchUpPart } from '../fixtures/log-test-bench.ts';
 import {
   backupBench,

@@ -11,7 +11,7 @@
  * | answer | meaning |
  * |---|---|
  * | `ok` | executed once, between call and answer, with this result |
- * | one of `storeErrors` | executed and was refused: changed nothing, and saw the value it reports |
+ * | one of `storeErrors` | executed and was refused: changed nothing, and saw the value it reports; `value-too-long` reports none |
  * | none | *unknown*: executed at any time after the call, or never |
  * | `too-many-clients`, `too-many-in-flight`, `forgotten` | unknown: this copy of the request did not execute, but another copy may have, or still may |
  * | `epoch-ended` | never executed, and never will |

@@ -307,9 +307,10 @@ export function evaluateCommand(command: StoreCommand, read: KeyReader): Command
   const execution = commandSpecOf(command.op).execute(command, read);
   // Hot path: an indexed loop, because `for … of` or `find` would make a put 20% slower.
   for (let i = 0; i < execution.writes.length; i++) {
-    const { key, value } = execution.writes[i] as StoreWrite;
+    const { value } = execution.writes[i] as StoreWrite;
     if (value !== null && value.length > limits.valueCharactersMax) {
-      return refuse('value-too-long', read(key));
+      // Without the old value: every replica would send it again for each refused command (K27).
+      return refuse('value-too-long', null);
     }
   }
   return execution;

@@ -520,6 +520,13 @@ describe('long commands', () => {
     expect(sentAt.map((at, i) => at - (sentAt[i - 1] ?? 0))).toEqual([12, 16, 25, 25]);
   });
 
+  test('[K27] a backlog of short commands with long answers is repeated as sparingly', () => {
+    const it = client(1, 13, { retryTicks: 3_000 });
+    it.submit(Array(9).fill({ op: 'get', key: 'x' }));
+    it.onReply(r(0), [done(1, ok('x'.repeat(16_000)))]);
+    expect(requestsOf(timers(it, 2 * periodsPerRetry))).toMatchObject([{ seq: 2 }]);
+  });
+
   test('[K27] the next one is repeated once it has been the oldest for a while', () => {
     const it = client(1, 13, { retryTicks: 3_000 });
     it.submit([long, long]);

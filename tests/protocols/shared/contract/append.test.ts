@@ -27,7 +27,7 @@ test('a value may reach its limit, and beyond it nothing changes', () => {
   expect(store.apply(append('x'), commonQuota)).toEqual({
     ok: false,
     error: 'value-too-long',
-    value,
+    value: null,
   });
   expect(store.entries()).toEqual([[registerKey, value]]);
 });

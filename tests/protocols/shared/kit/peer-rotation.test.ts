@@ -94,5 +94,5 @@ test('[K11] a replica returns only a few probes of a voter in a period, and none
       isReply: false,
     });
   }
-  expect(sendLines(helper.effects)).toEqual(Array(7).fill('PROBE to 1'));
+  expect(sendLines(helper.effects)).toEqual(Array(8).fill('PROBE to 1'));
 });

@@ -47,11 +47,11 @@ function countsOn(viewer: Person) {
 }
 
 /** People take turns. Each waits until all messages of the start, or of the last write, have arrived. */
-async function writeInTurn(room: SimulatedRoom, writes: number): Promise<void> {
+async function writeInTurn(room: SimulatedRoom, writes: number, pauseMs = 500): Promise<void> {
   await room.pass(2_000);
   for (let i = 0; i < writes; i++) {
     await writeKey(room, present(room.people[i % room.people.length]), `key${i}`);
-    await room.pass(500);
+    await room.pass(pauseMs);
   }
   await room.pass(2_000);
 }
@@ -124,7 +124,8 @@ describe('messages beside theory', () => {
         // A few SYNC messages follow the start. The writes must add none.
         await room.pass(3_000);
         const helpAtStart = present(countsOn(room.founder).apart['help to catch up']);
-        await writeInTurn(room, 4);
+        // Each write starts the timer for laggards. It must not expire while the next write's last vote is on its way.
+        await writeInTurn(room, 4, 3_500);
         for (const viewer of nonEmpty(room.people)) {
           expect(countsOn(viewer)).toMatchObject({
             // A single command takes one block, and three empty ones to commit it.

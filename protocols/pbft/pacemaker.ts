@@ -2,6 +2,7 @@
 import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import { countAbsentInARow, type Outage } from '#protocols/shared/contract/display/outage.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import type { Timing } from '#protocols/shared/contract/timing.ts';
 import { rateLimitTimer } from '#protocols/shared/kit/answers.ts';
 import { fetchTimer } from '#protocols/shared/kit/peer-rotation.ts';
 import { probeTimer } from '#protocols/shared/kit/probes.ts';
@@ -9,7 +10,7 @@ import { sendingAllowance } from '#protocols/shared/kit/requests/signed-requests
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { awaitsCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
 import { transferProgressKey } from '#protocols/shared/slots/transfer.ts';
-import { primaryOf } from './setting.ts';
+import { isLarge, primaryOf } from './setting.ts';
 import { type Pbft, type PbftState, viewChangeSenders, slotsInOrder } from './state.ts';
 import { committedOutcome } from '#protocols/shared/slots/state.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -17,6 +18,8 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 export const timers = {
   /** A backup waits for one request to be executed (P14). */
   request: 'request',
+  /** Ends the wait for a request early, if the primary has sent nothing at all (P29). */
+  silence: 'silence',
   /** Waits for the NEW-VIEW, once a quorum has asked for that view (P19). */
   newView: 'new view',
   /** When it expires, a VIEW-CHANGE that only the next primary has goes to all (P28). */
@@ -89,7 +92,22 @@ export function updateRequestTimer(pbft: Pbft): void {
   if (state.awaitedRequest !== null) return;
   state.awaitedRequest = nextPendingRequest(pbft);
   if (state.servedMeanwhile.size > 0) state.servedMeanwhile.clear();
-  if (state.awaitedRequest !== null) setViewTimer(pbft, timers.request);
+  if (state.awaitedRequest === null) return;
+  setViewTimer(pbft, timers.request);
+  if (state.setting.complaints && isLarge(state.setting)) startSilenceTimer(pbft);
+}
+
+/** The time for one broadcast of a primary, without the rounds of votes: three quarters of the shortest timeout. */
+export const shortTimeoutOf = ({ electionTicksMin }: Timing): Ticks =>
+  Math.ceil((3 * electionTicksMin) / 4);
+
+/** A busy primary proposes, votes or answers a STATUS. A crashed one does not, so it needs less patience (P29). */
+function startSilenceTimer(pbft: Pbft): void {
+  const { state, rules, context, effects } = pbft;
+  state.isPrimarySilent = true;
+  const ticks =
+    shortTimeoutOf(context.timing) * rules.backoffFactor(state) + sendingAllowance(pbft);
+  effects.push({ type: 'setTimer', timer: timers.silence, ticksMin: ticks, ticksMax: ticks });
 }
 
 /**

@@ -111,6 +111,7 @@ const terms: Terms = {
   leaderTimers: [timers.request, timers.newView],
   timers: {
     [timers.request]: { actionText: 'Suspect the primary' },
+    [timers.silence]: { actionText: 'Suspect the primary if it is silent' },
     [timers.newView]: { actionText: 'Ask for the next view' },
     [timers.viewChange]: { actionText: 'Send the view change to all' },
     [timers.status]: { actionText: 'Ask for what is missing' },

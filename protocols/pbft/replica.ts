@@ -124,6 +124,8 @@ export function createReplica(
       pbft.effects = effects;
       if (hasStarted === (event.type === 'start')) throw new Error('start comes first, and once');
       hasStarted = true;
+      if ('from' in event && event.from === primaryOf(state.view, setting))
+        state.isPrimarySilent = false;
       handleEvent(pbft, event);
       replayEarlyPrePrepares(pbft);
       updateTransfer(pbft);
@@ -200,6 +202,9 @@ function onTimeout(pbft: Pbft, timer: string): void {
   switch (timer) {
     case timers.request:
       return onRequestTimeout(pbft);
+    case timers.silence:
+      if (pbft.state.isPrimarySilent) onRequestTimeout(pbft);
+      return;
     case timers.newView:
       return onNewViewTimeout(pbft);
     case timers.viewChange:

@@ -98,6 +98,9 @@ export function settingOf(voters: readonly ReplicaId[], options: Partial<PbftOpt
   return { voters, checkpointEvery, window: 2 * checkpointEvery, tentative, readOnly, complaints };
 }
 
+/** From 16 replicas on, timeouts are long, and the n² copies of VIEW-CHANGEs can fill a Wi-Fi for seconds (P28, P29). */
+export const isLarge = ({ voters }: Setting): boolean => voters.length >= 16;
+
 /** v mod n (§4): the primary of a view. */
 export function primaryOf(view: number, { voters }: Pick<Setting, 'voters'>): ReplicaId {
   return voters[view % voters.length] as ReplicaId;

@@ -130,6 +130,8 @@ export interface PbftState extends SlotState<DecidedMessage> {
   proposalQueue: RequestPool;
   /** The request for which the timer runs (P14), `null` if none does. */
   awaitedRequest: SignedRequest | null;
+  /** Whether the primary has sent nothing since the silence timer was set (P29). */
+  isPrimarySilent: boolean;
   /** The last executed batch. A backup does not know the primary's backlog, so it expects another one like it (K27). */
   lastBatch: Batch;
   /** The members that full batches have served since the wait for `awaitedRequest` began (P27). */
@@ -187,6 +189,7 @@ export function initialState(
     waitingReads: new Map(),
     proposalQueue: new RequestPool(),
     awaitedRequest: null,
+    isPrimarySilent: false,
     lastBatch: [],
     servedMeanwhile: new Set(),
     awaitsNewView: false,

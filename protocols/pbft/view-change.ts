@@ -17,7 +17,6 @@ import {
 } from './durable.ts';
 import type { ViewChangeReason } from './events.ts';
 import type { Complaint, NewView, PrePrepare, ViewChange, ViewChangeMessage } from './messages.ts';
-import { delayBoundOf } from '#protocols/shared/contract/timing.ts';
 import { takeTurn } from '#protocols/shared/kit/turns.ts';
 import { RequestPool } from '#protocols/shared/kit/requests/request-pool.ts';
 import { advanceSlot, missingBatches, noteProposed, sendPrepare, sendToAll } from './ordering.ts';
@@ -30,8 +29,14 @@ import {
   type PbftState,
 } from './state.ts';
 import { committedOutcome, otherVoters } from '#protocols/shared/slots/state.ts';
-import { startNewViewTimer, cancelNewViewTimer, cancelRequestTimer, timers } from './pacemaker.ts';
-import { primaryOf } from './setting.ts';
+import {
+  startNewViewTimer,
+  cancelNewViewTimer,
+  cancelRequestTimer,
+  shortTimeoutOf,
+  timers,
+} from './pacemaker.ts';
+import { isLarge, primaryOf } from './setting.ts';
 
 /** A backup that has waited too long for a request asks for the next view (§4.4; P14). */
 export function onRequestTimeout(pbft: Pbft): void {
@@ -94,14 +99,10 @@ function startViewChange(
   const writes = [viewWrite(view), viewChangeWrite(state.ownViewChange)];
   if (certificate) writes.push(complaintsWrite(certificate));
   effects.push({ type: 'persist', writes });
-  if (certificate && setting.voters.length >= largeClusterMin)
-    sendToPrimaryFirst(pbft, state.ownViewChange);
+  if (certificate && isLarge(setting)) sendToPrimaryFirst(pbft, state.ownViewChange);
   else sendViewChange(pbft, state.ownViewChange);
   processViewChanges(pbft);
 }
-
-/** From this many replicas on, the n² copies of their VIEW-CHANGEs can fill a Wi-Fi for a second or more. */
-const largeClusterMin = 16;
 
 /**
  * After f + 1 complaints, the others usually leave the view by themselves, and only the next primary needs this
@@ -112,11 +113,11 @@ function sendToPrimaryFirst({ state, context, effects }: Pbft, viewChange: ViewC
   const to = [...new Set([self, primaryOf(view, setting)])];
   const message = ownViewChangeMessage(state, toBeSigned(self, viewChange));
   effects.push({ type: 'send', to, message });
-  const ticks = delayBoundOf(context.timing) + context.timing.flightTicks;
+  const ticks = shortTimeoutOf(context.timing);
   effects.push({ type: 'setTimer', timer: timers.viewChange, ticksMin: ticks, ticksMax: ticks });
 }
 
-/** The NEW-VIEW has not come at once, so all get the VIEW-CHANGE, as in §4.4 (P28). */
+/** The NEW-VIEW has not come soon, so all get the VIEW-CHANGE, as in §4.4 (P28). */
 export function onViewChangeTimeout(pbft: Pbft): void {
   const { ownViewChange } = pbft.state;
   if (ownViewChange) sendViewChange(pbft, ownViewChange);

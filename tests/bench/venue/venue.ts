@@ -72,6 +72,8 @@ const situations = {
       if (crashes === 1) {
         // A used cluster has more to recover. The seed varies how far it is from a checkpoint.
         await writeTimes(room, room.founder, 3 + (setup.seed % 3));
+        // A chain goes on for a moment after its answer, so its next leader is not known yet.
+        await room.pass(2_000);
         await letPhoneLead(room);
       }
       const times: number[] = [];

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import type { PbftMessage } from '#protocols/pbft/messages.ts';
 import { pbft } from '#protocols/pbft/protocol.ts';
 import { settingOf } from '#protocols/pbft/setting.ts';
+import { suspicionTicks } from '#protocols/shared/client/core.ts';
 import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { EnvelopeCodec } from '#runtime/host/envelope-codec.ts';
@@ -136,6 +137,25 @@ test.each([
     if (isViewChange && from !== to && !crashed.includes(to)) receivers.add(to);
   };
   for (const seat of crashed) cluster.crash(seat);
-  expect(cluster.write(5)).toBeLessThan((crashed.length + 0.5) * cluster.timeout);
+  expect(cluster.write(5)).toBeLessThan((crashed.length + 1) * cluster.timeout);
   expect(receivers.size).toBe(count);
+});
+
+test('[P29] 16 replicas leave a crashed primary before their timeout, and one that still talks after it', () => {
+  const [crashed, talking] = [
+    { type: 'crash', machine: 0, write: 'lost' } as const,
+    { type: 'filter', from: 0, to: null, message: 'PRE-PREPARE' } as const,
+  ].map((fault) => {
+    const cluster = new ProgressCluster('pbft', { nodes: 16, switches: ['complaints'] });
+    const {
+      clientRetryTicks: retryTicks,
+      flightTicks,
+      electionTicksMin,
+    } = cluster.simulation.timing;
+    cluster.act(fault);
+    return (cluster.write(5) - suspicionTicks({ retryTicks, flightTicks })) / electionTicksMin;
+  });
+  expect(crashed).toBeLessThan(1);
+  expect(talking).toBeGreaterThan(1);
+  expect(talking).toBeLessThan(2);
 });

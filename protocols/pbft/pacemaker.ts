@@ -91,7 +91,7 @@ export function updateRequestTimer(pbft: Pbft): void {
   if (!isBackup || state.stopReason !== null) return cancelRequestTimer(pbft);
   if (state.awaitedRequest !== null) return;
   state.awaitedRequest = nextPendingRequest(pbft);
-  if (state.servedMeanwhile.size > 0) state.servedMeanwhile.clear();
+  state.servedMeanwhile.clear();
   if (state.awaitedRequest === null) return;
   setViewTimer(pbft, timers.request);
   if (state.setting.complaints && isLarge(state.setting)) startSilenceTimer(pbft);

@@ -214,10 +214,10 @@ export class Client {
     this.#isTimerSet = false;
     const open = this.#allPending();
     this.#silentPeriods = open.length > 0 ? this.#silentPeriods + 1 : 0;
-    const window = new Set(this.#retryWindow());
+    const retryable = new Set(this.#retryWindow());
     for (const pending of open) {
       // A command behind the window waits for the older ones, so half of its retry time begins only inside the window.
-      if (window.has(pending) || pending.periodsSinceSent < periodsPerRetry / 2)
+      if (retryable.has(pending) || pending.periodsSinceSent < periodsPerRetry / 2)
         pending.periodsSinceSent++;
     }
     return this.#withTimer([...this.#retryDue(), ...this.#hedgeIfSilent()]);

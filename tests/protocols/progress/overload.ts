@@ -1,5 +1,5 @@
 /** A cluster of cores on phones' links. It is much quicker than a simulated room, but has no loss and no cost of work. */
-import type { ProtocolName } from '#protocols/registry.ts';
+import { defaultRoomSwitches, type ProtocolName } from '#protocols/registry.ts';
 import { ProgressCluster } from './cluster.ts';
 
 const stepMs = 10;
@@ -29,9 +29,9 @@ export class PhoneCluster extends ProgressCluster {
   readonly #busyLinks = new Map<string, Link>();
 
   /** Has the switches that every room has. */
-  constructor(name: ProtocolName, nodes: number, seed = 1) {
-    const switches = name === 'pbft' ? ['complaints'] : [];
-    super(name, { nodes, seed, switches }, { checkers: 'off' });
+  constructor(name: ProtocolName, nodes: number) {
+    const switches = [...defaultRoomSwitches(name)];
+    super(name, { nodes, switches }, { checkers: 'off' });
     const { network, queue } = this.simulation;
     const send = network.send.bind(network);
     network.send = (sender, receiver, packet) => {

@@ -9,7 +9,7 @@ import {
 import { shorten } from '#protocols/shared/contract/display/words.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { parseBoundedJson } from '#runtime/budget/bounded-json.ts';
-import { hasLongCommand } from '#runtime/host/command-limit.ts';
+import { hasLongCommand } from '#runtime/budget/command-limit.ts';
 import type { LieCall } from './comparison.ts';
 import { lieHelpers, type AnyLiarContext } from './helpers.ts';
 import { validateLieMessage, prepareLieForSigning } from './messages.ts';

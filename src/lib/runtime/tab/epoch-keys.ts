@@ -6,7 +6,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { memberIdOf } from '#protocols/shared/contract/keys.ts';
 import type { SigningDomain } from '#protocols/shared/kit/signatures/signed.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import { withoutLongBatch } from '#runtime/host/command-limit.ts';
+import { withoutLongBatch } from '#runtime/budget/command-limit.ts';
 import {
   createAggregateVerifier,
   BlsScheme,

@@ -15,7 +15,7 @@ import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.
 import { protocolNamed } from '#protocols/registry.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { GenericSchema } from 'valibot';
-import { hasLongCommand } from '#runtime/host/command-limit.ts';
+import { hasLongCommand } from '#runtime/budget/command-limit.ts';
 import { createKeyJobRunner } from '#runtime/host/crypto/key-jobs.ts';
 import { EnvelopeCodec } from '#runtime/host/envelope-codec.ts';
 import type { ReplicaInput } from '#runtime/host/environment.ts';

@@ -5,7 +5,7 @@ import type { ClientId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { hallLimits } from '#runtime/hall/messages.ts';
-import { hasLongCommand } from '#runtime/host/command-limit.ts';
+import { hasLongCommand } from '#runtime/budget/command-limit.ts';
 
 const bytesMax = limits.roomCommandBytesMax;
 /** A text whose characters take six bytes each. */

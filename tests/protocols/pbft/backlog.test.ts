@@ -1,9 +1,9 @@
 /** A backup tells a busy primary from a censoring one (P27). The bench is replica 1 of four, a backup in view 0. */
 import { expect, test } from 'vitest';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
-import { c, put } from '../fixtures/ids.ts';
+import { c, put, r } from '../fixtures/ids.ts';
 import { PhoneCluster } from '../progress/overload.ts';
-import { signedRequest } from './statements.ts';
+import { commit, signedRequest } from './statements.ts';
 import { PbftTestBench, sentOfType } from './test-bench.ts';
 
 const short = (member: number, seq: number) => signedRequest(seq, put('x', 'y'), c(member));
@@ -78,3 +78,30 @@ test.each([
     expect(cluster.simulation.summary(1)?.term).toBe(0);
   },
 );
+
+test('[P27] the timer also moves on if the backup learns of the full batch only from its decision', () => {
+  const bench = waitingFor(short(2, 50), short(0, 1));
+  const batch = full(2, 1);
+  const commits = [0, 2, 3].map((seat) => commit(r(seat), 0, 1, batch));
+  bench.receive({ type: 'DECIDED', commits, batch });
+  expect([bench.state.executed, bench.state.awaitedRequest]).toEqual([1, short(0, 1)]);
+});
+
+test('[K27] the primary has only one full batch in flight', () => {
+  const bench = new PbftTestBench({ self: r(0) });
+  bench.step({ type: 'request', requests: [1, 2, 3].flatMap((seq) => full(2, seq)) });
+  expect(bench.state.lastProposedSlot).toBe(1);
+});
+
+test('[K27] a backup forwards only the start of a backlog that comes in one message', () => {
+  const command = put('x', 'x'.repeat(1_590));
+  const requests = Array.from({ length: 90 }, (_, i) => signedRequest(i + 1, command, c(2)));
+  const effects = new PbftTestBench().step({ type: 'request', requests });
+  expect(sentOfType(effects, 'REQUEST')).toMatchObject([{ requests: { length: 7 } }]);
+});
+
+test('[K27] each of three backups repeats a very long request at every third timeout', () => {
+  const bench = waitingFor(...full(2, 1));
+  const effects = Array.from({ length: 6 }, () => bench.timeout('status')).flat();
+  expect(sentOfType(effects, 'REQUEST')).toHaveLength(2);
+});

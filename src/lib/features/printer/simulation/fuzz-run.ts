@@ -144,9 +144,10 @@ class PrinterFuzzRun implements PrintingWithChecker {
       monitor.found([{ id: 'LKI6', text: `after 3 T, the sessions are [${here()}]` }]);
     }
     for (const [person, { self, isUp }] of machines.entries()) {
-      const isLevel = () =>
-        printing.printClients[person]?.lockView.watch.index === printing.committedAt(person);
-      if (!isUp || isFaulty(self) || this.#runUntil(isLevel, printing.ttl)) continue;
+      // A watch may be ahead: a replica forgets its commit index in a crash, and a removed one never learns it again.
+      const hasCaughtUp = () =>
+        (printing.printClients[person]?.lockView.watch.index ?? -1) >= printing.committedAt(person);
+      if (!isUp || isFaulty(self) || this.#runUntil(hasCaughtUp, printing.ttl)) continue;
       monitor.found([
         { id: 'LKI5', text: `the watch of person ${person} stays behind its replica` },
       ]);

@@ -20,9 +20,10 @@ const boundTimeouts = 60;
 const catchUpTimeouts = 50;
 /**
  * In a busy run, the time limit grows by one timeout for this many unanswered requests, because replicas also order the
- * requests of clients that have left.
+ * requests of clients that have left. Basic HotStuff with 8 replicas orders about five long requests in a timeout (K25),
+ * and new writes take more than half of that.
  */
-const backlogPerTimeout = 4;
+const backlogPerTimeout = 2;
 /** How long the healed machines must stay converged, with the same leader. */
 const stableTimeouts = 4;
 /** How long the healed machines must serve clients while links to the other machines stay partly cut. */
@@ -84,10 +85,10 @@ export class ConvergenceCheck {
     return timeouts * this.#simulation.timing.electionTicksMax;
   }
 
-  /** Extends a time limit in proportion to the unanswered requests, to at most twice its length. */
+  /** Extends a time limit in proportion to the unanswered requests. */
   #withBacklog(timeouts: number): number {
     const backlog = this.#simulation.clients.history.filter(({ result }) => !result).length;
-    return timeouts + Math.min(timeouts, Math.floor(backlog / backlogPerTimeout));
+    return timeouts + Math.floor(backlog / backlogPerTimeout);
   }
 
   /** Schedules regular polls, so that time passes even if nothing else happens. */

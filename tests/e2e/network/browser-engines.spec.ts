@@ -15,9 +15,11 @@ import {
   writeKey,
 } from '../helpers/room.ts';
 
-/** Includes the text for screen readers. */
+/** Includes the text for screen readers. A page that is loading may have no body yet. */
 const shows = (page: BrowserEnginePage, text: string): Promise<void> =>
-  expect.poll(() => page.evaluate(() => document.body.textContent)).toContain(text);
+  expect
+    .poll(() => page.evaluate(() => document.querySelector('body')?.textContent ?? ''))
+    .toContain(text);
 
 declare global {
   interface Window {

@@ -14,6 +14,7 @@ import { ownLiarViewOn } from './helpers/evidence.ts';
 import { convictedNamesOn, sessionOf, viewOf, peopleExcept } from './helpers/screen.ts';
 import { expectOnScreens, inRoom, plainDevices } from './helpers/story.ts';
 
+const menu = harnessOf('hotstuff').behaviours;
 /** Some lies need several requests in one turn of the liar, or a proposal that comes after its view. */
 const roundsMax = 4;
 /** Longer than the first timeout of a view. */
@@ -26,6 +27,16 @@ const declaredOn = (viewer: Person) =>
     /\((\w+)\)/.exec(what)?.[1],
   ]);
 
+/** `late` misses some writes, and then reaches only the liar. */
+async function catchUpFromLiar(room: SimulatedRoom, late: Person, liar: Person): Promise<void> {
+  const others = peopleExcept(room.people, late);
+  performAction(late, { type: 'cutAll' });
+  await runLoad(room, others);
+  performAction(late, { type: 'setLink', fault: { peer: sessionOf(liar).id, cut: null } });
+  await runLoad(room, others, { durationMs: lateMs });
+  performAction(late, { type: 'healLinks' });
+}
+
 /** All write during the lie `what`. Resolves to `null` if it has changed a message, or else to what its screen says. */
 async function endure(room: SimulatedRoom, liar: Person, what: string): Promise<string | null> {
   const honest = peopleExcept(room.people, liar);
@@ -33,6 +44,8 @@ async function endure(room: SimulatedRoom, liar: Person, what: string): Promise<
   const toldBefore = liesToldBy(liar);
   await startLying(room, liar, { what });
   await expectOnScreens(room, honest, declaredOn, [[liar.name, what]]);
+  const lie = present(menu.find(({ id }) => id === what));
+  if (lie.waitsFor === 'catching up') await catchUpFromLiar(room, late, liar);
   await runLoad(room, room.people, { inFlight: 2 });
   for (let round = 1; round < roundsMax && liesToldBy(liar) === toldBefore; round++) {
     performAction(late, { type: 'setLink', fault: { peer: sessionOf(liar).id, delayMs: lateMs } });
@@ -48,9 +61,8 @@ async function endure(room: SimulatedRoom, liar: Person, what: string): Promise<
 test('hotstuff: the room goes on, mutes nobody, and convicts only the liar', () =>
   inRoom(
     async (room, [, ben]) => {
-      const menu = harnessOf('hotstuff').behaviours.map(({ id }) => id);
       const untold: string[] = [];
-      for (const what of bySuiteSize({ quick: ['HB1', 'G1'], full: menu })) {
+      for (const what of bySuiteSize({ quick: ['HB1', 'G1'], full: menu.map(({ id }) => id) })) {
         const excuse = await endure(room, ben, what);
         if (excuse) untold.push(excuse);
       }

@@ -37,6 +37,8 @@ export interface Proposal {
 }
 
 export interface LeaderProposal extends Proposal {
+  /** The size of its value, from `wireBytesOf`. The leader adds these up after each step. */
+  readonly wireBytes: number;
   /** The leader's heartbeat round when the proposal was first sent. */
   readonly sentInRound: number;
   /** The heartbeat round of the last retransmission to each acceptor; absent until a retransmission is considered. */

@@ -71,7 +71,7 @@ function proposeAsLeader(paxos: Paxos, leader: MultiProposer): void {
   );
   const values: Value[] = [];
   let bytesLeft = broadcastBytesMax / 4 / state.voters.length;
-  for (const { vote } of leader.proposals.values()) bytesLeft -= wireBytesOf(vote.value);
+  for (const { wireBytes } of leader.proposals.values()) bytesLeft -= wireBytes;
   while (leader.lastSlot + values.length < lastSlot && bytesLeft > 0 && hasWaitingRequests(state)) {
     const value = takeNextValue(state);
     values.push(value);

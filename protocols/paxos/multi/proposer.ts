@@ -7,6 +7,7 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { NumberTable } from '#protocols/shared/kit/collections/number-table.ts';
 import { cutIntoBatches } from '#protocols/shared/kit/requests/batches.ts';
 import { initialLeaderRole } from '#protocols/shared/log/state.ts';
+import { wireBytesOf } from '../clients.ts';
 import { learn } from '../execution.ts';
 import { noop, valueBytes, type Message, type Value, type Vote } from '../messages.ts';
 import { pickReportedVote, validPromises } from '../promises.ts';
@@ -129,7 +130,8 @@ export function propose(
     send(paxos, state.voters, buildAccept(paxos, leader, slot, batch));
     for (const value of batch) {
       const vote = { slot, ballot, step, value };
-      leader.proposals.set(slot, { vote, acceptedBy: [], sentInRound: leader.round });
+      const wireBytes = wireBytesOf(value);
+      leader.proposals.set(slot, { vote, wireBytes, acceptedBy: [], sentInRound: leader.round });
       leader.lastSlot = Math.max(leader.lastSlot, slot);
       slot++;
     }

@@ -32,6 +32,13 @@ const firstSeeds: Readonly<Record<string, number>> = {
 };
 
 if (isFullSize) {
+  test('[LKI5] the watch of a removed replica may be ahead after a restart', () => {
+    const options = { harness: harnessOf('raft'), nodes: 4, seed: 191_523_444, eventsMax: 10_000 };
+    const { violation, takeoverTtls } = runPrinterFuzz(options);
+    expect(violation).toBeNull();
+    expect(takeoverTtls).toBeGreaterThan(0);
+  });
+
   test.each(printingBugs)('random faults find $name by $breaks', (bug) => {
     const { protocol, nodes } = bug.cluster ?? ({ protocol: 'raft', nodes: 4 } as const);
     const options = { harness: harnessOf(protocol), nodes, eventsMax: 10_000, bug };

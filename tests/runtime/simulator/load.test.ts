@@ -4,6 +4,7 @@ import type { Effect, Event, Replica } from '#protocols/shared/contract/replica.
 import type { Script, ScriptStep, ScriptWorld } from '#protocols/shared/checking/schedule.ts';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
+import { profiles } from '#protocols/shared/contract/timing.ts';
 import { RequestLoopCheck } from '#runtime/simulator/checks/request-loops.ts';
 import { runScript, runSeed } from '#runtime/simulator/run.ts';
 import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
@@ -74,6 +75,35 @@ describe('after the healing, while clients write', () => {
     const { violation } = runScript({ harness: raftHarness }, healed([cut]));
     expect(violation).toMatchObject({ id: 'I17' });
     expect(violation?.text).toBe('1 replica stays behind while clients write');
+  });
+
+  describe('a backlog of 256 requests', () => {
+    const backlog = [0, 1, 2, 3].map((client): ScriptStep => ({
+      type: 'flood',
+      at: 2_999,
+      client,
+      texts: 64,
+    }));
+    const cut: ScriptStep = { type: 'cut', at: 3_001, from: [2], to: [0, 1], bothWays: true };
+    const mendAfter = (timeouts: number): ScriptStep => {
+      const at = cut.at + timeouts * profiles.fast.electionTicksMax;
+      return { type: 'mend', at, from: [2], to: [0, 1] };
+    };
+    const run = (steps: readonly ScriptStep[]) => {
+      const heal: ScriptStep = { type: 'heal', at: 3_000, core: [0, 1, 2], writeEvery: 1_000 };
+      const script = raftScriptOf([...backlog, heal, ...steps], 200_000, { nodes: 3, clients: 4 });
+      return runScript({ harness: raftHarness }, script);
+    };
+
+    test('gives a replica more than twice the usual 50 timeouts to catch up', () => {
+      const { violation, commits } = run([cut, mendAfter(150)]);
+      expect(violation).toBeNull();
+      expect(commits).toBeGreaterThan(256);
+    });
+
+    test('hides no replica that stays behind for longer', () => {
+      expect(run([cut, mendAfter(200)]).violation).toMatchObject({ id: 'I17' });
+    });
   });
 
   test('a client that is refused for ever is found', () => {

@@ -7,10 +7,12 @@
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import type { ScriptAction } from '#protocols/shared/checking/schedule.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { linesPerPage } from '#features/printer/program/paper.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import type { PrintRequest } from '#features/printer/device/messages.ts';
+import { membersOf } from '#runtime/simulator/checks/convergence.ts';
 import { faultsForClientPrograms } from '#runtime/simulator/faults/client-program-faults.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import { runSeed } from '#runtime/simulator/run.ts';
@@ -144,14 +146,25 @@ class PrinterFuzzRun implements PrintingWithChecker {
       monitor.found([{ id: 'LKI6', text: `after 3 T, the sessions are [${here()}]` }]);
     }
     for (const [person, { self, isUp }] of machines.entries()) {
-      // A watch may be ahead: a replica forgets its commit index in a crash, and a removed one never learns it again.
-      const hasCaughtUp = () =>
-        (printing.printClients[person]?.lockView.watch.index ?? -1) >= printing.committedAt(person);
-      if (!isUp || isFaulty(self) || this.#runUntil(hasCaughtUp, printing.ttl)) continue;
+      const isLevel = (): boolean => {
+        const watched = printing.printClients[person]?.lockView.watch.index ?? -1;
+        const lead = watched - printing.committedAt(person);
+        // A replica forgets its commit index in a crash, and a removed one never learns it again.
+        return lead === 0 || (lead > 0 && this.#isRemoved(self));
+      };
+      if (!isUp || isFaulty(self) || this.#runUntil(isLevel, printing.ttl)) continue;
       monitor.found([
-        { id: 'LKI5', text: `the watch of person ${person} stays behind its replica` },
+        { id: 'LKI5', text: `the watch of person ${person} is not at the index of its replica` },
       ]);
     }
+  }
+
+  /** Whether `replica` is outside the configuration of the replica that has committed most. */
+  #isRemoved(replica: ReplicaId): boolean {
+    const { simulation } = this;
+    const summaries = simulation.machines.flatMap((_, i) => simulation.summary(i) ?? []);
+    const [furthest] = summaries.sort((a, b) => b.commitIndex - a.commitIndex);
+    return furthest !== undefined && !membersOf(furthest).has(replica);
   }
 
   /**

@@ -20,8 +20,8 @@ const boundTimeouts = 60;
 const catchUpTimeouts = 50;
 /**
  * In a busy run, the time limit grows by one timeout for this many unanswered requests, because replicas also order the
- * requests of clients that have left. Basic HotStuff with 8 replicas orders about five long requests in a timeout (K25),
- * and new writes take more than half of that.
+ * requests of clients that have left. A block holds only a few long requests (K25), and new writes compete with the
+ * backlog. The rate is empirical: with 4, Basic HotStuff with 8 replicas failed while it drained its backlog steadily.
  */
 const backlogPerTimeout = 2;
 /** How long the healed machines must stay converged, with the same leader. */
@@ -181,7 +181,8 @@ export class ConvergenceCheck {
   }
 }
 
-function membersOf({ configuration }: ReplicaSummary): Set<ReplicaId> {
+/** The voters and learners that a replica knows, in both halves of a joint configuration. */
+export function membersOf({ configuration }: ReplicaSummary): Set<ReplicaId> {
   const { voters, votersOld, learners } = configuration;
   return new Set([...voters, ...votersOld, ...learners]);
 }

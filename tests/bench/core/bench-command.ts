@@ -12,8 +12,9 @@ const list = benchmarkNames.map((name) => `  ${name.padEnd(14)}${benchmarks[name
 
 const commandsHelp = 'commands per measurement';
 const filesHelp = "students' files of each kind for the judge (default: all)";
+const seatsHelp = 'venue: sizes of rooms (default: some of 7,13,25, by the situation)';
 const situationsHelp =
-  'venue: some of burst, long-values, no-wasm, relay, crash, stall, writing, latecomer, catch-up; groups: some of code, no-code, half-code, no-hall';
+  'venue and groups: only these; the READMEs in tests/bench/venue and tests/bench/groups list them';
 
 export const benchCommand = () =>
   defineSubcommand('bench', {
@@ -27,7 +28,7 @@ export const benchCommand = () =>
     .addOption(integerOption('--repeat <count>', 'repetitions', [1, 1_000]).default(5))
     .addOption(integerOption('--commands <count>', commandsHelp, [1, 1e9]).default(40_000))
     .addOption(integerOption('--files <count>', filesHelp, [1, 1_000]))
-    .addOption(integersOption('--seats <counts>', 'venue: sizes of rooms (default: 7,25)', [5, 31]))
+    .addOption(integersOption('--seats <counts>', seatsHelp, [5, 31]))
     .addOption(integersOption('--people <counts>', 'groups: phones (default: 20,200)', [2, 448]))
     .addOption(seedsOption('one room for each seed (default: 1..3 for venue, 1 for groups)'))
     .addOption(listOption('--situations <names>', situationsHelp))

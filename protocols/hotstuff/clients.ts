@@ -78,7 +78,7 @@ export function nextBatchOn(parent: Node, { state, context }: HotStuff): Batch {
     proposedBatches.push(node.block.batch);
   }
   return firstBatch(
-    state.requests.unanswered(context.service, proposedBatches),
+    state.requests.unanswered(context.service, { excluded: proposedBatches }),
     state.setting.voters.length - 1,
   );
 }

@@ -43,8 +43,11 @@ export function onRequestTimeout(pbft: Pbft): void {
   const { state } = pbft;
   const { awaitedRequest } = state;
   if (awaitedRequest === null) return;
-  // A request that its client abandoned never executes, so it must not cause a view change.
-  const isLate = state.isViewActive && committedOutcome(pbft, awaitedRequest) === null;
+  // A request that its client abandoned never executes, so it must not cause a view change. But its member has had its
+  // turn. Otherwise an accomplice of the primary could keep the timer for itself, and hide the censorship of others.
+  const isAbandoned = committedOutcome(pbft, awaitedRequest) !== null;
+  if (isAbandoned) state.requests.delete(awaitedRequest);
+  const isLate = state.isViewActive && !isAbandoned;
   if (isLate && state.setting.complaints) return complain(pbft, awaitedRequest);
   state.awaitedRequest = null;
   if (isLate) startViewChange(pbft, state.view + 1, 'request-late');

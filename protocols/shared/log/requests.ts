@@ -134,12 +134,9 @@ function dequeueFairly(core: LogCore, countMax: number): ClientRequest[] {
   const bytesMax = broadcastBytesMax / voters.length;
   const next: ClientRequest[] = [];
   const replies: RepliesByContact = new Map();
-  for (const pending of openRequests.queued.roundRobin()) {
-    const outcome = service.outcomeOf(pending);
-    if (outcome) {
-      addReply(core, pending, outcome, replies);
-      continue;
-    }
+  const onAnswered = (closed: OpenRequest, outcome: RequestOutcome): void =>
+    addReplyForContacts(core, closed, outcome, replies);
+  for (const pending of openRequests.queued.unanswered(service, { onAnswered })) {
     const bytes = openRequests.bytesInFlight + pending.bytes;
     if (next.length >= countMax || (openRequests.inFlight.size > 0 && bytes > bytesMax)) break;
     openRequests.queued.delete(pending);
@@ -168,17 +165,23 @@ export type RepliesByContact = Map<ReplicaId, AddressedReply[]>;
 
 /** A request has executed. If it is open, adds its answer to `replies`, for each of its contacts. */
 export function addReply(
-  { state }: LogCore,
+  core: LogCore,
   name: RequestId,
   outcome: RequestOutcome,
   replies: RepliesByContact,
 ): void {
-  const closed = closeRequest(state, name);
-  if (!closed) return;
-  const { client, seq } = name;
-  const { index, result } = outcome;
+  const closed = closeRequest(core.state, name);
+  if (closed) addReplyForContacts(core, closed, outcome, replies);
+}
+
+function addReplyForContacts(
+  { state }: LogCore,
+  { client, seq, contacts }: OpenRequest,
+  { index, result }: RequestOutcome,
+  replies: RepliesByContact,
+): void {
   const reply = { type: 'done', seq, index, result, leader: state.leaderId } as const;
-  for (const contact of closed.contacts) {
+  for (const contact of contacts) {
     const list = replies.get(contact);
     if (list) list.push({ client, reply });
     else replies.set(contact, [{ client, reply }]);

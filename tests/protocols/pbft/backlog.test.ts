@@ -87,6 +87,16 @@ test('[P27] the timer also moves on if the backup learns of the full batch only 
   expect([bench.state.executed, bench.state.awaitedRequest]).toEqual([1, short(0, 1)]);
 });
 
+test('[P27] an accomplice that abandons its requests does not keep the timer', () => {
+  const bench = waitingFor(short(2, 1), short(2, 3), short(0, 1));
+  const batch = [{ ...short(2, 2), ackedBelow: 2 }];
+  const commits = [0, 2, 3].map((seat) => commit(r(seat), 0, 1, batch));
+  bench.receive({ type: 'DECIDED', commits, batch });
+  expect(bench.state.awaitedRequest).toEqual(short(2, 1));
+  expect(sentOfType(bench.timeout('request'), 'VIEW-CHANGE')).toEqual([]);
+  expect(bench.state.awaitedRequest).toEqual(short(0, 1));
+});
+
 test('[K27] the primary has only one full batch in flight', () => {
   const bench = new PbftTestBench({ self: r(0) });
   bench.step({ type: 'request', requests: [1, 2, 3].flatMap((seq) => full(2, seq)) });

@@ -9,6 +9,25 @@ import { bySuiteSize } from '../../setup/suite-size.ts';
 
 const text = 'x'.repeat(16_000);
 
+/** The client of `seat` gives up `count` writes. They reach the replicas just after the write that says so. */
+function abandonWrites(cluster: ProgressCluster, seat: number, count: number): void {
+  const { clients, network, idOf } = cluster.simulation;
+  const send = network.send.bind(network);
+  const held: Parameters<typeof send>[] = [];
+  network.send = (...sent) => void held.push(sent);
+  const calls = range(count).map(() => cluster.ask(seat));
+  network.send = send;
+  const result = { ok: true, value: null } as const;
+  for (const { client, seq } of calls) {
+    const reply = { type: 'done', seq, index: 1, result, leader: null } as const;
+    for (const replica of cluster.seats) clients.onReplies(seat, idOf(replica), client, [reply]);
+  }
+  const acknowledging = cluster.ask(seat);
+  cluster.run(2);
+  for (const sent of held) send(...sent);
+  cluster.waitFor(acknowledging);
+}
+
 describe.each(bySuiteSize<readonly ProtocolName[]>({ quick: ['raft'], full: logProtocols }))(
   '%s',
   (name) => {
@@ -67,6 +86,18 @@ describe.each(bySuiteSize<readonly ProtocolName[]>({ quick: ['raft'], full: logP
         expect(times).toBeLessThanOrEqual(3);
       },
     );
+
+    test('[K21] the requests that a member has abandoned cost it no turns', () => {
+      const cluster = new ProgressCluster(name, { nodes: 4, clients: 5 }, { checkers: 'off' });
+      const { clients } = cluster.simulation;
+      const guest = 4;
+      cluster.write(guest);
+      clients.ask(0, ...range(600).map(() => put('a', text)));
+      cluster.run(2 * cluster.roundTrip);
+      const usual = cluster.write(guest);
+      abandonWrites(cluster, guest, 100);
+      expect(cluster.write(guest) / usual).toBeLessThanOrEqual(3);
+    });
   },
 );
 

@@ -11,7 +11,8 @@ import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 import { busySwarm, drawSwarm } from '#runtime/simulator/faults/swarm.ts';
 import { raftHarness, raftScriptOf } from './fixtures.ts';
 import { nonEmpty } from '../../setup/present.ts';
-import { bySuiteSize } from '../../setup/suite-size.ts';
+import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
+import { bySuiteSize, isFullSize } from '../../setup/suite-size.ts';
 
 type AnyReplica = Replica<unknown, unknown, unknown>;
 type AnyEffect = Effect<unknown, unknown>;
@@ -116,9 +117,19 @@ describe('after the healing, while clients write', () => {
     );
     const { violation } = runScript({ harness: refusing }, healed());
     expect(violation).toMatchObject({ id: 'I17' });
-    expect(violation?.text).toMatch(/^client .* is refused for ever$/);
+    expect(violation?.text).toMatch(/^the last answer to client .* is a refusal$/);
   });
 });
+
+if (isFullSize) {
+  test('[K21] a client whose old requests are forgotten is served while fifteen others write', () => {
+    const options = { seed: 496_051_754, nodes: 7, mode: 'busy', liars: 'tolerated' } as const;
+    const harness = harnessOf('basichotstuff');
+    const { violation, commits } = runSeed({ harness }, { ...options, eventsMax: 3_000 });
+    expect(violation).toBeNull();
+    expect(commits).toBeGreaterThan(200);
+  });
+}
 
 describe('[K11] questions', () => {
   const self = replicaIdOfNumber(0);

@@ -7,13 +7,22 @@ import type { ClientId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { type QuotaId, commonQuota } from '#protocols/shared/contract/service/rights.ts';
 import type { Service } from '#protocols/shared/contract/service/service.ts';
+import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import { NumberTable } from '../collections/number-table.ts';
 
 /** Identifies a request among those of all clients. */
 type RequestId = Pick<ClientRequest, 'client' | 'seq'>;
+type Batches = readonly (readonly RequestId[])[];
 
 type OutcomeLookup = Pick<Service, 'outcomeOf'>;
 export type QuotaLookup = Pick<Service, 'quotaOf'>;
+
+interface UnansweredOptions<R> {
+  /** Batches whose requests are left out. */
+  readonly excluded?: Batches;
+  /** Called with each request that was removed because it has an outcome. */
+  readonly onAnswered?: (request: R, outcome: RequestOutcome) => void;
+}
 
 /**
  * Whether a pool of `total` requests admits another one for `quota`, which has `pending` of them. A member may use a
@@ -88,21 +97,10 @@ export class RequestPool<R extends RequestId = SignedRequest> {
   }
 
   /** Removes the request, and returns it if it was pending. Its quota moves to the end of the round-robin order. */
-  delete({ client, seq }: RequestId): R | undefined {
-    const session = this.#requestsByClient.get(client);
-    const entry = session?.pending.get(seq);
-    if (!session || !entry) return undefined;
-    const { queue, pending } = session;
-    pending.delete(seq);
-    if (pending.size === 0) this.#markClientIdle(client);
-    unlink(queue, entry);
-    this.#size--;
-    // A single queue need not be moved to the end.
-    if (queue.size === 0 || this.#queues.size > 1) {
-      this.#queues.delete(queue.quota);
-      if (queue.size > 0) this.#queues.set(queue.quota, queue);
-    }
-    return entry.request;
+  delete(id: RequestId): R | undefined {
+    const request = this.#remove(id);
+    if (request) this.endTurnOf(id);
+    return request;
   }
 
   /**
@@ -110,30 +108,25 @@ export class RequestPool<R extends RequestId = SignedRequest> {
    *
    * @param excluded batches whose requests are left out
    */
-  *roundRobin(excluded: readonly (readonly RequestId[])[] = []): Generator<R> {
-    const leftOut = excluded.length > 0 && new Set(excluded.flat().map((id) => this.get(id)));
-    const isSkipped = ({ request, isDeleted }: QueueNode<R>): boolean =>
-      isDeleted || (leftOut && leftOut.has(request));
-    // The next entry of each quota. One that has had its turn goes to the end.
-    const cursors = [...this.#queues.values()].map(({ first }) => first);
-    for (let i = 0; i < cursors.length; i++) {
-      let entry = cursors[i] ?? null;
-      while (entry && isSkipped(entry)) entry = entry.next;
-      if (!entry) continue;
-      yield entry.request;
-      cursors.push(entry.next);
-    }
+  roundRobin(excluded: Batches = []): Generator<R> {
+    return this.#inTurns(excluded, () => true);
   }
 
-  /** {@link roundRobin}, but deletes the requests that have an outcome: they executed, or their client gave them up. */
-  *unanswered(
+  /**
+   * {@link roundRobin}, but removes the requests that have an outcome: they executed, or they never will. They cost no
+   * turn, or a member with many of them would wait one round for each.
+   */
+  unanswered(
     service: OutcomeLookup,
-    excluded: readonly (readonly RequestId[])[] = [],
+    { excluded = [], onAnswered }: UnansweredOptions<R> = {},
   ): Generator<R> {
-    for (const request of this.roundRobin(excluded)) {
-      if (service.outcomeOf(request) === null) yield request;
-      else this.delete(request);
-    }
+    return this.#inTurns(excluded, (request) => {
+      const outcome = service.outcomeOf(request);
+      if (outcome === null) return true;
+      this.#remove(request);
+      onAnswered?.(request, outcome);
+      return false;
+    });
   }
 
   /** Deletes all requests that have an outcome. */
@@ -143,8 +136,9 @@ export class RequestPool<R extends RequestId = SignedRequest> {
     }
   }
 
-  /** Moves the quota of a pending request to the end of the round-robin order. */
+  /** Moves the quota of a request that is pending, or was just removed, to the end of the round-robin order. */
   endTurnOf({ client }: RequestId): void {
+    if (this.#queues.size === 1) return;
     const queue = this.#requestsByClient.get(client)?.queue;
     if (queue?.size && this.#queues.delete(queue.quota)) this.#queues.set(queue.quota, queue);
   }
@@ -157,6 +151,36 @@ export class RequestPool<R extends RequestId = SignedRequest> {
     for (let entry = this.#queues.get(quota)?.first; entry; entry = entry.next) {
       this.delete(entry.request);
     }
+  }
+
+  /** If a request is left out or not wanted, the next one of the same quota gets its turn. */
+  *#inTurns(excluded: Batches, isWanted: (request: R) => boolean): Generator<R> {
+    const leftOut = excluded.length > 0 && new Set(excluded.flat().map((id) => this.get(id)));
+    const isSkipped = ({ request, isDeleted }: QueueNode<R>): boolean =>
+      isDeleted || (leftOut && leftOut.has(request)) || !isWanted(request);
+    // The next entry of each quota. One that has had its turn goes to the end.
+    const cursors = [...this.#queues.values()].map(({ first }) => first);
+    for (let i = 0; i < cursors.length; i++) {
+      let entry = cursors[i] ?? null;
+      while (entry && isSkipped(entry)) entry = entry.next;
+      if (!entry) continue;
+      yield entry.request;
+      cursors.push(entry.next);
+    }
+  }
+
+  /** Like {@link delete}, but the quota keeps its place. */
+  #remove({ client, seq }: RequestId): R | undefined {
+    const session = this.#requestsByClient.get(client);
+    const entry = session?.pending.get(seq);
+    if (!session || !entry) return undefined;
+    const { queue, pending } = session;
+    pending.delete(seq);
+    if (pending.size === 0) this.#markClientIdle(client);
+    unlink(queue, entry);
+    this.#size--;
+    if (queue.size === 0) this.#queues.delete(queue.quota);
+    return entry.request;
   }
 
   #queueOf(client: ClientId, quotas: QuotaLookup): QuotaQueue<R> {

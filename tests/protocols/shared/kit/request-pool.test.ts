@@ -76,6 +76,14 @@ describe('requests that have an outcome', () => {
     expect([namesOf(pool.unanswered(service)), pool.size]).toEqual(['a2 b2', 2]);
   });
 
+  test('[K11] cost their member no turn', () => {
+    const pool = poolOf('a1 a3 a4 a2 b2');
+    const answered: SignedRequest[] = [];
+    const [first] = pool.unanswered(service, { onAnswered: (request) => answered.push(request) });
+    expect([first, namesOf(answered)]).toEqual([named('a2'), 'a1 a3 a4']);
+    expect(namesOf(pool.roundRobin())).toBe('a2 b2');
+  });
+
   test('are deleted all at once', () => {
     const pool = poolOf('a1 a2 a3 b1');
     pool.deleteAnswered(service);

@@ -50,17 +50,18 @@ export class SimulatedLoad {
     return this.#unserved();
   }
 
-  /** Describes a client without an answer, or whose last answer is a refusal. */
+  /** Describes a client without an answer, or else one whose last answer is a refusal. */
   #unserved(): string | null {
     const { clients } = this.#simulation;
     const lastResults = new Map<ClientId, Result>();
     for (const call of clients.history.slice(this.#first)) {
       if (call.result) lastResults.set(call.client, call.result);
     }
+    const unanswered = clients.present().find((client) => !lastResults.has(client));
+    if (unanswered) return `client ${unanswered} gets no answer`;
     for (const client of clients.present()) {
       const result = lastResults.get(client);
-      if (!result) return `client ${client} gets no answer`;
-      if (!wasExecuted(result)) return `client ${client} is refused for ever`;
+      if (result && !wasExecuted(result)) return `the last answer to client ${client} is a refusal`;
     }
     return null;
   }

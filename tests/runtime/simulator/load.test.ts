@@ -107,6 +107,19 @@ describe('after the healing, while clients write', () => {
     });
   });
 
+  test('requests of a vanished client that never execute do not prolong the wait for a replica', () => {
+    const steps: ScriptStep[] = [
+      { type: 'cut', at: 3_001, from: [3], to: [0, 1, 2], bothWays: true },
+      { type: 'flood', at: 3_002, client: 0, texts: 8 },
+      { type: 'vanish', at: 3_003, client: 0 },
+      { type: 'mend', at: 3_100, from: [3], to: [0, 1, 2] },
+      { type: 'cut', at: 5_500, from: [2], to: [0, 1], bothWays: true },
+    ];
+    const { violation } = runScript({ harness: raftHarness }, healed(steps));
+    expect(violation).toMatchObject({ id: 'I17' });
+    expect(violation?.text).not.toMatch(/while clients write/);
+  });
+
   test('a client that is refused for ever is found', () => {
     const refusing = changed((replica, event) =>
       replica.step(event).map((effect) => {
@@ -122,10 +135,16 @@ describe('after the healing, while clients write', () => {
 });
 
 if (isFullSize) {
-  test('[K21] a client whose old requests are forgotten is served while fifteen others write', () => {
-    const options = { seed: 496_051_754, nodes: 7, mode: 'busy', liars: 'tolerated' } as const;
-    const harness = harnessOf('basichotstuff');
-    const { violation, commits } = runSeed({ harness }, { ...options, eventsMax: 3_000 });
+  test.each([
+    [
+      'serves a client whose old requests are forgotten, while fifteen others write',
+      7,
+      496_051_754,
+    ],
+    ['comes to rest after a liar has passed on the backlog of a vanished client', 4, 103_915_642],
+  ])('[I17] Basic HotStuff %s', (_what, nodes, seed) => {
+    const options = { seed, nodes, mode: 'busy', liars: 'tolerated', eventsMax: 3_000 } as const;
+    const { violation, commits } = runSeed({ harness: harnessOf('basichotstuff') }, options);
     expect(violation).toBeNull();
     expect(commits).toBeGreaterThan(200);
   });

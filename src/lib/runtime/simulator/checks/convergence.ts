@@ -45,6 +45,8 @@ export class ConvergenceCheck {
   #rest: { readonly leader: string; readonly since: Ticks } | null = null;
   /** Clients that write until all replicas have caught up; `null`: no load, or all have caught up. */
   #load: SimulatedLoad | null;
+  /** After the load: how many requests of vanished clients had not executed when the time limit began. Else 0. */
+  #orphans = 0;
 
   constructor(simulation: Simulation, heal: Extract<ScriptStep, { type: 'heal' }>) {
     const { core, writeEvery, isTangled } = heal;
@@ -77,7 +79,7 @@ export class ConvergenceCheck {
     else if (this.#rest?.leader !== leader) this.#rest = { leader, since: now };
     else if (now >= this.#rest.since + this.#ticks(stableTimeouts))
       return this.#sameState() ?? 'reached';
-    if (now < this.#deadline) return 'waiting';
+    if (now < this.#deadline || this.#extendForOrphans()) return 'waiting';
     return { id: 'I17', text: missing ?? 'leaders come and go although nothing is wrong' };
   }
 
@@ -89,6 +91,28 @@ export class ConvergenceCheck {
   #withBacklog(timeouts: number): number {
     const backlog = this.#simulation.clients.history.filter(({ result }) => !result).length;
     return timeouts + Math.floor(backlog / backlogPerTimeout);
+  }
+
+  /**
+   * Renews the time limit if requests of vanished clients have executed meanwhile. A machine outside the core may be the
+   * only one that has them, and it passes long ones on slowly (K27). Each begins a new view where leaders rotate.
+   */
+  #extendForOrphans(): boolean {
+    const orphans = this.#countOrphans();
+    if (orphans >= this.#orphans) return false;
+    this.#orphans = orphans;
+    this.#deadline = this.#simulation.queue.now + this.#ticks(boundTimeouts);
+    return true;
+  }
+
+  /** The number of requests of vanished clients that have no outcome at any machine of the core. */
+  #countOrphans(): number {
+    const { clients, machines } = this.#simulation;
+    const present = new Set(clients.present());
+    const services = this.#core.flatMap((i) => machines[i]?.service ?? []);
+    return clients.history
+      .filter(({ client, served }) => served === 'log' && !present.has(client))
+      .filter((call) => services.every((service) => service.outcomeOf(call) === null)).length;
   }
 
   /** Schedules regular polls, so that time passes even if nothing else happens. */
@@ -106,6 +130,7 @@ export class ConvergenceCheck {
     if (text !== null) return now < this.#deadline ? 'waiting' : { id: 'I17', text };
     load.calm();
     this.#load = null;
+    this.#orphans = this.#countOrphans();
     this.#deadline = now + this.#ticks(this.#withBacklog(boundTimeouts));
     return 'waiting';
   }

@@ -86,6 +86,8 @@ function variantHarness(
     answerTimeoutsMax: (failed) => 5 + 6 * failed,
     hasBackoff: true,
     liarsTolerated: faultsTolerated,
+    // If n = 3f + 3, a quorum is left when every third replica is down, but no three leaders in a row are (CI10).
+    ...(chain === 3 && { faultsTolerated }),
     convergence: 'quorum',
     createChecker: (diskOf) => new ClusterInvariants(diskOf, chain),
     milestoneOf,

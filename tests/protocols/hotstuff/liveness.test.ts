@@ -52,6 +52,17 @@ test('[CI10] n = 13: every third seat is empty, and only views 0, 1 and 2 are co
   expect(writeWithout([3, 6, 9, 12], 13).settled.size).toBe(3);
 });
 
+test('[CI10] n = 6: without two opposite seats a quorum is left, but only Jolteon commits', () => {
+  const [chained, twoChain] = (['hotstuff', 'jolteon'] as const).map((name) => {
+    const cluster = new ProgressCluster(name, { nodes: 6 });
+    for (const seat of [1, 4]) cluster.crash(seat);
+    return cluster.write(0);
+  });
+  expect([chained, hotStuffHarness.faultsTolerated(6)]).toEqual([Infinity, 1]);
+  expect(twoChain).toBeLessThan(Infinity);
+  expect(jolteonHarness.faultsTolerated(6)).toBe(2);
+});
+
 test.each(placements(4, 1))('[CI10] Jolteon, n = 4, without %i', (gone) => {
   expect(writeWithout([gone], 4, jolteonHarness).settled.size).toBe(3);
 });

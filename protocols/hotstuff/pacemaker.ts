@@ -109,6 +109,12 @@ export function outageWaitTicks(
   );
 }
 
+/** A commit needs consecutive certified views (C6). Unless each leader has only one view, any quorum gives these. */
+export function leadersInARow(switches: readonly string[], chain: CommitRule): number {
+  const rotation = leaderRotationOf(switches);
+  return rotation.type === 'round-robin' && rotation.views === 1 ? chain.chainLength : 1;
+}
+
 /** A write needs a chain of certified blocks, and one more block that shows the last certificate (C19). */
 export function turnsPerWrite(switches: readonly string[], chain: CommitRule): number | null {
   const rotation = leaderRotationOf(switches);

@@ -19,7 +19,7 @@ import { accountabilityOf } from './evidence.ts';
 import { type CommitRule, threePhaseRule, threeChainRule, twoChainRule } from './certificates.ts';
 import { type HotStuffMessage, messageSchema } from './messages.ts';
 import { relevanceOf } from './ordering.ts';
-import { timers, outageWaitTicks, turnsPerWrite } from './pacemaker.ts';
+import { timers, leadersInARow, outageWaitTicks, turnsPerWrite } from './pacemaker.ts';
 import { createReplica } from './replica.ts';
 import type { Rules } from './rules.ts';
 import type { HotStuffState } from './state.ts';
@@ -221,6 +221,7 @@ function variantProtocol(name: string, title: string, options: VariantOptions): 
     quorum: byzantineQuorum,
     outageDelayTicks: (outage) => outageWaitTicks(outage, commitRule),
     turnsPerWrite: (enabled) => turnsPerWrite(enabled, commitRule),
+    leadersInARow: (enabled) => leadersInARow(enabled, commitRule),
     switches,
     usesAggregates: (enabled) => certificateFormOf(enabled) === 'aggregate',
     // Among f + 1 equal replies, at least one is from an honest replica (H8).

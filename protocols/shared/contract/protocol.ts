@@ -121,6 +121,8 @@ export interface ProtocolOutline<M, S, N> {
   outageDelayTicks?(outage: Outage): Ticks;
   /** How many replicas lead, in the order of the roster, until a single write is committed; `null` if that varies. */
   readonly turnsPerWrite?: (switches: readonly string[]) => number | null;
+  /** How many neighbours in the roster must take part, because a commit needs their turns in a row. Absent: 1. */
+  readonly leadersInARow?: (switches: readonly string[]) => number;
   /**
    * For protocols whose latency under load is random even without faults: a time that few commands exceed. Absent: a
    * command takes a fixed number of messages.

@@ -63,6 +63,16 @@ test('[CI10] n = 6: without two opposite seats a quorum is left, but only Jolteo
   expect(jolteonHarness.faultsTolerated(6)).toBe(2);
 });
 
+test.each(hotStuffHarness.protocol.switches.map(({ name }) => name))(
+  '[CI10] n = 6, with the switch %s: the protocol tells whether a quorum is enough',
+  (name) => {
+    const cluster = new ProgressCluster('hotstuff', { nodes: 6, switches: [name] });
+    for (const seat of [1, 4]) cluster.crash(seat);
+    const isEnough = hotStuffHarness.protocol.leadersInARow?.([name]) === 1;
+    expect(cluster.write(0) < Infinity).toBe(isEnough);
+  },
+);
+
 test.each(placements(4, 1))('[CI10] Jolteon, n = 4, without %i', (gone) => {
   expect(writeWithout([gone], 4, jolteonHarness).settled.size).toBe(3);
 });

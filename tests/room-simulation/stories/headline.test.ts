@@ -248,3 +248,24 @@ test('the check fails a headline that is false', () =>
     }
     await expect(check(room)).rejects.toThrow(/headline says that \w+ can commit/);
   }));
+
+test.each(protocols)(
+  '%s: two opposite seats of six crash, and no screen promises too much',
+  (protocol) =>
+    inRoom(
+      async (room) => {
+        const watcher = room.invite({}, 'watch');
+        await expectOnScreens(room, room.people, topicOn, 'calm');
+        const ring = viewOf(watcher).seats.map(({ id }) => id);
+        const gone = room.people.filter((one) => [ring[1], ring[4]].some((id) => id === idOf(one)));
+        expect(gone).toHaveLength(2);
+        for (const person of gone) performAction(person, { type: 'crash' });
+        const { committed } = await check(room);
+        const isStuck = protocol === 'hotstuff';
+        const hasQuorum = protocolNamed(protocol).quorum(6) <= 4;
+        expect(committed).toHaveLength(hasQuorum && !isStuck ? 4 : 0);
+        expect(wordsOn(watcher).includes('needs 3 leaders in a row')).toBe(isStuck);
+      },
+      { protocol, people: plainDevices(6) },
+    ),
+);

@@ -121,9 +121,10 @@ function isQuorumDecisive(picture: ClaimBasis, { absences, sides }: Reach): bool
 /** The voters of `side` that can commit. Empty if a faulty link or a lying or slow leader may block them. */
 function committersOf(
   side: readonly SeatView[],
-  { header }: ClaimBasis,
+  picture: ClaimBasis,
   { up, faultyLinks }: Reach,
 ): readonly SeatView[] {
+  const { header } = picture;
   const protocol = protocolNamed(header.protocol);
   const isSound = (seat: SeatView): boolean =>
     !countsAsLiar(seat, protocol) && !seat.hasLostWrites && !seat.slow && !hasWrongSpeed(seat);
@@ -133,5 +134,17 @@ function committersOf(
     !isRotating && here.some((seat) => seat.summary?.role === 'leader' && !isSound(seat));
   const hasBadLink = faultyLinks.some(({ a }) => side.some(({ id }) => id === a));
   const sound = here.filter((seat) => isVotingSeat(seat) && isSound(seat));
-  return sound.length >= header.quorum && !hasBadLeader && !hasBadLink ? sound : [];
+  const areEnough = sound.length >= header.quorum && hasLeadersInARow(picture, sound);
+  return areEnough && !hasBadLeader && !hasBadLink ? sound : [];
+}
+
+export const leadersInARowOf = ({ header }: ClaimBasis): number =>
+  protocolNamed(header.protocol).leadersInARow?.(header.switches) ?? 1;
+
+/** Whether `some` include as many neighbours in the ring of voters as a commit needs. */
+export function hasLeadersInARow(picture: ClaimBasis, some: readonly SeatView[]): boolean {
+  const isIncluded = picture.seats.filter(isVotingSeat).map((seat) => some.includes(seat));
+  const twoLaps = [...isIncluded, ...isIncluded];
+  const needed = leadersInARowOf(picture);
+  return isIncluded.some((_, first) => twoLaps.slice(first, first + needed).every(Boolean));
 }

@@ -6,7 +6,7 @@ import type { Rationale } from '#protocols/shared/contract/display/events.ts';
 import { bidiIsolate } from '#protocols/shared/contract/display/words.ts';
 import { deviceFaults } from '#ui/cluster/model/seat-text.ts';
 import { isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
-import { leadershipOf } from './claims.ts';
+import { hasLeadersInARow, leadersInARowOf, leadershipOf } from './claims.ts';
 import type { HeadlineLine } from './line.ts';
 import {
   absencePredicates,
@@ -64,6 +64,10 @@ function othersOf(situation: Situation, away: readonly SeatView[]) {
   if (leader && formerLeader) {
     const outcome = `${leads(situation, leader)} now.`;
     return { outcome, reason: successionSentence(situation, leader) };
+  }
+  if (!hasLeadersInARow(picture, situation.up)) {
+    const reason = `A commit also needs ${leadersInARowOf(picture)} leaders in a row, and they take turns round the ring.`;
+    return { outcome: 'A quorum is left, but it is not enough.', reason };
   }
   const isTurnMissed = leadershipOf(protocol) === 'rotating' && away.some(isVotingSeat);
   const reason = sentences(

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Effect, Event, Replica } from '#protocols/shared/contract/replica.ts';
 import type { Script, ScriptStep, ScriptWorld } from '#protocols/shared/checking/schedule.ts';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { RequestLoopCheck } from '#runtime/simulator/checks/request-loops.ts';
@@ -107,19 +108,6 @@ describe('after the healing, while clients write', () => {
     });
   });
 
-  test('requests of a vanished client that never execute do not prolong the wait for a replica', () => {
-    const steps: ScriptStep[] = [
-      { type: 'cut', at: 3_001, from: [3], to: [0, 1, 2], bothWays: true },
-      { type: 'flood', at: 3_002, client: 0, texts: 8 },
-      { type: 'vanish', at: 3_003, client: 0 },
-      { type: 'mend', at: 3_100, from: [3], to: [0, 1, 2] },
-      { type: 'cut', at: 5_500, from: [2], to: [0, 1], bothWays: true },
-    ];
-    const { violation } = runScript({ harness: raftHarness }, healed(steps));
-    expect(violation).toMatchObject({ id: 'I17' });
-    expect(violation?.text).not.toMatch(/while clients write/);
-  });
-
   test('a client that is refused for ever is found', () => {
     const refusing = changed((replica, event) =>
       replica.step(event).map((effect) => {
@@ -141,14 +129,51 @@ if (isFullSize) {
       7,
       496_051_754,
     ],
-    ['comes to rest after a liar has passed on the backlog of a vanished client', 4, 103_915_642],
+    ['agrees while a liar passes on the backlog of a vanished client', 4, 103_915_642],
   ])('[I17] Basic HotStuff %s', (_what, nodes, seed) => {
     const options = { seed, nodes, mode: 'busy', liars: 'tolerated', eventsMax: 3_000 } as const;
     const { violation, commits } = runSeed({ harness: harnessOf('basichotstuff') }, options);
     expect(violation).toBeNull();
-    expect(commits).toBeGreaterThan(200);
+    expect(commits).toBeGreaterThan(150);
+  });
+
+  test('[I17] Jolteon agrees while a liar sends requests under new keys', () => {
+    const { violation, steps } = runSeed(
+      { harness: harnessOf('jolteon') },
+      {
+        seed: 170_800_201,
+        nodes: 8,
+        mode: 'liveness',
+        eventsMax: 20_000,
+        liars: 'tolerated',
+        tactics: 'drawn',
+        switches: ['aggregate-certificates'],
+      },
+    );
+    expect(violation).toBeNull();
+    const lies = steps.flatMap((step) => (step.type === 'turn' ? [step.behaviour?.what] : []));
+    expect(lies).toContain(genericLie.sybilFlood);
   });
 }
+
+test('[I17] the writes of present clients do not excuse a leader that never comes to rest', () => {
+  const honest = harnessOf('jolteon');
+  let now = (): number => 0;
+  const summarize: AnyHarness['protocol']['summarize'] = (state) => ({
+    ...honest.protocol.summarize(state),
+    term: Math.floor(now() / 1_000),
+  });
+  const { violation } = runSeed(
+    {
+      harness: { ...honest, protocol: { ...honest.protocol, summarize } },
+      onCreated({ queue }) {
+        now = () => queue.now;
+      },
+    },
+    { seed: 1, nodes: 4, mode: 'busy', eventsMax: 300, clients: 2 },
+  );
+  expect(violation?.text).toBe('leaders come and go although nothing is wrong');
+});
 
 describe('[K11] questions', () => {
   const self = replicaIdOfNumber(0);

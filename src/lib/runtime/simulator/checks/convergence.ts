@@ -28,6 +28,8 @@ const backlogPerTimeout = 2;
 const stableTimeouts = 4;
 /** How long the healed machines must serve clients while links to the other machines stay partly cut. */
 const servedTimeouts = 12;
+/** The end of the time limit, in which unrequested commands may explain why a rotating leader does not come to rest. */
+const lastTimeouts = 12;
 const pollEvery = 100;
 
 export class ConvergenceCheck {
@@ -45,8 +47,8 @@ export class ConvergenceCheck {
   #rest: { readonly leader: string; readonly since: Ticks } | null = null;
   /** Clients that write until all replicas have caught up; `null`: no load, or all have caught up. */
   #load: SimulatedLoad | null;
-  /** After the load: how many requests of vanished clients had not executed when the time limit began. Else 0. */
-  #orphans = 0;
+  /** The number of unrequested commands when the core first agreed within the `lastTimeouts`. */
+  #unrequestedBefore: number | null = null;
 
   constructor(simulation: Simulation, heal: Extract<ScriptStep, { type: 'heal' }>) {
     const { core, writeEvery, isTangled } = heal;
@@ -76,10 +78,11 @@ export class ConvergenceCheck {
     }
     const { leader, missing } = this.#check();
     if (missing !== null) this.#rest = null;
+    else if (this.#isKeptBusy()) return this.#sameState() ?? 'reached';
     else if (this.#rest?.leader !== leader) this.#rest = { leader, since: now };
     else if (now >= this.#rest.since + this.#ticks(stableTimeouts))
       return this.#sameState() ?? 'reached';
-    if (now < this.#deadline || this.#extendForOrphans()) return 'waiting';
+    if (now < this.#deadline) return 'waiting';
     return { id: 'I17', text: missing ?? 'leaders come and go although nothing is wrong' };
   }
 
@@ -94,25 +97,19 @@ export class ConvergenceCheck {
   }
 
   /**
-   * Renews the time limit if requests of vanished clients have executed meanwhile. A machine outside the core may be the
-   * only one that has them, and it passes long ones on slowly (K27). Each begins a new view where leaders rotate.
+   * Whether commands that no present client waits for keep a rotating leader moving until the time limit ends. A liar
+   * can sign such commands under new keys, or pass on those of a vanished client one by one (K27). Call it only while
+   * the core agrees and all requests are answered.
    */
-  #extendForOrphans(): boolean {
-    const orphans = this.#countOrphans();
-    if (orphans >= this.#orphans) return false;
-    this.#orphans = orphans;
-    this.#deadline = this.#simulation.queue.now + this.#ticks(boundTimeouts);
-    return true;
-  }
-
-  /** The number of requests of vanished clients that have no outcome at any machine of the core. */
-  #countOrphans(): number {
-    const { clients, machines } = this.#simulation;
-    const present = new Set(clients.present());
-    const services = this.#core.flatMap((i) => machines[i]?.service ?? []);
-    return clients.history
-      .filter(({ client, served }) => served === 'log' && !present.has(client))
-      .filter((call) => services.every((service) => service.outcomeOf(call) === null)).length;
+  #isKeptBusy(): boolean {
+    const { queue, options, monitor, clients } = this.#simulation;
+    const isRotating = options.harness.protocol.terms.staleLeaderText === null;
+    if (!isRotating || queue.now < this.#deadline - this.#ticks(lastTimeouts)) return false;
+    const executed = monitor.applied.filter(({ command }) => command !== null);
+    const answered = clients.history.filter(({ served, result }) => served === 'log' && result);
+    const unrequested = executed.length - answered.length;
+    this.#unrequestedBefore ??= unrequested;
+    return unrequested > this.#unrequestedBefore;
   }
 
   /** Schedules regular polls, so that time passes even if nothing else happens. */
@@ -130,7 +127,6 @@ export class ConvergenceCheck {
     if (text !== null) return now < this.#deadline ? 'waiting' : { id: 'I17', text };
     load.calm();
     this.#load = null;
-    this.#orphans = this.#countOrphans();
     this.#deadline = now + this.#ticks(this.#withBacklog(boundTimeouts));
     return 'waiting';
   }

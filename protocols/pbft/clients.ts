@@ -126,8 +126,11 @@ function answerRead({ state, context, effects }: Pbft, { query }: WaitingRead): 
   effects.push({ type: 'reply', to: query.client, reply: { type: 'read', ...reply } });
 }
 
-/** Persists the last executed slot. After a restart, the replica answers no read until it has reached that slot again. */
+/**
+ * Persists the highest executed slot. After a restart, the replica answers no read until it has reached that slot again.
+ * The slots that it executes again meanwhile must not lower the record, because it may crash once more.
+ */
 export function persistExecuted({ state, effects }: Pbft, n: number): void {
-  if (!state.setting.readOnly) return;
+  if (!state.setting.readOnly || n <= state.executedAtCrash) return;
   effects.push({ type: 'persist', writes: [executedWrite(n)] });
 }

@@ -92,6 +92,19 @@ describe('a read is answered', () => {
     expect(reads(again.commit([2, 3], 0, 2, batch(2)))).toEqual(['1 2 2']);
   });
 
+  test('[K2] not from an older state after a second restart, in the middle of catching up', () => {
+    const on = bench();
+    on.decide(1, batch(1));
+    on.decide(2, batch(2));
+    const again = bench(readOnly, { disk: on.disk });
+    again.commit([2, 3], 0, 1, batch(1));
+    expect(again.state.executed).toBe(1);
+    const third = bench(readOnly, { disk: again.disk });
+    third.commit([2, 3], 0, 1, batch(1));
+    expect(reads(ask(third, 1))).toEqual([]);
+    expect(reads(third.commit([2, 3], 0, 2, batch(2)))).toEqual(['1 2 2']);
+  });
+
   test('never if the switch is off', () => {
     const on = new PbftTestBench();
     on.decide(1, batch(1));

@@ -87,7 +87,7 @@ describe.each(bySuiteSize<readonly ProtocolName[]>({ quick: ['raft'], full: logP
       },
     );
 
-    test('[K21] the requests that a member has abandoned cost it no turns', () => {
+    test('[K21] the short writes that a member has abandoned do not hold up its next one', () => {
       const cluster = new ProgressCluster(name, { nodes: 4, clients: 5 }, { checkers: 'off' });
       const { clients } = cluster.simulation;
       const guest = 4;

@@ -118,7 +118,7 @@ describe('after the healing, while clients write', () => {
     );
     const { violation } = runScript({ harness: refusing }, healed());
     expect(violation).toMatchObject({ id: 'I17' });
-    expect(violation?.text).toMatch(/^the last answer to client .* is a refusal$/);
+    expect(violation?.text).toMatch(/^client .* is refused for ever$/);
   });
 });
 
@@ -135,6 +135,16 @@ if (isFullSize) {
     const { violation, commits } = runSeed({ harness: harnessOf('basichotstuff') }, options);
     expect(violation).toBeNull();
     expect(commits).toBeGreaterThan(150);
+  });
+
+  test.each([
+    ['paxos', 824_448_017, []],
+    ['noconsensus', 170_800_447, ['majorities']],
+  ] as const)('[I17] %s: a client may work off its backlog slowly', (name, seed, switches) => {
+    const options = { seed, switches, nodes: 7, mode: 'busy', eventsMax: 20_000 } as const;
+    const { violation, requests } = runSeed({ harness: harnessOf(name) }, options);
+    expect(violation).toBeNull();
+    expect(requests).toBeGreaterThan(300);
   });
 
   test('[I17] Jolteon agrees while a liar sends requests under new keys', () => {
@@ -174,6 +184,25 @@ test('[I17] the writes of present clients do not excuse a leader that never come
   );
   expect(violation?.text).toBe('leaders come and go although nothing is wrong');
 });
+
+test.each(['raft', 'noconsensus'] as const)(
+  '[I17] %s: a client that starves under load is found',
+  (name) => {
+    const { violation } = runSeed(
+      {
+        harness: harnessOf(name),
+        onCreated({ network, machines }) {
+          const send = network.send.bind(network);
+          network.send = (from, to, packet) => {
+            if (from !== machines.length) send(from, to, packet);
+          };
+        },
+      },
+      { seed: 1, nodes: 3, mode: 'busy', eventsMax: 300, clients: 2 },
+    );
+    expect(violation?.text).toMatch(/^client .* gets no answer$/);
+  },
+);
 
 describe('[K11] questions', () => {
   const self = replicaIdOfNumber(0);

@@ -1,7 +1,8 @@
 /** Clients that go on writing after the healing. No replica may fall behind, and no client may wait for ever (I17). */
 import type { ClientId } from '#protocols/shared/contract/ids.ts';
-import { wasExecuted, type Result } from '#protocols/shared/contract/service/client.ts';
+import { wasExecuted } from '#protocols/shared/contract/service/client.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import type { ClientCall } from './clients.ts';
 import type { Simulation } from './simulation.ts';
 
 /** A replica keeps up if it has everything that was committed this long ago. */
@@ -11,6 +12,11 @@ const lagTicks = 1_000;
  * never converge.
  */
 const restEvery = 5_000;
+/**
+ * A client that works off a backlog gets an answer at least this often, in election timeouts. Its share is one turn among
+ * up to 31 members (K11), and it resends long requests slowly (K27).
+ */
+const silentTimeoutsMax = 50;
 
 export class SimulatedLoad {
   readonly #simulation: Simulation;
@@ -50,20 +56,50 @@ export class SimulatedLoad {
     return this.#unserved();
   }
 
-  /** Describes a client without an answer, or else one whose last answer is a refusal. */
-  #unserved(): string | null {
+  /** Whether some clients are not served yet, and all of them have lately got answers to requests from before the load. */
+  isBacklogDraining(): boolean {
+    const backlog = this.#simulation.clients.history.slice(0, this.#first);
+    const unserved = this.#unservedClients();
+    const isDraining = (client: ClientId): boolean =>
+      backlog.some((call) => call.client === client && this.#isRecent(call.answeredAt));
+    return unserved.length > 0 && unserved.every(isDraining);
+  }
+
+  /** Describes a client that has waited too long without any answer; `null`: there is none. */
+  starvedClient(): string | null {
+    if (this.#isRecent(this.#begun)) return null;
     const { clients } = this.#simulation;
-    const lastResults = new Map<ClientId, Result>();
-    for (const call of clients.history.slice(this.#first)) {
-      if (call.result) lastResults.set(call.client, call.result);
-    }
-    const unanswered = clients.present().find((client) => !lastResults.has(client));
-    if (unanswered) return `client ${unanswered} gets no answer`;
-    for (const client of clients.present()) {
-      const result = lastResults.get(client);
-      if (result && !wasExecuted(result)) return `the last answer to client ${client} is a refusal`;
-    }
-    return null;
+    const starved = clients.present().find((client) => {
+      const own = clients.history.filter((call) => call.client === client);
+      const isOverdue = own.some(({ result, calledAt }) => !result && !this.#isRecent(calledAt));
+      return isOverdue && !own.some(({ answeredAt }) => this.#isRecent(answeredAt));
+    });
+    return starved ? `client ${starved} gets no answer` : null;
+  }
+
+  #isRecent(at: Ticks | null): boolean {
+    const { queue, timing } = this.#simulation;
+    return at !== null && queue.now <= at + silentTimeoutsMax * timing.electionTicksMax;
+  }
+
+  /** Describes a client that is not served yet. */
+  #unserved(): string | null {
+    const [client] = this.#unservedClients();
+    if (!client) return null;
+    const isRefused = this.#calls().some((call) => call.client === client && call.result);
+    return `client ${client} ${isRefused ? 'is refused for ever' : 'gets no answer'}`;
+  }
+
+  /** The clients of which no request of this load has executed. */
+  #unservedClients(): ClientId[] {
+    const executed = this.#calls().filter(({ result }) => result && wasExecuted(result));
+    const served = new Set(executed.map(({ client }) => client));
+    return this.#simulation.clients.present().filter((client) => !served.has(client));
+  }
+
+  /** The requests since this load began. */
+  #calls(): ClientCall[] {
+    return this.#simulation.clients.history.slice(this.#first);
   }
 
   #planNext(): void {

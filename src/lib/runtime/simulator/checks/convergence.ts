@@ -124,7 +124,8 @@ export class ConvergenceCheck {
   #checkCatchUp(load: SimulatedLoad): 'waiting' | Violation {
     const { now } = this.#simulation.queue;
     const text = this.#straggler(load);
-    if (text !== null) return now < this.#deadline ? 'waiting' : { id: 'I17', text };
+    if (text !== null)
+      return now < this.#deadline || load.isBacklogDraining() ? 'waiting' : { id: 'I17', text };
     load.calm();
     this.#load = null;
     this.#deadline = now + this.#ticks(this.#withBacklog(boundTimeouts));

@@ -17,7 +17,8 @@ const loadTimeouts = 4;
 const pollEvery = 50;
 
 export class EqualStoresCheck {
-  readonly answers: AnswerLatencyCheck;
+  /** The check of client latency. It is `null` under load, where latency depends on the backlog. */
+  readonly answers: AnswerLatencyCheck | null;
   readonly #simulation: Simulation;
   readonly #heal: Extract<ScriptStep, { type: 'heal' }>;
   readonly #load: SimulatedLoad | null;
@@ -34,7 +35,7 @@ export class EqualStoresCheck {
     this.#heal = heal;
     this.#quietSince = simulation.queue.now;
     this.#load = writeEvery === undefined ? null : new SimulatedLoad(simulation, writeEvery);
-    this.answers = new AnswerLatencyCheck(simulation, core.length);
+    this.answers = this.#load ? null : new AnswerLatencyCheck(simulation, core.length);
     this.#schedulePoll();
   }
 
@@ -44,8 +45,10 @@ export class EqualStoresCheck {
     const { now } = queue;
     if (now < this.#nextPollAt) return 'waiting';
     this.#nextPollAt = now + pollEvery;
-    const late = this.answers.check();
+    const late = this.answers?.check();
     if (late) return late;
+    const starved = this.#load?.starvedClient();
+    if (starved) return { id: 'I17', text: starved };
     const timeouts = (now - this.#heal.at) / timing.electionTicksMax;
     if (timeouts >= loadTimeouts) this.#load?.calm();
     if (clients.unanswered() > 0 || clients.history.length > this.#requests) this.#quietSince = now;

@@ -139,9 +139,17 @@ if (isFullSize) {
 
   test.each([
     ['paxos', 824_448_017, []],
+    ['basichotstuff', 291_796_410, ['steady-leaders']],
     ['noconsensus', 170_800_447, ['majorities']],
-  ] as const)('[I17] %s: a client may work off its backlog slowly', (name, seed, switches) => {
-    const options = { seed, switches, nodes: 7, mode: 'busy', eventsMax: 20_000 } as const;
+  ] as const)('[I17] %s: a member may work off its backlog slowly', (name, seed, switches) => {
+    const options = {
+      seed,
+      switches,
+      nodes: 7,
+      mode: 'busy',
+      eventsMax: 20_000,
+      liars: 'tolerated',
+    } as const;
     const { violation, requests } = runSeed({ harness: harnessOf(name) }, options);
     expect(violation).toBeNull();
     expect(requests).toBeGreaterThan(300);

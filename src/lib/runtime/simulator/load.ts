@@ -1,5 +1,5 @@
 /** Clients that go on writing after the healing. No replica may fall behind, and no client may wait for ever (I17). */
-import type { ClientId } from '#protocols/shared/contract/ids.ts';
+import { ownerOf, type ClientId, type MemberId } from '#protocols/shared/contract/ids.ts';
 import { wasExecuted } from '#protocols/shared/contract/service/client.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { ClientCall } from './clients.ts';
@@ -25,6 +25,9 @@ export class SimulatedLoad {
   readonly #begun: Ticks;
   /** Index in the clients' history where this load began. */
   readonly #first: number;
+  /** The requests from before this load that are still open. A member's new requests wait behind them (K11). */
+  readonly #backlog: Set<ClientCall>;
+  readonly #backlogShrankAt = new Map<MemberId, Ticks>();
   /** The highest commit index at each check. */
   readonly #heights: { readonly at: Ticks; readonly height: number }[] = [];
 
@@ -33,6 +36,9 @@ export class SimulatedLoad {
     this.#every = every;
     this.#begun = simulation.queue.now;
     this.#first = simulation.clients.history.length;
+    this.#backlog = new Set(
+      simulation.clients.history.filter(({ served, result }) => served === 'log' && !result),
+    );
     this.#planNext();
   }
 
@@ -56,13 +62,25 @@ export class SimulatedLoad {
     return this.#unserved();
   }
 
-  /** Whether some clients are not served yet, and all of them have lately got answers to requests from before the load. */
+  /** Whether some clients are not served yet, and each of them waits behind a backlog of its member that still shrinks. */
   isBacklogDraining(): boolean {
-    const backlog = this.#simulation.clients.history.slice(0, this.#first);
     const unserved = this.#unservedClients();
     const isDraining = (client: ClientId): boolean =>
-      backlog.some((call) => call.client === client && this.#isRecent(call.answeredAt));
+      this.#isRecent(this.#backlogShrankAt.get(ownerOf(client)) ?? null);
     return unserved.length > 0 && unserved.every(isDraining);
+  }
+
+  /** Removes the requests that are answered from the backlog. Those of vanished clients need only an outcome. */
+  updateBacklog(): void {
+    const { clients, machines, queue } = this.#simulation;
+    const present = new Set(clients.present());
+    const hasOutcome = (call: ClientCall): boolean =>
+      machines.some(({ service }) => service?.outcomeOf(call));
+    for (const call of this.#backlog) {
+      if (!call.result && (present.has(call.client) || !hasOutcome(call))) continue;
+      this.#backlog.delete(call);
+      this.#backlogShrankAt.set(ownerOf(call.client), queue.now);
+    }
   }
 
   /** Describes a client that has waited too long without any answer; `null`: there is none. */

@@ -123,6 +123,7 @@ export class ConvergenceCheck {
   /** Checks that replicas catch up under load. Then it starts the phase without load, which has its own time limit. */
   #checkCatchUp(load: SimulatedLoad): 'waiting' | Violation {
     const { now } = this.#simulation.queue;
+    load.updateBacklog();
     const text = this.#straggler(load);
     if (text !== null)
       return now < this.#deadline || load.isBacklogDraining() ? 'waiting' : { id: 'I17', text };

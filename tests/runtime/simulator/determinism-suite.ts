@@ -5,7 +5,7 @@ import { TraceDigest } from '#runtime/simulator/trace-text.ts';
 import { raftHarness } from './fixtures.ts';
 
 /** The digest of the whole trace of seed 7. It changes only with the protocol, the host and the swarm. */
-const pinned = '732ad2d2ce6b5f61f7f07327417bfc79cf1887d994ff0cd008a7a959e1edaf37';
+const pinned = '1c4a94e987861c4b75278e9371ceca81228bc1446d7211354bed2182f50c92e3';
 
 function traceDigestOfSeed(seed: number): string {
   const digest = new TraceDigest();

@@ -134,9 +134,9 @@ function dequeueFairly(core: LogCore, countMax: number): ClientRequest[] {
   const bytesMax = broadcastBytesMax / voters.length;
   const next: ClientRequest[] = [];
   const replies: RepliesByContact = new Map();
-  const onAnswered = (closed: OpenRequest, outcome: RequestOutcome): void =>
+  const answer = (closed: OpenRequest, outcome: RequestOutcome): void =>
     addReplyForContacts(core, closed, outcome, replies);
-  for (const pending of openRequests.queued.unanswered(service, { onAnswered })) {
+  for (const pending of openRequests.queued.unanswered(service, { onAnswered: answer })) {
     const bytes = openRequests.bytesInFlight + pending.bytes;
     if (next.length >= countMax || (openRequests.inFlight.size > 0 && bytes > bytesMax)) break;
     openRequests.queued.delete(pending);

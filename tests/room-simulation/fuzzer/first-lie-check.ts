@@ -35,7 +35,7 @@ interface Cores {
   readonly own: ReplicaSummary;
   readonly all: readonly ReplicaSummary[];
   readonly isVoter: boolean;
-  /** The other voters that the lie is aimed at. It can name only those of the epoch's first roster. */
+  /** The other voters that the lie is aimed at, unless wiped. It can name only those of the epoch's first roster. */
   readonly victims: readonly MemberId[];
   /** The other replicas that run, and get the liar's messages. */
   readonly reached: readonly Core[];
@@ -49,7 +49,10 @@ function coresOf(room: SimulatedRoom, { id, run, forensics }: RoomSession): Core
   if (!run || !liar) return null;
   const { voters } = liar.summary.configuration;
   const places = forensics.lying.at(-1)?.to;
-  const aimedAt = run.genesis.roster.filter((_, place) => places?.includes(place) ?? true);
+  const aimedAt = run.genesis.roster.filter(
+    (seat, place) =>
+      (places?.includes(place) ?? true) && !forensics.declarationOf(seat.id).lostDisk,
+  );
   return {
     own: liar.summary,
     all: cores.map(({ summary }) => summary),

@@ -128,11 +128,15 @@ describe.each(bySuiteSize({ quick: ['raft' as const], full: protocolsWithQuorum 
     test.each([
       ['it is cut off', /^a link to the others$/],
       ['the others have crashed', /to come back$/],
+      ['the others are wiped, and will not come back', /^a (follower|replica) to lie to$/],
     ])('a lie that waits says that %s', (fault, sentence) =>
       inOrderedRoom(rules, async (room, [ana]) => {
         if (fault === 'it is cut off') performAction(ana, { type: 'cutAll' });
         else
-          for (const one of peopleExcept(room.people, ana)) performAction(one, { type: 'crash' });
+          for (const one of peopleExcept(room.people, ana)) {
+            performAction(one, { type: 'crash' });
+            if (fault.includes('wiped')) performAction(one, { type: 'restartWiped' });
+          }
         await room.pass(10_000);
         startFirstLie(ana);
         await expectText(room, () => ownLiarViewOn(ana).waitsFor ?? '', sentence);
@@ -151,3 +155,13 @@ test.each([
     expect(await expectFirstLie(room, liar)).toBe(awaited);
   }),
 );
+
+test('in a Raft of 3, a lie to a wiped follower waits for another follower, and not for its return', () =>
+  inOrderedRoom({ protocol: 'raft', seats: 3 }, async (room) => {
+    const leader = await waitForLeader(room, room.people);
+    const [liar, victim] = peopleExcept(room.people, leader);
+    performAction(present(victim), { type: 'crash' });
+    performAction(present(victim), { type: 'restartWiped' });
+    await room.pass(10_000);
+    expect(await expectFirstLie(room, present(liar))).toBe('a follower to lie to');
+  }));

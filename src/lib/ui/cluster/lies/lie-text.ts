@@ -92,12 +92,13 @@ function missingVictimText(
   // A replica that is away may still be shown as the leader that it was.
   const possible = victims.filter((one) => !lie.targetsFollowers || isAway(one) || !isLeading(one));
   if (!possible.every(isAway)) return null;
-  const [first, ...more] = possible;
+  // A wiped replica never comes back: its owner returns under a new key.
+  const [first, ...more] = possible.filter(({ condition }) => condition !== 'wiped');
   if (first)
     return `${bidiIsolate(first.name)}${more.length > 0 ? ' or another victim' : ''} to come back`;
   if (lie.targetsFollowers) return 'a follower to lie to';
   const isForReplicas = lie.targetsHalf || lie.waitsFor === 'leading' || protocol.instances;
-  return isForReplicas ? 'a replica to lie to' : null;
+  return isForReplicas || possible.length > 0 ? 'a replica to lie to' : null;
 }
 
 function turnText({ protocol, switches }: LiarSituation): string {

@@ -55,7 +55,8 @@ export default defineConfig({
   forbidOnly: true,
   // Each of hundreds of contexts would copy the whole build. This also holds for contexts that a test makes itself.
   use: { serviceWorkers: 'block' },
-  outputDir: 'test-results',
+  // Playwright empties this folder.
+  outputDir: 'test-results/e2e',
   grep: bySuiteSize({ quick: /@quick/, full: /./ }),
   projects: bySuiteSize({ quick: [builtProject], full: [builtProject, devProject] }),
   webServer: bySuiteSize({ quick: [builtServer], full: fullServers }),

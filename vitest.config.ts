@@ -2,17 +2,10 @@ import { playwright } from '@vitest/browser-playwright';
 import { defineConfig } from 'vitest/config';
 import { lightLaunchOptions } from './tests/setup/chromium.ts';
 import { defaultSeed } from './tests/setup/random/default-seed.mjs';
-import { bySuiteSize } from './tests/setup/suite-size.ts';
+import { nodeStages, testFilesOf } from './tests/setup/runner/stages.mjs';
 
 // With this variable, `fetch` would ask a proxy for the servers of the tests.
 delete process.env['NODE_USE_ENV_PROXY'];
-
-const browserTests = 'tests/**/*.browser.test.ts';
-/** Tests that need more than Node: Redis, nginx, coturn, a network address or npm's registry. */
-const systemTests = 'tests/**/*.system.test.ts';
-/** Each plays a whole room. Together they take a minute, so `npm test` has them only if a path names them. */
-const storiesLeftOut =
-  process.env['SYNOD_TEST_STORIES'] === 'off' ? ['tests/room-simulation/stories/**'] : [];
 
 /** A test fails if it asserts nothing, or if a missing value would let an assertion pass. */
 const strictMatchers = 'tests/setup/strict-matchers.ts';
@@ -22,51 +15,41 @@ const setupFiles = [strictMatchers, 'tests/setup/random/seed-each-test.ts'];
 const seed = Number(process.env['SYNOD_TEST_SEED'] ?? defaultSeed);
 const shared = { expect: { requireAssertions: true, poll }, setupFiles, provide: { seed } };
 
+const inNode = {
+  ...shared,
+  // Being slow is no failure, so these only end a test that would wait for ever.
+  testTimeout: 300_000,
+  hookTimeout: 300_000,
+  // So each module is compiled once, not once for each file.
+  isolate: false,
+  setupFiles: [...setupFiles, 'tests/setup/random/node-sources.ts', 'tests/setup/clear-timers.ts'],
+  // Node imports the modules itself. With Vite's runner, each call of an imported function calls a getter.
+  experimental: { viteModuleRunner: false, nodeLoader: false },
+  execArgv: [
+    '--import=@oxc-node/core/register',
+    '--import=./tests/setup/svelte-loader.mjs',
+    // Adds the protocols that only tests have.
+    '--conditions=synod-tests',
+    // Many protocols run through the same code, so V8 compiles it again and again. Less inlining saved 12 % of the
+    // processor time of six test files (Node 20).
+    '--max-inlined-bytecode-size-cumulative=150',
+    // Simulations make many short-lived objects. With more room for those, Node collects garbage less often.
+    '--max-semi-space-size=64',
+  ],
+};
+
 export default defineConfig({
   test: {
     projects: [
-      {
-        test: {
-          ...shared,
-          name: 'unit',
-          include: ['tests/**/*.test.ts'],
-          exclude: [
-            '**/node_modules/**',
-            browserTests,
-            ...storiesLeftOut,
-            ...bySuiteSize({ quick: [systemTests], full: [] }),
-          ],
-          // Being slow is no failure, so these only end a test that would wait for ever.
-          testTimeout: 300_000,
-          hookTimeout: 300_000,
-          // So each module is compiled once, not once for each file.
-          isolate: false,
-          setupFiles: [
-            ...setupFiles,
-            'tests/setup/random/node-sources.ts',
-            'tests/setup/clear-timers.ts',
-          ],
-          // Node imports the modules itself. With Vite's runner, each call of an imported function calls a getter.
-          experimental: { viteModuleRunner: false, nodeLoader: false },
-          execArgv: [
-            '--import=@oxc-node/core/register',
-            '--import=./tests/setup/svelte-loader.mjs',
-            // Adds the protocols that only tests have.
-            '--conditions=synod-tests',
-            // Many protocols run through the same code, so V8 compiles it again and again. Less inlining saved 12 % of the
-            // processor time of six test files (Node 20).
-            '--max-inlined-bytecode-size-cumulative=150',
-            // Simulations make many short-lived objects. With more room for those, Node collects garbage less often.
-            '--max-semi-space-size=64',
-          ],
-        },
-      },
+      ...nodeStages.map((name) => ({
+        test: { ...inNode, name, include: testFilesOf(name, 'tests') },
+      })),
       {
         extends: './vite.config.ts',
         test: {
           ...shared,
           name: 'browser',
-          include: [browserTests],
+          include: testFilesOf('browser', 'tests'),
           globalSetup: 'tests/setup/peer-server.ts',
           testTimeout: 30_000,
           browser: {

@@ -1,4 +1,7 @@
-/** The two sizes of the test suite. `npm test` sets SYNOD_TEST_SIZE=quick; every other way to run a test uses the full size. */
+/**
+ * The three sizes of the test suite. `npm test` and `.ci/run` use *quick*, `npm run test:all` uses *full*, and its option
+ * `--release` uses *release*. The runner sets SYNOD_TEST_SIZE; without that, the size is full.
+ */
 
 // A browser has no `process`, so tests in a page have only their full size.
 const chosen = globalThis.process?.env['SYNOD_TEST_SIZE'];
@@ -6,12 +9,23 @@ const chosen = globalThis.process?.env['SYNOD_TEST_SIZE'];
 /** For a slow test that has no smaller size, because it needs a long run, waits for a real timeout, fills a limit or starts a process. */
 export const isFullSize = chosen !== 'quick';
 
+/** For a load scenario: what other tests check too, but with as many people or bytes as a room allows. */
+export const isReleaseSize = chosen === 'release';
+
+interface Sizes<T> {
+  readonly quick: T;
+  readonly full: T;
+  /** By default, the same as `full`. */
+  readonly release?: T;
+}
+
 /**
  * Chooses how much a slow test does: `bySuiteSize({ quick: 3, full: 40 })` seeds, for example.
  *
- * Both sizes make the same assertions, and the test must be able to fail at either. So a quick size keeps the cases at
+ * All sizes make the same assertions, and the test must be able to fail at each. So a quick size keeps the cases at
  * the bounds, and a search for a planted bug starts at a seed that is known to find it.
  */
-export function bySuiteSize<T>({ quick, full }: { readonly quick: T; readonly full: T }): T {
+export function bySuiteSize<T>({ quick, full, release = full }: Sizes<T>): T {
+  if (isReleaseSize) return release;
   return isFullSize ? full : quick;
 }

@@ -17,13 +17,15 @@ import {
   runVitest,
 } from './runner/checks.mjs';
 import { helpText, parseOptions } from './runner/options.mjs';
-import { formatCounts, formatRunSummary } from './runner/results.mjs';
+import { formatRunSummary, formatStage, saveReport } from './runner/report.mjs';
+import { asOneTest } from './runner/results.mjs';
+import { nodeStages } from './runner/stages.mjs';
 
 /** @typedef {import('./runner/options.mjs').Options} Options */
 /** @typedef {import('./runner/results.mjs').Result} Result */
 /**
  * @typedef {object} Step
- * @property {import('./runner/options.mjs').Stage} stage
+ * @property {import('./runner/stages.mjs').Stage} stage
  * @property {string} title
  * @property {(options: Options) => Promise<Result>} run
  */
@@ -45,7 +47,11 @@ const lintSteps = [{ stage: 'lint', title: 'lint', run: runLint }];
  * since many containers ignore it.
  * @type {readonly Step[]}
  */
-const unitSteps = [{ stage: 'unit', title: 'unit', run: (options) => runVitest('unit', options) }];
+const nodeSteps = nodeStages.map((stage) => ({
+  stage,
+  title: stage,
+  run: (options) => runVitest(stage, options),
+}));
 
 /** @type {readonly Step[]} */
 const chromiumSteps = [
@@ -59,6 +65,9 @@ const chromiumSteps = [
  */
 const chosen = (steps, { stages }) => steps.filter(({ stage }) => stages.includes(stage));
 
+/** @param {number} start from `performance.now()` */
+const millisecondsSince = (start) => Math.round(performance.now() - start);
+
 /**
  * Runs the chosen ones of `steps`, one after the other.
  * @param {readonly Step[]} steps
@@ -68,8 +77,8 @@ async function runInTurn(steps, options) {
   const results = [];
   for (const { title, run } of chosen(steps, options)) {
     const start = performance.now();
-    const result = await run(options);
-    printStatus(`${title}: ${formatCounts(result)} (${secondsSince(start)} s)`);
+    const result = { title, ...(await run(options)), ms: millisecondsSince(start) };
+    printStatus(formatStage(result));
     results.push(result);
   }
   return results;
@@ -83,7 +92,23 @@ async function runInTurn(steps, options) {
 function resultsWithoutChromium(options) {
   if (chosen(chromiumSteps, options).length === 0) return [];
   const { reason, command } = missingChromiumHelp();
-  return [{ passed: 0, failures: [{ name: `the tests in a browser. ${reason}`, command }] }];
+  return [asOneTest(false, { name: `the tests in a browser. ${reason}`, command })];
+}
+
+/**
+ * Paths and a name that choose no test are one failure.
+ * @param {readonly Result[]} results
+ * @param {Options} options
+ * @returns {Result[]}
+ */
+function resultsOfEmptyChoice(results, options) {
+  const isChoice = options.paths.length > 0 || options.name !== undefined;
+  const hasRun = results.some(
+    ({ passed, failures, files }) => failures.length > 0 || (passed > 0 && files.length > 0),
+  );
+  if (!isChoice || hasRun) return [];
+  const name = 'no test ran at this size; --full has more, and --release has all';
+  return [asOneTest(false, { name, command: 'npm test -- --help' })];
 }
 
 function readOptions() {
@@ -97,9 +122,7 @@ function readOptions() {
 async function main() {
   const options = readOptions();
   if (options.asksForHelp) return console.log(helpText);
-  const size = options.isFull ? 'full' : 'quick';
-  process.env['SYNOD_TEST_SIZE'] = size;
-  process.env['SYNOD_TEST_STORIES'] = options.isFull || options.paths.length > 0 ? 'on' : 'off';
+  process.env['SYNOD_TEST_SIZE'] = options.size;
   process.env['SYNOD_TEST_SEED'] = String(options.seed);
   ensureNode();
   await ensurePackages('test');
@@ -109,19 +132,22 @@ async function main() {
 
   const start = performance.now();
   printStatus(
-    `Running ${options.stages.join(', ')} at the ${size} size, with seed ${options.seed}.`,
+    `Running ${options.stages.join(', ')} at the ${options.size} size, with seed ${options.seed}.`,
   );
   if (!(await syncSvelteKit())) exitWithError('"svelte-kit sync" failed.');
   const sideBySide = [runInTurn(svelteKitSteps, options), runInTurn(lintSteps, options)];
-  const results = [
+  const stages = [
     ...(await Promise.all(sideBySide)).flat(),
-    ...(await runInTurn(unitSteps, options)),
-    ...(hasChromium ? await runInTurn(chromiumSteps, options) : resultsWithoutChromium(options)),
+    ...(await runInTurn(nodeSteps, options)),
+    ...(hasChromium ? await runInTurn(chromiumSteps, options) : []),
   ];
+  /** @type {Result[]} */
+  const results = [...stages, ...(hasChromium ? [] : resultsWithoutChromium(options))];
+  results.push(...resultsOfEmptyChoice(results, options));
 
-  printStatus(`In all: ${secondsSince(start)} s, with seed ${options.seed}.`);
-  if (!options.isFull)
-    printStatus('"npm run test:all" has the slow tests too. See tests/README.md.');
+  const reportPath = saveReport({ options, ms: millisecondsSince(start), stages });
+  printStatus(`In all: ${secondsSince(start)} s. The time of each test is in ${reportPath}.`);
+  if (options.size === 'quick') printStatus('tests/README.md says which commands run more.');
   const missing = options.installsAll ? missingPackages(allProgramNames) : '';
   if (missing !== '') printStatus(`Some tests need these packages, which are missing: ${missing}.`);
   console.log(`\n${formatRunSummary(results)}`);

@@ -10,10 +10,10 @@ import { listFilesUnder, projectRoot } from '#cli/setup/files.mjs';
 import { resolveImport } from '../import-rules.mjs';
 import { packageProgram } from '../programs.mjs';
 import { rerunCommandFor, testStagesIn } from './options.mjs';
-import { playwrightResult, vitestResult } from './results.mjs';
+import { asOneTest, playwrightResult, vitestResult } from './results.mjs';
 
 /** @typedef {import('./options.mjs').Options} Options */
-/** @typedef {import('./options.mjs').Stage} Stage */
+/** @typedef {import('./stages.mjs').Stage} Stage */
 /** @typedef {import('./results.mjs').Result} Result */
 /**
  * When a program's output is shown. Programs that run beside another one show it only after a failure.
@@ -48,27 +48,18 @@ function run(args, output) {
   });
 }
 
-/**
- * A check without a count of its own counts as one test.
- * @param {boolean} succeeded
- * @param {import('./results.mjs').Failure} failure
- * @returns {Result}
- */
-const asOneTest = (succeeded, failure) =>
-  succeeded ? { passed: 1, failures: [] } : { passed: 0, failures: [failure] };
-
 /** @param {Options} options */
 export async function runLint(options) {
   const cached = ['--cache', '--cache-location=node_modules/.cache/eslint/'];
-  const quick = { Oxlint: [packageProgram('oxlint/bin/oxlint')] };
-  const slow = {
+  const linters = {
+    Oxlint: [packageProgram('oxlint/bin/oxlint')],
     Oxfmt: [packageProgram('oxfmt/bin/oxfmt'), '--check'],
     ESLint: [packageProgram('eslint/bin/eslint.js'), 'src', 'tests', ...cached],
     Knip: [packageProgram('knip/bin/knip.js'), '--no-progress'],
   };
   /** @type {Result} */
-  const result = { passed: 0, failures: [] };
-  for (const [name, args] of Object.entries(options.isFull ? { ...quick, ...slow } : quick)) {
+  const result = { passed: 0, failures: [], files: [] };
+  for (const [name, args] of Object.entries(linters)) {
     if (await run(args, 'after a failure')) result.passed += 1;
     else result.failures.push({ name, command: rerunCommandFor(options, ['--only', 'lint']) });
   }
@@ -130,7 +121,7 @@ export async function buildPage() {
 
 /**
  * Runs the tests of a stage with a program that writes a report in JSON. A program that fails although its report shows
- * no failure, or that runs no test, counts as one failure.
+ * no failure counts as one failure. So does a stage without a test, unless paths or a name may have chosen another stage.
  * @param {Stage} stage
  * @param {Options} options
  * @param {(reportFile: string, paths: string[]) => Promise<boolean>} runTests
@@ -144,15 +135,15 @@ async function runStage(stage, options, runTests, resultOf) {
   const succeeded = await runTests(file, paths);
   const result = resultOf(existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {}, options);
   rmSync(folder, { recursive: true });
-  if (result.failures.length > 0 || (succeeded && result.passed > 0)) return result;
-  const ranNothing = options.isFull ? 'no test ran' : 'no test ran; --full has more';
-  const name = `${stage}: ${result.passed > 0 ? 'an error outside of all tests' : ranNothing}`;
+  const mayBeEmpty = options.paths.length > 0 || options.name !== undefined;
+  if (result.failures.length > 0 || (succeeded && (result.passed > 0 || mayBeEmpty))) return result;
+  const name = `${stage}: ${succeeded ? 'no test ran' : 'an error outside of all tests'}`;
   const command = rerunCommandFor(options, ['--only', stage, ...paths]);
   return { ...result, failures: [{ name, command }] };
 }
 
 /**
- * @param {'unit' | 'browser'} project
+ * @param {Stage} project of vitest.config.ts
  * @param {Options} options
  */
 export function runVitest(project, options) {
@@ -164,14 +155,13 @@ export function runVitest(project, options) {
     '--maxWorkers=100%',
     '--silent=passed-only',
     ...(process.stdout.isTTY ? [] : ['--no-color']),
-    ...['./tests/setup/runner/dot-reporter.mjs', 'minimal', 'json'].map(
-      (name) => `--reporter=${name}`,
-    ),
+    '--reporter=./tests/setup/runner/vitest-reporter.mjs',
+    '--reporter=minimal',
     ...(options.name === undefined ? [] : [`--testNamePattern=${options.name}`]),
   ];
   /** @type {(file: string, paths: string[]) => Promise<boolean>} */
   const runTests = (file, paths) =>
-    run([...args, `--outputFile.json=${file}`, ...paths], 'at once');
+    run([...args, `--outputFile=${file}`, ...paths], 'at once');
   return runStage(project, options, runTests, vitestResult);
 }
 
@@ -198,6 +188,7 @@ export async function runPlaywright(options) {
   process.env['SYNOD_E2E_DEV_PORT'] = String(await freePort());
   const args = [
     '--reporter=dot,json',
+    '--pass-with-no-tests',
     ...(options.name === undefined ? [] : [`--grep=${options.name}`]),
     ...(options.project === undefined ? [] : ['--project', options.project]),
   ];

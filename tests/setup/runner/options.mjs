@@ -1,23 +1,23 @@
 /** The options of `npm test`, and the command that repeats one test of a run. */
 import { parseArgs } from 'node:util';
-import { listFilesUnder } from '#cli/setup/files.mjs';
 import { defaultSeed } from '../random/default-seed.mjs';
+import { stages, testFilesOf } from './stages.mjs';
 
-const stages = /** @type {const} */ (['lint', 'types', 'unit', 'browser', 'e2e']);
-/** @typedef {typeof stages[number]} Stage */
+/** @typedef {import('./stages.mjs').Stage} Stage */
 
-/** The rooms of real tabs use IndexedDB, data channels and signatures too, so `npm test` saves a start of Vite. */
-const quickStages = stages.filter((stage) => stage !== 'browser');
+/** @type {readonly Stage[]} */
+const quickStages = ['unit', 'e2e'];
 
-export const helpText = `Usage: npm test -- [options] [paths]            the quick suite; needs only Chromium, Chrome or Edge
-       npm run test:all -- [options] [paths]    every test at full size; installs what they need
+export const helpText = `Usage: npm test -- [options] [paths]            the quick tests of the product; needs only Chromium, Chrome or Edge
+       npm run test:all -- [options] [paths]    every stage at full size; installs what they need
        npm run check                            only the types
 
   paths               only the tests in these files and folders, such as tests/protocols/raft
   --only <stages>     only these stages, with commas between them: ${stages.join(', ')}
   --name <pattern>    of those, only the tests whose names match this regular expression
   --project <name>    only this project of playwright.config.ts
-  --full              tests at their full size, and all linters; installs no further browser or server
+  --full              every stage at full size; installs no further browser or server
+  --release           the same, with every row of every table, and with the load scenarios
   --seed <number>     decides what the tests draw at random; by default ${defaultSeed}
   --help              this text
 
@@ -28,7 +28,7 @@ tests/README.md says what each suite has.`;
  * @typedef {object} Options
  * @property {boolean} asksForHelp
  * @property {boolean} installsAll whether it installs the browsers and servers of all tests
- * @property {boolean} isFull
+ * @property {'quick' | 'full' | 'release'} size
  * @property {number} seed
  * @property {readonly Stage[]} stages
  * @property {readonly string[]} paths from the project's folder, with `/`
@@ -39,14 +39,8 @@ tests/README.md says what each suite has.`;
 /**
  * The stages that have a test in the file or folder `path`.
  * @param {string} path
- * @returns {Stage[]}
  */
-export const testStagesIn = (path) =>
-  listFilesUnder(path).flatMap((file) => {
-    if (file.endsWith('.spec.ts')) return 'e2e';
-    if (file.endsWith('.browser.test.ts')) return 'browser';
-    return file.endsWith('.test.ts') ? 'unit' : [];
-  });
+export const testStagesIn = (path) => stages.filter((stage) => testFilesOf(stage, path).length > 0);
 
 /** @param {string} name */
 function stageNamed(name) {
@@ -69,6 +63,29 @@ function seedFrom(typed) {
 }
 
 /**
+ * @param {{ all: boolean, full: boolean, release: boolean }} flags
+ * @returns {Options['size']}
+ */
+function sizeFrom({ all, full, release }) {
+  if (release) return 'release';
+  return all || full ? 'full' : 'quick';
+}
+
+/**
+ * @param {Options['size']} size
+ * @param {readonly string[]} paths
+ * @returns {readonly Stage[]}
+ */
+function defaultStagesFor(size, paths) {
+  if (paths.length === 0) return size === 'quick' ? quickStages : stages;
+  const ofPaths = paths.flatMap(testStagesIn);
+  // The quick size needs no program but a browser.
+  return stages.filter(
+    (stage) => ofPaths.includes(stage) && (size !== 'quick' || stage !== 'system'),
+  );
+}
+
+/**
  * @param {string[]} args
  * @returns {Options}
  * @throws {Error} with a sentence about a wrong argument
@@ -80,6 +97,7 @@ export function parseOptions(args) {
     options: {
       all: { type: 'boolean', default: false },
       full: { type: 'boolean', default: false },
+      release: { type: 'boolean', default: false },
       only: { type: 'string' },
       name: { type: 'string' },
       project: { type: 'string' },
@@ -87,19 +105,17 @@ export function parseOptions(args) {
       help: { type: 'boolean', short: 'h', default: false },
     },
   });
-  const isFull = values.all || values.full;
+  const size = sizeFrom(values);
   const paths = positionals.map(pathFrom);
   if (values.name !== undefined && paths.length === 0 && values.only === undefined) {
     throw new Error('--name needs a path or --only.');
   }
-  const ofSuite = isFull ? stages : quickStages;
-  const ofPaths = stages.filter((stage) => paths.flatMap(testStagesIn).includes(stage));
   return {
     asksForHelp: values.help,
     installsAll: values.all,
-    isFull,
+    size,
     seed: values.seed === undefined ? defaultSeed : seedFrom(values.seed),
-    stages: values.only?.split(',').map(stageNamed) ?? (paths.length > 0 ? ofPaths : ofSuite),
+    stages: values.only?.split(',').map(stageNamed) ?? defaultStagesFor(size, paths),
     paths,
     name: values.name,
     project: values.project,
@@ -117,11 +133,11 @@ export function testNameOptionFor(title) {
 
 /**
  * The command that runs `choice` with the size and the seed of this run.
- * @param {Pick<Options, 'isFull' | 'seed'>} options
+ * @param {Pick<Options, 'size' | 'seed'>} options
  * @param {readonly string[]} choice
  */
-export function rerunCommandFor({ isFull, seed }, choice) {
-  const size = isFull ? ['--full'] : [];
+export function rerunCommandFor({ size, seed }, choice) {
+  const sized = size === 'quick' ? [] : [`--${size}`];
   const seeded = seed === defaultSeed ? [] : ['--seed', seed];
-  return ['npm test --', ...size, ...seeded, ...choice].join(' ');
+  return ['npm test --', ...sized, ...seeded, ...choice].join(' ');
 }

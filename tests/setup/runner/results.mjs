@@ -1,53 +1,74 @@
-/** Reads the reports of Vitest and Playwright, and writes the end of a run. */
-import { relative } from 'node:path';
-import { projectRoot } from '#cli/setup/files.mjs';
+/** Reads the reports of Vitest and Playwright. */
 import { testNameOptionFor, rerunCommandFor } from './options.mjs';
 
 /** @typedef {import('./options.mjs').Options} Options */
 /** @typedef {{ name: string, command: string }} Failure the command repeats it, or installs what it lacks */
-/** @typedef {{ passed: number, failures: Failure[] }} Result */
+/** @typedef {{ name: string, state: string, ms: number }} TimedTest */
+/** @typedef {{ path: string, ms: number, tests: TimedTest[] }} TimedFile the path starts at the project's folder */
+/** @typedef {{ passed: number, failures: Failure[], files: TimedFile[] }} Result */
 
 /**
- * @typedef {object} VitestFile
- * @property {string} name its absolute path
- * @property {string} status
- * @property {{ fullName: string, status: string }[]} assertionResults
+ * A check without a count of its own counts as one test.
+ * @param {boolean} succeeded
+ * @param {Failure} failure
+ * @returns {Result}
  */
+export const asOneTest = (succeeded, failure) => ({
+  passed: succeeded ? 1 : 0,
+  failures: succeeded ? [] : [failure],
+  files: [],
+});
+
+/** @typedef {TimedFile & { state: string }} VitestFile */
 
 /**
- * @param {{ testResults?: VitestFile[] }} report
+ * @param {{ files?: VitestFile[] }} report from vitest-reporter.mjs
  * @param {Options} options
  * @returns {Result}
  */
-export function vitestResult({ testResults = [] }, options) {
+export function vitestResult({ files = [] }, options) {
   /** @type {Result} */
-  const result = { passed: 0, failures: [] };
-  for (const { name, status, assertionResults: tests } of testResults) {
-    const file = relative(projectRoot, name).replaceAll('\\', '/');
-    result.passed += tests.filter((test) => test.status === 'passed').length;
+  const result = { passed: 0, failures: [], files };
+  for (const { path, state, tests } of files) {
+    result.passed += tests.filter((test) => test.state === 'passed').length;
     // It could not be loaded, or one of its hooks failed.
-    if (status === 'failed' && !tests.some((test) => test.status === 'failed')) {
-      result.failures.push({ name: file, command: rerunCommandFor(options, [file]) });
+    if (state === 'failed' && !tests.some((test) => test.state === 'failed')) {
+      result.failures.push({ name: path, command: rerunCommandFor(options, [path]) });
       continue;
     }
-    for (const test of tests.filter((one) => one.status !== 'passed')) {
-      const isSkipped = test.status !== 'failed';
+    for (const test of tests.filter((one) => one.state !== 'passed')) {
+      const isSkipped = test.state !== 'failed';
       // Vitest reports the tests with other names as skipped.
       if (isSkipped && options.name !== undefined) continue;
       result.failures.push({
-        name: `${file}: ${test.fullName}${isSkipped ? ' (skipped)' : ''}`,
-        command: rerunCommandFor(options, [file, testNameOptionFor(test.fullName)]),
+        name: `${path}: ${test.name}${isSkipped ? ' (skipped)' : ''}`,
+        command: rerunCommandFor(options, [path, testNameOptionFor(test.name)]),
       });
     }
   }
   return result;
 }
 
-/** @typedef {{ title: string, tests: { projectName: string, status: string }[] }} Spec */
+/** @typedef {{ projectName: string, status: string, results: { duration: number }[] }} SpecRun */
+/** @typedef {{ title: string, tests: SpecRun[] }} Spec */
 /** @typedef {{ file: string, specs: Spec[], suites?: Suite[] }} Suite */
 
 /** @type {(suite: Suite) => Spec[]} */
 const specsOf = ({ specs, suites = [] }) => [...specs, ...suites.flatMap(specsOf)];
+
+/** @param {Suite} suite of a whole file */
+function playwrightFileOf(suite) {
+  const tests = specsOf(suite).flatMap(({ title, tests }) =>
+    tests.map(({ projectName, status, results }) => ({
+      name: title,
+      project: projectName,
+      state: status === 'expected' ? 'passed' : status,
+      ms: results[0]?.duration ?? 0,
+    })),
+  );
+  const ms = tests.reduce((sum, test) => sum + test.ms, 0);
+  return { path: `tests/e2e/${suite.file}`, ms, tests };
+}
 
 /**
  * @param {{ suites?: Suite[] }} report
@@ -55,30 +76,13 @@ const specsOf = ({ specs, suites = [] }) => [...specs, ...suites.flatMap(specsOf
  * @returns {Result}
  */
 export function playwrightResult({ suites = [] }, options) {
-  const tests = suites.flatMap((suite) =>
-    specsOf(suite).flatMap(({ title, tests }) =>
-      tests.map((test) => ({ ...test, title, file: `tests/e2e/${suite.file}` })),
-    ),
-  );
+  const files = suites.map(playwrightFileOf);
+  const tests = files.flatMap(({ path, tests }) => tests.map((test) => ({ ...test, path })));
   const failures = tests
-    .filter(({ status }) => status !== 'expected')
-    .map(({ file, title, projectName, status }) => ({
-      name: `${file}: ${title}${status === 'skipped' ? ' (skipped)' : ''}`,
-      command: rerunCommandFor(options, [file, '--project', projectName, testNameOptionFor(title)]),
+    .filter(({ state }) => state !== 'passed')
+    .map(({ path, name, project, state }) => ({
+      name: `${path}: ${name}${state === 'skipped' ? ' (skipped)' : ''}`,
+      command: rerunCommandFor(options, [path, '--project', project, testNameOptionFor(name)]),
     }));
-  return { passed: tests.length - failures.length, failures };
-}
-
-/** @param {Result} result */
-export const formatCounts = ({ passed, failures }) => `${passed} passed, ${failures.length} failed`;
-
-/**
- * The last lines of a run: each failure with its command, and the count.
- * @param {readonly Result[]} results
- */
-export function formatRunSummary(results) {
-  const passed = results.reduce((sum, result) => sum + result.passed, 0);
-  const failures = results.flatMap((result) => result.failures);
-  const lines = failures.flatMap(({ name, command }) => [`Failed: ${name}`, `    ${command}`, '']);
-  return [...lines, formatCounts({ passed, failures })].join('\n');
+  return { passed: tests.length - failures.length, failures, files };
 }

@@ -1,5 +1,6 @@
 /** The options of `npm test`, and what it prints at its end. */
 import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { projectRoot } from '#cli/setup/files.mjs';
@@ -7,7 +8,9 @@ import { packageProgram } from '../programs.mjs';
 import { isFullSize } from '../suite-size.ts';
 import { missingComponentsOf } from './checks.mjs';
 import { testNameOptionFor, parseOptions } from './options.mjs';
-import { playwrightResult, formatRunSummary, vitestResult } from './results.mjs';
+import { formatRunSummary, formatStage } from './report.mjs';
+import { playwrightResult, vitestResult } from './results.mjs';
+import { stageOf } from './stages.mjs';
 
 test('the check of types finds an import of a deleted component', () => {
   const text = `import A from './+page.svelte'; import B from './B.svelte'; import('#ui/C.svelte');`;
@@ -15,6 +18,19 @@ test('the check of types finds an import of a deleted component', () => {
     'src/routes/B.svelte',
     'src/lib/ui/C.svelte',
   ]);
+});
+
+test.each([
+  ['tests/protocols/raft/a.test.ts', 'unit'],
+  ['tests/room-simulation/stories/basics/a.test.ts', 'unit'],
+  ['tests/protocols/raft/a.long.test.ts', 'long'],
+  ['tests/room-simulation/stories/a.test.ts', 'long'],
+  ['tests/room-simulation/contract/a.browser.test.ts', 'browser'],
+  ['tests/setup/a.system.test.ts', 'system'],
+  ['tests/new-folder/a.test.ts', 'tools'],
+  ['tests/protocols/raft/a.ts', null],
+])('the stage of %s is %s', (file, stage) => {
+  expect(stageOf(file)).toBe(stage);
 });
 
 describe('the options', () => {
@@ -29,6 +45,11 @@ describe('the options', () => {
     const options = parseOptions(['tests\\e2e\\main-path.spec.ts', './tests/runtime/mesh']);
     expect(options.stages).toEqual(['unit', 'browser', 'e2e']);
     expect(options.paths).toEqual(['tests/e2e/main-path.spec.ts', 'tests/runtime/mesh']);
+  });
+
+  test('only a larger size has the tests that need other servers', () => {
+    expect(parseOptions(['tests/setup']).stages).toEqual(['tools', 'browser']);
+    expect(parseOptions(['--release', 'tests/setup']).stages).toContain('system');
   });
 
   test('a wrong path, stage or seed is refused', () => {
@@ -47,25 +68,26 @@ describe('the options', () => {
 });
 
 describe('the end of a run', () => {
-  const file = (name: string, status: string, tests: Record<string, string>) => ({
-    name: join(projectRoot, 'tests', name),
-    status,
-    assertionResults: Object.entries(tests).map(([fullName, status]) => ({ fullName, status })),
+  const file = (name: string, state: string, tests: Record<string, string>) => ({
+    path: `tests/${name}`,
+    state,
+    ms: 0,
+    tests: Object.entries(tests).map(([name, state]) => ({ name, state, ms: 0 })),
   });
-  const testResults = [
+  const files = [
     file('a.test.ts', 'failed', { good: 'passed', '[R1] bad': 'failed', aside: 'skipped' }),
     file('broken.test.ts', 'failed', {}),
   ];
   const spec = (title: string, status: string) => ({
     title,
-    tests: [{ projectName: 'built', status }],
+    tests: [{ projectName: 'built', status, results: [{ duration: 1_200 }] }],
   });
   const group = { file: 'b.spec.ts', specs: [spec('a crash', 'unexpected')] };
   const suites = [{ file: 'b.spec.ts', specs: [spec('a cut', 'expected')], suites: [group] }];
 
   test('names each failed or skipped test and its command, and then the count', () => {
     const options = parseOptions(['--all', '--seed', '7']);
-    const results = [vitestResult({ testResults }, options), playwrightResult({ suites }, options)];
+    const results = [vitestResult({ files }, options), playwrightResult({ suites }, options)];
     expect(formatRunSummary(results).split('\n').filter(Boolean)).toEqual([
       'Failed: tests/a.test.ts: [R1] bad',
       '    npm test -- --full --seed 7 tests/a.test.ts --name=".R1. bad"',
@@ -79,17 +101,39 @@ describe('the end of a run', () => {
     ]);
   });
 
+  test('a stage has its time, and its ten slowest files', () => {
+    const result = playwrightResult({ suites }, parseOptions([]));
+    const others = Array.from({ length: 11 }, (_, i) => ({ path: `${i}`, ms: i * 100, tests: [] }));
+    const stage = { ...result, title: 'e2e', ms: 7_000, files: [...others, ...result.files] };
+    const lines = formatStage(stage).split('\n');
+    expect(lines.slice(0, 3)).toEqual([
+      'e2e: 1 passed, 1 failed (7 s)',
+      '      2.4 s  tests/e2e/b.spec.ts',
+      '      1.0 s  10',
+    ]);
+    expect(lines).toHaveLength(11);
+  });
+
   if (isFullSize) {
-    test('without a browser, the other tests run, and the failure has the line that installs one', () => {
-      const args = [
-        '--only=unit,browser',
-        'tests/runtime/room/random.test.ts',
-        '--name=can be typed',
-      ];
-      const { stdout, status } = spawnSync(process.execPath, ['tests/setup/test.mjs', ...args], {
+    const file = 'tests/runtime/room/random.test.ts';
+    const runWithoutBrowser = (...args: string[]) =>
+      spawnSync(process.execPath, ['tests/setup/test.mjs', file, ...args], {
         encoding: 'utf8',
         env: { ...process.env, SYNOD_CHROMIUM: join(projectRoot, 'no-browser') },
       });
+
+    test('a name that no test has is a failure, and the run leaves its report', () => {
+      const { stdout, status } = runWithoutBrowser('--name=no such test');
+      expect(stdout).toMatch(/Failed: no test ran.*\n0 passed, 1 failed\n$/s);
+      expect(status).toBe(1);
+      const [path = ''] = /test-results\S+\.json/.exec(stdout) ?? [];
+      expect(JSON.parse(readFileSync(path, 'utf8'))).toMatchObject({
+        stages: [{ title: 'unit', files: [{ path: file, ms: expect.any(Number) }] }],
+      });
+    });
+
+    test('without a browser, the other tests run, and the failure has the line that installs one', () => {
+      const { stdout, status } = runWithoutBrowser('--only=unit,browser', '--name=can be typed');
       expect(stdout).toMatch(/No browser runs at .*\n {4}.* chrom.*\n\n1 passed, 1 failed\n$/i);
       expect(status).toBe(1);
     });

@@ -9,7 +9,8 @@ import { instancesSummarySchema } from '#protocols/shared/contract/instances.ts'
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { votersMinOf, withSwitch } from '#protocols/shared/contract/switches.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
-import { harnessOf, sampleProtocols } from './fixtures/harnesses.ts';
+import { harnessOf } from './fixtures/harnesses.ts';
+import { sampleProtocols } from './fixtures/protocol-rows.ts';
 import { protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { everyFieldIsBounded } from './conformance/bounds.ts';
 import { writesComeFirst } from './conformance/durability.ts';

@@ -1,5 +1,6 @@
 /** The buttons of a replica under every protocol, on the smallest screens. A new protocol needs no change here. */
 import { protocolNames } from '#protocols/registry.ts';
+import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import {
   playFastest,
@@ -16,7 +17,8 @@ import { buttonNamed, press } from '../helpers/room.ts';
 const [laptop, phone] = smallViewports;
 test.use({ viewport: phone });
 
-for (const protocol of protocolNames) {
+// The generals add a panel, and without consensus there is no leader.
+for (const protocol of protocolRows(protocolNames, ['generals', 'noconsensus'])) {
   test(`${protocol}: the buttons are in sight, and two presses tell a lie`, async ({ page }) => {
     await page.goto(`/#/alone/${protocol}`);
     await expectControlsVisible(page);

@@ -4,7 +4,8 @@ import { lyingDisk } from '#protocols/shared/contract/disk-fault.ts';
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
 import { seatsForOneFault } from '#protocols/registry.ts';
 import type { ClientCall } from '#runtime/simulator/clients.ts';
-import { harnessOf, sampleProtocols, logProtocols } from '../fixtures/harnesses.ts';
+import { harnessOf, logProtocols } from '../fixtures/harnesses.ts';
+import { sampleProtocols } from '../fixtures/protocol-rows.ts';
 import { crashFaultProtocols, ProgressCluster, range } from './cluster.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 

@@ -1,7 +1,8 @@
 /** K11 in a whole room: one member cannot make the others send, wait or work without limit. */
 import { describe, expect, test } from 'vitest';
 import { type ProtocolName, protocolNames, seatsForOneFault } from '#protocols/registry.ts';
-import { harnessOf, logProtocols, sampleProtocols } from '../fixtures/harnesses.ts';
+import { harnessOf, logProtocols } from '../fixtures/harnesses.ts';
+import { sampleProtocols } from '../fixtures/protocol-rows.ts';
 import { put } from '../fixtures/ids.ts';
 import { repeatingLiars, withholdingLiar } from './liars.ts';
 import { type LieFactory, ProgressCluster, range } from './cluster.ts';

@@ -4,7 +4,8 @@ import { quietWorld, type ScriptWorld } from '#protocols/shared/checking/schedul
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import { type ProtocolName, seatsForOneFault } from '#protocols/registry.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
-import { logProtocols, sampleProtocols } from '../fixtures/harnesses.ts';
+import { logProtocols } from '../fixtures/harnesses.ts';
+import { sampleProtocols } from '../fixtures/protocol-rows.ts';
 import { crashFaultProtocols, ProgressCluster, range } from './cluster.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 

@@ -2,7 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { retryPeriodOf } from '#protocols/shared/kit/answers.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
-import { harnessOf, logProtocols, sampleProtocols } from '../fixtures/harnesses.ts';
+import { harnessOf, logProtocols } from '../fixtures/harnesses.ts';
+import { sampleProtocols } from '../fixtures/protocol-rows.ts';
 import { absences, Comeback, type Pace } from './slow-peers.ts';
 
 const protocolsForLiars = logProtocols.filter((name) => harnessOf(name).protocol.signed);

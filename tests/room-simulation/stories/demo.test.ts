@@ -1,7 +1,7 @@
 /** One press runs a cluster in the tabs of one browser. Bots take the seats of tabs that do not come. */
 import { expect, test } from 'vitest';
 import { protocolNames, seatsForOneFault } from '#protocols/registry.ts';
-import { sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
+import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
 import { ticketKey } from '#app/tabs/open-tab.ts';
 import { listAllSeatIds } from '#runtime/tab/storage/seat-index.ts';
 import { bothSidesLesson } from '#features/workshop/lessons/content/basics/both-sides.ts';
@@ -353,7 +353,7 @@ test('the title and the icon of a hidden tab follow its role and its fault', () 
     await expectOnScreens(room, [ben], ({ screen }) => screen?.tabStatus, plain);
   }));
 
-test.each(sampleProtocols(protocolNames))('under %s, a title has a name and a role', (protocol) =>
+test.each(protocolRows(protocolNames))('under %s, a title has a name and a role', (protocol) =>
   inRoom(
     async (room, [ana]) => {
       await room.pass(1_500);

@@ -2,6 +2,8 @@
 import { expect, test } from 'vitest';
 import { lessons } from '#features/workshop/lessons/content/index.ts';
 import { hasSecretCards } from '#features/workshop/lessons/lesson-run.ts';
+import { lessonRows } from '../../features/workshop/lessons/lesson-rows.ts';
+import { nonEmpty } from '../../setup/present.ts';
 import { bySuiteSize, isFullSize } from '../../setup/suite-size.ts';
 import { describeLecturePlan, lectureCommandOf, lecturePlanOf } from '../lectures/lecture-plan.ts';
 import { playLecture } from '../lectures/lecture.ts';
@@ -28,7 +30,7 @@ test.each(bySuiteSize({ quick: Object.values(samples), full: lessons.map(({ id }
   },
 );
 
-const walkThroughRooms = lessons
+const walkThroughRooms = lessonRows(lessons)
   .filter(({ steps }) => steps.some(({ isReview }) => isReview))
   .flatMap(({ id }) => [1, 3, 12].map((people) => ({ lesson: id, people })));
 
@@ -47,7 +49,7 @@ if (isFullSize) {
   });
 
   // Other lessons begin the step again.
-  test.each(lessons.filter(hasSecretCards))(
+  test.each(nonEmpty(lessonRows(lessons, ['find-the-liar']).filter(hasSecretCards)))(
     '$id has true pictures although the lecturer reloads in its last step',
     async ({ id, steps }) => {
       const end = { step: steps.length - 1, afterMs: 0 };

@@ -12,11 +12,8 @@ import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
 import { stripLogsOf } from '#ui/cluster/stage/log/log-strip.ts';
 import { stagePictureAt } from '#ui/cluster/time/stage-history.ts';
 import { playSavedRun } from '#ui/screens/saved-run/play-saved-run.ts';
-import {
-  ofSampledProtocols,
-  protocolsWithLies,
-  sampleProtocols,
-} from '../../protocols/fixtures/harnesses.ts';
+import { protocolsWithLies } from '../../protocols/fixtures/harnesses.ts';
+import { ofSampledProtocols, protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 import { forecastOn } from '../fuzzer/forecast-check.ts';
@@ -77,7 +74,7 @@ function drawingOn(viewer: Person) {
 
 const seats = bySuiteSize({ quick: [0, 2], full: [0, 1, 2, 3] });
 
-describe.each(sampleProtocols(['pbft', 'hotstuff', 'jolteon', 'basichotstuff', 'tendermint']))(
+describe.each(protocolRows(['pbft', 'hotstuff', 'jolteon', 'basichotstuff', 'tendermint']))(
   '%s',
   (protocol) => {
     const rules = { protocol, keepWriting: true };
@@ -325,7 +322,8 @@ async function expectHarm(room: SimulatedRoom, liar: Person): Promise<void> {
 describe('where no liar is tolerated', () => {
   const three = { seats: 3, keepWriting: true };
 
-  describe.each(sampleProtocols(['raft', 'vr', 'multipaxos', 'paxos', 'fastpaxos']))(
+  // Paxos has no leader.
+  describe.each(protocolRows(['raft', 'vr', 'multipaxos', 'paxos', 'fastpaxos'], ['paxos']))(
     '%s',
     (protocol) => {
       test.each([0, 1, 2])('seat %i does harm that all screens show', (seat) =>

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { faultBudgetUsageOf } from '#ui/cluster/lies/fault-budget.ts';
 import { diskForecast } from '#ui/panels/controls/device/disk-forecast.ts';
+import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 import { checkForecasts, forecastOn } from '../fuzzer/forecast-check.ts';
@@ -12,7 +13,13 @@ import { cutOff, press } from './helpers/actions.ts';
 import { replicaSummaryOf, seatOn, viewOf } from './helpers/screen.ts';
 import { expectText, inOrderedRoom, inRoom, plainDevices } from './helpers/story.ts';
 
-describe.each(bySuiteSize({ quick: ['pbft' as const], full: protocolNames }))('%s', (protocol) => {
+const protocols = bySuiteSize({
+  quick: ['pbft' as const],
+  // These have no leader, rounds by the clock, and no quorum.
+  full: protocolRows(protocolNames, ['paxos', 'generals', 'noconsensus']),
+});
+
+describe.each(protocols)('%s', (protocol) => {
   test('alone after a reload, Ben never counts on the replicas that he has not heard', () =>
     inRoom(
       async (room, [ana, ben]) => {

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
+import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 import type { Person } from '../person.ts';
@@ -86,7 +87,7 @@ test.each(bySuiteSize({ quick: ['raft'] as const, full: ['raft', 'pbft', 'hotstu
 
 const protocols = bySuiteSize({
   quick: ['raft', 'pbft'] as const,
-  full: protocolNames.filter((name) => hasLog(protocolNamed(name))),
+  full: protocolRows(protocolNames.filter((name) => hasLog(protocolNamed(name)))),
 });
 
 test.each(protocols)(

@@ -1,6 +1,7 @@
 /** A room splits into groups at any time. Each is a cluster that the wall shows, and one press brings everybody back. */
 import { describe, expect, test } from 'vitest';
 import { roomProtocolNames } from '#protocols/registry.ts';
+import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize, isFullSize } from '../../setup/suite-size.ts';
 import type { Person } from '../person.ts';
@@ -221,7 +222,13 @@ test('a deputy splits, forms a group anew, and leads the same groups while the f
     { people: plainDevices(5) },
   ));
 
-test.each(bySuiteSize({ quick: roomProtocolNames.slice(0, 1), full: roomProtocolNames }))(
+const protocols = bySuiteSize({
+  quick: roomProtocolNames.slice(0, 1),
+  // These need students' files, and a dealer of keys.
+  full: protocolRows(roomProtocolNames, ['own', 'commoncoin']),
+});
+
+test.each(protocols)(
   'a group under %s starts by itself, and the wall never says that it has stopped',
   (protocol) =>
     inLobby(

@@ -4,7 +4,7 @@ import { pbftLie } from '#protocols/pbft/faults/lie-ids.ts';
 import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { leadershipOf } from '#ui/cluster/headline/claims.ts';
 import { titleText } from '#ui/cluster/headline/line.ts';
-import { sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
+import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 import { checkHeadlines, headlineOn } from '../fuzzer/headline-check.ts';
@@ -66,7 +66,8 @@ const withQuorums = protocolNames.filter((name) => {
 /** The quick size has one protocol whose leader stays, and one whose leaders take turns. */
 const protocols = bySuiteSize<readonly ProtocolName[]>({
   quick: ['raft', 'hotstuff'],
-  full: withQuorums,
+  // Paxos has no leader, and Jolteon needs only two in a row.
+  full: protocolRows(withQuorums, ['paxos', 'jolteon']),
 });
 
 /** One of each kind. The fuzzer reads the headlines of all protocols under cuts and partitions. */
@@ -152,7 +153,7 @@ test('the generals decide while their commander is there, and no quorum is claim
     expect(wordsOn(watcher)).toContain('Only the commander can give the next order');
   }));
 
-test.each(sampleProtocols(['hotstuff', 'tendermint', 'raft']))(
+test.each(protocolRows(['hotstuff', 'tendermint', 'raft']))(
   '%s: commits do not change the headline',
   (protocol) =>
     inRoom(

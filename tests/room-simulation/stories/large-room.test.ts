@@ -5,6 +5,7 @@ import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/regi
 import type { TraceBatch } from '#runtime/host/trace-wire.ts';
 import { sectionOfBody } from '#runtime/room/guard/sections.ts';
 import { encodeDelta } from '#runtime/room/traces/delta.ts';
+import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 import { forecastOn } from '../fuzzer/forecast-check.ts';
@@ -56,7 +57,7 @@ afterEach(() => vi.restoreAllMocks());
 
 const protocols = bySuiteSize<readonly ProtocolName[]>({
   quick: ['hotstuff'],
-  full: protocolNames,
+  full: protocolRows(protocolNames),
 });
 
 test.each(protocols)('%s: a phone gets every summary, digest and notable event', (protocol) =>

@@ -1,9 +1,9 @@
 /** What a lesson has shown stays true: after a mishap, its cluster goes on, or every screen announces a new run. */
 import { expect, test } from 'vitest';
-import { builtInAgendas, lessonNamed } from '#features/workshop/lessons/content/index.ts';
+import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
 import { clusterStartStep } from '#features/workshop/lessons/lesson-run.ts';
 import type { LessonRole } from '#features/workshop/lessons/messages.ts';
-import { lessonOfItem } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+import { workshopLessons } from '../../features/workshop/lessons/lesson-rows.ts';
 import {
   resultWithSceneOf,
   sceneMismatches,
@@ -95,8 +95,7 @@ function expectAnnouncement(room: SimulatedRoom, isNewRun: boolean): Promise<voi
 }
 
 test('every lesson of the built-in workshops has a case', () => {
-  const items = [...builtInAgendas.values()].flatMap(({ items }) => items);
-  const ids = items.flatMap((item) => lessonOfItem(item)?.id ?? []);
+  const ids = workshopLessons.map(({ id }) => id);
   expect(full.map(([id]) => id)).toEqual(expect.arrayContaining(ids));
 });
 

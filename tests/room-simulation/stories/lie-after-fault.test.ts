@@ -2,7 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { protocolNamed, seatsForOneFault } from '#protocols/registry.ts';
 import { isLeading } from '#ui/cluster/model/seat-view.ts';
-import { protocolsWithLies, sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
+import { protocolsWithLies } from '../../protocols/fixtures/harnesses.ts';
+import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 import { expectFirstLie, startFirstLie } from '../fuzzer/first-lie-check.ts';
@@ -37,7 +38,7 @@ async function leaveAndReturn(room: SimulatedRoom, person: Person, fault: keyof 
   await room.pass(4_000);
 }
 
-describe.each(bySuiteSize({ quick: ['pbft' as const], full: protocolsWithLies }))(
+describe.each(bySuiteSize({ quick: ['pbft' as const], full: protocolRows(protocolsWithLies) }))(
   '%s',
   (protocol) => {
     const rules = { protocol, seats: Math.max(3, seatsForOneFault(protocol)), keepWriting: true };
@@ -54,7 +55,7 @@ describe.each(bySuiteSize({ quick: ['pbft' as const], full: protocolsWithLies })
   },
 );
 
-describe.each(sampleProtocols(['pbft', 'hotstuff', 'jolteon', 'basichotstuff', 'tendermint']))(
+describe.each(protocolRows(['pbft', 'hotstuff', 'jolteon', 'basichotstuff', 'tendermint']))(
   '%s',
   (protocol) => {
     test('a leader that begins to lie while it is cut off is convicted after its return', () =>
@@ -120,7 +121,7 @@ describe('PBFT', () => {
 
 const protocolsWithQuorum = protocolsWithLies.filter((name) => !protocolNamed(name).isUnordered);
 
-describe.each(bySuiteSize({ quick: ['raft' as const], full: protocolsWithQuorum }))(
+describe.each(bySuiteSize({ quick: ['raft' as const], full: protocolRows(protocolsWithQuorum) }))(
   '%s, while a fault stands',
   (protocol) => {
     const rules = { protocol, seats: Math.max(3, seatsForOneFault(protocol)) };

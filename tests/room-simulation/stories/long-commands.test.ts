@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
 import { protocolNamed, roomProtocolNames, type RoomProtocolName } from '#protocols/registry.ts';
+import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 import type { Person } from '../person.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
@@ -58,7 +59,11 @@ test('a client refuses a long command at once, and goes on', () =>
 
 const withClients = bySuiteSize<readonly RoomProtocolName[]>({
   quick: ['raft', 'pbft'],
-  full: roomProtocolNames.filter((name) => !protocolNamed(name).instances),
+  // These run in a sandbox, and have no log.
+  full: protocolRows(
+    roomProtocolNames.filter((name) => !protocolNamed(name).instances),
+    ['own', 'noconsensus'],
+  ),
 });
 
 describe.each(withClients)('%s', (protocol) => {

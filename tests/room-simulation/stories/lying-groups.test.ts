@@ -3,6 +3,7 @@ import { expect, test, vi } from 'vitest';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { redrawDelayMsMax } from '#ui/base/kit/redraw-scheduler.ts';
 import { describeGroupResult } from '#ui/screens/groups/board-text.ts';
+import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize, isFullSize } from '../../setup/suite-size.ts';
 import { menuLengthOf, startFirstLie } from '../fuzzer/first-lie-check.ts';
@@ -120,7 +121,11 @@ test(
   'a lie breaks each cluster of a class under Raft, and convicts each liar under BFT',
   { timeout: 900_000 },
   () => {
-    const sizes = bySuiteSize({ quick: [3, 3], full: [3, 3, 4, 4, 5, 6, 3, 5, 4, 3] });
+    const sizes = bySuiteSize({
+      quick: [3, 3],
+      full: [3, 4, 6],
+      release: [3, 3, 4, 4, 5, 6, 3, 5, 4, 3],
+    });
     const n = sizes.length;
     const byzantine = [
       ['pbft', 'PBFT'],
@@ -164,7 +169,9 @@ test(
 
 if (isFullSize) {
   test.each(
-    protocolNames.filter((name) => menuLengthOf(name) > 0 && !protocolNamed(name).isUnordered),
+    protocolRows(
+      protocolNames.filter((name) => menuLengthOf(name) > 0 && !protocolNamed(name).isUnordered),
+    ),
   )('under %s, one press heals two lies and a crash', (protocol) =>
     inClass([4], async (room, [table]) => {
       await splitIntoGroups(room, protocol, [4]);

@@ -4,6 +4,7 @@ import { keysPerBurst } from '#protocols/shared/byzantine/sybil.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
+import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
 import { harnessOf, logProtocols } from '../../protocols/fixtures/harnesses.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize, isFullSize } from '../../setup/suite-size.ts';
@@ -61,15 +62,15 @@ test('[T10, G22] after Sybil identities, people write, the liar is removed, and 
     await expectStored(room, [ana, cleo, dan], { first: 'write', after: 'a reload' });
   }));
 
-test.each(bySuiteSize<readonly ProtocolName[]>({ quick: ['pbft'], full: protocolsForLiars }))(
-  '[T10, G23] %s: the stop of one seat is ordered, and ends nothing',
-  (protocol) =>
-    inOrderedRoom({ protocol }, async (room, [, ben, cleo]) => {
-      await startLying(room, ben, { what: 'G23' });
-      expect(await provokeBursts(room, cleo, 1)).toBeGreaterThan(0);
-      await storeValue(room, cleo, 'still', 'here');
-      await expectOnScreens(room, room.people, epochOn, 1);
-    }),
+test.each(
+  bySuiteSize<readonly ProtocolName[]>({ quick: ['pbft'], full: protocolRows(protocolsForLiars) }),
+)('[T10, G23] %s: the stop of one seat is ordered, and ends nothing', (protocol) =>
+  inOrderedRoom({ protocol }, async (room, [, ben, cleo]) => {
+    await startLying(room, ben, { what: 'G23' });
+    expect(await provokeBursts(room, cleo, 1)).toBeGreaterThan(0);
+    await storeValue(room, cleo, 'still', 'here');
+    await expectOnScreens(room, room.people, epochOn, 1);
+  }),
 );
 
 if (isFullSize) {

@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
 import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
-import { bySuiteSize, isFullSize } from '../../setup/suite-size.ts';
+import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
+import { bySuiteSize, isFullSize, isReleaseSize } from '../../setup/suite-size.ts';
 import { measureTraffic } from '../traffic.ts';
 import {
   allWrite,
@@ -17,7 +18,7 @@ import {
 
 const withLog = bySuiteSize<readonly ProtocolName[]>({
   quick: ['pbft'],
-  full: protocolNames.filter((name) => hasLog(protocolNamed(name))),
+  full: protocolRows(protocolNames.filter((name) => hasLog(protocolNamed(name)))),
 });
 
 test.each(withLog)('%s: all write at once without WebAssembly, and depose nobody', (protocol) =>
@@ -61,7 +62,7 @@ if (isFullSize) {
       expect(Math.max(...later)).toBeLessThan(2 * Math.max(...usual));
     }));
 
-  test.each(['raft', 'pbft', 'hotstuff', 'tendermint'] as const)(
+  test.each(protocolRows(['raft', 'pbft', 'hotstuff', 'tendermint']))(
     '[K27] %s: without the room’s limit, five long pastes do not stop 13 phones',
     (protocol) =>
       inClass({ protocol, seats: 13, seed: 1, commandBytesMax: Infinity }, async (room) => {
@@ -71,7 +72,9 @@ if (isFullSize) {
         expect(drainedMs).toBeLessThan(45_000);
       }),
   );
+}
 
+if (isReleaseSize) {
   test('25 phones run PBFT through the relay alone: a burst deposes nobody, and a crash ends in one view change', () =>
     inClass({ protocol: 'pbft', seats: 25, seed: 1, isRelayed: true }, async (room) => {
       const { ms, isDeposed } = await allWrite(room, 'pbft');

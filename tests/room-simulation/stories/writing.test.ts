@@ -11,7 +11,7 @@ import { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import { announceEveryMs, restAfterMs } from '#runtime/room/writing/idle-tracker.ts';
 import { startedInstancesOf } from '#ui/cluster/model/consensus-instances.ts';
 import { hideableTextsOf } from '#ui/cluster/model/untrusted/hideable-texts.ts';
-import { ofSampledProtocols, sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
+import { ofSampledProtocols, protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize, isFullSize } from '../../setup/suite-size.ts';
 import { proposeIfWaiting } from '../fuzzer/acts/controls.ts';
@@ -87,7 +87,8 @@ async function expectTurns(room: SimulatedRoom, turns: number, writers: readonly
 const expectNoWrites = async (room: SimulatedRoom) =>
   expect(await writesDuring(room, 4 * turnMs)).toEqual([]);
 
-const protocols = sampleProtocols(protocolNames);
+/** Without consensus, no write waits. Among the generals, only the commander gives an input. */
+const protocols = protocolRows(protocolNames, ['noconsensus', 'generals']);
 
 describe.each(protocols.filter((name) => !protocolNamed(name).instances))('%s', (protocol) => {
   test('the first write is soon on all screens, the clients take turns, and both sides of a partition try', () =>

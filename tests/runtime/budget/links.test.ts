@@ -9,7 +9,8 @@ import { scriptProblem, stepsValidIn } from '#runtime/simulator/scripts/script-c
 import { parseScriptLink } from '#runtime/simulator/scripts/script-link.ts';
 import { SimulationTimeline } from '#ui/screens/alone/simulation-timeline.ts';
 import { storedFormats } from '#runtime/version/formats.ts';
-import { harnessOf, sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
+import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
+import { sampleProtocols } from '../../protocols/fixtures/protocol-rows.ts';
 import { playTimeline } from '../../ui/screens/alone/timeline-helpers.ts';
 import { linkPayloadOf, scriptWith, repeatedStep, putStep } from './hostile-scripts.ts';
 import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { protocolNames } from '#protocols/registry.ts';
 import { attackHosts } from './hostile-frames.ts';
-import { sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
+import { sampleProtocols } from '../../protocols/fixtures/protocol-rows.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 
 const frames = bySuiteSize({ quick: 800, full: 2_000 });

@@ -6,7 +6,7 @@ import { honestLie, lieExamples } from '#runtime/lie/examples.ts';
 import { loadSandbox } from '#runtime/sandbox/sandbox.ts';
 import { defaultLieTrialCluster } from '#features/own-code/ui/own-lie/trial-cluster.ts';
 import { runLieTrial } from '#features/own-code/ui/own-lie/run-trial.ts';
-import { sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
+import { sampleProtocols } from '../../protocols/fixtures/protocol-rows.ts';
 import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';
 import { lieSourceOf } from './solutions.ts';
 

@@ -10,6 +10,7 @@ import type { RunPlayback } from '#ui/screens/saved-run/playback-builder.ts';
 import { replaySavedRun, type ReplayedRun } from '#runtime/replay/replay.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import type { RecordedIncarnation } from '../../protocols/fixtures/recordings.ts';
+import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
 import { savedRunFileOf, recordLikeTabs } from './saved-run-fixtures.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
@@ -25,55 +26,54 @@ async function shown(
 
 const receiptsMin = bySuiteSize({ quick: 100, full: 500 });
 
-describe.each(bySuiteSize<readonly ProtocolName[]>({ quick: ['raft'], full: protocolNames }))(
-  'a saved run of %s',
-  (name) => {
-    let saved: Awaited<ReturnType<typeof shown>>;
-    beforeAll(async () => {
-      const receiptsIn = (incarnations: readonly RecordedIncarnation[]) =>
-        incarnations.reduce((sum, { text }) => sum + text.split('"type":"receive"').length, 0);
-      let incarnations = recordLikeTabs(name);
-      // In some runs, most events are requests of clients.
-      if (receiptsIn(incarnations) < 1.4 * receiptsMin)
-        incarnations = recordLikeTabs(name, { eventsMax: 5_000 });
-      saved = await shown(name, incarnations);
-    });
+describe.each(
+  bySuiteSize<readonly ProtocolName[]>({ quick: ['raft'], full: protocolRows(protocolNames) }),
+)('a saved run of %s', (name) => {
+  let saved: Awaited<ReturnType<typeof shown>>;
+  beforeAll(async () => {
+    const receiptsIn = (incarnations: readonly RecordedIncarnation[]) =>
+      incarnations.reduce((sum, { text }) => sum + text.split('"type":"receive"').length, 0);
+    let incarnations = recordLikeTabs(name);
+    // In some runs, most events are requests of clients.
+    if (receiptsIn(incarnations) < 1.4 * receiptsMin)
+      incarnations = recordLikeTabs(name, { eventsMax: 5_000 });
+    saved = await shown(name, incarnations);
+  });
 
-    test('ends with the state that each replica had, and has a picture for each event', () => {
-      const { replayed, run } = saved;
-      const last = run.moments.at(-1)?.picture;
-      for (const { id, summary } of nonEmpty(last?.seats)) {
-        const incarnation = replayed.incarnations.findLast(({ head }) => head.member === id);
-        expect(summary).toEqual(incarnation?.summary);
-      }
-      expect(last?.seats.length).toBeGreaterThanOrEqual(3);
-      const times = run.moments.map(({ at }) => at);
-      expect(times).toEqual(times.toSorted((a, b) => a - b));
-      expect(run.events.length).toBeGreaterThan(10);
-      for (const { moment } of nonEmpty(run.events)) expect(times).toContain(moment);
-      expect(run.steps.get(1)?.chart.points.length).toBeGreaterThan(receiptsMin / 5);
-    });
+  test('ends with the state that each replica had, and has a picture for each event', () => {
+    const { replayed, run } = saved;
+    const last = run.moments.at(-1)?.picture;
+    for (const { id, summary } of nonEmpty(last?.seats)) {
+      const incarnation = replayed.incarnations.findLast(({ head }) => head.member === id);
+      expect(summary).toEqual(incarnation?.summary);
+    }
+    expect(last?.seats.length).toBeGreaterThanOrEqual(3);
+    const times = run.moments.map(({ at }) => at);
+    expect(times).toEqual(times.toSorted((a, b) => a - b));
+    expect(run.events.length).toBeGreaterThan(10);
+    for (const { moment } of nonEmpty(run.events)) expect(times).toContain(moment);
+    expect(run.steps.get(1)?.chart.points.length).toBeGreaterThan(receiptsMin / 5);
+  });
 
-    test('has no message that arrives before it left', () => {
-      const { replayed } = saved;
-      const { incarnations } = replayed;
-      const taken = incarnations.map(() => 0);
-      let receipts = 0;
-      for (const { incarnation } of nonEmpty(inCausalOrder(incarnations))) {
-        const received = incarnations[incarnation]?.marks[taken[incarnation] ?? 0]?.received;
-        expect(received).toBeDefined();
-        taken[incarnation] = (taken[incarnation] ?? 0) + 1;
-        if (!received) continue;
-        const steps = incarnations.map(({ member }, i) =>
-          member === received.from ? (taken[i] ?? 0) : 0,
-        );
-        expect(Math.max(...steps)).toBeGreaterThanOrEqual(received.steps);
-        receipts++;
-      }
-      expect(receipts).toBeGreaterThan(receiptsMin);
-    });
-  },
-);
+  test('has no message that arrives before it left', () => {
+    const { replayed } = saved;
+    const { incarnations } = replayed;
+    const taken = incarnations.map(() => 0);
+    let receipts = 0;
+    for (const { incarnation } of nonEmpty(inCausalOrder(incarnations))) {
+      const received = incarnations[incarnation]?.marks[taken[incarnation] ?? 0]?.received;
+      expect(received).toBeDefined();
+      taken[incarnation] = (taken[incarnation] ?? 0) + 1;
+      if (!received) continue;
+      const steps = incarnations.map(({ member }, i) =>
+        member === received.from ? (taken[i] ?? 0) : 0,
+      );
+      expect(Math.max(...steps)).toBeGreaterThanOrEqual(received.steps);
+      receipts++;
+    }
+    expect(receipts).toBeGreaterThan(receiptsMin);
+  });
+});
 
 test('[CK3] a saved run replays under a slow clock, and shows it on the seat and in the events', async () => {
   const clock = { rate: 0.01, offsetMs: 0 } as const;

@@ -8,7 +8,7 @@ import { toJsonLine } from '#runtime/room/recording/gzip-lines.ts';
 import { playSavedRun } from '#ui/screens/saved-run/play-saved-run.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
 import { gzipText, SaveRunFixture } from './save-run-fixture.ts';
-import { sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
+import { sampleProtocols } from '../../protocols/fixtures/protocol-rows.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 
 const names = ['Marked Ana', 'Marked Ben', 'Marked Eve', 'Marked Ida'];

@@ -9,7 +9,8 @@ import {
 import { runScript, runSeed } from '#runtime/simulator/run.ts';
 import { formatTraceEvent } from '#runtime/simulator/trace-text.ts';
 import { protocolNames } from '#protocols/registry.ts';
-import { harnessOf, sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
+import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
+import { sampleProtocols } from '../../protocols/fixtures/protocol-rows.ts';
 import { runHonestRaft, raftHarness } from './fixtures.ts';
 import { expectSafeRuns } from './checked-runs.ts';
 import { nonEmpty } from '../../setup/present.ts';

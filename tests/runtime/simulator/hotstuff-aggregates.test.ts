@@ -1,7 +1,8 @@
 /** HotStuff with aggregate certificates in the simulator: the same protocol, and the same forensics. */
 import { describe, expect, test } from 'vitest';
 import { quietWorld, type ScriptStep } from '#protocols/shared/checking/schedule.ts';
-import { harnessOf, sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
+import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
+import { sampleProtocols } from '../../protocols/fixtures/protocol-rows.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import type { RunOutcome } from '#runtime/simulator/run.ts';
 import { putRequestSteps } from './fixtures.ts';

@@ -5,7 +5,8 @@ import {
   type ScriptStep,
   type ScriptWorld,
 } from '#protocols/shared/checking/schedule.ts';
-import { harnessOf, sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
+import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
+import { sampleProtocols } from '../../protocols/fixtures/protocol-rows.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
 import { runSeed, type RunOutcome } from '#runtime/simulator/run.ts';

@@ -1,7 +1,8 @@
 /** HotStuff in random runs: long ones, and seeds that once failed. */
 import { describe, expect, test } from 'vitest';
 import { runSeed } from '#runtime/simulator/run.ts';
-import { harnessOf, sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
+import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
+import { sampleProtocols } from '../../protocols/fixtures/protocol-rows.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 import { expectSafeRuns, sumOverOutcomes } from './checked-runs.ts';
 

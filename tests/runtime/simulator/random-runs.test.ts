@@ -8,7 +8,8 @@ import {
   type SimulationMode,
   type SeedRunOptions,
 } from '#runtime/simulator/run.ts';
-import { harnessOf, sampleProtocols } from '../../protocols/fixtures/harnesses.ts';
+import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
+import { sampleProtocols } from '../../protocols/fixtures/protocol-rows.ts';
 import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';
 import { expectSafeRuns, seedsUpTo, sumOverOutcomes } from './checked-runs.ts';
 import { harnessWithOnlyLie } from './every-lie.ts';

@@ -160,8 +160,7 @@ export function runVitest(project, options) {
     ...(options.name === undefined ? [] : [`--testNamePattern=${options.name}`]),
   ];
   /** @type {(file: string, paths: string[]) => Promise<boolean>} */
-  const runTests = (file, paths) =>
-    run([...args, `--outputFile=${file}`, ...paths], 'at once');
+  const runTests = (file, paths) => run([...args, `--outputFile=${file}`, ...paths], 'at once');
   return runStage(project, options, runTests, vitestResult);
 }
 

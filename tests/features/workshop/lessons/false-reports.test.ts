@@ -44,6 +44,7 @@ import { bytesOfJson, decodeJson, encodeJson } from '#runtime/host/wire.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import { signalingLimits } from '#signaling/rules/messages.ts';
 import { nameLimits } from '#signaling/rules/names.ts';
+import { lessonRows } from './lesson-rows.ts';
 import { nonEmpty, present } from '../../../setup/present.ts';
 import { bySuiteSize } from '../../../setup/suite-size.ts';
 import { falseReportSeries } from './false-reports.ts';
@@ -159,9 +160,10 @@ function expectResultToArrive(lesson: Lesson, run: LessonRun, scenes: readonly C
 }
 
 // These have a table of logs and a timeline.
-const samples = ['both-sides', 'no-answer-yet'].map((id) => present(lessonNamed(id)));
+const sampleIds = ['both-sides', 'no-answer-yet'];
+const samples = sampleIds.map((id) => present(lessonNamed(id)));
 
-test.each(bySuiteSize({ quick: samples, full: lessons }))(
+test.each(bySuiteSize({ quick: samples, full: lessonRows(lessons, sampleIds) }))(
   '[T4, T5] whatever one player reports, $title has pictures and sentences that fit a frame',
   async (lesson) => {
     const random = new SeededRandom(1, lesson.id);

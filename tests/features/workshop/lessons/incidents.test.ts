@@ -14,7 +14,7 @@ import { RetryTimer } from '#features/workshop/lessons/participant/retry-timer.t
 import { lessonRolesOf } from '#features/workshop/lessons/lesson-run.ts';
 import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
 import { nonEmpty, present } from '../../../setup/present.ts';
-import { isFullSize } from '../../../setup/suite-size.ts';
+import { isFullSize, isReleaseSize } from '../../../setup/suite-size.ts';
 import { sceneMismatches, resultWithSceneOf, type ResultWithScene } from './scene-mismatches.ts';
 import { advanceLesson, playLesson, playLessonUntil } from './play-lesson.ts';
 
@@ -31,24 +31,29 @@ function inRoomOf(lesson: Lesson, people: number): Lesson {
 }
 
 if (isFullSize) {
+  const runs = [
+    { seed: 11, people: 3, hesitationMs: 0 },
+    { seed: 12, people: 4, hesitationMs: 300 },
+    { seed: 13, people: 5, hesitationMs: 9_000 },
+    { seed: 14, people: 6, hesitationMs: 1_100 },
+    { seed: 15, people: 30, hesitationMs: 700 },
+  ];
+
   describe.each([...incidents, fourCompaniesLesson])('$title', (lesson) => {
-    test.each([
-      { seed: 11, people: 3, hesitationMs: 0 },
-      { seed: 12, people: 4, hesitationMs: 300 },
-      { seed: 13, people: 5, hesitationMs: 9_000 },
-      { seed: 14, people: 6, hesitationMs: 1_100 },
-      { seed: 15, people: 30, hesitationMs: 700 },
-    ])('reaches its verdict with seed $seed and $people people', async (run) => {
-      const held: ResultWithScene[] = [];
-      const { verdict } = await playLesson(
-        inRoomOf(lesson, run.people),
-        run.seed,
-        run.hesitationMs,
-        (simulation) => held.push(resultWithSceneOf(simulation)),
-      );
-      expect(verdict).toBe(lesson.verdict);
-      expect(held.flatMap(sceneMismatches)).toEqual([]);
-    });
+    test.each(isReleaseSize ? runs : runs.slice(-1))(
+      'reaches its verdict with seed $seed and $people people',
+      async (run) => {
+        const held: ResultWithScene[] = [];
+        const { verdict } = await playLesson(
+          inRoomOf(lesson, run.people),
+          run.seed,
+          run.hesitationMs,
+          (simulation) => held.push(resultWithSceneOf(simulation)),
+        );
+        expect(verdict).toBe(lesson.verdict);
+        expect(held.flatMap(sceneMismatches)).toEqual([]);
+      },
+    );
   });
 }
 

@@ -12,6 +12,7 @@ import { lessonActionsOf } from '#features/workshop/lessons/lesson-run.ts';
 import { emptyLessonProgress } from '#features/workshop/lessons/runner/lesson-runner.ts';
 import { publicLessonView } from '#features/workshop/ui/lessons/view.ts';
 import { messageFlowIn } from '#ui/cluster/scene/replica-view.ts';
+import { lessonRows } from './lesson-rows.ts';
 import { r } from '../../../protocols/fixtures/ids.ts';
 import { sceneMismatches, resultWithSceneOf, type ResultWithScene } from './scene-mismatches.ts';
 import { misplacedTerms } from './field-terms.ts';
@@ -38,7 +39,9 @@ function withoutFault(lesson: Lesson): Lesson {
 }
 
 describe.each(lessons)('$title', (lesson) => {
-  test.each(bySuiteSize({ quick: [0], full: [0, 4_000] }))(
+  const hesitations = lessonRows(lessons).includes(lesson) ? [0, 4_000] : [0];
+
+  test.each(bySuiteSize({ quick: [0], full: hesitations }))(
     'reaches its verdict if each press takes %i ms',
     async (hesitationMs) => {
       const held: ResultWithScene[] = [];
@@ -83,7 +86,7 @@ describe.each(lessons)('$title', (lesson) => {
 // These are slow, because the lesson waits in vain for what the fault causes.
 const shortest = lessons.filter(({ title }) => title === 'Three seconds late');
 
-test.each(bySuiteSize({ quick: nonEmpty(shortest), full: lessons }))(
+test.each(bySuiteSize({ quick: nonEmpty(shortest), full: lessonRows(lessons) }))(
   '$title has another verdict without its fault',
   async (lesson) => {
     const { verdict } = await playLesson(withoutFault(lesson), 1, 0, resultWithSceneOf);

@@ -13,6 +13,7 @@ import { AloneLessonPlayer } from '#features/workshop/ui/lessons/alone/alone-les
 import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { simulatedMemberNames } from '#ui/screens/alone/scenarios.ts';
+import { lessonRows } from './lesson-rows.ts';
 import { present } from '../../../setup/present.ts';
 import { bySuiteSize } from '../../../setup/suite-size.ts';
 import { playLessonUntil } from './play-lesson.ts';
@@ -47,7 +48,7 @@ async function simulatedResultsOf(lesson: Lesson): Promise<readonly LessonRun[]>
   return held;
 }
 
-test.each(bySuiteSize({ quick: [twoAreLeftLesson], full: lessons }))(
+test.each(bySuiteSize({ quick: [twoAreLeftLesson], full: lessonRows(lessons) }))(
   'a simulated run of $id has the expected results, with the players of the room',
   async (lesson) => {
     const held = await simulatedResultsOf(lesson);

@@ -166,7 +166,10 @@ const withoutDiagram = ['Why three?', 'Why HotStuff?'];
 const plays = lessons
   .filter(({ steps }) => steps.some(({ isReview }) => isReview))
   .flatMap((lesson) =>
-    bySuiteSize({ quick: [1], full: [1, 2, 3, 4, 5] }).map((seed) => ({ lesson, seed })),
+    bySuiteSize({ quick: [1], full: [1, 2], release: [1, 2, 3, 4, 5] }).map((seed) => ({
+      lesson,
+      seed,
+    })),
   );
 
 /** With this seed, three candidates split the votes of term 2. */

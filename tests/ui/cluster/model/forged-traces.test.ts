@@ -36,7 +36,7 @@ import {
   forgedText,
   unboundedSchemaPaths,
 } from './extreme-values.ts';
-import { sampleProtocols } from '../../../protocols/fixtures/harnesses.ts';
+import { sampleProtocols } from '../../../protocols/fixtures/protocol-rows.ts';
 import Explained from '../../base/kit/ExplainedStub.svelte';
 
 type Batch = TraceBatch<unknown>;

@@ -23,7 +23,8 @@ import {
   summaryFixture,
 } from '../model/fixtures.ts';
 import { noVotes, pbftSummary, slotFixture } from '../protocols/pbft/fixtures.ts';
-import { sampleProtocols, logProtocols } from '../../../protocols/fixtures/harnesses.ts';
+import { logProtocols } from '../../../protocols/fixtures/harnesses.ts';
+import { sampleProtocols } from '../../../protocols/fixtures/protocol-rows.ts';
 import { nonEmpty, present } from '../../../setup/present.ts';
 
 const namesOf = (sides: readonly (readonly SeatView[])[]) =>

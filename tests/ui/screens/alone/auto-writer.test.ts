@@ -10,7 +10,7 @@ import { createSimulatedTimeControl } from '#ui/screens/alone/simulated-time.ts'
 import type { SimulationTimeline } from '#ui/screens/alone/simulation-timeline.ts';
 import { findDuplicateCommand } from '#ui/cluster/stage/log/log-rows.ts';
 import { applyActions, playTimeline, putAction } from './timeline-helpers.ts';
-import { sampleProtocols } from '../../../protocols/fixtures/harnesses.ts';
+import { sampleProtocols } from '../../../protocols/fixtures/protocol-rows.ts';
 import { present } from '../../../setup/present.ts';
 import { isFullSize } from '../../../setup/suite-size.ts';
 

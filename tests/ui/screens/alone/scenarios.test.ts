@@ -12,7 +12,7 @@ import {
   parseComparisonPath,
 } from '#features/reference/explore/comparison/side-by-side.ts';
 import { formatLogs, playTimeline } from './timeline-helpers.ts';
-import { sampleProtocols } from '../../../protocols/fixtures/harnesses.ts';
+import { sampleProtocols } from '../../../protocols/fixtures/protocol-rows.ts';
 import { nonEmpty } from '../../../setup/present.ts';
 import { bySuiteSize } from '../../../setup/suite-size.ts';
 

@@ -28,7 +28,7 @@ import {
   playTimeline,
   putAction,
 } from './timeline-helpers.ts';
-import { sampleProtocols } from '../../../protocols/fixtures/harnesses.ts';
+import { protocolRows } from '../../../protocols/fixtures/protocol-rows.ts';
 import { present } from '../../../setup/present.ts';
 import { isFullSize, bySuiteSize } from '../../../setup/suite-size.ts';
 
@@ -212,7 +212,8 @@ describe('by hand', () => {
   });
 });
 
-describe.each(sampleProtocols(protocolNames))('%s alone', (protocol) => {
+// Without consensus, a write needs no flight.
+describe.each(protocolRows(protocolNames, ['noconsensus']))('%s alone', (protocol) => {
   const { instances, quorum } = protocolNamed(protocol);
   const paces = ['lecture', 'wifi', 'fast'] as const;
   test.each(bySuiteSize({ quick: paces.slice(-1), full: [...paces] }))(

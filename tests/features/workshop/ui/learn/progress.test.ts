@@ -17,6 +17,7 @@ import {
   stepToContinue,
 } from '#features/workshop/ui/learn/completion.ts';
 import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
+import { lessonRows } from '../../lessons/lesson-rows.ts';
 import { playLessonUntil } from '../../lessons/play-lesson.ts';
 import { present } from '../../../../setup/present.ts';
 import { bySuiteSize } from '../../../../setup/suite-size.ts';
@@ -92,15 +93,18 @@ describe('damaged storage', () => {
 
 describe('a lesson goes on where the person stopped', () => {
   const long = lessons.filter((lesson) => lesson.steps.length > 1 && !hasSecretCards(lesson));
-  test.each(bySuiteSize({ quick: [twoAreLeftLesson], full: long }))('$title', async (lesson) => {
-    bookmarkStep(lesson, lesson.steps.length - 1);
-    const step = stepToContinue(lesson, readCourseProgress());
-    const simulation = await SimulatedLesson.open(lesson, 1, step);
-    playLessonUntil(simulation, ({ phase, isLate }) => !isLate && phase !== 'setup');
-    expect(simulation.run.step).toBe(step);
-    playLessonUntil(simulation, ({ phase }) => phase === 'verdict');
-    expect(lessonRecordOf(lesson, simulation.run).verdict).not.toContain('did not go as');
-  });
+  test.each(bySuiteSize({ quick: [twoAreLeftLesson], full: lessonRows(long) }))(
+    '$title',
+    async (lesson) => {
+      bookmarkStep(lesson, lesson.steps.length - 1);
+      const step = stepToContinue(lesson, readCourseProgress());
+      const simulation = await SimulatedLesson.open(lesson, 1, step);
+      playLessonUntil(simulation, ({ phase, isLate }) => !isLate && phase !== 'setup');
+      expect(simulation.run.step).toBe(step);
+      playLessonUntil(simulation, ({ phase }) => phase === 'verdict');
+      expect(lessonRecordOf(lesson, simulation.run).verdict).not.toContain('did not go as');
+    },
+  );
 
   test('a question that is still open is asked again', () => {
     const [first, second] = twoAreLeftLesson.steps;

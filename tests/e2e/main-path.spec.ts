@@ -1,6 +1,6 @@
 /**
  * What Synod is for: people open a room, write, and then crash, cut off and corrupt their own replicas. Raft, PBFT and
- * HotStuff each meet a crash, a partition and a lie in four real tabs.
+ * HotStuff each meet a crash, a partition and a lie in four real tabs. `npm test` has one fault for each protocol.
  */
 import {
   controlButton,
@@ -43,7 +43,8 @@ import { isFullSize } from '../setup/suite-size.ts';
 // Each worker opens one room, for half of the tests.
 test.describe.configure({ mode: 'parallel' });
 const begin = sharedRoomOf(4);
-const tags = { tag: ['@quick', '@tabs'] };
+const inCi = { tag: ['@ci', '@tabs'] };
+const quick = { tag: ['@quick', '@tabs'] };
 
 /** In HotStuff the replicas take turns, so each of them leads one view in four. */
 const anyReplica = (tabs: readonly NamedTab[]): NamedTab => tabAt(tabs, 2);
@@ -56,7 +57,7 @@ for (const { protocol, profile, leaderOf } of [
 ] as const) {
   test(
     `${protocol}: a leader crashes, the others go on, and it catches up from its disk`,
-    tags,
+    protocol === 'raft' ? quick : inCi,
     async () => {
       const { tabs } = await begin({ protocol, profile });
       await writeKey(tabAt(tabs, 1).page, 'before', 'the crash');
@@ -81,7 +82,7 @@ for (const { protocol, profile, leaderOf } of [
 
   test(
     `${protocol}: only the majority of a partition commits, and healing loses nothing`,
-    tags,
+    protocol === 'hotstuff' ? quick : inCi,
     async () => {
       const { tabs } = await begin({ protocol, profile });
       const old = await leaderOf(tabs);
@@ -109,7 +110,7 @@ for (const { protocol, profile, leaderOf } of [
   );
 }
 
-test('[RB5] raft: a leader sends two different logs, and the stores differ', tags, async () => {
+test('[RB5] raft: a leader sends two different logs, and the stores differ', inCi, async () => {
   const { tabs } = await begin();
   const liar = await waitForLeader(tabs);
   const followers = tabsExcept(tabs, liar);
@@ -128,7 +129,7 @@ test('[RB5] raft: a leader sends two different logs, and the stores differ', tag
   await expectConvicted(followers, []);
 });
 
-test('[HB1, E1] hotstuff: a leader makes two proposals, which convict it', tags, async () => {
+test('[HB1, E1] hotstuff: a leader makes two proposals, which convict it', inCi, async () => {
   const { tabs } = await begin({ protocol: 'hotstuff', profile: 'fast' });
   const ana = tabAt(tabs, 0);
   const ben = tabAt(tabs, 1);
@@ -153,7 +154,7 @@ test('[HB1, E1] hotstuff: a leader makes two proposals, which convict it', tags,
 
 test(
   '[PB1, E1, V1] pbft: a primary sends two halves different proposals: the room survives and names it',
-  tags,
+  quick,
   async () => {
     const room = await begin({ protocol: 'pbft' });
     const { tabs } = room;

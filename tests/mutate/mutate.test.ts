@@ -57,7 +57,7 @@ test('every protocol has a row, with tests of its own and without its faults', a
   expect(raft?.files).toContain('protocols/raft/rules.ts');
   expect(present(raft).files).not.toContain('protocols/raft/faults/bugs.ts');
   expect(raft?.ownTests).toContain('tests/protocols/raft/election.test.ts');
-  expect(raft?.otherTests).toContain('tests/protocols/conformance.test.ts');
+  expect(raft?.otherTests).toContain('tests/protocols/conformance.long.test.ts');
 });
 
 test('every folder has code and tests of its own, and a layer runs under the protocols that import it', async () => {

@@ -1,4 +1,4 @@
-/** Captioned scenarios of the agreement. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
+/** Captioned scenarios of the agreement. `tests/ui/screens/alone/scenarios.long.test.ts` checks what the captions say. */
 import type { Scenario, CaptionedStop } from '#protocols/shared/checking/scenario.ts';
 import { soleValueScript, coinAttackScript, falseShareScript, ticksPerPart } from './schedules.ts';
 

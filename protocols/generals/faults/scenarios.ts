@@ -1,4 +1,4 @@
-/** Captioned scenarios of the generals. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
+/** Captioned scenarios of the generals. `tests/ui/screens/alone/scenarios.long.test.ts` checks what the captions say. */
 import type { Scenario } from '#protocols/shared/checking/scenario.ts';
 import type { Script } from '#protocols/shared/checking/schedule.ts';
 import * as schedules from './schedules.ts';

@@ -1,4 +1,4 @@
-/** Captioned scenarios of HoneyBadger. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
+/** Captioned scenarios of HoneyBadger. `tests/ui/screens/alone/scenarios.long.test.ts` checks what the captions say. */
 import type { Scenario, CaptionedStop } from '#protocols/shared/checking/scenario.ts';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import { fixedDelayWorld, lie, scriptOf, delayLinks, write } from './schedules.ts';

@@ -1,4 +1,4 @@
-/** Captioned scenarios of Paxos. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
+/** Captioned scenarios of Paxos. `tests/ui/screens/alone/scenarios.long.test.ts` checks what the captions say. */
 import type { Scenario, CaptionedStop } from '#protocols/shared/checking/scenario.ts';
 import { stepsAt, type Script } from '#protocols/shared/checking/schedule.ts';
 import { timers } from '../state.ts';

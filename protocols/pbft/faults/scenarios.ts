@@ -1,4 +1,4 @@
-/** Captioned scenarios of PBFT. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
+/** Captioned scenarios of PBFT. `tests/ui/screens/alone/scenarios.long.test.ts` checks what the captions say. */
 import type { Scenario } from '#protocols/shared/checking/scenario.ts';
 import {
   quietWorld,

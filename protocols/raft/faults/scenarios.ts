@@ -1,4 +1,4 @@
-/** Captioned scenarios of Raft. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
+/** Captioned scenarios of Raft. `tests/ui/screens/alone/scenarios.long.test.ts` checks what the captions say. */
 import type { Scenario, CaptionedStop, ScenarioTask } from '#protocols/shared/checking/scenario.ts';
 import {
   quietWorld,

@@ -1,4 +1,4 @@
-/** A captioned scenario of Zab's four phases. `tests/ui/screens/alone/scenarios.test.ts` checks what the captions say. */
+/** A captioned scenario of Zab's four phases. `tests/ui/screens/alone/scenarios.long.test.ts` checks what the captions say. */
 import type { Scenario } from '#protocols/shared/checking/scenario.ts';
 import {
   manualScript,

@@ -21,7 +21,6 @@ import {
 import { beScreen, tabAt, buttonNamed, openLobby, press, type NamedTab } from '../helpers/room.ts';
 import { expectNodeStatus } from '../helpers/screen.ts';
 import { expectReadableWall } from '../helpers/wall.ts';
-import { isFullSize } from '../../setup/suite-size.ts';
 import { pressInSlideMenu, pressNext } from '../helpers/slide-foot.ts';
 
 const phone = { width: 390, height: 720 };
@@ -36,58 +35,54 @@ const held = (page: Page): Locator => page.getByRole('region', { name: 'Picture 
 const expectHeld = (page: Page, words: string | RegExp) =>
   expect(held(page).getByRole('img')).toHaveAccessibleName(words);
 
-test(
-  'alone, from the first page to the verdict, by keyboard',
-  { tag: '@quick' },
-  async ({ page }) => {
-    const guess = answerTextOf(whoTakesOverLesson, 0, 'wrong');
-    const restart = `Ana: ${actButtonLabel(whoTakesOverLesson, 5)}`;
-    await page.setViewportSize(phone);
-    await page.goto('/');
-    await page.getByRole('link', { name: /^Start here/ }).press('Enter');
-    await expect(page.getByRole('img', { name: /will write pizza/ })).toBeVisible();
-    await pressByKeyboard(buttonNamed(page, 'Menu'));
-    await page.getByRole('link', { name: 'All lessons' }).press('Enter');
-    await page.getByRole('link', { name: whoTakesOverLesson.title }).first().press('Enter');
-    await pressByKeyboard(buttonNamed(page, guess));
-    await expectLivePicture(page, /Ana: leads/);
-    if (isFullSize) await expectAccessible(page);
-    await pressByKeyboard(buttonNamed(page, `Ana: ${actButtonLabel(whoTakesOverLesson, 0)}`));
-    await jumpToResult(page);
-    await says(page, 'Ana sent a heartbeat');
-    await says(page, lessonQuestionOf(whoTakesOverLesson, 0).why);
-    await expect(prediction(page, guess)).toContainText('your answer');
-    await expect(
-      page.getByRole('heading', { name: /^You chose ., but . is right/ }),
-    ).toBeInViewport();
-    await pressByKeyboard(buttonNamed(page, 'Next step'));
-    await expectHeld(page, /RequestVote: from \w+ to Ana \(lost\)/);
-    await pressByKeyboard(buttonNamed(page, 'Next step'));
-    await pressByKeyboard(buttonNamed(page, answerTextOf(whoTakesOverLesson, 3, 'right')));
-    await says(page, /counted [34] votes/);
-    if (isFullSize) await expectAccessible(page);
-    await pressByKeyboard(buttonNamed(page, 'Next step'));
-    await says(page, 'sent AppendEntries');
-    await pressByKeyboard(buttonNamed(page, 'Next step'));
-    await pressByKeyboard(buttonNamed(page, answerTextOf(whoTakesOverLesson, 5, 'right')));
-    await pressByKeyboard(buttonNamed(page, restart));
-    await says(page, /✓ right\s+your answer/);
-    await pressByKeyboard(buttonNamed(page, 'Back'));
-    await says(page, 'Looking back');
-    await expect(page).toHaveURL(/\/6$/);
-    await pressByKeyboard(buttonNamed(page, 'Menu'));
-    await pressByKeyboard(buttonNamed(page, 'Play this step again'));
-    await pressByKeyboard(buttonNamed(page, answerTextOf(whoTakesOverLesson, 5, 'wrong')));
-    await expectLivePicture(page, /Ana: crashed/);
-    await pressByKeyboard(buttonNamed(page, restart));
-    await pressByKeyboard(buttonNamed(page, 'See the verdict'));
-    await says(page, whoTakesOverLesson.verdict);
-    if (isFullSize) await expectAccessible(page);
-    await pressByKeyboard(buttonNamed(page, 'Menu'));
-    await page.getByRole('link', { name: 'Explore this run' }).press('Enter');
-    await expectNodeStatus(page, 'Ana', /follower/);
-  },
-);
+test('alone, from the first page to the verdict, by keyboard', { tag: '@ci' }, async ({ page }) => {
+  const guess = answerTextOf(whoTakesOverLesson, 0, 'wrong');
+  const restart = `Ana: ${actButtonLabel(whoTakesOverLesson, 5)}`;
+  await page.setViewportSize(phone);
+  await page.goto('/');
+  await page.getByRole('link', { name: /^Start here/ }).press('Enter');
+  await expect(page.getByRole('img', { name: /will write pizza/ })).toBeVisible();
+  await pressByKeyboard(buttonNamed(page, 'Menu'));
+  await page.getByRole('link', { name: 'All lessons' }).press('Enter');
+  await page.getByRole('link', { name: whoTakesOverLesson.title }).first().press('Enter');
+  await pressByKeyboard(buttonNamed(page, guess));
+  await expectLivePicture(page, /Ana: leads/);
+  await expectAccessible(page);
+  await pressByKeyboard(buttonNamed(page, `Ana: ${actButtonLabel(whoTakesOverLesson, 0)}`));
+  await jumpToResult(page);
+  await says(page, 'Ana sent a heartbeat');
+  await says(page, lessonQuestionOf(whoTakesOverLesson, 0).why);
+  await expect(prediction(page, guess)).toContainText('your answer');
+  await expect(
+    page.getByRole('heading', { name: /^You chose ., but . is right/ }),
+  ).toBeInViewport();
+  await pressByKeyboard(buttonNamed(page, 'Next step'));
+  await expectHeld(page, /RequestVote: from \w+ to Ana \(lost\)/);
+  await pressByKeyboard(buttonNamed(page, 'Next step'));
+  await pressByKeyboard(buttonNamed(page, answerTextOf(whoTakesOverLesson, 3, 'right')));
+  await says(page, /counted [34] votes/);
+  await expectAccessible(page);
+  await pressByKeyboard(buttonNamed(page, 'Next step'));
+  await says(page, 'sent AppendEntries');
+  await pressByKeyboard(buttonNamed(page, 'Next step'));
+  await pressByKeyboard(buttonNamed(page, answerTextOf(whoTakesOverLesson, 5, 'right')));
+  await pressByKeyboard(buttonNamed(page, restart));
+  await says(page, /✓ right\s+your answer/);
+  await pressByKeyboard(buttonNamed(page, 'Back'));
+  await says(page, 'Looking back');
+  await expect(page).toHaveURL(/\/6$/);
+  await pressByKeyboard(buttonNamed(page, 'Menu'));
+  await pressByKeyboard(buttonNamed(page, 'Play this step again'));
+  await pressByKeyboard(buttonNamed(page, answerTextOf(whoTakesOverLesson, 5, 'wrong')));
+  await expectLivePicture(page, /Ana: crashed/);
+  await pressByKeyboard(buttonNamed(page, restart));
+  await pressByKeyboard(buttonNamed(page, 'See the verdict'));
+  await says(page, whoTakesOverLesson.verdict);
+  await expectAccessible(page);
+  await pressByKeyboard(buttonNamed(page, 'Menu'));
+  await page.getByRole('link', { name: 'Explore this run' }).press('Enter');
+  await expectNodeStatus(page, 'Ana', /follower/);
+});
 
 const right = answerTextOf(twoAreLeftLesson, 0, 'right');
 const wrong = answerTextOf(twoAreLeftLesson, 0, 'wrong');

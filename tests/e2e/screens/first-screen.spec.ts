@@ -13,6 +13,7 @@ import { listWorkerFiles, startFilesOf, staticImportsOf } from '../helpers/worke
 const firstScreenBytesMax = 100_000;
 const workersBytesMax = 238_000;
 const sodiumBytesMax = 149_000;
+const inCi = { tag: '@ci' };
 
 /** The size of these files in a release, however this build was compressed. */
 async function releaseBytesOf(files: readonly string[]): Promise<number> {
@@ -24,42 +25,52 @@ for (const [screen, url, allBytesMax] of [
   ['the home page', '/', 602_000],
   ['a scanned link', '/#/r/K7PQ2X', 736_000],
 ] as const) {
-  test(`${screen} takes less than 100 kB until its text and its form show, and loads the rest then`, async ({
-    page,
-  }) => {
-    const { firstBytes, paths } = await measurePageLoad(page, url);
-    const loaded = listFilesUnder('build').filter((file) =>
-      paths.includes(file.slice('build'.length)),
-    );
-    const allBytes = await releaseBytesOf(loaded);
-    console.log(
-      `${screen}: ${firstBytes} bytes as served; all its files: ${allBytes} in a release`,
-    );
-    expect(firstBytes).toBeLessThan(firstScreenBytesMax);
-    expect(allBytes).toBeLessThan(allBytesMax);
-    // Something must be left to load later.
-    expect(firstBytes).toBeLessThan(allBytes / 2);
-  });
+  test(
+    `${screen} takes less than 100 kB until its text and its form show, and loads the rest then`,
+    inCi,
+    async ({ page }) => {
+      const { firstBytes, paths } = await measurePageLoad(page, url);
+      const loaded = listFilesUnder('build').filter((file) =>
+        paths.includes(file.slice('build'.length)),
+      );
+      const allBytes = await releaseBytesOf(loaded);
+      console.log(
+        `${screen}: ${firstBytes} bytes as served; all its files: ${allBytes} in a release`,
+      );
+      expect(firstBytes).toBeLessThan(firstScreenBytesMax);
+      expect(allBytes).toBeLessThan(allBytesMax);
+      // Something must be left to load later.
+      expect(firstBytes).toBeLessThan(allBytes / 2);
+    },
+  );
 }
 
-test('the workers of replica and client stay within their budget, because only one has the protocols', async () => {
-  const bytes = await releaseBytesOf([...startFilesOf('replica'), ...startFilesOf('client')]);
-  console.log(`the two workers: ${bytes} bytes in a release`);
-  expect(bytes).toBeLessThan(workersBytesMax);
-});
+test(
+  'the workers of replica and client stay within their budget, because only one has the protocols',
+  inCi,
+  async () => {
+    const bytes = await releaseBytesOf([...startFilesOf('replica'), ...startFilesOf('client')]);
+    console.log(`the two workers: ${bytes} bytes in a release`);
+    expect(bytes).toBeLessThan(workersBytesMax);
+  },
+);
 
-test('the workers share one file of libsodium, which the copy in the browser leaves out', async () => {
-  const files = listWorkerFiles().filter((file) => file.includes('/libsodium-'));
-  expect(files).toHaveLength(1);
-  const bytes = await releaseBytesOf(files);
-  console.log(`libsodium: ${bytes} bytes in a release`);
-  expect(bytes).toBeLessThan(sodiumBytesMax);
-  expect(readFileSync('build/_app/files.json', 'utf8')).not.toContain('libsodium');
-});
+test(
+  'the workers share one file of libsodium, which the copy in the browser leaves out',
+  inCi,
+  async () => {
+    const files = listWorkerFiles().filter((file) => file.includes('/libsodium-'));
+    expect(files).toHaveLength(1);
+    const bytes = await releaseBytesOf(files);
+    console.log(`libsodium: ${bytes} bytes in a release`);
+    expect(bytes).toBeLessThan(sodiumBytesMax);
+    expect(readFileSync('build/_app/files.json', 'utf8')).not.toContain('libsodium');
+  },
+);
 
 test(
   'no file imports the entry of a worker, because WebKit would run that entry twice',
-  { tag: '@quick' },
+  inCi,
   () => {
     const imported = new Set(listWorkerFiles().flatMap(staticImportsOf));
     expect(nonEmpty([...imported]).filter((file) => file.includes('.worker'))).toEqual([]);

@@ -1,4 +1,4 @@
-/** The scenarios of the lock. LKS6 and LKS7 are about Raft's own clocks: see simulator/clocks.test.ts. */
+/** The scenarios of the lock. LKS6 and LKS7 are about Raft's own clocks: see simulator/clocks.long.test.ts. */
 import { describe, expect, test } from 'vitest';
 import { lockStateOf, printerLockKey } from '#features/printer/program/lock-encoding.ts';
 import { logProtocols } from '../../protocols/fixtures/harnesses.ts';

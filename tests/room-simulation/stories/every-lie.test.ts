@@ -66,7 +66,7 @@ test('hotstuff: the room goes on, mutes nobody, and convicts only the liar', () 
         const excuse = await endure(room, ben, what);
         if (excuse) untold.push(excuse);
       }
-      // The liar need not give up a view here. The simulator's `lies.test.ts` has that.
+      // The liar need not give up a view here. The simulator's `lies.long.test.ts` has that.
       expect(untold.filter((excuse) => excuse !== 'HB11 waits for a timeout')).toEqual([]);
       await expectOnScreens(room, peopleExcept(room.people, ben), convictedNamesOn, ['Ben']);
     },

@@ -1,4 +1,4 @@
-/** lessons.test.ts checks every result for false impressions. Here are the cases that its plays do not reach. */
+/** lessons.long.test.ts checks every result for false impressions. Here are the cases that its plays do not reach. */
 import { render } from 'svelte/server';
 import { expect, test } from 'vitest';
 import { oneLiarLesson } from '#features/workshop/lessons/content/byzantine/one-liar.ts';

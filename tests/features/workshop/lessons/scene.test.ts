@@ -1,4 +1,4 @@
-/** The picture of a result. lessons.test.ts compares each with its sentence; here that comparison must find faults. */
+/** The picture of a result. lessons.long.test.ts compares each with its sentence; here that comparison must find faults. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { bothSidesLesson } from '#features/workshop/lessons/content/basics/both-sides.ts';
 import { deadOrSlowLesson } from '#features/workshop/lessons/content/basics/dead-or-slow.ts';

@@ -1,4 +1,4 @@
-/** What a slide says, and what a wall leaves out. lessons.test.ts counts the words of every lesson. */
+/** What a slide says, and what a wall leaves out. lessons.long.test.ts counts the words of every lesson. */
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { lessonFromItem } from '#features/workshop/lessons/agenda/agenda-lesson.ts';
 import type { SlideItem } from '#features/workshop/lessons/agenda/agenda.ts';

@@ -1,4 +1,4 @@
-/** Small lies of one seat, which look like honest updates. `forged-traces.test.ts` has the extreme ones. */
+/** Small lies of one seat, which look like honest updates. `forged-traces.long.test.ts` has the extreme ones. */
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';

@@ -1,4 +1,4 @@
-/** Predicts the effect of a wrong clock on a protocol. `tests/runtime/simulator/clocks.test.ts` checks the predictions. */
+/** Predicts the effect of a wrong clock on a protocol. `tests/runtime/simulator/clocks.long.test.ts` checks the predictions. */
 import type { ClockRate } from '#protocols/shared/contract/device-clock.ts';
 import type { AnyOutline } from '#protocols/registry.ts';
 

@@ -1,4 +1,4 @@
-/** Predicts the effect of a slow or lying disk. `tests/runtime/simulator/disks.test.ts` checks the predictions. */
+/** Predicts the effect of a slow or lying disk. `tests/runtime/simulator/disks.long.test.ts` checks the predictions. */
 import type { DiskFault } from '#protocols/shared/contract/disk-fault.ts';
 import { delayBoundOf, clusterTiming } from '#protocols/shared/contract/timing.ts';
 import { protocolNamed } from '#protocols/registry.ts';

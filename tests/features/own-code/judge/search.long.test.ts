@@ -1,4 +1,4 @@
-/** The search from the states in which a file has run new code. `judge.test.ts` has its wrong files in the whole judge. */
+/** The search from the states in which a file has run new code. `judge.long.test.ts` has its wrong files in the whole judge. */
 import { expect, test } from 'vitest';
 import { judgeFiles } from '#features/own-code/judge/judge.ts';
 import type { JudgedCluster } from '#features/own-code/judge/playing/cluster.ts';

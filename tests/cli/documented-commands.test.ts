@@ -59,7 +59,7 @@ test.each([
   ['- run: npm run lab -- rooms --count 9', 'no subcommand rooms'],
   ['`npm run lab -- stress naps`', 'no subcommand naps'],
   ['`npm run\nsynod -- simulate --seeds 1..9\n--only 3`', 'no option --only'],
-  ['npm run lab -- stress kills --minutes 3', 'no option --minutes'],
+  ['npm run lab -- stress flood --minutes 3', 'no option --minutes'],
   ['npm run synod simulate --json', 'no -- after synod'],
 ])('%j is found', (text, problem) => {
   expect(problemsIn(text)).toEqual([problem]);

@@ -7,7 +7,7 @@
  * waiting requests, also those of other tests.
  */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { networkInterfaces, tmpdir } from 'node:os';
 import { join } from 'node:path';
 
@@ -27,10 +27,6 @@ export const waitForNetworkSettle = (): Promise<void> =>
 export interface NamespaceMachine {
   /** Path of a program that starts `executable` on that machine with the given arguments. */
   wrap(executable: string): string;
-  /** Connects or disconnects its network. */
-  plug(plugged: boolean): void;
-  /** Sends a signal to the processes of browser tabs, or to all. `SIGSTOP` to all is like a sleeping phone. */
-  signal(signal: NodeJS.Signals, to: 'tabs' | 'everything'): void;
 }
 
 /** Like {@link ip}, but throws on an error. */
@@ -121,20 +117,12 @@ export function createNamespaceNetwork(count: number): NamespaceNetwork | string
   awaitUp(`-o link show ${bridge}`);
   return {
     hostAddress,
-    machines: ends.map(({ name, near }) => ({
+    machines: ends.map(({ name }) => ({
       wrap(executable) {
         const script = join(folder, name);
         const line = `exec ip netns exec ${name} '${executable.replaceAll("'", `'\\''`)}' "$@"`;
         writeFileSync(script, `#!/bin/sh\n${line}\n`, { mode: 0o755 });
         return script;
-      },
-      plug: (plugged) => mustIp(`link set ${near} ${plugged ? 'up' : 'down'}`),
-      signal(signal, to) {
-        const { stdout } = spawnSync('ip', ['netns', 'pids', name], { encoding: 'utf8' });
-        for (const pid of stdout.split('\n').filter(Boolean)) {
-          const isTab = readFileSync(`/proc/${pid}/cmdline`, 'utf8').includes('--type=renderer');
-          if (isTab || to === 'everything') process.kill(Number(pid), signal);
-        }
       },
     })),
     isolate(isolated) {

@@ -20,7 +20,7 @@ export async function openVirtualDisplay(): Promise<VirtualDisplay> {
 }
 
 /** Waits for the first line of a program's output that matches. */
-export function waitForLine(stream: Readable, pattern: RegExp): Promise<string> {
+function waitForLine(stream: Readable, pattern: RegExp): Promise<string> {
   return new Promise((resolve, reject) => {
     let said = '';
     const late = setTimeout(() => reject(new Error(`did not start:\n${said}`)), startMsMax);

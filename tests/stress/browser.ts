@@ -9,39 +9,7 @@ import { ServerProcess } from '../setup/server-process.ts';
 import { probeScript } from './probe/script.ts';
 import { StressTab } from './tab.ts';
 
-export const tabNames = [
-  'ana',
-  'ben',
-  'eva',
-  'leo',
-  'mia',
-  'tom',
-  'zoe',
-  'ida',
-  'max',
-  'noa',
-  'gus',
-  'pia',
-  'rob',
-  'sue',
-  'ugo',
-  'vic',
-  'abe',
-  'bea',
-  'cal',
-  'dot',
-  'eli',
-  'fay',
-  'gil',
-  'hal',
-  'ina',
-  'jon',
-  'kim',
-  'lou',
-  'moe',
-  'ned',
-  'oli',
-] as const;
+const tabNames = ['ana', 'ben', 'eva', 'leo', 'mia'];
 
 const hide = `
   Object.defineProperty(document, 'hidden', { get: () => true });
@@ -110,13 +78,6 @@ export class StressBrowser {
       tabs.push(new StressTab(name, (expression) => page.evaluate(expression)));
     }
     return tabs;
-  }
-
-  /** Memory of the browser's processes in MiB, with shared memory divided among them; only on Linux. */
-  async memory(): Promise<{ all: number; largest: number } | null> {
-    const held = (await this.#processes()).map(({ kB }) => kB / 1_024);
-    const all = held.reduce((sum, one) => sum + one, 0);
-    return all > 0 ? { all, largest: Math.max(...held) } : null;
   }
 
   /** Memory in MB of each process that runs a tab and its workers, after both have collected their garbage. */

@@ -59,7 +59,7 @@ async function crashOnce(
   const { victim, term } = await leaderToCrash(room, random);
   const guests = room.tabs.filter((tab) => tab !== victim);
   const guest = guests[Math.floor(random.between(0, guests.length))] as StressTab;
-  const { at } = await victim.crash();
+  const at = await victim.crash();
   const [answeredAt, sighting] = await Promise.all([
     guest.writeOnce(),
     firstSighting(room, victim, term, patience * profiles[options.profile].electionTicksMax),

@@ -2,15 +2,12 @@ import type { ProtocolName } from '#protocols/registry.ts';
 import type { ProfileName } from '#protocols/shared/contract/timing.ts';
 
 interface AllOptions {
-  /** Tries, kills or rounds. */
+  /** Crashes, or pairs of rounds. */
   readonly runs: number;
   readonly profile: ProfileName;
   readonly seed: number;
   readonly minutes: number;
   readonly protocol: ProtocolName;
-  readonly tabs: number;
-  /** Tabs without a seat. */
-  readonly watchers: number;
 }
 
 /** The options of one stress check: those that always have a value, and those that have no default. */

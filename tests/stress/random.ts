@@ -36,11 +36,6 @@ export class SeededRandom {
     return uniformInt(this.#generator, min, max);
   }
 
-  /** An exponentially distributed time, at most five times its mean. */
-  wait(mean: number): number {
-    return Math.min(5 * mean, -mean * Math.log(1 - this.unit()));
-  }
-
   /** `count` different elements, or all there are, in random order. */
   some<T>(list: readonly T[], count: number): T[] {
     const left = [...list];

@@ -23,19 +23,12 @@ const keysPerTab = 32;
 export class StressRoom {
   private constructor(readonly tabs: readonly StressTab[]) {}
 
-  /** {@link meet}, then {@link start}. */
+  /** Puts `tabs` into a room, waits until all are linked with each other, and starts an epoch with a seat for each. */
   static async gather(
     tabs: readonly StressTab[],
     profile: ProfileName,
     protocol: ProtocolName = 'raft',
   ): Promise<StressRoom> {
-    const room = await StressRoom.meet(tabs);
-    await room.start(profile, protocol);
-    return room;
-  }
-
-  /** Puts `tabs` into a room and waits until all are linked with each other. */
-  static async meet(tabs: readonly StressTab[]): Promise<StressRoom> {
     const [facilitator, ...others] = tabs;
     if (!facilitator) throw new Error('a room needs a tab');
     const code = await facilitator.createRoom();
@@ -44,13 +37,10 @@ export class StressRoom {
       const full = async () => (await tab.linked()) === tabs.length - 1;
       await pollUntil(`${tab.name} is linked with everybody`, full, linkMsMax);
     }
-    return new StressRoom(tabs);
-  }
-
-  /** Starts an epoch with a seat for each tab. `profile` as in {@link StressTab.startEpoch}. */
-  async start(profile: ProfileName | null, protocol: ProtocolName): Promise<void> {
-    await this.tabs[0]?.startEpoch(profile, protocol);
-    await this.atRest();
+    const room = new StressRoom(tabs);
+    await facilitator.startEpoch(profile, protocol);
+    await room.atRest();
+    return room;
   }
 
   statuses(): Promise<TabStatus[]> {

@@ -1,5 +1,4 @@
 /** The output of a check: its progress, and each figure and verdict as soon as it is known. */
-import { readFile } from 'node:fs/promises';
 import { loadavg } from 'node:os';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { printLine, printLines, showProgress } from '#cli/command-support.ts';
@@ -20,7 +19,6 @@ export class StressReport {
   readonly #delays = monitorEventLoopDelay({ resolution: 10 });
   #passed = 0;
   #failed = 0;
-  #skipped = 0;
 
   constructor() {
     this.#delays.enable();
@@ -46,12 +44,6 @@ export class StressReport {
     }
   }
 
-  /** The check cannot run on this machine; `why` is a sentence. */
-  skip(why: string): void {
-    this.#skipped++;
-    printLine(`skipped: ${why}`);
-  }
-
   /** @returns whether nothing failed. */
   end(): boolean {
     const minutes = (performance.now() - this.#startedAt) / 60_000;
@@ -61,9 +53,8 @@ export class StressReport {
       (ns / 1e6).toFixed(0),
     );
     this.figure("this script's own timers came late by", `p99 ${delays[0]}, max ${delays[1]} ms`);
-    const skipped = this.#skipped > 0 ? `, ${this.#skipped} skipped` : '';
     printLine('');
-    printLine(`${this.#passed} passed, ${this.#failed} failed${skipped}`);
+    printLine(`${this.#passed} passed, ${this.#failed} failed`);
     return this.#failed === 0;
   }
 }
@@ -77,16 +68,7 @@ export function percentile(values: readonly number[], share: number): number {
 }
 
 /** `p50 310, p90 590, max 702 ms`. */
-export function formatPercentiles(
-  values: readonly number[],
-  shares: readonly number[] = [0.5, 0.9],
-): string {
-  const parts = shares.map((share) => `p${share * 100} ${percentile(values, share).toFixed(0)}`);
-  return `${parts.join(', ')}, max ${percentile(values, 1).toFixed(0)} ms`;
-}
-
-/** Resident memory of a process, MiB. */
-export async function residentMemoryOf(pid: number): Promise<number> {
-  const status = await readFile(`/proc/${pid}/status`, 'utf8');
-  return Number(/VmRSS:\s+(\d+) kB/.exec(status)?.[1]) / 1_024;
+export function formatPercentiles(values: readonly number[]): string {
+  const at = (share: number): string => percentile(values, share).toFixed(0);
+  return `p50 ${at(0.5)}, p90 ${at(0.9)}, max ${at(1)} ms`;
 }

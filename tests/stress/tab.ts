@@ -3,7 +3,6 @@ import type { ProfileName } from '#protocols/shared/contract/timing.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import type {
   TabEvidence,
-  PageProbe,
   ProbedPage,
   LeaderObservation,
   TabStatus,
@@ -60,24 +59,10 @@ export class StressTab {
     });
   }
 
-  /** Accepts the timeouts that the lobby proposes under *Details*; resolves to their description. */
-  takeMeasuredPace(): Promise<string> {
-    return pollUntil('a measured pace is proposed', () =>
-      this.inPage(async () => {
-        const buttons = [...document.querySelectorAll('button')];
-        const take = buttons.find(({ textContent }) => textContent.includes('Use these timeouts'));
-        const details = buttons.find(({ textContent }) => textContent.trim() === 'Details');
-        (take ?? details)?.click();
-        return take?.previousElementSibling?.textContent ?? null;
-      }),
-    );
-  }
-
-  /** @param profile `null`: uses the pace that was accepted before */
-  async startEpoch(profile: ProfileName | null, protocol: ProtocolName): Promise<void> {
+  async startEpoch(profile: ProfileName, protocol: ProtocolName): Promise<void> {
     await this.inPage(
       async ({ synod }, chosen, rules) => {
-        if (chosen) await synod.screen?.facilitatorActions.chooseProfile(chosen);
+        await synod.screen?.facilitatorActions.chooseProfile(chosen);
         await synod.screen?.facilitatorActions.chooseProtocol(rules);
         // Otherwise bots would join a small room.
         await synod.screen?.facilitatorActions.chooseSeats(1);
@@ -92,7 +77,8 @@ export class StressTab {
     return this.inPage(({ probe }) => probe.status());
   }
 
-  crash(): Promise<ReturnType<PageProbe['crash']>> {
+  /** Resolves to the wall-clock time of the crash. */
+  crash(): Promise<number> {
     return this.inPage(({ probe }) => probe.crash());
   }
 
@@ -127,7 +113,7 @@ export class StressTab {
 }
 
 const pollMs = 25;
-/** Pauses are this many times as long as the answers took, so that the questions do not keep thirty tabs busy. */
+/** Pauses are this many times as long as the answers took, so that the questions do not keep the tabs busy. */
 const pauseToAsking = 9;
 const pauseMsMax = 2_000;
 

@@ -1,4 +1,4 @@
-/** Tests the verification of the stress checks, with one good room and every kind of bad room. */
+/** Tests the verification of `stress leader-crash`, with one good room and every kind of bad room. */
 import { describe, expect, test } from 'vitest';
 import type { TabEvidence, ProbedLogEntry } from './probe/types.ts';
 import { verifyRaftSafety } from './verify-raft-safety.ts';
@@ -42,7 +42,6 @@ function evidenceOf(replica: string, changes: Partial<TabEvidence> = {}): TabEvi
     commitIndex: 5,
     store: [['k', 'v2']],
     storeTotal: 1,
-    events: { seen: 9, missing: 0 },
     complaints: [],
     ...changes,
   };

@@ -160,7 +160,7 @@ function keptVotes(all: readonly TabEvidence[]): CheckResult {
   return { title: 'every vote that left a worker is on its disk', checked, problems };
 }
 
-/** Checked whenever a disk is read, especially after each kill. */
+/** Checked whenever a disk is read, especially after each crash. */
 function keptEntries(all: readonly TabEvidence[]): CheckResult {
   const problems = all.flatMap(({ replica, promises }) =>
     promises.broken.map((text) => `${short(replica)}: ${text}`),
@@ -200,15 +200,4 @@ function noComplaint(all: readonly TabEvidence[]): CheckResult {
   );
   const title = 'no halt, no refusal, no broken assumption';
   return { title, checked: all.length, problems };
-}
-
-/** One list for several rooms: the same titles, with all their problems. */
-export function mergeCheckResults(lists: readonly (readonly CheckResult[])[]): CheckResult[] {
-  const byTitle = new Map<string, CheckResult>();
-  for (const { title, checked, problems } of lists.flat()) {
-    const before = byTitle.get(title);
-    const all = [...(before?.problems ?? []), ...problems];
-    byTitle.set(title, { title, checked: checked + (before?.checked ?? 0), problems: all });
-  }
-  return [...byTitle.values()];
 }

@@ -17,16 +17,13 @@ function installProbe(): void {
       return { ...page.watch.status(), submitted, answered: acks.length + refusals.length };
     },
     crash() {
-      const before = page.watch.status().condition;
       page.synod.screen?.session.run?.machine?.crash();
-      return { at: Date.now(), before };
+      return Date.now();
     },
     readJournal: () => page.journal.read(),
     write: (options) => page.writer.start(options),
     stopWriting: () => page.writer.stop(),
     leaderAbove: (term, ms) => page.watch.leaderAbove(term, ms),
-    sightings: () => page.watch.sightings(),
-    heartbeats: () => page.watch.heartbeats(),
     async evidence() {
       const { self: replica, contradictions, complaints } = page.gathered;
       const { submitted } = page.writer;

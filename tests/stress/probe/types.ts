@@ -51,8 +51,6 @@ export interface TabEvidence {
   /** The store as its screen last showed it, and the total number of entries. */
   readonly store: readonly (readonly [key: string, value: string])[];
   readonly storeTotal: number;
-  /** Numbers of seen and missing trace events. */
-  readonly events: { readonly seen: number; readonly missing: number };
   /** Descriptions of errors: a halt, a broken assumption, a refused frame. */
   readonly complaints: readonly string[];
 }
@@ -93,8 +91,8 @@ export interface PageProbe {
   /** Starts to observe this tab's room. */
   attach(): void;
   status(): TabStatus;
-  /** Crashes the replica. Returns the time, and its condition before. */
-  crash(): { readonly at: number; readonly before: ReplicaMachineState['condition'] };
+  /** Crashes the replica. Returns the wall-clock time. */
+  crash(): number;
   /** Reads the new journal records since the last call. */
   readJournal(): Promise<void>;
   write(options: WriterOptions): void;
@@ -104,12 +102,8 @@ export interface PageProbe {
    * own replica leads.
    */
   leaderAbove(term: number, ms: number): Promise<LeaderObservation | null>;
-  /** Every first sighting of a leader, by ascending term. */
-  sightings(): readonly LeaderObservation[];
   /** Collects all evidence. Reads the whole disk last. */
   evidence(): Promise<TabEvidence>;
-  /** Wall-clock times and terms of received heartbeats or entries, recorded from the first call on. */
-  heartbeats(): readonly (readonly [at: number, term: number])[];
 }
 
 /** The newest entry that a follower has acknowledged to a leader: the highest one in its last such term. */
@@ -143,12 +137,10 @@ export interface ProbedPage {
     attach(): void;
     readonly fold: Pick<
       TabEvidence,
-      'applied' | 'positions' | 'commitIndex' | 'store' | 'storeTotal' | 'events'
+      'applied' | 'positions' | 'commitIndex' | 'store' | 'storeTotal'
     >;
     status(): Omit<TabStatus, 'submitted' | 'answered'>;
     leaderAbove: PageProbe['leaderAbove'];
-    sightings: PageProbe['sightings'];
-    heartbeats: PageProbe['heartbeats'];
   };
   readonly writer: {
     attach(): void;

@@ -14,13 +14,9 @@ export function watchSession(): void {
   const positions = new Map<number, number>();
   const sightings = new Map<number, LeaderObservation>();
   const waiting = new Set<() => void>();
-  const heartbeats: [at: number, term: number][] = [];
-  const events = { seen: 0, missing: 0 };
-  let keepHeartbeats = false;
   let session: RoomSession | null = null;
   let summary: ReplicaSummary | null = null;
   let incarnation = 0;
-  let lastNumber = 0;
   let commitIndex = 0;
   let store: readonly (readonly [string, string])[] = [];
   let storeTotal = 0;
@@ -33,14 +29,7 @@ export function watchSession(): void {
     }
   }
 
-  function takeEvent(event: TraceBatch<RaftNote>['events'][number], term: number): void {
-    events.seen++;
-    events.missing += Math.max(0, event.number - lastNumber - 1);
-    lastNumber = event.number;
-    const { cause } = event;
-    if (keepHeartbeats && cause.type === 'receive' && cause.message.name === 'AppendEntries') {
-      heartbeats.push([event.at, term]);
-    }
+  function takeEvent(event: TraceBatch<RaftNote>['events'][number]): void {
     for (const effect of event.effects) {
       if (effect.type === 'apply') {
         const { command, index } = effect;
@@ -55,10 +44,9 @@ export function watchSession(): void {
   }
 
   function takeOwn(batch: TraceBatch<RaftNote>): void {
-    if (batch.incarnation !== incarnation) lastNumber = 0;
     incarnation = batch.incarnation;
     summary = batch.summary;
-    for (const event of batch.events) takeEvent(event, summary.term);
+    for (const event of batch.events) takeEvent(event);
     if (summary.role === 'leader') gathered.led.add(summary.term);
     commitIndex = Math.max(commitIndex, summary.commitIndex);
     const committed = summary.log.find(({ index }) => index === summary?.commitIndex);
@@ -128,16 +116,11 @@ export function watchSession(): void {
       session?.listen(take);
     },
     get fold() {
-      const fold = { commitIndex, store, storeTotal, events };
+      const fold = { commitIndex, store, storeTotal };
       return { ...fold, applied: [...applied], positions: [...positions] };
     },
     status,
     leaderAbove,
-    sightings: () => [...sightings.values()],
-    heartbeats() {
-      keepHeartbeats = true;
-      return heartbeats;
-    },
   };
   Object.assign(page, { watch });
 }

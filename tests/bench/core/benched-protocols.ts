@@ -1,12 +1,8 @@
 /** The measured Byzantine protocols and their settings. */
 import type { Protocol } from '#protocols/shared/contract/protocol.ts';
-import type { BadgerNote } from '#protocols/honeybadger/events.ts';
-import type { BadgerMessage } from '#protocols/honeybadger/messages.ts';
-import { honeyBadger } from '#protocols/honeybadger/protocol.ts';
-import type { BadgerState } from '#protocols/honeybadger/state.ts';
 import type { HotStuffMessage } from '#protocols/hotstuff/messages.ts';
 import type { HotStuffNote } from '#protocols/hotstuff/events.ts';
-import { basicHotStuff, hotStuff, jolteon } from '#protocols/hotstuff/protocol.ts';
+import { hotStuff } from '#protocols/hotstuff/protocol.ts';
 import type { HotStuffState } from '#protocols/hotstuff/state.ts';
 import type { PbftMessage } from '#protocols/pbft/messages.ts';
 import type { PbftNote } from '#protocols/pbft/events.ts';
@@ -19,8 +15,6 @@ import type { TendermintState } from '#protocols/tendermint/state.ts';
 
 export interface BenchedProtocol<M, S, N> {
   readonly protocol: Protocol<M, S, N>;
-  /** Names of the switches that are on. */
-  readonly switches?: readonly string[];
   /** Batches or blocks that a replica has executed. */
   decisions(state: Readonly<S>): number;
   /** Whether `message` proposes requests. */
@@ -43,24 +37,8 @@ export const benchedTendermint: BenchedProtocol<
   proposes: (message) => message.type === 'PROPOSAL' && message.batch.length > 0,
 };
 
-export const benchedHoneyBadger: BenchedProtocol<BadgerMessage, BadgerState, BadgerNote> = {
-  protocol: honeyBadger,
-  decisions: ({ executed }) => executed,
-  proposes: (message) => message.type === 'VAL' && message.payload.length > 0,
-};
-
-type MeasuredHotStuff = BenchedProtocol<HotStuffMessage, HotStuffState, HotStuffNote>;
-
-const measuredAs = (protocol: MeasuredHotStuff['protocol']): MeasuredHotStuff => ({
-  protocol,
+export const benchedHotStuff: BenchedProtocol<HotStuffMessage, HotStuffState, HotStuffNote> = {
+  protocol: hotStuff,
   decisions: ({ lastCommitted }) => lastCommitted.height,
   proposes: (message) => message.type === 'PROPOSAL' && message.block.batch.length > 0,
-});
-
-export const benchedHotStuff = measuredAs(hotStuff);
-export const benchedAggregateHotStuff: MeasuredHotStuff = {
-  ...benchedHotStuff,
-  switches: ['aggregate-certificates'],
 };
-export const benchedBasicHotStuff = measuredAs(basicHotStuff);
-export const benchedJolteon = measuredAs(jolteon);

@@ -13,25 +13,9 @@ export const protocolBenchmarks = {
     summary: 'commits a second of each protocol that signs nothing',
     load: async () => (await import('./commits.ts')).measureCommits,
   },
-  pbft: {
-    summary: 'decisions a second, with symbolic signatures',
-    load: async () => (await import('./decisions.ts')).measurePbft,
-  },
-  hotstuff: {
-    summary: 'the same for its three rule sets',
-    load: async () => (await import('./decisions.ts')).measureHotStuff,
-  },
   byzantine: {
-    summary: 'PBFT, Tendermint and HotStuff under the same load',
+    summary: 'decisions a second of PBFT, Tendermint and HotStuff, with symbolic signatures',
     load: async () => (await import('./decisions.ts')).measureByzantineProtocols,
-  },
-  honeybadger: {
-    summary: 'slots a second, with and without real coins',
-    load: async () => (await import('./decisions.ts')).measureHoneyBadger,
-  },
-  printer: {
-    summary: 'thirty people print, in simulated time',
-    load: async () => (await import('./printer.ts')).measurePrinter,
   },
   venue: {
     summary: 'whole rooms of cheap phones on one Wi-Fi, in simulated time',

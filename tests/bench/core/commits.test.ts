@@ -13,7 +13,7 @@ async function subjectsMeasured(includes: (protocol: string) => boolean) {
 
 test('the benchmark of commits ends for every protocol that it measures', async () => {
   const subjects = await subjectsMeasured((protocol) => protocol !== 'small');
-  expect(subjects).toEqual(expect.arrayContaining(['raft', 'vr', 'zab', 'skeleton']));
+  expect(subjects).toEqual(expect.arrayContaining(['raft', 'vr', 'zab']));
 });
 
 test('it can be limited to one protocol', async () => {

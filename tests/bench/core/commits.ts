@@ -1,11 +1,8 @@
 /**
- * Committed commands per second of processor time: of every protocol that signs nothing, of the npm package, and of
- * Raft's bare message pattern. All get the same requests in the same closed loop. They use plain function calls, write at
- * once, and have their own services. The npm package's Raft takes no snapshots.
+ * Committed commands per second of processor time, of every protocol that signs nothing. All get the same requests in
+ * the same closed loop. They use plain function calls, write at once, and have their own services.
  */
-import { printWarning } from '#cli/command-support.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
-import { CoatyCluster, coatyInstallCommand, isCoatyInstalled } from './coaty.ts';
 import {
   timeCostOf,
   measureInterleaved,
@@ -14,7 +11,6 @@ import {
   type BenchOptions,
   type ResultRow,
 } from './measure.ts';
-import { RaftSkeleton } from './raft-skeleton.ts';
 import type { BenchLoad, ClusterFactory, BenchCluster } from './closed-loop.ts';
 import { UnsignedCluster } from './unsigned-cluster.ts';
 
@@ -24,7 +20,6 @@ const loads: Readonly<Record<string, BenchLoad>> = {
   'batches of 64': { batch: 64, inFlight: 1 },
 };
 
-/** The bare pattern and the npm package are measured whenever Raft is. */
 function subjectsOf({ includes }: BenchOptions): Map<string, ClusterFactory> {
   const subjects = new Map<string, ClusterFactory>();
   for (const protocol of protocolNames.filter(includes).map((name) => protocolNamed(name))) {
@@ -32,10 +27,6 @@ function subjectsOf({ includes }: BenchOptions): Map<string, ClusterFactory> {
     if (protocol.signed || protocol.instances || protocol.isUnordered) continue;
     subjects.set(protocol.name, (n) => new UnsignedCluster(n, protocol));
   }
-  if (!includes('raft')) return subjects;
-  subjects.set('skeleton', (n) => new RaftSkeleton(n));
-  if (isCoatyInstalled) subjects.set('coaty', (n) => new CoatyCluster(n));
-  else printWarning(`coaty is left out; to install it: ${coatyInstallCommand}`);
   return subjects;
 }
 

@@ -5,9 +5,8 @@
  */
 import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { Event, CryptoResult, Replica } from '#protocols/shared/contract/replica.ts';
+import type { Event, Replica } from '#protocols/shared/contract/replica.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
-import { createKeyJobRunner } from '#runtime/host/crypto/key-jobs.ts';
 import { signatureClaimsIn, type SignatureClaims } from '#runtime/host/crypto/signature-claims.ts';
 import { MessageSigner } from '#runtime/host/crypto/message-signer.ts';
 import { SymbolicKeys } from '#runtime/simulator/signatures/symbolic.ts';
@@ -42,8 +41,7 @@ export class SymbolicCluster<M, S, N> implements BenchCluster {
   #proposed = 0;
 
   constructor(measured: BenchedProtocol<M, S, N>, n: number) {
-    const { protocol: measuredProtocol, switches = [] } = measured;
-    const { name: protocol, version, create } = measuredProtocol;
+    const { name: protocol, version, create } = measured.protocol;
     const domain = { protocol, version, cluster: 'ab'.repeat(32), epoch: 1 };
     const ids = Array.from({ length: n }, (_, i) => i.toString(16).padStart(32, '0') as ReplicaId);
     this.#measured = measured;
@@ -51,7 +49,7 @@ export class SymbolicCluster<M, S, N> implements BenchCluster {
     this.#places = new Map(ids.map((id, i) => [id, i]));
     this.#nodes = ids.map((self) => {
       const service = serviceForLoad();
-      const context = { self, voters: ids, timing: profiles.fast, service, switches };
+      const context = { self, voters: ids, timing: profiles.fast, service };
       const signing = new MessageSigner(this.#keys.signerOf(self));
       return { self, replica: create(context), signing, inbox: [] };
     });
@@ -106,10 +104,9 @@ export class SymbolicCluster<M, S, N> implements BenchCluster {
       this.#step(node, event);
   }
 
-  #isGood({ statements, requests, aggregates }: SignatureClaims): boolean {
+  #isGood({ statements, requests }: SignatureClaims): boolean {
     for (const statement of statements) if (!this.#keys.verify(statement)) return false;
     for (const request of requests) if (!this.#keys.verifyRequest(request)) return false;
-    for (const one of aggregates) if (!this.#keys.aggregates.verify(one)) return false;
     return true;
   }
 
@@ -117,14 +114,6 @@ export class SymbolicCluster<M, S, N> implements BenchCluster {
     const { self } = node;
     for (const effect of node.replica.step(event)) {
       if (effect.type === 'reply' && node === this.#nodes[0]) this.#answered++;
-      if (
-        effect.type === 'ask' &&
-        effect.job.type !== 'flip' &&
-        effect.job.type !== 'signRequests'
-      ) {
-        const answer = createKeyJobRunner(this.#keys, () => undefined)(effect.job) as CryptoResult;
-        this.#step(node, { type: 'answer', answer });
-      }
       if (effect.type !== 'send') continue;
       if (this.#measured.proposes(effect.message)) this.#proposed++;
       const message = node.signing.sign(effect.message) as M;

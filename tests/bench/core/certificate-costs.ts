@@ -3,7 +3,6 @@ import { ed25519 } from '@noble/curves/ed25519.js';
 import { bytesToHex, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import { memberIdOf } from '#protocols/shared/contract/keys.ts';
 import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
-import type { Aggregate } from '#protocols/shared/kit/signatures/aggregate.ts';
 import {
   shareText,
   signedText,
@@ -18,8 +17,6 @@ import { present } from '../../setup/present.ts';
 interface CertificateCost {
   /** Size of its signatures and of the bitmap of signers. */
   readonly bytes: number;
-  /** Size of its votes as JSON, before compression. */
-  readonly jsonBytes: number;
   /** Median time of one check, in ms. */
   readonly checkMs: number;
 }
@@ -28,9 +25,6 @@ interface CertificateCosts {
   readonly quorum: number;
   readonly list: CertificateCost;
   readonly aggregate: CertificateCost;
-  /** Time to add the shares of a quorum and check the sum; and to find one false share among them. */
-  readonly togetherMs: number;
-  readonly bisectionMs: number;
 }
 
 interface CostOptions {
@@ -64,7 +58,7 @@ export async function certificateCosts(n: number, options: CostOptions): Promise
     Array.from({ length: quorum }, (_, i) => signerOf(i, options.subtle)),
   );
   const list = await costOfList(signers, bitmapBytes, options);
-  return { quorum, list, ...(await costsOfAggregate(signers, bitmapBytes, options)) };
+  return { quorum, list, aggregate: await costOfAggregate(signers, bitmapBytes, options) };
 }
 
 type VotingSigner = Awaited<ReturnType<typeof signerOf>>;
@@ -102,37 +96,25 @@ async function costOfList(
   });
   const votes = present(lists[0]);
   const bytes = hexToBytes(votes.map(({ signature }) => signature).join('')).length + bitmapBytes;
-  return { bytes, jsonBytes: jsonBytes(votes), checkMs };
+  return { bytes, checkMs };
 }
 
-async function costsOfAggregate(
+async function costOfAggregate(
   signers: readonly VotingSigner[],
   bitmapBytes: number,
   { times }: CostOptions,
-): Promise<Pick<CertificateCosts, 'aggregate' | 'togetherMs' | 'bisectionMs'>> {
+): Promise<CertificateCost> {
   const ids = signers.map(({ id }) => id);
   const keys = signers.map(({ holder }) => holder.publicKey);
   const scheme = new BlsScheme(domain, ids, keys);
   const other = new BlsScheme(domain, ids, keys);
-  const shared = Array.from({ length: times + 1 }, (_, i) => sharesIn(i + 2, signers));
-  const aggregates: Aggregate[] = [];
-  const togetherMs = await median(shared, (shares) => {
-    const answer = aggregateShares(scheme, shares);
-    hold(answer.type === 'aggregate');
-    if (answer.type === 'aggregate') aggregates.push(answer.aggregate);
+  const aggregates = Array.from({ length: times + 1 }, (_, i) => {
+    const answer = aggregateShares(scheme, sharesIn(i + 2, signers));
+    if (answer.type !== 'aggregate') throw new Error('good shares gave no aggregate');
+    return answer.aggregate;
   });
   const checkMs = await median(aggregates, (aggregate) => hold(other.isGood(aggregate)));
-  // One of them is of another view.
-  const broken = shared.map((shares, i) => {
-    const { share = '' } = shared[(i + 1) % shared.length]?.[0] ?? {};
-    return shares.map((one, place) => (place === 0 ? { ...one, share } : one));
-  });
-  const bisectionMs = await median(broken, (shares) =>
-    hold(aggregateShares(scheme, shares).type === 'falseShares'),
-  );
-  const first = present(aggregates[0]);
-  const bytes = hexToBytes(first.aggregate).length + bitmapBytes;
-  return { aggregate: { bytes, jsonBytes: jsonBytes(first), checkMs }, togetherMs, bisectionMs };
+  return { bytes: hexToBytes(present(aggregates[0]).aggregate).length + bitmapBytes, checkMs };
 }
 
 function sharesIn(view: number, signers: readonly VotingSigner[]): Signed[] {
@@ -158,5 +140,3 @@ async function median<T>(subjects: readonly T[], run: (subject: T) => unknown): 
 function hold(isAsItShould: boolean): void {
   if (!isAsItShould) throw new Error('a measured check gave a wrong result');
 }
-
-const jsonBytes = (value: unknown): number => utf8ToBytes(JSON.stringify(value)).length;

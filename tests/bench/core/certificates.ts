@@ -11,8 +11,7 @@ export async function* measureCertificates({
   for (const n of [4, 7, 16, 31]) {
     progress(`n = ${n}`);
     const times = 3 * repeat;
-    const noble = await certificateCosts(n, { times, subtle: null });
-    const { quorum, list, aggregate, togetherMs, bisectionMs } = await certificateCosts(n, {
+    const { quorum, list, aggregate } = await certificateCosts(n, {
       times,
       subtle: crypto.subtle,
     });
@@ -20,14 +19,9 @@ export async function* measureCertificates({
       n,
       quorum,
       'list, bytes': list.bytes,
-      'as JSON': list.jsonBytes,
       'check, WebCrypto, ms': ms(list.checkMs),
-      'check, noble, ms': ms(noble.list.checkMs),
       'aggregate, bytes': aggregate.bytes,
-      'as JSON too': aggregate.jsonBytes,
-      'check, ms': ms(aggregate.checkMs),
-      'put together, ms': ms(togetherMs),
-      'one of them false, ms': ms(bisectionMs),
+      'check, BLS, ms': ms(aggregate.checkMs),
     };
   }
 }

@@ -8,25 +8,10 @@ import type { Page } from '@playwright/test';
 export interface BaselineProbe {
   /** One channel per peer, by its number. */
   readonly channels: Map<number, RTCDataChannel>;
-  readonly worker: Worker;
   /** Takes frames of another pattern on the same channels. */
   onProtocol: (from: number, bytes: ArrayBuffer) => void;
-  /** Median of `rounds` round trips to peer `to`, ms. */
-  roundTrip(to: number, rounds: number): Promise<number>;
-  /** Median strict write of a record as large as a log entry, ms. */
-  write(rounds: number): Promise<number>;
-  /** Median time of a one-way message between page and worker, ms. */
-  hop(rounds: number): Promise<number>;
-  /** Commits one after the other for `ms`: medians in ms and the rate. */
-  commits(options: {
-    ms: number;
-    acks: number;
-    through: 'pages' | 'workers';
-  }): Promise<BaselineCommitStats>;
-}
-export interface BaselineCommitStats {
-  readonly p50: number;
-  readonly perSecond: number;
+  /** Commits one after the other for `ms`. Resolves to their median time in ms. */
+  commitMs(ms: number): Promise<number>;
 }
 
 /** Bytes of a frame with one AppendEntries, and of one acknowledgement. */
@@ -79,8 +64,8 @@ async function accept({ peer, remote }: { peer: number; remote: string }): Promi
 }
 
 function install(bytes: number): void {
-  const kinds = { echo: 0, appendToPage: 1, appendToWorker: 2, protocol: 7, answer: 9 };
-  const frameOf = (kind: number, seq = 0): Uint8Array<ArrayBuffer> => {
+  const kinds = { append: 2, protocol: 7, answer: 9 };
+  const frameOf = (kind: number, seq: number): Uint8Array<ArrayBuffer> => {
     const frame = new Uint8Array(bytes);
     frame[0] = kind;
     new DataView(frame.buffer).setUint32(1, seq);
@@ -172,9 +157,7 @@ function install(bytes: number): void {
     let last = 0;
     onmessage = async ({ data }) => {
       const write = await opened;
-      if (data.type === 'echo') postMessage(data);
-      else if (data.type === 'write') write(() => postMessage({ type: 'written' }));
-      else if (data.type === 'append') {
+      if (data.type === 'append') {
         const { from } = data;
         const acknowledge = (seq) => {
           const { buffer } = new Uint8Array(bytes);
@@ -210,89 +193,33 @@ function install(bytes: number): void {
       };
       worker.addEventListener('message', listen);
     });
-  const medianOf = async (rounds: number, once: () => Promise<unknown>): Promise<number> => {
-    const all: number[] = [];
-    for (let i = 0; i < rounds; i++) {
-      const at = performance.now();
-      await once();
-      all.push(performance.now() - at);
-    }
-    return median(all);
-  };
   const send = (to: number, frame: Uint8Array<ArrayBuffer>): void => channels.get(to)?.send(frame);
   const sendAll = (frame: Uint8Array<ArrayBuffer>): void => {
     for (const to of channels.keys()) send(to, frame);
   };
   worker.addEventListener('message', ({ data }) => {
     if (data.type === 'ack') send(data.from, frameOf(kinds.answer, data.seq));
-    if (data.type === 'send') sendAll(frameOf(kinds.appendToWorker, data.seq));
+    if (data.type === 'send') sendAll(frameOf(kinds.append, data.seq));
   });
-  const journal = openJournal();
-  const followed = new Map<number, (seq: number) => void>();
-  let onAnswer: (from: number, seq: number, bytes: ArrayBuffer) => void = () => undefined;
-  const receive = async (from: number, data: ArrayBuffer): Promise<void> => {
+  const receive = (from: number, data: ArrayBuffer): void => {
     const view = new DataView(data);
     const kind = view.getUint8(0);
-    const seq = view.getUint32(1);
-    if (kind === kinds.answer) return onAnswer(from, seq, data);
     if (kind === kinds.protocol) return window.bare.onProtocol(from, data);
-    if (kind === kinds.echo) return send(from, frameOf(kinds.answer));
-    if (kind === kinds.appendToWorker) {
-      return worker.postMessage({ type: 'append', from, seq, bytes: data }, [data]);
-    }
-    const write = await journal;
-    const acknowledge = (covers: number): void => send(from, frameOf(kinds.answer, covers));
-    if (!followed.has(from)) followed.set(from, groupCommit(write, acknowledge));
-    followed.get(from)?.(seq);
+    const type = kind === kinds.answer ? 'ack' : 'append';
+    worker.postMessage({ type, from, seq: view.getUint32(1), bytes: data }, [data]);
   };
   const set = channels.set.bind(channels);
   channels.set = (peer, channel) => {
-    channel.onmessage = ({ data }: MessageEvent<ArrayBuffer>) => void receive(peer, data);
+    channel.onmessage = ({ data }: MessageEvent<ArrayBuffer>) => receive(peer, data);
     return set(peer, channel);
   };
-  const rate = (all: number[], ms: number): BaselineCommitStats => ({
-    perSecond: (all.length * 1_000) / ms,
-    p50: median(all),
-  });
-  const counted = tally();
-  let last = 0;
   window.bare = {
     channels,
-    worker,
     onProtocol: () => undefined,
-    roundTrip: (to, rounds) =>
-      medianOf(rounds, () => {
-        const answer = new Promise<void>((resolve) => (onAnswer = () => resolve()));
-        send(to, frameOf(kinds.echo));
-        return answer;
-      }),
-    write: (rounds) =>
-      medianOf(rounds, () => {
-        worker.postMessage({ type: 'write' });
-        return answered('written');
-      }),
-    hop: async (rounds) =>
-      (await medianOf(rounds, () => {
-        worker.postMessage({ type: 'echo', bytes: new Uint8Array(bytes) });
-        return answered('echo');
-      })) / 2,
-    commits: async ({ ms, acks, through }) => {
-      const options = { ms, acks, peers: channels.size };
-      if (through === 'workers') {
-        onAnswer = (from, seq, data) =>
-          worker.postMessage({ type: 'ack', from, seq, bytes: data }, [data]);
-        worker.postMessage({ type: 'run', ...options });
-        return rate((await answered('ran')).times, ms);
-      }
-      onAnswer = counted.acknowledge;
-      const disk = groupCommit(await journal, (seq) => counted.acknowledge(own, seq));
-      const append = (seq: number): void => {
-        sendAll(frameOf(kinds.appendToPage, seq));
-        disk(seq);
-      };
-      const ran = await commitsFor(options, counted, { first: last, append });
-      ({ last } = ran);
-      return rate(ran.times, ms);
+    commitMs: async (ms) => {
+      const peers = channels.size;
+      worker.postMessage({ type: 'run', ms, acks: Math.floor((peers + 1) / 2), peers });
+      return median((await answered('ran')).times);
     },
   };
 }

@@ -29,21 +29,20 @@ const repeat = () =>
 const ms = () =>
   integerOption('--ms <count>', 'how long each measurement runs', [1, 1e7]).default(2_000);
 
-const protocol = () =>
-  listOption('--protocol <names>', 'some of raft,pbft,hotstuff (default: all)');
+const protocol = (names = 'raft,pbft,hotstuff') =>
+  listOption('--protocol <names>', `some of ${names} (default: all)`);
 
 const screensHelp =
   'also draws the room on every tab; by default only the replicas work, as in hidden tabs';
-const attacksHelp = 'some of writes,statuses,churn,pairing,excess,hellos,garbage (default: all)';
+const attacksHelp = 'some of statuses,churn,pairing,excess (default: all)';
 const sizesHelp =
   'room sizes, if the protocol allows them (default: 3,5 for Raft, and 4 for the others)';
 
 const benchmarks = () => [
   benchmark('commits', 'Commits between real tabs', {
-    details:
-      'It compares them with their parts, and with the bare platform in the same tabs and the same run.',
+    details: 'It compares them with the bare platform in the same tabs and the same run.',
   })
-    .addOption(protocol())
+    .addOption(protocol('raft,pbft'))
     .addOption(integersOption('--tabs <counts>', sizesHelp, [1, 31]))
     .addOption(ms())
     .addOption(repeat())
@@ -52,22 +51,15 @@ const benchmarks = () => [
 
   benchmark('hall', 'A lecture with scripted guests in the hall', {
     details:
-      'With --hostile, it measures each attack for ten seconds, while the honest guests vote or write. keysPercent is what the attack adds to the processor time of the wall’s main thread, in percent of that time.',
+      'With --hostile, it measures each attack for ten seconds, while the honest guests vote. keysPercent is what the attack adds to the processor time of the wall’s main thread, in percent of that time.',
     exitStatus: { ...measured, 1: 'the lecture has missed an aim' },
   })
     .addOption(integerOption('--people <count>', 'people in all', [1, 1e5]).default(300))
     .addOption(integerOption('--hostile <count>', 'keys of a script, beside them', [1, 1_499]))
     .addOption(listOption('--attack <names>', attacksHelp))
     .option('--hostile-first', 'the keys enter before the honest guests')
-    .addOption(ms())
     .addOption(repeat())
-    .option('--screens', screensHelp)
     .action(running((run) => run.measureHall)),
-
-  benchmark('idle', 'Processor time of visible tabs in a resting room')
-    .addOption(integerOption('--tabs <count>', 'visible tabs', [1, 31]).default(5))
-    .addOption(repeat())
-    .action(running((run) => run.measureIdle)),
 
   benchmark('heap', 'The heaps of a tab in a room that writes by itself', {
     details:

@@ -15,8 +15,8 @@ import {
   type DemoProtocol,
 } from '../../e2e/helpers/demo.ts';
 import { launchChromium } from './bench-tabs.ts';
-import { median, type BenchRoundOptions, type ResultRow } from './commit-benchmark.ts';
-import { cpuPercentPerPage } from './idle-room.ts';
+import { median, type BenchRoundOptions, type ResultRow } from './rounds.ts';
+import { cpuPercentPerPage } from './processor-time.ts';
 
 async function secondsOf(work: () => Promise<unknown>): Promise<number> {
   const startedAt = performance.now();

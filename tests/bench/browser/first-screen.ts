@@ -2,7 +2,7 @@
 import { chromium, type Browser } from '@playwright/test';
 import { measurePageLoad } from '../../e2e/helpers/first-screen.ts';
 import { chromiumLaunchOptions } from '../../setup/chromium.ts';
-import { median, type BenchRoundOptions, type ResultRow } from './commit-benchmark.ts';
+import { median, type BenchRoundOptions, type ResultRow } from './rounds.ts';
 
 const bytesPerSecond = 1_600_000 / 8;
 

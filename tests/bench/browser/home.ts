@@ -1,8 +1,8 @@
 /** Measures the first page in a visible tab: processor time of all browser processes, in per cent of a core. */
 import { chromium } from '@playwright/test';
 import { chromiumLaunchOptions } from '../../setup/chromium.ts';
-import { cpuPercentPerPage } from './idle-room.ts';
-import { median, type BenchRoundOptions, type ResultRow } from './commit-benchmark.ts';
+import { cpuPercentPerPage } from './processor-time.ts';
+import { median, type BenchRoundOptions, type ResultRow } from './rounds.ts';
 
 /** While its cluster runs, after a minute without input, and while the cluster is out of sight. */
 export async function benchHomePage(

@@ -3,7 +3,7 @@ import type { ProtocolName } from '#protocols/registry.ts';
 import { collectGarbage } from '../../setup/heap.ts';
 import { present } from '../../setup/present.ts';
 import { leaderOf, openBenchTabs } from './bench-tabs.ts';
-import type { ResultRow } from './commit-benchmark.ts';
+import type { ResultRow } from './rounds.ts';
 
 export interface LongLifeOptions {
   readonly minutes: number;

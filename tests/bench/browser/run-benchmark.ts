@@ -5,20 +5,15 @@ import { protocols, type ProtocolName } from '#protocols/registry.ts';
 import { signalingLimits } from '#signaling/rules/messages.ts';
 import { ServerProcess } from '../../setup/server-process.ts';
 import { demoButtons } from '../../e2e/helpers/demo.ts';
+import { benchCommits, commitProtocols } from './commits.ts';
 import { benchDemo } from './demo.ts';
 import { benchFirstScreen } from './first-screen.ts';
-import { connectBaseline } from './baseline.ts';
 import { benchHall, hallPeopleMin, missedTargets } from './hall/bench-hall.ts';
 import { attackNames } from './hall/attacks.ts';
 import { benchHostileKeys, missedHostileTargets } from './hall/bench-hostile.ts';
 import { benchHomePage } from './home.ts';
-import { hotStuffBenchmark } from './hotstuff.ts';
-import { benchIdleRoom } from './idle-room.ts';
 import { benchLongLife, type LongLifeOptions } from './long-life.ts';
-import { pbftBenchmark } from './pbft.ts';
-import { raftBenchmark } from './raft.ts';
-import type { BenchRoundOptions, ResultRow, CommitBenchmark } from './commit-benchmark.ts';
-import { leaderOf, runLoad, openBenchTabs } from './bench-tabs.ts';
+import type { BenchRoundOptions, ResultRow } from './rounds.ts';
 
 interface Result {
   /** The protocol, or the name of the benchmark. */
@@ -41,30 +36,23 @@ function showRepetitions(of: string, n: number, repeat: number): BenchRoundOptio
   return show;
 }
 
-const sections = {
-  raft: raftBenchmark,
-  pbft: pbftBenchmark,
-  hotstuff: hotStuffBenchmark,
-} as const satisfies Partial<Record<ProtocolName, CommitBenchmark>>;
-type Benched = keyof typeof sections;
-const benched = Object.keys(sections) as Benched[];
+const mainProtocols = ['raft', 'pbft', 'hotstuff'] as const;
 
-interface RoomOptions extends Repeated {
+interface RoomOptions {
   readonly protocol?: readonly string[];
   readonly tabs?: readonly number[];
-  readonly ms: number;
 }
 
-const chosenProtocols = ({ protocol }: Pick<RoomOptions, 'protocol'>): Benched[] =>
-  protocol?.map((name) => parseChoiceOption('--protocol', name, benched)) ?? benched;
+const chosenProtocols = <Name extends ProtocolName>(
+  { protocol }: RoomOptions,
+  all: readonly Name[],
+): readonly Name[] => protocol?.map((name) => parseChoiceOption('--protocol', name, all)) ?? all;
 
 /** @throws BadArgumentsError if the options leave no room to measure */
-function roomsOf(
-  options: Pick<RoomOptions, 'protocol' | 'tabs'>,
-): { protocol: Benched; n: number }[] {
-  const chosen = chosenProtocols(options);
+function roomsOf<Name extends ProtocolName>(options: RoomOptions, all: readonly Name[]) {
+  const chosen = chosenProtocols(options, all);
   const rooms = chosen.flatMap((protocol) =>
-    (options.tabs ?? sections[protocol].n)
+    (options.tabs ?? (protocol === 'raft' ? [3, 5] : [4]))
       .filter((n) => n >= protocols[protocol].votersMin)
       .map((n) => ({ protocol, n })),
   );
@@ -73,29 +61,20 @@ function roomsOf(
   return rooms;
 }
 
-export async function* measureCommits(url: string, options: RoomOptions & { screens?: boolean }) {
+export async function* measureCommits(
+  url: string,
+  options: RoomOptions & Repeated & { ms: number; screens?: boolean },
+) {
   const { ms, repeat, screens = false } = options;
-  for (const { protocol, n } of roomsOf(options)) {
-    const done = showRepetitions(protocol, n, repeat);
-    const benchmark = sections[protocol];
-    const tabs = await openBenchTabs(url, n, protocol);
-    await connectBaseline(tabs.pages);
-    await benchmark.prepare(tabs);
-    // A hidden screen does not say who leads.
-    const leader = await leaderOf(tabs);
-    for (const page of tabs.pages) {
-      await page.evaluate((isShown) => synod.screen?.show(isShown), screens);
-    }
-    await runLoad(leader, { inFlight: 16, durationMs: 1_000, prefix: 'warm' });
-    yield { of: protocol, n, row: await benchmark.run(tabs, { ms, repeat, done }) };
-    await tabs.close();
+  for (const room of roomsOf(options, commitProtocols)) {
+    const { protocol: of, n } = room;
+    const done = showRepetitions(of, n, repeat);
+    yield { of, n, row: await benchCommits(url, room, { ms, repeat, screens, done }) };
   }
 }
 
 interface HallOptions extends Repeated {
   readonly people: number;
-  readonly ms: number;
-  readonly screens?: boolean;
   readonly hostile?: number;
   readonly attack?: readonly string[];
   readonly hostileFirst?: boolean;
@@ -118,38 +97,26 @@ async function measureHostileKeys(url: string, keys: number, options: HallOption
 }
 
 export async function* measureHall(url: string, options: HallOptions) {
-  const { ms, repeat, hostile, screens = false } = options;
+  const { repeat, hostile } = options;
   if (hostile !== undefined) {
     yield await measureHostileKeys(url, hostile, options);
     return;
   }
   const n = parseIntegerOption('--people', `${options.people}`, hallPeopleMin, 1e5);
   showProgress(`a lecture of ${n} people`);
-  yield {
-    of: 'hall',
-    n,
-    row: await benchHall(url, n, { ms, repeat, screens, onProgress: printWarning }),
-  };
+  yield { of: 'hall', n, row: await benchHall(url, n, repeat) };
 }
 
-export async function* measureIdle(url: string, { tabs: n, repeat }: Repeated & { tabs: number }) {
-  const done = showRepetitions('idle', n, repeat);
-  yield { of: 'idle', n, row: await benchIdleRoom(url, n, { repeat, done }) };
-}
-
-export async function* measureHeap(
-  url: string,
-  options: Pick<RoomOptions, 'protocol' | 'tabs'> & LongLifeOptions,
-) {
-  for (const room of roomsOf(options)) {
+export async function* measureHeap(url: string, options: RoomOptions & LongLifeOptions) {
+  for (const room of roomsOf(options, mainProtocols)) {
     for await (const row of benchLongLife(url, room, options))
       yield { of: room.protocol, n: room.n, row };
   }
 }
 
-export async function* measureDemo(url: string, options: Pick<RoomOptions, 'protocol' | 'repeat'>) {
+export async function* measureDemo(url: string, options: Pick<RoomOptions, 'protocol'> & Repeated) {
   const { repeat } = options;
-  for (const protocol of chosenProtocols(options)) {
+  for (const protocol of chosenProtocols(options, mainProtocols)) {
     const n = demoButtons[protocol].tabs;
     const done = showRepetitions(protocol, n, repeat);
     yield { of: protocol, n, row: await benchDemo(url, protocol, { repeat, done }) };

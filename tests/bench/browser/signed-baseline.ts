@@ -4,19 +4,10 @@
  * uses the bare channels of baseline.ts. These functions run inside the pages, so each must be self-contained.
  */
 import type { Page } from '@playwright/test';
-import type { BaselineCommitStats } from './baseline.ts';
-
-export interface SigningTimes {
-  /** Mean of one signature and of one verification in the worker, ms. */
-  readonly signMs: number;
-  readonly verifyMs: number;
-}
 
 export interface SignedBaselineProbe {
-  readonly publicKey: readonly number[];
-  signing(rounds: number): Promise<SigningTimes>;
-  /** Decisions one after the other for `ms`, requested by this tab. */
-  decisions(ms: number): Promise<BaselineCommitStats>;
+  /** Decisions one after the other for `ms`, requested by this tab. Resolves to their median time in ms. */
+  decisionMs(ms: number): Promise<number>;
 }
 
 declare global {
@@ -28,7 +19,7 @@ declare global {
 }
 
 /**
- * Creates the replicas of a bare pattern, one in each of `pages`, which `connect` has connected.
+ * Creates the replicas of a bare pattern, one in each of `pages`, which `connectBaseline` has connected.
  *
  * @param pattern code of the worker. `onFrame(from, frame, seq)` handles a frame of another replica. `decide(request)`
  *   gets a request's signature and handles it until its answer. The code may use everything above it in the worker.
@@ -81,8 +72,8 @@ async function install({
         throw new Error('a bare signature is false');
       }
     };
-    const frameOf = (phase, seq, signatures, bytes = frameBytes) => {
-      const frame = new Uint8Array(bytes);
+    const frameOf = (phase, seq, signatures) => {
+      const frame = new Uint8Array(frameBytes);
       frame[0] = 7;
       frame[1] = phase;
       new DataView(frame.buffer).setUint32(4, seq);
@@ -96,11 +87,6 @@ async function install({
       answered = (which) => which === seq && resolve();
     });
     ${pattern}
-    const mean = async (rounds, once) => {
-      const at = performance.now();
-      for (let i = 0; i < rounds; i++) await once();
-      return (performance.now() - at) / rounds;
-    };
     onmessage = async ({ data }) => {
       if (data.type === 'begin') {
         pair = await crypto.subtle.generateKey('Ed25519', true, ['sign', 'verify']);
@@ -112,11 +98,6 @@ async function install({
       } else if (data.type === 'frame') {
         const seq = new DataView(data.bytes).getUint32(4);
         await onFrame(data.from, new Uint8Array(data.bytes), seq);
-      } else if (data.type === 'signing') {
-        const signature = await sign();
-        const signMs = await mean(data.rounds, sign);
-        const verifyMs = await mean(data.rounds, () => verify(self, signature));
-        postMessage({ type: 'signed', value: { signMs, verifyMs } });
       } else if (data.type === 'run') {
         const times = [];
         const end = performance.now() + data.ms;
@@ -153,18 +134,10 @@ async function install({
   const publicKey = await answered<number[]>('begun');
   window.meetBareSigned = (keys) => worker.postMessage({ type: 'meet', keys });
   window.bareSigned = {
-    publicKey,
-    signing: (rounds) => {
-      worker.postMessage({ type: 'signing', rounds });
-      return answered('signed');
-    },
-    decisions: async (ms) => {
+    decisionMs: async (ms) => {
       worker.postMessage({ type: 'run', ms });
       const times = (await answered<number[]>('ran')).sort((a, b) => a - b);
-      return {
-        perSecond: (times.length * 1_000) / ms,
-        p50: times[Math.floor(times.length / 2)] ?? 0,
-      };
+      return times[Math.floor(times.length / 2)] ?? 0;
     },
   };
   return publicKey;

@@ -1,6 +1,5 @@
 /** What a script with many keys does to a hall. */
-import { hallLimits, type HallGuestMessage } from '#runtime/hall/messages.ts';
-import { hallFrameKinds, newGuestHello } from '#runtime/hall/sealed-frames.ts';
+import type { HallGuestMessage } from '#runtime/hall/messages.ts';
 import type { ScriptedRoomAddress } from '../../../runtime/hall/scripted-connection.ts';
 import { HostileKey } from './hostile-key.ts';
 import { pollUntil } from './questions.ts';
@@ -26,15 +25,8 @@ const statusIn = ({ number, turn }: Round): HallGuestMessage => ({
   isWatching: false,
 });
 
-/** In the order in which they run. The later ones end a key's channel, or get it muted. */
+/** In the order in which they run. */
 const attacks = {
-  writes(key: HostileKey, { number }: Round): void {
-    const put = {
-      key: crypto.randomUUID().slice(0, hallLimits.keyCharactersMax),
-      value: '語'.repeat(hallLimits.valueCharactersMax),
-    };
-    key.send({ type: 'write', id: number, put });
-  },
   statuses: (key: HostileKey, round: Round) => key.send(statusIn(round)),
   /** Meanwhile, keys leave and new ones come. */
   churn: (key: HostileKey, round: Round) => key.send(statusIn(round)),
@@ -42,10 +34,6 @@ const attacks = {
   excess(key: HostileKey, round: Round): void {
     for (let i = 0; i < 3; i++) key.send(statusIn(round));
   },
-  hellos(key: HostileKey, round: Round): void {
-    if (round.number % 2 === 0) key.sendFrame(newGuestHello());
-  },
-  garbage: (key: HostileKey) => key.sendFrame(new Uint8Array(990).fill(hallFrameKinds.sealed)),
 } as const;
 
 export type AttackName = keyof typeof attacks;

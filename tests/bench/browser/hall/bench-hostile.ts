@@ -5,7 +5,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { CDPSession } from '@playwright/test';
 import { pressInSlideMenu } from '../../../e2e/helpers/slide-foot.ts';
-import type { ResultRow } from '../commit-benchmark.ts';
+import type { ResultRow } from '../rounds.ts';
 import { HostileScript, type AttackName } from './attacks.ts';
 import { openLectureTabs, type LectureTabs } from './lecture-tabs.ts';
 import { agendaOf, ask, pollUntil, textOf } from './questions.ts';
@@ -22,8 +22,6 @@ export interface HostileBenchOptions {
 /** In ms: how long each attack is measured at least, and how long it runs before the honest guests act. */
 const measuredMs = 10_000;
 const leadMs = 3_000;
-/** So many honest guests write at once: one batch. */
-const writersMax = 8;
 /** The most of the wall's main thread that the keys may take, in percent. */
 const keysPercentMax = 25;
 
@@ -52,7 +50,6 @@ async function withWallPercent(devTools: CDPSession, act: () => Promise<ResultRo
 /** The honest guests of one lecture. */
 class Students {
   #asked = 0;
-  #written = 0;
 
   constructor(
     private readonly lecture: LectureTabs,
@@ -94,22 +91,6 @@ class Students {
       allConfirmedMs,
     };
   }
-
-  /** A few who have not written yet write once, the latest guests first. */
-  async write(): Promise<ResultRow> {
-    const writers = this.scripts.toReversed().slice(this.#written, (this.#written += writersMax));
-    for (const script of writers) script.write();
-    await pollUntil(() =>
-      writers.every(({ state }) => state?.writes[0]?.outcome.type !== 'waiting'),
-    );
-    const writesAnswered = writers.filter(({ answered }) => answered.size > 0).length;
-    return { writesSent: writers.length, writesAnswered };
-  }
-}
-
-/** The hall writes only outside lessons. */
-async function endLessons({ wall }: LectureTabs): Promise<void> {
-  await wall.evaluate(() => synod.screen?.lessons.controller?.finish());
 }
 
 async function measure(
@@ -133,21 +114,15 @@ async function measure(
 
   if (areKeysFirst) await script.enter(keys);
   note('entry', await students.enter());
-  const write = () => students.write();
   const vote = () => students.vote();
-  const quiet = {
-    write: attacks.includes('writes') ? await withWallPercent(devTools, write) : null,
-    vote: await withWallPercent(devTools, vote),
-  };
-  note('withoutAttack', quiet.vote);
+  const quiet = await withWallPercent(devTools, vote);
+  note('withoutAttack', quiet);
   if (!areKeysFirst) await script.enter(keys);
 
   for (const name of attacks) {
-    const without = name === 'writes' ? quiet.write : quiet.vote;
-    if (name === 'writes') await endLessons(lecture);
     const stop = script.attack(name, () => students.turn);
-    const figures = await withWallPercent(devTools, name === 'writes' ? write : vote).finally(stop);
-    note(name, { ...figures, keysPercent: figures.wallPercent - (without?.wallPercent ?? NaN) });
+    const figures = await withWallPercent(devTools, vote).finally(stop);
+    note(name, { ...figures, keysPercent: figures.wallPercent - quiet.wallPercent });
   }
   return row;
 }

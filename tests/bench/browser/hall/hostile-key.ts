@@ -24,7 +24,7 @@ export class HostileKey {
     private readonly room: ScriptedRoomAddress,
     private readonly scripted: ScriptedConnection,
   ) {
-    scripted.connection.on(({ type }) => type === 'inHall' && this.shakeHands());
+    scripted.connection.on(({ type }) => type === 'inHall' && this.#shakeHands());
     scripted.connection.onHallFrame((_from, frame) => void this.#onFrame(frame));
     scripted.enter();
   }
@@ -37,19 +37,19 @@ export class HostileKey {
     return this.#seal !== null;
   }
 
-  shakeHands(): void {
+  #shakeHands(): void {
     const hello = newGuestHello();
     this.#hello = hello;
     this.#seal = null;
-    this.sendFrame(hello);
+    this.#sendFrame(hello);
   }
 
   /** Does nothing before the host's `welcome`. */
   send(message: HallGuestMessage): void {
-    if (this.#seal) this.sendFrame(this.#seal.seal(bytesOfJson(message)));
+    if (this.#seal) this.#sendFrame(this.#seal.seal(bytesOfJson(message)));
   }
 
-  sendFrame(frame: Uint8Array<ArrayBuffer>): void {
+  #sendFrame(frame: Uint8Array<ArrayBuffer>): void {
     this.scripted.connection.relay(this.room.founder, frame);
   }
 

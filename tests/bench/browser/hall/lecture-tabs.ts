@@ -8,7 +8,6 @@ import { enterName } from '../../../e2e/helpers/room.ts';
 import { builtVersion } from '../../../e2e/helpers/upgrade.ts';
 import type { ScriptedRoomAddress } from '../../../runtime/hall/scripted-connection.ts';
 import { launchChromium, type BenchTabs } from '../bench-tabs.ts';
-import { countSocketBytes } from './resource-usage.ts';
 
 const seatNames = ['Ana', 'Ben', 'Eva', 'Ida', 'Leo'];
 export const guestNames = ['Max', 'Noa'];
@@ -38,7 +37,6 @@ export async function openLectureTabs(url: string): Promise<LectureTabs> {
   const laptop = await launchChromium(join(folder, 'wall'));
   const phones = await launchChromium(join(folder, 'phones'));
   for (const context of [laptop, phones]) context.setDefaultTimeout(setupTimeoutMs);
-  await laptop.addInitScript(countSocketBytes);
   const wall = await openPage(laptop, `${url}/#/rooms`);
   await wall.setViewportSize({ width: 1920, height: 1080 });
   await wall.evaluate(() => synod.startRoom('Lecturer'));

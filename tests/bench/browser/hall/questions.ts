@@ -2,7 +2,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
 import type { Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
-import { median, type ResultRow } from '../commit-benchmark.ts';
+import { median, type ResultRow } from '../rounds.ts';
 import { setupTimeoutMs, type LectureTabs } from './lecture-tabs.ts';
 import type { ScriptedGuest } from './scripted-guest.ts';
 

@@ -25,19 +25,16 @@ export class ScriptedGuest {
   inAt: number | null = null;
   /** By the text of a question: when it first came, in ms since 1970. */
   readonly askedAt = new Map<string, number>();
-  /** The ids of its writes that the cluster has answered. */
-  readonly answered = new Set<number>();
   readonly #store = memoryStore();
   #guest: HallGuest<HallView> | null = null;
 
   private constructor(
     private readonly room: ScriptedRoomAddress,
-    private readonly name: string,
     private readonly scripted: ScriptedConnection,
   ) {}
 
   static async create(room: ScriptedRoomAddress, name: string): Promise<ScriptedGuest> {
-    return new ScriptedGuest(room, name, await openScriptedConnection(name, room));
+    return new ScriptedGuest(room, await openScriptedConnection(name, room));
   }
 
   get id(): MemberId {
@@ -88,16 +85,9 @@ export class ScriptedGuest {
     return true;
   }
 
-  /** Writes if its quota allows that now. */
-  write(): void {
-    if (performance.now() < (this.state?.writeAt ?? Infinity)) return;
-    this.#guest?.write({ key: this.name.replace(' ', ''), value: String(Date.now()) });
-  }
-
-  #note({ isHostReachable, name, view, writes }: HallGuestState<HallView>): void {
+  #note({ isHostReachable, name, view }: HallGuestState<HallView>): void {
     if (isHostReachable && name !== '') this.inAt ??= Date.now();
     const text = view.lesson?.question?.text;
     if (text !== undefined && !this.askedAt.has(text)) this.askedAt.set(text, Date.now());
-    for (const { id, outcome } of writes) if (outcome.type === 'answered') this.answered.add(id);
   }
 }

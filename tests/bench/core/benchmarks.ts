@@ -14,7 +14,7 @@ export const protocolBenchmarks = {
     load: async () => (await import('./commits.ts')).measureCommits,
   },
   byzantine: {
-    summary: 'decisions a second of PBFT, Tendermint and HotStuff, with symbolic signatures',
+    summary: 'decisions a second of PBFT, Tendermint and HotStuff',
     load: async () => (await import('./decisions.ts')).measureByzantineProtocols,
   },
   venue: {

@@ -80,18 +80,36 @@ test('[T1] a member follows the server into the hall only for an order that a fa
     expect(ben.sessions.includes(session)).toBe(false);
   }));
 
+/** The founder offers a code, and `phone` sends it. Resolves when the phone shows its number. */
+async function askToPair(room: SimulatedRoom, phone: Person) {
+  room.facilitatorActions.offerPairing();
+  const code = await waitFor(room, 1_000, () => {
+    const pairing = pairingOn(room.founder);
+    return pairing.step === 'offering' && pairing.code;
+  });
+  ordersOf(phone).askPairing(code);
+  const number = await waitFor(room, 3_000, () => {
+    const pairing = pairingOn(phone);
+    return pairing.step === 'comparing' && pairing.number;
+  });
+  return { code, number };
+}
+
+test('[T1] a second device that is withdrawn at once does not ask again', () =>
+  inLobby(async (room, [, , phone]) => {
+    const { number } = await askToPair(room, phone);
+    void room.facilitatorActions.confirmPairing(number);
+    await room.pass(100);
+    expect(sessionOf(phone).isFacilitator).toBe(true);
+    void room.facilitatorActions.withdraw(sessionOf(phone).id);
+    await room.pass(5_000);
+    expect(facilitatorsOn(phone)).toEqual(['Ana']);
+    expect(pairingOn(phone)).toEqual({ step: 'idle' });
+  }));
+
 test('[T1] a second device and a deputy lead at once, until the founder withdraws them', () =>
   inLobby(async (room, [ana, ben, phone]) => {
-    room.facilitatorActions.offerPairing();
-    const code = await waitFor(room, 1_000, () => {
-      const pairing = pairingOn(ana);
-      return pairing.step === 'offering' && pairing.code;
-    });
-    ordersOf(phone).askPairing(code);
-    const number = await waitFor(room, 3_000, () => {
-      const pairing = pairingOn(phone);
-      return pairing.step === 'comparing' && pairing.number;
-    });
+    const { code, number } = await askToPair(room, phone);
     const only = { name: phone.name, number };
     await expectOnScreens(room, [ana], pairingOn, {
       step: 'offering',

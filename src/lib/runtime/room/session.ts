@@ -504,6 +504,7 @@ export class RoomSession implements RoomHandle {
     if (roomConfig.genesis) this.#enter(roomConfig.genesis.genesis);
     if (!roomConfig.lies) this.controls.stopLying();
     this.freeze.apply(roomConfig);
+    this.pairing.followFacilitators();
     this.#emit({ type: 'roomConfig', ...event });
     const otherSide = otherPartitionSide(roomConfig.partition, this.id);
     if (this.mesh.setOtherSide(otherSide, this.facilitators)) this.#declare();

@@ -169,10 +169,14 @@ export class DevicePairing {
     } else if (from === founder) this.#request.onAnswer(message);
   }
 
+  /** A device that has become a deputy stops asking. It must not ask again if the founder withdraws it. */
+  followFacilitators(): void {
+    if (this.#isFacilitator && this.#request.state.step !== 'idle') this.#request.end();
+  }
+
   /** Resends this device's request, and expires the code and silent devices. Call it every second or two. */
   tick(): void {
     const { clock, changed } = this.#options;
-    if (this.#isFacilitator && this.#request.state.step !== 'idle') this.#request.end();
     this.#request.tick();
     const offer = this.#offer;
     if (!offer) return;

@@ -32,7 +32,8 @@ export async function healMyLinks(page: Page): Promise<void> {
 export async function playFastest(page: Page): Promise<void> {
   const speed = page.getByLabel(/^Speed/);
   const lookBack = page.getByRole('button', { name: 'Look back' });
-  await expect(speed.or(lookBack)).toBeVisible();
+  // Between a change of the window's size and the next frame, the page has the buttons of both layouts.
+  await expect(speed.or(lookBack)).toHaveCount(1);
   if (await lookBack.isVisible()) await press(lookBack);
   await speed.press('End');
 }

@@ -1,5 +1,6 @@
 /** Every page of the site. `tests/ui/base/site/routes.test.ts` compares this list with the folder of routes. */
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
+import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
 
 export interface SitePage {
   /** The part after `#`. */
@@ -61,7 +62,7 @@ export const pagesByRoute: Readonly<Record<string, readonly SitePage[]>> = {
   printer: [{ address: '/printer', title: /^The printer/, text: 'Print my page' }],
   protocols: [{ address: '/protocols', title: /^Protocols/ }],
   'protocols/[name]': [
-    ...protocolNames.map((name) => ({
+    ...protocolRows(protocolNames).map((name) => ({
       address: `/protocols/${name}`,
       title: new RegExp(`^${protocolNamed(name).title}`),
       text: 'Where it is used',

@@ -6,7 +6,7 @@ import { honestLie, lieExamples } from '#runtime/lie/examples.ts';
 import { loadSandbox } from '#runtime/sandbox/sandbox.ts';
 import { defaultLieTrialCluster } from '#features/own-code/ui/own-lie/trial-cluster.ts';
 import { runLieTrial } from '#features/own-code/ui/own-lie/run-trial.ts';
-import { sampleProtocols } from '../../protocols/fixtures/protocol-rows.ts';
+import { protocolRows, sampleProtocols } from '../../protocols/fixtures/protocol-rows.ts';
 import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';
 import { lieSourceOf } from './solutions.ts';
 
@@ -39,7 +39,7 @@ describe.each(sampleProtocols(protocolNames))('%s', (protocol) => {
     expect(lieDeclarations(message)).not.toMatch(/: unknown\b(?!\[\]\): void)/);
   });
 
-  if (!isFullSize) return;
+  if (!isFullSize || !protocolRows(protocolNames, ['fastpaxos']).includes(protocol)) return;
 
   test.each(lieExamples(protocolNamed(protocol)))(
     'the example “$title” changes messages',

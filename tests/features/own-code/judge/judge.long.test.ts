@@ -42,7 +42,10 @@ describe('right files pass', () => {
   const runsOf = runsBy((stage) => bySuiteSize({ quick: 1, full: prepared(stage) + 2 }));
   const files = [{ name: 'the sample', source: sampleSource }, ...correctRaftFiles];
 
-  test.each(bySuiteSize({ quick: files.slice(0, 1), full: files }))('$name', ({ source }) => {
+  // The next test has all the files at every size.
+  const alone = bySuiteSize({ quick: files.slice(0, 1), full: files.slice(0, 3), release: files });
+
+  test.each(alone)('$name', ({ source }) => {
     const verdict = judgeFiles(sandbox, [source], { runsOf });
     expect(describeJudgeVerdict(verdict)).toMatch(/^Nothing found in \d+ runs\.$/);
     expect(verdict.stages).toHaveLength(5);

@@ -1,6 +1,6 @@
 /**
  * The sheets and buttons by which a room gets other facilitators. Each needs a second person, so only real tabs can draw
- * them. The rules are in room-simulation/stories/authority.test.ts.
+ * them. The rules are in room-simulation/stories/basics/authority.test.ts.
  */
 import type { Page } from '@playwright/test';
 import { roomAbandonedAfterMs } from '#runtime/room/config/facilitator-presence.ts';

@@ -1,6 +1,6 @@
 /**
  * The sheet and the pages of the door. A guest who waits and is let in needs a real tab beside the facilitator's. The
- * rules are in room-simulation/stories/door.test.ts.
+ * rules are in room-simulation/stories/basics/door.test.ts.
  */
 import type { Page } from '@playwright/test';
 import { signalingSocketPath } from '#signaling/rules/messages.ts';

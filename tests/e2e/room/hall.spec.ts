@@ -1,6 +1,6 @@
 /**
  * The pages of the hall. They need a lecturer's tab beside them, and only a real tab shows that a guest makes no link and
- * no worker. The rules are in room-simulation/stories/hall.test.ts.
+ * no worker. The rules are in room-simulation/stories/basics/hall.test.ts.
  */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';

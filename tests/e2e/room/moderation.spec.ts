@@ -1,6 +1,6 @@
 /**
  * A facilitator takes rude names and values off all screens, in two presses (T6). Only real tabs show that nothing of them
- * stays in the document of another guest. The rules are in room-simulation/stories/moderation.test.ts.
+ * stays in the document of another guest. The rules are in room-simulation/stories/basics/moderation.test.ts.
  */
 import type { Locator, Page } from '@playwright/test';
 import { signalingSocketPath } from '#signaling/rules/messages.ts';

@@ -3,11 +3,11 @@ import { afterEach, expect, test, vi } from 'vitest';
 import type { ProtocolName } from '#protocols/registry.ts';
 import { describeClusterChange } from '#ui/cluster/status/status-text.ts';
 import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
-import { present } from '../../setup/present.ts';
-import { bySuiteSize } from '../../setup/suite-size.ts';
-import type { Person } from '../person.ts';
-import type { SimulatedRoom } from '../simulated-room.ts';
-import { performAction, sendCommand, writeKey } from './helpers/actions.ts';
+import { present } from '../../../setup/present.ts';
+import { bySuiteSize } from '../../../setup/suite-size.ts';
+import type { Person } from '../../person.ts';
+import type { SimulatedRoom } from '../../simulated-room.ts';
+import { performAction, sendCommand, writeKey } from '../helpers/actions.ts';
 import {
   commandLineOn,
   epochOn,
@@ -16,14 +16,14 @@ import {
   sessionOf,
   storeKeysOn,
   viewOf,
-} from './helpers/screen.ts';
+} from '../helpers/screen.ts';
 import {
   expectOnScreens,
   inOrderedRoom,
   inRoom,
   screenWaitMsMax,
   waitFor,
-} from './helpers/story.ts';
+} from '../helpers/story.ts';
 
 type Named = { readonly name: string };
 

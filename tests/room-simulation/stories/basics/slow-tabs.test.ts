@@ -1,9 +1,9 @@
 /** A tab that stops for a while, and one that the browser caches and restores. */
 import { expect, test } from 'vitest';
-import { present } from '../../setup/present.ts';
-import type { SimulatedRoom } from '../simulated-room.ts';
-import type { Person } from '../person.ts';
-import { writeKey } from './helpers/actions.ts';
+import { present } from '../../../setup/present.ts';
+import type { SimulatedRoom } from '../../simulated-room.ts';
+import type { Person } from '../../person.ts';
+import { writeKey } from '../helpers/actions.ts';
 import {
   eventsOn,
   storeKeysOn,
@@ -11,8 +11,8 @@ import {
   sessionOf,
   nodeStatusOn,
   waitForLeader,
-} from './helpers/screen.ts';
-import { expectOnScreens, inRoom, screenWaitMsMax, waitFor } from './helpers/story.ts';
+} from '../helpers/screen.ts';
+import { expectOnScreens, inRoom, screenWaitMsMax, waitFor } from '../helpers/story.ts';
 
 const role = /^(follower|leader)/;
 

@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { timingOf } from '#protocols/shared/contract/timing.ts';
 import { describeLinkFault } from '#ui/cluster/model/link-text.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
-import { present } from '../../setup/present.ts';
-import type { SimulatedRoom } from '../simulated-room.ts';
-import type { Person } from '../person.ts';
+import { present } from '../../../setup/present.ts';
+import type { SimulatedRoom } from '../../simulated-room.ts';
+import type { Person } from '../../person.ts';
 import {
   runCommand,
   cutOff,
@@ -13,7 +13,7 @@ import {
   press,
   sendCommand,
   writeKey,
-} from './helpers/actions.ts';
+} from '../helpers/actions.ts';
 import {
   deviceFaultsOn,
   eventsOn,
@@ -29,14 +29,14 @@ import {
   quorumLineOn,
   waitForLeader,
   peopleExcept,
-} from './helpers/screen.ts';
+} from '../helpers/screen.ts';
 import {
   expectOnScreens,
   inRoom,
   plainDevices,
   screenWaitMsMax,
   waitFor,
-} from './helpers/story.ts';
+} from '../helpers/story.ts';
 
 const five = { people: plainDevices(5) };
 const { electionTicksMax: electionMs } = timingOf('wifi');

@@ -5,12 +5,12 @@ import { policyText, type SignedPolicy } from '#signaling/rules/signed-policy.ts
 import type { MessageToTab } from '#signaling/rules/messages.ts';
 import { roomAbandonedAfterMs } from '#runtime/room/config/facilitator-presence.ts';
 import { describeFacilitatorAbsence, describeFreeze } from '#ui/cluster/status/status-text.ts';
-import { present } from '../../setup/present.ts';
-import type { SimulatedRoom } from '../simulated-room.ts';
-import type { Person } from '../person.ts';
-import { writeKey } from './helpers/actions.ts';
-import { epochOn, memberNamesOn, sessionOf, viewOf } from './helpers/screen.ts';
-import { expectOnScreens, inLobby, inRoom, waitFor } from './helpers/story.ts';
+import { present } from '../../../setup/present.ts';
+import type { SimulatedRoom } from '../../simulated-room.ts';
+import type { Person } from '../../person.ts';
+import { writeKey } from '../helpers/actions.ts';
+import { epochOn, memberNamesOn, sessionOf, viewOf } from '../helpers/screen.ts';
+import { expectOnScreens, inLobby, inRoom, waitFor } from '../helpers/story.ts';
 
 const facilitatorsOn = ({ view }: Person) =>
   view?.header.facilitation.facilitators.map(({ name }) => name);

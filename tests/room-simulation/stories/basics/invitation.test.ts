@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import type { LanAddress } from '#signaling/rules/lan-address.ts';
 import { awaitsFirstGuest } from '#ui/screens/lobby/join-help.ts';
-import { present } from '../../setup/present.ts';
-import type { Person } from '../person.ts';
-import { viewOf } from './helpers/screen.ts';
-import { expectOnScreens, inLobby, inRoom } from './helpers/story.ts';
+import { present } from '../../../setup/present.ts';
+import type { Person } from '../../person.ts';
+import { viewOf } from '../helpers/screen.ts';
+import { expectOnScreens, inLobby, inRoom } from '../helpers/story.ts';
 
 const laptop = { people: [{ runsServer: true }] };
 const at = (name: string, host: string): LanAddress => ({

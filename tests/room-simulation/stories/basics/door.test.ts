@@ -1,11 +1,11 @@
 /** The door of a room: names, the lock, approval, removal, and sockets that never make a link. */
 import { expect, test } from 'vitest';
-import { present } from '../../setup/present.ts';
-import { testIdentity } from '../../signaling/test-identity.ts';
-import type { SimulatedRoom } from '../simulated-room.ts';
-import type { Person } from '../person.ts';
-import { performAction, writeKey } from './helpers/actions.ts';
-import { enterName, tryToJoin, entryPageOn, SilentSocket } from './helpers/guests.ts';
+import { present } from '../../../setup/present.ts';
+import { testIdentity } from '../../../signaling/test-identity.ts';
+import type { SimulatedRoom } from '../../simulated-room.ts';
+import type { Person } from '../../person.ts';
+import { performAction, writeKey } from '../helpers/actions.ts';
+import { enterName, tryToJoin, entryPageOn, SilentSocket } from '../helpers/guests.ts';
 import {
   epochOn,
   storeKeysOn,
@@ -13,8 +13,8 @@ import {
   sessionOf,
   viewOf,
   waitForLeader,
-} from './helpers/screen.ts';
-import { expectOnScreens, inLobby, inRoom, plainDevices, waitFor } from './helpers/story.ts';
+} from '../helpers/screen.ts';
+import { expectOnScreens, inLobby, inRoom, plainDevices, waitFor } from '../helpers/story.ts';
 
 const alone = { people: plainDevices(1) };
 

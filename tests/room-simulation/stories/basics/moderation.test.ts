@@ -1,19 +1,19 @@
 /** A facilitator takes rude names and values off all screens (T6). */
 import { expect, test } from 'vitest';
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
-import { present } from '../../setup/present.ts';
-import type { SimulatedRoom } from '../simulated-room.ts';
-import type { Person } from '../person.ts';
-import { runCommand, startNextEpoch, performAction, writeKey } from './helpers/actions.ts';
-import { inviteAs } from './helpers/guests.ts';
-import { epochOn, sessionOf, storeOn, viewOf, screenOn } from './helpers/screen.ts';
+import { present } from '../../../setup/present.ts';
+import type { SimulatedRoom } from '../../simulated-room.ts';
+import type { Person } from '../../person.ts';
+import { runCommand, startNextEpoch, performAction, writeKey } from '../helpers/actions.ts';
+import { inviteAs } from '../helpers/guests.ts';
+import { epochOn, sessionOf, storeOn, viewOf, screenOn } from '../helpers/screen.ts';
 import {
   expectOnScreens,
   inLobby,
   plainDevices,
   screenWaitMsMax,
   waitFor,
-} from './helpers/story.ts';
+} from '../helpers/story.ts';
 
 const alone = { people: plainDevices(1) };
 /** Names with invisible joiners: an emoji, and a Persian half-space. */

@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { timingOf } from '#protocols/shared/contract/timing.ts';
 import { takeManualStep } from '#ui/panels/controls/by-hand/room-steps.ts';
 import { describeClusterChange } from '#ui/cluster/status/status-text.ts';
-import { present } from '../../setup/present.ts';
-import type { SimulatedRoom } from '../simulated-room.ts';
-import type { Person } from '../person.ts';
+import { present } from '../../../setup/present.ts';
+import type { SimulatedRoom } from '../../simulated-room.ts';
+import type { Person } from '../../person.ts';
 import {
   runCommand,
   requestEpoch,
@@ -13,7 +13,7 @@ import {
   press,
   sendCommand,
   writeKey,
-} from './helpers/actions.ts';
+} from '../helpers/actions.ts';
 import {
   epochOn,
   expectSameLogs,
@@ -27,8 +27,8 @@ import {
   quorumLineOn,
   waitForLeader,
   peopleExcept,
-} from './helpers/screen.ts';
-import { expectOnScreens, inRoom, screenWaitMsMax, waitFor } from './helpers/story.ts';
+} from '../helpers/screen.ts';
+import { expectOnScreens, inRoom, screenWaitMsMax, waitFor } from '../helpers/story.ts';
 
 const cannotCommit = 'cannot commit here: 1 more needed';
 

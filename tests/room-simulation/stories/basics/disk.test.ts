@@ -3,11 +3,11 @@ import { expect, test } from 'vitest';
 import { lyingDisk } from '#protocols/shared/contract/disk-fault.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
 import { notStoredReasonAt } from '#ui/cluster/stage/log/log-rows.ts';
-import { present } from '../../setup/present.ts';
-import type { Person } from '../person.ts';
-import { runCommand, performAction, press } from './helpers/actions.ts';
-import { deviceFaultsOn, seatOn, storeOn } from './helpers/screen.ts';
-import { expectOnScreens, inRoom } from './helpers/story.ts';
+import { present } from '../../../setup/present.ts';
+import type { Person } from '../../person.ts';
+import { runCommand, performAction, press } from '../helpers/actions.ts';
+import { deviceFaultsOn, seatOn, storeOn } from '../helpers/screen.ts';
+import { expectOnScreens, inRoom } from '../helpers/story.ts';
 
 const lunchOn = (viewer: Person) => storeOn(viewer)['lunch'];
 

@@ -4,10 +4,10 @@ import { countActiveLiars, faultBudgetUsageOf } from '#ui/cluster/lies/fault-bud
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
 import type { RoomView } from '#ui/screens/room/room-view.ts';
 import { describeFaultMargin } from '#ui/cluster/status/status-text.ts';
-import type { SimulatedRoom } from '../simulated-room.ts';
-import { startNextEpoch, press } from './helpers/actions.ts';
-import { viewOf, waitForLeader } from './helpers/screen.ts';
-import { expectOnScreens, inLobby, plainDevices } from './helpers/story.ts';
+import type { SimulatedRoom } from '../../simulated-room.ts';
+import { startNextEpoch, press } from '../helpers/actions.ts';
+import { viewOf, waitForLeader } from '../helpers/screen.ts';
+import { expectOnScreens, inLobby, plainDevices } from '../helpers/story.ts';
 
 /** More often than a screen draws, in ms. */
 const lookMs = 10;

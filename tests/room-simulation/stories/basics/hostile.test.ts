@@ -3,11 +3,11 @@ import { deflateRawSync } from 'node:zlib';
 import { describe, expect, test, vi } from 'vitest';
 import type { FrameSectionKind } from '#runtime/mesh/transport.ts';
 import MessageFloodNote from '#ui/panels/people/MessageFloodNote.svelte';
-import { present } from '../../setup/present.ts';
-import type { SimulatedRoom } from '../simulated-room.ts';
-import { headlineOn } from '../fuzzer/headline-check.ts';
-import type { Person } from '../person.ts';
-import { startNextEpoch, sendCommand, writeKey } from './helpers/actions.ts';
+import { present } from '../../../setup/present.ts';
+import type { SimulatedRoom } from '../../simulated-room.ts';
+import { headlineOn } from '../../fuzzer/headline-check.ts';
+import type { Person } from '../../person.ts';
+import { startNextEpoch, sendCommand, writeKey } from '../helpers/actions.ts';
 import {
   eventsOn,
   expectSameScreens,
@@ -18,9 +18,9 @@ import {
   viewOf,
   waitForLeader,
   peopleExcept,
-} from './helpers/screen.ts';
-import { renderToText } from './helpers/components.ts';
-import { expectOnScreens, expectWithin, inRoom, plainDevices, waitFor } from './helpers/story.ts';
+} from '../helpers/screen.ts';
+import { renderToText } from '../helpers/components.ts';
+import { expectOnScreens, expectWithin, inRoom, plainDevices, waitFor } from '../helpers/story.ts';
 
 const encode = (text: string) => new TextEncoder().encode(text);
 const runOf = (person: Person) => present(sessionOf(person).run);

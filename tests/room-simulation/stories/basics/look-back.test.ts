@@ -1,10 +1,10 @@
 /** The time bar: a room's past while the room goes on, on one screen and on all. */
 import { expect, test } from 'vitest';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
-import { present } from '../../setup/present.ts';
-import type { SimulatedRoom } from '../simulated-room.ts';
-import type { Person } from '../person.ts';
-import { runCommand, press, sendCommand, writeKey } from './helpers/actions.ts';
+import { present } from '../../../setup/present.ts';
+import type { SimulatedRoom } from '../../simulated-room.ts';
+import type { Person } from '../../person.ts';
+import { runCommand, press, sendCommand, writeKey } from '../helpers/actions.ts';
 import {
   expectSameScreens,
   storeKeysOn,
@@ -13,8 +13,8 @@ import {
   viewOf,
   waitForLeader,
   peopleExcept,
-} from './helpers/screen.ts';
-import { expectOnScreens, expectWithin, inRoom, waitFor } from './helpers/story.ts';
+} from '../helpers/screen.ts';
+import { expectOnScreens, expectWithin, inRoom, waitFor } from '../helpers/story.ts';
 
 const timeTravelOf = ({ screen }: Person) => present(screen).timeTravel;
 const pastOn = (viewer: Person) => present(timeTravelOf(viewer).picture);

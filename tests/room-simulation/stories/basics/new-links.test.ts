@@ -1,14 +1,14 @@
 /** A link carries a large message only if its other end lacks it. */
 import { expect, test } from 'vitest';
 import { gossipTimeoutMs } from '#runtime/room/gossip/gossip.ts';
-import { present } from '../../setup/present.ts';
-import { isFullSize } from '../../setup/suite-size.ts';
-import type { Person } from '../person.ts';
-import type { SimulatedRoom } from '../simulated-room.ts';
-import { measureTraffic } from '../traffic.ts';
-import { cutOff, requestEpoch, sendCommand, startLying } from './helpers/actions.ts';
-import { expectFork } from './helpers/evidence.ts';
-import { epochOn, sessionOf } from './helpers/screen.ts';
+import { present } from '../../../setup/present.ts';
+import { isFullSize } from '../../../setup/suite-size.ts';
+import type { Person } from '../../person.ts';
+import type { SimulatedRoom } from '../../simulated-room.ts';
+import { measureTraffic } from '../../traffic.ts';
+import { cutOff, requestEpoch, sendCommand, startLying } from '../helpers/actions.ts';
+import { expectFork } from '../helpers/evidence.ts';
+import { epochOn, sessionOf } from '../helpers/screen.ts';
 import {
   expectOnScreens,
   inLobby,
@@ -17,7 +17,7 @@ import {
   plainDevices,
   screenWaitMsMax,
   waitFor,
-} from './helpers/story.ts';
+} from '../helpers/story.ts';
 
 const offerOn = ({ screen }: Person) => screen?.session.files.state.offer?.source;
 const allowsLies = (person: Person) => sessionOf(person).roomConfig?.lies;

@@ -5,13 +5,13 @@ import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two
 import { ownAnswer } from '#features/workshop/lessons/public-view.ts';
 import { connectionProblemText, describeHallWrite } from '#features/workshop/ui/hall/hall-text.ts';
 import { presentGuestNames } from '#ui/screens/lobby/lobby-text.ts';
-import { present } from '../../setup/present.ts';
-import { isFullSize } from '../../setup/suite-size.ts';
-import { testIdentity } from '../../signaling/test-identity.ts';
-import type { SimulatedRoom } from '../simulated-room.ts';
-import type { Person } from '../person.ts';
-import { inviteAs, entryPageOn, SilentSocket } from './helpers/guests.ts';
-import { epochOn, guestOf, memberNamesOn, sessionOf, storeOn, viewOf } from './helpers/screen.ts';
+import { present } from '../../../setup/present.ts';
+import { isFullSize } from '../../../setup/suite-size.ts';
+import { testIdentity } from '../../../signaling/test-identity.ts';
+import type { SimulatedRoom } from '../../simulated-room.ts';
+import type { Person } from '../../person.ts';
+import { inviteAs, entryPageOn, SilentSocket } from '../helpers/guests.ts';
+import { epochOn, guestOf, memberNamesOn, sessionOf, storeOn, viewOf } from '../helpers/screen.ts';
 import {
   expectOnScreens,
   expectWithin,
@@ -19,7 +19,7 @@ import {
   plainDevices,
   screenWaitMsMax,
   waitFor,
-} from './helpers/story.ts';
+} from '../helpers/story.ts';
 
 const alone = { people: plainDevices(1) };
 

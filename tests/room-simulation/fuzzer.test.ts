@@ -15,7 +15,7 @@ import { shrinkPlan } from './fuzzer/shrink.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
-test.each(bySuiteSize({ quick: [7], full: [2, 7, 9, 11] }))(
+test.each(bySuiteSize({ quick: [7], full: [2, 7], release: [2, 7, 9, 11] }))(
   'the room of seed %i comes back after 16 careless acts',
   async (seed) => {
     const { failure, happened } = await playFuzzSeed(seed, {

@@ -2,10 +2,11 @@
 import { expect, test } from 'vitest';
 import { printingBugs } from '#features/printer/simulation/bugs.ts';
 import { runPrinterFuzz } from '#features/printer/simulation/fuzz-run.ts';
+import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
 import { harnessOf, logProtocols } from '../../protocols/fixtures/harnesses.ts';
 import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';
 
-test.each(bySuiteSize({ quick: ['raft'] as const, full: logProtocols }))(
+test.each(bySuiteSize({ quick: ['raft'] as const, full: protocolRows(logProtocols) }))(
   '[LKI1 to LKI8] hold under %s with all faults',
   (protocol) => {
     const harness = harnessOf(protocol);

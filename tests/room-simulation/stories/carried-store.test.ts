@@ -20,7 +20,7 @@ async function fillStore(room: SimulatedRoom): Promise<void> {
   }
 }
 
-test.each(bySuiteSize({ quick: [5], full: [5, 12] }))(
+test.each(bySuiteSize({ quick: [5], full: [5], release: [5, 12] }))(
   'in a classroom with %d seats, a store of 200 kB reaches a latecomer with 100 kB/s within 5 s',
   (seats) => {
     const story = async (room: SimulatedRoom): Promise<void> => {

@@ -4,7 +4,7 @@ import { lessons } from '#features/workshop/lessons/content/index.ts';
 import { hasSecretCards } from '#features/workshop/lessons/lesson-run.ts';
 import { lessonRows } from '../../features/workshop/lessons/lesson-rows.ts';
 import { nonEmpty } from '../../setup/present.ts';
-import { bySuiteSize, isFullSize } from '../../setup/suite-size.ts';
+import { bySuiteSize, isFullSize, isReleaseSize } from '../../setup/suite-size.ts';
 import { describeLecturePlan, lectureCommandOf, lecturePlanOf } from '../lectures/lecture-plan.ts';
 import { playLecture } from '../lectures/lecture.ts';
 
@@ -30,9 +30,10 @@ test.each(bySuiteSize({ quick: Object.values(samples), full: lessons.map(({ id }
   },
 );
 
+const classSizes = isReleaseSize ? [1, 3, 12] : [3];
 const walkThroughRooms = lessonRows(lessons)
   .filter(({ steps }) => steps.some(({ isReview }) => isReview))
-  .flatMap(({ id }) => [1, 3, 12].map((people) => ({ lesson: id, people })));
+  .flatMap(({ id }) => classSizes.map((people) => ({ lesson: id, people })));
 
 test.each(bySuiteSize({ quick: [{ lesson: 'trust-nobody', people: 3 }], full: walkThroughRooms }))(
   '$lesson reaches its verdict with $people people in a classroom',

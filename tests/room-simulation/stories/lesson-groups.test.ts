@@ -4,9 +4,11 @@ import { openPrinter } from '#features/printer/ui/controller.ts';
 import { lessonsActivity } from '#features/workshop/activity.ts';
 import type { Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
 import { aNewDiskLesson } from '#features/workshop/lessons/content/crashes/a-new-disk.ts';
+import { lessons as allLessons } from '#features/workshop/lessons/content/index.ts';
 import { emptyLessonProgress } from '#features/workshop/lessons/runner/lesson-runner.ts';
 import { initialLessonRun } from '#features/workshop/lessons/runner/run-transitions.ts';
 import type { GroupFollower } from '#runtime/groups/follower.ts';
+import { lessonRows } from '../../features/workshop/lessons/lesson-rows.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize, isFullSize } from '../../setup/suite-size.ts';
 import { Attendee, lessonShownTo } from '../lectures/attendee.ts';
@@ -257,7 +259,7 @@ async function playWithSplits(room: SimulatedRoom, phones: readonly Person[]): P
 }
 
 if (isFullSize) {
-  test.each([
+  const rooms = [
     ['two-are-left', 'links', 'classroom'],
     ['trust-nobody', 'hall', 'classroom'],
     ['find-the-liar', 'hall', 'ideal'],
@@ -265,14 +267,21 @@ if (isFullSize) {
     ['is-it-final', 'links', 'ideal'],
     ['who-is-here', 'hall', 'ideal'],
     ['two-banks-order', 'links', 'ideal'],
-  ] as const)('%s survives a split in every phase (%s, %s)', (lesson, way, venue) => {
-    const story: Story = async (room, wall, phones) => {
-      await startLesson(room, wall, { lesson });
-      await playWithSplits(room, phones);
-      expect(peopleCastBy(wall)).toHaveLength(3);
-    };
-    return inLecture(way, story, venue);
-  });
+  ] as const;
+  // Secret cards take another path.
+  const chosen = lessonRows(allLessons, ['find-the-liar']).map(({ id }) => id);
+
+  test.each(rooms.filter(([id]) => chosen.includes(id)))(
+    '%s survives a split in every phase (%s, %s)',
+    (lesson, way, venue) => {
+      const story: Story = async (room, wall, phones) => {
+        await startLesson(room, wall, { lesson });
+        await playWithSplits(room, phones);
+        expect(peopleCastBy(wall)).toHaveLength(3);
+      };
+      return inLecture(way, story, venue);
+    },
+  );
 
   test('after a takeover during a split, new cards are dealt only at the return', () =>
     inLecture('links', async (room, wall, phones) => {

@@ -123,7 +123,7 @@ test(
   () => {
     const sizes = bySuiteSize({
       quick: [3, 3],
-      full: [3, 4, 6],
+      full: [3, 5],
       release: [3, 3, 4, 4, 5, 6, 3, 5, 4, 3],
     });
     const n = sizes.length;

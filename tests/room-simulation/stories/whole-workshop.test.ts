@@ -14,8 +14,8 @@ const classOf = (students: number, minutes = 45) => ({ students, minutes });
 test.each(
   bySuiteSize({
     quick: [classOf(1)],
-    full: [classOf(1), classOf(2), classOf(12, 90)],
-    release: [classOf(1), classOf(2), classOf(12), classOf(40), classOf(12, 90)],
+    full: [classOf(1), classOf(2, 90)],
+    release: [classOf(1), classOf(2), classOf(12), classOf(40), classOf(2, 90), classOf(12, 90)],
   }),
 )(
   'a class of $students plays the workshop of $minutes minutes, and its closing counts are true',

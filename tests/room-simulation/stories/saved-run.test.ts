@@ -8,14 +8,14 @@ import { describeMissingRecording } from '#runtime/room/recording/saved-run-form
 import { toJsonLine } from '#runtime/room/recording/gzip-lines.ts';
 import SaveRun from '#ui/screens/saved-run/SaveRun.svelte';
 import { playSavedRun } from '#ui/screens/saved-run/play-saved-run.ts';
-import { present } from '../../../setup/present.ts';
-import { bySuiteSize } from '../../../setup/suite-size.ts';
-import { sendPut } from '../../simulated-room.ts';
-import { countArrowsAgainst } from '../helpers/arrows.ts';
-import { startLying, performAction, press, writeKey } from '../helpers/actions.ts';
-import { replayFile, replaySummaryOf, saveRun, gunzipText } from '../helpers/saved-run.ts';
-import { storeKeysOn, seatOn, sessionOf, viewOf } from '../helpers/screen.ts';
-import { expectOnScreens, inRoom, plainDevices } from '../helpers/story.ts';
+import { present } from '../../setup/present.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
+import { sendPut } from '../simulated-room.ts';
+import { countArrowsAgainst } from './helpers/arrows.ts';
+import { startLying, performAction, press, writeKey } from './helpers/actions.ts';
+import { replayFile, replaySummaryOf, saveRun, gunzipText } from './helpers/saved-run.ts';
+import { storeKeysOn, seatOn, sessionOf, viewOf } from './helpers/screen.ts';
+import { expectOnScreens, inRoom, plainDevices } from './helpers/story.ts';
 
 test('a run with a crash, a cut and a lie is saved without a secret key, and every step is equal when it plays again', () =>
   inRoom(

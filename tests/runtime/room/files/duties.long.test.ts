@@ -1,4 +1,4 @@
-/** What a file does not do for progress. `audit.test.ts` shows that no right file is named. */
+/** What a file does not do for progress. `audit.long.test.ts` shows that no right file is named. */
 import { expect, test } from 'vitest';
 import { Service } from '#protocols/shared/contract/service/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';

@@ -1,5 +1,5 @@
 /**
- * The three sizes of the test suite. `npm test` and `.ci/run` use *quick*, `npm run test:all` uses *full*, and its option
+ * The three sizes of the test suite. `npm test` uses *quick*, `npm run test:all` uses *full*, and its option
  * `--release` uses *release*. The runner sets SYNOD_TEST_SIZE; without that, the size is full.
  */
 

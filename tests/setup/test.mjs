@@ -18,7 +18,7 @@ import {
 } from './runner/checks.mjs';
 import { helpText, parseOptions } from './runner/options.mjs';
 import { formatRunSummary, formatStage, saveReport } from './runner/report.mjs';
-import { asOneTest } from './runner/results.mjs';
+import { asOneTest, resultsOfEmptyChoices } from './runner/results.mjs';
 import { nodeStages } from './runner/stages.mjs';
 
 /** @typedef {import('./runner/options.mjs').Options} Options */
@@ -95,22 +95,6 @@ function resultsWithoutChromium(options) {
   return [asOneTest(false, { name: `the tests in a browser. ${reason}`, command })];
 }
 
-/**
- * Paths and a name that choose no test are one failure.
- * @param {readonly Result[]} results
- * @param {Options} options
- * @returns {Result[]}
- */
-function resultsOfEmptyChoice(results, options) {
-  const isChoice = options.paths.length > 0 || options.name !== undefined;
-  const hasRun = results.some(
-    ({ passed, failures, files }) => failures.length > 0 || (passed > 0 && files.length > 0),
-  );
-  if (!isChoice || hasRun) return [];
-  const name = 'no test ran at this size; --full has more, and --release has all';
-  return [asOneTest(false, { name, command: 'npm test -- --help' })];
-}
-
 function readOptions() {
   try {
     return parseOptions(process.argv.slice(2));
@@ -143,7 +127,7 @@ async function main() {
   ];
   /** @type {Result[]} */
   const results = [...stages, ...(hasChromium ? [] : resultsWithoutChromium(options))];
-  results.push(...resultsOfEmptyChoice(results, options));
+  results.push(...resultsOfEmptyChoices(results, options));
 
   const reportPath = saveReport({ options, ms: millisecondsSince(start), stages });
   printStatus(`In all: ${secondsSince(start)} s. The time of each test is in ${reportPath}.`);

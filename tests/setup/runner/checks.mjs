@@ -130,6 +130,8 @@ export async function buildPage() {
  */
 async function runStage(stage, options, runTests, resultOf) {
   const paths = options.paths.filter((path) => testStagesIn(path).includes(stage));
+  // Without paths, the program would run all its tests.
+  if (options.paths.length > 0 && paths.length === 0) return { passed: 0, failures: [], files: [] };
   const folder = mkdtempSync(join(tmpdir(), 'synod-test-'));
   const file = join(folder, 'report.json');
   const succeeded = await runTests(file, paths);

@@ -1,5 +1,7 @@
 /** The options of `npm test`, and the command that repeats one test of a run. */
+import { relative, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { projectRoot } from '#cli/setup/files.mjs';
 import { defaultSeed } from '../random/default-seed.mjs';
 import { stages, testFilesOf } from './stages.mjs';
 
@@ -51,7 +53,8 @@ function stageNamed(name) {
 
 /** @param {string} typed */
 function pathFrom(typed) {
-  const path = typed.replaceAll('\\', '/').replace(/^\.\//, '');
+  const absolute = resolve(projectRoot, typed.replaceAll('\\', '/'));
+  const path = relative(projectRoot, absolute).replaceAll('\\', '/') || 'tests';
   if (testStagesIn(path).length === 0) throw new Error(`There are no tests at "${typed}".`);
   return path;
 }

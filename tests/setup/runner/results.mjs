@@ -86,3 +86,26 @@ export function playwrightResult({ suites = [] }, options) {
     }));
   return { passed: tests.length - failures.length, failures, files };
 }
+
+/**
+ * One failure for a name that has chosen no test. Without a name, one for each such path.
+ * @param {readonly Result[]} results of all stages
+ * @param {Options} options
+ * @returns {Result[]}
+ */
+export function resultsOfEmptyChoices(results, { name, paths }) {
+  if (results.some(({ failures }) => failures.length > 0)) return [];
+  const passedFiles = results
+    .flatMap(({ files }) => files)
+    .filter(({ tests }) => tests.some(({ state }) => state === 'passed'));
+  /** @param {string} choice */
+  const failureOf = (choice) =>
+    asOneTest(false, {
+      name: `no test ran for "${choice}"; --full has more, and --release has all`,
+      command: 'npm test -- --help',
+    });
+  if (name !== undefined) return passedFiles.length > 0 ? [] : [failureOf(name)];
+  return paths
+    .filter((path) => !passedFiles.some((file) => `${file.path}/`.startsWith(`${path}/`)))
+    .map(failureOf);
+}

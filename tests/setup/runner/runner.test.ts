@@ -9,7 +9,7 @@ import { isFullSize } from '../suite-size.ts';
 import { missingComponentsOf } from './checks.mjs';
 import { testNameOptionFor, parseOptions } from './options.mjs';
 import { formatRunSummary, formatStage } from './report.mjs';
-import { playwrightResult, vitestResult } from './results.mjs';
+import { playwrightResult, resultsOfEmptyChoices, vitestResult } from './results.mjs';
 import { stageOf } from './stages.mjs';
 
 test('the check of types finds an import of a deleted component', () => {
@@ -45,6 +45,16 @@ describe('the options', () => {
     const options = parseOptions(['tests\\e2e\\main-path.spec.ts', './tests/runtime/mesh']);
     expect(options.stages).toEqual(['unit', 'browser', 'e2e']);
     expect(options.paths).toEqual(['tests/e2e/main-path.spec.ts', 'tests/runtime/mesh']);
+  });
+
+  test.each([
+    ['tests/room-simulation/stories/', 'tests/room-simulation/stories'],
+    [join(projectRoot, 'tests', 'app'), 'tests/app'],
+    ['.', 'tests'],
+  ])('the path %s keeps its unit tests', (typed, path) => {
+    const { paths, stages } = parseOptions([typed]);
+    expect(paths).toEqual([path]);
+    expect(stages).toContain('unit');
   });
 
   test('only a larger size has the tests that need other servers', () => {
@@ -101,6 +111,17 @@ describe('the end of a run', () => {
     ]);
   });
 
+  test('a path without a test that ran is a failure, also beside another path', () => {
+    const options = parseOptions(['tests/app', 'tests/e2e/room']);
+    const passed = vitestResult(
+      { files: [file('app/a.test.ts', 'passed', { good: 'passed' })] },
+      options,
+    );
+    expect(resultsOfEmptyChoices([passed], options)).toMatchObject([
+      { failures: [{ name: expect.stringContaining('no test ran for "tests/e2e/room"') }] },
+    ]);
+  });
+
   test('a stage has its time, and its ten slowest files', () => {
     const result = playwrightResult({ suites }, parseOptions([]));
     const others = Array.from({ length: 11 }, (_, i) => ({ path: `${i}`, ms: i * 100, tests: [] }));
@@ -123,12 +144,15 @@ describe('the end of a run', () => {
       });
 
     test('a name that no test has is a failure, and the run leaves its report', () => {
-      const { stdout, status } = runWithoutBrowser('--name=no such test');
+      const { stdout, status } = runWithoutBrowser('--only=unit,long', '--name=no such test');
       expect(stdout).toMatch(/Failed: no test ran.*\n0 passed, 1 failed\n$/s);
       expect(status).toBe(1);
       const [path = ''] = /test-results\S+\.json/.exec(stdout) ?? [];
       expect(JSON.parse(readFileSync(path, 'utf8'))).toMatchObject({
-        stages: [{ title: 'unit', files: [{ path: file, ms: expect.any(Number) }] }],
+        stages: [
+          { title: 'unit', files: [{ path: file, ms: expect.any(Number) }] },
+          { title: 'long', files: [] },
+        ],
       });
     });
 

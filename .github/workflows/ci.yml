@@ -43,7 +43,7 @@ jobs:
         os: [ubuntu-latest, macos-latest, windows-latest]
         node: ['20.19', latest]
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 30
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v4
         with:
@@ -60,6 +60,7 @@ jobs:
           curl --fail --silent --retry 150 --retry-delay 2 --retry-all-errors --output page.log http://127.0.0.1:4000/
           grep -q Synod page.log
       - run: npm test
+      - run: npm test -- --only types,tools,long
 
   # A new advisory can fail this job without any change of ours, so `publish` does not wait for it.
   audit:

@@ -1,4 +1,4 @@
-/** The buttons of a replica under every protocol, on the smallest screens. A new protocol needs no change here. */
+/** The buttons of a replica under each kind of protocol, on the smallest screens. */
 import { protocolNames } from '#protocols/registry.ts';
 import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
 import { expectAccessible } from '../helpers/axe.ts';

@@ -1,4 +1,4 @@
-/** Every page of the site. `tests/ui/base/site/routes.test.ts` compares this list with the folder of routes. */
+/** Every route of the site, with its pages. `tests/ui/base/site/routes.test.ts` compares this list with the folder of routes. */
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
 

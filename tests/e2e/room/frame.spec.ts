@@ -1,7 +1,6 @@
 /** The frame of a room: few controls, no scrolling, and one inspector for the rest. */
 import type { Page } from '@playwright/test';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
-import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { startWithBots } from '../helpers/bots.ts';
 import {
@@ -156,7 +155,7 @@ test('outside the inspector, no protocol shows a rule’s id or an internal word
   page,
 }) => {
   const ruleId = /\b[A-Z]{1,3}\d{1,2}\b|\bf = \d/;
-  for (const name of protocolRows(protocolNames, ['zab'])) {
+  for (const name of protocolNames) {
     const { title, terms } = protocolNamed(name);
     // Zab and HoneyBadger have epochs of their own.
     const hasEpochs = [terms.era, terms.entry].includes('epoch');

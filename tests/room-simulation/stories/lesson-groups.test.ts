@@ -268,8 +268,10 @@ if (isFullSize) {
     ['who-is-here', 'hall', 'ideal'],
     ['two-banks-order', 'links', 'ideal'],
   ] as const;
-  // Secret cards take another path.
-  const chosen = lessonRows(allLessons, ['find-the-liar']).map(({ id }) => id);
+  // Secret cards, the printer and the banks take other paths.
+  const chosen = lessonRows(allLessons, ['find-the-liar', 'who-is-here', 'two-banks-order']).map(
+    ({ id }) => id,
+  );
 
   test.each(rooms.filter(([id]) => chosen.includes(id)))(
     '%s survives a split in every phase (%s, %s)',

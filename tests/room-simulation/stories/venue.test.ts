@@ -55,16 +55,16 @@ if (isFullSize) {
         expect(ms).toBeLessThan(20_000);
       }),
   );
-}
 
-if (isReleaseSize) {
   test('HotStuff with 13 seats pays for two absent neighbours only once', () =>
     inClass({ protocol: 'hotstuff', seats: 13, seed: 1 }, async (room) => {
       const { usual, later } = await writeWithAbsent(room, 1);
       expect(Math.max(...later)).toBeLessThan(2 * Math.max(...usual));
     }));
 
-  test.each(['raft', 'pbft', 'hotstuff', 'tendermint'] as const)(
+  const pasted = ['raft', 'pbft', 'hotstuff', 'tendermint'] as const;
+
+  test.each(isReleaseSize ? pasted : pasted.slice(0, 1))(
     '[K27] %s: without the room’s limit, five long pastes do not stop 13 phones',
     (protocol) =>
       inClass({ protocol, seats: 13, seed: 1, commandBytesMax: Infinity }, async (room) => {
@@ -74,6 +74,9 @@ if (isReleaseSize) {
         expect(drainedMs).toBeLessThan(45_000);
       }),
   );
+}
+
+if (isReleaseSize) {
   test('25 phones run PBFT through the relay alone: a burst deposes nobody, and a crash ends in one view change', () =>
     inClass({ protocol: 'pbft', seats: 25, seed: 1, isRelayed: true }, async (room) => {
       const { ms, isDeposed } = await allWrite(room, 'pbft');

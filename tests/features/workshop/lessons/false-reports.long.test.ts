@@ -1,4 +1,4 @@
-/** One player with a console against every step of every lesson. It reports any numbers, and new ones all the time. */
+/** One player with a console against every step of a lesson. It reports any numbers, and new ones all the time. */
 import * as v from 'valibot';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';

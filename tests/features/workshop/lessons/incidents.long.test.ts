@@ -1,4 +1,4 @@
-/** The incidents, and one race of two buyers. lessons.long.test.ts plays each once; their faults depend on timeouts, so here they get more runs. */
+/** The incidents, and one race of two buyers. lessons.long.test.ts plays each once; their faults depend on timeouts, so here they get one more run, and five in a release. */
 import { describe, expect, test, vi } from 'vitest';
 import { listFolder } from '#cli/setup/files.mjs';
 import { suspicionTicks } from '#protocols/shared/client/core.ts';

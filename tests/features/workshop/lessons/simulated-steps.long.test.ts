@@ -48,7 +48,10 @@ async function simulatedResultsOf(lesson: Lesson): Promise<readonly LessonRun[]>
   return held;
 }
 
-test.each(bySuiteSize({ quick: [twoAreLeftLesson], full: lessonRows(lessons) }))(
+/** Secret cards, the printer and the banks take other paths. */
+const rows = lessonRows(lessons, ['find-the-liar', 'who-is-here', 'two-banks-order']);
+
+test.each(bySuiteSize({ quick: [twoAreLeftLesson], full: rows }))(
   'a simulated run of $id has the expected results, with the players of the room',
   async (lesson) => {
     const held = await simulatedResultsOf(lesson);

@@ -1,6 +1,6 @@
 /**
  * Seats in a real browser: its Web Locks, its copies of tabs, its IndexedDB, and a profile that outlasts it. The stories
- * in `room-simulation/stories/basics/seats.test.ts` show what the room makes of all that.
+ * in `room-simulation/stories/seats.test.ts` show what the room makes of all that.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

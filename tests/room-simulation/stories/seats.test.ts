@@ -5,12 +5,12 @@ import { delay } from '#runtime/platform/clock.ts';
 import { deleteSeatDb } from '#runtime/tab/storage/seat-db.ts';
 import { storedFormats } from '#runtime/version/formats.ts';
 import { noticeTexts } from '#ui/base/kit/text/notices.ts';
-import { dumpDisk, restoreDisk } from '../../../formats/seat-disk.ts';
-import { nonEmpty, present } from '../../../setup/present.ts';
-import type { SimulatedRoom } from '../../simulated-room.ts';
-import type { Person } from '../../person.ts';
-import { roomsPageHash, SimulatedTab } from '../../world/tab.ts';
-import { startNextEpoch, performAction, writeKey } from '../helpers/actions.ts';
+import { dumpDisk, restoreDisk } from '../../formats/seat-disk.ts';
+import { nonEmpty, present } from '../../setup/present.ts';
+import type { SimulatedRoom } from '../simulated-room.ts';
+import type { Person } from '../person.ts';
+import { roomsPageHash, SimulatedTab } from '../world/tab.ts';
+import { startNextEpoch, performAction, writeKey } from './helpers/actions.ts';
 import {
   eventsOn,
   expectSameScreens,
@@ -19,7 +19,7 @@ import {
   nodeStatusOn,
   viewOf,
   waitForLeader,
-} from '../helpers/screen.ts';
+} from './helpers/screen.ts';
 import {
   expectOnScreens,
   expectWithin,
@@ -27,7 +27,7 @@ import {
   plainDevices,
   screenWaitMsMax,
   waitFor,
-} from '../helpers/story.ts';
+} from './helpers/story.ts';
 
 const two = { people: plainDevices(2) };
 const duplicated = 'This replica already runs in another tab';

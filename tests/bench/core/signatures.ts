@@ -68,7 +68,12 @@ async function workerCode(): Promise<string> {
   const built = await build({
     configFile: false,
     logLevel: 'error',
-    build: { write: false, lib: { entry, formats: ['es'], fileName: 'worker' } },
+    build: {
+      write: false,
+      lib: { entry, formats: ['es'], fileName: 'worker' },
+      // The page serves only one file, so it must have libsodium too.
+      rolldownOptions: { output: { codeSplitting: false } },
+    },
   });
   const [output] = [built].flat();
   const chunk = output && 'output' in output ? output.output[0] : null;

@@ -8,7 +8,7 @@ RUN npm run build
 FROM node:22-slim
 WORKDIR /synod
 COPY package.json package-lock.json .npmrc ./
-# The other dependencies only build the page. tests/signaling/dockerfile.test.ts compares this list with the server's imports.
+# The other dependencies only build the page. tests/imports/dockerfile.test.ts compares this list with the server's imports.
 ARG SERVER_PACKAGES="@noble/curves @noble/hashes @oxc-node/core ioredis pino prom-client sirv uqr valibot ws"
 # package-lock.json still decides every version. --omit=peer leaves out TypeScript, an optional peer of valibot.
 RUN npm pkg delete dependencies devDependencies overrides \

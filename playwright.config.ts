@@ -20,6 +20,8 @@ const chromium = {
 };
 const built = { ...chromium, baseURL: `http://localhost:${builtPort}` };
 const builtProject = { name: 'built', testIgnore: '**/*.dev.spec.ts', use: built };
+/** Playwright compiles every file that it looks into, which takes seconds. */
+const quickProject = { ...builtProject, testMatch: 'main-path.spec.ts', grep: /@quick/ };
 const devProject = {
   name: 'dev',
   testMatch: ['**/smoke.spec.ts', '**/*.dev.spec.ts'],
@@ -57,7 +59,6 @@ export default defineConfig({
   use: { serviceWorkers: 'block' },
   // Playwright empties this folder.
   outputDir: 'test-results/e2e',
-  grep: bySuiteSize({ quick: /@quick/, full: /./ }),
-  projects: bySuiteSize({ quick: [builtProject], full: [builtProject, devProject] }),
+  projects: bySuiteSize({ quick: [quickProject], full: [builtProject, devProject] }),
   webServer: bySuiteSize({ quick: [builtServer], full: fullServers }),
 });

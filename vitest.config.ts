@@ -7,13 +7,10 @@ import { nodeStages, testFilesOf } from './tests/setup/runner/stages.mjs';
 // With this variable, `fetch` would ask a proxy for the servers of the tests.
 delete process.env['NODE_USE_ENV_PROXY'];
 
-/** A test fails if it asserts nothing, or if a missing value would let an assertion pass. */
-const strictMatchers = 'tests/setup/strict-matchers.ts';
 /** By default `expect.poll` gives up after a second, and a busy machine can stall for longer. */
 const poll = { timeout: 15_000 };
-const setupFiles = [strictMatchers, 'tests/setup/random/seed-each-test.ts'];
 const seed = Number(process.env['SYNOD_TEST_SEED'] ?? defaultSeed);
-const shared = { expect: { requireAssertions: true, poll }, setupFiles, provide: { seed } };
+const shared = { expect: { requireAssertions: true, poll }, provide: { seed } };
 
 const inNode = {
   ...shared,
@@ -22,7 +19,7 @@ const inNode = {
   hookTimeout: 300_000,
   // So each module is compiled once, not once for each file.
   isolate: false,
-  setupFiles: [...setupFiles, 'tests/setup/random/node-sources.ts', 'tests/setup/clear-timers.ts'],
+  setupFiles: 'tests/setup/before-node-file.ts',
   // Node imports the modules itself. With Vite's runner, each call of an imported function calls a getter.
   experimental: { viteModuleRunner: false, nodeLoader: false },
   execArgv: [
@@ -50,6 +47,7 @@ export default defineConfig({
           ...shared,
           name: 'browser',
           include: testFilesOf('browser', 'tests'),
+          setupFiles: 'tests/setup/before-browser-file.ts',
           globalSetup: 'tests/setup/peer-server.ts',
           testTimeout: 30_000,
           browser: {

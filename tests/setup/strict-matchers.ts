@@ -30,13 +30,8 @@ function strict(name: string, matcher: Matcher): Matcher {
   };
 }
 
-// Test files share a process, and this file runs before each of them.
-const installed = Symbol.for('synod.strict-matchers');
-const matchers = chai.Assertion.prototype as unknown as Record<string | symbol, unknown>;
-if (!matchers[installed]) {
-  matchers[installed] = true;
-  for (const name of names) {
-    // As a helper, it lets a failure point at the test instead of at this file.
-    matchers[name] = vi.defineHelper(strict(name, matchers[name] as Matcher));
-  }
+const matchers = chai.Assertion.prototype as unknown as Record<string, Matcher>;
+for (const name of names) {
+  // As a helper, it lets a failure point at the test instead of at this file.
+  matchers[name] = vi.defineHelper(strict(name, matchers[name] as Matcher));
 }

@@ -1,4 +1,4 @@
-/** A disk that lost what was written to it (RS36). For the whole cluster see tests/runtime/simulator/newcomers.test.ts. */
+/** A disk that lost what was written to it (RS36). For the whole cluster see tests/runtime/simulator/newcomers.long.test.ts. */
 import { describe, expect, test } from 'vitest';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import { logKey } from '#protocols/shared/log/durable.ts';

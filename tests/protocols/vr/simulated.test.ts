@@ -78,7 +78,7 @@ test('the README has every rule, its functions and tests, and every bug', () => 
       (name) => `protocols/vr/${name}.ts`,
     ),
   );
-  const tests = read('tests/protocols/vr/scenarios.test.ts');
+  const tests = read('tests/protocols/vr/scenarios.long.test.ts');
   for (let i = 1; i <= 21; i++) {
     expect(readme).toContain(`\n| ✓ VR${i} | `);
     const [, , , functions = '', named = ''] =

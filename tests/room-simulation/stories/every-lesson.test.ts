@@ -1,4 +1,4 @@
-/** Every lesson, once. `npm run lab -- search` plays them with fresh seeds, at all sizes. */
+/** Whole lessons in a room. `npm run lab -- search` plays all of them with fresh seeds, at all sizes. */
 import { expect, test } from 'vitest';
 import { lessons } from '#features/workshop/lessons/content/index.ts';
 import { hasSecretCards } from '#features/workshop/lessons/lesson-run.ts';
@@ -21,7 +21,10 @@ const samples = {
 /** The other lessons have three people. */
 const otherSizes: Readonly<Record<string, number>> = { 'both-sides': 12, 'a-new-disk': 1 };
 
-test.each(bySuiteSize({ quick: Object.values(samples), full: lessons.map(({ id }) => id) }))(
+const sampleIds = Object.values(samples);
+const lessonIds = lessonRows(lessons, sampleIds).map(({ id }) => id);
+
+test.each(bySuiteSize({ quick: sampleIds, full: lessonIds }))(
   '%s reaches its verdict with a hall, a leaver and a reload',
   async (lesson) => {
     const plan = lecturePlanOf({ lesson, seed: 1, people: otherSizes[lesson] ?? 3 });

@@ -1,4 +1,3 @@
-/** Vitest runs this before each file. The seed comes from vitest.config.ts. */
 import { beforeEach, inject } from 'vitest';
 import { reseed } from './sources.ts';
 
@@ -8,6 +7,9 @@ declare module 'vitest' {
   }
 }
 
-// For what a file draws outside its tests.
-reseed(inject('seed'), '');
-beforeEach(({ task }) => reseed(inject('seed'), task.fullName));
+/** Call it before each test file. The seed comes from vitest.config.ts. */
+export function seedEachTest(): void {
+  // For what a file draws outside its tests.
+  reseed(inject('seed'), '');
+  beforeEach(({ task }) => reseed(inject('seed'), task.fullName));
+}

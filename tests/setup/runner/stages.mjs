@@ -6,8 +6,8 @@ export const nodeStages = /** @type {const} */ (['unit', 'tools', 'long', 'syste
 export const stages = /** @type {const} */ (['lint', 'types', ...nodeStages, 'browser', 'e2e']);
 /** @typedef {typeof stages[number]} Stage */
 
-/** These folders mirror the product's code. */
-const productFolders = /^tests\/(app|cli|features|formats|protocols|runtime|signaling|ui)\//;
+/** These folders mirror the code of the page, the protocols and the server. */
+const productFolders = /^tests\/(app|features|formats|protocols|runtime|signaling|ui)\//;
 
 /**
  * @param {string} file from the project's folder, with `/`

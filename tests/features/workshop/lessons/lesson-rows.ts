@@ -1,4 +1,4 @@
-/** Chooses the rows of a slow table over lessons. Every lesson also plays once alone, and once in a room. */
+/** Chooses the rows of a slow table over lessons. Every lesson also plays once alone, in `lessons.long.test.ts`. */
 import { itemForOnePerson } from '#features/workshop/lessons/agenda/agenda.ts';
 import { builtInAgendas } from '#features/workshop/lessons/content/index.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';

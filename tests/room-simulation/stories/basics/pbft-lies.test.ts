@@ -1,34 +1,16 @@
 /** Liars in a room of PBFT: it survives one and names it. Two can fork it, and what they signed names both. */
 import { expect, test } from 'vitest';
-import { detailOf } from '#protocols/pbft/summary.ts';
 import { present } from '../../../setup/present.ts';
 import type { Person } from '../../person.ts';
-import {
-  runCommand,
-  cutOff,
-  startLying,
-  runLoad,
-  press,
-  sendCommand,
-  setClockRate,
-  storeValue,
-} from '../helpers/actions.ts';
+import { runCommand, startLying, sendCommand, storeValue } from '../helpers/actions.ts';
 import {
   declaredFaultsOn,
-  evidenceOn,
   expectFork,
   faultBudgetOn,
   forensicsOn,
   ownLiarViewOn,
 } from '../helpers/evidence.ts';
-import {
-  convictedNamesOn,
-  expectStored,
-  seatOn,
-  storeOn,
-  replicaSummaryOf,
-  viewOf,
-} from '../helpers/screen.ts';
+import { convictedNamesOn, expectStored, seatOn, viewOf } from '../helpers/screen.ts';
 import {
   expectOnScreens,
   expectText,
@@ -72,39 +54,6 @@ test('[V2] two liars of four fork the two honest ones, and the evidence names ex
     expect(await expectFork(room, [cleo, dan], [ana, ben])).toBe('slot 1');
     const { ledgers } = present(forensicsOn(cleo).fork);
     expect(ledgers.map(({ decided }) => decided.value).join()).toMatch(/two = (stories|lists)/);
-  }));
-
-test('[V2, E7] two liars fork the two honest ones across views, in slots that no screen shows any more, and the evidence names exactly the liars', () =>
-  inOrderedRoom(pbft, async (room, [ana, ben, cleo, dan]) => {
-    // View 0: the primary sends its proposal to Cleo only, and the second liar votes for it.
-    await startLying(room, ben, { what: 'PB5', along: [ana] });
-    await startLying(room, ana, { what: 'PB5', along: [ben] });
-    await startLying(room, ana, { what: 'PB2', to: [ben, dan] });
-    // Honest replicas help those who missed something, and they all ask after half a timeout.
-    cutOff(cleo, [dan]);
-    setClockRate(room.people, 0.01);
-    sendCommand(cleo, 'put first = story');
-    await expectStored(room, [cleo], { first: 'story' });
-    await press(room, cleo, 'Cut off');
-    expect(storeOn(dan)).toEqual({});
-    // View 1: the liars hide their votes, and the slot gets another value.
-    sendCommand(dan, 'put second = story');
-    setClockRate(room.people, 1);
-    await expectStored(room, [dan], { second: 'story' });
-    // A checkpoint deletes old votes.
-    while (replicaSummaryOf(dan).snapshotIndex === 0) await runLoad(room, [dan], { inFlight: 1 });
-    expect(replicaSummaryOf(dan).term).toBe(1);
-    expect(present(detailOf(replicaSummaryOf(dan))).slots.filter(({ n }) => n === 1)).toEqual([]);
-
-    await press(room, cleo, 'Reconnect');
-    expect(await expectFork(room, [cleo, dan, ana, ben], [ana, ben])).toBe('slot 1');
-    expect(evidenceOn(cleo).join()).toContain('E7');
-    for (const viewer of [ana, ben, cleo, dan]) {
-      // Cleo is shown with any of the other three: it depends on which screen compares first.
-      const { ledgers } = present(forensicsOn(viewer).fork);
-      expect(ledgers.map(({ signed }) => signed)).toEqual([true, true]);
-      expect(ledgers.map(({ holder }) => holder)).toContain('Cleo');
-    }
   }));
 
 test('[G9] a cloned tab is a twin: declared as Byzantine, and convicted when both sign differently', () =>

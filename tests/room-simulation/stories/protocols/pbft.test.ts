@@ -1,20 +1,26 @@
-/** PBFT in a room: its sizes and options, the matrix of a slot, a view change, and a wiped disk, which is no restart. */
+/** PBFT in a room: its sizes and options, the matrix of a slot, a view change, a wiped disk, and a fork across views. */
 import { expect, test } from 'vitest';
+import { detailOf } from '#protocols/pbft/summary.ts';
 import { faultBudgetUsageOf } from '#ui/cluster/lies/fault-budget.ts';
 import SlotMatrix from '#ui/cluster/protocols/pbft/SlotMatrix.svelte';
 import { nonEmpty, present } from '../../../setup/present.ts';
 import type { Person } from '../../person.ts';
 import {
+  cutOff,
   runCommand,
   runLoad,
   startNextEpoch,
   performAction,
   press,
   sendCommand,
+  setClockRate,
+  startLying,
   storeValue,
 } from '../helpers/actions.ts';
 import {
   declaredFaultsOn,
+  evidenceOn,
+  expectFork,
   faultBudgetOn,
   forensicsOn,
   verifyTranscript,
@@ -25,6 +31,7 @@ import {
   expectStored,
   sessionOf,
   replicaSummaryOf,
+  storeOn,
   viewOf,
   peopleExcept,
 } from '../helpers/screen.ts';
@@ -142,4 +149,37 @@ test('[P1] four replicas commit under load, and everything they signed can be ve
     const { lines, convictions, forks } = await verifyTranscript(room, ben);
     expect(lines).toBeGreaterThan(50);
     expect([convictions, forks]).toEqual([[], []]);
+  }));
+
+test('[V2, E7] two liars fork the two honest ones across views, in slots that no screen shows any more, and the evidence names exactly the liars', () =>
+  inOrderedRoom(pbft, async (room, [ana, ben, cleo, dan]) => {
+    // View 0: the primary sends its proposal to Cleo only, and the second liar votes for it.
+    await startLying(room, ben, { what: 'PB5', along: [ana] });
+    await startLying(room, ana, { what: 'PB5', along: [ben] });
+    await startLying(room, ana, { what: 'PB2', to: [ben, dan] });
+    // Honest replicas help those who missed something, and they all ask after half a timeout.
+    cutOff(cleo, [dan]);
+    setClockRate(room.people, 0.01);
+    sendCommand(cleo, 'put first = story');
+    await expectStored(room, [cleo], { first: 'story' });
+    await press(room, cleo, 'Cut off');
+    expect(storeOn(dan)).toEqual({});
+    // View 1: the liars hide their votes, and the slot gets another value.
+    sendCommand(dan, 'put second = story');
+    setClockRate(room.people, 1);
+    await expectStored(room, [dan], { second: 'story' });
+    // A checkpoint deletes old votes.
+    while (replicaSummaryOf(dan).snapshotIndex === 0) await runLoad(room, [dan], { inFlight: 1 });
+    expect(replicaSummaryOf(dan).term).toBe(1);
+    expect(present(detailOf(replicaSummaryOf(dan))).slots.filter(({ n }) => n === 1)).toEqual([]);
+
+    await press(room, cleo, 'Reconnect');
+    expect(await expectFork(room, [cleo, dan, ana, ben], [ana, ben])).toBe('slot 1');
+    expect(evidenceOn(cleo).join()).toContain('E7');
+    for (const viewer of [ana, ben, cleo, dan]) {
+      // Cleo is shown with any of the other three: it depends on which screen compares first.
+      const { ledgers } = present(forensicsOn(viewer).fork);
+      expect(ledgers.map(({ signed }) => signed)).toEqual([true, true]);
+      expect(ledgers.map(({ holder }) => holder)).toContain('Cleo');
+    }
   }));

@@ -1,19 +1,19 @@
 /** *Start* and *Change the cluster* add the bots that are missing, and no more. */
 import { expect, test } from 'vitest';
 import { describeSeats } from '#ui/screens/lobby/lobby-text.ts';
-import { present } from '../../../setup/present.ts';
-import { bySuiteSize } from '../../../setup/suite-size.ts';
-import type { Person } from '../../person.ts';
-import { writeKey } from '../helpers/actions.ts';
-import { becomeWall } from '../helpers/lessons.ts';
-import { epochOn, replicaNamesOn, sessionOf, storeKeysOn, viewOf } from '../helpers/screen.ts';
+import { present } from '../../setup/present.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
+import type { Person } from '../person.ts';
+import { writeKey } from './helpers/actions.ts';
+import { becomeWall } from './helpers/lessons.ts';
+import { epochOn, replicaNamesOn, sessionOf, storeKeysOn, viewOf } from './helpers/screen.ts';
 import {
   expectOnScreens,
   inLobby,
   inRoom,
   plainDevices,
   screenWaitMsMax,
-} from '../helpers/story.ts';
+} from './helpers/story.ts';
 
 const alone = { people: plainDevices(1), fillsSeats: true };
 const bots = (count: number): string[] => Array.from({ length: count }, () => 'a bot');

@@ -1,6 +1,6 @@
 /** `embed.html` cannot enter a room or touch a seat, because it does not contain the code for that. */
 import { expect, test } from 'vitest';
-import { importsReachableFrom } from '../../setup/reachable-imports.ts';
+import { importsReachableFrom } from '../setup/reachable-imports.ts';
 
 const forbidden = [
   // The router does not run there.

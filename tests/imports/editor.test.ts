@@ -1,7 +1,7 @@
 /** Nobody loads the editor or the judge who does not ask for them. `e2e/code/lazy-loading.spec.ts` checks the build itself. */
 import { expect, test } from 'vitest';
 import { listFilesUnder } from '#cli/setup/files.mjs';
-import { importsReachableFrom } from '../../setup/reachable-imports.ts';
+import { importsReachableFrom } from '../setup/reachable-imports.ts';
 
 const heavy =
   /^(@codemirror\/|@typescript\/|typescript$|sucrase$|acorn$|src\/lib\/features\/own-code\/judge\/worker-client)/;

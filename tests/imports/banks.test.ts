@@ -1,6 +1,6 @@
 /** Nobody loads the programs or the simulator of two banks who does not play them. */
 import { expect, test } from 'vitest';
-import { importsReachableFrom } from '../../setup/reachable-imports.ts';
+import { importsReachableFrom } from '../setup/reachable-imports.ts';
 
 test('a room loads only the schemas of two banks, and what their lessons draw', () => {
   const loaded = importsReachableFrom('src/lib/app/room/member-bundle.ts', 'at once');

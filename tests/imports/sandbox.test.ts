@@ -1,9 +1,9 @@
 /** Where the sandbox can be loaded, by the imports of the sources. */
 import { expect, test } from 'vitest';
 import { sandboxWorkerPattern } from '#signaling/hosting/site.ts';
-import { resolveImport } from '../../setup/import-rules.mjs';
-import { nonEmpty } from '../../setup/present.ts';
-import { readSources } from '../../setup/parsed-sources.ts';
+import { resolveImport } from '../setup/import-rules.mjs';
+import { nonEmpty } from '../setup/present.ts';
+import { readSources } from '../setup/parsed-sources.ts';
 
 const sources = readSources().filter(({ path }) => path.startsWith('src/'));
 const imports =

@@ -1,4 +1,4 @@
-/** Captioned scenarios of the store. `tests/protocols/noconsensus/scenarios.test.ts` checks what they say. */
+/** Captioned scenarios of the store. `tests/protocols/noconsensus/scenarios.long.test.ts` checks what they say. */
 import type { Scenario, CaptionedStop } from '#protocols/shared/checking/scenario.ts';
 import {
   conflictFreeChat,

@@ -50,6 +50,8 @@ export default defineConfig({
           setupFiles: 'tests/setup/before-browser-file.ts',
           globalSetup: 'tests/setup/peer-server.ts',
           testTimeout: 30_000,
+          // Vitest does not pass its option `--maxWorkers` on to a browser, and would use one tab on two cores.
+          maxWorkers: 2,
           browser: {
             enabled: true,
             headless: true,

@@ -1,4 +1,5 @@
 /** What the hub does by itself. tests/e2e/network/bare-hub.spec.ts gives it real tabs. */
+import { once } from 'node:events';
 import { expect, onTestFinished, test } from 'vitest';
 import { createServerLog, logInternalErrors } from '#signaling/hosting/log.ts';
 import type { HubOptions } from '#signaling/hub.ts';
@@ -78,6 +79,19 @@ test('it closes silent tabs, and later forgets their room', async () => {
   now += emptyRoomKeptMs;
   hub.steps.heartbeat();
   expect(hub.directory.rooms.size).toBe(0);
+});
+
+test('it keeps a tab that says nothing but answers its pings', async () => {
+  let now = 0;
+  const { hub } = await openRoom({ platform: { ...nodePlatform, now: () => now } });
+  now += 150_000;
+  const pongs = [...hub.tabs.values()].map(({ socket }) => once(socket, 'pong'));
+  hub.steps.heartbeat();
+  await Promise.all(pongs);
+  now += 150_000;
+  hub.steps.heartbeat();
+  const isOpen = [...hub.tabs.values()].map(({ socket }) => socket.readyState === socket.OPEN);
+  expect(isOpen).toEqual([true, true]);
 });
 
 test('with its middleware, an internal error closes only the tab that caused it', async () => {

@@ -57,6 +57,7 @@ describe.each(bySuiteSize({ quick: ['hall'], full: ['hall', 'links'] }))('over t
       expect(seats[present(leader)]?.name).toBe(present(leading).name);
       expect(JSON.stringify(one[0].groups)).not.toContain(codeOf(two[0]));
       expect(one[0].groups?.board).toBeNull();
+      expect(one.map((member) => viewOf(member).header.facilitator)).toEqual([false, false, false]);
 
       void facilitatorActions.instructGroups('Crash your leader');
       await expectOnScreens(room, room.people, (on) => on.groups?.instruction, 'Crash your leader');

@@ -8,7 +8,7 @@ import {
 } from '../../features/own-code/judge/files/index.ts';
 import { applyReplacements } from '../../features/own-code/judge/files/replacements.ts';
 import { present } from '../../setup/present.ts';
-import { isFullSize } from '../../setup/suite-size.ts';
+import { isFullSize, isReleaseSize } from '../../setup/suite-size.ts';
 import { mutantsReportOf } from '../file-trials/mutants-report.ts';
 import { trialRoomNames } from '../file-trials/trial-rooms.ts';
 import { playTrial } from '../file-trials/trial.ts';
@@ -27,12 +27,15 @@ if (isFullSize) {
     const room = present(trialRoomNames[i % trialRoomNames.length]);
     return { ...file, room, seed: i + 1 };
   });
-  test.each(trials)('$name survives the room $room', async (trial) => {
-    const { failure, depth } = await playTrial(trial);
-    expect(failure).toBeNull();
-    for (const part of ['terms', 'commits', 'restarts', 'lag'] as const)
-      expect(depth[part], part).toBeGreaterThanOrEqual(depths[trial.room][part]);
-  });
+  test.each(isReleaseSize ? trials : trials.slice(0, trialRoomNames.length))(
+    '$name survives the room $room',
+    async (trial) => {
+      const { failure, depth } = await playTrial(trial);
+      expect(failure).toBeNull();
+      for (const part of ['terms', 'commits', 'restarts', 'lag'] as const)
+        expect(depth[part], part).toBeGreaterThanOrEqual(depths[trial.room][part]);
+    },
+  );
 }
 
 const fixedTimeouts = applyReplacements(sampleSource, [

@@ -28,8 +28,11 @@ const prepared = (stage: StageNumber): number => preparedSchedules[stage].length
 const wrongFile = (wanted: string) => present(buggyRaftFiles.find(({ name }) => name === wanted));
 
 describe('a wrong file fails the stage that teaches its mistake', () => {
-  const quick = ['voter-counted-twice', 'commits-at-once', 'start-clears-vote'];
-  test.each(bySuiteSize({ quick: quick.map(wrongFile), full: buggyRaftFiles }))('$name', (file) => {
+  const quick = ['voter-counted-twice', 'commits-at-once', 'start-clears-vote'].map(wrongFile);
+  // The files are in the order of their stages, so each stage keeps a quarter of its own.
+  const full = buggyRaftFiles.filter((file, i) => i % 4 === 0 || quick.includes(file));
+
+  test.each(bySuiteSize({ quick, full, release: buggyRaftFiles }))('$name', (file) => {
     // To save time, each other stage plays one run. The benchmark plays them all.
     const runsOf = runsBy((stage) => (stage === file.stage ? runsPerStage[stage] : 1));
     const failure = present(judgeFiles(sandbox, [file.source], { runsOf }).failure);

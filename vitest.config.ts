@@ -1,6 +1,5 @@
-import { playwright } from '@vitest/browser-playwright';
+/** The tests that run in Node. Those in a browser have vitest.browser.config.ts. */
 import { defineConfig } from 'vitest/config';
-import { lightLaunchOptions } from './tests/setup/chromium.ts';
 import { defaultSeed } from './tests/setup/random/default-seed.mjs';
 import { nodeStages, testFilesOf } from './tests/setup/runner/stages.mjs';
 
@@ -10,10 +9,10 @@ delete process.env['NODE_USE_ENV_PROXY'];
 /** By default `expect.poll` gives up after a second, and a busy machine can stall for longer. */
 const poll = { timeout: 15_000 };
 const seed = Number(process.env['SYNOD_TEST_SEED'] ?? defaultSeed);
-const shared = { expect: { requireAssertions: true, poll }, provide: { seed } };
+export const inEveryStage = { expect: { requireAssertions: true, poll }, provide: { seed } };
 
 const inNode = {
-  ...shared,
+  ...inEveryStage,
   // Being slow is no failure, so these only end a test that would wait for ever.
   testTimeout: 300_000,
   hookTimeout: 300_000,
@@ -37,30 +36,8 @@ const inNode = {
 
 export default defineConfig({
   test: {
-    projects: [
-      ...nodeStages.map((name) => ({
-        test: { ...inNode, name, include: testFilesOf(name, 'tests') },
-      })),
-      {
-        extends: './vite.config.ts',
-        test: {
-          ...shared,
-          name: 'browser',
-          include: testFilesOf('browser', 'tests'),
-          setupFiles: 'tests/setup/before-browser-file.ts',
-          globalSetup: 'tests/setup/peer-server.ts',
-          testTimeout: 30_000,
-          // Vitest does not pass its option `--maxWorkers` on to a browser, and would use one tab on two cores.
-          maxWorkers: 2,
-          browser: {
-            enabled: true,
-            headless: true,
-            screenshotFailures: false,
-            provider: playwright({ launchOptions: lightLaunchOptions }),
-            instances: [{ browser: 'chromium' }],
-          },
-        },
-      },
-    ],
+    projects: nodeStages.map((name) => ({
+      test: { ...inNode, name, include: testFilesOf(name, 'tests') },
+    })),
   },
 });

@@ -66,9 +66,16 @@ export async function runLint(options) {
   return result;
 }
 
-/** tsconfig.json extends a file that this generates. */
-export const syncSvelteKit = () =>
-  run([packageProgram('@sveltejs/kit/svelte-kit.js'), 'sync'], 'after a failure');
+/**
+ * Generates the types of the routes, and the file that tsconfig.json extends. The compiler and the linters need them
+ * anew. For the tests it is enough that the file exists.
+ * @param {Options} options
+ */
+export async function syncSvelteKit({ stages }) {
+  const needsTypes = stages.includes('types') || stages.includes('lint');
+  if (!needsTypes && existsSync(join(projectRoot, '.svelte-kit/tsconfig.json'))) return true;
+  return run([packageProgram('@sveltejs/kit/svelte-kit.js'), 'sync'], 'after a failure');
+}
 
 /**
  * The components that a file imports, but that do not exist. Svelte declares a type for `*.svelte`, so the compiler accepts them.
@@ -145,13 +152,14 @@ async function runStage(stage, options, runTests, resultOf) {
 }
 
 /**
- * @param {Stage} project of vitest.config.ts
+ * @param {Stage} project
  * @param {Options} options
  */
 export function runVitest(project, options) {
   const args = [
     packageProgram('vitest/vitest.mjs'),
     'run',
+    `--config=${project === 'browser' ? 'vitest.browser.config.ts' : 'vitest.config.ts'}`,
     `--project=${project}`,
     // By default, Vitest leaves one processor free, which on two processors is half of the time.
     '--maxWorkers=100%',

@@ -19,10 +19,10 @@ import {
 import { helpText, parseOptions } from './runner/options.mjs';
 import { formatRunSummary, formatStage, saveReport } from './runner/report.mjs';
 import { asOneTest, resultsOfEmptyChoices } from './runner/results.mjs';
-import { nodeStages } from './runner/stages.mjs';
 
 /** @typedef {import('./runner/options.mjs').Options} Options */
 /** @typedef {import('./runner/results.mjs').Result} Result */
+/** @typedef {import('./runner/report.mjs').StageResult} StageResult */
 /**
  * @typedef {object} Step
  * @property {import('./runner/stages.mjs').Stage} stage
@@ -31,33 +31,37 @@ import { nodeStages } from './runner/stages.mjs';
  */
 
 /**
- * Both write to .svelte-kit, so they take turns. They run beside {@link lintSteps}.
- * @type {readonly Step[]}
+ * @param {import('./runner/stages.mjs').Stage} stage
+ * @returns {Step}
  */
-const svelteKitSteps = [
-  { stage: 'e2e', title: 'build', run: buildPage },
-  { stage: 'types', title: 'types', run: checkTypes },
-];
-
-/** @type {readonly Step[]} */
-const lintSteps = [{ stage: 'lint', title: 'lint', run: runLint }];
-
-/**
- * Some tests have real timeouts, so nothing runs beside these steps. A low priority for other work would not be enough,
- * since many containers ignore it.
- * @type {readonly Step[]}
- */
-const nodeSteps = nodeStages.map((stage) => ({
+const vitestStep = (stage) => ({
   stage,
   title: stage,
   run: (options) => runVitest(stage, options),
-}));
+});
+
+/**
+ * These lists run side by side, and the steps of each take turns. Build and types both write to .svelte-kit.
+ * @type {readonly (readonly Step[])[]}
+ */
+const stepsSideBySide = [
+  [
+    { stage: 'e2e', title: 'build', run: buildPage },
+    { stage: 'types', title: 'types', run: checkTypes },
+  ],
+  [{ stage: 'lint', title: 'lint', run: runLint }],
+  [vitestStep('unit'), vitestStep('tools')],
+];
+
+/**
+ * Some of these tests wait for real timeouts, so nothing runs beside them, or beside {@link chromiumSteps}. A low
+ * priority for other work would not be enough, since many containers ignore it.
+ * @type {readonly Step[]}
+ */
+const stepsAlone = [vitestStep('long'), vitestStep('system')];
 
 /** @type {readonly Step[]} */
-const chromiumSteps = [
-  { stage: 'browser', title: 'browser', run: (options) => runVitest('browser', options) },
-  { stage: 'e2e', title: 'e2e', run: runPlaywright },
-];
+const chromiumSteps = [vitestStep('browser'), { stage: 'e2e', title: 'e2e', run: runPlaywright }];
 
 /**
  * @param {readonly Step[]} steps
@@ -72,15 +76,30 @@ const millisecondsSince = (start) => Math.round(performance.now() - start);
  * Runs the chosen ones of `steps`, one after the other.
  * @param {readonly Step[]} steps
  * @param {Options} options
+ * @param {(result: StageResult) => void} [onResult]
  */
-async function runInTurn(steps, options) {
+async function runInTurn(steps, options, onResult) {
   const results = [];
   for (const { title, run } of chosen(steps, options)) {
     const start = performance.now();
     const result = { title, ...(await run(options)), ms: millisecondsSince(start) };
-    printStatus(formatStage(result));
+    onResult?.(result);
     results.push(result);
   }
+  return results;
+}
+
+/** @param {StageResult} result */
+const printStage = (result) => printStatus(formatStage(result));
+
+/**
+ * Prints the results only at the end. Earlier, they would land among the dots of another step.
+ * @param {Options} options
+ */
+async function runSideBySide(options) {
+  const lists = await Promise.all(stepsSideBySide.map((steps) => runInTurn(steps, options)));
+  const results = lists.flat();
+  results.forEach(printStage);
   return results;
 }
 
@@ -118,12 +137,11 @@ async function main() {
   printStatus(
     `Running ${options.stages.join(', ')} at the ${options.size} size, with seed ${options.seed}.`,
   );
-  if (!(await syncSvelteKit())) exitWithError('"svelte-kit sync" failed.');
-  const sideBySide = [runInTurn(svelteKitSteps, options), runInTurn(lintSteps, options)];
+  if (!(await syncSvelteKit(options))) exitWithError('"svelte-kit sync" failed.');
   const stages = [
-    ...(await Promise.all(sideBySide)).flat(),
-    ...(await runInTurn(nodeSteps, options)),
-    ...(hasChromium ? await runInTurn(chromiumSteps, options) : []),
+    ...(await runSideBySide(options)),
+    ...(await runInTurn(stepsAlone, options, printStage)),
+    ...(hasChromium ? await runInTurn(chromiumSteps, options, printStage) : []),
   ];
   /** @type {Result[]} */
   const results = [...stages, ...(hasChromium ? [] : resultsWithoutChromium(options))];

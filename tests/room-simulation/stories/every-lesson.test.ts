@@ -14,15 +14,20 @@ const samples = {
   'has secret cards': 'find-the-liar',
   'wipes a disk': 'a-new-disk',
   'has no log': 'whose-value-wins',
-  'has a printer': 'who-is-here',
-  'has two banks': 'two-banks-order',
 };
+/** These take longer still, and the printer and the banks have stories of their own. */
+const slowSamples = { 'has a printer': 'who-is-here', 'has two banks': 'two-banks-order' };
 
 /** The other lessons have three people. */
-const otherSizes: Readonly<Record<string, number>> = { 'both-sides': 12, 'a-new-disk': 1 };
+const otherSizes: Readonly<Record<string, number>> = {
+  'both-sides': bySuiteSize({ quick: 3, full: 12 }),
+  'a-new-disk': 1,
+};
 
 const sampleIds = Object.values(samples);
-const lessonIds = lessonRows(lessons, sampleIds).map(({ id }) => id);
+const lessonIds = lessonRows(lessons, [...sampleIds, ...Object.values(slowSamples)]).map(
+  ({ id }) => id,
+);
 
 test.each(bySuiteSize({ quick: sampleIds, full: lessonIds }))(
   '%s reaches its verdict with a hall, a leaver and a reload',

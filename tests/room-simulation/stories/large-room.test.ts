@@ -77,11 +77,13 @@ test.each(protocols)('%s: a phone gets every summary, digest and notable event',
 );
 
 // With whole batches, a link carried 940 bytes a second under Raft.
-test.each([
+const linkBudgets = [
   ['raft', 220],
   ['pbft', 280],
   ['hotstuff', 400],
-] as const)(
+] as const;
+
+test.each(linkBudgets.slice(0, bySuiteSize({ quick: 1, full: linkBudgets.length })))(
   '%s: a link carries less than %i bytes a second besides the protocol',
   (protocol, bytesMax) =>
     inRoom(

@@ -13,7 +13,10 @@ import {
   AdversarialStore,
 } from '../../protocols/shared/programs/adversarial-store.ts';
 
-const seeds = Array.from({ length: bySuiteSize({ quick: 1, full: 10 }) }, (_, i) => i + 1);
+const seeds = Array.from(
+  { length: bySuiteSize({ quick: 1, full: 3, release: 10 }) },
+  (_, i) => i + 1,
+);
 const runTicks = bySuiteSize({ quick: 200_000, full: 500_000 });
 
 /** A device without a replica, so it polls. */

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { lockStateOf, printerLockKey } from '#features/printer/program/lock-encoding.ts';
 import { logProtocols } from '../../protocols/fixtures/harnesses.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
+import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 import { PrinterFixture } from './printer-fixture.ts';
 
@@ -47,7 +48,7 @@ test.each([
   expect(waited / fixture.ttl).toBeLessThan(1.15);
 });
 
-describe.each(bySuiteSize({ quick: ['raft'] as const, full: logProtocols }))(
+describe.each(bySuiteSize({ quick: ['raft'] as const, full: protocolRows(logProtocols) }))(
   'under %s',
   (protocol) => {
     test.each([

@@ -20,7 +20,7 @@ const slowSamples = { 'has a printer': 'who-is-here', 'has two banks': 'two-bank
 
 /** The other lessons have three people. */
 const otherSizes: Readonly<Record<string, number>> = {
-  'both-sides': bySuiteSize({ quick: 3, full: 12 }),
+  'both-sides': isReleaseSize ? 12 : 3,
   'a-new-disk': 1,
 };
 

@@ -19,7 +19,10 @@ import { present } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 import { applyActions, playTimeline, putAction } from '../../ui/screens/alone/timeline-helpers.ts';
 
-const seeds = Array.from({ length: bySuiteSize({ quick: 1, full: 10 }) }, (_, i) => i + 1);
+const seeds = Array.from(
+  { length: bySuiteSize({ quick: 1, full: 4, release: 10 }) },
+  (_, i) => i + 1,
+);
 
 const clock = (
   machine: number,

@@ -16,7 +16,10 @@ import { expectSafeRuns } from './checked-runs.ts';
 import { nonEmpty } from '../../setup/present.ts';
 import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';
 
-const seeds = Array.from({ length: bySuiteSize({ quick: 1, full: 6 }) }, (_, i) => 5_000 + i);
+const seeds = Array.from(
+  { length: bySuiteSize({ quick: 1, full: 2, release: 6 }) },
+  (_, i) => 5_000 + i,
+);
 
 test.each([3, 4, 5, 7])('[safety] %i nodes: no violation, whatever goes wrong', (nodes) => {
   const outcomes = expectSafeRuns(

@@ -204,7 +204,7 @@ describe('in seeds', () => {
       // About one run in fifteen has a fork.
       for (
         let seed = 1;
-        seed <= bySuiteSize({ quick: 1, full: 30 }) || (forks === 0 && seed <= 200);
+        seed <= bySuiteSize({ quick: 1, full: 10, release: 30 }) || (forks === 0 && seed <= 200);
         seed++
       ) {
         const options = { seed, nodes, liars, mode: 'safety', eventsMax: 400 } as const;

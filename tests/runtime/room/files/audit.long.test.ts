@@ -14,7 +14,10 @@ import { numberedMemberId } from '../guard/guard-fixture.ts';
 import { StudentFileCluster } from './student-file-cluster.ts';
 
 const right = [sampleSource, ...correctRaftFiles.map(({ source }) => source)];
-const seeds = Array.from({ length: bySuiteSize({ quick: 1, full: 21 }) }, (_, i) => i + 1);
+const seeds = Array.from(
+  { length: bySuiteSize({ quick: 1, full: 6, release: 21 }) },
+  (_, i) => i + 1,
+);
 const runMs = bySuiteSize({ quick: 2_500, full: 10_000 });
 /** Three to five different right files. */
 const mixOf = (seed: number): string[] =>

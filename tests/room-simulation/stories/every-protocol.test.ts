@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { isLeading } from '#ui/cluster/model/seat-view.ts';
 import { startedInstancesOf } from '#ui/cluster/model/consensus-instances.ts';
+import { sampleProtocols } from '../../protocols/fixtures/protocol-rows.ts';
 import { present } from '../../setup/present.ts';
 import { proposeIfWaiting } from '../fuzzer/acts/controls.ts';
 import type { Person } from '../person.ts';
@@ -24,8 +25,9 @@ import {
   screenWaitMsMax,
 } from './helpers/story.ts';
 
-const withCommands = protocolNames.filter((name) => !protocolNamed(name).instances);
-const withInstances = protocolNames.filter((name) => protocolNamed(name).instances);
+const protocols = sampleProtocols(protocolNames);
+const withCommands = protocols.filter((name) => !protocolNamed(name).instances);
+const withInstances = protocols.filter((name) => protocolNamed(name).instances);
 /** A write has left its tab after this time, and is not decided yet. */
 const inFlightMs = 10;
 

@@ -7,7 +7,7 @@ import { sectionOfBody } from '#runtime/room/guard/sections.ts';
 import { encodeDelta } from '#runtime/room/traces/delta.ts';
 import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
-import { bySuiteSize } from '../../setup/suite-size.ts';
+import { bySuiteSize, isFullSize } from '../../setup/suite-size.ts';
 import { forecastOn } from '../fuzzer/forecast-check.ts';
 import { headlineOn } from '../fuzzer/headline-check.ts';
 import type { Person } from '../person.ts';
@@ -99,114 +99,120 @@ test.each(linkBudgets.slice(0, bySuiteSize({ quick: 1, full: linkBudgets.length 
     ),
 );
 
-test('the lecturer, a wall and an open inspector get all of each batch', () =>
-  inRoom(
-    async (room, [ana, ben, cleo]) => {
-      const wall = room.invite({}, 'watch');
-      present(cleo.screen).setInspecting(true);
-      await waitFor(
-        room,
-        15_000,
-        () => wall.view?.seats.filter((one) => one.summary).length === seats,
-      );
-      for (const viewer of [ana, wall, cleo]) {
-        const { published, got } = await compareBatches(room, ben, viewer);
+if (isFullSize) {
+  test('the lecturer, a wall and an open inspector get all of each batch', () =>
+    inRoom(
+      async (room, [ana, ben, cleo]) => {
+        const wall = room.invite({}, 'watch');
+        present(cleo.screen).setInspecting(true);
+        await waitFor(
+          room,
+          15_000,
+          () => wall.view?.seats.filter((one) => one.summary).length === seats,
+        );
+        for (const viewer of [ana, wall, cleo]) {
+          const { published, got } = await compareBatches(room, ben, viewer);
+          expect(got).toEqual(published);
+        }
+        expect([ana, wall, ben].map((one) => viewOf(one).isPastCoarse)).toEqual([
+          false,
+          false,
+          true,
+        ]);
+
+        present(cleo.screen).setInspecting(false);
+        await room.pass(1_000);
+        const { got } = await compareBatches(room, ben, cleo);
+        expect(nonEmpty(got).every(({ events }) => events.length === 1)).toBe(true);
+      },
+      { people },
+    ));
+
+  test('a phone gets whole batches until the cluster has grown large', () =>
+    inRoom(
+      async (room, [, ben, cleo]) => {
+        const { published, got } = await compareBatches(room, ben, cleo);
         expect(got).toEqual(published);
-      }
-      expect([ana, wall, ben].map((one) => viewOf(one).isPastCoarse)).toEqual([false, false, true]);
+        expect(viewOf(cleo).isPastCoarse).toBe(false);
 
-      present(cleo.screen).setInspecting(false);
-      await room.pass(1_000);
-      const { got } = await compareBatches(room, ben, cleo);
-      expect(nonEmpty(got).every(({ events }) => events.length === 1)).toBe(true);
-    },
-    { people },
-  ));
+        const late = room.invite({ isLarge: false });
+        await waitFor(room, 15_000, () => late.view?.seats.length);
+        const leader = await waitForLeader(room, peopleExcept(room.people, late));
+        const voters = room.people.map((one) => sessionOf(one).id);
+        for (const next of [
+          { voters: voters.slice(0, -1), learners: voters.slice(-1) },
+          { voters, learners: [] },
+        ]) {
+          const operation = { type: 'changeMembership', ...next } as const;
+          sessionOf(leader).controls.perform({ type: 'operate', operation });
+          await room.pass(5_000);
+        }
+        expect(viewOf(cleo).isPastCoarse).toBe(true);
+        expect((await compareBatches(room, ben, cleo)).got.length).toBeLessThanOrEqual(3);
+      },
+      { people: people.slice(0, 8) },
+    ));
 
-test('a phone gets whole batches until the cluster has grown large', () =>
-  inRoom(
-    async (room, [, ben, cleo]) => {
-      const { published, got } = await compareBatches(room, ben, cleo);
-      expect(got).toEqual(published);
-      expect(viewOf(cleo).isPastCoarse).toBe(false);
+  test('after the crash of the leader, a phone says what the lecturer’s laptop says, and nobody turns grey', () =>
+    inRoom(
+      async (room, [ana]) => {
+        const crashed = await waitForLeader(room, room.people);
+        const grey = new Set<number>();
+        room.onPoll = () => room.people.forEach((one) => grey.add(greyOn(one)));
+        await press(room, crashed, 'Crash');
+        await expectOnScreens(room, room.people, (one) => nodeStatusOn(one, crashed), 'crashed');
+        const next = await waitForLeader(room, peopleExcept(room.people, crashed));
+        const phone = present(peopleExcept(room.people, ana, crashed, next)[0]);
+        await expectEvent(room, phone, new RegExp(`^${next.name} .*lead`, 'm'));
+        await room.pass(4_000);
+        expect(present(headlineOn(phone)).title).toEqual(present(headlineOn(ana)).title);
+        expect(forecastOn(phone)).toBe(forecastOn(ana));
+        await waitFor(room, 5_000, () =>
+          viewOf(phone).flights.some(({ from }) => from === next.memberId),
+        );
+        expect([...grey]).toEqual([0]);
+      },
+      { people, keepWriting: true },
+      // With this seed Ana does not become the leader, whose screen says “you”.
+      8,
+    ));
 
-      const late = room.invite({ isLarge: false });
-      await waitFor(room, 15_000, () => late.view?.seats.length);
-      const leader = await waitForLeader(room, peopleExcept(room.people, late));
-      const voters = room.people.map((one) => sessionOf(one).id);
-      for (const next of [
-        { voters: voters.slice(0, -1), learners: voters.slice(-1) },
-        { voters, learners: [] },
-      ]) {
-        const operation = { type: 'changeMembership', ...next } as const;
-        sessionOf(leader).controls.perform({ type: 'operate', operation });
-        await room.pass(5_000);
-      }
-      expect(viewOf(cleo).isPastCoarse).toBe(true);
-      expect((await compareBatches(room, ben, cleo)).got.length).toBeLessThanOrEqual(3);
-    },
-    { people: people.slice(0, 8) },
-  ));
+  test('a phone sees all logs again after a partition, its own cut, a reload and a time in the background', () =>
+    inRoom(
+      async (room, [ana, ben, cleo]) => {
+        const expectAllLogs = async () => {
+          await expectWithin(room, 4_000, () => ben.view && greyOn(ben), 0);
+          await expectSameLogs(room, room.people);
+        };
+        const idsOf = (some: readonly Person[]) => some.map((one) => sessionOf(one).id);
+        const many = peopleExcept(room.people, ben, cleo);
+        await writeKey(room, ana, 'before', 15_000);
+        void room.facilitatorActions.partition([idsOf([ben, cleo]), idsOf(many)]);
+        await expectWithin(room, 8_000, () => [ana, ben].map(greyOn), [0, many.length]);
+        await writeKey(room, ana, 'partition', 15_000);
+        void room.facilitatorActions.partition(null);
+        await expectAllLogs();
 
-test('after the crash of the leader, a phone says what the lecturer’s laptop says, and nobody turns grey', () =>
-  inRoom(
-    async (room, [ana]) => {
-      const crashed = await waitForLeader(room, room.people);
-      const grey = new Set<number>();
-      room.onPoll = () => room.people.forEach((one) => grey.add(greyOn(one)));
-      await press(room, crashed, 'Crash');
-      await expectOnScreens(room, room.people, (one) => nodeStatusOn(one, crashed), 'crashed');
-      const next = await waitForLeader(room, peopleExcept(room.people, crashed));
-      const phone = present(peopleExcept(room.people, ana, crashed, next)[0]);
-      await expectEvent(room, phone, new RegExp(`^${next.name} .*lead`, 'm'));
-      await room.pass(4_000);
-      expect(present(headlineOn(phone)).title).toEqual(present(headlineOn(ana)).title);
-      expect(forecastOn(phone)).toBe(forecastOn(ana));
-      await waitFor(room, 5_000, () =>
-        viewOf(phone).flights.some(({ from }) => from === next.memberId),
-      );
-      expect([...grey]).toEqual([0]);
-    },
-    { people, keepWriting: true },
-    // With this seed Ana does not become the leader, whose screen says “you”.
-    8,
-  ));
+        cutOff(ben, peopleExcept(room.people, ben));
+        await expectWithin(room, 8_000, () => greyOn(ben), seats - 1);
+        await writeKey(room, ana, 'cut', 15_000);
+        healLinks(ben);
+        await expectAllLogs();
 
-test('a phone sees all logs again after a partition, its own cut, a reload and a time in the background', () =>
-  inRoom(
-    async (room, [ana, ben, cleo]) => {
-      const expectAllLogs = async () => {
-        await expectWithin(room, 4_000, () => ben.view && greyOn(ben), 0);
-        await expectSameLogs(room, room.people);
-      };
-      const idsOf = (some: readonly Person[]) => some.map((one) => sessionOf(one).id);
-      const many = peopleExcept(room.people, ben, cleo);
-      await writeKey(room, ana, 'before', 15_000);
-      void room.facilitatorActions.partition([idsOf([ben, cleo]), idsOf(many)]);
-      await expectWithin(room, 8_000, () => [ana, ben].map(greyOn), [0, many.length]);
-      await writeKey(room, ana, 'partition', 15_000);
-      void room.facilitatorActions.partition(null);
-      await expectAllLogs();
+        ben.tab.reload();
+        await writeKey(room, ana, 'reload', 15_000);
+        await expectAllLogs();
 
-      cutOff(ben, peopleExcept(room.people, ben));
-      await expectWithin(room, 8_000, () => greyOn(ben), seats - 1);
-      await writeKey(room, ana, 'cut', 15_000);
-      healLinks(ben);
-      await expectAllLogs();
-
-      ben.tab.reload();
-      await writeKey(room, ana, 'reload', 15_000);
-      await expectAllLogs();
-
-      ben.tab.setHidden(true);
-      await room.pass(3_000);
-      await writeKey(room, ana, 'hidden', 15_000);
-      await room.pass(3_000);
-      ben.tab.setHidden(false);
-      await expectAllLogs();
-    },
-    { people },
-  ));
+        ben.tab.setHidden(true);
+        await room.pass(3_000);
+        await writeKey(room, ana, 'hidden', 15_000);
+        await room.pass(3_000);
+        ben.tab.setHidden(false);
+        await expectAllLogs();
+      },
+      { people },
+    ));
+}
 
 test('every phone draws who was told which version of a lie', () =>
   inRoom(

@@ -43,14 +43,16 @@ describe.each(bySuiteSize({ quick: ['pbft' as const], full: protocolRows(protoco
   (protocol) => {
     const rules = { protocol, seats: Math.max(3, seatsForOneFault(protocol)), keepWriting: true };
 
-    test.each([true, false])('the first lie happens after all faults; the liar led: %s', (leads) =>
-      inOrderedRoom(rules, async (room, [ana]) => {
-        await room.pass(3_000);
-        const liar =
-          room.people.find((one) => isLeading(present(seatOn(one, one))) === leads) ?? ana;
-        for (const fault of faults) await leaveAndReturn(room, liar, fault);
-        expect(await expectFirstLie(room, liar)).toBe('told');
-      }),
+    test.each(bySuiteSize({ quick: [true], full: [true, false] }))(
+      'the first lie happens after all faults; the liar led: %s',
+      (leads) =>
+        inOrderedRoom(rules, async (room, [ana]) => {
+          await room.pass(3_000);
+          const liar =
+            room.people.find((one) => isLeading(present(seatOn(one, one))) === leads) ?? ana;
+          for (const fault of faults) await leaveAndReturn(room, liar, fault);
+          expect(await expectFirstLie(room, liar)).toBe('told');
+        }),
     );
   },
 );

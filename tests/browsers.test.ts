@@ -19,7 +19,6 @@ import {
   cssFeaturesIn,
   type BrowserFeature,
 } from './setup/browser-compatibility.ts';
-import { isFullSize } from './setup/suite-size.ts';
 import { readSources, parseSource } from './setup/parsed-sources.ts';
 
 /** The code asks before it uses these classes and members, and works without them. */
@@ -111,41 +110,38 @@ describe('styles', () => {
   });
 });
 
-// TypeScript needs many seconds for the types of the whole page.
-if (isFullSize) {
-  describe('built-ins', { timeout: 180_000 }, () => {
-    test('new ones are found, and our own names are not', () => {
-      const code = `
+describe('built-ins', () => {
+  test('new ones are found, and our own names are not', () => {
+    const code = `
         Object.groupBy([], String); AbortSignal.any([]); new Set().union(new Set());
         new Map().keys().toArray(); document.body.checkVisibility(); window.requestIdleCallback(f);
         ({ difference() {} }).difference(); [].map(String);`;
-      const uses = builtInUsesIn([parseSource('src/X.svelte', `<script>${code}</script>`)]);
-      expect(namesOf(uses.filter(isTooNew))).toEqual([
-        'AbortSignal.any',
-        'Element.prototype.checkVisibility',
-        'Iterator.prototype.toArray',
-        'Object.groupBy',
-        'Set.prototype.union',
-        'requestIdleCallback',
-      ]);
-    });
-
-    test('each newer one is optional, or the check requires it', () => {
-      const inBrowser = readSources().filter(
-        ({ path }) =>
-          /^(src\/(?!cli\/)|protocols\/|signaling\/rules\/)/.test(path) &&
-          !/(vite-plugin\.ts|-node\.ts|\.mjs)$/.test(path),
-      );
-      const unchecked = builtInUsesIn(inBrowser)
-        .filter((use) => !isIn(optionalBuiltIns, use))
-        .filter(
-          (use) =>
-            isTooNew(use) ||
-            (use.isFunction &&
-              isFeatureAddedSince(use, 2020) &&
-              !isIn(requiredBrowserFunctions, use)),
-        );
-      expect([...new Set(unchecked.map(({ name, path }) => `${name} in ${path}`))]).toEqual([]);
-    });
+    const uses = builtInUsesIn([parseSource('src/X.svelte', `<script>${code}</script>`)]);
+    expect(namesOf(uses.filter(isTooNew))).toEqual([
+      'AbortSignal.any',
+      'Element.prototype.checkVisibility',
+      'Iterator.prototype.toArray',
+      'Object.groupBy',
+      'Set.prototype.union',
+      'requestIdleCallback',
+    ]);
   });
-}
+
+  test('each newer one is optional, or the check requires it', () => {
+    const inBrowser = readSources().filter(
+      ({ path }) =>
+        /^(src\/(?!cli\/)|protocols\/|signaling\/rules\/)/.test(path) &&
+        !/(vite-plugin\.ts|-node\.ts|\.mjs)$/.test(path),
+    );
+    const unchecked = builtInUsesIn(inBrowser)
+      .filter((use) => !isIn(optionalBuiltIns, use))
+      .filter(
+        (use) =>
+          isTooNew(use) ||
+          (use.isFunction &&
+            isFeatureAddedSince(use, 2020) &&
+            !isIn(requiredBrowserFunctions, use)),
+      );
+    expect([...new Set(unchecked.map(({ name, path }) => `${name} in ${path}`))]).toEqual([]);
+  });
+});

@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { projectRoot } from '#cli/setup/files.mjs';
 import { packageProgram } from '../programs.mjs';
-import { isFullSize } from '../suite-size.ts';
 import { missingComponentsOf } from './checks.mjs';
 import { testNameOptionFor, parseOptions } from './options.mjs';
 import { formatRunSummary, formatStage } from './report.mjs';
@@ -135,41 +134,40 @@ describe('the end of a run', () => {
     expect(lines).toHaveLength(11);
   });
 
-  if (isFullSize) {
-    const file = 'tests/runtime/room/random.test.ts';
-    const runWithoutBrowser = (...args: string[]) =>
-      spawnSync(process.execPath, ['tests/setup/test.mjs', file, ...args], {
-        encoding: 'utf8',
-        env: { ...process.env, SYNOD_CHROMIUM: join(projectRoot, 'no-browser') },
-      });
-
-    test('a name that no test has is a failure, and the run leaves its report', () => {
-      const { stdout, status } = runWithoutBrowser('--only=unit,long', '--name=no such test');
-      expect(stdout).toMatch(/Failed: no test ran.*\n0 passed, 1 failed\n$/s);
-      expect(status).toBe(1);
-      const [path = ''] = /test-results\S+\.json/.exec(stdout) ?? [];
-      expect(JSON.parse(readFileSync(path, 'utf8'))).toMatchObject({
-        stages: [
-          { title: 'unit', files: [{ path: file, ms: expect.any(Number) }] },
-          { title: 'long', files: [] },
-        ],
-      });
+  const smallFile = 'tests/runtime/room/random.test.ts';
+  const runWithoutBrowser = (...args: string[]) =>
+    spawnSync(process.execPath, ['tests/setup/test.mjs', smallFile, ...args], {
+      encoding: 'utf8',
+      env: { ...process.env, SYNOD_CHROMIUM: join(projectRoot, 'no-browser') },
     });
 
-    test('without a browser, the other tests run, and the failure has the line that installs one', () => {
-      const { stdout, status } = runWithoutBrowser('--only=unit,browser', '--name=can be typed');
-      expect(stdout).toMatch(/No browser runs at .*\n {4}.* chrom.*\n\n1 passed, 1 failed\n$/i);
-      expect(status).toBe(1);
+  test('a name that no test has is a failure, and the run leaves its report', () => {
+    const { stdout, status } = runWithoutBrowser('--only=unit,long', '--name=no such test');
+    expect(stdout).toMatch(/Failed: no test ran.*\n0 passed, 1 failed\n$/s);
+    expect(status).toBe(1);
+    const [path = ''] = /test-results\S+\.json/.exec(stdout) ?? [];
+    expect(JSON.parse(readFileSync(path, 'utf8'))).toMatchObject({
+      stages: [
+        { title: 'unit', files: [{ path: smallFile, ms: expect.any(Number) }] },
+        { title: 'long', files: [] },
+      ],
     });
-  }
+  });
+
+  test('without a browser, the other tests run, and the failure has the line that installs one', () => {
+    const { stdout, status } = runWithoutBrowser('--only=unit,browser', '--name=can be typed');
+    expect(stdout).toMatch(/No browser runs at .*\n {4}.*chrom.*\n\n1 passed, 1 failed\n$/i);
+    expect(status).toBe(1);
+  });
 });
 
-if (isFullSize) {
-  test('at most 60 tests need several real tabs, apart from those of the layout', () => {
-    const args = [packageProgram('@playwright/test/cli.js'), 'test', '--list', '--grep=@tabs'];
-    const { stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' });
-    const count = Number(/^Total: (\d+) tests/m.exec(stdout)?.[1]);
-    expect(count, stdout).toBeGreaterThan(0);
-    expect(count).toBeLessThanOrEqual(60);
+test('at most 60 tests need several real tabs, apart from those of the layout', () => {
+  const args = [packageProgram('@playwright/test/cli.js'), 'test', '--list', '--grep=@tabs'];
+  const { stdout } = spawnSync(process.execPath, args, {
+    encoding: 'utf8',
+    env: { ...process.env, SYNOD_TEST_SIZE: 'full' },
   });
-}
+  const count = Number(/^Total: (\d+) tests/m.exec(stdout)?.[1]);
+  expect(count, stdout).toBeGreaterThan(0);
+  expect(count).toBeLessThanOrEqual(60);
+});

@@ -19,6 +19,7 @@ import {
 import { helpText, parseOptions } from './runner/options.mjs';
 import { formatRunSummary, formatStage, saveReport } from './runner/report.mjs';
 import { asOneTest, resultsOfEmptyChoices } from './runner/results.mjs';
+import { nodeStages } from './runner/stages.mjs';
 
 /** @typedef {import('./runner/options.mjs').Options} Options */
 /** @typedef {import('./runner/results.mjs').Result} Result */
@@ -54,11 +55,13 @@ const stepsSideBySide = [
 ];
 
 /**
- * Some of these tests wait for real timeouts, so nothing runs beside them, or beside {@link chromiumSteps}. A low
- * priority for other work would not be enough, since many containers ignore it.
+ * The other stages in Node. Some of their tests wait for real timeouts, so nothing runs beside them, or beside
+ * {@link chromiumSteps}. A low priority for other work would not be enough, since many containers ignore it.
  * @type {readonly Step[]}
  */
-const stepsAlone = [vitestStep('long'), vitestStep('system')];
+const stepsAlone = nodeStages
+  .filter((stage) => !stepsSideBySide.flat().some((step) => step.stage === stage))
+  .map(vitestStep);
 
 /** @type {readonly Step[]} */
 const chromiumSteps = [vitestStep('browser'), { stage: 'e2e', title: 'e2e', run: runPlaywright }];

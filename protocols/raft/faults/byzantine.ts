@@ -115,6 +115,7 @@ const poseAsLeader: LieKind = {
   id: raftLie.poseAsLeader,
   title: 'Pose as the leader, and send a false command',
   targetsFollowers: true,
+  tellsWords: 'posing as leader',
   waitsFor: 'following',
   forecast: () =>
     `The other followers believe you, and commit the false command. ${oneLiarSufficesText}`,

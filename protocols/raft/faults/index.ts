@@ -36,7 +36,7 @@ export const raftHarness = harnessOf(raft, {
     raftLie.inflateTerm,
     ...featuredLieIds,
   ],
-  defaultLies: { leader: raftLie.equivocate, other: raftLie.poseAsLeader },
+  defaultLies: { leader: raftLie.poseAsLeader, other: raftLie.poseAsLeader },
   createChecker: (diskOf) => new ClusterInvariants(diskOf),
   milestoneOf,
 });

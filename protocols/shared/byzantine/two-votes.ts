@@ -85,6 +85,7 @@ export function equivocateOrVoteTwice<M, S, N>(
         : equivocate.forecast(room),
     convictedBy: [...equivocate.convictedBy, ...voteTwice.convictedBy],
     targetsHalf: true,
+    tellsWords: 'voting twice',
     isSkippedByRandomRuns: true,
     begin(behaviour, liar) {
       const asLeader = equivocate.begin(behaviour, liar);

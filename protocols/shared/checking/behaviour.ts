@@ -6,6 +6,7 @@ import * as v from 'valibot';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { DurableState, Effect, Event, Replica } from '#protocols/shared/contract/replica.ts';
+import { valueField } from '#protocols/shared/contract/service/commands.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';
 
 const countSchema = v.pipe(
@@ -25,6 +26,21 @@ export const ownLieId = 'X1';
 /** The maximum length of a written lie: saved runs carry it, and a phone must compile it between two messages. */
 export const lieCharactersMax = 20_000;
 
+/** The maximum length of each of a lie's two words. */
+export const lieWordCharactersMax = 40;
+
+const wordSchema = v.pipe(valueField.schema, v.minLength(1), v.maxLength(lieWordCharactersMax));
+
+/** Two different values for `lunch`. The replicas in `to` are told the second, and all others the first. */
+export const lieWordsSchema = v.pipe(
+  v.strictTuple([wordSchema, wordSchema]),
+  v.check(([first, second]) => first !== second, 'The two words must differ.'),
+);
+export type LieWords = v.InferOutput<typeof lieWordsSchema>;
+
+/** The words of a lie whose liar has chosen none. */
+export const defaultLieWords: LieWords = ['pizza', 'sushi'];
+
 export const behaviourSchema = v.strictObject({
   /** The id of the lie, from a `lie-ids.ts`. */
   what: v.pipe(v.string(), v.regex(/^[A-Z]{1,2}\d{1,2}$/)),
@@ -36,12 +52,14 @@ export const behaviourSchema = v.strictObject({
   when: v.nullable(v.strictObject({ from: countSchema, until: countSchema })),
   /** The TypeScript source of a written lie ({@link ownLieId}). It leaves the liar's tab only in a saved run. */
   source: v.exactOptional(v.pipe(v.string(), v.maxLength(lieCharactersMax))),
+  /** For a lie that `tellsWords`. They reach the room only as the liar's own writes, which a removal hides (T6). */
+  words: v.exactOptional(lieWordsSchema),
 });
 export type Behaviour = v.InferOutput<typeof behaviourSchema>;
 
 /**
- * The lies that a tab announces to the room, without their source code. A written lie is announced only once it has
- * changed a message, because its code may be honest.
+ * The lies that a tab announces to the room, without their source code and their words. A written lie is announced only
+ * once it has changed a message, because its code may be honest.
  */
 export function declaredLies(
   behaviours: readonly Behaviour[],
@@ -49,7 +67,7 @@ export function declaredLies(
 ): Behaviour[] {
   return behaviours
     .filter(({ what }) => what !== ownLieId || own.hasLied)
-    .map(({ source: _source, ...behaviour }) => behaviour);
+    .map(({ source: _source, words: _words, ...behaviour }) => behaviour);
 }
 
 /** The size of the cluster, its fault threshold, and its number of Byzantine replicas. */
@@ -107,6 +125,18 @@ export type LieTrigger =
   /** A replica that is behind asks the liar for what it lacks. */
   | 'catching up';
 
+/** How a replica tells two words. A leader always tells them `at once`. */
+export type WordTelling =
+  | 'at once'
+  /** It claims to lead, and the others believe it. */
+  | 'posing as leader'
+  /** It cannot propose. It writes the first word and votes for it. The victims also get a vote for the second. */
+  | 'voting twice'
+  /** The leaders rotate, and its turn comes without any press. */
+  | 'in its turn'
+  /** It must win an election first, so the leader has to crash or be cut off. */
+  | 'after an election';
+
 /** One lie on the menu: its description, and the function that starts it. */
 export interface BehaviourKind<M, S, N> {
   readonly id: string;
@@ -116,6 +146,8 @@ export interface BehaviourKind<M, S, N> {
    */
   readonly title: string;
   readonly waitsFor: LieTrigger;
+  /** Set if the lie takes two `words`: how a replica that does not lead tells them. */
+  readonly tellsWords?: WordTelling;
   /** Set if the lie changes the liar's own votes. Such a lie has no effect until the replica votes. */
   readonly needsOwnVote?: true;
   /** The expected effect in this room, in one sentence. */

@@ -52,7 +52,7 @@ const faultsSchema = v.pipe(v.array(linkFaultSchema), v.maxLength(membersMax), v
 const behavioursMax = 8;
 
 const behavioursSchema = v.pipe(
-  v.array(v.omit(behaviourSchema, ['source'])),
+  v.array(v.omit(behaviourSchema, ['source', 'words'])),
   v.maxLength(behavioursMax),
 );
 

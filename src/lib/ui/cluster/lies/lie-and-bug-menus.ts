@@ -1,5 +1,10 @@
 /** The choices of the bug lab and of the menu of lies. Both are loaded only on demand. */
-import type { Behaviour, ClusterCounts } from '#protocols/shared/checking/behaviour.ts';
+import {
+  defaultLieWords,
+  type Behaviour,
+  type ClusterCounts,
+  type LieWords,
+} from '#protocols/shared/checking/behaviour.ts';
 import type { BugEffect } from '#protocols/shared/checking/bug-effect.ts';
 import {
   isBuiltIn,
@@ -23,7 +28,7 @@ export async function loadBugChoices(protocol: ProtocolName): Promise<readonly B
   return (await protocolNamed(protocol).harness()).bugs;
 }
 
-/** One line of the menu of lies. */
+/** One line of the menu of lies. Its `tellsWords` holds for the replica's present role. */
 export interface LieMenuItem extends Omit<LieDescription, 'targetsHalf'> {
   /** One sentence that predicts the lie's effect in this room. */
   readonly forecast: string;
@@ -53,7 +58,9 @@ export async function loadLieMenu(protocol: RoomProtocolName): Promise<LieMenu> 
     return [...new Set([...first, ...offered])].map((kind) => {
       const { id, title, waitsFor, convictedBy, targetsHalf = false } = kind;
       const isProvable = rules.accountability !== null && convictedBy.length > 0;
-      return { id, title, waitsFor, forecast: kind.forecast(room), isProvable, targetsHalf };
+      const item = { id, title, waitsFor, forecast: kind.forecast(room), isProvable, targetsHalf };
+      if (!kind.tellsWords) return item;
+      return { ...item, tellsWords: room.isLeader ? 'at once' : kind.tellsWords };
     });
   };
 }
@@ -68,13 +75,15 @@ export async function loadLieDescriptions(
 export interface LieParties {
   readonly victims: readonly number[];
   readonly accomplices: readonly number[];
+  /** For a lie that `tellsWords`. The victims are told the second word. */
+  readonly words?: LieWords;
 }
 
 /** Returns the replica's active lies with the chosen lie added. */
 export function lyingWith(
   { lying, others }: Pick<LiarView, 'lying' | 'others'>,
-  { id: what, targetsHalf }: LieMenuItem,
-  { victims, accomplices }: LieParties = { victims: [], accomplices: [] },
+  { id: what, targetsHalf, tellsWords }: LieMenuItem,
+  { victims, accomplices, words = defaultLieWords }: LieParties = { victims: [], accomplices: [] },
 ): readonly Behaviour[] {
   // Pick victims among live followers. Each half needs a receiver, and a leader would forward the lie to all.
   const followers = others.filter(({ isAway, leads }) => !isAway && !leads);
@@ -83,5 +92,5 @@ export function lyingWith(
   const usual = targetsHalf ? half.map(({ place }) => place) : null;
   const to = victims.length > 0 ? [...victims] : usual;
   const kept = lying.filter((other) => other.what !== what);
-  return [...kept, { what, to, with: [...accomplices], when: null }];
+  return [...kept, { what, to, with: [...accomplices], when: null, ...(tellsWords && { words }) }];
 }

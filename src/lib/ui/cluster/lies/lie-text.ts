@@ -9,7 +9,7 @@ import { unreachedFrom } from './told-lies.ts';
 /** What screens need to know of a lie on a protocol's menu. */
 export type LieDescription = Pick<
   BehaviourKind<unknown, unknown, unknown>,
-  'id' | 'title' | 'waitsFor' | 'needsOwnVote' | 'targetsHalf' | 'targetsFollowers'
+  'id' | 'title' | 'waitsFor' | 'tellsWords' | 'needsOwnVote' | 'targetsHalf' | 'targetsFollowers'
 >;
 
 /** Turns a lie's title into a statement: `When you lead, invent a command` becomes `You invent a command.` */

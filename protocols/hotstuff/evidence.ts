@@ -242,7 +242,8 @@ export function accountabilityOf(chain: CommitRule): Accountability<HotStuffStat
     subjectOf(body) {
       if (body.kind === 'TIMEOUT') return null;
       const act = body.kind === 'VOTE' ? 'vote' : 'proposal';
-      return { act, place: `view ${body.view}`, digest: short(body.block) };
+      const position = { field: 'term', value: body.view } as const;
+      return { act, place: `view ${body.view}`, digest: short(body.block), position };
     },
     proposalsIn: (summary) =>
       (treeOf(summary)?.blocks ?? []).map(({ view, digest, batch, heard = false }) => {

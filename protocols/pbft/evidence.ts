@@ -313,7 +313,8 @@ export const pbftAccountability: Accountability<PbftStatement> = {
   subjectOf(body) {
     if (!isSlotStatement(body)) return null;
     const act = body.kind === 'PRE-PREPARE' ? 'proposal' : 'vote';
-    return { act, place: slotLabel(body), digest: short(body.digest) };
+    const position = { field: 'index', value: body.n } as const;
+    return { act, place: slotLabel(body), digest: short(body.digest), position };
   },
   proposalsIn: (summary) =>
     (detailOf(summary)?.slots ?? []).flatMap((slot) => {

@@ -294,7 +294,8 @@ export const tendermintAccountability: Accountability<TendermintStatement> = {
   subjectOf(body) {
     if (body.kind === 'CHECKPOINT' || body.digest === null) return null;
     const act = body.kind === 'PROPOSAL' ? 'proposal' : 'vote';
-    return { act, place: roundLabel(body), digest: shortDigest(body.digest) };
+    const position = { field: 'index', value: body.height } as const;
+    return { act, place: roundLabel(body), digest: shortDigest(body.digest), position };
   },
   describeBody: (body) =>
     body.kind !== 'CHECKPOINT' && body.digest === null

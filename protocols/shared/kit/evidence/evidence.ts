@@ -93,9 +93,17 @@ export interface ProposalName {
 /** The proposal's position without its view or round: `slot 3` for `slot 3 in view 0`. */
 export const shortPositionOf = ({ place }: ProposalName): string => place.replace(/( in|,) .*/, '');
 
+/** Names an entry of a summary's log: by its index or, where each view has one block at most, by its term. */
+export interface LogPosition {
+  readonly field: 'index' | 'term';
+  readonly value: number;
+}
+
 /** The proposal that a statement makes or votes for. */
 export interface StatementSubject extends ProposalName {
   readonly act: 'proposal' | 'vote';
+  /** Where the log has the proposal, if it wins. Absent if an entry combines several proposals. */
+  readonly position?: LogPosition;
 }
 
 /** A proposal whose commands a replica holds. */

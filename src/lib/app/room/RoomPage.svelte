@@ -136,6 +136,7 @@
     stepByHand: (step) => takeManualStep(screen.session, step),
     startLinearizabilityCheck: (local) => screen.startLinearizabilityCheck(local),
     setInspecting: screen.setInspecting.bind(screen),
+    closeLie: () => screen.closeLie(),
     saveTranscript: () => void saveTranscript(screen.session),
     findStep: createStepFinder(screen.session),
     giveSample: (seats) => screen.session.files.giveSample(seats),

@@ -201,6 +201,12 @@ export class RoomScreen {
     this.#redraw.soon();
   }
 
+  /** Ends the picture of a lie. */
+  closeLie(): void {
+    this.#lies?.goOn();
+    this.#redraw.now();
+  }
+
   setSignaling(signaling: SignalingView): void {
     this.#signaling = signaling;
     this.#redraw.soon();
@@ -267,6 +273,7 @@ export class RoomScreen {
     const self = this.session.id;
     this.#problem = id === null ? 'No cluster runs yet, so nothing can be written.' : '';
     if (id === null) return;
+    this.#lies?.goOn();
     const tagged = this.#tagging.data(commandSchema, command, self, self);
     this.#commands.sent(id, tagged, this.#platform.clock.now());
   }

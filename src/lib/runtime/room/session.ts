@@ -83,6 +83,7 @@ import { StatusReporter } from './status-reporter.ts';
 import type { TraceMessage } from './relays/trace-decoder.ts';
 import { TraceReceiver } from './traces/trace-receiver.ts';
 import { TraceSender } from './traces/trace-sender.ts';
+import { LieRepeater } from './accountability/repeated-lie.ts';
 import { OrderSender } from './epoch/order-sender.ts';
 import { RoomWriter } from './writing/room-writer.ts';
 
@@ -129,6 +130,7 @@ export class RoomSession implements RoomHandle {
   readonly freeze: RoomFreeze;
   readonly writer: RoomWriter;
   readonly orderSender: OrderSender;
+  readonly lieRepeater: LieRepeater;
   readonly reporter: StatusReporter = new StatusReporter(this, (event) => this.#emit(event));
   readonly traceSender: TraceSender = new TraceSender(this);
   readonly traceReceiver: TraceReceiver = new TraceReceiver(this);
@@ -205,6 +207,7 @@ export class RoomSession implements RoomHandle {
     });
     this.writer = new RoomWriter(this, this.#changed);
     this.orderSender = new OrderSender(this);
+    this.lieRepeater = new LieRepeater(this);
     mesh.onSections((from, sections) => {
       for (const section of sections) messenger.onSection(from, section);
     });

@@ -45,6 +45,8 @@ export interface EpochPlan extends SwitchChoice {
   readonly state: 'carried' | 'empty';
   /** The bug that all replicas have, by its name in the harness; `null`: none. */
   readonly bug: string | null;
+  /** See the field of the genesis. */
+  readonly repeatsLie?: true;
   /** Members without a seat who go to the hall when the epoch begins. Until then, the quorum may need them. */
   readonly toHall?: readonly MemberId[];
 }
@@ -239,6 +241,7 @@ function draftOf(
     bug: plan.bug,
     switches: switchesForSeats(plan, seats.length, protocolNamed(plan.protocol).switches),
     autoSwitches: [...(plan.autoSwitches ?? [])],
+    ...(plan.repeatsLie && { repeatsLie: true }),
     createdAt: clock.wallClock(),
   };
 }

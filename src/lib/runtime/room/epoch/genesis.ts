@@ -89,6 +89,8 @@ export const genesisSchema = v.pipe(
     switches: switchNamesSchema,
     /** The switches that the number of seats has decided. It decides them again for the next epoch. */
     autoSwitches: v.exactOptional(switchNamesSchema),
+    /** Set by *Try it under PBFT*: the first seat tells the two words again that it told in the previous epoch. */
+    repeatsLie: v.exactOptional(v.literal(true)),
     /**
      * The creation time, in Unix ms on the facilitator's machine. An epoch that carries the state over keeps its
      * predecessor's time, so that two facilitators who order the same epoch get the same cluster id.

@@ -1,4 +1,5 @@
 /** Finds the entry on which the logs differ. Replicas report only their newest entries, so it may be in a past picture. */
+import type { BatchSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { type LogRow, logRowAt } from '#ui/cluster/stage/log/log-rows.ts';
 import { disagreementsIn } from '#runtime/room/accountability/harm.ts';
@@ -42,4 +43,27 @@ export function disputedEntryOf(past: Past): DisputedEntry | null {
   });
   const row = logRowAt(seats, index);
   return row.versions.length > 1 ? { row, seats } : null;
+}
+
+/**
+ * Two replicas that have committed different commands in the disputed entry, honest ones if possible; `null` if the
+ * logs do not show that.
+ * @param index the entry that the headline names; `null` if it names none
+ */
+export function disputedCopiesOf(
+  past: Past,
+  index: number | null,
+): readonly { readonly seat: SeatView; readonly batch: BatchSummary }[] | null {
+  const row = disputedEntryOf(past)?.row;
+  if (!row || (index !== null && row.index !== index)) return null;
+  const copies = past.picture.seats
+    .flatMap((seat, i) => {
+      const cell = row.cells[i];
+      const isKnown = cell?.kind === 'entry' && cell.committed && !cell.entry.batch.label;
+      return isKnown ? { seat, batch: cell.entry.batch, version: cell.version } : [];
+    })
+    .sort((a, b) => Number(a.seat.hasLied) - Number(b.seat.hasLied));
+  const [first] = copies;
+  const second = copies.find(({ version }) => version !== first?.version);
+  return first && second ? [first, second] : null;
 }

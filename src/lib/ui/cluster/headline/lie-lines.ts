@@ -4,11 +4,13 @@ import { shortPositionOf } from '#protocols/shared/kit/evidence/evidence.ts';
 import { isBuiltIn } from '#protocols/registry.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import type { DrawnLie } from '#ui/cluster/lies/drawn-lie.ts';
+import { briefTextOf, wordsForBatch } from '#ui/cluster/lies/lie-versions.ts';
 import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
 import { explainFaultTolerance } from '#ui/cluster/model/explanations.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { hasTooManyLiars, liarsToleratedIn } from './claims.ts';
 import type { Harm } from '#runtime/room/accountability/harm.ts';
+import { disputedCopiesOf } from './dispute.ts';
 import type { HeadlineLine, HeadlineTopic } from './line.ts';
 import {
   absenceSentences,
@@ -47,6 +49,30 @@ function harmTitleOf(situation: Situation, harm: Harm): HeadlineLine['title'] {
   return [what, `${who} replaced ${harm.place}.`];
 }
 
+/** A longer value does not fit into a title. */
+const titleValueCharactersMax = 24;
+
+/** Names what two copies have: `Ben has sushi, and Bot 1 has pizza.` `null` unless that tells them apart. */
+function copiesSentence(situation: Situation, harm: Harm): string | null {
+  const copies = harm.type === 'disagreement' && disputedCopiesOf(situation, harm.index);
+  if (!copies) return null;
+  const [first, second] = copies.map(({ seat, batch }) => {
+    const words = wordsForBatch(batch);
+    const text = briefTextOf(words);
+    // Foreign text of more than one word gets quotation marks, so that it cannot pass for a part of our sentence.
+    const value =
+      words.isVerbatim && !/^[a-z0-9]+$/i.test(text) ? `“${sanitizeInline(text)}”` : text;
+    return { seat, value };
+  });
+  if (!first || !second || first.value === second.value) return null;
+  if (Math.max(first.value.length, second.value.length) > titleValueCharactersMax) return null;
+  const isYou = second.seat === situation.you;
+  const [one, other] = isYou ? [second, first] : [first, second];
+  const has = ({ seat, value }: typeof one) =>
+    `${clause(situation, [seat], ['has', 'have'])} ${value}`;
+  return `${has(one)}, and ${has(other)}.`;
+}
+
 const consequences = {
   logs: 'An acknowledged write can be lost.',
   copies: 'Two reads can get different answers.',
@@ -61,8 +87,11 @@ export function harmLine(situation: Situation): HeadlineLine | null {
     return { ...line, title, reason, why: whys.fork };
   }
   if (!harm) return null;
-  const title = harmTitleOf(situation, harm);
-  const loss = harm.type === 'disagreement' && consequences[harm.of];
+  const copies = copiesSentence(situation, harm);
+  const title = copies ? (['The copies differ:', copies] as const) : harmTitleOf(situation, harm);
+  const loss =
+    harm.type === 'disagreement' &&
+    (copies ? `Both have committed ${harm.place}.` : consequences[harm.of]);
   if (!isHarmedByLiar(situation)) {
     const cause = harm.hadLiar
       ? `More replicas are faulty than ${protocol.title} tolerates.`
@@ -195,14 +224,21 @@ function excessSentence({ picture, protocol }: Situation): string {
   return `${protocol.title} tolerates ${liars}${protocol.signed ? ' here' : ''}: errors are now possible.`;
 }
 
-/** Says which replicas get which version of a lie: `Ben gets “x = 1”. Cleo and Dan get “x = 2”.` */
+/** Says which replicas get which version of a lie: `Ben gets “sushi”. Cleo and Dan get “pizza”.` */
 function versionsSentence(situation: Situation, { versions }: DrawnLie): string {
   const told = versions.filter(({ to }) => to.length > 0).slice(0, 2);
-  const parts = told.map(({ text, isVerbatim, to }) => {
-    const what = isVerbatim ? `“${sanitizeInline(text)}”` : text;
+  const parts = told.map((version) => {
+    const { text, isVerbatim, to } = version;
+    const what = isVerbatim ? `“${sanitizeInline(briefTextOf(version))}”` : text;
     return `${clause(situation, seatsWithIds(situation, to), ['gets', 'get'])} ${what}.`;
   });
   return sentences(...parts);
+}
+
+/** Whether the ring began to draw its lie within the last `newsMs`. */
+export function hasNewDrawnLie(situation: Situation): boolean {
+  const { lie } = situation.picture;
+  return lie !== null && pictureBefore(situation, newsMs)?.lie?.id !== lie.id;
 }
 
 /** Says what this replica's lie waits for. Empty if it waits for nothing, or has had its effect. */

@@ -1,13 +1,28 @@
 /**
  * Models a lie for drawing on the ring: which replica got which version, which replicas compared their versions, and
- * whether there is a proof. A liar lies in every slot, so only its first lie and each new conviction are drawn, one at
- * a time.
+ * what each has executed in the disputed slot. A liar may lie in every slot, so only its first lie and each new
+ * conviction are drawn, one at a time. A picture stays until somebody goes on.
  */
+import type { AnyOutline } from '#protocols/registry.ts';
+import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { shortPositionOf } from '#protocols/shared/kit/evidence/evidence.ts';
+import {
+  type LogPosition,
+  shortPositionOf,
+  type StatementSubject,
+} from '#protocols/shared/kit/evidence/evidence.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
 import type { NumberedLie } from '#runtime/tab/worker-messages.ts';
 import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
-import { type LieVersion, provenVersionsOf, reportedVersionsOf } from './lie-versions.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import { type DisputedSlot, loggedEquivocationsOf, withNewOutcomes } from './disputed-slot.ts';
+import {
+  loggedVersionsOf,
+  type LieVersion,
+  provenVersionsOf,
+  reportedVersionsOf,
+  wordsForBatch,
+} from './lie-versions.ts';
 
 export type { LieVersion };
 
@@ -23,8 +38,12 @@ export interface DrawnLie {
   readonly versions: readonly LieVersion[];
   /** Whether the liar's signature is on each version. */
   readonly isSigned: boolean;
-  /** Whether this screen has verified a proof. Until then, only the liar's own screen knows of the lie. */
+  /** Whether this screen has verified a proof. */
   readonly isProven: boolean;
+  /** Whether only the liar's own screen knows of the lie, because neither a proof nor the logs show it. */
+  readonly isPrivate: boolean;
+  /** What each replica has executed at the position `about`; `null` if the lie is about no entry of the log. */
+  readonly outcomes: DisputedSlot['outcomes'] | null;
   /**
    * The replicas that report having seen both versions: a pair that exchanged theirs, or one replica that received
    * both. Empty while this is unknown.
@@ -32,33 +51,101 @@ export interface DrawnLie {
   readonly comparisons: readonly (readonly [ReplicaId] | readonly [ReplicaId, ReplicaId])[];
 }
 
-/** How long a lie is drawn after it was told, and again after its proof, in ms. */
-export const lieDrawnMs = 10_000;
+/** How long a lie is drawn before the lie of another liar replaces it, in ms. */
+export const lieDrawnMsMin = 10_000;
+/** How long other screens than the liar's draw a lie, in ms. They do not learn that the liar has gone on. */
+export const lieDrawnMsMax = 60_000;
 
-/** A lie that this screen knows of, from a conviction or from the liar's own report. */
-export interface KnownLie {
-  /** Identifies the lie: the conviction's id, or a key derived from the report. */
+/** A lie that this screen knows of: from the liar's own report, from the replicas' logs, or from a conviction. */
+export type KnownLie = {
+  /** Identifies the lie: the conviction's id, or a key derived from the report or the words. */
   readonly key: string;
   readonly liar: ReplicaId;
-  /** What the liar's own replica reports; `null` for a conviction. */
-  readonly report: NumberedLie | null;
-}
+} & (
+  | { readonly source: 'report'; readonly report: NumberedLie }
+  | { readonly source: 'logs'; readonly position: LogPosition; readonly about: string }
+  | { readonly source: 'proof'; readonly position: LogPosition | undefined }
+);
 
 export const reportedLie = (liar: ReplicaId, report: NumberedLie): KnownLie => ({
   key: `${liar} ${report.what} ${report.number}`,
   liar,
+  source: 'report',
   report,
 });
 
-export const provenLie = ({ id, accused }: Pick<ConvictionView, 'id' | 'accused'>): KnownLie => ({
-  key: id,
-  liar: accused,
-  report: null,
-});
+/** @param subjects what the statements of the conviction are about */
+export function provenLie(
+  { id, accused }: Pick<ConvictionView, 'id' | 'accused'>,
+  subjects: readonly (StatementSubject | null)[],
+): KnownLie {
+  return { key: id, liar: accused, source: 'proof', position: commonSubjectOf(subjects)?.position };
+}
+
+export const convictedLie = (conviction: ConvictionView): KnownLie =>
+  provenLie(conviction, subjectsOf(conviction));
+
+const subjectsOf = ({ statements }: ConvictionView) => statements.map(({ subject }) => subject);
+
+/** The first subject, if all are about the same position. */
+function commonSubjectOf([first, second = first]: readonly (StatementSubject | null)[]) {
+  return first && first.place === second?.place ? first : null;
+}
+
+/** What a screen knows of its cluster at one moment. */
+export interface LieScene {
+  readonly now: number;
+  readonly protocol: AnyOutline;
+  readonly seats: readonly (Pick<
+    SeatView,
+    'id' | 'summary' | 'condition' | 'faults' | 'clock' | 'disk' | 'hasLied'
+  > & { readonly lying: readonly Behaviour[] })[];
+  /** Changes when this screen's person writes, or closes the picture. */
+  readonly presses: number;
+}
+
+/** The lies that the logs show. Any replica can report a false log (T4), so the liar must admit that it has lied. */
+function loggedLiesIn({ protocol, seats }: LieScene): readonly KnownLie[] {
+  const liars = protocol.signed ? [] : seats.filter(({ hasLied }) => hasLied);
+  return liars.flatMap(({ id: liar }) =>
+    loggedEquivocationsOf(liar, seats).map(({ index, batches }): KnownLie => {
+      const words = batches.map((batch) => wordsForBatch(batch).text).sort();
+      return {
+        key: `${liar} ${words.join(' ')}`,
+        liar,
+        source: 'logs',
+        position: { field: 'index', value: index },
+        about: `${protocol.terms.entry} ${index}`,
+      };
+    }),
+  );
+}
+
+/** One text for each fault, lie and press. A new one ends the picture; the end of a fault does not. */
+function actsIn({ seats, presses }: LieScene): readonly string[] {
+  const ofSeats = seats.flatMap(({ id, condition, faults, clock, disk, lying }) => {
+    const isUp = ['running', 'frozen', 'starting', 'unknown'].includes(condition);
+    const lies = lying.length > 0 ? lying.map(({ what }) => what) : ['honest'];
+    const acts = [isUp ? null : condition, ...faults, clock, disk, ...lies];
+    return acts.flatMap((act) => (act ? `${id} ${JSON.stringify(act)}` : []));
+  });
+  return [...ofSeats, `${presses}`];
+}
+
+interface ScheduledLie {
+  readonly id: string;
+  readonly lie: KnownLie;
+  /** When the lie, or its proof, was first drawn. */
+  readonly since: number;
+  /** The position of the lie in the logs, if they show it; only for a protocol without signatures. */
+  readonly about: string;
+  readonly slot: DisputedSlot | null;
+  readonly acts: readonly string[];
+}
 
 /** Tracks which lie is being drawn, and which lies are done. */
 export interface LieSchedule {
-  readonly current: (KnownLie & { readonly id: string; readonly until: number }) | null;
+  readonly current: ScheduledLie | null;
   /** The keys of the lies that were already drawn or skipped. */
   readonly seen: readonly string[];
 }
@@ -66,41 +153,94 @@ export interface LieSchedule {
 export const emptyLieSchedule: LieSchedule = { current: null, seen: [] };
 
 /**
- * Decides which lie is drawn at `now`; returns `before` if nothing has changed. A proven lie replaces an unproven one.
- * While a lie is drawn, further lies of the same liar are skipped, and those of other liars wait.
+ * Decides which lie is drawn in `scene`; returns `before` if nothing has changed. While a lie is drawn, further lies of
+ * the same liar are skipped, and those of other liars wait.
+ * @param given the convictions, and the reports of this screen's own replicas
  */
 export function nextLieSchedule(
   before: LieSchedule,
-  known: readonly KnownLie[],
-  now: number,
+  given: readonly KnownLie[],
+  scene: LieScene,
 ): LieSchedule {
-  const running = before.current && now < before.current.until ? before.current : null;
+  const known = [...given, ...loggedLiesIn(scene)];
   const fresh = known.filter(({ key }) => !before.seen.includes(key));
-  if (fresh.length === 0 && running === before.current) return before;
+  if (fresh.length === 0 && !before.current) return before;
 
-  const proof = fresh.find(({ report }) => report === null);
-  const told = fresh.find(({ liar, report }) => report && reportedVersionsOf(report, liar).length);
-  const next = running ? running.report && proof : (proof ?? told);
-  const id = next?.liar === running?.liar ? running?.id : undefined;
-  const current = next ? { ...next, id: id ?? next.key, until: now + lieDrawnMs } : running;
-  const waiting = current ? fresh.filter(({ liar }) => liar !== current.liar) : [];
-  return { current, seen: known.flatMap((lie) => (waiting.includes(lie) ? [] : lie.key)) };
+  const acts = actsIn(scene);
+  const running = acts.every((act) => before.current?.acts.includes(act)) ? before.current : null;
+  const chosen = chooseLie(running, fresh.filter(isDrawable), scene.now);
+  const logged = fresh.find(({ liar, source }) => source === 'logs' && liar === chosen?.lie.liar);
+  const current = chosen && { ...withSlot(chosen, logged, scene), acts };
+  const waiting = current ? fresh.filter(({ liar }) => liar !== current.lie.liar) : [];
+  const after = { current, seen: known.flatMap((lie) => (waiting.includes(lie) ? [] : lie.key)) };
+  return isSame(after, before) ? before : after;
 }
 
-/** The lie to draw at `now`. The drawing of a proof is rebuilt on each call, because traces may arrive late. */
+const isDrawable = (lie: KnownLie): boolean =>
+  lie.source !== 'report' || reportedVersionsOf(lie.report, lie.liar).length > 0;
+
+/** A proof replaces an unproven lie at once. The liar's report is preferred to the logs, because it has all receivers. */
+function chooseLie(
+  running: ScheduledLie | null,
+  fresh: readonly KnownLie[],
+  now: number,
+): ScheduledLie | null {
+  const mayFollow = ({ liar, source }: KnownLie): boolean => {
+    if (!running || (source === 'proof' && running.lie.source !== 'proof')) return true;
+    return liar !== running.lie.liar && now >= running.since + lieDrawnMsMin;
+  };
+  const candidates = fresh.filter(mayFollow);
+  const lie = candidates.find(({ source }) => source === 'proof') ?? candidates[0];
+  if (!lie) return running;
+  const id = lie.liar === running?.lie.liar ? running.id : lie.key;
+  const position = lie.source === 'proof' && lie.position;
+  const slot = position ? { position, outcomes: {} } : null;
+  return { id, lie, since: now, about: '', slot, acts: [] };
+}
+
+/** Updates what the replicas have executed. An unsigned lie has no slot until the logs show it as `logged`. */
+function withSlot(
+  scheduled: ScheduledLie,
+  logged: KnownLie | undefined,
+  { seats }: LieScene,
+): ScheduledLie {
+  if (scheduled.slot) return { ...scheduled, slot: withNewOutcomes(scheduled.slot, seats) };
+  if (logged?.source !== 'logs') return scheduled;
+  const { position, about } = logged;
+  return { ...scheduled, about, slot: withNewOutcomes({ position, outcomes: {} }, seats) };
+}
+
+/**
+ * The lie to draw at `now`. The drawing of a proof is rebuilt on each call, because traces may arrive late.
+ * @param own the replicas that this screen's person controls. Their lies have no time limit
+ */
 export function drawnLieOf(
   { current }: LieSchedule,
   convictions: readonly ConvictionView[],
   now: number,
+  own: readonly ReplicaId[] = [],
 ): DrawnLie | null {
-  if (!current || now >= current.until) return null;
-  const { id, key, liar, report } = current;
-  if (report) return { id, liar, ...reportedDrawing(report, liar) };
-  const conviction = convictions.find((one) => one.id === key);
-  return conviction ? { id, liar, ...provenDrawing(conviction) } : null;
+  if (!current) return null;
+  const { id, lie, since, about, slot } = current;
+  const { liar } = lie;
+  if (now >= since + lieDrawnMsMax && !own.includes(liar)) return null;
+  const outcomes = slot?.outcomes ?? null;
+  const common = { id, liar, outcomes, isPrivate: lie.source === 'report' && !slot };
+  switch (lie.source) {
+    case 'report':
+      return { ...common, ...reportedDrawing(lie.report, liar), ...(slot && { about }) };
+    case 'logs':
+      return { ...common, ...unsigned, about, versions: loggedVersionsOf(outcomes ?? {}, liar) };
+    case 'proof': {
+      const conviction = convictions.find((one) => one.id === lie.key);
+      return conviction ? { ...common, ...provenDrawing(conviction) } : null;
+    }
+  }
 }
 
-type Drawing = Omit<DrawnLie, 'id' | 'liar'>;
+type Drawing = Omit<DrawnLie, 'id' | 'liar' | 'outcomes' | 'isPrivate'>;
+
+const unsigned = { what: 'messages', isSigned: false, isProven: false, comparisons: [] } as const;
 
 function reportedDrawing(report: NumberedLie, liar: ReplicaId): Drawing {
   const { sent } = report;
@@ -116,11 +256,12 @@ function reportedDrawing(report: NumberedLie, liar: ReplicaId): Drawing {
 }
 
 function provenDrawing(conviction: ConvictionView): Drawing {
-  const [first, second = first] = conviction.statements.map(({ subject }) => subject);
-  const isOnePlace = first && first.place === second?.place;
+  const subjects = subjectsOf(conviction);
+  const [first, second = first] = subjects;
+  const common = commonSubjectOf(subjects);
   const versions = provenVersionsOf(conviction);
   return {
-    about: isOnePlace ? shortPositionOf(first) : '',
+    about: common ? shortPositionOf(common) : '',
     what: `${first && first.act === second?.act ? first.act : 'message'}s`,
     versions,
     isSigned: true,

@@ -103,6 +103,8 @@ export interface LiarView {
     /** Whether this other replica is down, or this screen has no recent report from it. */
     readonly isAway: boolean;
   }[];
+  /** The values that the replicas' faces show now. */
+  readonly presentWords: readonly string[];
   readonly n: number;
   readonly f: number;
   /** How many of the others lie, have lied in this epoch, or have lost writes. */
@@ -219,6 +221,7 @@ function liarOf(input: ForensicsInput): LiarView | null {
       leads: input.seats.some((seat) => seat.id === id && isLeading(seat)),
       isAway: !ownSide.some((seat) => seat.id === id && isVotingNow(seat)),
     })),
+    presentWords: input.seats.flatMap(({ summary }) => summary?.lastWrite?.value ?? []),
     n: voters.length,
     f: liarsTolerated(genesis, input.voters.length),
     otherLiars: others.filter(({ id }) => isDeclaredFaulty(declarationOf(id))).length,

@@ -1,11 +1,13 @@
 /** Describes which version of a lie each replica received, based on the liar's own report or on the evidence. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { BatchSummary } from '#protocols/shared/contract/display/summary.ts';
+import { lunchKey } from '#protocols/shared/contract/service/lunch.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { LieReport, LieReportMessage } from '#runtime/tab/worker-messages.ts';
 import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
 import { proposalText } from '#ui/cluster/model/events/proposal-index.ts';
 import { colouredValueIn } from '#ui/cluster/model/value-labels.ts';
+import type { DisputedSlot } from './disputed-slot.ts';
 
 /** One version of what a liar said about a subject. An equivocating replica sends several. */
 export interface LieVersion {
@@ -29,6 +31,27 @@ const verbatim = (text: string, value: string | null): Words =>
 export function wordsForBatch(batch: BatchSummary): Words {
   const text = proposalText(batch);
   return text === '' ? plain('no command') : verbatim(text, colouredValueIn(batch));
+}
+
+/** The text of a version without the key that everybody writes: `soup` for `lunch = soup`. Call it after the filter. */
+export function briefTextOf({ text, isVerbatim }: Words): string {
+  const prefix = `${lunchKey} = `;
+  return isVerbatim && text.startsWith(prefix) ? text.slice(prefix.length) : text;
+}
+
+/** Groups the other replicas by the write of `liar` that they have executed in the disputed slot. */
+export function loggedVersionsOf(
+  outcomes: DisputedSlot['outcomes'],
+  liar: ReplicaId,
+): readonly LieVersion[] {
+  const versions = new Map<string, LieVersion>();
+  for (const [id, outcome] of Object.entries(outcomes)) {
+    if (id === liar || outcome.type !== 'executed' || outcome.entry.writer !== liar) continue;
+    const words = wordsForBatch(outcome.entry.batch);
+    const to = [...(versions.get(words.text)?.to ?? []), id as ReplicaId];
+    versions.set(words.text, { ...words, to });
+  }
+  return [...versions.values()];
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Finds the picture that shows a proven lie best. */
 import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
 import type { StageHistory } from '#ui/cluster/time/stage-history.ts';
-import { type DrawnLie, lieDrawnMs } from './drawn-lie.ts';
+import { type DrawnLie, lieDrawnMsMin } from './drawn-lie.ts';
 
 const detailOf = ({ versions, comparisons }: DrawnLie): number =>
   versions.flatMap(({ to }) => to).length + comparisons.flat().length;
@@ -21,6 +21,6 @@ export function momentOfProof(
   const drawn = all.flatMap(({ at, picture: { lie } }) =>
     lie?.isProven && lie.liar === accused ? { at, detail: detailOf(lie) } : [],
   );
-  const first = drawn.filter(({ at }) => at < (drawn[0]?.at ?? 0) + lieDrawnMs);
+  const first = drawn.filter(({ at }) => at < (drawn[0]?.at ?? 0) + lieDrawnMsMin);
   return (first.toSorted((a, b) => b.detail - a.detail)[0] ?? all[0])?.at ?? null;
 }

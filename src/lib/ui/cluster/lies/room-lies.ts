@@ -1,5 +1,5 @@
 /** Builds a live room's view of lies and evidence for one epoch. Its texts are tagged for the untrusted-text filter. */
-import type { RoomProtocolName } from '#protocols/registry.ts';
+import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import { lieComparisonSchema } from '#runtime/lie/comparison.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import { lieReportSchema, type NumberedLie } from '#runtime/tab/worker-messages.ts';
@@ -9,11 +9,11 @@ import { UntrustedTextTagger } from '#ui/cluster/model/untrusted/text-tagger.ts'
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import {
+  convictedLie,
   type DrawnLie,
   drawnLieOf,
   emptyLieSchedule,
   nextLieSchedule,
-  provenLie,
   reportedLie,
 } from './drawn-lie.ts';
 import { forensicsOf, type ForensicsView } from './forensics.ts';
@@ -28,6 +28,7 @@ export class RoomLies {
   readonly #onLoaded: () => void;
   readonly #tagger: UntrustedTextTagger;
   #schedule = emptyLieSchedule;
+  #presses = 0;
   /** For each active lie, the first report that has reached a victim. */
   #firstLies: readonly NumberedLie[] = [];
   /** The number of the last report that {@link update} has read. */
@@ -58,6 +59,11 @@ export class RoomLies {
     this.#firstLies = firstLiesOf(forensics.lying, [...this.#firstLies, ...told]);
   }
 
+  /** Ends the picture of the lie, because the person has written or has closed it. */
+  goOn(): void {
+    this.#presses++;
+  }
+
   at(now: number, seats: readonly SeatView[]): { forensics: ForensicsView; lie: DrawnLie | null } {
     const { id, isSecret, forensics: known } = this.#session;
     if (known.isLying && !this.#menu) this.#loadMenu(this.#run.genesis.protocol);
@@ -66,8 +72,13 @@ export class RoomLies {
     if (isSecret) return { forensics, lie: null };
     const { convictions } = forensics;
     const told = this.#firstLies.map((lie) => reportedLie(id, this.#tagged(lie)));
-    this.#schedule = nextLieSchedule(this.#schedule, [...convictions.map(provenLie), ...told], now);
-    const lie = drawnLieOf(this.#schedule, convictions, now);
+    this.#schedule = nextLieSchedule(this.#schedule, [...convictions.map(convictedLie), ...told], {
+      now,
+      protocol: protocolNamed(this.#run.genesis.protocol),
+      seats: seats.map((seat) => ({ ...seat, lying: known.declarationOf(seat.id).behaviours })),
+      presses: this.#presses,
+    });
+    const lie = drawnLieOf(this.#schedule, convictions, now, [id]);
     return { forensics, lie: withoutAbsentReceivers(lie, seats) };
   }
 

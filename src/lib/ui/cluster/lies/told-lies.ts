@@ -44,14 +44,14 @@ export function firstLiesOf(
 }
 
 /**
- * Takes the replicas that are away out of an unproven lie; `null` if none is left. A screen notices a dead tab only after
+ * Takes the replicas that are away out of a private lie; `null` if none is left. A screen notices a dead tab only after
  * seconds, so these replicas may never have got the lie.
  */
 export function withoutAbsentReceivers(
   lie: DrawnLie | null,
   seats: readonly SeatView[],
 ): DrawnLie | null {
-  if (!lie || lie.isProven) return lie;
+  if (!lie?.isPrivate) return lie;
   const unreached = unreachedFrom(lie.liar, seats);
   const versions = lie.versions
     .map((version) => ({ ...version, to: version.to.filter((id) => !unreached.includes(id)) }))

@@ -41,8 +41,8 @@
     hasEras: !room.screen.isUnordered,
     statusOf: (seat) => wallSeatStatusOf(seat, seats, room.screen),
   });
-  /** The wall draws only proven lies, so that it does not reveal an unproven lie of its own tab. */
-  const drawnLie = $derived(picture.lie?.isProven ? picture.lie : null);
+  /** The wall does not reveal a lie that only its own tab knows of. */
+  const drawnLie = $derived(picture.lie?.isPrivate ? null : picture.lie);
   const moments = $derived(
     timeTravel().run.moments.filter((one) => one.picture.header.epoch === epoch && one.at >= since),
   );

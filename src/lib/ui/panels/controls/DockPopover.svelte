@@ -14,10 +14,20 @@
     readonly side: 'left' | 'right';
     /** Whether the popover takes the keyboard focus when it opens. */
     readonly takesFocus?: boolean;
+    /** Whether it covers the dock on an upright phone, so that the ring stays in sight. */
+    readonly coversDock?: boolean;
     readonly onClose: (focus: PopoverFocus) => void;
     readonly children: Snippet;
   }
-  const { title, isOpen, side, takesFocus = false, onClose, children }: Props = $props();
+  const {
+    title,
+    isOpen,
+    side,
+    takesFocus = false,
+    coversDock,
+    onClose,
+    children,
+  }: Props = $props();
   let popover: HTMLElement;
 
   $effect(() => {
@@ -29,6 +39,7 @@
   bind:this={popover}
   {@attach isOpen && lightDismiss(onClose)}
   class="popover {side}"
+  class:covering={coversDock}
   hidden={!isOpen}
   role="group"
   aria-label={title}
@@ -68,6 +79,15 @@
     .right {
       right: auto;
       left: calc(50% + var(--s3) / 2);
+    }
+  }
+
+  @media (--phone-upright) {
+    .covering {
+      position: fixed;
+      bottom: 0;
+      width: 100%;
+      border-radius: var(--radius-l) var(--radius-l) 0 0;
     }
   }
 

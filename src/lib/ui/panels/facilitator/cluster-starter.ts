@@ -1,6 +1,7 @@
 /** Starts the first cluster of a room, or changes the running one. Both add the bots that are missing. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { defaultSwitchChoice, protocolNamed, seatsForOneFault } from '#protocols/registry.ts';
+import { withLiarFirst } from '#runtime/room/accountability/repeated-lie.ts';
 import { promoteGuests } from '#runtime/room/entry/promote-guests.ts';
 import { stateAfterRemoval } from '#runtime/room/epoch/removed-seats.ts';
 import { waitUntil } from '#runtime/room/wait-until.ts';
@@ -23,6 +24,8 @@ import { plannedRules, plannedVoters } from './seating-actions.ts';
 export interface ClusterChange extends Partial<EpochChoice> {
   /** The number of seats; bots fill the free ones. The default is the current size, but enough to tolerate a fault. */
   readonly size?: number;
+  /** The member who gets the first seat, and tells its last two words again. */
+  readonly liar?: MemberId | undefined;
 }
 
 /** The timeout for a new bot to connect, in ms. The link is within this tab, so only a very busy machine gets near it. */
@@ -88,7 +91,9 @@ export class ClusterStarter {
       const { autoSwitches } = change.switches ? change : kept;
       const usual = Math.max(plannedVoters(session).length, seatsForOneFault(protocol, switches));
       const size = Math.min(change.size ?? usual, protocolNamed(protocol).votersMax);
-      const seats = change.seats ?? this.#candidates().slice(0, size);
+      const chosen = change.seats ?? this.#candidates().slice(0, size);
+      const liar = chosen.find((id) => id === change.liar);
+      const seats = liar ? withLiarFirst(chosen, liar) : chosen;
       await this.#orderWithBots(this.#epoch, size - seats.length, (added) => ({
         protocol,
         profile,
@@ -96,15 +101,24 @@ export class ClusterStarter {
         switches,
         autoSwitches,
         bug,
+        ...(liar && { repeatsLie: true }),
         seats: seatOrder(protocol, [...seats, ...added], session.roomConfig?.bots ?? []),
       }));
     });
   }
 
-  /** Restarts the cluster under PBFT with an empty store. Does nothing if another facilitator has already switched. */
+  /**
+   * Restarts the cluster under PBFT with an empty store, and with the liar as the primary. Does nothing if another
+   * facilitator has already switched.
+   */
   async switchToPbft(): Promise<void> {
-    const running = this.#handle.session.roomConfig?.genesis?.genesis;
-    if (running?.protocol !== 'pbft') await this.change({ protocol: 'pbft', state: 'empty' });
+    const { roomConfig, forensics } = this.#handle.session;
+    const running = roomConfig?.genesis?.genesis;
+    if (running?.protocol === 'pbft') return;
+    const liars = (running?.roster ?? []).filter(({ id }) => forensics.declarationOf(id).hasLied);
+    const liar =
+      liars.find(({ id }) => forensics.declarationOf(id).behaviours.length > 0) ?? liars[0];
+    await this.change({ protocol: 'pbft', state: 'empty', liar: liar?.id });
   }
 
   /** Starts an epoch without the removed members. Adds only as many bots as are needed to tolerate a fault. */

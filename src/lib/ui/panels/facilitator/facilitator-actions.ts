@@ -43,7 +43,7 @@ export interface FacilitatorActions
   changeCluster(change: ClusterChange): Promise<void>;
   /**
    * Restarts under PBFT with the same people, adding bots as needed. The store starts empty, as the logs may have
-   * diverged.
+   * diverged. The liar is the first primary, and tells its two words again.
    */
   switchToPbft(): Promise<void>;
   /**

@@ -146,6 +146,7 @@
       onOpen={(seat) => layout.inspectSeat(seat)}
       onPartition={(sides) => cluster.setPartition(sides)}
       onLink={(fault) => controls.perform({ type: 'setLink', fault })}
+      onCloseLie={() => cluster.closeLie()}
       {seatActions}
     />
   {/snippet}

@@ -1,4 +1,5 @@
 /** The setups of a simulated cluster: for *Try alone*, a scenario, the script of a planted bug, or a link. */
+import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import type { Scenario, ScenarioVersion } from '#protocols/shared/checking/scenario.ts';
 import {
@@ -131,6 +132,9 @@ export interface ClusterSetupOptions extends Pick<
    * empty.
    */
   readonly entries: StoreView['entries'];
+  readonly names: readonly string[];
+  /** A lie that the first replica tells at the start, in place of the `entries`. */
+  readonly lie: Behaviour;
 }
 
 /** A cluster that runs by itself, with one client at each replica. */
@@ -144,7 +148,7 @@ export function clusterSetup(
     bug = null,
     switches = [],
   } = plan;
-  const { entries = [{ key: 'hello', value: 'world' }] } = plan;
+  const { entries = [{ key: 'hello', value: 'world' }], names = simulatedMemberNames, lie } = plan;
   const delays = pace === 'fast' ? { delayMin: 2, delayMean: 2 } : { delayMin: 20, delayMean: 5 };
   const world = {
     ...quietWorld,
@@ -152,7 +156,7 @@ export function clusterSetup(
     clients: nodes,
     pace,
     switches: [...switches],
-    names: simulatedMemberNames.slice(0, nodes),
+    names: names.slice(0, nodes),
     network: { ...quietWorld.network, ...delays },
   };
   const { instances } = protocolNamed(protocol);
@@ -165,7 +169,8 @@ export function clusterSetup(
     client: 0,
     command: { op: 'put', ...entry },
   }));
-  const steps = instances && entries.length > 0 ? inputs : writes;
+  const work = instances && entries.length > 0 ? inputs : writes;
+  const steps = lie ? stepsAt(0, { type: 'turn', machine: 0, behaviour: lie }) : work;
   const title = `${protocolNamed(protocol).title}, ${nodes} ${nodes === 1 ? 'replica' : 'replicas'}`;
   return { scenario: scenarioOf({ title, protocol, bug, world, steps, until: 0 }), at: 'running' };
 }

@@ -19,9 +19,9 @@ import {
 } from '#runtime/budget/time-budget.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import type { StoreView } from '#ui/cluster/model/store-view.ts';
-import { drawnLieOf } from '#ui/cluster/lies/drawn-lie.ts';
+import { type DrawnLie, drawnLieOf } from '#ui/cluster/lies/drawn-lie.ts';
 import { TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
-import type { PastStagePicture } from '#ui/cluster/time/stage-history.ts';
+import type { PastStagePicture, StagePicture } from '#ui/cluster/time/stage-history.ts';
 import { withoutAbsentReceivers } from '#ui/cluster/lies/told-lies.ts';
 import { partitionActions, scriptActionsOf } from './script-actions.ts';
 import { divergenceTickOf, type SimulationBranch } from './branches/branch-tree.ts';
@@ -76,6 +76,8 @@ export class SimulatedCluster {
   resumeWork = $state.raw<(() => void) | null>(null);
   /** The partitions that the user has made, oldest first. */
   #partitions = $state.raw<readonly PartitionSides[]>([]);
+  /** The lie whose picture the person has closed, on which branch, and at which tick. */
+  #closedLie = $state.raw<{ id: string; branch: number; at: Ticks } | null>(null);
   /** A promise chain that runs changes one at a time, in the order of the requests. */
   #changes: Promise<void> = Promise.resolve();
   /** Cancels the long computation in progress, such as simulating a script. */
@@ -111,16 +113,33 @@ export class SimulatedCluster {
     const { timeline, timeTravel, frame, viewContext, isSubjective } = this;
     const flights = inFlightMessagesAt(timeline, timeTravel.position, timeTravel.clock.rate);
     const picture = simulatedPicture(frame, viewContext, this.machines);
-    const scheduled = drawnLieOf(frame.lieSchedule, picture.convictions, timeTravel.position);
-    const lie = withoutAbsentReceivers(scheduled, picture.seats);
     return {
       ...picture,
       header: { ...picture.header, partition: isSubjective ? null : this.partition },
-      lie: isSubjective && lie?.liar !== viewContext.self ? null : lie,
+      lie: this.#drawnLieIn(picture),
       flights: isSubjective ? flights.filter(({ from }) => from === viewContext.self) : flights,
       removed: (timeTravel.picture as PastStagePicture).removed,
     };
   });
+
+  #drawnLieIn({ convictions, seats }: StagePicture): DrawnLie | null {
+    const { position } = this.timeTravel;
+    const own = seats.map(({ id }) => id);
+    const scheduled = drawnLieOf(this.frame.lieSchedule, convictions, position, own);
+    const lie = withoutAbsentReceivers(scheduled, seats);
+    const closed = this.#closedLie?.branch === this.branch.number ? this.#closedLie : null;
+    if (!lie || (lie.id === closed?.id && position >= closed.at)) return null;
+    if (!this.isSubjective) return lie;
+    // A replica knows only its own lie, and not what the others have executed.
+    return lie.liar === this.viewContext.self ? { ...lie, outcomes: null } : null;
+  }
+
+  /** Ends the picture of the lie, from the moment on the stage. */
+  closeLie(): void {
+    const { lie } = this.picture;
+    const at = this.timeTravel.position;
+    if (lie) this.#closedLie = { id: lie.id, branch: this.branch.number, at };
+  }
 
   /** Starts a new epoch from `setup`. Before the first epoch has started, only `progress` and `problem` may be read. */
   open(setup: SimulationSetup | Promise<SimulationSetup>): Promise<void> {

@@ -352,7 +352,7 @@ export class SimulationTimeline {
       isFrozen,
       isFlowing,
       reports,
-      lieSchedule: lieScheduleAfter(before, { at, replicas, ...report }),
+      lieSchedule: lieScheduleAfter(before, { at, replicas, ...report }, this.harness.protocol),
       ...report,
     };
     this.frames.push(frame);

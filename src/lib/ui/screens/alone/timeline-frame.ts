@@ -105,13 +105,23 @@ export function timelineFrameDigest({ replicas, transit }: TimelineFrame): strin
 /** Updates the schedule that decides which lie is drawn, for the frame that follows `before`. */
 export function lieScheduleAfter(
   before: TimelineFrame | undefined,
-  { at, replicas, convictions }: Pick<TimelineFrame, 'at' | 'replicas' | 'convictions'>,
+  frame: Pick<TimelineFrame, 'at' | 'replicas' | 'convictions' | 'commands'>,
+  protocol: AnyProtocol,
 ): LieSchedule {
-  const proven = convictions.map((one) => provenLie({ ...one, id: convictionIdOf(one) }));
+  const { at, replicas, convictions, commands } = frame;
+  const proven = convictions.map((one) => {
+    const subjects = one.parts.map(({ body }) => protocol.accountability?.subjectOf(body) ?? null);
+    return provenLie({ ...one, id: convictionIdOf(one) }, subjects);
+  });
   const told = replicas.flatMap(({ id, firstLies }) =>
     firstLies.map((one) => reportedLie(id, one)),
   );
-  return nextLieSchedule(before?.lieSchedule ?? emptyLieSchedule, [...proven, ...told], at);
+  return nextLieSchedule(before?.lieSchedule ?? emptyLieSchedule, [...proven, ...told], {
+    now: at,
+    protocol,
+    seats: replicas.map((replica) => ({ ...replica, hasLied: replica.lies.length > 0 })),
+    presses: commands.at(-1)?.id ?? 0,
+  });
 }
 
 export function machineConditionOf({

@@ -156,6 +156,7 @@
       onOpen={(seat) => layout.inspectSeat(seat)}
       onPartition={mayOrder ? actions.partition : undefined}
       onLink={past ? undefined : (fault) => actions.perform({ type: 'setLink', fault })}
+      onCloseLie={past ? undefined : actions.closeLie}
       {seatActions}
       wording={isPlain ? plainWording : undefined}
     />

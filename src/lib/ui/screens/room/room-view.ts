@@ -57,5 +57,7 @@ export interface RoomActions extends FacilitatorActions, RoomMoveActions, Replic
   readonly giveSample: (seats: readonly ReplicaId[]) => void;
   /** Tells the room whether the inspector is open. While it is, this tab gets the full trace of each replica. */
   readonly setInspecting: (isInspecting: boolean) => void;
+  /** Ends the picture of a lie on this screen. */
+  readonly closeLie: () => void;
   leave(): void;
 }

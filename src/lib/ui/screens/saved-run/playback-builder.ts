@@ -1,17 +1,18 @@
 /** Keeps the pictures of a saved run. It gets each step of each replica, in the order in which things happened. */
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { isBuiltIn } from '#protocols/registry.ts';
+import { isBuiltIn, protocolNamed } from '#protocols/registry.ts';
 import { noReplicaSettings } from '#runtime/controls/actions.ts';
 import type { WireTraceEvent } from '#runtime/host/trace-wire.ts';
 import { epochSettingOf, type Genesis } from '#runtime/room/epoch/genesis.ts';
 import { emptyFaultDeclaration } from '#runtime/room/messages.ts';
 import type { ReplayTracer } from '#runtime/replay/tracer.ts';
 import {
+  convictedLie,
+  type DrawnLie,
   drawnLieOf,
   emptyLieSchedule,
   nextLieSchedule,
-  provenLie,
 } from '#ui/cluster/lies/drawn-lie.ts';
 import { ClusterTracker } from '#ui/cluster/model/cluster-tracker.ts';
 import type { ForkView } from '#ui/cluster/model/events/evidence-views.ts';
@@ -22,7 +23,7 @@ import { LeaderRequestStatus } from '#ui/cluster/model/events/leader-request-sta
 import type { ReceivedUpdate, TracedStep } from '#ui/cluster/model/events/causal-order.ts';
 import { EventLog } from '#ui/cluster/model/events/event-log.ts';
 import { EventLogger } from '#ui/cluster/model/events/event-logger.ts';
-import type { HistoryMoment, StageHistory } from '#ui/cluster/time/stage-history.ts';
+import type { HistoryMoment, StageHistory, StagePicture } from '#ui/cluster/time/stage-history.ts';
 import { addVerbatimName } from '#ui/base/translation/verbatim.ts';
 import { PlaybackEvidence } from './playback-evidence.ts';
 import { ObjectInterner } from '#ui/cluster/time/object-interner.ts';
@@ -244,9 +245,7 @@ export class PlaybackBuilder {
       tracers.map(({ tracer }) => [tracer.member, this.#lying.get(tracer) ?? []]),
     );
     const forgetful = tracers.flatMap(({ tracer }) => (tracer.hasLostWrites ? tracer.member : []));
-    this.#lieSchedule = nextLieSchedule(this.#lieSchedule, convictions.map(provenLie), now);
-    const lie = drawnLieOf(this.#lieSchedule, convictions, now);
-    const lies = { lying, forgetful, convictions, lie, isForked: fork !== null };
+    const lies = { lying, forgetful, convictions, isForked: fork !== null };
     const picture = playbackPicture(genesis, {
       tracker,
       now,
@@ -254,7 +253,24 @@ export class PlaybackBuilder {
       ...lies,
       nameOf: this.#name,
     });
-    this.#keep({ at: now, picture: this.#sharing.share(picture), sent: this.#sent });
+    const lie = this.#drawnLieIn(picture, lying);
+    this.#keep({ at: now, picture: this.#sharing.share({ ...picture, lie }), sent: this.#sent });
+  }
+
+  #drawnLieIn(
+    { header, seats, convictions }: Omit<StagePicture, 'lie'>,
+    lying: ReadonlyMap<ReplicaId, readonly Behaviour[]>,
+  ): DrawnLie | null {
+    this.#lieSchedule = nextLieSchedule(this.#lieSchedule, convictions.map(convictedLie), {
+      now: this.#now,
+      protocol: protocolNamed(header.protocol),
+      seats: seats.map((seat) => {
+        const lies = lying.get(seat.id) ?? [];
+        return { ...seat, lying: lies, hasLied: lies.length > 0 };
+      }),
+      presses: 0,
+    });
+    return drawnLieOf(this.#lieSchedule, convictions, this.#now);
   }
 
   #keep(moment: HistoryMoment): void {

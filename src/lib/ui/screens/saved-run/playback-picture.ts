@@ -15,7 +15,6 @@ interface PlaybackState {
   readonly tracker: ClusterTracker;
   readonly now: number;
   readonly convictions: StagePicture['convictions'];
-  readonly lie: StagePicture['lie'];
   readonly lying: ReadonlyMap<ReplicaId, readonly Behaviour[]>;
   /** The replicas whose disks have lost acknowledged writes. */
   readonly forgetful: readonly ReplicaId[];
@@ -25,9 +24,9 @@ interface PlaybackState {
   readonly nameOf: (id: ReplicaId) => string;
 }
 
-export function playbackPicture(genesis: Genesis, state: PlaybackState): StagePicture {
+export function playbackPicture(genesis: Genesis, state: PlaybackState): Omit<StagePicture, 'lie'> {
   const { protocol, epoch, switches } = genesis;
-  const { tracker, nameOf, convictions, lie, isForked } = state;
+  const { tracker, nameOf, convictions, isForked } = state;
   const membership = majorityMembership(genesis, tracker);
   const timing = epochTimingOf(genesis);
   const seats = membership.inRosterOrder.map((id, index) =>
@@ -52,7 +51,6 @@ export function playbackPicture(genesis: Genesis, state: PlaybackState): StagePi
       holder: from === null ? '' : nameOf(from),
     },
     convictions,
-    lie,
     isForked,
   };
 }

@@ -31,6 +31,6 @@ export function recover({ state, service }: StoreStep, durable: DurableState): v
   }
   for (const version of durable.values() as Iterable<Version>) {
     setVersion(state.versions, version);
-    service.store.overwrite(version);
+    service.store.load(version);
   }
 }

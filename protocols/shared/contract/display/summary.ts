@@ -10,6 +10,7 @@ import {
   commandSchema,
   writerSchema,
 } from '../service/client.ts';
+import { keyField } from '../service/commands.ts';
 import { shortCommand, shortenCommand } from '../service/command-text.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
 import { untrustedText } from './untrusted-text.ts';
@@ -108,6 +109,15 @@ export const writerOf = ([first]: readonly Pick<ClientRequest, 'client'>[]): Pic
 export type InstancesSummary = DeepReadonly<v.InferOutput<typeof instancesSummarySchema>>;
 export type InstanceSummary = InstancesSummary['past'][number];
 
+/** A summary has so many characters of the last written value. Moderation knows a text by the same prefix. */
+export const lastWriteCharactersMax = 256;
+
+const lastWriteSchema = v.strictObject({
+  key: untrustedText('key', keyField.schema),
+  /** What the store holds after the write, which an `append` may have joined from parts; `null`: no such key. */
+  value: untrustedText('unknown', v.nullable(textSchema(lastWriteCharactersMax))),
+});
+
 const commonFieldSchemas = {
   role: v.picklist(['follower', 'candidate', 'leader', 'stopped']),
   /** Raft's term, PBFT's and HotStuff's view. */
@@ -134,6 +144,8 @@ const commonFieldSchemas = {
    * For protocols with forensics: the last executed slot, with a digest of it and all before. Equal on honest replicas.
    */
   executed: v.exactOptional(v.strictObject({ n: integerSchema, history: digestSchema })),
+  /** For protocols with a store: the last write that the replica has executed. Its driver adds it, not its core. */
+  lastWrite: v.exactOptional(lastWriteSchema),
   /** For protocols with clients and no log: how many keys the replica holds, including deleted ones. */
   keys: v.exactOptional(integerSchema),
   /** A summary of the consensus instances, for protocols that decide single values. */

@@ -8,6 +8,7 @@ import { evaluateCommand, type StoreCommand, type StoreWrite } from './commands.
 import { DigestedMap } from '#protocols/shared/kit/encoding/digest.ts';
 import { limits } from '../limits.ts';
 import { type QuotaId, commonQuota } from './rights.ts';
+import { lunchKey } from './lunch.ts';
 import { entryBytesOf } from './quota-bytes.ts';
 
 /** The most entries that fit into the store, since each is charged at least two bytes. */
@@ -63,9 +64,18 @@ export class KeyValueStore {
   readonly #usageByQuota = new Map<QuotaId, QuotaUsage>();
   /** The charge of each key in the store. */
   readonly #usageByKey = new Map<string, EntryUsage>();
+  #lastWrittenKey: string = lunchKey;
 
   /** The value of `key`; `null` if it is absent. */
   readonly read = (key: string): string | null => this.#valuesByKey.get(key) ?? null;
+
+  /**
+   * The last write, for screens; no core reads it. A snapshot does not say which write was the last. So until the next
+   * write, this is the entry of {@link lunchKey}.
+   */
+  get lastWrite(): StoreWrite {
+    return { key: this.#lastWrittenKey, value: this.read(this.#lastWrittenKey) };
+  }
 
   /**
    * Executes one command of a client with this `quota`. A refused command changes nothing. A command that does not make
@@ -83,13 +93,20 @@ export class KeyValueStore {
       const write = writes[i] as StoreWrite;
       if (onChange && write.value !== this.read(write.key)) onChange(write);
       this.#write(write, quota);
+      this.#lastWrittenKey = write.key;
     }
     return result;
   }
 
   /** Performs a write that another replica has accepted. The limits of the store do not apply to it (NC8). */
   overwrite(write: StoreWrite): void {
-    this.#write(write, commonQuota);
+    this.load(write);
+    this.#lastWrittenKey = write.key;
+  }
+
+  /** Like {@link overwrite}, for an entry from the replica's own disk. It does not count as the last write. */
+  load(entry: StoreWrite): void {
+    this.#write(entry, commonQuota);
   }
 
   /** The content, sorted by key. */
@@ -113,6 +130,7 @@ export class KeyValueStore {
     this.#totalBytes = 0;
     this.#usageByQuota.clear();
     this.#usageByKey.clear();
+    this.#lastWrittenKey = lunchKey;
     for (const [i, [key, value]] of store.entries()) {
       this.#write({ key, value }, shares[holders[i] ?? -1] ?? commonQuota);
     }

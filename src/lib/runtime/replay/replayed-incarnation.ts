@@ -23,6 +23,7 @@ import {
   durableStateFromRecords,
 } from '#runtime/tab/replica/recorder.ts';
 import type { AnyReplica } from '#runtime/tab/replica/switchable-replica.ts';
+import { summarizeReplica } from '#runtime/host/replica-summary.ts';
 import type { StepPosition, IncarnationSteps } from './causal-order.ts';
 
 type Step = Extract<SavedRunLine, { type: 'step' }>;
@@ -199,7 +200,9 @@ export class ReplayedIncarnation implements IncarnationSteps {
   get summary(): ReplicaSummary | null {
     const { protocol } = this.head.genesis;
     try {
-      return this.#honest && protocolNamed(protocol).summarize(this.#honest.state);
+      return (
+        this.#honest && summarizeReplica(protocolNamed(protocol), this.#honest.state, this.service)
+      );
     } catch {
       // `summarize` may throw, because a forged disk in the recording can put the core into an impossible state.
       return null;

@@ -18,6 +18,7 @@ import { falseSharesAmong } from '#runtime/host/crypto/aggregation.ts';
 import type { OutgoingMessages } from '#runtime/host/environment.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import { recordsInKeyOrder } from '#runtime/host/storage.ts';
+import { summarizeReplica } from '#runtime/host/replica-summary.ts';
 import { simulatedRightsOf } from './client-members.ts';
 import { SimulatedClients, type ClientCall } from './clients.ts';
 import { SkewedClock } from './clock.ts';
@@ -234,8 +235,8 @@ export class Simulation {
 
   /** The summary that screens show of machine `i`; `null` while it is down. */
   summary(i: number): ReplicaSummary | null {
-    const state = this.machines[i]?.state ?? null;
-    return state === null ? null : this.options.harness.protocol.summarize(state);
+    const { state, service } = this.machines[i] ?? {};
+    return service ? summarizeReplica(this.options.harness.protocol, state, service) : null;
   }
 
   /** The machine that leads the newest known term; -1 for none. */

@@ -58,6 +58,7 @@
     <svg aria-hidden="true"><RingLinks {seats} {placeOf} {radius} /></svg>
     {#each seats as seat, i (seat.id)}
       {@const { x, y, label, crown } = placeOf.get(seat.id) as RingPlace}
+      {@const look = ring.lookOf(seat.id)}
       <button
         type="button"
         style:left="{x}px"
@@ -69,6 +70,7 @@
         onclick={() => toggle(seat)}
       >
         <RingNode
+          {...look}
           {seat}
           {quorum}
           {clock}
@@ -83,7 +85,7 @@
           {fonts}
           name={seat.name}
           isMine={false}
-          words={statusWordsOf(seat, { screen, quorum })}
+          words={statusWordsOf(seat, { screen, quorum, face: look.face })}
           crownHeight={isLeading(seat) ? crown.height : 0}
         />
       {/if}

@@ -32,6 +32,7 @@ import {
   requestEnvelopeSchema,
   type RequestEnvelope,
 } from '#runtime/host/wire.ts';
+import { summarizeReplica } from '#runtime/host/replica-summary.ts';
 import type { LieObserver } from '#runtime/lie/own-lie.ts';
 import { ReadReceipts } from '../flow-control.ts';
 import type { FrameSection } from '#runtime/mesh/transport.ts';
@@ -146,7 +147,7 @@ export class ReplicaProcess {
     if (!this.#boot || !this.#running) return null;
     const { self, epoch } = this.#boot;
     const { core, service } = this.#running;
-    const summary = protocolNamed(epoch.protocol).summarize(core.state);
+    const summary = summarizeReplica(protocolNamed(epoch.protocol), core.state, service);
     const { lastExecutedIndex: executedAt, store } = service;
     return { id: self, cluster: epoch.cluster, summary, executedAt, read: store.read };
   }

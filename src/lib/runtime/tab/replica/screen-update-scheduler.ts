@@ -8,6 +8,7 @@ import { ExecutedDigests } from '#runtime/host/executed-digests.ts';
 import type { ReplicaHost } from '#runtime/host/host.ts';
 import { unpackedSizeOf } from '#runtime/host/packing.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
+import { summarizeReplica } from '#runtime/host/replica-summary.ts';
 import { StorePublisher } from './store-publisher.ts';
 import { TracePublisher } from './trace-publisher.ts';
 import type { EpochConfig, FromReplicaWorker } from '../worker-messages.ts';
@@ -93,14 +94,14 @@ export class ScreenUpdateScheduler<M, S, N> {
   }
 
   #publishTrace(afterMs: number): void {
-    const { protocol, state, host, environment, post } = this.#options;
+    const { protocol, state, service, host, environment, post } = this.#options;
     const now = environment.now();
     if (this.#isPending || now - this.#lastAt < afterMs || this.#sentAt - now > burstMs) return;
     this.#isPending = true;
     this.#lastAt = now;
     const moment = { at: environment.wallClock(), ...host.endInterval() };
     const bytes = this.#trace.nextBatch(
-      protocol.summarize(state),
+      summarizeReplica(protocol, state, service),
       moment,
       this.#digests.nextReport(),
     );

@@ -178,3 +178,7 @@ export const isCountingVotes = ({ role, votes }: ReplicaSummary): boolean =>
 /** Whether the replica has no running process: it has crashed or halted, or was wiped or removed. */
 export const isReplicaDown = ({ condition }: SeatView): boolean =>
   ['crashed', 'halted', 'wiped', 'removed'].includes(condition);
+
+/** Whether the replica is on a side of the cluster's fork. That stays so after later writes. */
+export const isForked = ({ id, fork }: SeatView): boolean =>
+  fork?.sides.some(({ seats }) => seats.includes(id)) ?? false;

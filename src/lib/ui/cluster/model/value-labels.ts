@@ -1,10 +1,14 @@
 /**
  * Values that a picture must tell apart, such as two proposals for one slot. Each gets a colour and a short name. The
- * colour follows from the value alone, so it is the same in every picture and on every screen.
+ * colour follows from the value alone, unless another value in the picture has it. So all pictures and screens agree.
  */
 import { commandFieldValue, fieldsOf } from '#protocols/shared/contract/service/commands.ts';
 import type { BatchSummary } from '#protocols/shared/contract/display/summary.ts';
-import { valueColour } from '#ui/base/kit/graphics/colours.ts';
+import {
+  distinctValueColoursOf,
+  noValueColour,
+  valueColour,
+} from '#ui/base/kit/graphics/colours.ts';
 import { batchText } from './batch-text.ts';
 import { hiddenTextPlaceholder } from './untrusted/text-filter.ts';
 import { sanitizeInline } from '#protocols/shared/contract/display/words.ts';
@@ -30,6 +34,13 @@ export interface ValueLabelOptions {
 export const filteredValueColour = (value: string | null): string =>
   valueColour(value?.includes(hiddenTextPlaceholder) ? null : value);
 
+/** Like {@link filteredValueColour}, for `values` that stand in one picture and must differ. Earlier ones keep theirs. */
+export function paletteOf(values: readonly (string | null)[]): (value: string | null) => string {
+  const shown = values.filter((value) => value !== null && !value.includes(hiddenTextPlaceholder));
+  const colours = distinctValueColoursOf(shown as string[]);
+  return (value) => (value !== null && colours.get(value)) || noValueColour;
+}
+
 const alphabet = Array.from({ length: 26 }, (_, i) => String.fromCharCode(65 + i));
 
 /**
@@ -43,6 +54,8 @@ export function valueLabelsOf(
   const words = batches.map((batch) => (batch ? wordFor(batch, empty) : ''));
   // Skip letters that are also values, so that the value “B” is not confused with another value labelled B.
   const letters = alphabet.filter((letter) => !words.includes(letter));
+  const values = batches.map((batch) => batch && colouredValueIn(batch));
+  const colourOf = paletteOf(values);
   return batches.map((batch, i) => {
     const word = words[i] ?? '';
     const letter = letters[i] ?? `#${i + 1}`;
@@ -54,7 +67,7 @@ export function valueLabelsOf(
       name: isPlain ? word : letter,
       letter,
       text: batch ? batchText(batch) || 'no command' : 'commands unknown',
-      colour: filteredValueColour(batch && colouredValueIn(batch)),
+      colour: colourOf(values[i] ?? null),
     };
   });
 }

@@ -25,20 +25,26 @@
     fill,
     role,
     state,
+    isFaded,
+    isForked,
     liar,
     caption,
+    isCaptionVerbatim,
     text = '',
+    isWord,
+    era,
     isMine,
     symbol,
     badge,
     alarm,
   } = $derived(look);
   const { radii, emMin, aspect } = crownProportions;
-  const textRadii = $derived(Math.min(caption ? 0.7 : 0.92, 1.55 / textWidthOf(text)));
+  const textRadiiMax = $derived(isWord ? 0.52 : caption ? 0.7 : 0.92);
+  const textRadii = $derived(Math.min(textRadiiMax, (isWord ? 1.7 : 1.55) / textWidthOf(text)));
 </script>
 
 <span
-  class={['sign', role, state, liar]}
+  class={['sign', role, state, liar, { faded: isFaded, forked: isForked, written: isWord }]}
   aria-hidden="true"
   style:--r={radius}
   style:--fill={fill}
@@ -50,9 +56,18 @@
     {#if symbol}
       <svg class="symbol" viewBox="-14 -14 28 28"><path d={symbolPaths[symbol]} /></svg>
     {:else}
-      {#if caption}<span class="word"><Text value={caption} /></span>{/if}
+      {#if caption && isCaptionVerbatim}
+        <span class="word" translate="no">{caption}</span>
+      {:else if caption}
+        <span class="word"><Text value={caption} /></span>
+      {/if}
       {#if text}
         <b translate="no" style:--size="calc({textRadii} * var(--r))">{text}</b>
+      {/if}
+      {#if era}
+        <span class="era" class:odd={era.colour} style:background={era.colour}>
+          <Text value={era.text} />
+        </span>
       {/if}
     {/if}
     {@render children?.()}
@@ -141,14 +156,49 @@
     border-style: dashed;
   }
 
+  .faded .body {
+    color: var(--ink-soft);
+    background: color-mix(in srgb, var(--fill) 22%, var(--sunken));
+    border-color: var(--line-strong);
+  }
+
+  .forked .body {
+    border-color: var(--fail);
+    border-width: calc(3 * var(--edge));
+  }
+
   .word {
     margin-bottom: 0.25em;
     font-size: max(var(--text-min, 11px), 0.3 * var(--r));
   }
 
+  .era {
+    margin-top: 0.2em;
+    padding: 0.1em 0.35em;
+    font-size: max(var(--text-min, 11px), 0.22 * var(--r));
+    border-radius: 1em;
+  }
+
+  .odd {
+    color: var(--on-term);
+    font-weight: var(--bold);
+    outline: 1px solid var(--on-term);
+  }
+
   b {
     font-size: max(var(--text-min, 0px), var(--size));
     font-variant-numeric: tabular-nums;
+  }
+
+  .written {
+    .word {
+      margin-bottom: 0.1em;
+      font-size: max(var(--text-min, 11px), 0.24 * var(--r));
+    }
+
+    b {
+      font-size: max(var(--text-min, 11px), var(--size));
+    }
   }
 
   .mine b {

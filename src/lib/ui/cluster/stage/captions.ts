@@ -5,7 +5,8 @@ import type { ProtocolUi } from '#ui/cluster/protocols/protocol-ui.ts';
 import { highestPlausibleNumber } from '#runtime/room/corroboration.ts';
 import { clusterCommitIndex } from '#ui/cluster/model/confirmed-state.ts';
 import { eraOf } from '#ui/cluster/model/consensus-instances.ts';
-import { isCountingVotes, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { describeFace, lastWriteOf } from '#ui/cluster/model/faces.ts';
+import { isCountingVotes, isForked, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import type { StoreView } from '#ui/cluster/model/store-view.ts';
 import {
   deviceFaultTexts,
@@ -37,6 +38,9 @@ export function seatSentence(seat: SeatView, quorum: number, screen: ProtocolUi)
   parts.push(...deviceFaultTexts(seat));
   if (seat.waiting) parts.push(`${seat.waiting} waiting`);
   if (summary !== null) {
+    const write = lastWriteOf(seat);
+    if (write) parts.push(`its copy: ${describeFace(write)}`);
+    if (isForked(seat)) parts.push('part of a fork');
     if (!screen.isUnordered) parts.push(`${words.era} ${eraOf(summary)}`);
     if (isCountingVotes(summary)) parts.push(words.voteCountText(summary.votes.length, quorum));
     const under = progress(summary)?.text;

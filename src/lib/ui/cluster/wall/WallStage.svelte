@@ -89,10 +89,12 @@
         <Ring picture={{ ...picture, lie: drawnLie }} {wording} isWall />
         {#if seats.length > namedMax}
           <p class="key"><Text value={describeSeatStatuses(seats, room.screen)} /></p>
-        {:else if wording.hasEras}
+        {:else if room.screen.instances}
           <p class="key soft">
             <Text value="The number in a circle is its {room.screen.terms.era}." />
           </p>
+        {:else}
+          <p class="key soft">Each circle is a copy, and shows its last write.</p>
         {/if}
       </section>
       <section aria-label="What decides">

@@ -58,12 +58,13 @@ function confinedSummary(
   summary: ReplicaSummary,
   { protocol, members }: ClusterRoster,
 ): ReplicaSummary {
-  const { instances, keys = 0, ...rest } = summary;
+  const { instances, lastWrite, keys = 0, ...rest } = summary;
   const isFixed = !protocol.operations.includes('changeMembership');
   const isLeaderless = protocol.terms.roleLegend.leader === null;
   return {
     ...rest,
     ...(protocol.instances && instances && { instances }),
+    ...(!protocol.instances && lastWrite && { lastWrite }),
     ...(protocol.isUnordered && { keys }),
     ...(isFixed && { configuration: { voters: members, votersOld: [], learners: [] } }),
     role: isLeaderless && summary.role === 'leader' ? 'follower' : summary.role,

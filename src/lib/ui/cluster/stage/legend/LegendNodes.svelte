@@ -2,6 +2,9 @@
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
   import { type SeatView, seatView, type SeatViewInput } from '#ui/cluster/model/seat-view.ts';
   import Text from '#ui/base/translation/Text.svelte';
+  import { valueColour } from '#ui/base/kit/graphics/colours.ts';
+  import type { Face } from '#ui/cluster/model/faces.ts';
+  import type { LookContext } from '../ring/seat-look.ts';
   import RingNode from '../ring/RingNode.svelte';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { Membership } from '#runtime/room/membership.ts';
@@ -42,7 +45,36 @@
   /** A stopped clock, set so that the sample timer has run for a third of its time. */
   const clock = { at: 1_000, since: 0, rate: 0 };
   const follower = seat('follower');
-  const nodes: readonly { seat: SeatView; words: string | null; isCutOff?: boolean }[] = $derived([
+  const faceOf = (word: string): Face => ({
+    key: null,
+    word,
+    colour: valueColour(word),
+    isBehind: false,
+  });
+  const pizza = faceOf('pizza');
+
+  interface Sample extends Pick<LookContext, 'face' | 'isCutOff'> {
+    readonly seat: SeatView;
+    readonly words: string | null;
+  }
+  const copies: readonly Sample[] = [
+    { seat: follower, words: 'A copy of the store. It shows the last write that it has executed' },
+    {
+      seat: follower,
+      face: { ...faceOf('soup'), isBehind: true },
+      words: 'Pale: this copy is behind, or may be out of date',
+    },
+    {
+      seat: {
+        ...follower,
+        fork: { of: 'command', index: 1, sides: [{ digest: '', seats: [id] }] },
+      },
+      words:
+        'Part of a fork (≠): copies have committed different things. No later write repairs that',
+    },
+  ];
+  const nodes: readonly Sample[] = $derived([
+    ...(room.screen.instances ? [] : copies),
     { seat: seat('leader'), words: words.roleLegend.leader },
     { seat: seat('candidate'), words: words.roleLegend.candidate },
     { seat: { ...follower, timer: { setAt: 0, ticks: 3_000 } }, words: words.roleLegend.follower },
@@ -71,10 +103,19 @@
 </script>
 
 <ul>
-  {#each nodes.filter((node) => node.words) as { seat, words, isCutOff } (words)}
+  {#each nodes.filter((node) => node.words) as { seat, words, isCutOff, face = pizza } (words)}
     <li class="row loose">
       <span class="sign">
-        <RingNode {seat} {isCutOff} {clock} radius={19} voters={5} quorum={3} />
+        <RingNode
+          {seat}
+          {isCutOff}
+          {clock}
+          face={room.screen.instances || seat.condition === 'wiped' ? undefined : face}
+          usualEra={3}
+          radius={21}
+          voters={5}
+          quorum={3}
+        />
       </span>
       <Text value={words} />
     </li>

@@ -15,8 +15,10 @@
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import { seatSentence } from '../captions.ts';
   import DraggedReplica from './DraggedReplica.svelte';
+  import FaceLegend from './FaceLegend.svelte';
   import { boxStyle, centreOf, type Point } from './geometry.ts';
   import type { RingPlace } from './layout.ts';
+  import RingFork from './RingFork.svelte';
   import RingLabel from './RingLabel.svelte';
   import RingLie from './RingLie.svelte';
   import RingLinks from './RingLinks.svelte';
@@ -52,7 +54,8 @@
   const room = getRoomProtocol();
   const timeTravel = getTimeTravel();
   const clock = $derived(timeTravel().clock);
-  const ring = new RingState(() => ({ seats, partition }));
+  const otherValues = $derived(lie?.versions.flatMap(({ value }) => value ?? []) ?? []);
+  const ring = new RingState(() => ({ seats, partition, otherValues }));
   const nameOf = (id: ReplicaId): string => seats.find((seat) => seat.id === id)?.name ?? '?';
   const cuts = $derived(
     describeCutLinks(
@@ -135,15 +138,17 @@
         {/each}
       </svg>
     {/key}
+    {#if ring.forkMark}<RingFork mark={ring.forkMark} {radius} />{/if}
     {#if lie}
       {@const stage = { area: ring.area, placeOf, taken: ring.taken, font: fonts.status }}
-      <RingLie {lie} {stage} reach={haloRadii * radius} {nameOf} />
+      <RingLie {lie} {stage} reach={haloRadii * radius} {nameOf} colourOf={ring.faces.colourOf} />
     {/if}
     {#each seats as seat, i (seat.id)}
       {@const { id } = seat}
       {@const place = placeOf.get(id) as RingPlace}
       {@const { label, crown } = place}
       {@const isCutOff = cutOff.has(id)}
+      {@const look = ring.lookOf(id)}
       {@const isMine = seat.mine && !isWall}
       {@const initials = ring.initials[i] as string}
       {@const name =
@@ -163,6 +168,7 @@
         moves={isMovable || id === dragged?.id ? movesOf(id) : undefined}
       >
         <RingNode
+          {...look}
           {seat}
           {radius}
           {em}
@@ -185,6 +191,7 @@
           {isMine}
           words={statusWordsOf(seat, {
             screen: room.screen,
+            face: look.face,
             quorum,
             isCutOff,
             isStill,
@@ -195,6 +202,7 @@
         />
       {/if}
     {/each}
+    {#if ring.hasLegend}<FaceLegend faces={[...ring.faces.bySeat.values()]} />{/if}
     {#if ring.youTag && !isWall}
       <div class="you" style={boxStyle(ring.youTag)} aria-hidden="true">
         <NameTag text="you" isMine />

@@ -2,7 +2,6 @@
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { DrawnLie } from '#ui/cluster/lies/drawn-lie.ts';
-  import { filteredValueColour } from '#ui/cluster/model/value-labels.ts';
   import Badge from '#ui/cluster/signs/Badge.svelte';
   import {
     boxStyle,
@@ -21,8 +20,9 @@
     /** Arrows begin and end this far from the centre of a replica. */
     readonly reach: number;
     readonly nameOf: (id: ReplicaId) => string;
+    readonly colourOf: (value: string | null) => string;
   }
-  const { lie, stage, reach, nameOf }: Props = $props();
+  const { lie, stage, reach, nameOf, colourOf }: Props = $props();
   const signature = $derived(lie.isSigned ? `signed by ${nameOf(lie.liar)}` : '');
   const layout = $derived(lieLayoutOf(lie, { ...stage, signature }));
 </script>
@@ -67,11 +67,7 @@
     </svg>
     {#each layout.cards as { box, version, text }, i (i)}
       {#if box}
-        <div
-          class="card"
-          style={boxStyle(box)}
-          style:background={filteredValueColour(version.value ?? null)}
-        >
+        <div class="card" style={boxStyle(box)} style:background={colourOf(version.value ?? null)}>
           {#if version.isVerbatim}
             <b class="mono ellipsis" translate="no">{text}</b>
           {:else}

@@ -8,7 +8,7 @@
   import TimerArc from './TimerArc.svelte';
 
   /** Draws a replica on the live ring, with its timer, votes and queued messages. It is hidden from screen readers. */
-  interface Props extends Pick<LookContext, 'initials' | 'isCutOff' | 'wording' | 'isWall'> {
+  interface Props extends Omit<LookContext, 'screen'> {
     readonly seat: SeatView;
     /** The radius of the replica's circle, in px. */
     readonly radius: number;
@@ -19,42 +19,32 @@
     readonly clock: StageClock;
     readonly crownAt?: Point | undefined;
   }
-  const {
-    seat,
-    radius,
-    em = 12,
-    voters,
-    quorum,
-    clock,
-    crownAt,
-    initials,
-    isCutOff,
-    wording,
-    isWall,
-  }: Props = $props();
+  const { seat, radius, em = 12, voters, quorum, clock, crownAt, ...context }: Props = $props();
 
   /** The most voters whose dots fit into the circle. With more, only the label shows the vote count. */
   const votersMax = 9;
 
   const room = getRoomProtocol();
   const look = $derived(
-    replicaLookOf(seat, {
-      screen: room.screen,
-      radius: radius / em,
-      initials,
-      isCutOff,
-      wording,
-      isWall,
-    }),
+    replicaLookOf(seat, { ...context, screen: room.screen, radius: radius / em }),
   );
   const votes = $derived(seat.summary?.votes.length ?? 0);
   const hasVotes = $derived(
-    look.role === 'candidate' && votes > 0 && voters <= votersMax && radius >= 1.5 * em && !isWall,
+    look.role === 'candidate' &&
+      votes > 0 &&
+      voters <= votersMax &&
+      radius >= 1.5 * em &&
+      !context.isWall,
   );
   const timer = $derived(look.state || seat.liar ? null : seat.timer);
 </script>
 
-<ReplicaSign {...look} caption={hasVotes ? undefined : look.caption} radius="{radius}px" {crownAt}>
+<ReplicaSign
+  {...look}
+  caption={hasVotes && !look.isWord ? undefined : look.caption}
+  radius="{radius}px"
+  {crownAt}
+>
   {#if hasVotes}
     <svg class="votes" viewBox="-5 -6 {10 * voters} 12" style:--voters={voters}>
       {#each { length: voters } as _, i (i)}
@@ -71,6 +61,7 @@
 
 <style>
   .votes {
+    flex: none;
     width: calc(min(1.35, 0.3 * var(--voters)) * var(--r));
     fill: none;
     stroke: currentColor;

@@ -4,19 +4,27 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { distinctInitialsOf } from '#ui/base/kit/text/names.ts';
 import { textWidthOf } from '#ui/base/kit/text/text-width.ts';
+import { facesOf } from '#ui/cluster/model/faces.ts';
 import { isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import { haloRadii } from '#ui/cluster/signs/proportions.ts';
+import { wordRadiusMin } from './face-words.ts';
+import { forkMarkOf } from './fork-mark.ts';
 import { boxBeside, isFree, squareAround, type Box, type Point } from './geometry.ts';
 import { boxesTakenBy, placesById, ringLayout, type RingPlace } from './layout.ts';
+import { usualEraOf } from './seat-look.ts';
 import { cutOffIdsOf, ringSidesOf } from './sides.ts';
 
 export interface RingInput {
   readonly seats: readonly SeatView[];
   readonly partition: PartitionSides | null;
+  /** The values that the ring draws besides the faces. */
+  readonly otherValues?: readonly string[];
 }
 
 /** With more seats, the label “follower” is omitted, so that the important statuses stand out. */
 const fewSeatsMax = 9;
+/** The height of the legend of faces, in em. It must match the CSS in FaceLegend.svelte. */
+const legendEm = 2;
 
 export class RingState {
   /** The size of the picture and of its font, in px. Only `isReady` may be read before they are known. */
@@ -36,6 +44,10 @@ export class RingState {
   readonly sides = $derived.by(() => ringSidesOf(this.#seats, this.#input().partition));
   readonly isCrowd = $derived(this.#seats.length > fewSeatsMax);
   readonly cutOff = $derived(cutOffIdsOf(this.sides));
+  readonly faces = $derived.by(() => facesOf(this.#seats, this.#input().otherValues));
+  readonly #hasFaces = $derived(this.faces.bySeat.size > 0);
+  readonly #words = $derived([...this.faces.bySeat.values()].flatMap(({ word }) => word ?? []));
+  readonly #usualEra = $derived(usualEraOf(this.#seats));
 
   // The seats' names as one string. Unlike the seat objects, it stays equal between frames, so the layout is reused.
   readonly #joinedNames = $derived(this.#seats.map(({ name }) => name).join('\n'));
@@ -54,17 +66,25 @@ export class RingState {
   /** The seats' names, in the order of the seats. */
   readonly names = $derived(this.#joinedNames.split('\n'));
   readonly initials = $derived(distinctInitialsOf(this.names));
-  readonly layout = $derived(
-    ringLayout(
-      this.#ids.map(({ length }) => length),
-      { ...this.area, em: this.em, nameWidth: Math.max(...this.names.map(textWidthOf)) },
-    ),
+  readonly #wholeLayout = $derived.by(() => this.#layoutIn(this.height));
+  /** Whether the circles have no room for words, so that a legend below the ring explains their colours. */
+  readonly hasLegend = $derived.by(() => {
+    if (!this.#hasFaces) return false;
+    const { radius, panels } = this.#wholeLayout;
+    return radius < wordRadiusMin * this.em || !panels[0]?.places[0]?.label;
+  });
+  readonly layout = $derived.by(() =>
+    this.hasLegend ? this.#layoutIn(this.height - legendEm * this.em) : this.#wholeLayout,
   );
   readonly placeOf: ReadonlyMap<ReplicaId, RingPlace> = $derived(
     placesById(this.#ids, this.layout),
   );
 
+  /** The box for the sign of a fork; `null` without one. */
+  readonly forkMark = $derived(forkMarkOf(this.#seats, this.placeOf, this.layout));
+
   readonly #taken = $derived([
+    ...(this.forkMark ? [this.forkMark.box] : []),
     ...this.layout.panels.flatMap(({ heading }) => heading ?? []),
     ...this.#seats.flatMap((seat) =>
       boxesTakenBy(this.placeOf.get(seat.id) as RingPlace, this.layout.radius, isLeading(seat)),
@@ -89,6 +109,20 @@ export class RingState {
 
   /** The boxes that the drawing of a lie must not cover. */
   readonly taken = $derived(this.youTag ? [...this.#taken, this.youTag] : this.#taken);
+
+  #layoutIn(height: number) {
+    const { width, em } = this;
+    const nameWidth = Math.max(...this.names.map(textWidthOf));
+    return ringLayout(
+      this.#ids.map(({ length }) => length),
+      { width, height: Math.max(height, 1), em, nameWidth },
+    );
+  }
+
+  /** What `RingNode` needs to know of the whole ring, to draw replica `id`. */
+  lookOf(id: ReplicaId) {
+    return { face: this.faces.bySeat.get(id), words: this.#words, usualEra: this.#usualEra };
+  }
 
   /** Returns the index of the partition side that contains replica `id`, or -1 if it is not in the ring. */
   sideOf(id: ReplicaId): number {

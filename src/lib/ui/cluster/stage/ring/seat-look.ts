@@ -1,18 +1,22 @@
 /** What the ring shows of one replica: its circle, and the words of its label. */
-import { eraColour } from '#ui/base/kit/graphics/colours.ts';
+import { eraColour, noValueColour } from '#ui/base/kit/graphics/colours.ts';
 import { textWidthOf } from '#ui/base/kit/text/text-width.ts';
 import { eraOf } from '#ui/cluster/model/consensus-instances.ts';
+import type { Face } from '#ui/cluster/model/faces.ts';
 import { deviceFaults, liarLabels, seatStatusText } from '#ui/cluster/model/seat-text.ts';
 import {
   hasNoNews,
   isCountingVotes,
   isLeading,
+  isForked,
   isReplicaDown,
+  isSeatAlive,
   type SeatView,
 } from '#ui/cluster/model/seat-view.ts';
 import type { ProtocolUi } from '#ui/cluster/protocols/protocol-ui.ts';
 import type { ReplicaLook } from '#ui/cluster/signs/replica-look.ts';
 import type { SignSymbol } from '#ui/cluster/signs/symbols.ts';
+import { fittingFaceWordOf, wordRadiusMin } from './face-words.ts';
 
 export interface StatusWord {
   readonly text: string;
@@ -22,7 +26,7 @@ export interface StatusWord {
 
 /** Simplified labels for the ring, used on walls and in lessons. With them, message dots are unlabelled. */
 export interface RingWording {
-  /** Whether each replica shows the number and colour of its term or view. */
+  /** Whether replicas and messages show their term or view. */
   readonly hasEras: boolean;
   readonly statusOf: (seat: SeatView) => StatusWord;
 }
@@ -31,7 +35,13 @@ export interface LookContext {
   readonly screen: ProtocolUi;
   /** The radius of the replica's circle, in em. */
   readonly radius: number;
-  /** The initials to show in the circle instead of the term or view. */
+  /** The replica's copy of the store; absent if it has none, or has not reported it. */
+  readonly face?: Face | undefined;
+  /** The words of all faces on the stage. */
+  readonly words?: readonly string[] | undefined;
+  /** The term or view of most replicas. Any other stands out. */
+  readonly usualEra?: number | undefined;
+  /** The initials to show in the circle instead of the word, term or view. */
   readonly initials?: string | undefined;
   readonly isCutOff?: boolean | undefined;
   readonly wording?: RingWording | undefined;
@@ -42,6 +52,8 @@ export interface LookContext {
 const eraDigitsMax = 5;
 /** The smallest radius, in em, at which a word fits above the number in the circle. */
 const captionRadiusMin = 2.1;
+/** The smallest radius, in em, at which an ordinary term or view stands below a face. */
+const eraRadiusMin = 3;
 
 function conditionSymbolOf(seat: SeatView): SignSymbol | undefined {
   const { condition } = seat;
@@ -58,33 +70,93 @@ function eraTextOf({ summary }: SeatView, { terms }: ProtocolUi): string {
   return era.length > eraDigitsMax ? `…${era.slice(-3)}` : era;
 }
 
-export function replicaLookOf(seat: SeatView, context: LookContext): ReplicaLook {
-  const { screen, radius, initials, isCutOff, wording, isWall } = context;
+/** The term or view that most of the live `seats` report; the later one in a tie. */
+export function usualEraOf(seats: readonly SeatView[]): number | undefined {
+  const eras = seats.flatMap((seat) =>
+    seat.summary && isSeatAlive(seat) ? eraOf(seat.summary) : [],
+  );
+  const countOf = (era: number): number => eras.filter((other) => other === era).length;
+  return [...new Set(eras)].sort((a, b) => countOf(b) - countOf(a) || b - a)[0];
+}
+
+type Inside = Pick<
+  ReplicaLook,
+  'fill' | 'isFaded' | 'caption' | 'isCaptionVerbatim' | 'text' | 'isWord' | 'era'
+>;
+
+/** The inside of a circle in a protocol without a store: its round or phase. */
+function eraInsideOf(seat: SeatView, context: LookContext): Inside {
+  const { screen, radius, initials, wording, isWall } = context;
   const { terms } = screen;
   const { summary } = seat;
-  const isDown = isReplicaDown(seat);
   const hasEras = wording?.hasEras ?? true;
   const era = hasEras ? eraTextOf(seat, screen) : '';
   const text = initials ?? era;
-  const isCandidate = !isDown && summary?.role === 'candidate';
   const hasCaption =
     initials === undefined &&
     summary !== null &&
     era !== '' &&
     radius >= captionRadiusMin &&
     textWidthOf(terms.era) < 1.65 * radius;
+  return {
+    fill: hasEras ? eraColour(summary && eraOf(summary), terms.firstEra) : 'var(--term-0)',
+    caption: hasCaption ? terms.era : undefined,
+    text: isWall && textWidthOf(text) > 2 * radius ? '' : text,
+  };
+}
+
+/** The term or view below a face. It is left out of a small circle, unless it stands out. */
+function eraTagOf(seat: SeatView, context: LookContext): ReplicaLook['era'] {
+  const { screen, radius, usualEra, wording, initials } = context;
+  const { summary } = seat;
+  const number = (wording?.hasEras ?? true) ? eraTextOf(seat, screen) : '';
+  if (!summary || number === '' || isReplicaDown(seat)) return undefined;
+  const isOdd = summary.role === 'candidate' || eraOf(summary) !== usualEra;
+  if (!isOdd && radius < eraRadiusMin) return undefined;
+  const named = `${screen.terms.era} ${number}`;
+  return {
+    text: initials === undefined && textWidthOf(named) < 2 * radius ? named : number,
+    colour: isOdd ? eraColour(eraOf(summary), screen.terms.firstEra) : undefined,
+  };
+}
+
+/** The inside of a circle in a protocol with a store: the last write. */
+function faceInsideOf(seat: SeatView, context: LookContext): Inside {
+  const { face, words = [], radius, initials, isCutOff, isWall } = context;
+  if (!face) return { fill: noValueColour, text: initials ?? '?' };
+  const { key, word, colour: fill, isBehind } = face;
+  const isFaded = isBehind || isCutOff || !isSeatAlive(seat) || hasNoNews(seat);
+  const common = { fill, isFaded, era: eraTagOf(seat, context) };
+  if (initials !== undefined) {
+    return { ...common, text: isWall && textWidthOf(initials) > 2 * radius ? '' : initials };
+  }
+  if (radius < wordRadiusMin) return common;
+  if (key === null && word === null) return { ...common, caption: 'empty' };
+  return {
+    ...common,
+    caption: key === null ? undefined : fittingFaceWordOf(key, [], 0.8 * radius),
+    isCaptionVerbatim: true,
+    text: word === null ? '–' : fittingFaceWordOf(word, words, radius),
+    isWord: true,
+  };
+}
+
+export function replicaLookOf(seat: SeatView, context: LookContext): ReplicaLook {
+  const { screen, face, initials, isCutOff, isWall } = context;
+  const { summary } = seat;
+  const isDown = isReplicaDown(seat);
+  const isCandidate = !isDown && summary?.role === 'candidate';
   const symbol = conditionSymbolOf(seat);
-  // A symbol never replaces initials, because nothing else identifies a replica without a label.
-  const isSymbolInside = isDown && initials === undefined;
+  // A symbol never replaces a face, which a crash does not change, or initials, which alone identify the replica.
+  const isSymbolInside = isDown && initials === undefined && !face;
   const trouble =
     seat.heardLaterMs > 0 ? 'late' : deviceFaults(seat).length > 0 ? 'warning' : undefined;
   return {
-    fill: hasEras ? eraColour(summary && eraOf(summary), terms.firstEra) : 'var(--term-0)',
+    ...(screen.instances ? eraInsideOf(seat, context) : faceInsideOf(seat, context)),
     role: isLeading(seat) ? 'leader' : isCandidate ? 'candidate' : undefined,
     state: isDown ? 'down' : hasNoNews(seat) ? 'unknown' : undefined,
+    isForked: isForked(seat),
     liar: seat.liar,
-    caption: hasCaption ? terms.era : undefined,
-    text: isWall && textWidthOf(text) > 2 * radius ? '' : text,
     isMine: seat.mine && initials !== undefined && !isWall,
     symbol: isSymbolInside ? symbol : undefined,
     badge: isSymbolInside ? undefined : (symbol ?? trouble),
@@ -92,7 +164,10 @@ export function replicaLookOf(seat: SeatView, context: LookContext): ReplicaLook
   };
 }
 
-export interface StatusContext extends Pick<LookContext, 'screen' | 'isCutOff' | 'wording'> {
+export interface StatusContext extends Pick<
+  LookContext,
+  'screen' | 'face' | 'isCutOff' | 'wording'
+> {
   readonly quorum: number;
   /** Whether the picture is paused. Only then can people read vote counts, which change several times a second. */
   readonly isStill?: boolean | undefined;
@@ -117,9 +192,11 @@ function activityOf(seat: SeatView, status: string, context: StatusContext): rea
 
 /** The words of a replica's status label, most important first. */
 export function statusWordsOf(seat: SeatView, context: StatusContext): readonly StatusWord[] {
-  const { screen, wording, isCutOff, isStill } = context;
+  const { screen, face, wording, isCutOff, isStill } = context;
   const cut: StatusWord[] = isCutOff ? [{ text: 'cut off', tone: 'fail' }] : [];
-  if (wording) return [wording.statusOf(seat), ...cut].filter(({ text }) => text !== '');
+  const isBehind = face?.isBehind && isSeatAlive(seat) && !isCutOff;
+  const behind: StatusWord[] = isBehind ? [{ text: 'behind', tone: 'grey' }] : [];
+  if (wording) return [wording.statusOf(seat), ...cut, ...behind].filter(({ text }) => text !== '');
 
   const status = seatStatusText(seat, screen.terms);
   const liar: StatusWord[] = seat.liar ? [{ text: liarLabels[seat.liar], tone: 'fail' }] : [];
@@ -137,7 +214,7 @@ export function statusWordsOf(seat: SeatView, context: StatusContext): readonly 
   const activity = activityOf(seat, status, context);
   const count = isStill && summary && !summary.instances && screen.progress(summary)?.brief;
   const counts: StatusWord[] = count ? [{ text: count, tone: 'plain' }] : [];
-  const words = [...liar, ...cut, ...activity, ...faults, ...counts];
+  const words = [...liar, ...cut, ...activity, ...faults, ...behind, ...counts];
   return words.length > 0 || context.isCrowd ? words : [{ text: status, tone: 'plain' }];
 }
 

@@ -7,6 +7,7 @@
   import NameTag from '#ui/cluster/signs/NameTag.svelte';
   import { seatSentence } from '#ui/cluster/stage/captions.ts';
   import RingNode from '#ui/cluster/stage/ring/RingNode.svelte';
+  import { facesOf } from '#ui/cluster/model/faces.ts';
   import { seatStatusText } from '#ui/cluster/model/seat-text.ts';
 
   /** The replicas in one row. On a phone it replaces the ring, so that the waiting messages fit on the screen. */
@@ -17,6 +18,7 @@
   }
   const { seats, quorum, onOpen }: Props = $props();
   const room = getRoomProtocol();
+  const faces = $derived(facesOf(seats).bySeat);
 </script>
 
 <ul aria-label="Replicas">
@@ -27,7 +29,14 @@
         aria-label={seatSentence(seat, quorum, room.screen)}
         onclick={() => onOpen(seat.id)}
       >
-        <RingNode {seat} {quorum} radius={20} voters={seats.length} clock={liveStageClock} />
+        <RingNode
+          {seat}
+          face={faces.get(seat.id)}
+          {quorum}
+          radius={20}
+          voters={seats.length}
+          clock={liveStageClock}
+        />
       </button>
       <NameTag text={seat.name} isMine={seat.mine} />
       <span class="soft"><Text value={seatStatusText(seat, room.screen.terms)} /></span>

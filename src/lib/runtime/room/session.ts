@@ -410,6 +410,7 @@ export class RoomSession implements RoomHandle {
     this.#left = true;
     this.relays.end();
     this.writer.close();
+    this.lieRepeater.close();
     this.traceSender.cancelTimer();
     this.run?.close();
     this.mesh.leave(reason);

@@ -58,6 +58,10 @@ export class LieRepeater {
     });
   }
 
+  close(): void {
+    this.#pending = null;
+  }
+
   /** The words outlast *Stop lying*, because the offer does too. */
   #remember(): void {
     const { run, forensics } = this.#session;

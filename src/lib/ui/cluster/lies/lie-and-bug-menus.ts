@@ -1,6 +1,5 @@
 /** The choices of the bug lab and of the menu of lies. Both are loaded only on demand. */
 import {
-  defaultLieWords,
   type Behaviour,
   type ClusterCounts,
   type LieWords,
@@ -14,6 +13,7 @@ import {
 } from '#protocols/registry.ts';
 import type { LiarView } from './forensics.ts';
 import type { LieDescription } from './lie-text.ts';
+import { lieWordsBesides } from './two-words.ts';
 
 export interface BugChoice extends BugEffect {
   readonly name: string;
@@ -81,9 +81,12 @@ export interface LieParties {
 
 /** Returns the replica's active lies with the chosen lie added. */
 export function lyingWith(
-  { lying, others }: Pick<LiarView, 'lying' | 'others'>,
+  { lying, others, presentWords }: Pick<LiarView, 'lying' | 'others' | 'presentWords'>,
   { id: what, targetsHalf, tellsWords }: LieMenuItem,
-  { victims, accomplices, words = defaultLieWords }: LieParties = { victims: [], accomplices: [] },
+  { victims, accomplices, words = lieWordsBesides(presentWords) }: LieParties = {
+    victims: [],
+    accomplices: [],
+  },
 ): readonly Behaviour[] {
   // Pick victims among live followers. Each half needs a receiver, and a leader would forward the lie to all.
   const followers = others.filter(({ isAway, leads }) => !isAway && !leads);

@@ -3,7 +3,12 @@
   import { describeFace, type Face } from '#ui/cluster/model/faces.ts';
 
   /** Says which word each colour stands for, and how many copies have it. For rings whose circles are too small for words. */
-  const { faces }: { readonly faces: readonly Face[] } = $props();
+  interface Props {
+    readonly faces: readonly Face[];
+    /** The distance from the lower edge of the ring, in px. */
+    readonly bottom: number;
+  }
+  const { faces, bottom }: Props = $props();
 
   const shownMax = 4;
   const kinds = $derived(
@@ -17,7 +22,7 @@
   );
 </script>
 
-<ul aria-label="What the copies say">
+<ul aria-label="What the copies say" style:bottom="{bottom}px">
   {#each kinds.slice(0, shownMax) as { text, face, count } (text)}
     <li>
       {#if face.word === null && face.key === null}

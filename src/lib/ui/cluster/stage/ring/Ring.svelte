@@ -18,6 +18,7 @@
   import FaceLegend from './FaceLegend.svelte';
   import { boxStyle, centreOf, type Point } from './geometry.ts';
   import type { RingPlace } from './layout.ts';
+  import LieCaption from './LieCaption.svelte';
   import RingFork from './RingFork.svelte';
   import RingLabel from './RingLabel.svelte';
   import RingLie from './RingLie.svelte';
@@ -40,6 +41,8 @@
     readonly onPartition?: ((sides: PartitionSides | null) => void) | undefined;
     /** Lets the person cut and restore the links of their own replica: perform `{ type: 'setLink', fault }`. */
     readonly onLink?: ((fault: LinkFaultChange) => void) | undefined;
+    /** Ends the picture of a lie. Without this callback, the picture has no button. */
+    readonly onCloseLie?: (() => void) | undefined;
     /** Extra buttons for the popover of a pressed replica. Pressing one closes the popover and unmounts the snippet. */
     readonly seatActions?: Snippet<[SeatView]> | undefined;
     /** Labels to use instead of the protocol's own terms. */
@@ -47,15 +50,15 @@
     /** Whether the ring is on a wall. It then marks no replica as "you", and uses no small text. */
     readonly isWall?: boolean;
   }
-  const { picture, onOpen, onPartition, onLink, seatActions, wording, isWall }: Props = $props();
+  const { picture, onOpen, onPartition, onLink, onCloseLie, seatActions, wording, isWall }: Props =
+    $props();
   const { seats, flights, lie } = $derived(picture);
   const { quorum, partition } = $derived(picture.header);
 
   const room = getRoomProtocol();
   const timeTravel = getTimeTravel();
   const clock = $derived(timeTravel().clock);
-  const otherValues = $derived(lie?.versions.flatMap(({ value }) => value ?? []) ?? []);
-  const ring = new RingState(() => ({ seats, partition, otherValues }));
+  const ring = new RingState(() => ({ seats, partition, lie }));
   const nameOf = (id: ReplicaId): string => seats.find((seat) => seat.id === id)?.name ?? '?';
   const cuts = $derived(
     describeCutLinks(
@@ -141,7 +144,7 @@
     {#if ring.forkMark}<RingFork mark={ring.forkMark} {radius} />{/if}
     {#if lie}
       {@const stage = { area: ring.area, placeOf, taken: ring.taken, font: fonts.status }}
-      <RingLie {lie} {stage} reach={haloRadii * radius} {nameOf} colourOf={ring.faces.colourOf} />
+      <RingLie {lie} {stage} reach={haloRadii * radius} {nameOf} faces={ring.faces} />
     {/if}
     {#each seats as seat, i (seat.id)}
       {@const { id } = seat}
@@ -202,7 +205,11 @@
         />
       {/if}
     {/each}
-    {#if ring.hasLegend}<FaceLegend faces={[...ring.faces.bySeat.values()]} />{/if}
+    {#if ring.hasLegend}<FaceLegend
+        faces={[...ring.faces.bySeat.values()]}
+        bottom={ring.captionHeight}
+      />{/if}
+    {#if lie}<LieCaption {lie} onClose={onCloseLie} />{/if}
     {#if ring.youTag && !isWall}
       <div class="you" style={boxStyle(ring.youTag)} aria-hidden="true">
         <NameTag text="you" isMine />

@@ -2,6 +2,7 @@
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { DrawnLie } from '#ui/cluster/lies/drawn-lie.ts';
+  import type { Faces } from '#ui/cluster/model/faces.ts';
   import Badge from '#ui/cluster/signs/Badge.svelte';
   import {
     boxStyle,
@@ -20,9 +21,9 @@
     /** Arrows begin and end this far from the centre of a replica. */
     readonly reach: number;
     readonly nameOf: (id: ReplicaId) => string;
-    readonly colourOf: (value: string | null) => string;
+    readonly faces: Faces;
   }
-  const { lie, stage, reach, nameOf, colourOf }: Props = $props();
+  const { lie, stage, reach, nameOf, faces }: Props = $props();
   const signature = $derived(lie.isSigned ? `signed by ${nameOf(lie.liar)}` : '');
   const layout = $derived(lieLayoutOf(lie, { ...stage, signature }));
 </script>
@@ -39,7 +40,7 @@
 {/snippet}
 
 {#if layout}
-  <p class="unseen"><Text value={describeDrawnLie(lie, nameOf)} /></p>
+  <p class="unseen"><Text value={describeDrawnLie(lie, nameOf, faces.bySeat)} /></p>
   <div class="lie" aria-hidden="true" style:font-size="{stage.font}px">
     <svg>
       {#each layout.marks as { box, between }, i (i)}
@@ -67,9 +68,13 @@
     </svg>
     {#each layout.cards as { box, version, text }, i (i)}
       {#if box}
-        <div class="card" style={boxStyle(box)} style:background={colourOf(version.value ?? null)}>
+        <div
+          class="card"
+          style={boxStyle(box)}
+          style:background={faces.colourOf(version.value ?? null)}
+        >
           {#if version.isVerbatim}
-            <b class="mono ellipsis" translate="no">{text}</b>
+            <b class="ellipsis" translate="no">{text}</b>
           {:else}
             <b class="ellipsis"><Text value={text} /></b>
           {/if}

@@ -4,6 +4,8 @@ import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { textWidthOf } from '#ui/base/kit/text/text-width.ts';
 import type { DrawnLie, LieVersion } from '#ui/cluster/lies/drawn-lie.ts';
+import { briefTextOf } from '#ui/cluster/lies/lie-versions.ts';
+import { describeFace, type Face } from '#ui/cluster/model/faces.ts';
 import {
   boxAround,
   centreOf,
@@ -31,7 +33,7 @@ export interface LieStage {
 
 export interface LieCard {
   readonly version: LieVersion;
-  /** The text of `version` or, on a narrow card, only its value. */
+  /** The text of `version` without `lunch =` or, on a narrow card, only its value. */
   readonly text: string;
   /** The card's box. `null` if there is no space for the card; its arrows are then drawn straight. */
   readonly box: Box | null;
@@ -66,7 +68,7 @@ const cardStyles = [
   { showsSignature: false, widthMax: 8 },
   { showsSignature: false, widthMax: 5 },
 ] as const;
-/** A narrower card shows only the value. Truncating `lunch = rice` would leave the part that all versions share. */
+/** A narrower card shows only the value. Truncating `colour = teal` would leave the part that all versions share. */
 const wholeTextWidthMin = 10;
 type CardStyle = (typeof cardStyles)[number];
 
@@ -78,7 +80,7 @@ export function lieLayoutOf(lie: DrawnLie, stage: LieStage): LieLayout | null {
     ids.flatMap((id) => stage.placeOf.get(id) ?? []);
   const perVersion = lie.versions.slice(0, cardsMax).map((version) => ({
     version,
-    text: version.text,
+    text: briefTextOf(version),
     to: placesOf(version.to.filter((id) => id !== lie.liar)),
     box: null,
   }));
@@ -116,18 +118,10 @@ export function lieLayoutOf(lie: DrawnLie, stage: LieStage): LieLayout | null {
   return finish(perVersion, false);
 }
 
-function cardSizeOf(
-  { text, version: { isVerbatim } }: LieCard,
-  style: CardStyle,
-  stage: LieStage,
-): Size {
-  // Values use a monospaced font, whose characters are about 0.6 em wide.
-  const value = isVerbatim
-    ? Math.max(0.62 * text.length, 0.7 * textWidthOf(text))
-    : textWidthOf(text);
+function cardSizeOf({ text }: LieCard, style: CardStyle, stage: LieStage): Size {
   const signature = style.showsSignature ? 0.9 * textWidthOf(stage.signature) : 0;
   return {
-    width: stage.font * Math.min(style.widthMax, Math.max(value, signature) + 1.2),
+    width: stage.font * Math.min(style.widthMax, Math.max(textWidthOf(text), signature) + 1.2),
     height: stage.font * (style.showsSignature ? 3.2 : 1.9),
   };
 }
@@ -234,10 +228,15 @@ function pointsAround(ideal: Point, area: Box): readonly Point[] {
 }
 
 /** The picture of a lie, for screen readers. */
-export function describeDrawnLie(lie: DrawnLie, nameOf: (id: ReplicaId) => string): string {
-  const versions = lie.versions.map(({ text, to }) =>
-    to.length > 0 ? `“${text}” to ${formatShortList(to.map(nameOf))}` : `“${text}”`,
-  );
+export function describeDrawnLie(
+  lie: DrawnLie,
+  nameOf: (id: ReplicaId) => string,
+  faces: ReadonlyMap<ReplicaId, Face> = new Map(),
+): string {
+  const versions = lie.versions.map((version) => {
+    const text = `“${briefTextOf(version)}”`;
+    return version.to.length > 0 ? `${text} to ${formatShortList(version.to.map(nameOf))}` : text;
+  });
   const about = lie.about === '' ? '' : `For ${lie.about}, `;
   const sent = `${about}${nameOf(lie.liar)} ${lie.isSigned ? 'signed and sent' : 'sent'} ${versions.join(', and ')}.`;
   const comparisons = lie.comparisons
@@ -245,5 +244,12 @@ export function describeDrawnLie(lie: DrawnLie, nameOf: (id: ReplicaId) => strin
     .map(
       (ids) => `${joinNames(ids.map(nameOf))} ${ids.length > 1 ? 'compared them' : 'got both'}.`,
     );
-  return [sent, ...comparisons].join(' ');
+  const copies = lie.outcomes
+    ? [...faces].map(([id, face]) => ({ id, text: describeFace(face) }))
+    : [];
+  const executed = [...new Set(copies.map(({ text }) => text))].map((text) => {
+    const names = copies.flatMap((copy) => (copy.text === text ? nameOf(copy.id) : []));
+    return `Executed there by ${formatShortList(names)}: ${text}.`;
+  });
+  return [sent, ...comparisons, ...executed].join(' ');
 }

@@ -4,6 +4,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { distinctInitialsOf } from '#ui/base/kit/text/names.ts';
 import { textWidthOf } from '#ui/base/kit/text/text-width.ts';
+import type { DrawnLie } from '#ui/cluster/lies/drawn-lie.ts';
 import { facesOf } from '#ui/cluster/model/faces.ts';
 import { isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import { haloRadii } from '#ui/cluster/signs/proportions.ts';
@@ -17,14 +18,15 @@ import { cutOffIdsOf, ringSidesOf } from './sides.ts';
 export interface RingInput {
   readonly seats: readonly SeatView[];
   readonly partition: PartitionSides | null;
-  /** The values that the ring draws besides the faces. */
-  readonly otherValues?: readonly string[];
+  readonly lie?: DrawnLie | null;
 }
 
 /** With more seats, the label “follower” is omitted, so that the important statuses stand out. */
 const fewSeatsMax = 9;
 /** The height of the legend of faces, in em. It must match the CSS in FaceLegend.svelte. */
 const legendEm = 2;
+/** The height of the caption of a lie, in em. It must match the CSS in LieCaption.svelte. */
+const lieCaptionEm = 2.5;
 
 export class RingState {
   /** The size of the picture and of its font, in px. Only `isReady` may be read before they are known. */
@@ -44,7 +46,16 @@ export class RingState {
   readonly sides = $derived.by(() => ringSidesOf(this.#seats, this.#input().partition));
   readonly isCrowd = $derived(this.#seats.length > fewSeatsMax);
   readonly cutOff = $derived(cutOffIdsOf(this.sides));
-  readonly faces = $derived.by(() => facesOf(this.#seats, this.#input().otherValues));
+  readonly faces = $derived.by(() => {
+    const { versions = [], outcomes } = this.#input().lie ?? {};
+    return facesOf(
+      this.#seats,
+      versions.flatMap(({ value }) => value ?? []),
+      outcomes,
+    );
+  });
+  /** The height below the ring and its legend that the caption of a lie takes, in px. */
+  readonly captionHeight = $derived.by(() => (this.#input().lie ? lieCaptionEm * this.em : 0));
   readonly #hasFaces = $derived(this.faces.bySeat.size > 0);
   readonly #words = $derived([...this.faces.bySeat.values()].flatMap(({ word }) => word ?? []));
   readonly #usualEra = $derived(usualEraOf(this.#seats));
@@ -108,14 +119,18 @@ export class RingState {
   });
 
   /** The boxes that the drawing of a lie must not cover. */
-  readonly taken = $derived(this.youTag ? [...this.#taken, this.youTag] : this.#taken);
+  readonly taken = $derived.by(() => {
+    const height = this.captionHeight + (this.hasLegend ? legendEm * this.em : 0);
+    const below = { ...this.area, y: this.height - height, height };
+    return [...this.#taken, below, ...(this.youTag ? [this.youTag] : [])];
+  });
 
   #layoutIn(height: number) {
     const { width, em } = this;
     const nameWidth = Math.max(...this.names.map(textWidthOf));
     return ringLayout(
       this.#ids.map(({ length }) => length),
-      { width, height: Math.max(height, 1), em, nameWidth },
+      { width, height: Math.max(height - this.captionHeight, 1), em, nameWidth },
     );
   }
 

@@ -120,6 +120,12 @@ function eraTagOf(seat: SeatView, context: LookContext): ReplicaLook['era'] {
   };
 }
 
+/** Says that a replica has no word in the disputed slot, in a form that fits into its circle. */
+function blankCaptionOf(blank: NonNullable<Face['blank']>, radius: number): string {
+  if (blank === 'unknown') return '?';
+  return blank === 'nothing' || textWidthOf(blank) < 2 * radius ? blank : 'no-op';
+}
+
 /** The inside of a circle in a protocol with a store: the last write. */
 function faceInsideOf(seat: SeatView, context: LookContext): Inside {
   const { face, words = [], radius, initials, isCutOff, isWall } = context;
@@ -131,6 +137,7 @@ function faceInsideOf(seat: SeatView, context: LookContext): Inside {
     return { ...common, text: isWall && textWidthOf(initials) > 2 * radius ? '' : initials };
   }
   if (radius < wordRadiusMin) return common;
+  if (face.blank) return { ...common, caption: blankCaptionOf(face.blank, radius) };
   if (key === null && word === null) return { ...common, caption: 'empty' };
   return {
     ...common,

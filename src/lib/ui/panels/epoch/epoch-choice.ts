@@ -17,8 +17,6 @@ export interface EpochChoice extends SwitchChoice {
   readonly state: 'carried' | 'empty';
   /** The name of a bug that all its replicas get, which makes the epoch a lab; `null`: none. */
   readonly bug: string | null;
-  /** Whether the first seat tells its last two words again. */
-  readonly repeatsLie?: true;
 }
 
 /**

@@ -2,6 +2,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { defaultSwitchChoice, protocolNamed, seatsForOneFault } from '#protocols/registry.ts';
 import { withLiarFirst } from '#runtime/room/accountability/repeated-lie.ts';
+import type { EpochPlan } from '#runtime/room/config/epoch-changer.ts';
 import { promoteGuests } from '#runtime/room/entry/promote-guests.ts';
 import { stateAfterRemoval } from '#runtime/room/epoch/removed-seats.ts';
 import { waitUntil } from '#runtime/room/wait-until.ts';
@@ -135,7 +136,7 @@ export class ClusterStarter {
   }
 
   /** Requests an epoch exactly as in `choice`, without adding bots, and shows any error. */
-  async order(choice: EpochChoice): Promise<void> {
+  async order(choice: EpochPlan): Promise<void> {
     this.#onProblem('');
     const outcome = await this.#handle.facilitator.epochs.order(choice);
     if (!outcome.ok) this.#onProblem(outcome.error);
@@ -148,7 +149,7 @@ export class ClusterStarter {
   async #orderWithBots(
     epoch: number,
     missing: number,
-    choose: (added: readonly MemberId[]) => EpochChoice,
+    choose: (added: readonly MemberId[]) => EpochPlan,
   ): Promise<void> {
     const { bots, session } = this.#handle;
     const isObsolete = (): boolean => this.#epoch !== epoch;

@@ -18,10 +18,17 @@ import {
   withoutClient,
 } from '#protocols/shared/byzantine/mutator.ts';
 import { tamperingLies } from '#protocols/shared/byzantine/tampering.ts';
+import {
+  bftForecast,
+  signedTwoWordsLie,
+  withSecondWrite,
+} from '#protocols/shared/byzantine/two-words.ts';
 import type { BehaviourKind, LiarContext, Lie } from '#protocols/shared/checking/behaviour.ts';
 import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Effect, HostJob } from '#protocols/shared/contract/replica.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { notYetSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import type { BadgerNote } from '../events.ts';
@@ -30,6 +37,7 @@ import { type BadgerState, ownIndex, proposalAt } from '../state.ts';
 import { badgerLie } from './lie-ids.ts';
 
 type LieKind = BehaviourKind<BadgerMessage, BadgerState, BadgerNote>;
+type BadgerEffect = Effect<BadgerMessage, BadgerNote>;
 type Liar = LiarContext<BadgerMessage, BadgerState, BadgerNote>;
 
 /** `message` with these fields of its body changed, not signed yet. */
@@ -127,6 +135,53 @@ const sendTwoBatches: LieKind = {
     withBatch(message, liar, (payload) => (payload.length > 0 ? [] : garbageCiphertext)),
   ),
 };
+
+/** The liar broadcasts two batches in one slot. If batches are encrypted, the host encrypts the second one first. */
+const tellTwoWords: LieKind = signedTwoWordsLie(
+  {
+    id: badgerLie.twoWords,
+    waitsFor: 'command',
+    tellsWords: 'at once',
+    forecast: bftForecast,
+    convictedBy: ['E1', 'E2'],
+  },
+  (writes, liar) => {
+    let hasWritten = false;
+    let disputed: { readonly n: number; readonly payload: Payload } | null = null;
+    let heldJob: Extract<HostJob, { type: 'encrypt' }> | null = null;
+    const edit = (effect: BadgerEffect): BadgerEffect[] => {
+      if (effect.type === 'ask' && effect.job.type === 'encrypt' && !disputed && !heldJob) {
+        const job = withSecondWrite(effect.job, writes);
+        if (job) heldJob = effect.job;
+        return [{ ...effect, job: job ?? effect.job }];
+      }
+      if (effect.type !== 'send' || !('statement' in effect.message)) return [effect];
+      const { message } = effect;
+      if (message.type === 'VAL' && !disputed && isOwnStatement(message, liar.self)) {
+        const payload = withSecondWrite(message.payload, writes);
+        if (payload) disputed = { n: message.statement.body.n, payload };
+      }
+      const { body } = message.statement;
+      if (!disputed || !('n' in body) || body.n !== disputed.n) return [effect];
+      const { payload } = disputed;
+      const second = withBatch(message, liar, () => payload);
+      return second ? writes.tell(effect.to, message, second) : [effect];
+    };
+    return (event, step) => {
+      const answer = event.type === 'answer' && event.answer;
+      if (heldJob && answer && answer.type === 'encrypted' && isSame(answer.body, heldJob.body)) {
+        const job = heldJob;
+        heldJob = null;
+        disputed = { n: job.body.instance, payload: answer.ciphertext };
+        return [{ type: 'ask', job }];
+      }
+      const effects = [...step(event)];
+      if (!hasWritten) effects.push(...step({ type: 'request', requests: [writes.first] }));
+      hasWritten = true;
+      return effects.flatMap(edit);
+    };
+  },
+);
 
 const withholdMessages = (type: BadgerMessage['type'], victims: readonly ReplicaId[]) =>
   editSends<BadgerMessage, BadgerNote>(victims, (message, to) =>
@@ -295,6 +350,7 @@ export const behaviours: readonly LieKind[] = [
   replayRequests,
   equivocateVotes,
   forceEmptySlots,
+  tellTwoWords,
   ...tamperingLies<BadgerMessage, BadgerState, BadgerNote>(),
   ...sybilLies<BadgerMessage, BadgerState, BadgerNote>(),
 ];

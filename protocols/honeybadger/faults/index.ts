@@ -41,6 +41,7 @@ export const badgerHarness = harnessOf(honeyBadger, {
     genericLie.twin,
     genericLie.amnesia,
   ],
+  defaultLies: { leader: badgerLie.twoWords, other: badgerLie.twoWords },
   lieCombos: [
     [badgerLie.equivocate, badgerLie.splitVotes],
     [badgerLie.batchToSome, badgerLie.noEcho, badgerLie.falseShares],

@@ -9,4 +9,5 @@ export const badgerLie = {
   repeatRequests: 'AL7',
   splitVotes: 'AL8',
   emptySlots: 'AL9',
+  twoWords: 'AL10',
 } as const;

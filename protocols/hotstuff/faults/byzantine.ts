@@ -18,16 +18,21 @@ import {
 } from '#protocols/shared/byzantine/mutator.ts';
 import { createTwinsLie } from '#protocols/shared/byzantine/twin.ts';
 import { conflictingBatch, awaitTwoCommands } from '#protocols/shared/byzantine/two-commands.ts';
+import { fakeDigest, doubleVoteLie } from '#protocols/shared/byzantine/two-votes.ts';
 import {
-  equivocateOrVoteTwice,
-  fakeDigest,
-  watchFirstProposal,
-  doubleVoteLie,
-} from '#protocols/shared/byzantine/two-votes.ts';
+  askToSign,
+  asForwarded,
+  bftForecast,
+  oneDispute,
+  signedRequestsIn,
+  signedTwoWordsLie,
+  withSecondWrite,
+} from '#protocols/shared/byzantine/two-words.ts';
 import { tamperingLies } from '#protocols/shared/byzantine/tampering.ts';
 import { toBeSignedWithShare } from '#protocols/shared/kit/signatures/aggregate.ts';
 import type { BehaviourKind, LiarContext, Lie } from '#protocols/shared/checking/behaviour.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
+import { lunchKey } from '#protocols/shared/contract/service/lunch.ts';
 import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import {
   isAggregated,
@@ -618,6 +623,51 @@ const voteTwice: LieKind = doubleVoteLie(
   },
 );
 
+/** The liar stops reading after this many reads for each replica. With leaders by reputation, its turn may never come. */
+const readsPerVoterMax = 4;
+
+/**
+ * The liar keeps its first write to itself until it leads, and then proposes both. An idle cluster stays in its view, so
+ * the liar reads `lunch` until its turn has come.
+ */
+const tellTwoWords: LieKind = signedTwoWordsLie(
+  {
+    id: hotStuffLie.twoWords,
+    waitsFor: 'leading',
+    tellsWords: 'in its turn',
+    forecast: bftForecast,
+    convictedBy: ['E1'],
+  },
+  (writes, liar) => {
+    const { self, state, voters } = liar;
+    const dispute = oneDispute<HotStuffMessage, HotStuffNote>((message) => {
+      if (!isProposal(message, liar)) return null;
+      const block = withSecondWrite(message.block, writes);
+      return block && withBlock(message, block, liar);
+    }, writes.tell);
+    const keepSecret = editSends<HotStuffMessage, HotStuffNote>(voters, (message, to) => {
+      if (message.type !== 'REQUEST') return send(to, message);
+      const requests = message.requests.filter((request) => request !== writes.first);
+      return requests.length > 0 ? sendTo(to, { ...message, requests }) : [];
+    });
+    let readCount = 0;
+    let isSigning = false;
+    return (event, step) => {
+      if (dispute.hasBegun()) return dispute.edit(step(event));
+      const reads = signedRequestsIn(event, hotStuffLie.twoWords);
+      if (reads) isSigning = false;
+      const effects = [...keepSecret(reads ? { type: 'request', requests: reads } : event, step)];
+      if (!state.requests.has(writes.first)) effects.push(...step(asForwarded(self, writes.first)));
+      const edited = dispute.edit(effects);
+      const isIdle = !dispute.hasBegun() && !isSigning && state.requests.size === 1;
+      if (!isIdle || readCount >= readsPerVoterMax * voters.length) return edited;
+      isSigning = true;
+      const seq = writes.second.seq + ++readCount;
+      return [...edited, askToSign(hotStuffLie.twoWords, seq, [{ op: 'get', key: lunchKey }])];
+    };
+  },
+);
+
 /** Lies that colluding replicas combine: for forks in one view or across views, as twins, and to stall every view. */
 export const hotStuffLieCombos: readonly (readonly string[])[] = [
   [hotStuffLie.equivocate, hotStuffLie.voteForBoth],
@@ -685,11 +735,7 @@ export function hotStuffBehaviours(firstVote: FirstVoteFields): readonly LieKind
     sendInvalidShares,
     runTwinChains,
     voteTwice,
-    equivocateOrVoteTwice(hotStuffLie.equivocateInAnyRole, {
-      equivocate,
-      voteTwice,
-      watchProposals: watchFirstProposal(isProposal),
-    }),
+    tellTwoWords,
     ...genericLies,
     ...tamperingLies<HotStuffMessage, HotStuffState, HotStuffNote>(),
     ...sybilLies<HotStuffMessage, HotStuffState, HotStuffNote>(),

@@ -78,7 +78,7 @@ function variantHarness(
       genericLie.impersonate,
       ...featuredLieIds,
     ],
-    defaultLies: { leader: hotStuffLie.equivocateInAnyRole, other: hotStuffLie.voteTwice },
+    defaultLies: { leader: hotStuffLie.twoWords, other: hotStuffLie.twoWords },
     digestOf(value, { setting }) {
       const block = v.safeParse(blockSchema, value);
       return block.success ? digestOf(block.output, setting) : null;

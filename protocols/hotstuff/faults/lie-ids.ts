@@ -19,5 +19,5 @@ export const hotStuffLie = {
   falseState: 'HB18',
   falseShares: 'HB19',
   voteTwice: 'HB20',
-  equivocateInAnyRole: 'HB21',
+  twoWords: 'HB21',
 } as const;

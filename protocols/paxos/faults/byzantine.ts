@@ -7,6 +7,7 @@ import {
 } from '#protocols/shared/byzantine/edits.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import type { Mutator } from '#protocols/shared/byzantine/mutator.ts';
+import { tellBothWrites, twoWordsLie } from '#protocols/shared/byzantine/two-words.ts';
 import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
 import { clientId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -19,8 +20,10 @@ import { paxosLie } from './lie-ids.ts';
 type LieKind = BehaviourKind<PaxosMessage, PaxosState, PaxosNote>;
 type LieInfo = Pick<LieKind, 'id' | 'title' | 'waitsFor' | 'targetsHalf'>;
 
+const oneLiarSufficesText = 'Paxos tolerates no liar: one is enough.';
+
 function defineLie(info: LieInfo, effect: string, begin: LieKind['begin']): LieKind {
-  const forecast = () => `${effect} Paxos tolerates no liar: one is enough.`;
+  const forecast = () => `${effect} ${oneLiarSufficesText}`;
   return { ...info, forecast, convictedBy: [], begin };
 }
 
@@ -137,6 +140,34 @@ const protocolLies: readonly LieKind[] = [
   ),
 ];
 
+/** Any replica may report a decision. The liar reports one for the next slot, as soon as it hears that it has a link. */
+const tellTwoWords: LieKind = twoWordsLie(
+  {
+    id: paxosLie.twoWords,
+    waitsFor: 'message',
+    tellsWords: 'at once',
+    forecast: () => `Each replica believes you, so the copies differ. ${oneLiarSufficesText}`,
+  },
+  (writes, { state, voters, self }) => {
+    let isTold = false;
+    return (event, step) => {
+      const effects = [...step(event)];
+      if (!isTold && event.type === 'receive' && event.from !== self) {
+        isTold = true;
+        const slot = state.decidedUpTo + 1;
+        const value = { taker: voters.indexOf(self), requests: [writes.first] };
+        const votes = [{ slot, ballot: 1, step: 0, value }];
+        effects.push({
+          type: 'send',
+          to: voters,
+          message: { type: 'Decided', votes, decidedUpTo: slot },
+        });
+      }
+      return tellBothWrites(effects, writes);
+    };
+  },
+);
+
 /** Links authenticate the sender, so messages have no sender field to forge (K9). */
 const messageMutator: Mutator<PaxosMessage> = {
   mutations(message, received) {
@@ -159,5 +190,6 @@ const messageMutator: Mutator<PaxosMessage> = {
 
 export const paxosBehaviours: readonly LieKind[] = [
   ...protocolLies,
+  tellTwoWords,
   ...genericBehaviours<PaxosMessage, PaxosState, PaxosNote>(messageMutator),
 ];

@@ -43,7 +43,7 @@ export function paxosHarness(protocol: PaxosProtocol) {
       paxosLie.outbidAll,
       ...featuredLieIds,
     ],
-    defaultLies: { leader: paxosLie.equivocate, other: paxosLie.forgeDecision },
+    defaultLies: { leader: paxosLie.twoWords, other: paxosLie.twoWords },
     // Without a leader, a replica that gets too few responses keeps outbidding the others. Only randomness ends that.
     ...(name === 'paxos' && { answerTimeoutsMax: (failed) => 5 + 15 * failed }),
     convergence: name === 'paxos' ? 'none' : 'all',

@@ -6,4 +6,5 @@ export const paxosLie = {
   equivocate: 'SB4',
   forgeDecision: 'SB5',
   outbidAll: 'SB6',
+  twoWords: 'SB7',
 } as const;

@@ -21,12 +21,8 @@ import {
   withoutClient,
 } from '#protocols/shared/byzantine/mutator.ts';
 import { conflictingBatch, awaitTwoCommands } from '#protocols/shared/byzantine/two-commands.ts';
-import {
-  equivocateOrVoteTwice,
-  fakeDigest,
-  type ProposalWatcher,
-  doubleVoteLie,
-} from '#protocols/shared/byzantine/two-votes.ts';
+import { fakeDigest, doubleVoteLie } from '#protocols/shared/byzantine/two-votes.ts';
+import { proposeOrVoteTwice, withSecondWrite } from '#protocols/shared/byzantine/two-words.ts';
 import { tamperingLies } from '#protocols/shared/byzantine/tampering.ts';
 import type {
   Behaviour,
@@ -371,22 +367,23 @@ const voteTwice: LieKind = doubleVoteLie(pbftLie.voteTwice, ['E2'], (message, { 
   return isOwnStatement(message, self) ? withBody(message, other) : null;
 });
 
-/**
- * Tells whether the liar's two proposals are enough to convict it: while it still leads, or once it has seen a PREPARE
- * for each. Otherwise they may have been lost, and a replaced primary may never get another chance.
- */
-function watchProposals({ state, self }: Liar): ProposalWatcher<PbftMessage, PbftNote> {
-  let wereBothAccepted = false;
-  return (event) => {
-    if (event.type === 'receive' && event.message.type === 'PREPARE') {
-      const { view, n, digest } = event.message.statement.body;
-      const prepares = [...(state.slots.get(n)?.prepares.values() ?? [])];
-      const isSplit = prepares.some(({ body }) => body.view === view && body.digest !== digest);
-      wereBothAccepted ||= isSplit && primaryOf(view, state.setting) === self;
-    }
-    return wereBothAccepted || isActivePrimary(state);
-  };
-}
+const tellTwoWords: LieKind = proposeOrVoteTwice(
+  { id: pbftLie.twoWords, convictedBy: ['E1', 'E2'] },
+  {
+    leads: ({ state }) => isActivePrimary(state),
+    isProposal,
+    secondVersion(message, writes, liar) {
+      if (isProposal(message, liar)) {
+        const batch = withSecondWrite(message.batch, writes);
+        return batch && withBatch(message, batch);
+      }
+      if (message.type !== 'PREPARE' || !isOwnStatement(message, liar.self)) return null;
+      const { body } = message.statement;
+      const batch = withSecondWrite(liar.state.slots.get(body.n)?.batches.get(body.digest), writes);
+      return batch ? withBody(message, { ...body, digest: digestOf(batch) }) : null;
+    },
+  },
+);
 
 const orderingLies: readonly LieKind[] = [
   equivocate,
@@ -400,7 +397,7 @@ const orderingLies: readonly LieKind[] = [
   signFalseCheckpoint,
   proposeForgedRequest,
   voteTwice,
-  equivocateOrVoteTwice(pbftLie.equivocateInAnyRole, { equivocate, voteTwice, watchProposals }),
+  tellTwoWords,
 ];
 
 // Lies of the view change.

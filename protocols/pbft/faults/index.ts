@@ -38,7 +38,7 @@ export const pbftHarness = harnessOf(pbft, {
     genericLie.impersonate,
     ...featuredLieIds,
   ],
-  defaultLies: { leader: pbftLie.equivocateInAnyRole, other: pbftLie.equivocateInAnyRole },
+  defaultLies: { leader: pbftLie.twoWords, other: pbftLie.twoWords },
   lieCombos: pbftLieCombos,
   // Each Byzantine replica can stall the view that it leads until that view times out.
   answerTimeoutsMax: (failed) => 5 + 6 * failed,

@@ -20,5 +20,5 @@ export const pbftLie = {
   forceViewChange: 'PB21',
   duplicateSignature: 'PB22',
   voteTwice: 'PB23',
-  equivocateInAnyRole: 'PB24',
+  twoWords: 'PB24',
 } as const;

@@ -3,6 +3,7 @@ import { falsifyReply } from '#protocols/shared/byzantine/clients.ts';
 import { editSends, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import type { Mutator } from '#protocols/shared/byzantine/mutator.ts';
+import { twoWordsLie } from '#protocols/shared/byzantine/two-words.ts';
 import type {
   Behaviour,
   BehaviourKind,
@@ -20,6 +21,7 @@ import type { EvidenceKind } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { lastIndexOf, lastPositionOf } from '#protocols/shared/log/log.ts';
 import { falsifiedEntries, withoutRequestsOf } from '#protocols/shared/log/faults.ts';
+import { tellWordsInLog } from '#protocols/shared/log/two-words.ts';
 import type { RaftNote } from '../events.ts';
 import type { AppendEntries, InstallSnapshot, RaftMessage } from '../messages.ts';
 import { configurationOf, type RaftEffect, type RaftState } from '../state.ts';
@@ -110,29 +112,35 @@ function appendOfNextTerm({ state }: Liar, append: AppendEntries): AppendEntries
   };
 }
 
-/** Poses as the next term's leader, and sends a forged command as committed, so the victims execute it. */
-const poseAsLeader: LieKind = {
-  id: raftLie.poseAsLeader,
-  title: 'Pose as the leader, and send a false command',
-  targetsFollowers: true,
-  tellsWords: 'posing as leader',
-  waitsFor: 'following',
-  forecast: () =>
-    `The other followers believe you, and commit the false command. ${oneLiarSufficesText}`,
-  convictedBy: [],
-  isSkippedByRandomRuns: true,
-  begin: (behaviour, liar) => (event, step) => {
-    if (event.type !== 'receive' || event.message.type !== 'AppendEntries') return step(event);
-    const append = event.message;
-    if (!append.entries.some(({ kind }) => kind === 'command')) return step(event);
-    const term = Math.max(liar.state.currentTerm, append.term) + 1;
-    const entries = falsifiedEntries(append.entries).map((entry) => ({ ...entry, term }));
-    const forged = { ...append, term, entries, leaderCommit: append.prevLogIndex + entries.length };
-    const victims = victimsOf(behaviour, liar).filter((id) => id !== event.from);
-    // Sent before the replica's own disk write, so that it overtakes the real leader's commit.
-    return [...send<RaftMessage, RaftNote>(victims, forged), ...step(event)];
+/** A follower poses as the next term's leader, and calls its entry committed. Everybody obeys, also the real leader. */
+const tellTwoWords: LieKind = twoWordsLie(
+  {
+    id: raftLie.twoWords,
+    waitsFor: 'message',
+    tellsWords: 'posing as leader',
+    forecast: () => `Each replica believes you, so the copies differ. ${oneLiarSufficesText}`,
   },
-};
+  (writes, { state, voters, self }) =>
+    tellWordsInLog(writes, state, {
+      tellsWords: true,
+      messages() {
+        const term = state.currentTerm + 1;
+        const last = lastPositionOf(state.log);
+        return send(
+          voters.filter((id) => id !== self),
+          {
+            type: 'AppendEntries',
+            term,
+            prevLogIndex: last.index,
+            prevLogTerm: last.term,
+            entries: [{ kind: 'command', term, request: writes.first }],
+            leaderCommit: last.index + 1,
+            round: 0,
+          },
+        );
+      },
+    }),
+);
 
 /** Equivocation: the leader sends some followers different entries with the same index and term. */
 const equivocate: LieKind = {
@@ -206,7 +214,7 @@ const leaderLies: readonly LieKind[] = [
   equivocate,
   commitWithoutQuorum,
   forgeSnapshot,
-  poseAsLeader,
+  tellTwoWords,
 ];
 
 // Lies of a voter, a candidate and a follower, and lies to clients.

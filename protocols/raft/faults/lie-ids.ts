@@ -10,5 +10,5 @@ export const raftLie = {
   inflateTerm: 'RB8',
   lieToClients: 'RB9',
   fakeTransfer: 'RB10',
-  poseAsLeader: 'RB11',
+  twoWords: 'RB11',
 } as const;

@@ -134,7 +134,7 @@ export type WordTelling =
   | 'voting twice'
   /** The leaders rotate, and its turn comes without any press. */
   | 'in its turn'
-  /** It must win an election first, so the leader has to crash or be cut off. */
+  /** It forces an election, and cheats to win it. That needs no press. */
   | 'after an election';
 
 /** One lie on the menu: its description, and the function that starts it. */
@@ -160,8 +160,6 @@ export interface BehaviourKind<M, S, N> {
   readonly needsSignatures?: true;
   /** Set if some replica must still get the honest messages. By default the menu then targets half of the others. */
   readonly targetsHalf?: true;
-  /** Set if the lie targets only followers, so that it needs a third replica. */
-  readonly targetsFollowers?: true;
   /** Set if random runs never choose this lie. A longer list to choose from would change the runs of all recorded seeds. */
   readonly isSkippedByRandomRuns?: true;
   begin(behaviour: Behaviour, liar: LiarContext<M, S, N>): Lie<M, N>;

@@ -66,6 +66,9 @@ export type Event<M> =
   /** The result of a job that the core requested with an `ask` effect since its last start. */
   | { readonly type: 'answer'; readonly answer: JobResult };
 
+/** The host lets this timer expire when a lie with words begins, because an idle replica takes no step. Cores ignore it. */
+export const lieStartTimer = 'byzantine start';
+
 /** Work that a core must hand to its host. */
 export type HostJob = CryptoJob | CoinFlipJob | SignRequestsJob;
 export type JobResult = CryptoResult | CoinFlipResult | SignRequestsResult;

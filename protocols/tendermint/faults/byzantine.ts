@@ -17,12 +17,8 @@ import {
   withoutClient,
 } from '#protocols/shared/byzantine/mutator.ts';
 import { conflictingBatch, awaitTwoCommands } from '#protocols/shared/byzantine/two-commands.ts';
-import {
-  equivocateOrVoteTwice,
-  fakeDigest,
-  watchFirstProposal,
-  doubleVoteLie,
-} from '#protocols/shared/byzantine/two-votes.ts';
+import { fakeDigest, doubleVoteLie } from '#protocols/shared/byzantine/two-votes.ts';
+import { proposeOrVoteTwice, withSecondWrite } from '#protocols/shared/byzantine/two-words.ts';
 import { tamperingLies } from '#protocols/shared/byzantine/tampering.ts';
 import type { BehaviourKind, LiarContext } from '#protocols/shared/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -340,6 +336,27 @@ const voteTwice: LieKind = doubleVoteLie(
   },
 );
 
+const tellTwoWords: LieKind = proposeOrVoteTwice(
+  { id: tendermintLie.twoWords, convictedBy: ['E1', 'E2', 'E14'] },
+  {
+    leads(liar) {
+      const { n, round } = liar.state.currentHeight;
+      return proposerOf(n, round, liar) === liar.self;
+    },
+    isProposal,
+    secondVersion(message, writes, liar) {
+      if (isProposal(message, liar)) {
+        const batch = withSecondWrite(message.batch, writes);
+        return batch && withBatch(message, batch);
+      }
+      if (message.type !== 'PREVOTE' || !isOwnStatement(message, liar.self)) return null;
+      const { digest } = message.statement.body;
+      const batch = digest && withSecondWrite(liar.state.currentHeight.batches.get(digest), writes);
+      return batch ? withBody(message, { digest: digestOf(batch), validRound: null }) : null;
+    },
+  },
+);
+
 /** Lies that colluding replicas combine: for forks in one round or across rounds, for hidden locks, and as twins. */
 export const lieCombos: readonly (readonly string[])[] = [
   [tendermintLie.equivocate, tendermintLie.prevoteForBoth, tendermintLie.precommitForBoth],
@@ -360,11 +377,7 @@ export const behaviours: readonly LieKind[] = [
   voteFarAhead,
   claimFalseProof,
   voteTwice,
-  equivocateOrVoteTwice(tendermintLie.equivocateInAnyRole, {
-    equivocate,
-    voteTwice,
-    watchProposals: watchFirstProposal(isProposal),
-  }),
+  tellTwoWords,
   ...genericBehaviours<TendermintMessage, TendermintState, TendermintNote>(mutator),
   ...tamperingLies<TendermintMessage, TendermintState, TendermintNote>(),
   ...sybilLies<TendermintMessage, TendermintState, TendermintNote>(),

@@ -38,7 +38,7 @@ export const tendermintHarness = harnessOf(tendermint, {
     tendermintLie.falseProof,
     ...featuredLieIds,
   ],
-  defaultLies: { leader: tendermintLie.equivocateInAnyRole, other: tendermintLie.voteTwice },
+  defaultLies: { leader: tendermintLie.twoWords, other: tendermintLie.twoWords },
   lieCombos,
   // Each Byzantine replica can stall the round in which it proposes until that round times out.
   answerTimeoutsMax: (failed) => 5 + 6 * failed,

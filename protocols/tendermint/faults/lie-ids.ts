@@ -10,5 +10,5 @@ export const tendermintLie = {
   farRounds: 'TL8',
   falseProof: 'TL9',
   voteTwice: 'TL10',
-  equivocateInAnyRole: 'TL11',
+  twoWords: 'TL11',
 } as const;

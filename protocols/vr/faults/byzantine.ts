@@ -7,9 +7,11 @@ import {
 } from '#protocols/shared/byzantine/edits.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import type { Mutator } from '#protocols/shared/byzantine/mutator.ts';
+import { twoWordsLie } from '#protocols/shared/byzantine/two-words.ts';
 import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { falsifiedEntries, withoutRequestsOf } from '#protocols/shared/log/faults.ts';
+import { tellWordsInLog } from '#protocols/shared/log/two-words.ts';
 import type { VrNote } from '../events.ts';
 import type { VrMessage } from '../messages.ts';
 import type { VrState } from '../state.ts';
@@ -47,19 +49,27 @@ function laterViewAsPrimary({ currentTerm, voters, self }: Readonly<VrState>): n
   return Math.min(view, limits.integerMax);
 }
 
-/** Forges a later view whose log replaces the primary's latest commands, and claims that they are committed. */
-const posingAsPrimary: LieKind['begin'] = (behaviour, liar) => (event, step) => {
-  if (event.type !== 'receive' || event.message.type !== 'Prepare') return step(event);
-  const { op } = event.message;
-  const view = laterViewAsPrimary(liar.state);
-  const entries = falsifiedEntries(event.message.entries).map((entry) => ({
-    ...entry,
-    term: view,
-  }));
-  const log = { ...emptyLog, after: op - entries.length, entries, last: op, commit: op };
-  const victims = victimsOf(behaviour, liar).filter((id) => id !== event.from);
-  return [...send<VrMessage, VrNote>(victims, { type: 'StartView', view, log }), ...step(event)];
-};
+/** A backup forges a later view, whose log ends with its write as committed. Everybody obeys, also the real primary. */
+const tellTwoWords: LieKind = twoWordsLie(
+  {
+    id: vrLie.twoWords,
+    waitsFor: 'message',
+    tellsWords: 'posing as leader',
+    forecast: () => `Each replica believes you, so the copies differ. ${oneLiarSufficesText}`,
+  },
+  (writes, { state, voters, self }) =>
+    tellWordsInLog(writes, state, {
+      tellsWords: true,
+      messages() {
+        const view = laterViewAsPrimary(state);
+        const after = state.lastApplied;
+        const entries = [{ kind: 'command', term: view, request: writes.first }] as const;
+        const log = { ...emptyLog, after, entries, last: after + 1, commit: after + 1 };
+        const others = voters.filter((id) => id !== self);
+        return send(others, { type: 'StartView', view, log });
+      },
+    }),
+);
 
 const protocolLies: readonly Omit<LieKind, 'convictedBy'>[] = [
   {
@@ -135,16 +145,6 @@ const protocolLies: readonly Omit<LieKind, 'convictedBy'>[] = [
       entered: true,
     })),
   },
-  {
-    id: vrLie.poseAsPrimary,
-    title: 'Pose as the leader, and send a false command',
-    targetsFollowers: true,
-    waitsFor: 'following',
-    forecast: () =>
-      `The other backups believe you, and commit the false command. ${oneLiarSufficesText}`,
-    isSkippedByRandomRuns: true,
-    begin: posingAsPrimary,
-  },
 ];
 
 const messageMutator: Mutator<VrMessage> = {
@@ -167,5 +167,6 @@ const messageMutator: Mutator<VrMessage> = {
 
 export const behaviours: readonly LieKind[] = [
   ...protocolLies.map((lie) => ({ ...lie, convictedBy: [] })),
+  tellTwoWords,
   ...genericBehaviours<VrMessage, VrState, VrNote>(messageMutator),
 ];

@@ -33,7 +33,7 @@ export const vrHarness = harnessOf(vr, {
     vrLie.forceViewChanges,
     ...featuredLieIds,
   ],
-  defaultLies: { leader: vrLie.equivocate, other: vrLie.poseAsPrimary },
+  defaultLies: { leader: vrLie.twoWords, other: vrLie.twoWords },
   crashLosesState: (switches) => switches.includes(memoryOnlySwitch.name),
   createChecker: (diskOf) => new VrInvariants(diskOf),
   milestoneOf(note) {

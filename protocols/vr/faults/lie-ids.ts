@@ -6,5 +6,5 @@ export const vrLie = {
   forgeStartView: 'VB4',
   requestViewChanges: 'VB5',
   forceViewChanges: 'VB6',
-  poseAsPrimary: 'VB7',
+  twoWords: 'VB7',
 } as const;

@@ -7,9 +7,12 @@ import {
 } from '#protocols/shared/byzantine/edits.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import type { Mutator } from '#protocols/shared/byzantine/mutator.ts';
-import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
+import { twoWordsLie } from '#protocols/shared/byzantine/two-words.ts';
+import type { BehaviourKind, Lie } from '#protocols/shared/checking/behaviour.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { falsifiedEntries, withoutRequestsOf } from '#protocols/shared/log/faults.ts';
+import { tellWordsInLog } from '#protocols/shared/log/two-words.ts';
 import type { ZabNote } from '../events.ts';
 import type { ZabMessage } from '../messages.ts';
 import type { ZabState } from '../state.ts';
@@ -18,12 +21,60 @@ import { zabLie } from './lie-ids.ts';
 type LieKind = BehaviourKind<ZabMessage, ZabState, ZabNote>;
 type LieMetadata = Pick<LieKind, 'id' | 'title' | 'waitsFor' | 'targetsHalf'>;
 
+const oneLiarSufficesText = 'Zab tolerates no liar: one is enough.';
+
 const defineLie = (info: LieMetadata, effect: string, begin: LieKind['begin']): LieKind => ({
   ...info,
   begin,
   convictedBy: [],
-  forecast: () => `${effect} Zab tolerates no liar: one is enough.`,
+  forecast: () => `${effect} ${oneLiarSufficesText}`,
 });
+
+/** Makes `self` win each election among `voters`. */
+function claimBestHistory(self: ReplicaId, voters: readonly ReplicaId[]): Lie<ZabMessage, ZabNote> {
+  const history = { currentEpoch: limits.integerMax, lastZxid: { index: 0, term: 0 } };
+  const worst = { ...history, currentEpoch: 0 };
+  const claim = editSends<ZabMessage, ZabNote>(voters, (message, to) =>
+    send(to, message.type === 'Vote' ? { ...message, candidate: self, history } : message),
+  );
+  // Falsify incoming histories too, so that the liar's own core believes that no peer has a better one.
+  return (event, step) => {
+    if (event.type !== 'receive' || !('history' in event.message)) return claim(event, step);
+    return claim({ ...event, message: { ...event.message, history: worst } }, step);
+  };
+}
+
+/**
+ * A follower obeys only the leader that it has elected, so nobody can pose as one. But a leader gives up if a follower
+ * reports a later epoch. The liar does that, and wins the election.
+ */
+const tellTwoWords: LieKind = twoWordsLie(
+  {
+    id: zabLie.twoWords,
+    waitsFor: 'leading',
+    tellsWords: 'after an election',
+    forecast: () => `Each replica believes you, so the copies differ. ${oneLiarSufficesText}`,
+  },
+  (writes, { state, voters, self }) => {
+    const cheat = claimBestHistory(
+      self,
+      voters.filter((id) => id !== self),
+    );
+    let isCampaigning = false;
+    const tell = tellWordsInLog<ZabMessage, ZabNote>(writes, state, {
+      tellsWords: false,
+      messages() {
+        isCampaigning = true;
+        const leader = voters.filter((id) => id === state.leaderId);
+        return send(leader, { type: 'FollowerInfo', acceptedEpoch: state.currentTerm + 1 });
+      },
+    });
+    return (event, step) => {
+      if (state.role.name === 'leader') isCampaigning = false;
+      return tell(event, (next) => (isCampaigning ? cheat(next, step) : step(next)));
+    };
+  },
+);
 
 const zabSpecificLies: readonly LieKind[] = [
   defineLie(
@@ -50,24 +101,7 @@ const zabSpecificLies: readonly LieKind[] = [
       waitsFor: 'election',
     },
     'You are elected, and the others remove what your log lacks.',
-    (behaviour, liar) => {
-      const history = { currentEpoch: limits.integerMax, lastZxid: { index: 0, term: 0 } };
-      const worst = { ...history, currentEpoch: 0 };
-      const claimBestHistory = editSends<ZabMessage, ZabNote>(
-        victimsOf(behaviour, liar),
-        (message, to) =>
-          send(
-            to,
-            message.type === 'Vote' ? { ...message, candidate: liar.self, history } : message,
-          ),
-      );
-      // Falsify incoming histories too, so that the liar's own core believes that no peer has a better one.
-      return (event, step) => {
-        if (event.type !== 'receive' || !('history' in event.message))
-          return claimBestHistory(event, step);
-        return claimBestHistory({ ...event, message: { ...event.message, history: worst } }, step);
-      };
-    },
+    (behaviour, liar) => claimBestHistory(liar.self, victimsOf(behaviour, liar)),
   ),
   defineLie(
     {
@@ -105,5 +139,6 @@ const messageMutator: Mutator<ZabMessage> = {
 
 export const behaviours = [
   ...zabSpecificLies,
+  tellTwoWords,
   ...genericBehaviours<ZabMessage, ZabState, ZabNote>(messageMutator),
 ];

@@ -29,7 +29,7 @@ export const zabHarness = harnessOf(zab, {
     zabLie.ackWithoutStoring,
     ...featuredLieIds,
   ],
-  defaultLies: { leader: zabLie.equivocate, other: zabLie.ackWithoutStoring },
+  defaultLies: { leader: zabLie.twoWords, other: zabLie.twoWords },
   createChecker: (diskOf) => new ZabInvariants(diskOf),
   milestoneOf(note) {
     if (note.note === 'established') return { type: 'leader' };

@@ -3,4 +3,5 @@ export const zabLie = {
   ackWithoutStoring: 'ZL1',
   claimBestHistory: 'ZL2',
   equivocate: 'ZL3',
+  twoWords: 'ZL4',
 } as const;

@@ -13,14 +13,15 @@
 import type { ClientMessage } from '#protocols/shared/contract/service/client.ts';
 import type { ClockRate } from '#protocols/shared/contract/device-clock.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import type {
-  DurableState,
-  Effect,
-  Event,
-  Replica,
-  Ticks,
-  CryptoResult,
-  CryptoJob,
+import {
+  lieStartTimer,
+  type DurableState,
+  type Effect,
+  type Event,
+  type Replica,
+  type Ticks,
+  type CryptoResult,
+  type CryptoJob,
 } from '#protocols/shared/contract/replica.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
@@ -204,6 +205,13 @@ export class ReplicaHost<M, S, N> {
   /** Lets the named timers expire now, in this order, if they are running. */
   expire(names: readonly string[]): void {
     names.forEach((name, i) => this.#timers.expire(name, this.#time.now() + i + 1 - names.length));
+    this.#run();
+  }
+
+  /** Gives the replica a step now, so that a new lie need not wait for a message. */
+  startLie(): void {
+    this.#noticeStall();
+    this.#timers.set(lieStartTimer, this.#time.now(), 0);
     this.#run();
   }
 

@@ -265,6 +265,10 @@ export class SimulatedMachine {
     if (!this.paused) this.#running?.host.expire([timer]);
   }
 
+  startLie(): void {
+    this.#running?.host.startLie();
+  }
+
   /** The clock setting that the user chose. The host applies it, so neither a drift nor a freeze changes it. */
   get deviceClock(): ClockSetting {
     return this.#deviceClock;

@@ -179,6 +179,7 @@ function turn(
   if (behaviour) counts.turned++;
   monitor.distrust(self);
   liars.turn(self, behaviour);
+  if (behaviour?.words) machines[machine]?.startLie();
 }
 
 /** Repairs the core's machines, their links and all clients. Machines outside the core stay as they are. */

@@ -390,15 +390,15 @@ export class ReplicaProcess {
     gate.receive(from, input);
   }
 
-  #behave(
-    { core, recorder, createTwin }: Running,
+  async #behave(
+    { core, host, recorder, createTwin }: Running,
     behaviours: readonly Behaviour[],
   ): Promise<void> {
     const { self, epoch } = this.#boot as Boot;
     const { voters, timing, protocol, cluster } = epoch;
     const platform = this.#platform;
     const sandbox = this.#sandbox;
-    return core.behave(behaviours, async (honest) => {
+    await core.behave(behaviours, async (honest) => {
       const [{ makeLiar }, durable] = await Promise.all([
         platform.load(() => import('./make-liar.ts')),
         readDurableState(platform, self, cluster),
@@ -424,6 +424,7 @@ export class ReplicaProcess {
         load: platform.load,
       });
     });
+    if (behaviours.some(({ words }) => words)) host.startLie();
   }
 
   #noteOwnLie(update: OwnLieReport): void {

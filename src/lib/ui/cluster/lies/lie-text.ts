@@ -9,7 +9,7 @@ import { unreachedFrom } from './told-lies.ts';
 /** What screens need to know of a lie on a protocol's menu. */
 export type LieDescription = Pick<
   BehaviourKind<unknown, unknown, unknown>,
-  'id' | 'title' | 'waitsFor' | 'tellsWords' | 'needsOwnVote' | 'targetsHalf' | 'targetsFollowers'
+  'id' | 'title' | 'waitsFor' | 'tellsWords' | 'needsOwnVote' | 'targetsHalf'
 >;
 
 /** Turns a lie's title into a statement: `When you lead, invent a command` becomes `You invent a command.` */
@@ -35,7 +35,10 @@ export interface LiarSituation {
 
 /** Completes the sentence "It waits for …"; `null` if the lie waits for nothing. */
 export function lieWaitText(lie: LieDescription, situation: LiarSituation): string | null {
-  const occasion = occasionText(lie.waitsFor, situation);
+  // Two words are told for one slot only. A leader needs no write for that.
+  if (lie.tellsWords && situation.isTold) return null;
+  const leadsWithWords = lie.tellsWords && lie.waitsFor === 'leading' && isLeading(situation.seat);
+  const occasion = occasionText(leadsWithWords ? 'message' : lie.waitsFor, situation);
   if (occasion === null) return null;
   const obstacle = obstacleText(lie, situation) ?? missingVictimText(lie, situation);
   if (obstacle) return obstacle;
@@ -47,8 +50,9 @@ export function lieWaitText(lie: LieDescription, situation: LiarSituation): stri
 }
 
 /** Whether the lie waits for a command, and the liar's side has no leader that could propose one. */
-function lacksLeader({ waitsFor }: LieDescription, situation: LiarSituation): boolean {
-  const isForCommand = ['command', 'two commands', 'following'].includes(waitsFor);
+function lacksLeader({ waitsFor, tellsWords }: LieDescription, situation: LiarSituation): boolean {
+  const isForCommand =
+    tellsWords !== undefined || ['command', 'two commands', 'following'].includes(waitsFor);
   const hasLeader = sideOf(situation).some((seat) => isVotingNow(seat) && isLeading(seat));
   return isForCommand && Boolean(situation.protocol.terms.staleLeaderText) && !hasLeader;
 }
@@ -89,16 +93,13 @@ function missingVictimText(
 ): string | null {
   const unreached = unreachedFrom(seat.id, seats);
   const isAway = ({ id }: SeatView): boolean => unreached.includes(id);
-  // A replica that is away may still be shown as the leader that it was.
-  const possible = victims.filter((one) => !lie.targetsFollowers || isAway(one) || !isLeading(one));
-  if (!possible.every(isAway)) return null;
+  if (!victims.every(isAway)) return null;
   // A wiped replica never comes back: its owner returns under a new key.
-  const [first, ...more] = possible.filter(({ condition }) => condition !== 'wiped');
+  const [first, ...more] = victims.filter(({ condition }) => condition !== 'wiped');
   if (first)
     return `${bidiIsolate(first.name)}${more.length > 0 ? ' or another victim' : ''} to come back`;
-  if (lie.targetsFollowers) return 'a follower to lie to';
   const isForReplicas = lie.targetsHalf || lie.waitsFor === 'leading' || protocol.instances;
-  return isForReplicas || possible.length > 0 ? 'a replica to lie to' : null;
+  return isForReplicas || victims.length > 0 ? 'a replica to lie to' : null;
 }
 
 function turnText({ protocol, switches }: LiarSituation): string {

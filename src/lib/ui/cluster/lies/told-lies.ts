@@ -35,12 +35,18 @@ export function toldLiesOf(
     .map((lie) => ({ ...lie, sent: lie.sent.map(narrow), instead: lie.instead.map(narrow) }));
 }
 
+/** Other messages only prepare a lie with words: they force an election, or wait for a turn. */
+const isAboutSlot = ({ carries, subject }: LieReportMessage): boolean =>
+  Boolean(carries ?? subject);
+
 /** The earliest of `told` for each lie in `lying`, if it has one. */
 export function firstLiesOf(
   lying: readonly Behaviour[],
   told: readonly NumberedLie[],
 ): readonly NumberedLie[] {
-  return [...new Set(lying.flatMap(({ what }) => told.find((lie) => lie.what === what) ?? []))];
+  const firstOf = ({ what, words }: Behaviour) =>
+    told.find((lie) => lie.what === what && (!words || lie.sent.some(isAboutSlot)));
+  return [...new Set(lying.flatMap((behaviour) => firstOf(behaviour) ?? []))];
 }
 
 /**

@@ -1,0 +1,305 @@
+/**
+ * The first lie of every protocol with a log: the liar writes two words to `lunch`, and tells each replica one of them
+ * for the same slot. Both are requests of its own client, so it needs nobody's write, and forges nobody's name. After
+ * that one slot it follows the protocol.
+ */
+import {
+  defaultLieWords,
+  type Behaviour,
+  type BehaviourKind,
+  type LiarContext,
+  type Lie,
+} from '#protocols/shared/checking/behaviour.ts';
+import { clientId, type ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { lieStartTimer, type Effect, type Event } from '#protocols/shared/contract/replica.ts';
+import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/service/client.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
+import { lunchKey } from '#protocols/shared/contract/service/lunch.ts';
+import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import { accomplicesOf, equivocationVictims, send, splitAudience } from './edits.ts';
+import { isSend } from './liar.ts';
+
+/** The session of the liar's own client. */
+const nonce = 'fffffffe';
+/** Each lie draws the number of its first request, because it cannot remember those of earlier lies. */
+const firstNumbersMax = 2 ** 30;
+
+/** The two writes of one lie, and who is told which. */
+export interface TwoWrites<R extends ClientRequest = ClientRequest> {
+  readonly first: R;
+  readonly second: R;
+  /** The replicas that are told `second`. */
+  readonly victims: readonly ReplicaId[];
+  /** Sends each replica in `to` its version. Accomplices get both. */
+  tell<M, N>(to: readonly ReplicaId[], first: M, second: M): Effect<M, N>[];
+}
+
+type Card<M, S, N> = Pick<BehaviourKind<M, S, N>, 'id' | 'waitsFor' | 'forecast'> &
+  Required<Pick<BehaviourKind<M, S, N>, 'tellsWords'>>;
+
+const commonCard = {
+  title: 'Tell the others two different things',
+  targetsHalf: true,
+  isSkippedByRandomRuns: true,
+} as const;
+
+/** The lie for a protocol without signatures. Both writes have one number, so each replica executes only one. */
+export function twoWordsLie<M, S, N>(
+  card: Card<M, S, N>,
+  begin: (writes: TwoWrites, liar: LiarContext<M, S, N>) => Lie<M, N>,
+): BehaviourKind<M, S, N> {
+  return {
+    ...commonCard,
+    ...card,
+    convictedBy: [],
+    begin: (behaviour, liar) =>
+      afterDrawing((seq) => {
+        const client = clientId(liar.self, nonce);
+        const requestOf = (command: Command) => ({ client, seq, ackedBelow: 1, command });
+        const [first, second] = commandsOf(behaviour);
+        const writes = { first: requestOf(first), second: requestOf(second) };
+        return begin({ ...writes, ...audienceOf(behaviour, liar) }, liar);
+      }),
+  };
+}
+
+/** The lie for a BFT protocol. Both writes are valid, so the one that loses the slot may commit later. */
+export function signedTwoWordsLie<M, S, N>(
+  card: Card<M, S, N> & Pick<BehaviourKind<M, S, N>, 'convictedBy'>,
+  begin: (writes: TwoWrites<SignedRequest>, liar: LiarContext<M, S, N>) => Lie<M, N>,
+): BehaviourKind<M, S, N> {
+  return {
+    ...commonCard,
+    ...card,
+    needsOwnVote: true,
+    begin(behaviour, liar) {
+      const audience = audienceOf(behaviour, liar);
+      const beginWith = (requests: Batch): Lie<M, N> => {
+        const [first, second] = requests as readonly [SignedRequest, SignedRequest];
+        return afterHearing(audience.victims, begin({ first, second, ...audience }, liar));
+      };
+      return afterDrawing((seq) =>
+        after(
+          () => [askToSign(card.id, seq, commandsOf(behaviour))],
+          (event) => signedRequestsIn(event, card.id),
+          beginWith,
+        ),
+      );
+    },
+  };
+}
+
+function commandsOf({ words = defaultLieWords }: Behaviour): [Command, Command] {
+  const put = (value: string): Command => ({ op: 'put', key: lunchKey, value });
+  return [put(words[0]), put(words[1])];
+}
+
+function audienceOf(
+  behaviour: Behaviour,
+  roster: Pick<LiarContext<unknown, unknown, unknown>, 'self' | 'voters'>,
+): Pick<TwoWrites, 'victims' | 'tell'> {
+  const victims = equivocationVictims(behaviour, roster);
+  const accomplices = accomplicesOf(behaviour, roster);
+  return {
+    victims,
+    tell<M, N>(to: readonly ReplicaId[], first: M, second: M) {
+      const [toFirst, toSecond] = splitAudience(to, victims, accomplices);
+      return [...send<M, N>(toFirst, first), ...send<M, N>(toSecond, second)];
+    },
+  };
+}
+
+// What must happen before the lie can be told.
+
+/** An event to which no honest replica reacts. */
+const lieStart = { type: 'timeout', timer: lieStartTimer } as const;
+
+type Step<M, N> = Parameters<Lie<M, N>>[1];
+
+/**
+ * Follows the protocol, and runs `ask` after the first event. As soon as an event brings the answer, the lie from `next`
+ * takes over. The replica does not see that answer.
+ */
+function after<M, N, A>(
+  ask: (step: Step<M, N>) => readonly Effect<M, N>[],
+  answerIn: (event: Event<M>) => A | null,
+  next: (answer: A) => Lie<M, N>,
+): Lie<M, N> {
+  let hasAsked = false;
+  let lie: Lie<M, N> | null = null;
+  return (event, step) => {
+    if (lie) return lie(event, step);
+    if (!hasAsked) {
+      hasAsked = true;
+      return [...step(event), ...ask(step)];
+    }
+    const answer = answerIn(event);
+    if (answer === null) return step(event);
+    lie = next(answer);
+    return lie(event.type === 'answer' ? lieStart : event, step);
+  };
+}
+
+function afterDrawing<M, N>(next: (seq: number) => Lie<M, N>): Lie<M, N> {
+  return after<M, N, number>(
+    () => [{ type: 'ask', job: { type: 'flip', below: firstNumbersMax } }],
+    (event) =>
+      event.type === 'answer' && event.answer.type === 'flipped' ? event.answer.value : null,
+    (drawn) => next(1 + (drawn % firstNumbersMax)),
+  );
+}
+
+/**
+ * Keeps `lie` back until a victim is heard, so that its one slot is not lost on a cut link. An idle cluster is silent,
+ * so the replica first asks the others for their status, as it does when it wakes.
+ */
+function afterHearing<M, N>(victims: readonly ReplicaId[], lie: Lie<M, N>): Lie<M, N> {
+  return after<M, N, true>(
+    (step) => step({ type: 'wake', elapsedTicks: 0 }),
+    (event) => ('from' in event && victims.includes(event.from)) || null,
+    () => lie,
+  );
+}
+
+/** Asks the host to sign `commands` as requests of the liar's own client, numbered from `seq`. */
+export function askToSign(
+  lie: string,
+  seq: number,
+  commands: readonly Command[],
+): Effect<never, never> {
+  const drafts = commands.map(
+    (command, i) => ({ key: 'own', nonce, seq: seq + i, ackedBelow: 1, command }) as const,
+  );
+  return { type: 'ask', job: { type: 'signRequests', lie, drafts } };
+}
+
+/** The requests that the host has signed for `lie`, if `event` brings them. */
+export function signedRequestsIn(event: Event<unknown>, lie: string): Batch | null {
+  if (event.type !== 'answer' || event.answer.type !== 'requestsSigned') return null;
+  return event.answer.lie === lie ? event.answer.requests : null;
+}
+
+// Building blocks for the protocols.
+
+/** A copy of `value` with the second write wherever it holds the first; `null` if it does not hold the first. */
+export function withSecondWrite<T>(value: T, writes: TwoWrites): T | null {
+  if (typeof value !== 'object' || value === null) return null;
+  const { client, seq } = value as Partial<ClientRequest>;
+  if (client === writes.first.client && seq === writes.first.seq && 'command' in value) {
+    return writes.second as T;
+  }
+  for (const [key, part] of Object.entries(value)) {
+    const changed: unknown = withSecondWrite(part, writes);
+    if (changed === null) continue;
+    const copy = Array.isArray(value)
+      ? value.with(Number(key), changed)
+      : { ...value, [key]: changed };
+    return copy as T;
+  }
+  return null;
+}
+
+/** Without signatures: the victims find the second write in every message that holds the first, also in a repeated one. */
+export function tellBothWrites<M, N>(
+  effects: readonly Effect<M, N>[],
+  writes: TwoWrites,
+): Effect<M, N>[] {
+  return effects.flatMap((effect) => {
+    const second = isSend(effect) ? withSecondWrite(effect.message, writes) : null;
+    if (!isSend(effect) || second === null) return [effect];
+    return writes.tell<M, N>(effect.to, effect.message, second);
+  });
+}
+
+/**
+ * With signatures: splits the first statement that has a second version, each time that it is sent. All later statements
+ * are honest, also those that propose the first write again.
+ *
+ * @param secondVersion the message as it would be with the second write; `null` if it is not about the first
+ */
+export function oneDispute<M extends object, N>(
+  secondVersion: (message: M) => M | null,
+  tell: (to: readonly ReplicaId[], first: M, second: M) => Effect<M, N>[],
+) {
+  let disputed: unknown = null;
+  return {
+    hasBegun: (): boolean => disputed !== null,
+    edit: (effects: readonly Effect<M, N>[]): Effect<M, N>[] =>
+      effects.flatMap((effect) => {
+        if (!isSend(effect) || !('statement' in effect.message)) return [effect];
+        const { body } = effect.message.statement as Signed;
+        if (disputed !== null && !isSame(body, disputed)) return [effect];
+        const second = secondVersion(effect.message);
+        if (second === null) return [effect];
+        disputed = body;
+        return tell(effect.to, effect.message, second);
+      }),
+  };
+}
+
+/** Gives `request` to the replica as if a peer had forwarded it. So the replica does not pass it on at once. */
+export function asForwarded<M>(self: ReplicaId, request: SignedRequest): Event<M> {
+  return { type: 'receive', from: self, message: { type: 'REQUEST', requests: [request] } as M };
+}
+
+interface ProposerOrVoter<M, S, N> {
+  readonly leads: (liar: LiarContext<M, S, N>) => boolean;
+  readonly isProposal: (message: M, liar: LiarContext<M, S, N>) => boolean;
+  /** The liar's own proposal or vote as it would be with the second write; `null` if it is not about the first. */
+  readonly secondVersion: (message: M, writes: TwoWrites, liar: LiarContext<M, S, N>) => M | null;
+}
+
+/**
+ * The lie for PBFT and Tendermint. A leader proposes both words. Any other replica writes the first word, and votes for
+ * it. Nobody passes votes on, so its victims get both votes. It then writes the second word, which its vote only names.
+ */
+export function proposeOrVoteTwice<M extends object, S, N>(
+  card: Pick<BehaviourKind<M, S, N>, 'id' | 'convictedBy'>,
+  { leads, isProposal, secondVersion }: ProposerOrVoter<M, S, N>,
+): BehaviourKind<M, S, N> {
+  const details = {
+    waitsFor: 'command',
+    tellsWords: 'voting twice',
+    forecast: bftForecast,
+  } as const;
+  return signedTwoWordsLie({ ...card, ...details }, (writes, liar) => {
+    const asRequest = (request: SignedRequest): Event<M> => ({
+      type: 'request',
+      requests: [request],
+    });
+    let hasWritten = false;
+    let hasVotedTwice = false;
+    const dispute = oneDispute<M, N>(
+      (message) => secondVersion(message, writes, liar),
+      (to, first, second) => {
+        if (isProposal(first, liar)) return writes.tell(to, first, second);
+        hasVotedTwice = true;
+        const victims = writes.victims.filter((id) => to.includes(id));
+        return [...send<M, N>(to, first), ...send<M, N>(victims, second)];
+      },
+    );
+    return (event, step) => {
+      const effects = [...step(event)];
+      if (!hasWritten) {
+        const { first } = writes;
+        effects.push(...step(leads(liar) ? asForwarded(liar.self, first) : asRequest(first)));
+        hasWritten = true;
+      }
+      const hadVotedTwice = hasVotedTwice;
+      const edited = dispute.edit(effects);
+      return hasVotedTwice && !hadVotedTwice
+        ? [...edited, ...step(asRequest(writes.second))]
+        : edited;
+    };
+  });
+}
+
+export const bftForecast: BehaviourKind<unknown, unknown, unknown>['forecast'] = ({
+  f,
+  liarCount,
+}) =>
+  liarCount <= f
+    ? 'The copies stay equal. The others compare what they got, and convict you.'
+    : 'With accomplices that vote for both words, the copies can differ: a fork.';

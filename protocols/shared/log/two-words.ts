@@ -1,0 +1,62 @@
+/** The lie with two words, for the protocols on the log layer: Raft, VR and Zab. */
+import { send } from '#protocols/shared/byzantine/edits.ts';
+import { isSend } from '#protocols/shared/byzantine/liar.ts';
+import { tellBothWrites, type TwoWrites } from '#protocols/shared/byzantine/two-words.ts';
+import type { Lie } from '#protocols/shared/checking/behaviour.ts';
+import type { Effect } from '#protocols/shared/contract/replica.ts';
+import { withoutRequestsOf } from './faults.ts';
+import { lastIndexOf } from './log.ts';
+import type { LogState } from './state.ts';
+
+/** What a follower does, since only a leader may send entries. */
+export interface Takeover<M, N> {
+  /** Whether these messages tell the words. Otherwise they only help the liar to become the leader. */
+  readonly tellsWords: boolean;
+  messages(): readonly Effect<M, N>[];
+}
+
+/**
+ * A leader orders the first write, and its victims find the second in that entry. A follower tries one `takeover`. It
+ * waits until it hears its leader and has executed its whole log: then it has a link, and knows the next free index.
+ */
+export function tellWordsInLog<M extends { readonly type: string }, N>(
+  writes: TwoWrites,
+  state: Readonly<LogState>,
+  takeover: Takeover<M, N>,
+): Lie<M, N> {
+  const { first } = writes;
+  let hasWritten = false;
+  let mayTakeOver = true;
+  return (event, step) => {
+    const effects = [...step(event)];
+    const isLeader = state.role.name === 'leader';
+    if (isLeader && !hasWritten) {
+      hasWritten = true;
+      effects.push(...step({ type: 'request', requests: [first] }));
+    }
+    // A leader that is replaced before it has executed its write starts again, as a follower.
+    if (effects.some((effect) => isAnswerTo(first, effect))) mayTakeOver = false;
+    const hearsLeader = !isLeader && event.type === 'receive' && event.from === state.leaderId;
+    if (mayTakeOver && hearsLeader && state.lastApplied === lastIndexOf(state.log)) {
+      mayTakeOver = false;
+      hasWritten ||= takeover.tellsWords;
+      effects.push(...takeover.messages());
+    }
+    // An honest leader that got the first write would tell it to everybody.
+    const unforwarded = effects.flatMap((effect) => {
+      if (!isSend(effect)) return [effect];
+      const rest = withoutRequestsOf(effect.message, first.client);
+      if (rest === effect.message) return [effect];
+      return rest === null ? [] : send<M, N>(effect.to, rest);
+    });
+    return tellBothWrites(unforwarded, writes);
+  };
+}
+
+function isAnswerTo(
+  { client, seq }: TwoWrites['first'],
+  effect: Effect<unknown, unknown>,
+): boolean {
+  if (effect.type !== 'reply' || effect.to !== client) return false;
+  return effect.reply.type === 'done' && effect.reply.seq === seq;
+}

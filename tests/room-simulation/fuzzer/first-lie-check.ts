@@ -6,7 +6,7 @@ import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { redrawDelayMsMax } from '#ui/base/kit/redraw-scheduler.ts';
-import { type LieMenu, loadLieMenu, lyingWith } from '#ui/cluster/lies/lie-and-bug-menus.ts';
+import { type LieMenu, type LieParties, loadLieMenu, lyingWith } from '#ui/cluster/lies/lie-and-bug-menus.ts';
 import { isLeading } from '#ui/cluster/model/seat-view.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Person } from '../person.ts';
@@ -82,7 +82,6 @@ function lacksVictim({ victims, reached }: Cores): boolean {
 const obstacles: readonly (readonly [RegExp, (cores: Cores) => boolean])[] = [
   [/^the next view$/, (cores) => hasLeftAlone(cores) || lacksQuorum(cores)],
   [/^a replica to lie to$/, ({ victims }) => victims.length === 0],
-  [/^a follower to lie to$/, ({ own, victims }) => victims.every((id) => id === own.leader)],
   [/^your turn to lead$/, ({ own }) => own.role !== 'leader'],
   [/^another replica to lead$/, ({ own }) => own.role === 'leader'],
   [/^your replica to vote again$/, ({ own }) => own.assumptionBroken !== null],
@@ -102,7 +101,7 @@ function isReallyMissing(awaited: string, cores: Cores | null): boolean {
 export type ShownScreen = Pick<Person['tab'], 'view' | 'screen'>;
 
 /** Starts the lie at this `place` of the menu, from 0. Returns it; `null` if the screen of `liar` does not offer it. */
-export function startMenuLie({ view, screen }: ShownScreen, place: number) {
+export function startMenuLie({ view, screen }: ShownScreen, place: number, parties?: LieParties) {
   const own = view?.forensics?.liar;
   if (!view || !screen || !own || own.refusedBecause !== null) return null;
   const isLeader = view.seats.some((seat) => seat.mine && isLeading(seat));
@@ -110,11 +109,11 @@ export function startMenuLie({ view, screen }: ShownScreen, place: number) {
     place
   ];
   if (!lie) return null;
-  screen.session.controls.perform({ type: 'behave', behaviours: lyingWith(own, lie) });
+  screen.session.controls.perform({ type: 'behave', behaviours: lyingWith(own, lie, parties) });
   return lie;
 }
 
-export const startFirstLie = (liar: ShownScreen) => startMenuLie(liar, 0);
+export const startFirstLie = (liar: ShownScreen, parties?: LieParties) => startMenuLie(liar, 0, parties);
 
 /** The number of lies on a protocol's menu. */
 export const menuLengthOf = (protocol: string): number =>

@@ -6,7 +6,7 @@ import type { SimulatedRoom } from '../../simulated-room.ts';
 import type { Person } from '../../person.ts';
 import { runCommand, startNextEpoch, performAction, writeKey } from '../helpers/actions.ts';
 import { inviteAs } from '../helpers/guests.ts';
-import { epochOn, sessionOf, storeOn, viewOf, screenOn } from '../helpers/screen.ts';
+import { epochOn, sessionOf, storeOn, traceOn, viewOf, screenOn } from '../helpers/screen.ts';
 import {
   expectOnScreens,
   inLobby,
@@ -18,8 +18,6 @@ import {
 const alone = { people: plainDevices(1) };
 /** Names with invisible joiners: an emoji, and a Persian half-space. */
 const joinedNames = ['👩\u200d🚀 Zoe', 'علی\u200cرضا'] as const;
-/** The tag of an untrusted text begins with it. It must never reach a screen. */
-const tagMark = '\ufdd0';
 
 /** Resolves when the founder has a link to the guest. */
 async function admit(room: SimulatedRoom, name: string): Promise<Person> {
@@ -29,16 +27,6 @@ async function admit(room: SimulatedRoom, name: string): Promise<Person> {
     members().some((one) => one.name === name && one.hasLinked),
   );
   return person;
-}
-
-/** The first of `words` that the room, its past or its lesson has on this screen, with what surrounds it. */
-function traceOn({ screen }: Person, words: string): string | null {
-  const { view, timeTravel, lessons, filterText } = present(screen);
-  // No picture of the past draws the invitation of that time.
-  const past = JSON.stringify(timeTravel.run, (key, value) => (key === 'inviteUrl' ? '' : value));
-  const all = JSON.stringify([view, filterText(lessons.view)]) + past;
-  const index = all.search(new RegExp(`${words}|${tagMark}`));
-  return index < 0 ? null : all.slice(Math.max(0, index - 60), index + 60);
 }
 
 const expectNoTrace = (room: SimulatedRoom, viewers: readonly Person[], words: string) =>

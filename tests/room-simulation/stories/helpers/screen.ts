@@ -152,3 +152,17 @@ export async function expectSameLogs(room: SimulatedRoom, viewers: readonly Pers
 
 export const peopleExcept = (all: readonly Person[], ...gone: readonly Person[]): Person[] =>
   all.filter((person) => !gone.includes(person));
+
+/** The tag of an untrusted text begins with it. It must never reach a screen. */
+const tagMark = '\ufdd0';
+
+/** The first of `words` that the room, its past or its lesson has on this screen, with what surrounds it. */
+export function traceOn({ screen }: Person, words: string): string | null {
+  const { view, timeTravel, lessons, filterText } = present(screen);
+  // No picture of the past draws the invitation of that time.
+  const past = JSON.stringify(timeTravel.run, (key, value) => (key === 'inviteUrl' ? '' : value));
+  const all = JSON.stringify([view, filterText(lessons.view)]) + past;
+  const index = all.search(new RegExp(`${words}|${tagMark}`));
+  return index < 0 ? null : all.slice(Math.max(0, index - 60), index + 60);
+}
+

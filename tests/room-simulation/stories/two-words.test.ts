@@ -1,0 +1,195 @@
+/** A liar chooses two words, and who is told which. Nobody else writes. */
+import { describe, expect, test } from 'vitest';
+import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
+import type { LieWords } from '#protocols/shared/checking/behaviour.ts';
+import { commandsIn } from '#runtime/host/message-summary.ts';
+import { isLeading } from '#ui/cluster/model/seat-view.ts';
+import { harnessOf, logProtocols } from '../../protocols/fixtures/harnesses.ts';
+import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
+import { present } from '../../setup/present.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
+import { startFirstLie } from '../fuzzer/first-lie-check.ts';
+import type { Person } from '../person.ts';
+import type { SimulatedRoom } from '../simulated-room.ts';
+import { performAction, runCommand } from './helpers/actions.ts';
+import { ownLiarViewOn } from './helpers/evidence.ts';
+import { gunzipText, replayFile, saveRun } from './helpers/saved-run.ts';
+import { convictedNamesOn, peopleExcept, seatOn, sessionOf, traceOn, viewOf } from './helpers/screen.ts';
+import { expectOnScreens, inOrderedRoom, waitFor } from './helpers/story.ts';
+
+const words: LieWords = ['gnocchi', 'falafel'];
+const [first, second] = words;
+
+const coreOf = (room: SimulatedRoom, person: Person) =>
+  present(room.world.inspectReplicas().find(({ id }) => id === sessionOf(person).id)).summary;
+
+const lunchOf = (room: SimulatedRoom, person: Person) => coreOf(room, person).lastWrite?.value;
+
+/** Lets the room eat soup and come to rest. Resolves to the leader, or to another person. */
+async function chooseLiar(room: SimulatedRoom, leads: boolean): Promise<Person> {
+  await runCommand(room, room.founder, 'put lunch = soup');
+  await room.pass(3_000);
+  const { people } = room;
+  return people.findLast((one) => isLeading(present(seatOn(one, one))) === leads) ?? room.founder;
+}
+
+function tell(liar: Person, victims: readonly Person[], told = words): void {
+  const places = victims.map((one) => present(seatOn(liar, one)).index);
+  present(startFirstLie(liar, { victims: places, accomplices: [], words: told }));
+}
+
+/** The words in the arrows that `viewer` draws, each with the names of its receivers. */
+function arrowsOn(room: SimulatedRoom, viewer: Person) {
+  const versions = viewOf(viewer).lie?.versions ?? [];
+  const namesOf = (ids: readonly string[]) =>
+    room.people.filter((one) => ids.includes(sessionOf(one).id)).map(({ name }) => name);
+  return Object.fromEntries(versions.map(({ text, to }) => [text, namesOf(to)]));
+}
+
+const arrowsFor = (toFirst: readonly Person[], toSecond: readonly Person[]) => ({
+  [`lunch = ${first}`]: toFirst.map(({ name }) => name),
+  [`lunch = ${second}`]: toSecond.map(({ name }) => name),
+});
+
+/** For each replica, the first of the words that it got from `liar`, by its own recording. The run must also replay. */
+async function wordsReceivedFrom(room: SimulatedRoom, liar: Person) {
+  const { file } = await saveRun(room, room.founder);
+  const { incarnations } = await replayFile(file);
+  expect(incarnations.map(({ difference }) => difference)).toEqual(room.people.map(() => null));
+  const received: Record<string, string> = {};
+  let name = '';
+  for (const text of gunzipText(file).trimEnd().split('\n')) {
+    const line = JSON.parse(text) as { type: string; name: string; event?: { from?: string } };
+    if (line.type === 'life') name = line.name;
+    if (name === liar.name || line.event?.from !== sessionOf(liar).id) continue;
+    const values = commandsIn(line.event).flatMap((one) => ('value' in one ? one.value : []));
+    const word = values.find((value) => words.includes(value));
+    if (word) received[name] ??= word;
+  }
+  return received;
+}
+
+/** Every screen shows each replica's last write as its core has it. */
+function expectTrueFaces(room: SimulatedRoom): Promise<void> {
+  const { people } = room;
+  const facesOn = (viewer: Person) =>
+    people.map((one) => seatOn(viewer, one)?.summary?.lastWrite?.value);
+  const truth = people.map((one) => lunchOf(room, one));
+  return expectOnScreens(room, people, facesOn, truth);
+}
+
+/** The ways to tell three others two words: who of them is told the second. */
+const splits = [[0], [1], [2], [0, 1], [0, 2], [1, 2]];
+
+const ways = bySuiteSize({ quick: [[1], [0, 2]], full: splits }).flatMap((split) =>
+  [true, false].map((leads) => ({ split, leads })),
+);
+
+/** Plays one way, and checks the arrows and the faces against the cores. */
+function playWay(protocol: ProtocolName, { split, leads }: (typeof ways)[number]): Promise<void> {
+  return inOrderedRoom({ protocol }, async (room) => {
+    const liar = await chooseLiar(room, leads);
+    const others = peopleExcept(room.people, liar);
+    const victims = others.filter((_, i) => split.includes(i));
+    const rest = others.filter((one) => !victims.includes(one));
+    const told = (one: Person) => (victims.includes(one) ? second : first);
+    const { signed } = protocolNamed(protocol);
+    const menu = harnessOf(protocol).behaviours;
+    const votesTwice = !leads && menu.some(({ tellsWords }) => tellsWords === 'voting twice');
+    const indexBefore = coreOf(room, liar).lastWrite?.index ?? 0;
+    tell(liar, victims);
+
+    if (signed) await expectOnScreens(room, room.people, convictedNamesOn, [liar.name]);
+    // Two votes prove something only to the victims, who got both.
+    const arrows = arrowsFor(votesTwice ? victims : rest, victims);
+    const viewers = signed ? room.people : [liar];
+    if (protocol !== 'honeybadger') {
+      await expectOnScreens(room, viewers, (viewer) => arrowsOn(room, viewer), arrows);
+    }
+
+    await room.pass(20_000);
+    const lunches = others.map((one) => lunchOf(room, one));
+    if (signed) expect([[first], [second]]).toContainEqual([...new Set(lunches)]);
+    else expect(lunches).toEqual(others.map(told));
+    await expectTrueFaces(room);
+    const writes = room.people.map((one) => present(coreOf(room, one).lastWrite));
+    expect(writes.map(({ writer }) => writer)).toEqual(writes.map(() => sessionOf(liar).id));
+    // Two words, and a read for each leader that the liar waits for.
+    expect(Math.max(...writes.map(({ index }) => index)) - indexBefore).toBeLessThanOrEqual(6);
+    expect(ownLiarViewOn(liar)).toMatchObject({ isTold: true, waitsFor: null });
+
+    const received = await wordsReceivedFrom(room, liar);
+    // A vote names only a digest, and HoneyBadger encrypts its batches.
+    if (votesTwice || protocol === 'honeybadger') return;
+    expect(received).toEqual(Object.fromEntries(others.map((one) => [one.name, told(one)])));
+  });
+}
+
+const staged: readonly ProtocolName[] = ['raft', 'pbft', 'hotstuff'];
+
+describe.each(staged)('%s', (protocol) => {
+  test.each(ways)('the second word goes to $split; the liar leads: $leads', (way) =>
+    playWay(protocol, way),
+  );
+
+  test.each([true, false])('[T6] a removal hides both words; the liar leads: %s', (leads) =>
+    inOrderedRoom({ protocol, seats: 5 }, async (room, [ana]) => {
+      // The founder cannot be removed, so another must lead.
+      if (leads && isLeading(present(seatOn(ana, ana)))) performAction(ana, { type: 'pause' });
+      await runCommand(room, present(room.people[1]), 'put lunch = rice');
+      performAction(ana, { type: 'wake' });
+      await room.pass(3_000);
+      const guests = peopleExcept(room.people, ana);
+      const liar = guests.find((one) => isLeading(present(seatOn(one, one))) === leads) ?? present(guests[0]);
+      const others = peopleExcept(room.people, liar);
+      tell(liar, others.slice(0, 2));
+      for (const word of words) {
+        await expectOnScreens(room, others, (one) => traceOn(one, word)?.includes(word), true);
+      }
+      void room.facilitatorActions.remove(sessionOf(liar).id);
+      await expectOnScreens(room, others, (one) => traceOn(one, words.join('|')), null);
+    }),
+  );
+});
+
+describe.each(protocolRows(logProtocols.filter((name) => !staged.includes(name))))('%s', (protocol) => {
+  test.each(ways)('the second word goes to $split; the liar leads: $leads', (way) =>
+    playWay(protocol, way),
+  );
+});
+
+describe.each(protocolRows(logProtocols))('%s, after a crash', (protocol) => {
+  test.each([true, false])('the lie has a result, and then rests; the liar leads: %s', (leads) =>
+    inOrderedRoom({ protocol, switches: protocol === 'hotstuff' ? ['steady-leaders'] : [] }, async (room) => {
+      const liar = await chooseLiar(room, leads);
+      const others = peopleExcept(room.people, liar);
+      const crashed = present(others.findLast((one) => !isLeading(present(seatOn(one, one)))));
+      performAction(crashed, { type: 'crash' });
+      await expectOnScreens(room, [liar], (one) => seatOn(one, crashed)?.condition, 'crashed');
+      const running = peopleExcept(others, crashed);
+      tell(liar, running.slice(0, 1));
+      await waitFor(room, 30_000, () =>
+        protocolNamed(protocol).signed
+          ? running.every((one) => convictedNamesOn(one).includes(liar.name))
+          : new Set(running.map((one) => lunchOf(room, one))).size === 2,
+      );
+      await room.pass(30_000);
+      const progress = () => running.map((one) => coreOf(room, one).commitIndex);
+      const before = progress();
+      await room.pass(15_000);
+      expect(progress()).toEqual(before);
+    }),
+  );
+});
+
+test.each(staged)('%s: new words tell a new lie', (protocol) =>
+  inOrderedRoom({ protocol }, async (room) => {
+    const liar = await chooseLiar(room, true);
+    const [victim, ...rest] = peopleExcept(room.people, liar);
+    tell(liar, [present(victim)], ['rice', 'tea']);
+    await room.pass(20_000);
+    tell(liar, [present(victim)]);
+    await expectOnScreens(room, [liar], (one) => arrowsOn(room, one), arrowsFor(rest, [present(victim)]));
+    await waitFor(room, 15_000, () => room.people.every((one) => words.includes(lunchOf(room, one) ?? '')));
+  }),
+);

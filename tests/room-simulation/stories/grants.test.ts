@@ -40,7 +40,7 @@ async function arriveLate(room: SimulatedRoom): Promise<Person> {
 }
 
 const ordersInLog = async (room: SimulatedRoom, viewer: Person): Promise<string[]> =>
-  (await expectSameLogs(room, [viewer])).join().match(/grant|withdraw/g) ?? [];
+  (await expectSameLogs(room, [viewer])).join().match(/(add|remove)(?= a (new )?writer)/g) ?? [];
 
 test('[T10] the founder grants a latecomer once, also across her reload, and withdraws a removed one', () =>
   inRoom(async (room, [ana, ben]) => {
@@ -49,10 +49,10 @@ test('[T10] the founder grants a latecomer once, also across her reload, and wit
     const { id } = sessionOf(dan);
     ana.tab.reload();
     await room.pass(screenWaitMsMax);
-    expect(await ordersInLog(room, ben)).toEqual(['grant']);
+    expect(await ordersInLog(room, ben)).toEqual(['add']);
     void room.facilitatorActions.remove(id);
     await room.pass(5_000);
-    expect(await ordersInLog(room, ben)).toEqual(['grant', 'withdraw']);
+    expect(await ordersInLog(room, ben)).toEqual(['add', 'remove']);
   }, withEssays));
 
 test('[T10] a watcher who is there when an epoch begins needs no entry in its log', () =>

@@ -91,11 +91,11 @@ describe('PBFT', () => {
       await expectText(
         room,
         () => headlineTextOn(ana),
-        /Ben.? has left view 0 alone\. .*votes again when/,
+        /Ben.? has left view 0, but the others stay\. .*votes again when/,
       );
       expect(await expectFirstLie(room, ben)).toBe('the next view');
       expect(headlineTextOn(ben)).toMatch(
-        /^Your lie waits for the next view\. .* left this view alone/,
+        /^Your lie waits for the next view\. .* Only you have left this view/,
       );
       await press(room, ana, 'Crash');
       await expectOnScreens(room, [cleo], convictedNamesOn, ['Ben']);

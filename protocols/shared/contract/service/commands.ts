@@ -136,7 +136,7 @@ export interface CommandOutcome {
   readonly writes: readonly StoreWrite[];
 }
 
-/** In the texts, `{name}` stands for a field. Each text begins with the command's name, except the `long` of `stop`. */
+/** In the texts, `{name}` stands for a field. The short text begins with the command's name. */
 interface CommandSpec<C> {
   /** All fields of the command except `op`, in the order in which they are encoded. */
   readonly fields: { readonly [Name in Exclude<keyof C, 'op'>]-?: CommandField<C[Name]> };
@@ -225,7 +225,7 @@ const commandSpecs: CommandSpecs = {
   stop: {
     fields: { successor: { ...keyField, kind: 'value' } },
     short: 'stop → {successor}',
-    long: 'request to end the epoch ({successor})',
+    long: 'stop, and hand over to {successor}',
   },
   append: {
     fields: { key: keyField, value: { ...valueField, label: 'Text to add', placeholder: 'text' } },
@@ -238,13 +238,13 @@ const commandSpecs: CommandSpecs = {
   },
   grant: {
     fields: { member: memberField },
-    short: 'grant space',
-    long: 'grant space to a latecomer',
+    short: 'grant a writer’s quota',
+    long: 'add a new writer',
   },
   withdraw: {
     fields: { member: memberField },
-    short: 'withdraw space',
-    long: 'withdraw the space of a removed person',
+    short: 'withdraw a writer’s quota',
+    long: 'remove a writer',
   },
 };
 

@@ -213,7 +213,7 @@ describe('the forms of commands', () => {
       ['cas k: a → b', 'cas k: a → b'],
       ['cas k: absent → b', 'cas k: (absent) → b'],
       ['delete k', 'delete k'],
-      ['stop → s', 'request to end the epoch (s)'],
+      ['stop → s', 'stop, and hand over to s'],
     ]);
   });
 });

@@ -70,7 +70,7 @@ test('a room writes by itself, and its founder grants a latecomer', () =>
       await waitFor(room, screenWaitMsMax, () => storeKeysOn(ana).length >= 2);
       room.invite();
       await room.pass(3_000);
-      expect((await expectSameLogs(room, [ana])).join()).toContain('grant');
+      expect((await expectSameLogs(room, [ana])).join()).toContain('add a new writer');
     },
     { keepWriting: true },
   ));

@@ -90,7 +90,7 @@ describe('a calm cluster', () => {
     ],
     [
       'hotstuff',
-      'Leaders take turns, and all four agree. | A commit needs 3 of 4 replicas, so 1 may fail or lie. The replica after the crown proposes each write, and 4 turns later the crown is back.',
+      'Leaders take turns, and all four agree. | A commit needs 3 of 4 replicas, so 1 may fail or lie. A write takes 4 views, and the leader changes with each view.',
     ],
     [
       'honeybadger',

@@ -90,6 +90,11 @@ export class RoomWriter {
     return Object.keys(activities).length > 0 ? 'activity' : null;
   }
 
+  /** Whether this tab's last automatic write has no answer yet. */
+  get isWaiting(): boolean {
+    return (this.#epoch?.outstanding ?? null) !== null;
+  }
+
   /** Starts or stops the turns. To be called every second or two: a resting writer has no timer of its own. */
   tick(): void {
     if (!this.#takesTurns) this.#stopTurns();

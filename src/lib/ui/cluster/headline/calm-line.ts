@@ -28,7 +28,7 @@ export function calmLine(situation: Situation): HeadlineLine {
     topic: 'calm',
     title: [title],
     reason: sentences(
-      remark || (!isResting && sentences(marginSentence(situation), crownSentence(situation))),
+      remark || (!isResting && sentences(marginSentence(situation), turnsSentence(situation))),
       isResting && 'The room rests, and writes again when somebody does something.',
     ),
     tone: 'plain',
@@ -36,11 +36,11 @@ export function calmLine(situation: Situation): HeadlineLine {
   };
 }
 
-/** Explains a crown that seems to stand still, because each write moves it exactly once round the ring. */
-function crownSentence({ protocol, picture, voters }: Situation): string {
-  const turns = protocol.turnsPerWrite?.(picture.header.switches);
-  if (turns !== voters.length) return '';
-  return `The replica after the crown proposes each write, and ${turns} turns later the crown is back.`;
+/** Explains why one write changes the leader several times, so that the same replica may lead before and after it. */
+function turnsSentence({ protocol, picture }: Situation): string {
+  const turns = protocol.turnsPerWrite?.(picture.header.switches) ?? 1;
+  const { era } = protocol.terms;
+  return turns > 1 ? `A write takes ${turns} ${era}s, and the leader changes with each ${era}.` : '';
 }
 
 function calmWordsOf(situation: Situation): { title: string; remark?: string } {

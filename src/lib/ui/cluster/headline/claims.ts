@@ -19,6 +19,11 @@ interface ClaimBasis {
   readonly seats: readonly SeatView[];
 }
 
+/** The parts that decide how many liars a cluster has, and how many it tolerates. */
+interface LiarBasis extends Pick<ClaimBasis, 'seats'> {
+  readonly header: Omit<ClaimBasis['header'], 'quorum'>;
+}
+
 /**
  * What the headline asserts about a cluster, assuming that time runs and the faults do not change. In a protocol
  * without a log, "commit" means decide or store.
@@ -40,7 +45,7 @@ export function leadershipOf({ terms, instances }: AnyOutline): 'stable' | 'rota
   return terms.staleLeaderText ? 'stable' : 'rotating';
 }
 
-export const liarsToleratedIn = ({ header, seats }: ClaimBasis): number =>
+export const liarsToleratedIn = ({ header, seats }: LiarBasis): number =>
   liarsTolerated(header, seats.filter(isVotingSeat).length);
 
 /** Whether the replica lies, is convicted, or has lost writes that it had persisted. */
@@ -61,7 +66,7 @@ const hasWrongSpeed = ({ clock, disk }: SeatView): boolean =>
   clock.rate !== 1 || disk?.type === 'slow';
 
 /** Whether more replicas have lied in this epoch than the protocol tolerates. It then promises nothing any more. */
-export const hasTooManyLiars = (picture: ClaimBasis): boolean =>
+export const hasTooManyLiars = (picture: LiarBasis): boolean =>
   picture.seats.filter(wasEverUntrusted).length > liarsToleratedIn(picture);
 
 export const harmIn = (picture: ClusterPicture): Harm | null =>

@@ -7,7 +7,7 @@ import { bidiIsolate } from '#protocols/shared/contract/display/words.ts';
 import { deviceFaults } from '#ui/cluster/model/seat-text.ts';
 import { isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import { hasLeadersInARow, leadersInARowOf, leadershipOf } from './claims.ts';
-import type { HeadlineLine } from './line.ts';
+import { type HeadlineLine, titleText } from './line.ts';
 import {
   absencePredicates,
   absenceSentences,
@@ -30,7 +30,7 @@ import {
   whyAway,
 } from './phrases.ts';
 import { mayTakePart } from './reach.ts';
-import { laggardsOf, leftAloneOf, type Situation } from './situation.ts';
+import { laggardsOf, leftAloneOf, type Situation, standsStill, standstillMs } from './situation.ts';
 import { whys } from './whys.ts';
 
 /** Chooses the explanation for the button "Why?": `usual`, unless the protocol does not use quorums. */
@@ -66,7 +66,7 @@ function othersOf(situation: Situation, away: readonly SeatView[]) {
     return { outcome, reason: successionSentence(situation, leader) };
   }
   if (!hasLeadersInARow(picture, situation.up)) {
-    const reason = `A commit also needs ${leadersInARowOf(picture)} leaders in a row, and they take turns round the ring.`;
+    const reason = `A commit also needs ${leadersInARowOf(picture)} working leaders in a row, and they lead in a fixed order.`;
     return { outcome: 'A quorum is left, but it is not enough.', reason };
   }
   const isTurnMissed = leadershipOf(protocol) === 'rotating' && away.some(isVotingSeat);
@@ -210,6 +210,26 @@ export function noQuorumLine(situation: Situation): HeadlineLine | null {
   return { ...line, title, reason, tone: 'grey', why: whys.silence };
 }
 
+/** Whether a quorum takes part, and still commits nothing. */
+export const isStuckWithQuorum = (situation: Situation): boolean =>
+  reachesQuorum(situation) && standsStill(situation);
+
+/** The headline for a standstill that a lack of replicas does not explain. The reminders name the faults. */
+export function standstillLine(situation: Situation): HeadlineLine | null {
+  if (!isStuckWithQuorum(situation)) return null;
+  const lying = situation.up.filter(({ liar }) => liar === 'declared');
+  return {
+    topic: 'standstill',
+    title: ['Nothing commits:', `a command has waited for over ${standstillMs / 1_000} seconds.`],
+    reason: sentences(
+      lying.length > 0 && `${clause(situation, lying, ['is lying', 'are lying'])}.`,
+      needSentence(situation),
+    ),
+    tone: 'fail',
+    why: whys.standstill,
+  };
+}
+
 /** The headline if the protocol needs a stable leader, and no leader has a quorum of followers. */
 export function electionLine(situation: Situation): HeadlineLine | null {
   if (!needsLeader(situation)) return null;
@@ -229,7 +249,7 @@ export function electionLine(situation: Situation): HeadlineLine | null {
         : electionSentence(situation),
     );
     const title = [`No news from ${namesOf(situation, [former])}, the last ${role}.`] as const;
-    return { ...line, title, reason, tone: 'grey', why: whys.silence };
+    return { ...line, title, reason, tone: 'grey', why: whys.silence, subject: former.id };
   }
   const reason =
     claimants.length > 0
@@ -291,16 +311,52 @@ export function absenceLine(situation: Situation): HeadlineLine | null {
   };
 }
 
-/** The headline if links are cut, slow or lossy, but the network is not partitioned. */
-export function linksLine(situation: Situation): HeadlineLine | null {
-  const { faultyLinks, picture, absences } = situation;
+/** The replicas that have left. A cut or a faulty link does not explain their silence, and they are not starting. */
+function departedOf(situation: Situation): readonly SeatView[] {
+  const { picture, faultyLinks, sides, you } = situation;
+  const isAtFaultyLink = ({ id }: SeatView) => faultyLinks.some(({ a, b }) => a === id || b === id);
+  const isSplit = sides.length > 1;
+  const isBlind = isSplit && (picture.header.partition || (you && isCutOff(situation, you)));
+  return picture.seats.filter((seat) => {
+    const why = whyAway(situation, seat);
+    if (why === 'silent') return !isSplit && !isAtFaultyLink(seat);
+    if (why === 'cut off') return !isBlind;
+    return why !== undefined && why !== 'awaited' && why !== 'starting';
+  });
+}
+
+/** Names the replicas that have left, unless `line` names them already. */
+export function departureSentence(situation: Situation, line: HeadlineLine): string {
+  const text = `${titleText(line)} ${line.reason}`;
+  const isNamed = (seats: readonly SeatView[]): boolean =>
+    absenceSentences(situation, seats).every((sentence) => text.includes(sentence));
+  const departed = departedOf(situation);
+  const unnamed = departed.filter((seat) => {
+    if (seat === situation.you || line.subject === seat.id) return false;
+    const alike = departed.filter((one) => whyAway(situation, one) === whyAway(situation, seat));
+    return !isNamed([seat]) && !isNamed(alike);
+  });
+  return sentences(...absenceSentences(situation, unnamed).slice(0, 2));
+}
+
+/** Describes the faulty links: `2 links are cut.` Empty if there is none. */
+function linksSentence(situation: Situation): string {
+  const { faultyLinks } = situation;
   const cut = faultyLinks.filter(({ cutAtoB, cutBtoA }) => cutAtoB || cutBtoA);
   const [link, ...more] = cut.length > 0 ? cut : faultyLinks;
-  if (!link) return null;
+  if (!link) return '';
   const ends = namesOf(situation, seatsWithIds(situation, [link.a, link.b]));
   const links = more.length > 0 ? `${more.length + 1} links are` : `The link between ${ends} is`;
   const isOneWay = more.length === 0 && link.cutAtoB !== link.cutBtoA;
   const fault = cut.length === 0 ? 'slow or unreliable' : isOneWay ? 'cut one way' : 'cut';
+  return `${links} ${fault}.`;
+}
+
+/** The headline if links are cut, slow or lossy, but the network is not partitioned and no replica has left. */
+export function linksLine(situation: Situation): HeadlineLine | null {
+  const { picture, absences } = situation;
+  const links = linksSentence(situation);
+  if (links === '' || departedOf(situation).length > 0) return null;
   const silent = picture.seats.filter(({ id }) => absences.get(id) === 'silent');
   const reason = sentences(
     silent.length > 0 && `This screen gets no news from ${namesOf(situation, silent)}.`,
@@ -308,7 +364,7 @@ export function linksLine(situation: Situation): HeadlineLine | null {
     needSentence(situation),
   );
   const why = quorumWhy(situation);
-  return { topic: 'links', title: [`${links} ${fault}.`], reason, tone: 'warning', why };
+  return { topic: 'links', title: [links], reason, tone: 'warning', why };
 }
 
 export function leftAloneLine(situation: Situation): HeadlineLine | null {
@@ -317,7 +373,7 @@ export function leftAloneLine(situation: Situation): HeadlineLine | null {
   const view = `view ${situation.leader?.summary?.term}`;
   return {
     topic: 'left alone',
-    title: [`${clause(situation, alone, ['has left', 'have left'])} ${view} alone.`],
+    title: [`${clause(situation, alone, ['has left', 'have left'])} ${view},`, 'but the others stay.'],
     reason: sentences(
       `${clause(situation, alone, ['votes', 'vote'])} again when the others leave it too.`,
       progressSentence(situation),
@@ -339,11 +395,13 @@ export function behindLine(situation: Situation): HeadlineLine | null {
   };
 }
 
-/** The headline for a wrong clock, a slow or lying disk, or a slow tab. This screen's replica has priority. */
+/** The headline for a wrong clock, a slow or lying disk, or a slow tab. Lost writes come first, then this screen's replica. */
 export function deviceLine(situation: Situation): HeadlineLine | null {
   const { up, you } = situation;
   const faulty = up.filter((seat) => deviceFaults(seat).length > 0 || seat.slow);
-  const seat = faulty.find((one) => one === you) ?? faulty[0];
+  const lossy = faulty.filter(({ hasLostWrites }) => hasLostWrites);
+  const gravest = lossy.length > 0 ? lossy : faulty;
+  const seat = gravest.find((one) => one === you) ?? gravest[0];
   if (!seat) return null;
   const fault = deviceFaultOf(seat);
   const others = faulty.filter((one) => one !== seat);
@@ -361,9 +419,11 @@ export function deviceLine(situation: Situation): HeadlineLine | null {
   };
 }
 
-/** Names a slow disk or a wrong clock, if a quorum takes part and such a fault may still keep it from committing. */
-export function hinderingDeviceSentence(situation: Situation): string {
+/** Names a faulty link, a slow disk or a wrong clock, if a quorum takes part and may not commit because of it. */
+export function hindranceSentence(situation: Situation, { topic }: HeadlineLine): string {
   if (situation.claims.canCommit.length > 0 || !reachesQuorum(situation)) return '';
+  const links = topic === 'links' ? '' : linksSentence(situation);
+  if (links !== '' || topic === 'device') return links;
   for (const seat of situation.voters) {
     const fault = !whyAway(situation, seat) && speedFaultOf(seat);
     if (fault) return deviceFaultSentence(situation, seat, fault);

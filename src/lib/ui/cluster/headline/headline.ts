@@ -11,15 +11,18 @@ import { type ClusterClaims, type ClusterPicture, hasTooManyLiars } from './clai
 import {
   absenceLine,
   behindLine,
+  departureSentence,
   deviceLine,
   electionLine,
-  hinderingDeviceSentence,
+  hindranceSentence,
+  isStuckWithQuorum,
   leftAloneLine,
   linksLine,
   newLeaderLine,
   noQuorumLine,
   ownFaultLine,
   partitionLine,
+  standstillLine,
 } from './fault-lines.ts';
 import { breachLine, endedFileLine, failingFileLine } from './file-lines.ts';
 import {
@@ -72,6 +75,7 @@ const lines: readonly ((situation: Situation) => HeadlineLine | null)[] = [
   breachLine,
   (situation) => (situation.picture.lie ? ownLieLine(situation) : null),
   electionLine,
+  standstillLine,
   ownLieLine,
   newLeaderLine,
   declaredLieLine,
@@ -154,14 +158,20 @@ function withoutLastSentence({ picture, room }: Situation, text: string): string
   return text.slice(0, masked.lastIndexOf('. ') + 1);
 }
 
-/** Says what still holds while the headline has another topic: what hinders a commit or a lie, harm, and the way back. */
-function reminderOf(situation: Situation, { topic }: HeadlineLine): string {
+/**
+ * Says what still holds while the headline has another topic: a standstill, who has left, what hinders a commit or a
+ * lie, harm, and the way back.
+ */
+function reminderOf(situation: Situation, line: HeadlineLine): string {
+  const { topic } = line;
   const { harm, picture, claims } = situation;
   // These headlines warn of too many liars themselves, which says more than that a commit depends on them.
   const hasWarned = hasTooManyLiars(picture) && (topic === 'lie' || topic === 'conviction');
   const differing = picture.isForked ? 'logs' : harm?.type === 'disagreement' && harm.of;
   return sentences(
-    topic !== 'device' && hinderingDeviceSentence(situation),
+    topic !== 'standstill' && topic !== 'harm' && isStuckWithQuorum(situation) && 'Nothing commits.',
+    topic !== 'harm' && departureSentence(situation, line),
+    hindranceSentence(situation, line),
     // The explanation of harm needs all the room, and the dock also says what the lie waits for.
     topic !== 'own lie' && topic !== 'harm' && lieWaitSentence(situation),
     topic !== 'harm' && differing && `The ${differing} differ.`,

@@ -225,7 +225,7 @@ export function ownLieLine(situation: Situation): HeadlineLine | null {
     const reason = sentences(
       liar.doing.replace(/^You/, 'Then you'),
       absenceSentences(situation, situation.voters)[0],
-      isAlone && 'You left this view alone, and vote again when the others leave it too.',
+      isAlone && 'Only you have left this view. You vote again when the others leave it too.',
       room?.writing === 'off' && 'The room does not write by itself now.',
     );
     return { ...line, title: [wait], reason, why: isAlone ? whys.leftAlone : why };

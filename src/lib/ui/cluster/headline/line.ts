@@ -12,6 +12,7 @@ export type HeadlineTopic =
   | 'own fault'
   | 'partition'
   | 'no quorum'
+  | 'standstill'
   | 'failing file'
   | 'election'
   | 'new leader'
@@ -36,6 +37,8 @@ export interface HeadlineLine {
   readonly tone: 'plain' | 'warning' | 'fail' | 'grey';
   /** The explanation that the headline's "Why?" button opens. */
   readonly why: Rationale;
+  /** The absent replica that the title is about, if it does not use the usual sentence for an absence. */
+  readonly subject?: ReplicaId;
   /** The seats whose students' files this headline blames. */
   readonly blamed?: readonly ReplicaId[];
 }

@@ -1,6 +1,7 @@
 /** The input of a headline: one picture, its claims, and the changes since earlier pictures. */
 import { type AnyOutline, isBuiltIn, protocolNamed } from '#protocols/registry.ts';
 import type { Harm } from '#runtime/room/accountability/harm.ts';
+import { isCorroborated } from '#runtime/room/corroboration.ts';
 import type { LiarView } from '#ui/cluster/lies/forensics.ts';
 import { clusterCommitIndex, isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
@@ -57,6 +58,10 @@ const behindMs = 4_000;
 
 /** A replica counts as alone in its view change if too few others have joined within this time, in ms. */
 const aloneMs = 2_000;
+
+/** A cluster stands still if it has committed nothing for this long although a command waits, in ms. */
+export const standstillMs = 10_000;
+const standstillStepMs = 2_000;
 
 /** The search for a former leader samples one past picture every `stepMs`, and goes back at most `spanMs`. */
 const leaderSearch = { stepMs: 500, spanMs: 30_000 } as const;
@@ -164,6 +169,33 @@ export function laggardsOf(situation: Situation): readonly SeatView[] {
   const before = situation.protocol.instances ? undefined : pictureBefore(situation, behindMs);
   const committed = before ? clusterCommitIndex(before.seats) : 0;
   return situation.up.filter(({ summary }) => (summary?.commitIndex ?? 0) < committed);
+}
+
+/** Whether this screen's client waits for an answer, or enough honest replicas hold a command that is not committed. */
+function hasWaitingCommand({ header, seats, commands }: StagePicture, committed: number): boolean {
+  if (header.isWriteWaiting || commands.some(({ state }) => state === 'waiting')) return true;
+  const holders = seats.filter(
+    ({ summary, liar }) =>
+      !liar && summary?.log.some(({ index, kind }) => index > committed && kind === 'command'),
+  );
+  return isCorroborated(holders);
+}
+
+/**
+ * Whether this screen has watched a command wait for {@link standstillMs}, while time ran and nothing was committed.
+ * The claims cannot foresee that, because a faulty link, a slow device or a liar may or may not stop the commits.
+ */
+export function standsStill(situation: Situation): boolean {
+  const { picture, protocol, claims } = situation;
+  if (claims.canCommit.length > 0 || protocol.instances || protocol.isUnordered) return false;
+  const committed = clusterCommitIndex(picture.seats);
+  for (let agoMs = standstillMs; agoMs >= 0; agoMs -= standstillStepMs) {
+    const before = pictureBefore(situation, agoMs);
+    if (!before || clusterCommitIndex(before.seats) < committed) return false;
+    const isFrozen = before.seats.some(({ condition }) => condition === 'frozen');
+    if (isFrozen || !hasWaitingCommand(before, committed)) return false;
+  }
+  return true;
 }
 
 /** The replicas that started a view change while a quorum stays in the old view. They no longer vote (P13). */

@@ -6,6 +6,10 @@ export const whys = {
     lesson: 'two-are-left',
     text: 'Any two quorums share a replica, so two groups can never decide different things. A smaller group must wait, because it cannot tell whether the others have crashed or go on without it.',
   },
+  standstill: {
+    lesson: 'dead-or-slow',
+    text: 'A commit needs answers from a quorum, and they must come before a timeout ends the attempt. If too many are lost, late or false, the replicas try again and again. Nothing that is committed is lost by waiting.',
+  },
   partition: {
     lesson: 'both-sides',
     text: 'Neither side can tell whether the other has crashed or goes on. So only a side with a quorum may go on, and at most one side can have one. After the healing, the other side catches up.',

@@ -3,7 +3,7 @@ import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.
 import type { InstanceSpec } from '#protocols/shared/contract/instances.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
-import type { AnyOutline } from '#protocols/registry.ts';
+import type { AnyOutline, RoomProtocolName } from '#protocols/registry.ts';
 import type { Component } from 'svelte';
 import type { LieVersion } from '#ui/cluster/lies/lie-versions.ts';
 import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
@@ -34,6 +34,7 @@ export interface ProtocolUiParts {
 }
 
 export interface ProtocolUi extends Pick<ProtocolUiParts, 'progress'> {
+  readonly name: RoomProtocolName;
   readonly terms: Terms;
   /** Describes the protocol's single-decision instances; `null` for a protocol with clients. */
   readonly instances: InstanceSpec | null;

@@ -88,5 +88,5 @@ export function protocolUiOf(name: RoomProtocolName): ProtocolUi {
     mine: null,
     waitingSlot: null,
   };
-  return { terms, timing, instances, isUnordered, ...none, progress, ...pictures[name] };
+  return { name, terms, timing, instances, isUnordered, ...none, progress, ...pictures[name] };
 }

@@ -68,6 +68,8 @@ export interface RoomHeader {
   /** The state of automatic writing (the *Keep writing* switch). */
   readonly writing: WritingState;
   readonly writingBlocker: WritingBlocker | null;
+  /** Whether an automatic write of this tab waits for its answer. */
+  readonly isWriteWaiting: boolean;
   /** The partition that a facilitator has set, or `null`. It does not include links that members cut themselves. */
   readonly partition: PartitionSides | null;
   readonly recorded: boolean;
@@ -140,6 +142,7 @@ export function roomHeaderOf(
     lies: roomConfig?.lies ?? true,
     writing: session.writer.state,
     writingBlocker: session.writer.blocker,
+    isWriteWaiting: session.writer.isWaiting,
     partition: roomConfig?.partition ?? null,
     recorded: roomConfig?.recorded ?? true,
     relayed: roomConfig?.relayed ?? false,

@@ -21,7 +21,8 @@ import type { StoreView } from '#ui/cluster/model/store-view.ts';
 
 /** What a stage draws of one moment. */
 export interface StagePicture {
-  readonly header: Pick<RoomHeader, 'epoch' | 'protocol' | 'quorum' | 'switches' | 'partition'>;
+  readonly header: Pick<RoomHeader, 'epoch' | 'protocol' | 'quorum' | 'switches' | 'partition'> &
+    Partial<Pick<RoomHeader, 'isWriteWaiting'>>;
   readonly seats: readonly SeatView[];
   readonly flights: readonly InFlightMessage[];
   readonly commands: readonly CommandHistoryEntry[];

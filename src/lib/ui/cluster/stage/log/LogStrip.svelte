@@ -30,7 +30,7 @@
   );
   const logs = $derived(
     stripLogsOf(
-      { seats: picture.seats, partition: picture.header.partition, disputed },
+      { ...picture.header, seats: picture.seats, disputed },
       ui,
       (count) => {
         const each = width / count;

@@ -8,11 +8,13 @@ import {
   andMoreSuffix,
   type EntrySummary,
 } from '#protocols/shared/contract/display/summary.ts';
+import { isAdminCommand } from '#protocols/shared/contract/service/commands.ts';
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import { sanitizeInline, joinNames } from '#protocols/shared/contract/display/words.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { isCorroborated } from '#runtime/room/corroboration.ts';
 import { eraColour } from '#ui/base/kit/graphics/colours.ts';
+import { hasTooManyLiars } from '#ui/cluster/headline/claims.ts';
 import type { DisputedEntry } from '#ui/cluster/headline/dispute.ts';
 import { batchText, noCommandLabel } from '#ui/cluster/model/batch-text.ts';
 import { instanceRows, startedInstancesOf } from '#ui/cluster/model/consensus-instances.ts';
@@ -32,7 +34,7 @@ export interface StripVersion {
   /** The command, such as `drink = tea`. If the card has several versions, only the value: `tea`. */
   readonly text: string;
   readonly colour: string;
-  /** Another version on its card is committed or decided, and this one is not. */
+  /** Another version on its card is committed or decided, and the protocol promises that this one never will be. */
   readonly hasLost?: boolean;
 }
 
@@ -49,6 +51,7 @@ export type StripState =
   | 'no news'
   /** Without consensus, nothing is ever committed: the copies of a key are equal, or not. */
   | 'equal'
+  /** Also for the versions in a cluster that promises nothing any more, until they are a fork. */
   | 'differs';
 
 export interface StripCard {
@@ -72,6 +75,8 @@ export interface StripLog {
 
 interface StripInput {
   readonly seats: readonly SeatView[];
+  /** The names of the epoch's switches that are on. */
+  readonly switches?: readonly string[];
   /** The facilitator's partition. It only orders the logs, so that each stands below its side of the ring. */
   readonly partition?: PartitionSides | null | undefined;
   /** The entry on which the logs differ. Its card stays visible in the log of the largest side. */
@@ -83,6 +88,8 @@ interface Scope {
   readonly side: readonly SeatView[];
   readonly seats: readonly SeatView[];
   readonly cardsMax: number;
+  /** Whether the cluster has forked, or has more liars than it tolerates. One replica's report then counts (T4). */
+  readonly isUnsafe: boolean;
 }
 
 /**
@@ -90,7 +97,7 @@ interface Scope {
  * @param cardsMaxOf given the number of logs, returns how many cards fit into each; at least 1
  */
 export function stripLogsOf(
-  { seats, partition, disputed }: StripInput,
+  { seats, switches = [], partition, disputed }: StripInput,
   ui: ProtocolUi,
   cardsMaxOf: (logs: number) => number,
 ): readonly StripLog[] {
@@ -100,8 +107,11 @@ export function stripLogsOf(
   const sides = all.length > 1 ? all.filter((side) => largest.includes(side)) : [seats];
   const noun = ui.instances ? 'decisions' : ui.newestWrites ? 'keys' : 'log';
   const cardsMax = cardsMaxOf(sides.length);
+  const isUnsafe =
+    seats.some(({ fork }) => fork) ||
+    hasTooManyLiars({ seats, header: { protocol: ui.name, switches } });
   const cardsFor = (side: readonly SeatView[]): readonly StripCard[] => {
-    const cards = cardsOf({ side, seats, cardsMax }, ui);
+    const cards = cardsOf({ side, seats, cardsMax, isUnsafe }, ui);
     // If a side of a partition has space for only one card, it shows its progress instead of the disputed entry.
     const hasRoom = sides.length === 1 || (side === largest[0] && cardsMax > 1);
     return disputed && hasRoom
@@ -155,20 +165,30 @@ const missingAt = (seat: SeatView): StripCopy =>
 const isBelieved = (supporters: readonly SeatView[]): boolean =>
   isCorroborated(supporters) && supporters.some(({ liar }) => !liar);
 
-/**
- * Determines a card's state, and marks the versions that have lost.
- * @param isDone for each version, whether it is committed or decided
- */
+/** The support for one version of a card. */
+interface Support {
+  /** The seats that report this version as committed or decided. */
+  readonly seats: readonly SeatView[];
+  /** Whether enough seats confirm that. */
+  readonly isDone: boolean;
+}
+
+/** Determines a card's state, and marks the versions that have lost. */
 function outcomeOf(
   versions: readonly StripVersion[],
-  isDone: readonly boolean[],
+  supports: readonly Support[],
   done: 'committed' | 'decided',
-  side: readonly SeatView[],
+  { side, isUnsafe }: Scope,
 ): Pick<StripCard, 'versions' | 'state'> {
-  const { length } = isDone.filter(Boolean);
+  // The victim of a lie may be alone with its version, and may commit it at any moment. So no version has lost.
+  const reported = supports.filter(({ seats }) => seats.length > 0).length;
+  if (isUnsafe && versions.length > 1 && reported > 0) {
+    return { versions, state: reported > 1 ? 'fork' : 'differs' };
+  }
+  const { length } = supports.filter(({ isDone }) => isDone);
   if (length === 0) return { versions, state: side.every(hasNoNews) ? 'no news' : 'waits' };
   return {
-    versions: versions.map((version, i) => (isDone[i] ? version : { ...version, hasLost: true })),
+    versions: versions.map((one, i) => (supports[i]?.isDone ? one : { ...one, hasLost: true })),
     state: length > 1 ? 'fork' : done,
   };
 }
@@ -179,8 +199,8 @@ function entryCards(scope: Scope, terms: Terms): StripCard[] {
   const rows = logRows(scope.side, logTailMax);
   const proposed = rows.filter(({ versions }) => versions.some(isProposed));
   const spelled = withFewLonelyRows(proposed, scope);
-  const commands = spelled.filter(({ versions }) => versions.some(({ kind }) => kind !== 'noop'));
-  // A no-op is shown only if it is the newest entry, and never instead of a command if just one card fits.
+  const commands = spelled.filter(({ versions }) => !versions.every(isHousekeeping));
+  // Housekeeping is shown only if it is the newest entry, and never instead of a command if just one card fits.
   const newest = spelled.at(-1);
   const hasRoom = commands.length === 0 || scope.cardsMax > 1;
   const shown = newest && hasRoom && newest !== commands.at(-1) ? [...commands, newest] : commands;
@@ -191,11 +211,14 @@ function entryCards(scope: Scope, terms: Terms): StripCard[] {
   return [...snapshotCard(compacted, scope), ...cards];
 }
 
+/** Whether no person has asked for this entry: it is a no-op, or only an order of the room, such as a grant. */
+const isHousekeeping = ({ kind, batch: { command, more } }: EntrySummary): boolean =>
+  kind === 'noop' || (command !== undefined && isAdminCommand(command) && !more);
+
 /** The card for a forked entry. Each version is committed somewhere, so none is marked as lost. */
 function disputedCard({ row, seats }: DisputedEntry, terms: Terms): StripCard {
-  const { place, copies } = entryCard(row, { side: seats, seats, cardsMax: 1 }, terms);
-  const versions = entryVersions(row.versions.filter(isProposed), terms);
-  return { place, copies, versions, state: 'fork' };
+  const scope = { side: seats, seats, cardsMax: 1, isUnsafe: true };
+  return { ...entryCard(row, scope, terms), state: 'fork' };
 }
 
 /** Adds `kept` to `cards`. It replaces the card of the same place, or else goes first, evicting the oldest if full. */
@@ -236,7 +259,8 @@ function entryAt({ summary, condition }: SeatView, index: number): EntrySummary 
   return summary.log.find((entry) => entry.index === index && isProposed(entry));
 }
 
-function entryCard(row: LogRow, { side, seats }: Scope, terms: Terms): StripCard {
+function entryCard(row: LogRow, scope: Scope, terms: Terms): StripCard {
+  const { side, seats } = scope;
   const { index } = row;
   const versions = row.versions.filter(isProposed);
   const contents = versions.map(contentOf);
@@ -253,17 +277,18 @@ function entryCard(row: LogRow, { side, seats }: Scope, terms: Terms): StripCard
   );
   // The other side may be so far ahead that its summaries no longer have the entry.
   const ahead = seats.filter((seat, i) => held[i] === 'older' && !side.includes(seat));
-  const isDone = supporters.map(
-    (own) =>
+  const supports = supporters.map((own) => ({
+    seats: own,
+    isDone:
       isBelieved(own) ||
       (versions.length === 1 && isUnanimous(side, own) && isBelieved([...own, ...ahead])),
-  );
+  }));
   const believed = supporters.filter(isBelieved);
   const older = believed.length === 1 ? supporters.findIndex(isBelieved) : 'unknown';
   return {
     place: `${index}`,
     copies: held.map((copy) => (copy === 'older' ? older : copy)),
-    ...outcomeOf(entryVersions(versions, terms), isDone, 'committed', side),
+    ...outcomeOf(entryVersions(versions, terms), supports, 'committed', scope),
   };
 }
 
@@ -307,7 +332,8 @@ function snapshotCard({ index }: LogRow, { seats }: Scope): StripCard[] {
 
 // Cards for protocols without a log
 
-function instanceCards({ side, seats, cardsMax }: Scope, { values }: InstanceSpec): StripCard[] {
+function instanceCards(scope: Scope, { values }: InstanceSpec): StripCard[] {
+  const { side, seats, cardsMax } = scope;
   return instanceRows(side, cardsMax)
     .toReversed()
     .map(({ instance, cells }) => {
@@ -319,9 +345,9 @@ function instanceCards({ side, seats, cardsMax }: Scope, { values }: InstanceSpe
         cells.some((cell) => cell?.decision === value),
       );
       const words = decided.length > 0 ? decided.map((value) => values[value]) : null;
-      const isDone = decided.map((value) =>
-        isBelieved(seats.filter((_, i) => decisions[i] === value)),
-      );
+      const supports = decided
+        .map((value) => seats.filter((_, i) => decisions[i] === value))
+        .map((own) => ({ seats: own, isDone: isBelieved(own) }));
       const versions = words?.map(valueVersion) ?? [
         { text: `${values.join(' or ')}?`, colour: filteredValueColour(null) },
       ];
@@ -331,7 +357,7 @@ function instanceCards({ side, seats, cardsMax }: Scope, { values }: InstanceSpe
           const version = decided.findIndex((value) => value === decisions[i]);
           return version >= 0 ? version : missingAt(seat);
         }),
-        ...outcomeOf(versions, isDone, 'decided', side),
+        ...outcomeOf(versions, supports, 'decided', scope),
       };
     });
 }

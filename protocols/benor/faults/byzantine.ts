@@ -56,6 +56,7 @@ const equivocate =
 const benOrLies: readonly LieKind[] = [
   {
     id: benOrLie.equivocateReport,
+    attacks: 'votes',
     title: 'Report tea to some, and soup to the others',
     waitsFor: 'command',
     forecast: forecastByTolerance(
@@ -67,6 +68,7 @@ const benOrLies: readonly LieKind[] = [
   },
   {
     id: benOrLie.equivocateProposal,
+    attacks: 'votes',
     title: 'Propose tea to some, and soup to the others',
     waitsFor: 'command',
     forecast: forecastByTolerance(
@@ -78,6 +80,7 @@ const benOrLies: readonly LieKind[] = [
   },
   {
     id: benOrLie.proposeWithoutQuorum,
+    attacks: 'votes',
     title: 'Propose your own input without a majority',
     waitsFor: 'command',
     forecast: forecastByTolerance(
@@ -94,6 +97,7 @@ const benOrLies: readonly LieKind[] = [
   },
   {
     id: benOrLie.biasCoin,
+    attacks: 'votes',
     title: 'Load your coin: it always shows your input',
     waitsFor: 'nothing',
     forecast: () => 'Nothing false is decided, but it may take longer. Nobody can prove it.',
@@ -106,6 +110,7 @@ const benOrLies: readonly LieKind[] = [
   },
   {
     id: benOrLie.forgeDecision,
+    attacks: 'votes',
     title: 'Announce your own input as the decision',
     waitsFor: 'command',
     forecast: forecastByTolerance(

@@ -45,6 +45,7 @@ const forecastByTolerance = (ifTolerated: string, ifTooMany: string) => (room: C
 
 const voteBothValues: LieKind = {
   id: coinLie.bothValues,
+  attacks: 'votes',
   title: 'Speak for tea and for soup',
   waitsFor: 'command',
   forecast: forecastByTolerance(
@@ -64,6 +65,7 @@ const voteBothValues: LieKind = {
 
 const equivocateVotes: LieKind = {
   id: coinLie.splitVotes,
+  attacks: 'votes',
   title: 'Vote tea for some, and soup for the others',
   waitsFor: 'command',
   forecast: forecastByTolerance(
@@ -82,6 +84,7 @@ const equivocateVotes: LieKind = {
 
 const sendFalseShare: LieKind = {
   id: coinLie.falseShare,
+  attacks: 'votes',
   title: 'Give a false share of the coin',
   waitsFor: 'command',
   forecast: () =>
@@ -96,6 +99,7 @@ const sendFalseShare: LieKind = {
 
 const withholdShare: LieKind = {
   id: coinLie.withholdShare,
+  attacks: 'votes',
   title: 'Keep your share of the coin',
   waitsFor: 'command',
   forecast: () => 'It does no harm: the shares of f + 1 honest replicas open the coin.',
@@ -109,6 +113,7 @@ const withholdShare: LieKind = {
 /** The Byzantine replica's part in the attack on the coin. The network's part is in `attack.ts` (CCS1). */
 const peekAtCoin: LieKind = {
   id: coinLie.peekAtCoin,
+  attacks: 'votes',
   title: 'Look at the coin first, then push the other value',
   waitsFor: 'command',
   forecast: () =>
@@ -167,6 +172,7 @@ const peekAtCoin: LieKind = {
 
 const claimFalseDecision: LieKind = {
   id: coinLie.falseDecision,
+  attacks: 'votes',
   title: 'Claim that the other value is decided',
   waitsFor: 'command',
   forecast: forecastByTolerance(

@@ -121,6 +121,7 @@ const sendLate: LieKind['begin'] = (behaviour, liar) => {
 const generalsLies: readonly LieKind[] = [
   {
     id: generalsLie.equivocate,
+    attacks: 'proposals',
     title: 'As the commander, order some to attack and others to retreat',
     waitsFor: 'leading',
     targetsHalf: true,
@@ -132,6 +133,7 @@ const generalsLies: readonly LieKind[] = [
   },
   {
     id: generalsLie.relayOpposite,
+    attacks: 'votes',
     title: 'As a lieutenant, report the opposite of what you were told',
     waitsFor: 'following',
     forecast: forecastByTolerance(
@@ -145,6 +147,7 @@ const generalsLies: readonly LieKind[] = [
   },
   {
     id: generalsLie.sendToSome,
+    attacks: 'network',
     title: 'Speak only to some',
     waitsFor: 'command',
     forecast: (room) =>
@@ -156,6 +159,7 @@ const generalsLies: readonly LieKind[] = [
   },
   {
     id: generalsLie.staySilent,
+    attacks: 'network',
     title: 'Say nothing',
     waitsFor: 'command',
     forecast: forecastByTolerance(
@@ -166,6 +170,7 @@ const generalsLies: readonly LieKind[] = [
   },
   {
     id: generalsLie.collude,
+    attacks: 'votes',
     title: 'With an accomplice, lead some to the other order',
     waitsFor: 'command',
     forecast: forecastByTolerance(
@@ -176,6 +181,7 @@ const generalsLies: readonly LieKind[] = [
   },
   {
     id: generalsLie.sendEarly,
+    attacks: 'proposals',
     title: 'Speak of the next order before it is given',
     waitsFor: 'command',
     forecast: forecastByTolerance(
@@ -190,6 +196,7 @@ const generalsLies: readonly LieKind[] = [
   },
   {
     id: generalsLie.sendLate,
+    attacks: 'network',
     title: 'Tell some only later',
     waitsFor: 'command',
     forecast: forecastByTolerance(
@@ -200,6 +207,7 @@ const generalsLies: readonly LieKind[] = [
   },
   {
     id: generalsLie.inventOrder,
+    attacks: 'proposals',
     title: 'As a lieutenant, give the opposite order yourself',
     waitsFor: 'following',
     forecast: () => 'Everybody refuses it: an order must begin with the commander.',
@@ -215,6 +223,7 @@ const generalsLies: readonly LieKind[] = [
   },
   {
     id: generalsLie.floodOrders,
+    attacks: 'proposals',
     title: `As the commander, first give some the next ${floodOrderCount} orders`,
     waitsFor: 'leading',
     forecast: forecastByTolerance(

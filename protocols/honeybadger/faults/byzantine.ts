@@ -116,6 +116,7 @@ function equivocateWith(
 
 const sendTwoBatches: LieKind = {
   id: badgerLie.equivocate,
+  attacks: 'proposals',
   title: 'Send different batches to different replicas',
   waitsFor: 'command',
   forecast: ({ f, liarCount }) =>
@@ -135,6 +136,7 @@ const withholdMessages = (type: BadgerMessage['type'], victims: readonly Replica
 
 const sendBatchToSome: LieKind = {
   id: badgerLie.batchToSome,
+  attacks: 'proposals',
   title: 'Send your batch only to some',
   waitsFor: 'command',
   forecast: () =>
@@ -145,6 +147,7 @@ const sendBatchToSome: LieKind = {
 
 const withholdEchoes: LieKind = {
   id: badgerLie.noEcho,
+  attacks: 'votes',
   title: 'Echo no batch',
   waitsFor: 'command',
   forecast: ({ f, liarCount }) =>
@@ -164,6 +167,7 @@ const withFalseShare = <S extends Signed>(signed: S): S => ({
 
 const sendFalseShares: LieKind = {
   id: badgerLie.falseShares,
+  attacks: 'votes',
   title: 'Give false shares of keys and coins',
   waitsFor: 'command',
   forecast: () => 'A replica that tries such a share finds it, names the liar, and takes another.',
@@ -187,6 +191,7 @@ const sendFalseShares: LieKind = {
 
 const proposeGarbage: LieKind = {
   id: badgerLie.garbageBatch,
+  attacks: 'proposals',
   title: 'Propose garbage that looks encrypted',
   waitsFor: 'command',
   forecast: () => 'The others take it and try to decrypt it. It counts as empty for all of them.',
@@ -210,6 +215,7 @@ function editPlaintext(change: (batch: Batch) => Batch): Lie<BadgerMessage, Badg
 
 const proposeForgedRequest: LieKind = {
   id: badgerLie.forgeRequest,
+  attacks: 'proposals',
   title: 'Hide a forged command in your encrypted batch',
   waitsFor: 'nothing',
   forecast: () =>
@@ -224,6 +230,7 @@ const proposeForgedRequest: LieKind = {
 
 const replayRequests: LieKind = {
   id: badgerLie.repeatRequests,
+  attacks: 'proposals',
   title: 'Hide old and repeated commands in your encrypted batch',
   waitsFor: 'nothing',
   forecast: () => 'Write something, twice. Each command is executed once.',
@@ -239,6 +246,7 @@ const replayRequests: LieKind = {
 
 const equivocateVotes: LieKind = {
   id: badgerLie.splitVotes,
+  attacks: 'votes',
   title: 'Vote for a batch towards some, and against it towards the others',
   waitsFor: 'command',
   forecast: ({ f, liarCount }) =>
@@ -251,6 +259,7 @@ const equivocateVotes: LieKind = {
 
 const forceEmptySlots: LieKind = {
   id: badgerLie.emptySlots,
+  attacks: 'proposals',
   title: 'Begin slot after slot without a command',
   waitsFor: 'command',
   forecast: () =>

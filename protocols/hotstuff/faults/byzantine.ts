@@ -143,6 +143,7 @@ function conflictingBlock(block: Block, liar: Liar): Block {
 /** The leader equivocates: some replicas get another block. Accomplices get both. */
 const equivocate: LieKind = {
   id: hotStuffLie.equivocate,
+  attacks: 'proposals',
   title: 'When you lead, send two conflicting proposals',
   waitsFor: 'leading',
   forecast: ({ f, liarCount }) =>
@@ -180,6 +181,7 @@ function blockEditingLie(
 ): LieKind {
   return {
     id,
+    attacks: 'proposals',
     title,
     waitsFor: 'leading',
     forecast,
@@ -271,6 +273,7 @@ function selectiveProposalLie(
 ): LieKind {
   return {
     id,
+    attacks: 'proposals',
     title,
     waitsFor: 'leading',
     forecast,
@@ -307,6 +310,7 @@ const proposeToOne = selectiveProposalLie(
 /** The leader withholds its proposal and every other message that would reveal its new certificate. */
 const hideCertificate: LieKind = {
   id: hotStuffLie.hideCertificate,
+  attacks: 'proposals',
   title: 'When you lead, hide the certificate that you collected',
   waitsFor: 'leading',
   forecast: () =>
@@ -328,6 +332,7 @@ const hideCertificate: LieKind = {
 /** Some replicas get the leader's proposal in time, and the others just before their timeout. */
 const delayProposal: LieKind = {
   id: hotStuffLie.delayProposal,
+  attacks: 'proposals',
   title: 'When you lead, propose to one half just before it gives up',
   waitsFor: 'leading',
   forecast: () => 'Each of its views lasts almost until the others time out.',
@@ -410,6 +415,7 @@ function voteIn(message: HotStuffMessage): Signed<Vote> | null {
 function voteForBoth(firstVote: FirstVoteFields): LieKind {
   return {
     id: hotStuffLie.voteForBoth,
+    attacks: 'votes',
     title: 'Vote for both sides',
     waitsFor: 'command',
     forecast: ({ f, liarCount }) =>
@@ -442,6 +448,7 @@ function voteForBoth(firstVote: FirstVoteFields): LieKind {
 function voteAgainstLock(firstVote: FirstVoteFields): LieKind {
   return {
     id: hotStuffLie.voteAgainstLock,
+    attacks: 'votes',
     title: 'Vote against your earlier promise',
     waitsFor: 'timeout',
     forecast: ({ f, liarCount }) =>
@@ -500,6 +507,7 @@ function forgedSync(
 /** The liar's proposals and sync info carry forged certificates, with one defect after the other. */
 const forgeCertificates: LieKind = {
   id: hotStuffLie.fakeCertificates,
+  attacks: 'votes',
   title: 'Show certificates with too few signers, or of another view',
   waitsFor: 'message',
   forecast: () => 'Refused by everyone: each replica checks every certificate.',
@@ -526,6 +534,7 @@ const forgeCertificates: LieKind = {
 /** The liar's timeouts claim that it has never seen a certificate. */
 const hideQCInTimeouts: LieKind = {
   id: hotStuffLie.falseTimeout,
+  attacks: 'elections',
   title: 'Give up views as if you knew no certificate',
   waitsFor: 'timeout',
   forecast: ({ f, liarCount }) =>
@@ -551,6 +560,7 @@ const hideQCInTimeouts: LieKind = {
 /** The liar sends a timeout for the current view every few steps, whatever its timer says. */
 const spamTimeouts: LieKind = {
   id: hotStuffLie.spamTimeouts,
+  attacks: 'elections',
   title: 'Ask for a new leader all the time',
   waitsFor: 'message',
   forecast: ({ f, liarCount }) =>
@@ -576,6 +586,7 @@ const spamTimeouts: LieKind = {
 /** The liar does not respond to replicas that fetch blocks. */
 const withholdBlocks: LieKind = {
   id: hotStuffLie.withholdBlocks,
+  attacks: 'catching up',
   title: 'Send no blocks to replicas that ask for them',
   waitsFor: 'catching up',
   forecast: () => 'The other voters have the blocks too.',
@@ -589,6 +600,7 @@ const withholdBlocks: LieKind = {
 /** The liar's votes carry an invalid BLS share. If certificates are lists, any share makes a vote invalid. */
 const sendInvalidShares: LieKind = {
   id: hotStuffLie.falseShares,
+  attacks: 'votes',
   title: 'Vote with a false share',
   waitsFor: 'command',
   forecast: ({ f, liarCount }) =>
@@ -635,6 +647,7 @@ export const hotStuffLieCombos: readonly (readonly string[])[] = [
 /** The liar runs two copies of itself. Unlike the generic twins, each copy ignores messages about the other's chain. */
 const runTwinChains: LieKind = {
   id: hotStuffLie.twinChains,
+  attacks: 'identity',
   title: 'Run two copies, each on its own chain',
   waitsFor: 'message',
   forecast: ({ f, liarCount }) =>

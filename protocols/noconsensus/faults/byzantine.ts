@@ -48,6 +48,7 @@ const ackWithoutStoring: LieKind['begin'] = () => (event, step) => {
 export const behaviours: readonly LieKind[] = [
   {
     id: storeLie.ackWithoutStoring,
+    attacks: 'clients',
     title: 'Say “I stored it”, and store nothing',
     waitsFor: 'command',
     forecast: () =>
@@ -57,6 +58,7 @@ export const behaviours: readonly LieKind[] = [
   },
   {
     id: storeLie.futureTimestamps,
+    attacks: 'proposals',
     title: 'Stamp your writes an hour ahead',
     waitsFor: 'command',
     forecast: () =>
@@ -69,6 +71,7 @@ export const behaviours: readonly LieKind[] = [
   },
   {
     id: storeLie.forgeValue,
+    attacks: 'proposals',
     title: 'Pass a false value on to half of the others',
     waitsFor: 'command',
     targetsHalf: true,

@@ -80,6 +80,7 @@ const protocolLies: readonly LieKind[] = [
   defineLie(
     {
       id: paxosLie.equivocate,
+      attacks: 'proposals',
       title: 'Propose two values in one ballot',
       waitsFor: 'leading',
       targetsHalf: true,
@@ -96,6 +97,7 @@ const protocolLies: readonly LieKind[] = [
   defineLie(
     {
       id: paxosLie.forgeDecision,
+      attacks: 'proposals',
       title: 'Say that your own command is decided',
       waitsFor: 'command',
       targetsHalf: true,

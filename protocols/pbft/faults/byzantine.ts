@@ -130,6 +130,7 @@ function withBatch(message: PrePrepareMessage, batch: Batch): PbftMessage {
 /** The primary equivocates: some replicas get another batch. Accomplices get both. */
 const equivocate: LieKind = {
   id: pbftLie.equivocate,
+  attacks: 'proposals',
   title: 'When you lead, send two conflicting proposals',
   waitsFor: 'leading',
   forecast: ({ f, liarCount }) =>
@@ -162,6 +163,7 @@ const proposeToSome = omissionLie(
   pbftLie.proposeToSome,
   'When you lead, leave some of the others out',
   {
+    attacks: 'proposals',
     waitsFor: 'leading',
     forecast: () => 'Those who are left out fall behind, and catch up by a checkpoint.',
     from: equivocationVictims,
@@ -171,6 +173,7 @@ const proposeToSome = omissionLie(
 
 /** Half of the others never get the liar's PREPARE. */
 const withholdPrepare = omissionLie(pbftLie.withholdPrepare, 'Withhold your PREPARE from some', {
+  attacks: 'votes',
   waitsFor: 'following',
   forecast: () => 'They prepare later than the others, or not in this view.',
   from: equivocationVictims,
@@ -179,6 +182,7 @@ const withholdPrepare = omissionLie(pbftLie.withholdPrepare, 'Withhold your PREP
 
 /** As the primary of any view after view 0, the liar sends neither its NEW-VIEW nor proposals. */
 const silentNewPrimary = omissionLie(pbftLie.silentNewPrimary, 'As the new primary, say nothing', {
+  attacks: 'elections',
   waitsFor: 'taking over',
   forecast: ({ f, liarCount }) =>
     liarCount <= f
@@ -196,11 +200,12 @@ function omissionLie(
   id: string,
   title: string,
   {
+    attacks,
     waitsFor,
     forecast,
     from,
     drops,
-  }: Pick<LieKind, 'waitsFor' | 'forecast'> & {
+  }: Pick<LieKind, 'attacks' | 'waitsFor' | 'forecast'> & {
     /** The replicas that do not get the message. */
     from: typeof victimsOf;
     drops: (message: PbftMessage) => boolean;
@@ -208,6 +213,7 @@ function omissionLie(
 ): LieKind {
   return {
     id,
+    attacks,
     title,
     waitsFor,
     forecast,
@@ -224,6 +230,7 @@ function omissionLie(
 function wrongSlotLie(id: string, title: string, isOutsideWindow: boolean): LieKind {
   return {
     id,
+    attacks: 'proposals',
     title,
     waitsFor: 'leading',
     forecast: () =>
@@ -246,6 +253,7 @@ function wrongSlotLie(id: string, title: string, isOutsideWindow: boolean): LieK
 /** Sends each replica votes for whatever that replica itself proposes or votes for. */
 const voteForBoth: LieKind = {
   id: pbftLie.voteForBoth,
+  attacks: 'votes',
   title: 'Vote for both sides',
   waitsFor: 'command',
   forecast: ({ f, liarCount }) =>
@@ -305,6 +313,7 @@ function sendVotesFor(
 /** Sends COMMIT for each proposal it receives, prepared or not. */
 const commitUnprepared: LieKind = {
   id: pbftLie.commitUnprepared,
+  attacks: 'votes',
   title: 'Commit without having prepared',
   waitsFor: 'following',
   forecast: () => 'One vote is not enough. Its next view change can convict it.',
@@ -325,6 +334,7 @@ const commitUnprepared: LieKind = {
 /** Signs the digest of a state that no replica has. */
 const signFalseCheckpoint: LieKind = {
   id: pbftLie.falseCheckpoint,
+  attacks: 'catching up',
   title: 'Send some a checkpoint of a false state',
   waitsFor: 'checkpoint',
   forecast: ({ f, liarCount }) =>
@@ -349,6 +359,7 @@ const signFalseCheckpoint: LieKind = {
 /** The primary proposes a request that its client never made. */
 const proposeForgedRequest: LieKind = {
   id: pbftLie.forgeRequest,
+  attacks: 'proposals',
   title: 'When you lead, invent a command',
   waitsFor: 'leading',
   forecast: () =>
@@ -461,6 +472,7 @@ function viewChangeLie(
   const { forecast, convictedBy, change } = lie;
   return {
     id,
+    attacks: 'elections',
     title,
     waitsFor: 'election',
     forecast,
@@ -478,6 +490,7 @@ function viewChangeLie(
 /** The liar requests ever higher views, whatever the others do. If complaints are enabled, it sends those too. */
 const spamViewChanges: LieKind = {
   id: pbftLie.spamViewChanges,
+  attacks: 'elections',
   title: 'Ask for a new leader all the time',
   waitsFor: 'message',
   forecast: ({ f, liarCount }) =>
@@ -521,6 +534,7 @@ function sendViewChange(
 /** When a non-victim sends COMMIT, the liar requests the next view that a victim leads, and then follows the victims. */
 const forceViewChange: LieKind = {
   id: pbftLie.forceViewChange,
+  attacks: 'elections',
   title: 'Move some to a later view, as if nothing had prepared',
   waitsFor: 'command',
   forecast: ({ f, liarCount }) =>
@@ -592,6 +606,7 @@ function newViewLie(
   const { forecast, convictedBy, change } = lie;
   return {
     id,
+    attacks: 'elections',
     title,
     waitsFor: 'taking over',
     forecast,
@@ -632,6 +647,7 @@ function excludedReplicas(behaviour: Behaviour, liar: Liar): ReplicaId[] {
 /** The attack of Berger et al. 2021: f + 1 honest replicas go on without a view change, but no client gets a quorum. */
 const readOnlyAttack: LieKind = {
   id: pbftLie.readOnlyAttack,
+  attacks: 'clients',
   title: 'When you lead, leave some replicas out, and answer no client',
   waitsFor: 'command',
   forecast: ({ f, n }) => {
@@ -657,6 +673,7 @@ const readOnlyAttack: LieKind = {
 /** The liar sends false tentative replies. f + 1 of them would fool a client that counts them as final. */
 const falseTentativeReply: LieKind = {
   id: pbftLie.falseTentativeReply,
+  attacks: 'clients',
   title: 'Give clients false tentative answers',
   waitsFor: 'command',
   forecast: ({ f, liarCount }) =>

@@ -80,6 +80,7 @@ const oneLiarSufficesText = 'Raft tolerates no liar: one is enough.';
 /** Sends an AppendEntries of the next term without having been elected. */
 const leadWithoutElection: LieKind = {
   id: raftLie.unelectedLeader,
+  attacks: 'elections',
   title: 'Act as the leader without an election',
   waitsFor: 'following',
   forecast: () =>
@@ -113,6 +114,7 @@ function appendOfNextTerm({ state }: Liar, append: AppendEntries): AppendEntries
 /** Poses as the next term's leader, and sends a forged command as committed, so the victims execute it. */
 const poseAsLeader: LieKind = {
   id: raftLie.poseAsLeader,
+  attacks: 'proposals',
   title: 'Pose as the leader, and send a false command',
   targetsFollowers: true,
   tellsWords: 'posing as leader',
@@ -137,6 +139,7 @@ const poseAsLeader: LieKind = {
 /** Equivocation: the leader sends some followers different entries with the same index and term. */
 const equivocate: LieKind = {
   id: raftLie.equivocate,
+  attacks: 'proposals',
   title: 'When you lead, send a false command',
   waitsFor: 'leading',
   targetsHalf: true,
@@ -156,6 +159,7 @@ const equivocate: LieKind = {
 /** Claims that an entry is committed although no majority holds it. */
 const commitWithoutQuorum: LieKind = {
   id: raftLie.commitWithoutQuorum,
+  attacks: 'proposals',
   title: 'When you lead, commit entries without a majority',
   waitsFor: 'leading',
   forecast: () => `Its victims execute entries that may still be lost. ${oneLiarSufficesText}`,
@@ -171,6 +175,7 @@ const commitWithoutQuorum: LieKind = {
 /** Sends an empty snapshot whose index is beyond every log. */
 const forgeSnapshot: LieKind = {
   id: raftLie.forgeSnapshot,
+  attacks: 'catching up',
   title: 'Forge a snapshot',
   waitsFor: 'command',
   forecast: () => `Its victims accept any state as the leader's. ${oneLiarSufficesText}`,
@@ -214,6 +219,7 @@ const leaderLies: readonly LieKind[] = [
 /** Grants its vote to every candidate. */
 const doubleVote: LieKind = {
   id: raftLie.doubleVote,
+  attacks: 'elections',
   title: 'Vote twice in one election',
   waitsFor: 'election',
   forecast: () =>
@@ -233,6 +239,7 @@ const doubleVote: LieKind = {
 /** Acknowledges entries and stores nothing. */
 const ackWithoutStoring: LieKind = {
   id: raftLie.ackWithoutStoring,
+  attacks: 'votes',
   title: 'Say “I stored it”, and store nothing',
   waitsFor: 'nothing',
   forecast: () =>
@@ -247,6 +254,7 @@ const fakeEntryCount = 1_000;
 /** Claims a log that is more up to date than any other. */
 const overstateLog: LieKind = {
   id: raftLie.overstateLog,
+  attacks: 'elections',
   title: 'Claim to know more, to win an election',
   waitsFor: 'election',
   forecast: () =>
@@ -263,6 +271,7 @@ const overstateLog: LieKind = {
 /** The liar gives clients a false reply at once. They believe it, since a Raft client waits for only one reply. */
 const lieToClients: LieKind = {
   id: raftLie.lieToClients,
+  attacks: 'clients',
   title: 'Answer clients at once, and wrongly',
   waitsFor: 'command',
   forecast: () => 'A client of Raft believes the first answer: it reads values that nobody wrote.',
@@ -298,6 +307,7 @@ const stepsPerExtraMessage = 4;
 /** Sends responses with a higher term, which depose any leader. PreVote and leader stickiness filter only requests. */
 const inflateTerm: LieKind = {
   id: raftLie.inflateTerm,
+  attacks: 'elections',
   title: 'Force new elections all the time',
   waitsFor: 'message',
   forecast: () => 'Every leader steps down for a newer term: endless elections, and no decisions.',
@@ -315,6 +325,7 @@ const inflateTerm: LieKind = {
 /** Fakes a leadership transfer to bypass leader stickiness: the victims vote, or at least adopt the new term. */
 const fakeLeaderTransfer: LieKind = {
   id: raftLie.fakeTransfer,
+  attacks: 'elections',
   title: 'Stand for election, and claim that the leader asked you to',
   waitsFor: 'message',
   forecast: () => 'The flag bypasses the protection of leaders: endless elections.',

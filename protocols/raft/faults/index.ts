@@ -1,4 +1,5 @@
 /** The fault-injection harness (invariants, planted bugs, scenarios and lies) of Raft. */
+import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { featuredLieIds } from '#protocols/shared/byzantine/menu.ts';
 import { harnessOf, type Milestone, messageTypesIn } from '#protocols/shared/checking/harness.ts';
 import { withSnapshotInterval } from '#protocols/shared/log/faults.ts';
@@ -28,12 +29,14 @@ export const raftHarness = harnessOf(raft, {
   scenarios,
   behaviours: raftBehaviours,
   featuredLies: [
+    raftLie.inflateTerm,
+    raftLie.unelectedLeader,
+    genericLie.silentToAll,
     raftLie.equivocate,
     raftLie.doubleVote,
     raftLie.ackWithoutStoring,
     raftLie.poseAsLeader,
     raftLie.overstateLog,
-    raftLie.inflateTerm,
     ...featuredLieIds,
   ],
   defaultLies: { leader: raftLie.poseAsLeader, other: raftLie.poseAsLeader },

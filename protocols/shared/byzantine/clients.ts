@@ -16,6 +16,7 @@ export function clientLies(mutator: Mutator<unknown>): readonly LieKind[] {
 function censorClient(mutator: Mutator<unknown>): LieKind {
   return {
     id: genericLie.censor,
+    attacks: 'clients',
     title: 'Ignore the commands of one person',
     waitsFor: 'command',
     forecast: ({ f }) =>
@@ -46,6 +47,7 @@ function censorClient(mutator: Mutator<unknown>): LieKind {
 
 const reorderRequests: LieKind = {
   id: genericLie.reorder,
+  attacks: 'clients',
   title: 'Reorder what clients asked for',
   waitsFor: 'two commands',
   forecast: () => 'Allowed: no protocol here promises an order among simultaneous requests.',
@@ -56,6 +58,7 @@ const reorderRequests: LieKind = {
 
 const answerWrongly: LieKind = {
   id: genericLie.falseReplies,
+  attacks: 'clients',
   title: 'Give people false answers',
   waitsFor: 'command',
   forecast: ({ f, liarCount }) => {

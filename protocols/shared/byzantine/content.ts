@@ -24,6 +24,7 @@ export function contentLies(mutator: Mutator<unknown>): readonly LieKind[] {
 function impersonate(mutator: Mutator<unknown>): LieKind {
   return {
     id: genericLie.impersonate,
+    attacks: 'identity',
     title: 'Sign with the name of somebody else',
     waitsFor: 'message',
     forecast: () => 'The signature is false: every receiver refuses the message, and says so.',
@@ -44,6 +45,7 @@ function impersonate(mutator: Mutator<unknown>): LieKind {
 function sendMalformed(): LieKind {
   return {
     id: genericLie.malformed,
+    attacks: 'network',
     title: 'Send malformed messages',
     waitsFor: 'message',
     forecast: () =>
@@ -75,6 +77,7 @@ function nestedArray(levels: number): unknown {
 function sendCorruptState(mutator: Mutator<unknown>): LieKind {
   return {
     id: genericLie.corruptState,
+    attacks: 'catching up',
     title: 'Send corrupt state to replicas that are behind',
     waitsFor: 'catching up',
     forecast: ({ f }) =>
@@ -92,6 +95,7 @@ function sendCorruptState(mutator: Mutator<unknown>): LieKind {
 function sendHugeView(mutator: Mutator<unknown>): LieKind {
   return {
     id: genericLie.hugeNumber,
+    attacks: 'network',
     title: 'Send a huge number for the term, view, round or slot',
     waitsFor: 'message',
     forecast: ({ f }) =>
@@ -110,6 +114,7 @@ function sendHugeView(mutator: Mutator<unknown>): LieKind {
 function mutateMessages(mutator: Mutator<unknown>): LieKind {
   return {
     id: genericLie.mutate,
+    attacks: 'network',
     title: 'Make small changes: a number off by one, another’s value, old messages, few receivers',
     waitsFor: 'message',
     forecast: ({ f, liarCount }) =>

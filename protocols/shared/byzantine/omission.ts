@@ -7,6 +7,7 @@ import { genericLie } from './lie-ids.ts';
 export const omissionLies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
   {
     id: genericLie.silentToAll,
+    attacks: 'network',
     title: 'Say nothing at all',
     waitsFor: 'message',
     forecast: ({ n, f, liarCount }) => {
@@ -28,6 +29,7 @@ export const omissionLies: readonly BehaviourKind<unknown, unknown, unknown>[] =
   },
   {
     id: genericLie.silentToSome,
+    attacks: 'network',
     title: 'Say nothing to some',
     waitsFor: 'message',
     forecast: ({ f, liarCount }) =>
@@ -39,6 +41,7 @@ export const omissionLies: readonly BehaviourKind<unknown, unknown, unknown>[] =
   },
   {
     id: genericLie.crashMidMulticast,
+    attacks: 'network',
     title: 'Crash in the middle of a multicast',
     waitsFor: 'message',
     forecast: () =>

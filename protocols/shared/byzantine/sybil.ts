@@ -50,6 +50,7 @@ interface RequestBurst extends BurstTrigger {
 
 const sybilFlood = injectRequests(floodRequestDrafts, {
   id: genericLie.sybilFlood,
+  attacks: 'identity',
   title: 'Send commands under keys that you make up',
   forecast: () =>
     'This is a Sybil attack. All your false identities together get one small share of the store.',
@@ -75,6 +76,7 @@ function floodRequestDrafts({ index, previousIndex }: RequestBurst): RequestDraf
 
 const unauthorizedAdmin = injectRequests(adminRequestDrafts, {
   id: genericLie.unauthorizedAdmin,
+  attacks: 'identity',
   title: 'End the epoch without the right to do so',
   forecast: ({ n, f, liarCount }) => {
     const needed = adminQuorum(n, f);
@@ -114,7 +116,7 @@ export function sybilLies<M, S, N>(): readonly BehaviourKind<M, S, N>[] {
 /** Builds a lie that follows the protocol, but injects at most one burst of requests per election timeout. */
 function injectRequests(
   draftsOf: (burst: RequestBurst) => RequestDraft[],
-  card: Pick<LieKind, 'id' | 'title' | 'forecast'>,
+  card: Pick<LieKind, 'id' | 'attacks' | 'title' | 'forecast'>,
 ): LieKind {
   const timer = `byzantine ${card.id}`;
   const begin: LieKind['begin'] = (behaviour, liar) => {

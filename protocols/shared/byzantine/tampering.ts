@@ -28,6 +28,7 @@ export function tamperingLies<M, S, N>(): readonly BehaviourKind<M, S, N>[] {
 const untypedTamperingLies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
   {
     id: genericLie.tamperUnsigned,
+    attacks: 'identity',
     title: 'Change the parts of messages that nobody signed',
     waitsFor: 'message',
     forecast: ({ f, liarCount }) =>
@@ -51,6 +52,7 @@ const untypedTamperingLies: readonly BehaviourKind<unknown, unknown, unknown>[] 
   },
   {
     id: genericLie.relayOthers,
+    attacks: 'identity',
     title: 'Pass on the messages of others as your own',
     waitsFor: 'message',
     forecast: () =>
@@ -67,6 +69,7 @@ const untypedTamperingLies: readonly BehaviourKind<unknown, unknown, unknown>[] 
   },
   {
     id: genericLie.signCopies,
+    attacks: 'identity',
     title: 'Copy the statements of others, and sign them yourself',
     waitsFor: 'message',
     forecast: ({ f, liarCount }) =>

@@ -15,6 +15,7 @@ const floodCopies = 8;
 export const timingLies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
   {
     id: genericLie.delay,
+    attacks: 'network',
     title: 'Send everything almost too late',
     waitsFor: 'message',
     forecast: () =>
@@ -47,6 +48,7 @@ export const timingLies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
   },
   {
     id: genericLie.replay,
+    attacks: 'network',
     title: 'Replay old messages',
     waitsFor: 'message',
     forecast: () => 'Nothing: a repeated message has no further effect.',
@@ -70,6 +72,7 @@ export const timingLies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
   },
   {
     id: genericLie.flood,
+    attacks: 'network',
     title: 'Flood the others',
     waitsFor: 'message',
     forecast: () => `It sends everything ${floodCopies} times, but each of its votes counts once.`,

@@ -17,6 +17,7 @@ const twinTimerPrefix = 'twin ';
 export const twinLies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
   {
     id: genericLie.twin,
+    attacks: 'identity',
     title: 'Run two replicas with one name',
     waitsFor: 'message',
     forecast: ({ f, liarCount }) => {
@@ -36,6 +37,7 @@ export const twinLies: readonly BehaviourKind<unknown, unknown, unknown>[] = [
   },
   {
     id: genericLie.amnesia,
+    attacks: 'votes',
     title: 'Forget everything you promised',
     waitsFor: 'message',
     forecast: ({ f, liarCount }) =>

@@ -22,6 +22,7 @@ export function doubleVoteLie<M, S, N>(
 ): BehaviourKind<M, S, N> {
   return {
     id,
+    attacks: 'votes',
     title: 'Sign two different votes',
     waitsFor: 'command',
     needsOwnVote: true,
@@ -76,6 +77,7 @@ export function equivocateOrVoteTwice<M, S, N>(
 ): BehaviourKind<M, S, N> {
   return {
     id,
+    attacks: 'proposals',
     title: 'Tell the others two different things',
     waitsFor: 'command',
     needsOwnVote: true,

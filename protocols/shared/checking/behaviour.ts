@@ -104,6 +104,22 @@ interface LieMethods<M, N> {
  */
 export type Lie<M, N> = LieMethods<M, N>['lie'];
 
+/** The part of a protocol that a lie attacks. The menu of lies has one group for each. */
+export type LieTarget =
+  /** Who leads: elections, view changes and timeouts. */
+  | 'elections'
+  /** What is proposed, and in which order. */
+  | 'proposals'
+  /** Votes, acknowledgements, locks and coins. */
+  | 'votes'
+  | 'clients'
+  /** Snapshots, checkpoints and state transfer. */
+  | 'catching up'
+  /** Who sent a message, and what that sender may do. */
+  | 'identity'
+  /** Any message: it is withheld, late, repeated or damaged. */
+  | 'network';
+
 /** What must happen before a replica can tell a lie. Without a log, an input takes the place of a command. */
 export type LieTrigger =
   /** The lie changes no message, so no event shows that it has taken effect. */
@@ -140,6 +156,7 @@ export type WordTelling =
 /** One lie on the menu: its description, and the function that starts it. */
 export interface BehaviourKind<M, S, N> {
   readonly id: string;
+  readonly attacks: LieTarget;
   /**
    * The lie's title, as an imperative, so that a screen can also say "You …". A condition may come first, if it begins
    * with *When*, *As*, *In* or *With*: `When you lead, invent a command`.

@@ -75,7 +75,10 @@ export interface TestHarness<M, S, N> {
   readonly scenarios: readonly Scenario[];
   /** The menu of lies. */
   readonly behaviours: readonly BehaviourKind<M, S, N>[];
-  /** The ids of a dozen lies that the menu shows first. Their titles are in plain words. */
+  /**
+   * The ids of a dozen lies whose titles are in plain words. The menu has the first ones that the replica can tell in
+   * its role in front, so their results must show on the stage. The others come first in their groups.
+   */
   readonly featuredLies: readonly string[];
   /**
    * The lie that the menu offers first to a leader, and to any other replica. It takes effect with the next command

@@ -129,6 +129,7 @@ function sendEditingLie(
 
 const equivocate: LieKind = {
   id: tendermintLie.equivocate,
+  attacks: 'proposals',
   title: 'When it is your turn, send two conflicting proposals',
   waitsFor: 'leading',
   forecast: ({ f, liarCount }) =>
@@ -160,6 +161,7 @@ const equivocate: LieKind = {
 function voteForBoth(id: string, kind: Vote['kind'], title: string): LieKind {
   return {
     id,
+    attacks: 'votes',
     title,
     waitsFor: 'command',
     forecast: ({ f, liarCount }) =>
@@ -201,6 +203,7 @@ function voteForBoth(id: string, kind: Vote['kind'], title: string): LieKind {
  */
 const forgetLock: LieKind = {
   id: tendermintLie.amnesia,
+  attacks: 'votes',
   title: 'Forget your lock',
   waitsFor: 'command',
   forecast: ({ f, liarCount }) =>
@@ -237,6 +240,7 @@ const forgetLock: LieKind = {
 const ignoreValidValue = sendEditingLie(
   {
     id: tendermintLie.ignoreValidValue,
+    attacks: 'proposals',
     title: 'Propose a new value instead of the valid one',
     waitsFor: 'timeout',
     forecast: () =>
@@ -257,6 +261,7 @@ const ignoreValidValue = sendEditingLie(
 const hiddenLockLie = sendEditingLie(
   {
     id: tendermintLie.hiddenLock,
+    attacks: 'votes',
     title: 'Help only one replica to lock',
     waitsFor: 'command',
     forecast: () =>
@@ -278,6 +283,7 @@ const hiddenLockLie = sendEditingLie(
 const silentProposer = sendEditingLie(
   {
     id: tendermintLie.silentProposer,
+    attacks: 'proposals',
     title: 'When it is your turn, propose nothing',
     waitsFor: 'leading',
     forecast: () =>
@@ -291,6 +297,7 @@ const silentProposer = sendEditingLie(
 const voteFarAhead = sendEditingLie(
   {
     id: tendermintLie.farRounds,
+    attacks: 'elections',
     title: 'Vote in rounds far ahead',
     waitsFor: 'command',
     forecast: ({ f, liarCount }) =>
@@ -314,6 +321,7 @@ const voteFarAhead = sendEditingLie(
 const claimFalseProof = sendEditingLie(
   {
     id: tendermintLie.falseProof,
+    attacks: 'proposals',
     title: 'When you propose, claim a proof that you lack',
     waitsFor: 'leading',
     forecast: () =>

@@ -64,6 +64,7 @@ const posingAsPrimary: LieKind['begin'] = (behaviour, liar) => (event, step) => 
 const protocolLies: readonly Omit<LieKind, 'convictedBy'>[] = [
   {
     id: vrLie.hideLog,
+    attacks: 'votes',
     title: 'Say “I stored it”, and store nothing',
     waitsFor: 'election',
     forecast: () =>
@@ -74,6 +75,7 @@ const protocolLies: readonly Omit<LieKind, 'convictedBy'>[] = [
   },
   {
     id: vrLie.claimNewestLog,
+    attacks: 'elections',
     title: 'Claim that your empty log is the newest',
     waitsFor: 'election',
     forecast: () =>
@@ -87,6 +89,7 @@ const protocolLies: readonly Omit<LieKind, 'convictedBy'>[] = [
   },
   {
     id: vrLie.equivocate,
+    attacks: 'proposals',
     title: 'When you lead, send a false command',
     waitsFor: 'leading',
     targetsHalf: true,
@@ -103,6 +106,7 @@ const protocolLies: readonly Omit<LieKind, 'convictedBy'>[] = [
   },
   {
     id: vrLie.forgeStartView,
+    attacks: 'elections',
     title: 'Act as the leader, although nobody asked for it',
     waitsFor: 'message',
     forecast: () =>
@@ -114,6 +118,7 @@ const protocolLies: readonly Omit<LieKind, 'convictedBy'>[] = [
   },
   {
     id: vrLie.requestViewChanges,
+    attacks: 'elections',
     title: 'Ask for a new leader all the time',
     waitsFor: 'message',
     forecast: () => 'Nothing happens: a replica leaves its view only if a majority asks for that.',
@@ -125,6 +130,7 @@ const protocolLies: readonly Omit<LieKind, 'convictedBy'>[] = [
   },
   {
     id: vrLie.forceViewChanges,
+    attacks: 'elections',
     title: 'Force a new leader all the time',
     waitsFor: 'message',
     forecast: () =>
@@ -137,6 +143,7 @@ const protocolLies: readonly Omit<LieKind, 'convictedBy'>[] = [
   },
   {
     id: vrLie.poseAsPrimary,
+    attacks: 'proposals',
     title: 'Pose as the leader, and send a false command',
     targetsFollowers: true,
     waitsFor: 'following',

@@ -29,6 +29,7 @@ const zabSpecificLies: readonly LieKind[] = [
   defineLie(
     {
       id: zabLie.ackWithoutStoring,
+      attacks: 'votes',
       title: 'Acknowledge commands, and throw them away',
       waitsFor: 'following',
     },
@@ -46,6 +47,7 @@ const zabSpecificLies: readonly LieKind[] = [
   defineLie(
     {
       id: zabLie.claimBestHistory,
+      attacks: 'elections',
       title: 'Claim the best history in the next election',
       waitsFor: 'election',
     },
@@ -72,6 +74,7 @@ const zabSpecificLies: readonly LieKind[] = [
   defineLie(
     {
       id: zabLie.equivocate,
+      attacks: 'proposals',
       title: 'When you lead, send a false command to half of the others',
       waitsFor: 'leading',
       targetsHalf: true,

@@ -55,7 +55,11 @@ export async function startLying(
   if (await controlButton(page, 'Lie…').isVisible()) await press(controlButton(page, 'Lie…'));
   else await press((await openMyLies(page)).getByRole('button', { name: 'Add a lie' }));
   await press(page.getByRole('button', { name: 'More lies' }));
-  await press(page.locator(`input[type=radio][value=${what}]`));
+  const radio = page.locator(`input[type=radio][value=${what}]`);
+  await radio.waitFor({ state: 'attached' });
+  const heading = page.locator('details:not([open])', { has: radio }).locator('summary');
+  if (await heading.isVisible()) await press(heading);
+  await press(radio);
   for (const [group, names] of [
     [/^Lie to \(/, to],
     [/^Lie together/, along],

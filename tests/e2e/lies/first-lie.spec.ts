@@ -43,7 +43,9 @@ test('Start lying is in sight in small windows, also among all lies, which have 
     await expect(lies.getByRole('radio').first()).toBeChecked();
     await expect(buttonNamed(page, 'Start lying')).toBeInViewport({ ratio: 1 });
     await press(buttonNamed(page, 'More lies'));
-    await expect(lies).toContainText('Vote with a false share');
+    await expect(lies.getByRole('radio')).toHaveCount(3);
+    await lies.locator('summary', { hasText: 'Votes and promises' }).press('Enter');
+    await expect(lies.getByRole('radio', { name: 'Vote with a false share' })).toBeVisible();
     await expect(lies).not.toContainText(/\b(G|HB|MU)\d+\b/);
     await expect(buttonNamed(page, 'Start lying')).toBeInViewport({ ratio: 1 });
     await page.keyboard.press('Escape');

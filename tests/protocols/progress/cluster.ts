@@ -54,6 +54,7 @@ export class ProgressCluster {
     const custom: (typeof honest.behaviours)[number] = {
       id: 'X1',
       title: 'The lie of a test',
+      attacks: 'network',
       waitsFor: 'message',
       forecast: () => '',
       convictedBy: [],

@@ -1,7 +1,7 @@
 /** What the headline says on each screen, and that it is true: fuzzer/headline-check.ts reads the cores, and writes. */
 import { describe, expect, test } from 'vitest';
 import { pbftLie } from '#protocols/pbft/faults/lie-ids.ts';
-import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
+import { hasLog, protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { leadershipOf } from '#ui/cluster/headline/claims.ts';
 import { titleText } from '#ui/cluster/headline/line.ts';
 import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
@@ -177,7 +177,11 @@ test('a convicted primary is replaced by a timeout, and stays named when the quo
       () => wordsOn(ben),
       /^Ana is lying. Ana says so, but nobody has a proof/,
     );
-    await expectText(room, () => wordsOn(ana), /^Your lie waits for .*command.* does not write/);
+    await expectText(
+      room,
+      () => wordsOn(ana),
+      /^Your lie waits for .*command.* Write a word to trigger it/,
+    );
     sendCommand(ben, 'put lunch = rice');
     sendCommand(cleo, 'put lunch = pasta');
     await expectOnScreens(room, room.people, offerOn, 'proof');
@@ -269,4 +273,21 @@ test.each(protocols)(
       },
       { protocol, people: plainDevices(6) },
     ),
+);
+
+test.each(protocolRows(protocolNames.filter((name) => hasLog(protocolNamed(name)))))(
+  '%s: lossy links hide neither a crash nor a standstill',
+  (protocol) =>
+    inOrderedRoom({ protocol, keepWriting: true }, async (room, [ana, ben, cleo, dan]) => {
+      await room.pass(5_000);
+      for (const other of [ana, cleo, dan])
+        performAction(ben, { type: 'setLink', fault: { peer: idOf(other), loss: 1_000 } });
+      performAction(cleo, { type: 'crash' });
+      await expectText(room, () => wordsOn(dan), 'Cleo has crashed.', 3_000);
+      const all = /^(?=.*Nothing commits)(?=.*Cleo has crashed)(?=.*links are slow)/;
+      await expectText(room, () => wordsOn(dan), all, 40_000);
+
+      performAction(ben, { type: 'healLinks' });
+      await waitFor(room, 90_000, () => !wordsOn(dan).includes('Nothing commits'));
+    }),
 );

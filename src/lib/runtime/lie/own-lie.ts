@@ -37,6 +37,7 @@ export function ownLieKind(
   return {
     id: ownLieId,
     title: 'Tell your own lie',
+    attacks: 'network',
     waitsFor: 'message',
     forecast: () => 'It does what you wrote.',
     convictedBy: [],

@@ -5,7 +5,7 @@ import { protocolNamed, type RoomProtocolName, roomProtocolNames } from '#protoc
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { captionOf, headlineOf } from '#ui/cluster/headline/headline.ts';
 import { titleText } from '#ui/cluster/headline/line.ts';
-import { type HeadlineContext, newsMs } from '#ui/cluster/headline/situation.ts';
+import { type HeadlineContext, newsMs, standstillMs } from '#ui/cluster/headline/situation.ts';
 import type { LiarView } from '#ui/cluster/lies/forensics.ts';
 import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
@@ -235,6 +235,27 @@ describe('faults', () => {
     expect(words(pictureOf('raft', [{}, crashed, slow, {}, {}]))).not.toContain('disk');
   });
 
+  test('a crash comes before a slow link, which stays in the line below', () => {
+    const lossy: Change = { faults: [linkFaultFixture(0, { loss: 900 })] };
+    expect(words(pictureOf('hotstuff', [{}, lossy, crashed, {}]))).toMatch(
+      /^Cleo has crashed\. \| .* The link between Ana and Ben is slow or unreliable\.$/,
+    );
+  });
+
+  test('a standstill needs a command that has waited while time ran, and a fault', () => {
+    const lossy: Change = { faults: [linkFaultFixture(0, { loss: 900 })] };
+    const topicAfter = (ageMs: number, changes: readonly Change[], isWriteWaiting = true) => {
+      const calm = pictureOf('raft', changes);
+      const now = { ...calm, header: { ...calm.header, isWriteWaiting } };
+      return headlineOf(now, after(calm, now, ageMs)).topic;
+    };
+    expect(topicAfter(standstillMs, [{}, lossy, crashed])).toBe('standstill');
+    expect(topicAfter(standstillMs - 1, [{}, lossy, crashed])).toBe('absence');
+    expect(topicAfter(standstillMs, [{}, lossy, crashed], false)).toBe('absence');
+    expect(topicAfter(standstillMs, [{}, lossy, { condition: 'frozen' }])).toBe('links');
+    expect(topicAfter(standstillMs, [{}, {}, {}])).toBe('calm');
+  });
+
   test('a frozen room still says how the cluster stands', () => {
     const picture = pictureOf('raft', [crashed, crashed, {}]);
     expect(words(picture, { room: roomOf({ frozen: true }) })).toMatch(
@@ -411,10 +432,32 @@ describe.each(roomProtocolNames)('%s', (protocol) => {
     { hasLied: true },
     { disk: { type: 'lying' } },
     { disk: slowDisk(5_000) },
+    { faults: [linkFaultFixture(3, { loss: 900 })] },
     cutFrom(2),
     cutFrom(2, 3),
     cutFrom(0, 1, 2, 3),
   ];
+
+  test('no other fault hides a crash', () => {
+    const texts = faults.flatMap((fault) =>
+      [0, 1, 2].flatMap((self) =>
+        [0, 1].map((place) => {
+          const changes = [fault, {}, {}, {}, {}, {}, {}].toSpliced(place, 0, {
+            ...crashed,
+            name: 'Kim',
+          });
+          const seats = changes.map((change, i) => ({
+            ...change,
+            mine: i === self && i !== place,
+          }));
+          return words(pictureOf(protocol, seats), { room: roomOf() });
+        }),
+      ),
+    );
+    // The explanation of harm needs all the room.
+    const hiding = texts.filter((text) => !/Kim[^.]* crashed|detected false data/.test(text));
+    expect(hiding).toEqual([]);
+  });
 
   test('any two faults give a short headline in whole sentences, with the words of the screens', () => {
     const pictures = faults.flatMap((one) =>
@@ -429,7 +472,7 @@ describe.each(roomProtocolNames)('%s', (protocol) => {
     );
     const headlines = pictures.map((picture) => headlineOf(picture, { room: roomOf() }));
     const forbidden =
-      /\b(node|computer|machine|seat|voter|heard|stale|caught|declared|undefined|null|NaN|f =)\b|\b[A-Z]{1,3}\d|\b[Yy]ou (is|has|was|\w*[^s]s)\b| {2}|\.\./;
+      /\b(crown|halo|ring|node|computer|machine|seat|voter|heard|stale|caught|declared|undefined|null|NaN|f =)\b|\b[A-Z]{1,3}\d|\b[Yy]ou (is|has|was|\w*[^s]s)\b| {2}|\.\./;
     const bad = headlines.filter((headline) => {
       const title = titleText(headline);
       const isWhole = [title, headline.reason].every((text) => /^[A-Z\d].*[.…]$/.test(text));

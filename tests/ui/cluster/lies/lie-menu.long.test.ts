@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { quietWorld, stepsAt, type ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { runScript } from '#runtime/simulator/run.ts';
-import { loadLieMenu } from '#ui/cluster/lies/lie-and-bug-menus.ts';
+import { frontLiesCount, lieGroupsOf, loadLieMenu } from '#ui/cluster/lies/lie-and-bug-menus.ts';
 import { lieInPresentTense } from '#ui/cluster/lies/lie-text.ts';
 import { harnessOf, protocolsWithLies } from '../../../protocols/fixtures/harnesses.ts';
 import { nonEmpty, present } from '../../../setup/present.ts';
@@ -47,6 +47,13 @@ describe.each(protocolsWithLies)('%s', (name) => {
       // An imperative: no article, no condition, and no verb in the third person.
       expect(lieInPresentTense(title)).toMatch(/^You (?!(an?|as|the|when) |\w*[^s]s )[a-z]+ /);
     }
+  });
+
+  test('More lies has each further lie in one group, and no group is long', async () => {
+    const all = (await loadLieMenu(name))({ ...room, isLeader: false });
+    const groups = lieGroupsOf(all.slice(frontLiesCount)).map(({ lies }) => lies);
+    expect(new Set([...all.slice(0, frontLiesCount), ...groups.flat()])).toEqual(new Set(all));
+    expect(Math.max(0, ...groups.map(({ length }) => length))).toBeLessThanOrEqual(12);
   });
 
   test('only a protocol with signatures offers a false signature, or a lie that can be proved', async () => {

@@ -1,6 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import type { EntrySummary } from '#protocols/shared/contract/display/summary.ts';
-import { protocolNamed, protocolNames, type RoomProtocolName } from '#protocols/registry.ts';
+import {
+  hasLog,
+  protocolNamed,
+  protocolNames,
+  type RoomProtocolName,
+} from '#protocols/registry.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
@@ -116,6 +121,45 @@ describe('with a log', () => {
   test('calls two committed versions a fork', () => {
     const seats = ['a!', 'a!', 'b!', 'b!'].map((log, n) => replica(n, log));
     expect(strip(seats)['The log']).toEqual(['1 a ≠ b ●●◐◐ fork']);
+  });
+
+  test('treats the orders of the room like entries without a command', () => {
+    const member = testMemberId(5);
+    const seats = [0, 1].map((n) => {
+      const seat = replica(n, 'a - b -!');
+      const summary = present(seat.summary);
+      const log = summary.log.map((entry): EntrySummary => {
+        if (entry.kind !== 'noop') return entry;
+        return { ...entry, kind: 'command', batch: { command: { op: 'grant', member } } };
+      });
+      return { ...seat, summary: { ...summary, log } };
+    });
+    expect(strip(seats, 1)['The log']).toEqual(['3 x = b ●● committed']);
+    expect(strip(seats, 4)['The log']?.slice(1)).toEqual([
+      '3 x = b ●● committed',
+      '4 add a new writer ●● committed',
+    ]);
+  });
+
+  describe.each(protocolNames.filter((name) => hasLog(protocolNamed(name))))('%s', (name) => {
+    /** Ana and Ben have `a`, and Cleo has `log`. */
+    const cardWith = (log: string, ana: Partial<SeatView>, ben: Partial<SeatView> = {}) => {
+      const seats = [replica(0, 'a!', ana), replica(1, 'a!', ben), replica(2, log), replica(3, '')];
+      return strip(seats, 1, name)['The log'];
+    };
+    const hasLied = { hasLied: true };
+
+    test('strikes out no version after more lies than it tolerates, or after a fork', () => {
+      expect(cardWith('b!', hasLied, hasLied)).toEqual(['1 a ≠ b ●●◐○ fork']);
+      expect(cardWith('b', hasLied, hasLied)).toEqual(['1 a ≠ b ●●◐○ differs']);
+      const fork = { of: 'command', index: 1, sides: [] } as const;
+      expect(cardWith('b!', { fork })).toEqual(['1 a ≠ b ●●◐○ fork']);
+    });
+
+    test('[T4] takes no single trace as a fork while it tolerates the liars', () => {
+      const liar = protocolNamed(name).signed ? hasLied : {};
+      expect(cardWith('b!', liar)).toEqual(['1 a ≠ [b] ●●◐○ committed']);
+    });
   });
 
   test('does not claim that a silent replica lacks a copy', () => {

@@ -40,7 +40,9 @@ export function calmLine(situation: Situation): HeadlineLine {
 function turnsSentence({ protocol, picture }: Situation): string {
   const turns = protocol.turnsPerWrite?.(picture.header.switches) ?? 1;
   const { era } = protocol.terms;
-  return turns > 1 ? `A write takes ${turns} ${era}s, and the leader changes with each ${era}.` : '';
+  return turns > 1
+    ? `A write takes ${turns} ${era}s, and the leader changes with each ${era}.`
+    : '';
 }
 
 function calmWordsOf(situation: Situation): { title: string; remark?: string } {

@@ -373,7 +373,10 @@ export function leftAloneLine(situation: Situation): HeadlineLine | null {
   const view = `view ${situation.leader?.summary?.term}`;
   return {
     topic: 'left alone',
-    title: [`${clause(situation, alone, ['has left', 'have left'])} ${view},`, 'but the others stay.'],
+    title: [
+      `${clause(situation, alone, ['has left', 'have left'])} ${view},`,
+      'but the others stay.',
+    ],
     reason: sentences(
       `${clause(situation, alone, ['votes', 'vote'])} again when the others leave it too.`,
       progressSentence(situation),

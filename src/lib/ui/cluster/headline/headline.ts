@@ -169,7 +169,10 @@ function reminderOf(situation: Situation, line: HeadlineLine): string {
   const hasWarned = hasTooManyLiars(picture) && (topic === 'lie' || topic === 'conviction');
   const differing = picture.isForked ? 'logs' : harm?.type === 'disagreement' && harm.of;
   return sentences(
-    topic !== 'standstill' && topic !== 'harm' && isStuckWithQuorum(situation) && 'Nothing commits.',
+    topic !== 'standstill' &&
+      topic !== 'harm' &&
+      isStuckWithQuorum(situation) &&
+      'Nothing commits.',
     topic !== 'harm' && departureSentence(situation, line),
     hindranceSentence(situation, line),
     // The explanation of harm needs all the room, and the dock also says what the lie waits for.

@@ -212,9 +212,16 @@ export function lieWaitSentence({ you, liar, harm }: Situation): string {
   return hasHadEffect ? '' : `Your lie waits for ${liar.waitsFor}.`;
 }
 
+/** Says that the cluster has no leader or a new one; otherwise empty. The headline of a lie must not hide that. */
+function leadershipSentence(situation: Situation): string {
+  const { leader, formerLeader } = situation;
+  if (needsLeader(situation)) return 'Nobody leads now.';
+  return leader && formerLeader ? `${leads(situation, leader)} now.` : '';
+}
+
 /** The headline for a lie of this screen's replica. Only this screen knows the details. */
 export function ownLieLine(situation: Situation): HeadlineLine | null {
-  const { you, liar, picture, protocol, room } = situation;
+  const { you, liar, picture, protocol, room, claims } = situation;
   if (!you || !(liar ? liar.lying.length > 0 : you.liar)) return null;
   const why = explainFaultTolerance(liarsToleratedIn(picture));
   const line = { topic: 'own lie', tone: 'fail', why } as const;
@@ -223,19 +230,24 @@ export function ownLieLine(situation: Situation): HeadlineLine | null {
   if (liar && wait) {
     const isAlone = leftAloneOf(situation).includes(you);
     const reason = sentences(
+      liar.isTold && leadershipSentence(situation),
       liar.doing.replace(/^You/, 'Then you'),
       absenceSentences(situation, situation.voters)[0],
       isAlone && 'Only you have left this view. You vote again when the others leave it too.',
-      room?.writing === 'off' && 'The room does not write by itself now.',
+      room?.writing !== 'on' && liar.press,
     );
     return { ...line, title: [wait], reason, why: isAlone ? whys.leftAlone : why };
   }
   if (you.liar === 'convicted') return null;
   const proof = protocol.signed ? 'Nobody has a proof yet.' : excessSentence(situation);
   const told = picture.lie?.liar === you.id ? picture.lie : null;
-  const versions = told ? versionsSentence(situation, told) : '';
+  // Without a slot or a command, the versions are only the names of messages, which explain less than the lie's title.
+  const isTelling = told && (told.about !== '' || told.versions.some((one) => one.isVerbatim));
+  const versions = isTelling ? versionsSentence(situation, told) : '';
+  const goesOn = !told?.versions.some((one) => one.isVerbatim) && claims.canCommit.length > 0;
+  const result = leadershipSentence(situation) || (goesOn ? 'The others go on.' : '');
   const title = told?.about ? `You lie about ${told.about}.` : 'You are lying.';
-  return { ...line, title: [title], reason: sentences(versions || liar?.doing, proof) };
+  return { ...line, title: [title, result], reason: sentences(versions || liar?.doing, proof) };
 }
 
 /** The headline if other replicas declare that they are lying. A declaration is not a proof. */

@@ -15,7 +15,13 @@ export const glanceMs = 1_200;
 
 /** Topics that the user may have caused with a button. The user expects quick feedback when they start and end. */
 const pressed: readonly HeadlineTopic[] = ['own fault', 'own lie', 'frozen', 'partition'];
-const urgent: readonly HeadlineTopic[] = [...pressed, 'harm', 'conviction', 'no quorum', 'standstill'];
+const urgent: readonly HeadlineTopic[] = [
+  ...pressed,
+  'harm',
+  'conviction',
+  'no quorum',
+  'standstill',
+];
 /** Topics that carry no important news, so their headlines may be replaced early. */
 const fleeting: readonly HeadlineTopic[] = ['starting', 'calm'];
 

@@ -3,9 +3,15 @@
   import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { LiarView } from './forensics.ts';
-  import { type LieMenu, lyingWith } from './lie-and-bug-menus.ts';
+  import {
+    frontLiesCount,
+    type LieMenu,
+    type LieMenuItem,
+    lyingWith,
+  } from './lie-and-bug-menus.ts';
+  import LieGroups from './LieGroups.svelte';
 
-  /** Offers three lies, with the first preselected. *More lies* shows all lies, with victims and accomplices. */
+  /** Offers three lies, with the first preselected. *More lies* shows the others in groups, with victims and accomplices. */
   interface Props {
     readonly menu: LieMenu;
     readonly liar: LiarView;
@@ -24,7 +30,9 @@
   const lies = $derived(menu({ n: liar.n, f: liar.f, liarCount: liar.otherLiars + 1, ...role }));
   let what = $state(untrack(() => lies[0]?.id ?? ''));
   let showsAll = $state(false);
-  const shown = $derived(lies.filter(({ id }, i) => showsAll || i < 3 || id === what));
+  const shown = $derived(
+    lies.filter(({ id }, i) => i < frontLiesCount || (!showsAll && id === what)),
+  );
   const picked = $state({ victims: [] as number[], accomplices: [] as number[] });
   const parties = [
     ['victims', 'Lie to (mark nobody to let the lie choose)'],
@@ -37,38 +45,41 @@
   }
 </script>
 
+{#snippet card({ id, title, forecast, isProvable }: LieMenuItem)}
+  <label class:chosen={id === what}>
+    <input type="radio" name={group} value={id} bind:group={what} />
+    <span class="words">
+      <strong><Text value={title} /></strong>
+      {#if liar.lying.some((lie) => lie.what === id)}<span class="tone-fail">on</span>{/if}
+      {#if id === what}
+        <span id="{group}-forecast" class="forecast small soft">
+          <Text value={forecast} />
+          {#if showsAll && isProvable}<Text value="Your signatures may prove this lie." />{/if}
+        </span>
+      {/if}
+    </span>
+  </label>
+  {#if showsAll && id === what}
+    {#each parties as [party, words] (party)}
+      <fieldset class="party wrap small">
+        <legend><Text value={words} /></legend>
+        {#each liar.others as { place, name, lies } (place)}
+          <label class="checkable">
+            <input type="checkbox" value={place} bind:group={picked[party]} />
+            <span>
+              <span translate="no">{name}</span><Text value={lies ? ', who lies too' : ''} />
+            </span>
+          </label>
+        {/each}
+      </fieldset>
+    {/each}
+  {/if}
+{/snippet}
+
 <div class="picker stack tight">
   <fieldset class="cards" aria-label="The lie">
-    {#each shown as { id, title, forecast, isProvable } (id)}
-      <label class:chosen={id === what}>
-        <input type="radio" name={group} value={id} bind:group={what} />
-        <span class="words">
-          <strong><Text value={title} /></strong>
-          {#if liar.lying.some((lie) => lie.what === id)}<span class="tone-fail">on</span>{/if}
-          {#if id === what}
-            <span id="{group}-forecast" class="forecast small soft">
-              <Text value={forecast} />
-              {#if showsAll && isProvable}<Text value="Your signatures may prove this lie." />{/if}
-            </span>
-          {/if}
-        </span>
-      </label>
-      {#if showsAll && id === what}
-        {#each parties as [party, words] (party)}
-          <fieldset class="party wrap small">
-            <legend><Text value={words} /></legend>
-            {#each liar.others as { place, name, lies } (place)}
-              <label class="checkable">
-                <input type="checkbox" value={place} bind:group={picked[party]} />
-                <span>
-                  <span translate="no">{name}</span><Text value={lies ? ', who lies too' : ''} />
-                </span>
-              </label>
-            {/each}
-          </fieldset>
-        {/each}
-      {/if}
-    {/each}
+    {#each shown as lie (lie.id)}{@render card(lie)}{/each}
+    {#if showsAll}<LieGroups lies={lies.slice(frontLiesCount)} chosen={what} {card} />{/if}
   </fieldset>
   {#if onWrite}
     <button class="write quiet compact" type="button" onclick={onWrite}>

@@ -29,7 +29,7 @@ import {
   isVotingSeat,
   type SeatView,
 } from '#ui/cluster/model/seat-view.ts';
-import { type LieDescription, lieInPresentTense, lieWaitText } from './lie-text.ts';
+import { type LieDescription, lieInPresentTense, liePressText, lieWaitText } from './lie-text.ts';
 import { type LieVersion, reportedVersionsOf } from './lie-versions.ts';
 import { toldLiesOf, unreachedFrom } from './told-lies.ts';
 
@@ -89,6 +89,8 @@ export interface LiarView {
    * told and can go on, or the replica is honest.
    */
   readonly waitsFor: string | null;
+  /** The press that ends this wait: `Write a word to trigger it.` Absent or empty if there is none. */
+  readonly press?: string;
   /** The versions of a recent lie, each with the names of its receivers. */
   readonly receivers: readonly (LieVersion & { readonly names: string })[];
   /** The lies told so far, newest first. */
@@ -244,7 +246,7 @@ function describeLying(
   lying: readonly Behaviour[],
   self: MemberId,
   { menu, firstLies, seats, genesis }: ForensicsInput,
-): Pick<LiarView, 'titles' | 'doing' | 'isTold' | 'waitsFor'> {
+): Pick<LiarView, 'titles' | 'doing' | 'isTold' | 'waitsFor' | 'press'> {
   const kinds = lying.map(({ what }) => [...menu, ownLie].find(({ id }) => id === what));
   const titles = kinds.map((kind) => kind?.title ?? '');
   const newest = kinds.at(-1);
@@ -259,16 +261,9 @@ function describeLying(
   const victims = seats.filter((one) => one !== seat && aimedAt.some(({ id }) => id === one.id));
   const { switches } = genesis;
   const quorum = protocol.quorum(seats.filter(isVotingSeat).length, switches);
-  const waitsFor = lieWaitText(newest, {
-    seat,
-    seats,
-    victims,
-    protocol,
-    switches,
-    quorum,
-    isTold,
-  });
-  return { titles, doing, isTold, waitsFor };
+  const situation = { seat, seats, victims, protocol, switches, quorum, isTold };
+  const waitsFor = lieWaitText(newest, situation);
+  return { titles, doing, isTold, waitsFor, press: liePressText(newest, situation) };
 }
 
 function whyNotLie({ genesis, mayLie, isRunning }: ForensicsInput): string | null {

@@ -3,6 +3,7 @@ import {
   defaultLieWords,
   type Behaviour,
   type ClusterCounts,
+  type LieTarget,
   type LieWords,
 } from '#protocols/shared/checking/behaviour.ts';
 import type { BugEffect } from '#protocols/shared/checking/bug-effect.ts';
@@ -13,7 +14,7 @@ import {
   type RoomProtocolName,
 } from '#protocols/registry.ts';
 import type { LiarView } from './forensics.ts';
-import type { LieDescription } from './lie-text.ts';
+import { comesWithWrites, type LieDescription } from './lie-text.ts';
 
 export interface BugChoice extends BugEffect {
   readonly name: string;
@@ -30,6 +31,7 @@ export async function loadBugChoices(protocol: ProtocolName): Promise<readonly B
 
 /** One line of the menu of lies. Its `tellsWords` holds for the replica's present role. */
 export interface LieMenuItem extends Omit<LieDescription, 'targetsHalf'> {
+  readonly attacks: LieTarget;
   /** One sentence that predicts the lie's effect in this room. */
   readonly forecast: string;
   /** Whether evidence may convict the liar. */
@@ -38,7 +40,7 @@ export interface LieMenuItem extends Omit<LieDescription, 'targetsHalf'> {
   readonly targetsHalf: boolean;
 }
 
-/** Lists all lies, each with its predicted effect in `room`. The first suits the replica's role, so it triggers soon. */
+/** Lists all lies, each with its predicted effect in `room`. The first ones suit the replica's role, so they trigger soon. */
 export type LieMenu = (
   room: ClusterCounts & { readonly isLeader: boolean },
 ) => readonly LieMenuItem[];
@@ -52,18 +54,42 @@ export async function loadLieMenu(protocol: RoomProtocolName): Promise<LieMenu> 
     protocol: rules,
   } = await protocolNamed(protocol).harness();
   const offered = behaviours.filter(({ needsSignatures }) => rules.signed || !needsSignatures);
+  const featured = featuredLies.flatMap((card) => offered.filter(({ id }) => id === card));
   return (room) => {
-    const ids = [defaultLies?.[room.isLeader ? 'leader' : 'other'], ...featuredLies];
-    const first = ids.flatMap((card) => offered.filter(({ id }) => id === card));
-    return [...new Set([...first, ...offered])].map((kind) => {
-      const { id, title, waitsFor, convictedBy, targetsHalf = false } = kind;
+    const first = offered.filter(
+      ({ id }) => id === defaultLies?.[room.isLeader ? 'leader' : 'other'],
+    );
+    const ready = featured.filter(({ waitsFor }) => comesWithWrites(waitsFor, rules, room));
+    return [...new Set([...first, ...ready, ...featured, ...offered])].map((kind) => {
+      const { id, title, attacks, waitsFor, convictedBy, targetsHalf = false } = kind;
       const isProvable = rules.accountability !== null && convictedBy.length > 0;
-      const item = { id, title, waitsFor, forecast: kind.forecast(room), isProvable, targetsHalf };
+      const forecast = kind.forecast(room);
+      const item = { id, title, attacks, waitsFor, forecast, isProvable, targetsHalf };
       if (!kind.tellsWords) return item;
       return { ...item, tellsWords: room.isLeader ? 'at once' : kind.tellsWords };
     });
   };
 }
+
+/** The number of lies that the menu offers before *More lies* is pressed. */
+export const frontLiesCount = 3;
+
+/** The headings of the groups, in their order on the menu. */
+const groupTitles: Readonly<Record<LieTarget, string>> = {
+  proposals: 'Proposals and their order',
+  votes: 'Votes and promises',
+  elections: 'Elections',
+  clients: 'Clients',
+  'catching up': 'Catching up',
+  identity: 'Names and signatures',
+  network: 'The network',
+};
+
+/** Groups `lies` by what they attack. No group is empty. */
+export const lieGroupsOf = (lies: readonly LieMenuItem[]) =>
+  Object.entries(groupTitles)
+    .map(([target, title]) => ({ title, lies: lies.filter(({ attacks }) => attacks === target) }))
+    .filter((group) => group.lies.length > 0);
 
 export async function loadLieDescriptions(
   protocol: RoomProtocolName,

@@ -101,6 +101,30 @@ function missingVictimText(
   return isForReplicas || possible.length > 0 ? 'a replica to lie to' : null;
 }
 
+/**
+ * Whether writes alone bring the occasion for a lie, without a fault. Where leaders take turns, they also bring each role.
+ */
+export function comesWithWrites(
+  occasion: LieTrigger,
+  { terms }: Pick<AnyOutline, 'terms'>,
+  { isLeader }: { readonly isLeader: boolean },
+): boolean {
+  if (occasion !== 'leading' && occasion !== 'following') {
+    return occasion === 'message' || occasion === 'command';
+  }
+  return !terms.staleLeaderText || isLeader === (occasion === 'leading');
+}
+
+/** Names the press that a waiting lie needs; empty if no single kind of press is enough. */
+export function liePressText(lie: LieDescription, situation: LiarSituation): string {
+  const { seat, protocol } = situation;
+  const isLeader = isLeading(seat);
+  if (protocol.instances || !comesWithWrites(lie.waitsFor, protocol, { isLeader })) return '';
+  if (lieWaitText(lie, situation) !== occasionText(lie.waitsFor, situation)) return '';
+  const needsTurn = lie.waitsFor === 'leading' && !protocol.terms.staleLeaderText;
+  return needsTurn ? 'Write a few words to trigger it.' : 'Write a word to trigger it.';
+}
+
 function turnText({ protocol, switches }: LiarSituation): string {
   const mayBeSkipped = protocol.switches.some(
     ({ name, skipsSlowLeaders }) => skipsSlowLeaders && switches.includes(name),

@@ -29,15 +29,11 @@
     disputedEntryOf({ picture, history: isSubjective ? null : timeTravel().history }),
   );
   const logs = $derived(
-    stripLogsOf(
-      { ...picture.header, seats: picture.seats, disputed },
-      ui,
-      (count) => {
-        const each = width / count;
-        const cards = isNarrow ? each / narrowCardWidth : (each - titleWidth) / cardWidth;
-        return Math.max(1, Math.floor(cards));
-      },
-    ),
+    stripLogsOf({ ...picture.header, seats: picture.seats, disputed }, ui, (count) => {
+      const each = width / count;
+      const cards = isNarrow ? each / narrowCardWidth : (each - titleWidth) / cardWidth;
+      return Math.max(1, Math.floor(cards));
+    }),
   );
   const emptyText = $derived(ui.instances ? ui.terms.emptyLogText : 'No command yet.');
 </script>

@@ -83,6 +83,7 @@ const protocolLies: readonly LieKind[] = [
   defineLie(
     {
       id: paxosLie.equivocate,
+      attacks: 'proposals',
       title: 'Propose two values in one ballot',
       waitsFor: 'leading',
       targetsHalf: true,
@@ -99,6 +100,7 @@ const protocolLies: readonly LieKind[] = [
   defineLie(
     {
       id: paxosLie.forgeDecision,
+      attacks: 'proposals',
       title: 'Say that your own command is decided',
       waitsFor: 'command',
       targetsHalf: true,

@@ -21,6 +21,7 @@ export function doubleVoteLie<M, S, N>(
 ): BehaviourKind<M, S, N> {
   return {
     id,
+    attacks: 'votes',
     title: 'Sign two different votes',
     waitsFor: 'command',
     needsOwnVote: true,

@@ -40,6 +40,7 @@ type Card<M, S, N> = Pick<BehaviourKind<M, S, N>, 'id' | 'waitsFor' | 'forecast'
   Required<Pick<BehaviourKind<M, S, N>, 'tellsWords'>>;
 
 const commonCard = {
+  attacks: 'proposals',
   title: 'Tell the others two different things',
   targetsHalf: true,
   isSkippedByRandomRuns: true,

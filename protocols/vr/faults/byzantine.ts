@@ -74,6 +74,7 @@ const tellTwoWords: LieKind = twoWordsLie(
 const protocolLies: readonly Omit<LieKind, 'convictedBy'>[] = [
   {
     id: vrLie.hideLog,
+    attacks: 'votes',
     title: 'Say “I stored it”, and store nothing',
     waitsFor: 'election',
     forecast: () =>
@@ -84,6 +85,7 @@ const protocolLies: readonly Omit<LieKind, 'convictedBy'>[] = [
   },
   {
     id: vrLie.claimNewestLog,
+    attacks: 'elections',
     title: 'Claim that your empty log is the newest',
     waitsFor: 'election',
     forecast: () =>
@@ -97,6 +99,7 @@ const protocolLies: readonly Omit<LieKind, 'convictedBy'>[] = [
   },
   {
     id: vrLie.equivocate,
+    attacks: 'proposals',
     title: 'When you lead, send a false command',
     waitsFor: 'leading',
     targetsHalf: true,
@@ -113,6 +116,7 @@ const protocolLies: readonly Omit<LieKind, 'convictedBy'>[] = [
   },
   {
     id: vrLie.forgeStartView,
+    attacks: 'elections',
     title: 'Act as the leader, although nobody asked for it',
     waitsFor: 'message',
     forecast: () =>
@@ -124,6 +128,7 @@ const protocolLies: readonly Omit<LieKind, 'convictedBy'>[] = [
   },
   {
     id: vrLie.requestViewChanges,
+    attacks: 'elections',
     title: 'Ask for a new leader all the time',
     waitsFor: 'message',
     forecast: () => 'Nothing happens: a replica leaves its view only if a majority asks for that.',
@@ -135,6 +140,7 @@ const protocolLies: readonly Omit<LieKind, 'convictedBy'>[] = [
   },
   {
     id: vrLie.forceViewChanges,
+    attacks: 'elections',
     title: 'Force a new leader all the time',
     waitsFor: 'message',
     forecast: () =>

@@ -80,6 +80,7 @@ const zabSpecificLies: readonly LieKind[] = [
   defineLie(
     {
       id: zabLie.ackWithoutStoring,
+      attacks: 'votes',
       title: 'Acknowledge commands, and throw them away',
       waitsFor: 'following',
     },
@@ -97,6 +98,7 @@ const zabSpecificLies: readonly LieKind[] = [
   defineLie(
     {
       id: zabLie.claimBestHistory,
+      attacks: 'elections',
       title: 'Claim the best history in the next election',
       waitsFor: 'election',
     },
@@ -106,6 +108,7 @@ const zabSpecificLies: readonly LieKind[] = [
   defineLie(
     {
       id: zabLie.equivocate,
+      attacks: 'proposals',
       title: 'When you lead, send a false command to half of the others',
       waitsFor: 'leading',
       targetsHalf: true,

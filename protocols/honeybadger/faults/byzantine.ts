@@ -18,10 +18,17 @@ import {
   withoutClient,
 } from '#protocols/shared/byzantine/mutator.ts';
 import { tamperingLies } from '#protocols/shared/byzantine/tampering.ts';
+import {
+  bftForecast,
+  signedTwoWordsLie,
+  withSecondWrite,
+} from '#protocols/shared/byzantine/two-words.ts';
 import type { BehaviourKind, LiarContext, Lie } from '#protocols/shared/checking/behaviour.ts';
 import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
+import type { Effect, HostJob } from '#protocols/shared/contract/replica.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { notYetSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import type { BadgerNote } from '../events.ts';
@@ -30,6 +37,7 @@ import { type BadgerState, ownIndex, proposalAt } from '../state.ts';
 import { badgerLie } from './lie-ids.ts';
 
 type LieKind = BehaviourKind<BadgerMessage, BadgerState, BadgerNote>;
+type BadgerEffect = Effect<BadgerMessage, BadgerNote>;
 type Liar = LiarContext<BadgerMessage, BadgerState, BadgerNote>;
 
 /** `message` with these fields of its body changed, not signed yet. */
@@ -116,6 +124,7 @@ function equivocateWith(
 
 const sendTwoBatches: LieKind = {
   id: badgerLie.equivocate,
+  attacks: 'proposals',
   title: 'Send different batches to different replicas',
   waitsFor: 'command',
   forecast: ({ f, liarCount }) =>
@@ -128,6 +137,53 @@ const sendTwoBatches: LieKind = {
   ),
 };
 
+/** The liar broadcasts two batches in one slot. If batches are encrypted, the host encrypts the second one first. */
+const tellTwoWords: LieKind = signedTwoWordsLie(
+  {
+    id: badgerLie.twoWords,
+    waitsFor: 'command',
+    tellsWords: 'at once',
+    forecast: bftForecast,
+    convictedBy: ['E1', 'E2'],
+  },
+  (writes, liar) => {
+    let hasWritten = false;
+    let disputed: { readonly n: number; readonly payload: Payload } | null = null;
+    let heldJob: Extract<HostJob, { type: 'encrypt' }> | null = null;
+    const edit = (effect: BadgerEffect): BadgerEffect[] => {
+      if (effect.type === 'ask' && effect.job.type === 'encrypt' && !disputed && !heldJob) {
+        const job = withSecondWrite(effect.job, writes);
+        if (job) heldJob = effect.job;
+        return [{ ...effect, job: job ?? effect.job }];
+      }
+      if (effect.type !== 'send' || !('statement' in effect.message)) return [effect];
+      const { message } = effect;
+      if (message.type === 'VAL' && !disputed && isOwnStatement(message, liar.self)) {
+        const payload = withSecondWrite(message.payload, writes);
+        if (payload) disputed = { n: message.statement.body.n, payload };
+      }
+      const { body } = message.statement;
+      if (!disputed || !('n' in body) || body.n !== disputed.n) return [effect];
+      const { payload } = disputed;
+      const second = withBatch(message, liar, () => payload);
+      return second ? writes.tell(effect.to, message, second) : [effect];
+    };
+    return (event, step) => {
+      const answer = event.type === 'answer' && event.answer;
+      if (heldJob && answer && answer.type === 'encrypted' && isSame(answer.body, heldJob.body)) {
+        const job = heldJob;
+        heldJob = null;
+        disputed = { n: job.body.instance, payload: answer.ciphertext };
+        return [{ type: 'ask', job }];
+      }
+      const effects = [...step(event)];
+      if (!hasWritten) effects.push(...step({ type: 'request', requests: [writes.first] }));
+      hasWritten = true;
+      return effects.flatMap(edit);
+    };
+  },
+);
+
 const withholdMessages = (type: BadgerMessage['type'], victims: readonly ReplicaId[]) =>
   editSends<BadgerMessage, BadgerNote>(victims, (message, to) =>
     message.type === type ? [] : send(to, message),
@@ -135,6 +191,7 @@ const withholdMessages = (type: BadgerMessage['type'], victims: readonly Replica
 
 const sendBatchToSome: LieKind = {
   id: badgerLie.batchToSome,
+  attacks: 'proposals',
   title: 'Send your batch only to some',
   waitsFor: 'command',
   forecast: () =>
@@ -145,6 +202,7 @@ const sendBatchToSome: LieKind = {
 
 const withholdEchoes: LieKind = {
   id: badgerLie.noEcho,
+  attacks: 'votes',
   title: 'Echo no batch',
   waitsFor: 'command',
   forecast: ({ f, liarCount }) =>
@@ -164,6 +222,7 @@ const withFalseShare = <S extends Signed>(signed: S): S => ({
 
 const sendFalseShares: LieKind = {
   id: badgerLie.falseShares,
+  attacks: 'votes',
   title: 'Give false shares of keys and coins',
   waitsFor: 'command',
   forecast: () => 'A replica that tries such a share finds it, names the liar, and takes another.',
@@ -187,6 +246,7 @@ const sendFalseShares: LieKind = {
 
 const proposeGarbage: LieKind = {
   id: badgerLie.garbageBatch,
+  attacks: 'proposals',
   title: 'Propose garbage that looks encrypted',
   waitsFor: 'command',
   forecast: () => 'The others take it and try to decrypt it. It counts as empty for all of them.',
@@ -210,6 +270,7 @@ function editPlaintext(change: (batch: Batch) => Batch): Lie<BadgerMessage, Badg
 
 const proposeForgedRequest: LieKind = {
   id: badgerLie.forgeRequest,
+  attacks: 'proposals',
   title: 'Hide a forged command in your encrypted batch',
   waitsFor: 'nothing',
   forecast: () =>
@@ -224,6 +285,7 @@ const proposeForgedRequest: LieKind = {
 
 const replayRequests: LieKind = {
   id: badgerLie.repeatRequests,
+  attacks: 'proposals',
   title: 'Hide old and repeated commands in your encrypted batch',
   waitsFor: 'nothing',
   forecast: () => 'Write something, twice. Each command is executed once.',
@@ -239,6 +301,7 @@ const replayRequests: LieKind = {
 
 const equivocateVotes: LieKind = {
   id: badgerLie.splitVotes,
+  attacks: 'votes',
   title: 'Vote for a batch towards some, and against it towards the others',
   waitsFor: 'command',
   forecast: ({ f, liarCount }) =>
@@ -251,6 +314,7 @@ const equivocateVotes: LieKind = {
 
 const forceEmptySlots: LieKind = {
   id: badgerLie.emptySlots,
+  attacks: 'proposals',
   title: 'Begin slot after slot without a command',
   waitsFor: 'command',
   forecast: () =>
@@ -295,6 +359,7 @@ export const behaviours: readonly LieKind[] = [
   replayRequests,
   equivocateVotes,
   forceEmptySlots,
+  tellTwoWords,
   ...tamperingLies<BadgerMessage, BadgerState, BadgerNote>(),
   ...sybilLies<BadgerMessage, BadgerState, BadgerNote>(),
 ];

@@ -3,6 +3,7 @@ import { falsifyReply } from '#protocols/shared/byzantine/clients.ts';
 import { editSends, send, victimsOf } from '#protocols/shared/byzantine/edits.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import type { Mutator } from '#protocols/shared/byzantine/mutator.ts';
+import { twoWordsLie } from '#protocols/shared/byzantine/two-words.ts';
 import type {
   Behaviour,
   BehaviourKind,
@@ -20,6 +21,7 @@ import type { EvidenceKind } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { lastIndexOf, lastPositionOf } from '#protocols/shared/log/log.ts';
 import { falsifiedEntries, withoutRequestsOf } from '#protocols/shared/log/faults.ts';
+import { tellWordsInLog } from '#protocols/shared/log/two-words.ts';
 import type { RaftNote } from '../events.ts';
 import type { AppendEntries, InstallSnapshot, RaftMessage } from '../messages.ts';
 import { configurationOf, type RaftEffect, type RaftState } from '../state.ts';
@@ -80,6 +82,7 @@ const oneLiarSufficesText = 'Raft tolerates no liar: one is enough.';
 /** Sends an AppendEntries of the next term without having been elected. */
 const leadWithoutElection: LieKind = {
   id: raftLie.unelectedLeader,
+  attacks: 'elections',
   title: 'Act as the leader without an election',
   waitsFor: 'following',
   forecast: () =>
@@ -110,33 +113,40 @@ function appendOfNextTerm({ state }: Liar, append: AppendEntries): AppendEntries
   };
 }
 
-/** Poses as the next term's leader, and sends a forged command as committed, so the victims execute it. */
-const poseAsLeader: LieKind = {
-  id: raftLie.poseAsLeader,
-  title: 'Pose as the leader, and send a false command',
-  targetsFollowers: true,
-  tellsWords: 'posing as leader',
-  waitsFor: 'following',
-  forecast: () =>
-    `The other followers believe you, and commit the false command. ${oneLiarSufficesText}`,
-  convictedBy: [],
-  isSkippedByRandomRuns: true,
-  begin: (behaviour, liar) => (event, step) => {
-    if (event.type !== 'receive' || event.message.type !== 'AppendEntries') return step(event);
-    const append = event.message;
-    if (!append.entries.some(({ kind }) => kind === 'command')) return step(event);
-    const term = Math.max(liar.state.currentTerm, append.term) + 1;
-    const entries = falsifiedEntries(append.entries).map((entry) => ({ ...entry, term }));
-    const forged = { ...append, term, entries, leaderCommit: append.prevLogIndex + entries.length };
-    const victims = victimsOf(behaviour, liar).filter((id) => id !== event.from);
-    // Sent before the replica's own disk write, so that it overtakes the real leader's commit.
-    return [...send<RaftMessage, RaftNote>(victims, forged), ...step(event)];
+/** A follower poses as the next term's leader, and calls its entry committed. Everybody obeys, also the real leader. */
+const tellTwoWords: LieKind = twoWordsLie(
+  {
+    id: raftLie.twoWords,
+    waitsFor: 'message',
+    tellsWords: 'posing as leader',
+    forecast: () => `Each replica believes you, so the copies differ. ${oneLiarSufficesText}`,
   },
-};
+  (writes, { state, voters, self }) =>
+    tellWordsInLog(writes, state, {
+      tellsWords: true,
+      messages() {
+        const term = state.currentTerm + 1;
+        const last = lastPositionOf(state.log);
+        return send(
+          voters.filter((id) => id !== self),
+          {
+            type: 'AppendEntries',
+            term,
+            prevLogIndex: last.index,
+            prevLogTerm: last.term,
+            entries: [{ kind: 'command', term, request: writes.first }],
+            leaderCommit: last.index + 1,
+            round: 0,
+          },
+        );
+      },
+    }),
+);
 
 /** Equivocation: the leader sends some followers different entries with the same index and term. */
 const equivocate: LieKind = {
   id: raftLie.equivocate,
+  attacks: 'proposals',
   title: 'When you lead, send a false command',
   waitsFor: 'leading',
   targetsHalf: true,
@@ -156,6 +166,7 @@ const equivocate: LieKind = {
 /** Claims that an entry is committed although no majority holds it. */
 const commitWithoutQuorum: LieKind = {
   id: raftLie.commitWithoutQuorum,
+  attacks: 'proposals',
   title: 'When you lead, commit entries without a majority',
   waitsFor: 'leading',
   forecast: () => `Its victims execute entries that may still be lost. ${oneLiarSufficesText}`,
@@ -171,6 +182,7 @@ const commitWithoutQuorum: LieKind = {
 /** Sends an empty snapshot whose index is beyond every log. */
 const forgeSnapshot: LieKind = {
   id: raftLie.forgeSnapshot,
+  attacks: 'catching up',
   title: 'Forge a snapshot',
   waitsFor: 'command',
   forecast: () => `Its victims accept any state as the leader's. ${oneLiarSufficesText}`,
@@ -206,7 +218,7 @@ const leaderLies: readonly LieKind[] = [
   equivocate,
   commitWithoutQuorum,
   forgeSnapshot,
-  poseAsLeader,
+  tellTwoWords,
 ];
 
 // Lies of a voter, a candidate and a follower, and lies to clients.
@@ -214,6 +226,7 @@ const leaderLies: readonly LieKind[] = [
 /** Grants its vote to every candidate. */
 const doubleVote: LieKind = {
   id: raftLie.doubleVote,
+  attacks: 'elections',
   title: 'Vote twice in one election',
   waitsFor: 'election',
   forecast: () =>
@@ -233,6 +246,7 @@ const doubleVote: LieKind = {
 /** Acknowledges entries and stores nothing. */
 const ackWithoutStoring: LieKind = {
   id: raftLie.ackWithoutStoring,
+  attacks: 'votes',
   title: 'Say “I stored it”, and store nothing',
   waitsFor: 'nothing',
   forecast: () =>
@@ -247,6 +261,7 @@ const fakeEntryCount = 1_000;
 /** Claims a log that is more up to date than any other. */
 const overstateLog: LieKind = {
   id: raftLie.overstateLog,
+  attacks: 'elections',
   title: 'Claim to know more, to win an election',
   waitsFor: 'election',
   forecast: () =>
@@ -263,6 +278,7 @@ const overstateLog: LieKind = {
 /** The liar gives clients a false reply at once. They believe it, since a Raft client waits for only one reply. */
 const lieToClients: LieKind = {
   id: raftLie.lieToClients,
+  attacks: 'clients',
   title: 'Answer clients at once, and wrongly',
   waitsFor: 'command',
   forecast: () => 'A client of Raft believes the first answer: it reads values that nobody wrote.',
@@ -298,6 +314,7 @@ const stepsPerExtraMessage = 4;
 /** Sends responses with a higher term, which depose any leader. PreVote and leader stickiness filter only requests. */
 const inflateTerm: LieKind = {
   id: raftLie.inflateTerm,
+  attacks: 'elections',
   title: 'Force new elections all the time',
   waitsFor: 'message',
   forecast: () => 'Every leader steps down for a newer term: endless elections, and no decisions.',
@@ -315,6 +332,7 @@ const inflateTerm: LieKind = {
 /** Fakes a leadership transfer to bypass leader stickiness: the victims vote, or at least adopt the new term. */
 const fakeLeaderTransfer: LieKind = {
   id: raftLie.fakeTransfer,
+  attacks: 'elections',
   title: 'Stand for election, and claim that the leader asked you to',
   waitsFor: 'message',
   forecast: () => 'The flag bypasses the protection of leaders: endless elections.',

@@ -104,6 +104,22 @@ interface LieMethods<M, N> {
  */
 export type Lie<M, N> = LieMethods<M, N>['lie'];
 
+/** The part of a protocol that a lie attacks. The menu of lies has one group for each. */
+export type LieTarget =
+  /** Who leads: elections, view changes and timeouts. */
+  | 'elections'
+  /** What is proposed, and in which order. */
+  | 'proposals'
+  /** Votes, acknowledgements, locks and coins. */
+  | 'votes'
+  | 'clients'
+  /** Snapshots, checkpoints and state transfer. */
+  | 'catching up'
+  /** Who sent a message, and what that sender may do. */
+  | 'identity'
+  /** Any message: it is withheld, late, repeated or damaged. */
+  | 'network';
+
 /** What must happen before a replica can tell a lie. Without a log, an input takes the place of a command. */
 export type LieTrigger =
   /** The lie changes no message, so no event shows that it has taken effect. */
@@ -134,12 +150,13 @@ export type WordTelling =
   | 'voting twice'
   /** The leaders rotate, and its turn comes without any press. */
   | 'in its turn'
-  /** It must win an election first, so the leader has to crash or be cut off. */
+  /** It forces an election, and cheats to win it. That needs no press. */
   | 'after an election';
 
 /** One lie on the menu: its description, and the function that starts it. */
 export interface BehaviourKind<M, S, N> {
   readonly id: string;
+  readonly attacks: LieTarget;
   /**
    * The lie's title, as an imperative, so that a screen can also say "You …". A condition may come first, if it begins
    * with *When*, *As*, *In* or *With*: `When you lead, invent a command`.
@@ -160,8 +177,6 @@ export interface BehaviourKind<M, S, N> {
   readonly needsSignatures?: true;
   /** Set if some replica must still get the honest messages. By default the menu then targets half of the others. */
   readonly targetsHalf?: true;
-  /** Set if the lie targets only followers, so that it needs a third replica. */
-  readonly targetsFollowers?: true;
   /** Set if random runs never choose this lie. A longer list to choose from would change the runs of all recorded seeds. */
   readonly isSkippedByRandomRuns?: true;
   begin(behaviour: Behaviour, liar: LiarContext<M, S, N>): Lie<M, N>;
